@@ -55,6 +55,46 @@ private:
     std::vector<std::function<void()>> m_carry;
 };
 
+class CommandOptions : public OptionSet
+{
+public:
+    CommandOptions(CLI::App *app, Binder &bind) : m_app(app), m_bind(bind) {}
+
+    void flag(const char *name, bool &value, const char *help) override { m_app->add_flag(name, value, std::string(help)); }
+    void list(const char *name, QStringList &values, const char *help) override { m_bind.list(m_app, name, values, help); }
+    void number(const char *name, int &value, const char *help, int minimum, int maximum) override
+    {
+        m_app->add_option(name, value, help)->check(CLI::Range(minimum, maximum));
+    }
+    void text(const char *name, QString &value, const char *help, Presence presence, const QStringList &choices) override
+    {
+        CLI::Option *option = m_bind.text(m_app, name, value, help)->required(presence == Presence::Required);
+        std::vector<std::string> allowed;
+        for (const QString &choice : choices)
+            allowed.push_back(choice.toStdString());
+        if (!allowed.empty())
+            option->check(CLI::IsMember(allowed));
+    }
+
+private:
+    CLI::App *m_app;
+    Binder &m_bind;
+};
+
+void addCommands(CLI::App &app, Arguments &a, Binder &bind)
+{
+    for (const CommandFactory &create : commandFactories()) {
+        const std::shared_ptr<Command> command = create();
+        const CommandInfo info = command->info();
+        CLI::App *sub = app.add_subcommand(info.name, info.summary)->fallthrough();
+        if (*info.examples != '\0')
+            sub->footer(std::string("Examples:\n") + info.examples);
+        CommandOptions options(sub, bind);
+        command->declare(options);
+        sub->callback([&a, command] { a.command = command; });
+    }
+}
+
 void addRunOptions(CLI::App *app, Arguments &a, Binder &bind, bool generateOnly)
 {
     bind.list(app, "lifecycles", a.lifecycles, "identity, storage, base-image, instance-image, release, retention or all");
@@ -343,6 +383,8 @@ std::expected<Arguments, EarlyExit> parseArguments(int argc, char **argv)
     add("config-drift", "ask whether what was generated is what the configuration makes now", Verb::ConfigDrift);
     CLI::App *completion = add("completion", "print a script that completes this program's commands", Verb::Completion);
     bind.text(completion, "shell", a.shell, "bash, zsh or fish")->required()->check(CLI::IsMember({"bash", "zsh", "fish"}));
+
+    addCommands(app, a, bind);
 
     // Asked by the shells' scripts: the words are those of a command line that is being typed, and none of ours.
     if (argc > 1 && std::strcmp(argv[1], "complete-words") == 0) {

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "app/cli/command.h"
 #include "app/cli/completewords.h"
 
 #include <QString>
@@ -47,6 +48,7 @@ enum class Verb {
 /// The command line as values. Commands read what is theirs.
 struct Arguments {
     Verb verb = Verb::Validate;
+    std::shared_ptr<Command> command; ///< set instead of `verb` for a command that declares its own options
 
     // global
     QString rootDir;

@@ -32,6 +32,8 @@ void useUtf8()
 int dispatch(const csis::cli::Arguments &arguments)
 {
     using namespace csis::cli;
+    if (arguments.command)
+        return arguments.command->execute(arguments);
     switch (arguments.verb) {
     case Verb::Validate: return validate(arguments);
     case Verb::Generate:
