@@ -28,6 +28,7 @@ struct AwsCall {
     QByteArray body;
     QByteArray contentType = "application/json";
     QByteArray target; ///< X-Amz-Target, of those that have one path for everything
+    QList<QByteArray> headers; ///< each as "Name: value"
 };
 
 /// The variable that names another address for a service; the signature's name is not always the one that it uses.

@@ -13,6 +13,7 @@ struct S3Backend : Builder {
     QString region = QStringLiteral("us-east-2");
     bool encrypt = false;
     bool useLockfile = true;
+    QString dynamodbTable;
     QString profile;
     QStringList allowedAccountIds;
     QStringList forbiddenAccountIds;

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/model/instances.h"
 
-#include "core/model/describecommon.h"
+#include "core/model/describeremoval.h"
 
 using namespace Qt::StringLiterals;
 
@@ -109,6 +109,7 @@ const Kind &instanceKind()
                       .retired = u"Instance '%1' declares 'groups'; V2 removed per-instance groups (and the ALL magic value): the "
                                  "owning group lives on the instance image (DESIGN \u00a73F2, rev 12). Set 'group:' on the image "
                                  "instead."_s});
+        describeRemovalPolicy(d);
         return d.done();
     }();
     return kind;

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/model/builder.h"
+#include "core/model/removalpolicy.h"
 
 namespace csis::model {
 
@@ -21,7 +22,7 @@ struct StorageMapping {
     yaml::Node node;
 };
 
-struct Instance : Item {
+struct Instance : Item, RemovalPolicy {
     QString image;   ///< canonical
     QString type;    ///< canonical instance builder
     QString runtime; ///< canonical

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/model/storages.h"
 
-#include "core/model/describecommon.h"
+#include "core/model/describeremoval.h"
 
 #include <algorithm>
 
@@ -178,6 +178,9 @@ const Kind &storageKind()
             .checked(unread(u"generative"_s, FieldType::Any))
             .checked(unread(u"singleton"_s, FieldType::Boolean))
             .checked(unread(u"is_default"_s, FieldType::Boolean));
+        describeRemovalPolicy(d);
+        d.add(&Storage::finalSnapshot, {.name = u"final_snapshot"_s, .type = FieldType::Boolean, .defaultText = u"false"_s, .effect = Effect::Gate,
+                                        .doc = Say::tr("EBS only. Takes a snapshot before the volume is destroyed, so that `undelete` can restore it.")});
         return d.done();
     }();
     return kind;

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/model/builder.h"
+#include "core/model/removalpolicy.h"
 
 #include <optional>
 
@@ -50,7 +51,8 @@ struct S3Builder : AwsStorageBuilder {
     std::optional<bool> forceDestroy;
 };
 
-struct Storage : Item {
+struct Storage : Item, RemovalPolicy {
+    bool finalSnapshot = false;
     QString type;    ///< canonical storage builder
     QString runtime; ///< canonical; the builder's runtime governs
     QStringList groups;

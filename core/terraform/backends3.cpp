@@ -46,7 +46,10 @@ public:
         const auto &s3 = static_cast<const model::S3Backend &>(backend);
         QList<Setting> settings = place(s3, state.workspace);
         settings.append({"encrypt", s3.encrypt, u"encrypt"_s});
-        settings.append({"use_lockfile", s3.useLockfile, u"use_lockfile"_s});
+        if (s3.useLockfile) // versions before 1.10 reject the argument even when it is false
+            settings.append({"use_lockfile", true, u"use_lockfile"_s});
+        if (!s3.dynamodbTable.isEmpty())
+            settings.append({"dynamodb_table", s3.dynamodbTable, u"dynamodb_table"_s});
         return settings + access(s3);
     }
 

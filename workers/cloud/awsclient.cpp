@@ -141,6 +141,7 @@ Result<HttpAnswer> AwsClient::call(const live::AwsCall &call, const std::stop_to
     http.body = call.body;
     http.method = call.method;
     http.contentType = call.contentType;
+    http.headers += call.headers;
     if (!call.target.isEmpty())
         http.headers.append("X-Amz-Target: " + call.target);
     const Result<HttpAnswer> answer = persist(http, call.name, stop);
