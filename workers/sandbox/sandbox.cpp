@@ -19,6 +19,7 @@
 
 #include <algorithm>
 #include <csignal>
+#include <filesystem>
 
 using namespace Qt::StringLiterals;
 
@@ -49,6 +50,16 @@ QString tail(const QString &path)
         return {};
     file.seek(qMax<qint64>(0, file.size() - 1000));
     return QString::fromUtf8(file.readAll()).trimmed().section(u'\n', -4);
+}
+
+// Never follows a symbolic link: it could lead to the project's real records.
+Result<void> removeEntry(const QString &path)
+{
+    std::error_code error;
+    std::filesystem::remove_all(QFileInfo(path).filesystemFilePath(), error);
+    if (error)
+        return failure(u"sandbox.unwritable"_s, tr("Cannot remove %1: %2").arg(path, QString::fromStdString(error.message())));
+    return {};
 }
 
 bool waitForEnd(qint64 pid, qint64 start, int timeoutMs, const std::stop_token &stop = {})
@@ -211,10 +222,18 @@ Result<bool> Sandbox::stop(int timeoutMs, const std::stop_token &stop)
 
 Result<void> Sandbox::reset(const std::stop_token &stop)
 {
-    if (const std::optional<Running> running = status())
-        return post(running->endpoint, u"/_csis/reset"_s, stop);
-    if (!QDir(m_folder + u"/data"_s).removeRecursively())
-        return failure(u"sandbox.unwritable"_s, tr("%1 cannot be removed").arg(m_folder + u"/data"_s));
+    const std::optional<Running> running = status();
+    if (const auto emptied = running ? post(running->endpoint, u"/_csis/reset"_s, stop) : removeEntry(m_folder + u"/data"_s); !emptied)
+        return emptied;
+    QStringList paths;
+    for (const auto name : {"meta-state"_L1, "state"_L1, "generated"_L1, "_private"_L1})
+        paths.append(m_folder + u'/' + name);
+    for (const QFileInfo &approval : QDir(QFileInfo(m_folder).path() + u"/approvals"_s).entryInfoList({u"sandbox.*"_s}, QDir::Files))
+        paths.append(approval.filePath());
+    for (const QString &path : std::as_const(paths)) {
+        if (const auto removed = removeEntry(path); !removed)
+            return removed;
+    }
     return {};
 }
 
@@ -222,6 +241,9 @@ QMap<QString, QString> Sandbox::variables(const config::Configuration &configura
 {
     const QString endpoint = running.endpoint.toString();
     return {{u"AWS_ENDPOINT_URL"_s, endpoint},
+            // S3 Control needs a host name: see packaging/sandbox/s3_control.py. HTTPS does not use this proxy.
+            {u"AWS_ENDPOINT_URL_S3_CONTROL"_s, u"http://s3-control.sandbox.invalid"_s},
+            {u"HTTP_PROXY"_s, endpoint},
             {u"AWS_ACCESS_KEY_ID"_s, u"sandbox"_s},
             {u"AWS_SECRET_ACCESS_KEY"_s, u"sandbox"_s},
             {u"AWS_REGION"_s, defaultRegion(configuration)},
@@ -241,7 +263,17 @@ Result<QProcessEnvironment> Sandbox::environment(QProcessEnvironment base, const
         if (name.startsWith("AWS_"_L1) || name == "CSIS_AWS_DIR"_L1)
             base.remove(name);
     }
-    const QMap<QString, QString> set = variables(configuration, running);
+    QMap<QString, QString> set = variables(configuration, running);
+    // Keep the user's proxy exceptions for provider downloads. "*" would also exclude S3 Control.
+    QStringList direct = base.value(u"NO_PROXY"_s, base.value(u"no_proxy"_s)).remove(u' ').split(u',', Qt::SkipEmptyParts);
+    if (direct.removeAll(u"*"_s) > 0) {
+        for (const QString &name : {u"HTTPS_PROXY"_s, u"https_proxy"_s, u"http_proxy"_s, u"ALL_PROXY"_s, u"all_proxy"_s})
+            base.remove(name);
+    }
+    direct = set.value(u"NO_PROXY"_s).split(u',') + direct;
+    direct.removeDuplicates();
+    set.insert(u"NO_PROXY"_s, direct.join(u','));
+    set.insert(u"no_proxy"_s, direct.join(u','));
     for (auto variable = set.cbegin(); variable != set.cend(); ++variable)
         base.insert(variable.key(), *variable);
     return base;
