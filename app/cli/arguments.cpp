@@ -203,29 +203,6 @@ void addRecords(const std::function<CLI::App *(const char *, const char *, Verb)
     bind.text(state, "--target", a.target, "cloud, or the sandbox that runs for the tree")->check(CLI::IsMember({"sandbox", "cloud"}));
 }
 
-void addStateless(CLI::App *app, Arguments &a, Binder &bind)
-{
-    bind.text(app, "action", a.action, "plan, apply, check, mv or import-state")
-        ->required()
-        ->check(CLI::IsMember({"plan", "apply", "check", "mv", "import-state"}));
-    bind.list(app, "operands", a.operands, "[ROOT]; of mv: OLD NEW [ROOT]; of import-state: STATEFILE [ROOT]; ROOT is else the current folder");
-    bind.text(app, "--estate", a.estate, "the name under which the root's objects are marked");
-    bind.text(app, "--tofu", a.tool, "the tool (tofu, else terraform)");
-    bind.list(app, "--var", a.variables, "NAME=VALUE for the root");
-    bind.list(app, "--var-file", a.variableFiles, "a file of such values");
-    bind.list(app, "--allow-destroy", a.allowDestroy, "an address that may be destroyed, and all below it");
-    bind.list(app, "--allow-destroy-from", a.allowDestroyFrom, "a file with such addresses, a line each");
-    bind.list(app, "--allow-change", a.allowChange, "ADDRESS=RULE that the gate may let pass");
-    bind.list(app, "--adopt", a.adopt, "an address whose object stands without tags and is taken over");
-    bind.text(app, "--undeclared", a.undeclared, "delete or keep what is marked and no longer declared")->check(CLI::IsMember({"delete", "keep"}));
-    bind.text(app, "--out", a.approvalOut, "plan: write what it means to FILE, for `apply --approved`");
-    bind.text(app, "--approved", a.approved, "apply: only what the plan in FILE meant");
-    bind.text(app, "--outputs", a.outputs, "apply: write the outputs to FILE, as a state without objects that other roots can read");
-    app->add_flag("--yes", a.yes, "apply, mv, import-state: without asking");
-    app->add_flag("--detailed-exitcode", a.detailedExit, "plan: exit 2 when there are changes");
-    bind.text(app, "--target", a.target, "cloud, or the sandbox of the tree in --root-dir")->check(CLI::IsMember({"sandbox", "cloud"}));
-}
-
 void addSecrets(const std::function<CLI::App *(const char *, const char *, Verb)> &add, Arguments &a, Binder &bind)
 {
     CLI::App *encrypt = add("encrypt", "make an encrypted value, or encrypt values of a file where they stand", Verb::Encrypt);
@@ -366,7 +343,6 @@ std::expected<Arguments, EarlyExit> parseArguments(int argc, char **argv)
     addMachines(add, a, bind);
     addRecords(add, a, bind);
     addStateMigration(add("state-migration", "move a root's state to the place the tree names now, in steps", Verb::StateMigration), a, bind);
-    addStateless(add("stateless", "plan and apply a root with no state: what stands is known again by its tags", Verb::Stateless), a, bind);
     CLI::App *sandbox = add("sandbox", "the AWS emulator of this tree", Verb::Sandbox);
     bind.text(sandbox, "action", a.action, "start, stop, status, reset or env")
         ->required()

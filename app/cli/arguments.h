@@ -28,7 +28,6 @@ enum class Verb {
     InitConfig,
     Sandbox,
     StateMigration,
-    Stateless,
     Schema,
     Rules,
     Explain,
@@ -122,18 +121,7 @@ struct Arguments {
     QString backendConfig;
     QString location;
 
-    // stateless ACTION
-    QStringList operands; ///< ROOT; of mv OLD NEW [ROOT]; of import-state STATE [ROOT]
-    QString estate;
-    QString approvalOut;
-    QString approved;
-    QString outputs;
-    bool detailedExit = false;
     bool yes = false;
-    QString undeclared = QStringLiteral("delete");
-    QStringList adopt;
-    QStringList variables;
-    QStringList variableFiles;
 
     // schema [KIND], rules [ID], explain ITEM[.key], completion SHELL; validate --format
     QString schemaKind;

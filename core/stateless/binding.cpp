@@ -33,12 +33,12 @@ public:
         if (marker.kind == Marker::Kind::Malformed)
             return refuse(object, marker.problem);
         if (marker.address.isEmpty())
-            return refuse(object, tr("it has no tag tofu-address"));
+            return refuse(object, tr("it has no tofu-address tag"));
         const std::optional<Address> address = addressOf(marker.address);
         if (object.type == "aws_ebs_snapshot"_L1 && address && address->type != object.type)
             return; // backups take the tags of their volume along
         if (!address || address->type != object.type)
-            return refuse(object, tr("its tag tofu-address says '%1', and it is an %2").arg(marker.address, object.type));
+            return refuse(object, tr("its tofu-address tag is '%1', but it is an %2").arg(marker.address, object.type));
         const bool isSet = m_scope.sets.contains(address->declaration()) && !std::holds_alternative<QString>(address->key);
         if (!isSet)
             return bind(*address, object);
@@ -85,8 +85,8 @@ private:
     void refuse(const LiveObject &object, const QString &why)
     {
         m_binding.problems.append({u"stateless.malformed-marker"_s,
-                                   tr("%1 %2 belongs to this estate, but which instance it is cannot be told: %3; mend the tag, or take "
-                                      "tofu-estate off").arg(object.type, named(object), why)});
+                                   tr("%1 %2 belongs to this estate, but its address is unknown: %3. Fix the tag, or remove the "
+                                      "tofu-estate tag.").arg(object.type, named(object), why)});
     }
 
     void bind(const Address &address, const LiveObject &object)
@@ -96,8 +96,8 @@ private:
         if (other != m_holders.constEnd()) {
             m_contested.insert(text);
             m_binding.problems.append({u"stateless.duplicate-marker"_s,
-                                       tr("%1 and %2 are both marked as %3; delete the one that is too many, or take its tags tofu-estate and "
-                                          "tofu-address off").arg(*other, named(object), text)});
+                                       tr("%1 and %2 are both tagged as %3. Delete one, or remove its tofu-estate and "
+                                          "tofu-address tags.").arg(*other, named(object), text)});
             return;
         }
         m_holders.insert(text, named(object));

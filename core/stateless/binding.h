@@ -6,6 +6,7 @@
 #include "core/stateless/slots.h"
 
 #include <QHash>
+#include <QJsonObject>
 #include <QSet>
 
 namespace csis::stateless {
@@ -18,6 +19,7 @@ struct LiveObject {
     QString provider; ///< alias of the configuration that reaches it
     Tags tags;
     bool isClaimed = false; ///< its tags are those that it shall have: a state or a person says whose it is
+    QJsonObject attributes = {}; ///< what the provider needs in addition to the id
 
     friend bool operator==(const LiveObject &, const LiveObject &) = default;
 };

@@ -2,9 +2,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/stateless/convergence.h"
 
+#include "core/stateless/children.h"
+#include "core/stateless/readback.h"
 #include "core/stateless/say.h"
+#include "core/stateless/templates.h"
 
-#include <QCryptographicHash>
 #include <QJsonDocument>
 
 #include <algorithm>
@@ -20,16 +22,20 @@ QString trace(const Address &address, const QString &id)
     return address.text() + u'\n' + id;
 }
 
-Tags tagsIn(const QJsonObject &attributes)
+QString typed(const QString &type, const QString &id)
 {
-    Tags tags;
-    // What the resource itself says goes before the provider's defaults.
-    for (const QJsonValue &list : {attributes["tags_all"_L1], attributes["tags"_L1]}) {
-        const QJsonObject object = list.toObject();
-        for (auto tag = object.begin(); tag != object.end(); ++tag)
-            tags.insert(tag.key(), tag.value().toString());
-    }
-    return tags;
+    return type + u' ' + id;
+}
+
+// What the provider is first told of a listed resource.
+QJsonObject initialAttributes(const TypeRow &row, const LiveObject &object)
+{
+    QJsonObject attributes;
+    for (const QString &name : row.switches) // the usual value, which saves a plan
+        attributes.insert(name, false);
+    if (row.id == u"{%1}"_s.arg(row.seeds.value(0)))
+        attributes.insert(row.seeds.first(), object.id);
+    return merged(attributes, object.attributes);
 }
 
 int layerOf(const Address &address)
@@ -40,9 +46,20 @@ int layerOf(const Address &address)
 
 } // namespace
 
-Convergence::Convergence(BindingScope scope, Policy policy, QMap<QString, CloudPlace> places)
-    : m_scope(std::move(scope)), m_policy(std::move(policy)), m_places(std::move(places))
+Convergence::Convergence(BindingScope scope, Policy policy, CloudAccess cloud, QHash<QString, BlockFacts> blocks)
+    : m_scope(std::move(scope)), m_policy(std::move(policy)), m_cloud(std::move(cloud)), m_blocks(std::move(blocks))
 {
+}
+
+Lister &Convergence::lister(const QString &provider)
+{
+    return m_listers.try_emplace(provider, m_cloud.transport(provider), m_cloud.places.value(provider).context()).first->second;
+}
+
+void Convergence::note(const QString &text)
+{
+    if (!m_notes.contains(text))
+        m_notes.append(text);
 }
 
 bool Convergence::isMarkedAs(const Marker &marker, const PlannedInstance &instance) const
@@ -64,12 +81,20 @@ void Convergence::rename(LiveObject &object) const
         object.tags = *tags;
 }
 
-void Convergence::setObjects(QList<LiveObject> objects, QList<Tie> ties)
+void Convergence::start(Inventory inventory, const std::optional<Records> &records)
 {
-    m_objects = std::move(objects);
-    m_ties = std::move(ties);
-    for (LiveObject &object : m_objects)
+    m_inventory = std::move(inventory);
+    m_hasRecords = records.has_value();
+    for (LiveObject &object : m_inventory.owned)
         rename(object);
+    const Records stored = records.value_or(Records());
+    for (auto one = stored.begin(); one != stored.end(); ++one) {
+        const Seed seed = seedOfRecord(m_policy.moved(parseAddress(one.key()).value_or(Address())), *one);
+        const TypeRow *row = rowOf(seed.address.type);
+        m_recordsById.insert(typed(seed.address.type, seed.id), *one);
+        // A record never overrides tags: bind() replaces this entry if the resource was listed, and isOurs() checks it otherwise.
+        add({seed, row && row->isTaggable() ? Standing::Named : Standing::Owned});
+    }
     bind();
     for (const Entry &entry : std::as_const(m_entries)) {
         if (const Result<Tags> tags = tagsFor(entry.seed.address, m_scope, m_binding))
@@ -93,31 +118,24 @@ void Convergence::add(const Entry &entry)
 
 void Convergence::bind()
 {
-    m_binding = bindObjects(m_objects, m_scope);
+    m_binding = bindObjects(m_inventory.owned, m_scope);
     m_problems += m_binding.problems;
     const QMap<QString, Entry> before = m_entries;
-    m_entries.removeIf([this](const auto &one) {
-        return std::ranges::any_of(m_objects, [&](const LiveObject &object) {
-            return object.id == one->seed.id && object.type == one->seed.address.type;
-        });
-    });
+    QSet<QString> listed;
+    for (const LiveObject &object : std::as_const(m_inventory.owned))
+        listed.insert(typed(object.type, object.id));
+    m_entries.removeIf([&listed](const auto &one) { return listed.contains(typed(one->seed.address.type, one->seed.id)); });
     for (const BoundObject &bound : std::as_const(m_binding.bound)) {
         const TypeRow *row = rowOf(bound.object.type);
         if (!row)
             continue;
         Entry entry = before.value(bound.address.text());
         if (entry.seed.id != bound.object.id) {
-            entry = {{bound.address, bound.object.id, bound.object.provider, row->schemaVersion, {}, {}}, Standing::Marked};
-            if (row->finding == Finding::Name) {
-                // An index told of it, which may be late: the provider has the last word.
-                entry.standing = Standing::Named;
-                entry.seed.attributes.insert(QString(row->seeds), bound.object.id);
-            }
-            if (bound.object.isClaimed) {
-                entry.standing = Standing::Named;
-                entry.isClaimed = true;
-            }
+            entry = {{bound.address, bound.object.id, bound.object.provider, row->schemaVersion, initialAttributes(*row, bound.object), {},
+                      m_recordsById.value(typed(row->type, bound.object.id))}};
         }
+        entry.isClaimed = bound.object.isClaimed;
+        entry.standing = entry.isClaimed ? Standing::Named : row->finding == Finding::Name ? Standing::Listed : Standing::Marked;
         add(entry);
     }
 }
@@ -129,18 +147,21 @@ bool Convergence::keeps(Entry &entry, const PlannedInstance *instance)
     if (!instance || !instance->stands()) {
         if (entry.standing == Standing::Marked && instance) {
             problem(u"stateless.vanished"_s,
-                    tr("%1: %2 stands and carries its tags, and the provider does not find it; it was just deleted, or the provider of this "
-                       "root looks in another region or account").arg(address, entry.seed.id));
+                    tr("%1: AWS lists %2, but the provider cannot find it. It was just deleted, or the provider uses another "
+                       "region or account.").arg(address, entry.seed.id));
         }
+        if (m_policy.adoptIds.value(address) == entry.seed.id && !entry.seed.id.isEmpty())
+            problem(u"stateless.adopt"_s, tr("%1: cannot adopt %2 because it does not exist").arg(address, entry.seed.id));
+        if (entry.isLeftover) // AWS lists it, but the provider cannot read it
+            keep(entry.seed);
         return false;
     }
     if (entry.standing == Standing::Named && !isOurs(entry, *instance))
         return false;
     if (!instance->isDeclared() && m_policy.undeclaredTagged == Policy::Undeclared::Keep) {
-        m_notes.append(tr("%1 (%2) is no longer declared and stays").arg(address, entry.seed.id));
+        keep(entry.seed);
         return false;
     }
-    checkContent(entry, *instance);
     complete(entry, *instance);
     return true;
 }
@@ -152,121 +173,203 @@ bool Convergence::isOurs(const Entry &entry, const PlannedInstance &instance)
     if (marker.kind == Marker::Kind::Mine && isMarkedAs(marker, instance))
         return true;
     if (!instance.isDeclared())
-        return false; // the index was late: it belongs to nobody here any more
+        return false; // its tags were removed, so it has left the estate
     if (marker.kind == Marker::Kind::None && (entry.isClaimed || m_policy.adopts(address))) {
-        const QString note = tr("%1: %2 is taken over").arg(address, entry.seed.id);
-        if (!m_notes.contains(note))
-            m_notes.append(note);
+        note(tr("%1: adopting %2").arg(address, entry.seed.id));
         return true;
     }
     if (marker.kind == Marker::Kind::None) {
-        problem(u"stateless.unowned"_s, tr("%1: %2 stands already and is not this estate's; give yours another name, or take it over with --adopt '%1'")
+        problem(u"stateless.unowned"_s, tr("%1: %2 already exists and has no ownership tags. Use another name, or pass --adopt '%1'.")
                                             .arg(address, entry.seed.id));
     } else if (marker.kind == Marker::Kind::OtherEstate) {
-        problem(u"stateless.other-estate"_s, tr("%1: %2 belongs to the estate %3; give yours another name").arg(address, entry.seed.id, marker.estate));
+        problem(u"stateless.other-estate"_s, tr("%1: %2 belongs to estate %3. Use another name.").arg(address, entry.seed.id, marker.estate));
     } else if (marker.kind == Marker::Kind::Malformed) {
         problem(u"stateless.malformed-marker"_s, tr("%1: %2: %3").arg(address, entry.seed.id, marker.problem));
     } else {
-        problem(u"stateless.other-address"_s, tr("%1: %2 is marked as %3; if the source was renamed, say so with `stateless mv`, or with a moved block")
+        problem(u"stateless.other-address"_s, tr("%1: %2 is tagged as %3. If you renamed the block, add a moved block or run `stateless mv`.")
                                                   .arg(address, entry.seed.id, marker.address));
     }
     return false;
 }
 
-// Arguments that no service gives back. Where the configuration is their one source, or the object itself shows that they are
-// as the source has them, a difference would mean nothing.
+void Convergence::keep(const Seed &seed)
+{
+    if (!m_kept.contains(seed.address.text()))
+        m_kept.append(seed.address.text());
+    note(tr("%1 (%2) is not in the configuration and is kept").arg(seed.address.text(), seed.id));
+}
+
+// Gives the provider the arguments that it only reads back from the prior state.
 void Convergence::complete(Entry &entry, const PlannedInstance &instance)
 {
     const TypeRow *row = rowOf(entry.seed.address.type);
-    if (!row || instance.isNoOp() || !instance.isDeclared())
+    if (!row || instance.isNoOp() || !instance.isDeclared() || !entry.seed.record.isEmpty())
         return;
-    TypeRow steering = *row;
-    steering.seeds = {};
-    const QJsonObject settings = seedsOf(steering, instance.after);
-    for (auto one = settings.begin(); one != settings.end(); ++one) {
-        if (instance.before.value(one.key()) != one.value())
-            entry.seed.attributes.insert(one.key(), one.value());
-    }
-}
-
-// The content of an object is the source's as long as the object's digest says so; else it is a change, to be shown.
-void Convergence::checkContent(Entry &entry, const PlannedInstance &instance)
-{
-    const QJsonValue content = entry.seed.attributes.value("content"_L1);
-    const QByteArray digest = QCryptographicHash::hash(content.toString().toUtf8(), QCryptographicHash::Md5).toHex();
-    if (content.isString() && instance.before.value("etag"_L1).toString().remove(u'"') != QLatin1StringView(digest))
-        entry.seed.attributes.remove(u"content"_s);
-}
-
-// The attachment between the two that an instance names, whatever else about it is other than declared.
-const Tie *Convergence::tieOf(const PlannedInstance &instance) const
-{
-    const auto found = std::ranges::find_if(m_ties, [&instance](const Tie &tie) {
-        return tie.type == instance.address.type && !tie.attributes.isEmpty()
-            && std::ranges::all_of(tie.owners, [&](const QString &owner) {
-                   return owner == instance.after["volume_id"_L1].toString() || owner == instance.after["instance_id"_L1].toString();
-               });
+    const QJsonObject arguments = restorableArguments(*row, instance, m_blocks.value(instance.address.declaration()).written, [&] {
+        const Result<bool> same = m_cloud.hasSameBody(entry.seed.provider, instance);
+        if (!same)
+            note(tr("%1 is uploaded again because its content cannot be compared: %2").arg(instance.address.text(), same.error().message));
+        return same.value_or(false);
     });
-    return found == m_ties.end() ? nullptr : &*found;
+    for (auto one = arguments.begin(); one != arguments.end(); ++one) {
+        // Nested blocks contain computed values, which could differ in each plan.
+        if (!one.value().isArray() || !entry.restored.contains(one.key()))
+            entry.seed.attributes.insert(one.key(), one.value());
+        entry.restored.insert(one.key());
+    }
 }
 
-bool Convergence::settle()
+// Checks the planned values that the configuration alone did not show.
+void Convergence::validate(const PlannedInstance &instance, const PlanView &view)
 {
-    if (m_policy.undeclaredTagged == Policy::Undeclared::Keep)
-        return false;
-    QSet<QString> known;
-    for (const Entry &entry : std::as_const(m_entries))
-        known.insert(entry.seed.id);
-    bool added = false;
-    for (const Tie &tie : std::as_const(m_ties)) {
-        const bool isOurs = std::ranges::all_of(tie.owners, [&known](const QString &owner) { return known.contains(owner); });
-        const Address address{{}, tie.type, QString::fromLatin1(undeclaredName), tie.id};
-        if (!isOurs || known.contains(tie.id) || m_passed.contains(trace(address, tie.id)))
-            continue;
-        add({{address, tie.id, tie.provider, 0, tie.attributes, {}}, Standing::Owned});
-        added = true;
+    const QString address = instance.address.text();
+    const TypeRow *row = rowOf(instance.address.type);
+    if (!row) {
+        if (!m_hasRecords || !isLogical(instance.address.type))
+            problem(u"stateless.unadmitted-type"_s, tr("%1: stateless mode does not support this type").arg(address));
+        return;
     }
-    return added;
+    const QString region = instance.after["region"_L1].toString();
+    const QString searched = m_cloud.places.value(view.blocks.value(instance.address.declaration()).provider).region;
+    if (!region.isEmpty() && region != searched)
+        problem(u"stateless.resource-region"_s, tr("%1 is in %2, but its provider is for %3. Use a provider alias for %2.").arg(address, region, searched));
+    const QStringList names = unverifiableArguments(*row, instance, m_blocks.value(instance.address.declaration()).written);
+    if (!m_hasRecords && !names.isEmpty())
+        problem(u"stateless.needs-records"_s, tr("%1: this value of `%2` cannot be verified in AWS; pass --records").arg(address, names.first()));
+}
+
+void Convergence::sweep(const TypeRow &row, const Entry &parent, const PlannedInstance &instance, const QSet<QString> &managed)
+{
+    const QSet<QString> written = m_blocks.value(instance.address.declaration()).written;
+    const QJsonObject arguments{{row.parentArgument, instance.before[row.parentAttribute]}};
+    for (const Listing &listing : row.listings) {
+        if (instance.destroys() ? !listing.blocksParent : written.contains(listing.inlineArgument))
+            continue;
+        const auto children = listChildren(lister(parent.seed.provider), row, listing, arguments, instance.before);
+        if (!children)
+            m_inventory.gaps.insert(row.type, children.error().message);
+        for (const ChildResource &child : children.value_or(QList<ChildResource>())) {
+            const QString key = childKeys(row, child.attributes).value(0, child.id);
+            const bool isShared = !row.peerArgument.isEmpty() && !managed.contains(child.attributes[row.peerArgument].toString());
+            const Address address{{}, row.type, QString::fromLatin1(undeclaredName), row.needsLookup ? child.id : key};
+            if (isShared || managed.contains(typed(row.type, key)) || (!listing.id.isEmpty() && managed.contains(child.id))
+                || m_entries.contains(address.text()) || m_policy.isForeign(address.text()))
+                continue;
+            const Seed seed{address, child.id, parent.seed.provider, row.schemaVersion, child.attributes, {}};
+            if (m_policy.undeclaredTagged == Policy::Undeclared::Keep)
+                keep(seed);
+            else
+                add({seed, Standing::Owned, false, true});
+        }
+    }
+}
+
+void Convergence::noteLimits(const PlanView &view, const QSet<QString> &managed)
+{
+    QStringList unnoticed;
+    for (const PlannedInstance &instance : view.instances) {
+        const TypeRow *row = rowOf(instance.address.type);
+        if (!row || instance.stands() || !instance.isDeclared())
+            continue;
+        if (!row->isTested && row->finding != Finding::Record)
+            note(tr("Discovery of %1 is untested. After applying, check that the next plan is empty.").arg(row->type));
+        const QString parent = instance.after[row->parentArgument].toString();
+        if (!m_hasRecords && !row->isTaggable() && (row->parentType.isEmpty() || (!parent.isEmpty() && !managed.contains(parent))))
+            unnoticed.append(instance.address.text());
+    }
+    if (!unnoticed.isEmpty())
+        note(tr("Without --records, these stay in AWS unnoticed if you remove their blocks later: %1").arg(unnoticed.join(u", "_s)));
+    if (!isComplete())
+        note(tr("Could not check for removed resources of these types: %1. First error: %2").arg(m_inventory.gaps.keys().join(u", "_s), m_inventory.gaps.first()));
+}
+
+bool Convergence::settle(const PlanView &view)
+{
+    QSet<QString> managed; // IDs and names of resources, and typed keys of children
+    for (const PlannedInstance &instance : view.instances) {
+        if (instance.isDeclared())
+            validate(instance, view);
+        const TypeRow *row = rowOf(instance.address.type);
+        if (!row)
+            continue;
+        managed.insert(instance.before["id"_L1].toString());
+        if (row->isTaggable())
+            managed.insert(expand(u"{name|bucket|function_name}"_s, instance.after).value_or(QString()));
+        for (const QString &key : childKeys(*row, instance.before))
+            managed.insert(typed(row->type, key));
+    }
+    const QMap<QString, Entry> parents = m_entries;
+    for (const Entry &parent : parents) {
+        const PlannedInstance *instance = view.find(parent.seed.address.text());
+        for (const TypeRow &row : catalog().types) {
+            if (instance && row.parentType == parent.seed.address.type)
+                sweep(row, parent, *instance, managed);
+        }
+    }
+    if (m_entries.size() == parents.size()) {
+        noteLimits(view, managed);
+        return false;
+    }
+    orderDestroys(view);
+    return true;
+}
+
+// The ID that a taggable resource without our tags would have, if anything identifies it.
+QString Convergence::existingId(const TypeRow &row, const PlannedInstance &instance, const QString &provider) const
+{
+    if (m_policy.adoptIds.contains(instance.address.text()))
+        return m_policy.adoptIds.value(instance.address.text());
+    const CloudPlace place = m_cloud.places.value(provider);
+    for (const LiveObject &other : m_inventory.others) {
+        if (other.type == row.type && m_cloud.places.value(other.provider).context() == place.context()
+            && merged(instance.after, other.attributes) == instance.after)
+            return other.id;
+    }
+    return idOf(row, instance.after, place).value_or(QString());
+}
+
+// Finds an untagged resource whose ID only AWS knows.
+void Convergence::lookUp(const TypeRow &row, const PlannedInstance &instance, Seed seed)
+{
+    for (const Listing &listing : row.listings) {
+        const auto children = listChildren(lister(seed.provider), row, listing, instance.after);
+        if (!children)
+            return problem(u"stateless.discovery"_s, tr("Cannot tell whether %1 exists: %2").arg(instance.address.text(), children.error().message));
+        for (const ChildResource &child : *children) {
+            if (childKeys(row, child.attributes) != childKeys(row, instance.after))
+                continue;
+            seed.id = child.id;
+            seed.attributes = merged(seed.attributes, child.attributes);
+            return add({seed, Standing::Owned});
+        }
+    }
 }
 
 // An instance that the plan would make, though it may stand.
 void Convergence::seek(const PlannedInstance &instance, const PlanView &view)
 {
     const TypeRow *row = rowOf(instance.address.type);
-    if (!row) {
-        problem(u"stateless.unadmitted-type"_s, tr("%1: objects of this type cannot be known again without a state").arg(instance.address.text()));
-        return;
-    }
-    if (row->finding == Finding::Marker)
+    if (!row || row->finding == Finding::Record)
         return;
     const DeclaredBlock block = view.blocks.value(instance.address.declaration());
-    if (const Tie *tie = tieOf(instance)) {
-        if (!m_passed.contains(trace(instance.address, tie->id)))
-            add({{instance.address, tie->id, block.provider, block.schemaVersion, tie->attributes, {}}, Standing::Owned});
+    Seed seed{instance.address, {}, block.provider, block.schemaVersion, seedsOf(*row, instance.after), {}};
+    if (row->isTaggable()) {
+        seed.id = existingId(*row, instance, block.provider);
+        if (!seed.id.isEmpty())
+            add({seed, Standing::Named});
+        else if (m_inventory.gaps.contains(row->type))
+            problem(u"stateless.discovery"_s, tr("Cannot tell whether %1 exists: %2").arg(instance.address.text(), m_inventory.gaps.value(row->type)));
         return;
     }
-    const std::optional<QString> id = idOf(*row, instance.after, m_places.value(block.provider));
-    if (!id || m_passed.contains(trace(instance.address, *id)))
+    // With part of its identity missing, the provider could match another resource.
+    const CloudPlace place = m_cloud.places.value(block.provider);
+    seed.id = idOf(*row, instance.after, place).value_or(QString());
+    if (seed.id.isEmpty() || childKeys(*row, merged(instance.after, place.context())).isEmpty())
         return;
-    if (row->lookup != Lookup::None) {
-        m_questions.append({instance.address, row->lookup, block.provider, instance.after});
-        m_passed.insert(trace(instance.address, *id)); // asked once
-        return;
-    }
-    QJsonObject attributes = seedsOf(*row, instance.after);
-    if (const QJsonValue content = instance.after.value("content"_L1); content.isString())
-        attributes.insert(u"content"_s, content);
-    add({{instance.address, *id, block.provider, block.schemaVersion, attributes, {}},
-         row->finding == Finding::Name ? Standing::Named : Standing::Owned});
-}
-
-bool Convergence::answer(const Question &question, const QString &id)
-{
-    const TypeRow *row = rowOf(question.address.type);
-    if (!row || id.isEmpty())
-        return false;
-    add({{question.address, id, question.provider, row->schemaVersion, seedsOf(*row, question.arguments), {}}, Standing::Owned});
-    return true;
+    if (row->needsLookup)
+        lookUp(*row, instance, seed);
+    else
+        add({seed, Standing::Owned});
 }
 
 void Convergence::mark(const PlanView &view)
@@ -286,20 +389,27 @@ void Convergence::mark(const PlanView &view)
 // The tool destroys in the order of what it was told leans on what; of what the source no longer declares, nothing else says it.
 void Convergence::orderDestroys(const PlanView &view)
 {
-    QList<Entry *> going;
+    QList<std::pair<Entry *, bool>> going; // with: is it still declared?
     for (Entry &entry : m_entries) {
         const PlannedInstance *instance = view.find(entry.seed.address.text());
-        if (instance && instance->destroys())
-            going.append(&entry);
+        entry.seed.dependencies.clear();
+        if (entry.isLeftover || (instance && instance->destroys()))
+            going.append({&entry, instance && instance->isDeclared()});
     }
-    for (Entry *one : std::as_const(going)) {
+    for (const auto &[one, isDeclared] : std::as_const(going)) {
+        if (!one->seed.record.isEmpty())
+            continue; // the record has the real dependencies
         QStringList &blocks = one->seed.dependencies;
-        blocks.clear();
-        for (const Entry *other : std::as_const(going)) {
-            const QString block = other->seed.address.declaration();
-            if (layerOf(other->seed.address) < layerOf(one->seed.address) && !blocks.contains(block))
-                blocks.append(block);
+        for (const auto &[other, isOtherDeclared] : std::as_const(going)) {
+            if (!(isDeclared && isOtherDeclared) && layerOf(other->seed.address) < layerOf(one->seed.address))
+                blocks.append(other->seed.address.declaration());
         }
+        // An edited rule or route can conflict with the old one, so the old one is destroyed first.
+        for (const PlannedInstance &instance : view.instances) {
+            if (one->isLeftover && instance.address.type == one->seed.address.type && instance.isDeclared() && !instance.stands())
+                blocks.append(instance.address.declaration());
+        }
+        blocks.removeDuplicates();
     }
 }
 
@@ -307,18 +417,20 @@ void Convergence::findTwins()
 {
     QHash<QString, QString> holders;
     for (const Entry &entry : std::as_const(m_entries)) {
+        if (!entry.seed.record.isEmpty())
+            continue;
         const QString identity = entry.seed.address.type + u' ' + entry.seed.provider + u' ' + entry.seed.id + u' '
             + QString::fromUtf8(QJsonDocument(entry.seed.attributes).toJson(QJsonDocument::Compact));
         const QString address = entry.seed.address.text();
         if (const QString other = holders.value(identity); !other.isEmpty())
-            problem(u"stateless.same-identity"_s, tr("%1 and %2 are both %3; one object can only be one of them").arg(other, address, entry.seed.id));
+            problem(u"stateless.same-identity"_s, tr("%1 and %2 both describe %3. Remove one of them.").arg(other, address, entry.seed.id));
         holders.insert(identity, address);
     }
 }
 
 bool Convergence::learn(const PlanView &view)
 {
-    const QList<Seed> seedsBefore = seeds();
+    const QMap<QString, Entry> entriesBefore = m_entries;
     const QMap<QString, Tags> markersBefore = m_markers;
     bool leftOut = false;
     for (auto one = m_entries.begin(); one != m_entries.end();) {
@@ -346,8 +458,9 @@ bool Convergence::learn(const PlanView &view)
     mark(view);
     orderDestroys(view);
     findTwins();
-    const auto isNew = [&seedsBefore](const Seed &seed) { return !seedsBefore.contains(seed); };
-    return leftOut || m_markers != markersBefore || std::ranges::any_of(seeds(), isNew);
+    // A resource that turned out not to exist does not change the plan.
+    const auto isNew = [&entriesBefore](const Entry &entry) { return entriesBefore.value(entry.seed.address.text()).seed != entry.seed; };
+    return leftOut || m_markers != markersBefore || std::ranges::any_of(std::as_const(m_entries), isNew);
 }
 
 } // namespace csis::stateless

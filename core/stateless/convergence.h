@@ -2,34 +2,27 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/stateless/binding.h"
-#include "core/stateless/identity.h"
+#include "core/stateless/inventory.h"
+#include "core/stateless/lint.h"
 #include "core/stateless/planview.h"
 #include "core/stateless/policy.h"
-#include "core/stateless/projection.h"
+#include "core/stateless/records.h"
 
 #include <QSet>
 
+#include <map>
+
 namespace csis::stateless {
 
-/// An object without tags for whose id a service must be asked.
-struct Question {
-    Address address;
-    Lookup lookup = Lookup::None;
-    QString provider;
-    QJsonObject arguments; ///< what the plan knows of it
+/// How Convergence reads from AWS. `provider` is the alias of a provider configuration.
+struct CloudAccess {
+    QMap<QString, CloudPlace> places;
+    std::function<Transport(const QString &provider)> transport = {};
+    /// Compares an S3 object with its configured content.
+    std::function<Result<bool>(const QString &provider, const PlannedInstance &object)> hasSameBody = {};
 };
 
-/// An object without tags that ties others together and would keep them from going: a volume's attachment, a mount target.
-struct Tie {
-    QString type;
-    QString id;
-    QJsonObject attributes; ///< what the provider needs to find it
-    QStringList owners;     ///< ids of what it ties
-    QString provider;
-};
-
-/// The name of the blocks under which ties appear that no source declares.
+/// The block name under which a plan shows untagged resources that the configuration does not declare.
 inline constexpr char undeclaredName[] = "undeclared";
 
 /// Finds out, plan by plan, which objects of the cloud are the instances of a root. Each plan tells more: the instances, then
@@ -37,10 +30,10 @@ inline constexpr char undeclaredName[] = "undeclared";
 class Convergence
 {
 public:
-    Convergence(BindingScope scope, Policy policy, QMap<QString, CloudPlace> places);
+    Convergence(BindingScope scope, Policy policy, CloudAccess cloud, QHash<QString, BlockFacts> blocks = {});
 
-    /// The objects that carry the estate's tags. Asked before the first plan, and once.
-    void setObjects(QList<LiveObject> objects, QList<Tie> ties = {});
+    /// Call once, before the first plan. `records` has a value if there is a record store.
+    void start(Inventory inventory, const std::optional<Records> &records = {});
 
     /// What the next plan is to be made from.
     QList<Seed> seeds() const;
@@ -48,15 +41,15 @@ public:
 
     /// Takes what the last plan said. True: another one is needed.
     bool learn(const PlanView &view);
-    /// What the services must be asked now; an answer may ask for another plan too.
-    QList<Question> takeQuestions() { return std::exchange(m_questions, {}); }
-    /// The id that a service gave; an empty one: there is no such object. True: another plan is needed.
-    bool answer(const Question &question, const QString &id);
 
-    /// Once nothing new comes: ties between objects of this estate that the source does not declare go with the next plan. True:
-    /// there are some.
-    bool settle();
+    /// Once nothing new comes: adds the undeclared rules, routes, policies and attachments of the estate's resources, so that the
+    /// next plan destroys them. True: there are some.
+    bool settle(const PlanView &view);
 
+    /// Undeclared resources that stay because of the policy.
+    const QStringList &kept() const { return m_kept; }
+    /// False if a request failed that could have shown an undeclared resource.
+    bool isComplete() const { return m_inventory.gaps.isEmpty(); }
     /// Why nothing may be applied, or even planned further.
     const QList<Error> &problems() const { return m_problems; }
     /// What people should know beside the plan.
@@ -65,6 +58,7 @@ public:
 private:
     enum class Standing {
         Marked, ///< a service told of it with our tags: it cannot be gone
+        Listed, ///< the same, by a service that lists deleted resources for a while
         Named,  ///< the configuration names it: it may not be there, and may be somebody else's
         Owned,  ///< it belongs to another: it may not be there
     };
@@ -72,6 +66,8 @@ private:
         Seed seed;
         Standing standing = Standing::Marked;
         bool isClaimed = false; ///< it may have no tags yet
+        bool isLeftover = false; ///< added by settle()
+        QSet<QString> restored = {}; ///< arguments already copied from the configuration
     };
 
     void bind();
@@ -79,9 +75,15 @@ private:
     bool isOurs(const Entry &entry, const PlannedInstance &instance);
     bool isMarkedAs(const Marker &marker, const PlannedInstance &instance) const;
     void rename(LiveObject &object) const;
-    static void checkContent(Entry &entry, const PlannedInstance &instance);
-    static void complete(Entry &entry, const PlannedInstance &instance);
-    const Tie *tieOf(const PlannedInstance &instance) const;
+    void complete(Entry &entry, const PlannedInstance &instance);
+    void validate(const PlannedInstance &instance, const PlanView &view);
+    void lookUp(const TypeRow &row, const PlannedInstance &instance, Seed seed);
+    QString existingId(const TypeRow &row, const PlannedInstance &instance, const QString &provider) const;
+    void sweep(const TypeRow &row, const Entry &parent, const PlannedInstance &instance, const QSet<QString> &managed);
+    void keep(const Seed &seed);
+    void noteLimits(const PlanView &view, const QSet<QString> &managed);
+    Lister &lister(const QString &provider);
+    void note(const QString &text);
     void seek(const PlannedInstance &instance, const PlanView &view);
     void add(const Entry &entry);
     void mark(const PlanView &view);
@@ -91,14 +93,17 @@ private:
 
     BindingScope m_scope;
     Policy m_policy;
-    QMap<QString, CloudPlace> m_places; ///< by the alias of the provider
-    QList<LiveObject> m_objects;
-    QList<Tie> m_ties;
+    CloudAccess m_cloud;
+    QHash<QString, BlockFacts> m_blocks;
+    std::map<QString, Lister> m_listers;
+    Inventory m_inventory;
+    bool m_hasRecords = false;
+    QHash<QString, QJsonObject> m_recordsById; ///< by type and id
     Binding m_binding;
     QMap<QString, Entry> m_entries; ///< by address
     QSet<QString> m_passed; ///< objects that are left out: they are gone, or the policy keeps them
     QMap<QString, Tags> m_markers;
-    QList<Question> m_questions;
+    QStringList m_kept;
     QList<Error> m_problems;
     QStringList m_notes;
 };

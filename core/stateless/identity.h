@@ -1,11 +1,11 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
+// The type catalog. docs/dev/stateless.md describes each field.
 #pragma once
 
 #include <QJsonObject>
-#include <QLatin1StringView>
-#include <QList>
-#include <QString>
+#include <QMap>
+#include <QStringList>
 
 #include <optional>
 
@@ -14,42 +14,80 @@ namespace csis::stateless {
 /// What tells which object of the cloud an instance is.
 enum class Finding : quint8 {
     Marker,  ///< the tags of the object: its id is the service's own
-    Name,    ///< a name that the configuration gives, and the tags say whose it is
+    Name,    ///< its tags, or a name that the configuration gives
     Parents, ///< what it belongs to: it has no tags of its own and is its owner's
+    Record,  ///< only the record store
 };
 
-/// What a service must be asked before an object that has no tags of its own can be named.
-enum class Lookup : quint8 { None, MountTarget, RouteTableAssociation };
+/// One way to enumerate resources: an AWS operation, or an attribute of their parent.
+struct Listing {
+    QJsonObject request;
+    QList<QJsonObject> details; ///< requests made for each item
+    QString parentAttribute;    ///< used instead of a request
+    QString within;             ///< the request is repeated for each resource of this type
+    QString document;           ///< a response member that holds the items as a JSON string
+    QString items;
+    QString id;
+    QString tags;
+    QJsonObject attributes;
+    QJsonObject where;
+    QJsonObject implicit;   ///< conditions for items that another resource created
+    QJsonObject unique;     ///< arguments that no two resources share
+    QString inlineArgument; ///< the parent's argument that manages the same items
+    bool blocksParent = false;
+};
 
-/// How the objects of one type are known again with no memory of them.
+/// How the resources of one type are discovered.
 struct TypeRow {
-    QLatin1StringView type;
+    QString type;
+    QString family; ///< shared by types that manage the same kind of resource
     Finding finding = Finding::Marker;
-    int layer = 0; ///< what is of a higher layer leans on what is of lower ones, and goes before it
-    /// The provider's id, made of arguments: "{role}/{policy_arn}"; of several with '|' the first that is set; {@region} and
-    /// {@account} are those of the run. Empty for Marker.
-    QLatin1StringView id;
-    /// Arguments without which the provider would not find the object.
-    QLatin1StringView seeds;
-    /// Arguments that only steer the provider: nothing in the cloud holds them, so the configuration is their one source.
-    QLatin1StringView settings;
-    Lookup lookup = Lookup::None;
-    /// The version of the provider's schema in which the seeds are written: the oldest that still counts, newer ones are
-    /// reached from it by the provider itself.
+    int layer = 0; ///< higher layers are destroyed first
     int schemaVersion = 0;
+    QString id;  ///< template over the arguments
+    QString key; ///< template that is equal for two descriptions of one resource
+    QStringList seeds;
+    QStringList settings;
+    QStringList switches; ///< the boolean settings
+    QJsonObject evidence;
+    QJsonObject needsRecords;
+    QString generatedName;
+    QString parentType;
+    QString parentArgument;
+    QString parentAttribute;
+    QString peerArgument;
+    QList<Listing> listings;
+    bool needsLookup = false;
+    bool hasTagBlocks = false;
+    bool copiesTags = false;
+    bool isTested = false;
 
-    bool isTaggable() const { return finding != Finding::Parents; }
+    bool isTaggable() const { return finding == Finding::Marker || finding == Finding::Name; }
 };
 
-/// The row of a type; nothing when objects of that type could not be known again.
+struct Catalog {
+    QString providerVersion;
+    QJsonObject services;
+    Listing tagIndex;
+    QMap<QString, TypeRow> types;
+};
+const Catalog &catalog();
+/// Replaces the built-in catalog. Call it before any other use. Returns false if `json` is not a catalog.
+bool useCatalog(const QByteArray &json);
+
+/// Returns null for a type that is not in the catalog.
 const TypeRow *rowOf(const QString &type);
-/// All of them, sorted by type.
-QList<const TypeRow *> allRows();
+/// True for types that exist only in state, such as random_id.
+bool isLogical(const QString &type);
 
 /// Where a run works.
 struct CloudPlace {
     QString region;
     QString account;
+    QString partition = QStringLiteral("aws");
+
+    /// The values of {@region}, {@account} and {@partition}.
+    QJsonObject context() const;
 };
 
 /// The provider's id of an instance; nothing while an argument is not known yet.
@@ -57,8 +95,5 @@ std::optional<QString> idOf(const TypeRow &row, const QJsonObject &arguments, co
 
 /// What the provider must be told beside the id to find an object, and what only steers it.
 QJsonObject seedsOf(const TypeRow &row, const QJsonObject &arguments);
-
-/// The names of the arguments that the id of a type is made of.
-QStringList namingArguments(const TypeRow &row);
 
 } // namespace csis::stateless

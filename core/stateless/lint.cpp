@@ -1,13 +1,14 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
-// What a root must not hold when nothing remembers its objects.
-#include "core/stateless/source.h"
+#include "core/stateless/lint.h"
 
 #include "core/stateless/blocks.h"
 #include "core/stateless/identity.h"
-#include "core/stateless/markers.h"
 #include "core/stateless/say.h"
+#include "core/stateless/source.h"
 #include "core/stateless/stamping.h"
+#include "core/stateless/templates.h"
+#include "core/stateless/values.h"
 
 #include <algorithm>
 
@@ -19,66 +20,137 @@ namespace {
 using hcl::NodeId;
 using hcl::NodeKind;
 
-// Types of the tool's small providers: no service holds what they made.
-bool isLogical(const QString &type)
-{
-    static const QStringList beginnings{u"null_"_s, u"random_"_s, u"time_"_s, u"tls_"_s, u"local_"_s, u"terraform_data"_s, u"archive_"_s};
-    return std::ranges::any_of(beginnings, [&type](const QString &one) { return type.startsWith(one); });
-}
+constexpr int maxModuleCalls = 2000;
+constexpr int maxModuleDepth = 32;
+
+/// Shared by all modules of one inspection.
+struct LintRun {
+    LintOptions options;
+    ModuleLoader load;
+    QList<ProviderPlace> places;
+    Inspection result;
+    int moduleCalls = 0;
+};
 
 class Lint
 {
 public:
-    explicit Lint(bool isRoot) : m_isRoot(isRoot) {}
+    Lint(LintRun &run, QStringList calls, Presence presence) : m_run(run), m_calls(std::move(calls)), m_modulePresence(presence)
+    {
+        for (const QString &call : std::as_const(m_calls))
+            m_prefix += u"module."_s + call + u'.';
+    }
 
+    void read(const QList<hcl::Syntax> &files, const hcl::Constant &variables)
+    {
+        m_scope = moduleScope(files, variables);
+        for (const QString &set : alikeSets(files))
+            m_run.result.sets.insert(m_prefix + set);
+        for (const hcl::Syntax &file : files)
+            read(file);
+    }
+
+private:
     void read(const hcl::Syntax &file)
     {
         m_file = &file;
         const QString name = file.file().section(u'/', -1);
-        if (name.endsWith(".tf.json"_L1)) {
-            report(u"json-syntax"_s, file.root(), tr("tags cannot be added to a file in JSON syntax; write it in the native one"));
+        if (name.endsWith(".json"_L1)) {
+            report(u"json-syntax"_s, file.root(), tr("Ownership tags cannot be added to a file in JSON syntax; convert it to native syntax"));
             return;
         }
         for (const Diagnostic &one : file.diagnostics()) {
             if (one.severity == Severity::Error)
-                found.append(one);
+                addOnce(m_run.result.findings, one);
         }
         const bool isOverride = name == "override.tf"_L1 || name.endsWith("_override.tf"_L1);
         for (const Block &block : blocksIn(file, file.root())) {
             if (isOverride && (block.type == "resource" || block.type == "module"))
-                report(u"override-file"_s, block.node, tr("an override file changes this block, and its tags with it; write the change into the block itself"));
+                report(u"override-file"_s, block.node, tr("An override file could replace the ownership tags; move the change into the original block"));
             else
                 read(block);
         }
     }
 
-    QList<Diagnostic> found;
+    static void addOnce(QList<Diagnostic> &list, const Diagnostic &diagnostic)
+    {
+        if (!list.contains(diagnostic))
+            list.append(diagnostic);
+    }
 
-private:
+    Diagnostic diagnostic(const QString &rule, NodeId node, const QString &message, Severity severity) const
+    {
+        return {u"stateless."_s + rule, severity, message, {m_file->file(), m_file->range(node)}, {}, {}};
+    }
+
     void report(const QString &rule, NodeId node, const QString &message, Severity severity = Severity::Error)
     {
-        found.append({u"stateless."_s + rule, severity, message, {m_file->file(), m_file->range(node)}, {}, {}});
+        addOnce(m_run.result.findings, diagnostic(rule, node, message, severity));
     }
+
+    void defer(const QString &rule, NodeId node, const QString &message)
+    {
+        addOnce(m_run.result.undecided, diagnostic(rule, node, message, Severity::Warning));
+    }
+
+    // An error only if the current resource block has instances.
+    void reject(const QString &rule, NodeId node, const QString &message)
+    {
+        m_facts.ifPlanned.append(diagnostic(rule, node, message, Severity::Error));
+        if (m_presence == Presence::Some)
+            report(rule, node, message);
+        else if (m_presence == Presence::Unknown)
+            defer(rule, node, tr("If this block has instances: %1").arg(message));
+    }
+
+    hcl::Constant valueOf(NodeId expression) const
+    {
+        return expression ? hcl::evaluate(*m_file, expression, m_scope).value : hcl::Constant::null();
+    }
+
+    bool isNull(NodeId expression) const { return valueOf(expression).kind() == hcl::Constant::Kind::Null; }
 
     void read(const Block &block)
     {
         if (block.type == "resource" && block.labels.size() == 2)
             readResource(block);
+        else if (block.type == "module" && block.labels.size() == 1)
+            readCall(block);
         else if (block.type == "provider")
             readProvider(block);
         else if (block.type == "variable" && block.labels == QStringList{QString::fromLatin1(pathVariable)})
-            report(u"reserved-name"_s, block.node, tr("the variable %1 is needed for markers; give yours another name").arg(QString::fromLatin1(pathVariable)));
+            report(u"reserved-name"_s, block.node, tr("The variable name %1 is reserved; rename the variable").arg(QString::fromLatin1(pathVariable)));
         else if (block.type == "removed")
-            report(u"removed-block"_s, block.node, tr("only a state can forget an object; take the tags tofu-estate and tofu-address off it, and this block out"));
-        else if (block.type == "terraform" && m_isRoot)
+            report(u"removed-block"_s, block.node, tr("A removed block needs a state; delete it and remove the resource's tofu-estate and tofu-address tags"));
+        else if (block.type == "terraform" && m_calls.isEmpty())
             readSettings(block);
+    }
+
+    void readCall(const Block &block)
+    {
+        if (++m_run.moduleCalls > maxModuleCalls || m_calls.size() >= maxModuleDepth)
+            return report(u"module-limit"_s, block.node, tr("There are more than %1 module calls or %2 levels; check for a module that calls itself").arg(maxModuleCalls).arg(maxModuleDepth));
+        NamedValues given;
+        for (const NodeId item : m_file->children(block.body)) {
+            if (m_file->node(item).kind == NodeKind::Attribute)
+                given.insert(m_file->nameOf(item).toByteArray(), valueOf(m_file->child(item, 0)));
+        }
+        const QStringList calls = m_calls + block.labels;
+        const hcl::Constant source = given.value("source");
+        const QString location = source.kind() == hcl::Constant::Kind::Text ? QString::fromUtf8(source.bytes()) : QString();
+        const QList<hcl::Syntax> files = m_run.load ? m_run.load(calls.join(u'.'), m_file->file(), location) : QList<hcl::Syntax>();
+        if (files.isEmpty())
+            return defer(u"module-unread"_s, block.node, tr("%1module.%2 is not installed and was not checked; run `tofu get` first, or `stateless plan`").arg(m_prefix, block.labels.first()));
+        Lint(m_run, calls, std::min(m_modulePresence, presenceOf(*m_file, block.body, m_scope))).read(files, moduleVariables(files, given));
     }
 
     void readSettings(const Block &block)
     {
         for (const Block &one : blocksIn(*m_file, block.body)) {
             if (one.type == "backend" || one.type == "cloud")
-                report(u"state-backend"_s, one.node, tr("this backend is not used: no state is read or written"), Severity::Info);
+                report(u"state-backend"_s, one.node, tr("This backend is ignored: stateless mode does not read or write state"), Severity::Info);
+            else if (one.type == "encryption")
+                report(u"state-encryption"_s, one.node, tr("State and plan encryption is ignored: both stay in memory. Records and exported state are not encrypted."), Severity::Info);
         }
     }
 
@@ -86,43 +158,105 @@ private:
     {
         if (block.labels != QStringList{u"aws"_s})
             return;
-        if (!m_isRoot && (argumentOf(*m_file, block.body, "region") || argumentOf(*m_file, block.body, "profile")))
-            report(u"module-provider"_s, block.node, tr("a module with a provider of its own works where nobody looks for its objects; hand the "
-                                                         "root's provider to it with `providers`"));
+        const ProviderPlace place = providerPlace(*m_file, block.node, m_scope);
+        if (!m_calls.isEmpty() && (!place.isKnown || !place.region.isEmpty() || !place.profile.isEmpty() || !place.roles.isEmpty()))
+            report(u"module-provider"_s, block.node, tr("Discovery does not use a provider configured in a child module; pass one from the root module with `providers`"));
+        else if (!place.isKnown)
+            defer(u"provider-place"_s, block.node, tr("The provider's region, profile or role is not known yet; it may depend on variables, locals and functions, but not on resources or data sources"));
         for (const Block &one : blocksIn(*m_file, block.body)) {
-            if (one.type == "assume_role" || one.type == "assume_role_with_web_identity")
-                report(u"assume-role"_s, one.node, tr("the role would have to be opened twice; write it into a profile of the AWS configuration and name that"));
+            if (one.type == "assume_role_with_web_identity" || one.labels.contains("assume_role_with_web_identity"_L1))
+                report(u"assume-role"_s, one.node, tr("Discovery cannot use assume_role_with_web_identity; configure the role in an AWS profile or the environment"));
             else if (one.type == "ignore_tags" && m_file->textOf(one.node).contains("tofu-"))
-                report(u"ignore-tags"_s, one.node, tr("the provider would not see the markers; leave the tofu- keys out of ignore_tags"));
+                report(u"ignore-tags"_s, one.node, tr("This hides the ownership tags from the provider; remove the tofu- keys from ignore_tags"));
         }
         for (const char *name : {"access_key", "secret_key", "token", "shared_config_files", "shared_credentials_files"}) {
-            if (const NodeId argument = argumentOf(*m_file, block.body, name))
-                report(u"provider-keys"_s, argument, tr("keys in a file are not read here; use a profile or the environment"));
+            if (const NodeId argument = argumentOf(*m_file, block.body, name); !isNull(argument))
+                report(u"provider-keys"_s, argument, tr("Discovery does not read credentials from the provider block; use a profile or environment variables"));
         }
+    }
+
+    QSet<QString> writtenIn(const Block &block) const
+    {
+        QSet<QString> names;
+        for (const NodeId item : m_file->children(block.body)) {
+            if (m_file->node(item).kind == NodeKind::Attribute && !isNull(m_file->child(item, 0)))
+                names.insert(QString::fromUtf8(m_file->nameOf(item)));
+        }
+        for (const Block &nested : blocksIn(*m_file, block.body)) {
+            if (nested.type != "dynamic")
+                names.insert(QString::fromUtf8(nested.type));
+            else if (presenceOf(*m_file, nested.body, m_scope) != Presence::None)
+                names.insert(nested.labels.value(0));
+        }
+        return names;
     }
 
     void readResource(const Block &block)
     {
         const QString type = block.labels.first();
         const TypeRow *row = rowOf(type);
-        if (!row && isLogical(type))
-            report(u"logical-resource"_s, block.node, tr("%1 makes nothing that a service holds, so only a state could remember it; keep it in a root with a state").arg(type));
-        else if (!row)
-            report(u"unadmitted-type"_s, block.node, tr("objects of %1 cannot be known again without a state yet; keep it in a root with a state").arg(type));
-        if (const NodeId region = argumentOf(*m_file, block.body, "region"))
-            report(u"resource-region"_s, region, tr("an object in a region of its own is not found again; give the resource a provider of that region"));
+        m_presence = std::min(m_modulePresence, presenceOf(*m_file, block.body, m_scope));
+        m_facts = {writtenIn(block), {}};
+        readType(block, row);
         for (const Block &one : blocksIn(*m_file, block.body)) {
-            if (one.type == "provisioner" || one.type == "connection")
-                report(u"provisioner"_s, one.node, tr("whether a provisioner has run, only a state would know; use user data, or run it by itself"));
+            if ((one.type == "provisioner" || one.type == "connection") && !m_run.options.hasRecords)
+                reject(u"provisioner"_s, one.node, tr("AWS does not know whether a provisioner succeeded; pass --records, or use user data"));
             else if (one.type == "lifecycle" && row && row->isTaggable())
                 readIgnored(one);
         }
-        if (row) {
-            for (const QString &name : namingArguments(*row)) {
-                if (!name.contains(u'|') && !argumentOf(*m_file, block.body, name.toUtf8()))
-                    report(u"name-omitted"_s, block.node, tr("without `%1` the provider invents a name, and nobody finds the object by it again; write one").arg(name));
-            }
+        if (row && m_presence != Presence::None) {
+            m_run.result.types.insert(type);
+            readRegion(block);
+            if (!m_run.options.hasRecords)
+                readUnverifiable(block, *row);
         }
+        m_run.result.blocks.insert(m_prefix + block.labels.join(u'.'), m_facts);
+    }
+
+    void readType(const Block &block, const TypeRow *row)
+    {
+        const QString type = block.labels.first();
+        const LintOptions &options = m_run.options;
+        if (!row && !isLogical(type))
+            reject(u"unadmitted-type"_s, block.node, tr("Stateless mode does not support %1; move it to a root module with a state").arg(type));
+        else if (!options.hasRecords && (!row || row->finding == Finding::Record))
+            reject(row ? u"needs-records"_s : u"logical-resource"_s, block.node, tr("%1 cannot be discovered in AWS; pass --records to keep it in a record store").arg(type));
+        else if (row && options.strict && !row->isTested)
+            reject(u"strict"_s, block.node, tr("Discovery of %1 is untested; omit --strict to use it").arg(type));
+        else if (row && options.strict && !options.hasRecords && !row->isTaggable() && row->parentType.isEmpty())
+            reject(u"strict"_s, block.node, tr("Removing %1 would go unnoticed; pass --records, or omit --strict").arg(type));
+    }
+
+    void readRegion(const Block &block)
+    {
+        const NodeId argument = argumentOf(*m_file, block.body, "region");
+        if (isNull(argument))
+            return;
+        const hcl::Constant value = valueOf(argument);
+        const QString region = value.kind() == hcl::Constant::Kind::Text ? QString::fromUtf8(value.bytes()) : QString();
+        const auto placesIn = [this](const QString &name) { return std::ranges::count(m_run.places, name, &ProviderPlace::region); };
+        const QString message = tr("A resource is only discovered in its provider's region; for another region, use a provider alias");
+        if (!region.isEmpty() && placesIn(region) == 0 && placesIn({}) == 0)
+            reject(u"resource-region"_s, argument, message);
+        else if (region.isEmpty() || placesIn(region) != m_run.places.size())
+            defer(u"resource-region"_s, argument, message);
+    }
+
+    void readUnverifiable(const Block &block, const TypeRow &row)
+    {
+        const QString message = tr("This value of `%1` cannot be verified in AWS; pass --records");
+        for (auto one = row.needsRecords.begin(); one != row.needsRecords.end(); ++one) {
+            const NodeId argument = argumentOf(*m_file, block.body, one.key().toUtf8());
+            const hcl::Constant value = valueOf(argument).asText().value_or(hcl::Constant());
+            const QString text = value.kind() == hcl::Constant::Kind::Text ? QString::fromUtf8(value.bytes()) : QString();
+            if (!valueOf(argument).isEvaluated())
+                defer(u"needs-records"_s, argument, tr("Depending on its value, `%1` needs --records").arg(one.key()));
+            else if (satisfies({{u"{value}"_s, one.value()}}, {{u"value"_s, text}}))
+                reject(u"needs-records"_s, argument ? argument : block.node, message.arg(one.key()));
+        }
+        const QString hash = u"source_code_hash"_s;
+        if (row.evidence.contains(hash) && !m_facts.written.contains(hash) && !m_facts.written.contains(u"image_uri"_s))
+            reject(u"needs-records"_s, block.node, tr("The deployed code cannot be compared; set source_code_hash with filebase64sha256(), or pass --records"));
     }
 
     void readIgnored(const Block &lifecycle)
@@ -130,30 +264,33 @@ private:
         const NodeId list = argumentOf(*m_file, lifecycle.body, "ignore_changes");
         if (!list)
             return;
-        const auto hides = [this](NodeId one) {
+        const auto check = [this](NodeId one) {
             const QByteArrayView text = m_file->textOf(one);
-            return text == "all" || text == "tags" || text == "tags_all" || (text.startsWith("tags") && text.contains("tofu-"));
+            if (text == "all" || text == "tag" || text == "tags" || text == "tags_all" || (text.startsWith("tags") && text.contains("tofu-")))
+                reject(u"ignore-changes"_s, one, tr("This would ignore changes to the ownership tags; list single keys, such as tags[\"Owner\"]"));
         };
-        for (const NodeId one : m_file->children(list)) {
-            if (hides(one))
-                report(u"ignore-changes"_s, one, tr("the markers are tags, and a change of them would be ignored; name the keys that others change, like tags[\"Owner\"]"));
-        }
-        if (hides(list))
-            report(u"ignore-changes"_s, list, tr("the markers are tags, and a change of them would be ignored; name what others change"));
+        for (const NodeId one : m_file->children(list))
+            check(one);
+        check(list);
     }
 
-    bool m_isRoot;
+    LintRun &m_run;
+    QStringList m_calls;
+    Presence m_modulePresence;
+    QString m_prefix;
+    hcl::Scope m_scope;
     const hcl::Syntax *m_file = nullptr;
+    Presence m_presence = Presence::Some; ///< of the current resource block
+    BlockFacts m_facts;
 };
 
 } // namespace
 
-QList<Diagnostic> lintModule(const QList<hcl::Syntax> &files, bool isRoot)
+Inspection inspect(const QList<hcl::Syntax> &root, const hcl::Constant &variables, const LintOptions &options, const ModuleLoader &load)
 {
-    Lint lint(isRoot);
-    for (const hcl::Syntax &file : files)
-        lint.read(file);
-    return lint.found;
+    LintRun run{options, load, providerPlaces(root, variables), {}, 0};
+    Lint(run, {}, Presence::Some).read(root, variables);
+    return run.result;
 }
 
 } // namespace csis::stateless

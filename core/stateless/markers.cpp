@@ -155,14 +155,14 @@ Result<QString> escaped(const Address &address)
         const QList<uint> characters = key.toUcs4();
         if (key.isEmpty() || !std::ranges::all_of(characters, isAdmissible)) {
             return failure(u"stateless.for-each-key"_s,
-                           tr("%1: the key '%2' cannot stand in a marker; use a key that is not empty and has no quotes, backslashes, "
+                           tr("%1: the key '%2' cannot be stored in a tag; use a key that is not empty and has no quotes, backslashes, "
                               "brackets, '$', '%' or control characters").arg(address.text(), key));
         }
     }
     const QString value = written(address, [](const QString &key) { return withoutPoints(withoutForeign(key)); });
     if (value.toUcs4().size() > valueLength * mostParts) {
         return failure(u"stateless.overlong-address"_s,
-                       tr("%1: the address is longer than the %2 characters that markers hold; shorten names or keys")
+                       tr("%1: the address is longer than the %2 characters that fit in the tags; shorten names or keys")
                            .arg(address.text()).arg(valueLength * mostParts));
     }
     return value;
@@ -235,18 +235,18 @@ Marker readMarker(const Tags &tags, const QString &estate)
     for (int part = 1; part <= mostParts; ++part) {
         const QString piece = tags.value(partKey(part));
         if (ended && !piece.isEmpty())
-            return malformed(tr("%1 is there and the part before it is not").arg(partKey(part)));
+            return malformed(tr("the tag before %1 is missing").arg(partKey(part)));
         ended = piece.isEmpty();
         marker.address += piece;
     }
     if (marker.address.isEmpty())
         return marker;
     if (!unescaped(marker.address) && !parseAddress(marker.address))
-        return malformed(tr("%1 says '%2', which is no address").arg(addressKey, marker.address));
+        return malformed(tr("%1 is '%2', which is not an address").arg(addressKey, marker.address));
     if (tags.contains(slotKey)) {
         marker.slot = slotOf(tags.value(slotKey));
         if (!marker.slot)
-            return malformed(tr("%1 says '%2', which is no number of a slot").arg(slotKey, tags.value(slotKey)));
+            return malformed(tr("%1 is '%2', which is not a slot number").arg(slotKey, tags.value(slotKey)));
     }
     return marker;
 }

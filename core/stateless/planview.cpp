@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/stateless/planview.h"
 
+#include "core/stateless/lister.h"
 #include "core/stateless/say.h"
 
 #include <QJsonArray>
@@ -27,7 +28,7 @@ void readBlocks(const QJsonObject &module, const QString &path, QHash<QString, D
         // "aws", "aws.disks"; of a module with a configuration of its own "module.x:aws", which is refused elsewhere.
         const QString key = one["provider_config_key"_L1].toString();
         blocks.insert(path + one["type"_L1].toString() + u'.' + one["name"_L1].toString(),
-                      {key.section(u'.', 1), int(one["schema_version"_L1].toInteger())});
+                      {key.section(u':', -1).section(u'.', 1), int(one["schema_version"_L1].toInteger())});
     }
     const QJsonObject calls = module["module_calls"_L1].toObject();
     for (auto call = calls.begin(); call != calls.end(); ++call)
@@ -35,6 +36,15 @@ void readBlocks(const QJsonObject &module, const QString &path, QHash<QString, D
 }
 
 } // namespace
+
+Tags tagsIn(const QJsonObject &attributes)
+{
+    Tags tags;
+    // What the resource itself says goes before the provider's defaults.
+    for (const QString &name : {u"tags_all"_s, u"tags"_s, u"tag"_s})
+        tags.insert(tagsAt(attributes, name));
+    return tags;
+}
 
 void PlanView::add(PlannedInstance instance)
 {

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "core/base/result.h"
-#include "core/stateless/address.h"
+#include "core/stateless/markers.h"
 
 #include <QHash>
 #include <QJsonObject>
@@ -23,10 +23,13 @@ struct PlannedInstance {
     QJsonObject entry;  ///< the whole, as the plan has it
 
     bool stands() const { return !before.isEmpty(); }
-    bool isDeclared() const { return !after.isEmpty(); }
+    bool isDeclared() const { return !after.isEmpty() || actions.contains(QStringLiteral("create")); }
     bool destroys() const { return actions.contains(QStringLiteral("delete")); }
     bool isNoOp() const { return actions == QStringList{QStringLiteral("no-op")}; }
 };
+
+/// The tags among the attributes of a resource.
+Tags tagsIn(const QJsonObject &attributes);
 
 /// What the source declares for all instances of a block.
 struct DeclaredBlock {

@@ -13,7 +13,12 @@ namespace csis::stateless {
 
 bool Policy::adopts(const QString &address) const
 {
-    return std::ranges::any_of(adopt, [&address](const QString &entry) { return gate::sanctions(entry, address); });
+    return adoptIds.contains(address) || std::ranges::any_of(adopt, [&address](const QString &entry) { return gate::sanctions(entry, address); });
+}
+
+bool Policy::isForeign(const QString &address) const
+{
+    return std::ranges::any_of(foreign, [&address](const QString &entry) { return gate::sanctions(entry, address); });
 }
 
 Address Policy::moved(const Address &address) const
@@ -32,7 +37,7 @@ Result<Policy::Undeclared> undeclaredPolicy(const QString &word)
         return Policy::Undeclared::Delete;
     if (word == "keep"_L1)
         return Policy::Undeclared::Keep;
-    return failure(u"stateless.policy"_s, tr("'%1' is no way to treat what is marked and no longer declared; say delete or keep").arg(word));
+    return failure(u"stateless.policy"_s, tr("Unknown policy '%1' for undeclared resources. Use delete or keep.").arg(word));
 }
 
 } // namespace csis::stateless

@@ -6,6 +6,7 @@
 #include "core/stateless/address.h"
 
 #include <QList>
+#include <QMap>
 #include <QStringList>
 
 namespace csis::stateless {
@@ -21,9 +22,14 @@ struct Policy {
     QStringList adopt;
     /// Renames of the source that no moved block tells: the old and the new address, each with all below it.
     QList<std::pair<QString, QString>> moves;
+    /// Resources to adopt by ID, because the configuration does not identify them: the ID by address.
+    QMap<QString, QString> adoptIds;
+    /// Addresses of undeclared rules, routes and policies that someone else manages, and IDs whose tags are not read.
+    QStringList foreign;
     // Declared and tagged: managed. Neither: never touched.
 
     bool adopts(const QString &address) const;
+    bool isForeign(const QString &address) const;
     /// Where an address is now.
     Address moved(const Address &address) const;
 };

@@ -18,6 +18,7 @@ QJsonObject instanceOf(const Seed &seed)
     QJsonObject attributes = seed.attributes;
     attributes.insert(u"id"_s, seed.id);
     QJsonObject instance{{u"schema_version"_s, seed.schemaVersion}, {u"attributes"_s, attributes}};
+    instance = seed.record["instance"_L1].toObject(instance);
     if (const auto *number = std::get_if<qint64>(&seed.address.key))
         instance.insert(u"index_key"_s, *number);
     else if (const auto *text = std::get_if<QString>(&seed.address.key))
@@ -51,6 +52,8 @@ QByteArray writeProjection(const QList<Seed> &seeds, const QString &providerSour
         if (resource.isEmpty()) {
             const QString provider = u"provider[\"%1\"]"_s.arg(providerSource) + (seed.provider.isEmpty() ? QString() : u'.' + seed.provider);
             resource = {{u"mode"_s, u"managed"_s}, {u"type"_s, seed.address.type}, {u"name"_s, seed.address.name}, {u"provider"_s, provider}};
+            if (!seed.address.type.startsWith("aws_"_L1))
+                resource.insert(u"provider"_s, seed.record["provider"_L1]);
             if (!seed.address.module.isEmpty())
                 resource.insert(u"module"_s, seed.address.module);
         }
@@ -68,7 +71,7 @@ Result<QByteArray> outputsOf(const QByteArray &state)
 {
     const QJsonObject document = QJsonDocument::fromJson(state).object();
     if (!document["outputs"_L1].isObject())
-        return failure(u"stateless.state"_s, tr("the outputs cannot be read"));
+        return failure(u"stateless.state"_s, tr("Cannot read the outputs"));
     QJsonObject outputs = document["outputs"_L1].toObject();
     for (const QString &name : outputs.keys()) {
         if (outputs[name]["sensitive"_L1].toBool())

@@ -20,6 +20,7 @@ struct Seed {
     int schemaVersion = 0;
     QJsonObject attributes; ///< beside the id
     QStringList dependencies; ///< blocks that must outlive it
+    QJsonObject record = {};  ///< from the record store; used instead of the id, attributes and schema version
 
     friend bool operator==(const Seed &, const Seed &) = default;
 };

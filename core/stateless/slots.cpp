@@ -23,7 +23,7 @@ Result<SlotMatch> SlotMatch::match(const QList<SetMember> &given)
             continue;
         if (!one.index) {
             return failure(u"stateless.mixed-slots"_s,
-                           tr("%1 has no tag tofu-slot and others of its set have one; give it a number that no other has").arg(one.id));
+                           tr("%1 has no tofu-slot tag, unlike other instances of its block. Tag it with an unused number.").arg(one.id));
         }
         one.slot = quint32(*one.index);
     }
@@ -34,10 +34,10 @@ Result<SlotMatch> SlotMatch::match(const QList<SetMember> &given)
             const SetMember &one = members[i];
             if (!one.index) {
                 return failure(u"stateless.no-slot"_s,
-                               tr("%1 is marked for a set of `count` and says neither its index nor a slot; add the tag tofu-slot").arg(one.id));
+                               tr("%1 belongs to a block with `count` but has no index or slot. Add a tofu-slot tag.").arg(one.id));
             }
             if (claimed.contains(*one.index)) {
-                return failure(u"stateless.duplicate-marker"_s, tr("%1 and %2 are both marked as number %3 of one set; delete one, or take its tags off")
+                return failure(u"stateless.duplicate-marker"_s, tr("%1 and %2 are both tagged with index %3. Delete one, or remove its ownership tags.")
                                                                     .arg(claimed.value(*one.index), one.id).arg(*one.index));
             }
             claimed.insert(*one.index, one.id);
@@ -51,7 +51,7 @@ Result<SlotMatch> SlotMatch::match(const QList<SetMember> &given)
     for (qsizetype rank = 0; rank < order.size(); ++rank) {
         const SetMember &one = members[order[rank]];
         if (rank > 0 && members[order[rank - 1]].slot == one.slot) {
-            return failure(u"stateless.duplicate-slot"_s, tr("%1 and %2 both carry slot %3; delete one, or give it a number that no other has")
+            return failure(u"stateless.duplicate-slot"_s, tr("%1 and %2 both have slot %3. Delete one, or tag it with an unused number.")
                                                               .arg(members[order[rank - 1]].id, one.id).arg(*one.slot));
         }
         made.m_indices[order[rank]] = rank;
@@ -67,7 +67,7 @@ Result<quint32> SlotMatch::slotOf(qint64 index) const
     // New ones go on behind the highest, so that none is used again while its object lives.
     const quint64 slot = m_carried ? quint64(m_slots.last()) + quint64(index - m_slots.lastKey()) : quint64(index);
     if (slot > std::numeric_limits<quint32>::max())
-        return failure(u"stateless.slot-exhausted"_s, tr("the slots of this set are used up; take the tag tofu-slot off its objects"));
+        return failure(u"stateless.slot-exhausted"_s, tr("No slot numbers are left. Remove the tofu-slot tag from all instances of the block."));
     return quint32(slot);
 }
 

@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/stateless/source.h"
 
-#include "core/hcl/module.h"
 #include "core/stateless/blocks.h"
 #include "core/stateless/markers.h"
+#include "core/stateless/values.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -82,6 +82,44 @@ void collectEstates(const hcl::Syntax &file, NodeId node, QStringList &into)
         collectEstates(file, child, into);
 }
 
+// The given arguments of a block as the members of an object expression.
+QByteArray memberSource(const hcl::Syntax &file, NodeId body, const QByteArrayList &names)
+{
+    QByteArray text;
+    for (const QByteArray &name : names) {
+        if (const NodeId argument = argumentOf(file, body, name))
+            text += name + " = (" + file.textOf(argument).toByteArray() + "\n)\n";
+    }
+    return text;
+}
+
+// One list of roles for each assume_role block.
+QByteArray roleSource(const hcl::Syntax &file, NodeId provider)
+{
+    const auto role = [&file](NodeId body) -> QByteArray { return "{\n" + memberSource(file, body, {"role_arn", "session_name", "external_id"}) + '}'; };
+    QByteArrayList lists;
+    for (const Block &block : blocksIn(file, provider)) {
+        if (block.type == "assume_role")
+            lists.append('[' + role(block.body) + ']');
+        const NodeId collection = argumentOf(file, block.body, "for_each");
+        if (!collection || !block.labels.contains("assume_role"_L1))
+            continue;
+        const NodeId iterator = argumentOf(file, block.body, "iterator");
+        for (const Block &content : blocksIn(file, block.body, "content")) {
+            lists.append("[for " + (iterator ? file.textOf(iterator).toByteArray() : "assume_role"_ba) + " in [for k, v in ("
+                         + file.textOf(collection).toByteArray() + ") : { key = k, value = v }] : " + role(content.body) + ']');
+        }
+    }
+    return '[' + lists.join(", ") + ']';
+}
+
+QString textMember(const hcl::Constant &object, QByteArrayView name)
+{
+    const hcl::Constant *value = object.kind() == hcl::Constant::Kind::Object ? object.member(name) : nullptr;
+    const hcl::Constant text = value ? value->asText().value_or(hcl::Constant()) : hcl::Constant();
+    return text.kind() == hcl::Constant::Kind::Text ? QString::fromUtf8(text.bytes()) : QString();
+}
+
 } // namespace
 
 QStringList alikeSets(const QList<hcl::Syntax> &files)
@@ -104,8 +142,6 @@ hcl::Constant knownVariables(const QList<hcl::Syntax> &files, const QList<hcl::S
                              const QMap<QString, QString> &inherited)
 {
     QMap<QByteArray, hcl::Constant> known;
-    for (const hcl::ModuleVariable &variable : hcl::readModule(files).variables)
-        known.insert(variable.name.toUtf8(), variable.defaultValue);
     for (auto text = inherited.begin(); text != inherited.end(); ++text)
         known.insert(text.key().toUtf8(), hcl::Constant::text(text->toUtf8()));
     for (const hcl::Syntax &file : values) {
@@ -116,10 +152,7 @@ hcl::Constant knownVariables(const QList<hcl::Syntax> &files, const QList<hcl::S
     }
     for (auto text = texts.begin(); text != texts.end(); ++text)
         known.insert(text.key().toUtf8(), hcl::Constant::text(text->toUtf8()));
-    std::vector<hcl::Member> members;
-    for (auto one = known.begin(); one != known.end(); ++one)
-        members.push_back({one.key(), one.value()});
-    return hcl::Constant::object(std::move(members));
+    return moduleVariables(files, known);
 }
 
 hcl::Syntax nativeValues(const QJsonObject &values)
@@ -132,27 +165,44 @@ hcl::Syntax nativeValues(const QJsonObject &values)
     return hcl::parse({}, text);
 }
 
+ProviderPlace placeOfValue(const hcl::Constant &value)
+{
+    ProviderPlace place{textMember(value, "alias"), textMember(value, "region"), textMember(value, "profile"),
+                        value.kind() == hcl::Constant::Kind::Object && value.isWhole() && value.member("roles")};
+    if (!place.isKnown)
+        return place;
+    for (const hcl::Constant &list : value.member("roles")->items()) {
+        for (const hcl::Constant &role : list.items()) {
+            if (const QString arn = textMember(role, "role_arn"); !arn.isEmpty())
+                place.roles.append({arn, textMember(role, "session_name"), textMember(role, "external_id")});
+        }
+    }
+    return place;
+}
+
+ProviderPlace providerPlace(const hcl::Syntax &file, NodeId block, const hcl::Scope &scope)
+{
+    const NodeId body = blockOf(file, block).body;
+    const QByteArray source = "{\n" + memberSource(file, body, {"alias", "region", "profile"}) + "roles = " + roleSource(file, body) + "\n}";
+    const hcl::Syntax parsed = hcl::parseExpression(source);
+    ProviderPlace place = placeOfValue(hcl::evaluate(parsed, parsed.child(parsed.root(), 0), scope).value);
+    if (!place.isKnown) {
+        if (const NodeId alias = argumentOf(file, body, "alias"))
+            place.alias = QString::fromUtf8(file.literalOf(alias).value_or(QByteArray()));
+        place.expression = source;
+        place.where = {file.file(), file.range(block)};
+    }
+    return place;
+}
+
 QList<ProviderPlace> providerPlaces(const QList<hcl::Syntax> &files, const hcl::Constant &variables)
 {
     QList<ProviderPlace> places;
-    const hcl::Scope scope{{"var", variables}};
+    const hcl::Scope scope = moduleScope(files, variables);
     for (const hcl::Syntax &file : files) {
         for (const Block &block : blocksIn(file, file.root(), "provider")) {
-            if (block.labels != QStringList{u"aws"_s})
-                continue;
-            ProviderPlace place;
-            const auto text = [&](QByteArrayView name) {
-                const NodeId argument = argumentOf(file, block.body, name);
-                if (!argument)
-                    return QString();
-                const hcl::Constant value = hcl::evaluate(file, argument, scope).value;
-                place.isKnown = place.isKnown && value.isEvaluated();
-                return value.kind() == hcl::Constant::Kind::Text ? QString::fromUtf8(value.bytes()) : QString();
-            };
-            place.alias = text("alias");
-            place.region = text("region");
-            place.profile = text("profile");
-            places.append(place);
+            if (block.labels == QStringList{u"aws"_s})
+                places.append(providerPlace(file, block.node, scope));
         }
     }
     // Resources that name no provider use one without an alias, written or not.

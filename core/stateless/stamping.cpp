@@ -8,6 +8,8 @@
 #include <QJsonDocument>
 #include <QJsonObject>
 
+#include <algorithm>
+
 using namespace Qt::StringLiterals;
 
 namespace csis::stateless {
@@ -17,6 +19,7 @@ namespace {
 struct Insertion {
     quint32 at = 0;
     QByteArray text;
+    quint32 removed = 0; ///< bytes that it replaces
 };
 
 // As it stands in a template: `[0]` of a count, `["a"]` of a for_each.
@@ -43,14 +46,60 @@ void insertArgument(const hcl::Syntax &file, const Block &block, const QByteArra
         into.append({end, "\n"});
 }
 
-void stampResource(const hcl::Syntax &file, const Block &block, QList<Insertion> &into)
+Insertion replacement(const hcl::Syntax &file, hcl::NodeId node, const QByteArray &text)
+{
+    return {file.node(node).begin, text, file.node(node).end - file.node(node).begin};
+}
+
+// The suffix has the length of the provider's own, so the provider still derives the prefix from the name.
+void stampName(const hcl::Syntax &file, const Block &block, const QByteArray &argument, const QString &estate, QList<Insertion> &into)
+{
+    const hcl::NodeId name = argumentOf(file, block.body, argument);
+    const hcl::NodeId prefix = argumentOf(file, block.body, QByteArray(argument + "_prefix"));
+    const auto source = [&file](hcl::NodeId node) -> QByteArray { return node ? QByteArray(file.textOf(node).toByteArray() + '\n') : "null"_ba; };
+    const QByteArray value = "coalesce(" + source(name) + ", format(\"%s%s\", coalesce(" + source(prefix) + ", \"terraform-\"), substr(sha256("
+        + addressTemplate(file, block, block.labels.join(u'.').toUtf8()) + ' ' + estate.toUtf8() + "\"), 0, 26)))";
+    if (name)
+        into.append(replacement(file, name, value));
+    else
+        insertArgument(file, block, argument + " = " + value, into);
+    if (prefix)
+        into.append(replacement(file, prefix, "null"));
+}
+
+void removeEncryption(const hcl::Syntax &file, hcl::NodeId body, QList<Insertion> &into)
+{
+    for (const Block &block : blocksIn(file, body)) {
+        if (block.type == "state" || block.type == "plan")
+            into.append(replacement(file, block.node, {}));
+    }
+}
+
+QByteArray edited(const hcl::Syntax &file, QList<Insertion> insertions)
+{
+    std::ranges::stable_sort(insertions, {}, &Insertion::at);
+    QByteArray text;
+    qsizetype from = 0;
+    for (const Insertion &one : std::as_const(insertions)) {
+        text += file.text().sliced(from, one.at - from) + one.text;
+        from = one.at + one.removed;
+    }
+    return text + file.text().sliced(from);
+}
+
+void stampResource(const hcl::Syntax &file, const Block &block, const QString &estate, QList<Insertion> &into)
 {
     const TypeRow *row = rowOf(block.labels.value(0));
+    if (row && !row->generatedName.isEmpty())
+        stampName(file, block, row->generatedName.toUtf8(), estate, into);
     if (!row || !row->isTaggable())
         return;
     const QByteArray name = block.labels.join(u'.').toUtf8();
     const QByteArray markers = "lookup(local." + QByteArray(markersLocal) + ", " + addressTemplate(file, block, name) + "\", {})";
-    if (const hcl::NodeId tags = argumentOf(file, block.body, "tags")) {
+    if (row->hasTagBlocks) {
+        insertArgument(file, block,
+                       "dynamic \"tag\" {\nfor_each = " + markers + "\ncontent {\nkey = tag.key\nvalue = tag.value\npropagate_at_launch = false\n}\n}", into);
+    } else if (const hcl::NodeId tags = argumentOf(file, block.body, "tags")) {
         into.append({file.node(tags).begin, "merge(\n"});
         into.append({file.node(tags).end, "\n, " + markers + ')'});
     } else {
@@ -60,24 +109,34 @@ void stampResource(const hcl::Syntax &file, const Block &block, QList<Insertion>
 
 } // namespace
 
-QByteArray stamped(const hcl::Syntax &file)
+QByteArray stamped(const hcl::Syntax &file, const QString &estate)
 {
     QList<Insertion> insertions;
     for (const Block &block : blocksIn(file, file.root())) {
         if (block.type == "resource" && block.labels.size() == 2) {
-            stampResource(file, block, insertions);
+            stampResource(file, block, estate, insertions);
+        } else if (block.type == "terraform") {
+            for (const Block &encryption : blocksIn(file, block.body, "encryption"))
+                removeEncryption(file, encryption.body, insertions);
         } else if (block.type == "module" && block.labels.size() == 1) {
             const QByteArray path = addressTemplate(file, block, "module." + block.labels.first().toUtf8()) + ".\"";
             insertArgument(file, block, QByteArray(pathVariable) + " = " + path, insertions);
         }
     }
-    QByteArray text;
-    qsizetype from = 0;
-    for (const Insertion &one : std::as_const(insertions)) {
-        text += file.text().sliced(from, one.at - from) + one.text;
-        from = one.at;
+    return edited(file, insertions);
+}
+
+QByteArray withoutEncryption(const QByteArray &configuration)
+{
+    if (QJsonObject json = QJsonDocument::fromJson(configuration).object(); !json.isEmpty()) {
+        json.remove("state"_L1);
+        json.remove("plan"_L1);
+        return QJsonDocument(json).toJson(QJsonDocument::Compact);
     }
-    return text + file.text().sliced(from);
+    const hcl::Syntax file = hcl::parse({}, configuration);
+    QList<Insertion> removals;
+    removeEncryption(file, file.root(), removals);
+    return edited(file, removals);
 }
 
 QByteArray stampDeclarations()

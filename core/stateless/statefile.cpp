@@ -3,46 +3,31 @@
 #include "core/stateless/statefile.h"
 
 #include "core/stateless/identity.h"
-#include "core/stateless/say.h"
-
-#include <QJsonArray>
-#include <QJsonDocument>
+#include "core/stateless/records.h"
 
 using namespace Qt::StringLiterals;
 
 namespace csis::stateless {
-namespace {
-
-InstanceKey indexKey(const QJsonValue &key)
-{
-    if (key.isDouble())
-        return key.toInteger();
-    return key.isString() ? InstanceKey(key.toString()) : InstanceKey();
-}
-
-} // namespace
 
 Result<QList<LiveObject>> objectsInState(const QByteArray &json, const QString &estate)
 {
-    const QJsonObject state = QJsonDocument::fromJson(json).object();
-    if (state["version"_L1].toInteger() != 4 || !state["resources"_L1].isArray())
-        return failure(u"stateless.state"_s, tr("this is no state of version 4 that can be read; `state pull` prints the one of a root"));
+    const Result<Records> records = recordsInState(json);
+    if (!records)
+        return std::unexpected(records.error());
     QList<LiveObject> objects;
-    for (const QJsonValue &resource : state["resources"_L1].toArray()) {
-        const TypeRow *row = rowOf(resource["type"_L1].toString());
-        if (resource["mode"_L1].toString() != "managed"_L1 || !row || !row->isTaggable())
+    for (auto one = records->begin(); one != records->end(); ++one) {
+        const Seed seed = seedOfRecord(parseAddress(one.key()).value_or(Address()), *one);
+        const TypeRow *row = rowOf(seed.address.type);
+        if (!row || !row->isTaggable() || seed.id.isEmpty())
             continue;
-        for (const QJsonValue &instance : resource["instances"_L1].toArray()) {
-            const QString id = instance["attributes"_L1]["id"_L1].toString();
-            if (!instance["deposed"_L1].toString().isEmpty() || id.isEmpty())
-                continue;
-            const Address address{resource["module"_L1].toString(), row->type, resource["name"_L1].toString(), indexKey(instance["index_key"_L1])};
-            const Result<Tags> tags = markerTags(estate, address);
-            if (!tags)
-                return std::unexpected(tags.error());
-            // provider["registry.terraform.io/hashicorp/aws"].disks
-            objects.append({row->type, id, {}, resource["provider"_L1].toString().section(u"\"]"_s, 1).mid(1), *tags, true});
-        }
+        const Result<Tags> tags = markerTags(estate, seed.address);
+        if (!tags)
+            return std::unexpected(tags.error());
+        const QJsonValue stored = seed.record["instance"_L1]["attributes"_L1];
+        QJsonObject attributes;
+        for (const QString &name : row->seeds + row->listings.value(0).attributes.keys())
+            attributes.insert(name, stored[name]);
+        objects.append({row->type, seed.id, {}, seed.provider, *tags, true, attributes});
     }
     return objects;
 }

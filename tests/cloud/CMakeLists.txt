@@ -1,7 +1,6 @@
 # SPDX-FileCopyrightText: CSIS Studio contributors
 # SPDX-License-Identifier: Apache-2.0
 csis_test(cloud_values SOURCES tst_values.cpp USES csis_core_live)
-csis_test(cloud_taggedlists SOURCES tst_taggedlists.cpp USES csis_core_live)
 csis_test(cloud_client SOURCES tst_client.cpp standin.cpp standin.h USES csis_workers_cloud)
 csis_test(cloud_accounts SOURCES tst_accounts.cpp standin.cpp standin.h USES csis_workers_cloud csis_workers_sandbox
   ENVIRONMENT "CSIS_SANDBOX_LAUNCHER=${CMAKE_SOURCE_DIR}/packaging/sandbox/launcher.py")

@@ -29,5 +29,8 @@ csis_test(stateless_life SOURCES tst_stateless.cpp statelessstand.h LABELS e2e T
   ENVIRONMENT "QTEST_FUNCTION_TIMEOUT=900000" "CSIS_PROGRAM=$<TARGET_FILE:cs-image-system>" "CSIS_SANDBOX_LAUNCHER=${CMAKE_SOURCE_DIR}/packaging/sandbox/launcher.py")
 csis_test(stateless_roots SOURCES tst_statelessroots.cpp statelessstand.h LABELS long TIMEOUT 1800
   ENVIRONMENT "QTEST_FUNCTION_TIMEOUT=900000" "CSIS_PROGRAM=$<TARGET_FILE:cs-image-system>" "CSIS_SANDBOX_LAUNCHER=${CMAKE_SOURCE_DIR}/packaging/sandbox/launcher.py")
+csis_test(stateless_changes SOURCES tst_statelesschanges.cpp statelessstand.h LABELS long TIMEOUT 3000
+  ENVIRONMENT "QTEST_FUNCTION_TIMEOUT=900000" "CSIS_PROGRAM=$<TARGET_FILE:cs-image-system>" "CSIS_SANDBOX_LAUNCHER=${CMAKE_SOURCE_DIR}/packaging/sandbox/launcher.py")
+add_dependencies(tst_stateless_changes cs-image-system)
 add_dependencies(tst_stateless_life cs-image-system)
 add_dependencies(tst_stateless_roots cs-image-system)

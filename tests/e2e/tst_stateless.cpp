@@ -1,13 +1,10 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
 // The life of a root without a state, with the real tool against the sandbox: made from nothing, known again, changed outside,
-// renamed, made smaller, broken off and finished.
+// made smaller.
 #include "tests/e2e/statelessstand.h"
 
 #include <QCoreApplication>
-#include <QElapsedTimer>
-
-#include <csignal>
 
 class Stateless : public StatelessStand
 {
@@ -60,7 +57,7 @@ resource "aws_s3_object" "hello" {
         QCOMPARE(volumes(), u"4"_s);
         const Printed again = call(u"plan"_s, {u"--detailed-exitcode"_s});
         CSIS_ENDS_WITH(again, 0);
-        QCOMPARE(again.out.trimmed(), u"No changes: estate lab is as the source says (7 objects)."_s);
+        QCOMPARE(again.out.trimmed(), u"No changes: estate lab matches the configuration (7 resources)."_s);
         QCOMPARE(filesOfRoot(), QStringList{u"main.tf"_s});
     }
 
@@ -91,127 +88,6 @@ resource "aws_s3_object" "hello" {
         CSIS_ENDS_WITH(applied, 0);
         QCOMPARE(volumes(), u"3"_s);
         QVERIFY(aws(u"print(ec2.describe_volumes(VolumeIds=['%1']))"_s.arg(highest)).contains(u"InvalidVolume.NotFound"_s));
-    }
-
-    // The objects of a root that has a state are marked; from then on the state is not needed.
-    void aStateIsTakenOver()
-    {
-        m_estate = u"taken"_s;
-        m_root = m_folder.filePath(m_estate);
-        const QByteArray withState = QByteArray(providers).replace("  backend \"s3\" {}\n", "");
-        QVERIFY(writeBytes(m_root + u"/main.tf"_s, withState + R"(
-resource "aws_ebs_volume" "pool" {
-  count             = 2
-  availability_zone = "us-east-2a"
-  size              = 1
-}
-)"));
-        for (const QStringList &step : {QStringList{u"init"_s, u"-input=false"_s}, {u"apply"_s, u"-input=false"_s, u"-auto-approve"_s}}) {
-            const Printed printed = runCommand(tool(), step, m_root, m_variables, {}, 600000);
-            CSIS_ENDS_WITH(printed, 0);
-        }
-        QCOMPARE(volumes(m_estate), u"0"_s);
-        const QString state = m_folder.filePath(u"taken.tfstate"_s);
-        QVERIFY(QFile::rename(m_root + u"/terraform.tfstate"_s, state));
-        const QByteArray before = fileBytes(state);
-        const Printed taken = call(u"import-state"_s, {state});
-        CSIS_ENDS_WITH(taken, 0);
-        QCOMPARE(volumes(m_estate), u"2"_s);
-        QCOMPARE(fileBytes(state), before);
-        const Printed plan = call(u"plan"_s, {u"--detailed-exitcode"_s});
-        CSIS_ENDS_WITH(plan, 0);
-    }
-
-    void aRenameIsNoNewObject()
-    {
-        begin(u"renamed"_s);
-        const QString before = aws(u"print(sorted(v['VolumeId'] for v in ec2.describe_volumes()['Volumes']))"_s);
-        QVERIFY(edit(m_root + u"/main.tf"_s, "\"data\" {", "\"renamed\" {"));
-        const Printed planned = call(u"plan"_s);
-        CSIS_ENDS_WITH(planned, 3); // as it stands, the one would go and another come
-        QVERIFY2(planned.err.contains(u"stateless mv 'aws_ebs_volume.data' 'aws_ebs_volume.renamed'"_s), ending(planned.err).constData());
-        const Printed moved = call(u"mv"_s, {u"aws_ebs_volume.data"_s, u"aws_ebs_volume.renamed"_s});
-        CSIS_ENDS_WITH(moved, 0);
-        const Printed plan = call(u"plan"_s, {u"--detailed-exitcode"_s});
-        CSIS_ENDS_WITH(plan, 0);
-        // A moved block says the same.
-        QVERIFY(edit(m_root + u"/main.tf"_s, "\"renamed\" {", "\"third\" {"));
-        QVERIFY(writeBytes(m_root + u"/moved.tf"_s, "moved {\n  from = aws_ebs_volume.renamed\n  to   = aws_ebs_volume.third\n}\n"));
-        const Printed applied = call(u"apply"_s, {u"--yes"_s});
-        CSIS_ENDS_WITH(applied, 0);
-        QVERIFY(QFile::remove(m_root + u"/moved.tf"_s));
-        CSIS_ENDS_WITH(call(u"plan"_s, {u"--detailed-exitcode"_s}), 0);
-        QCOMPARE(aws(u"print(sorted(v['VolumeId'] for v in ec2.describe_volumes()['Volumes']))"_s), before);
-    }
-
-    void whatIsNobodysStaysAndTwoOfOneAreRefused()
-    {
-        begin(u"foreign"_s);
-        const QString foreign = aws(u"print(ec2.create_volume(AvailabilityZone='us-east-2a', Size=3)['VolumeId'])"_s);
-        CSIS_ENDS_WITH(call(u"plan"_s, {u"--detailed-exitcode"_s}), 0);
-        aws(u"ec2.create_tags(Resources=['%1'], Tags=[{'Key': 'tofu-estate', 'Value': 'foreign'}, {'Key': 'tofu-address', 'Value': 'aws_ebs_volume.data'}])"_s
-                .arg(foreign));
-        const Printed refused = call(u"apply"_s, {u"--yes"_s});
-        CSIS_ENDS_WITH(refused, 1);
-        QVERIFY2(refused.err.contains(foreign) && refused.err.contains(u"[stateless.duplicate-marker]"_s), ending(refused.err).constData());
-        aws(u"ec2.delete_tags(Resources=['%1'], Tags=[{'Key': 'tofu-estate'}, {'Key': 'tofu-address'}])"_s.arg(foreign));
-        // A name that stands already is nobody's either.
-        aws(u"s3.create_bucket(Bucket='somebody-elses', CreateBucketConfiguration={'LocationConstraint': 'us-east-2'})"_s);
-        QVERIFY(writeBytes(m_root + u"/more.tf"_s, "resource \"aws_s3_bucket\" \"more\" {\n  bucket = \"somebody-elses\"\n}\n"));
-        const Printed unowned = call(u"apply"_s, {u"--yes"_s});
-        CSIS_ENDS_WITH(unowned, 1);
-        QVERIFY2(unowned.err.contains(u"[stateless.unowned]"_s), ending(unowned.err).constData());
-        const Printed adopted = call(u"apply"_s, {u"--yes"_s, u"--adopt"_s, u"aws_s3_bucket.more"_s});
-        CSIS_ENDS_WITH(adopted, 0);
-        CSIS_ENDS_WITH(call(u"plan"_s, {u"--detailed-exitcode"_s}), 0);
-        QCOMPARE(aws(u"print(ec2.describe_volumes(VolumeIds=['%1'])['Volumes'][0]['State'])"_s.arg(foreign)), u"available"_s);
-    }
-
-    void onlyWhatWasApprovedIsApplied()
-    {
-        begin(u"approved"_s);
-        QVERIFY(edit(m_root + u"/main.tf"_s, "Name = \"data\"", "Name = \"approved\""));
-        const QString approval = m_folder.filePath(u"approval"_s);
-        CSIS_ENDS_WITH(call(u"plan"_s, {u"--out"_s, approval}), 0);
-        QVERIFY(!fileBytes(approval).isEmpty() && !fileBytes(approval).contains("us-east-2a")); // digests, no values
-        QVERIFY(edit(m_root + u"/main.tf"_s, "Name = \"approved\"", "Name = \"another\""));
-        const Printed refused = call(u"apply"_s, {u"--approved"_s, approval});
-        CSIS_ENDS_WITH(refused, 3);
-        QVERIFY2(refused.err.contains(u"aws_ebs_volume.data"_s), ending(refused.err).constData());
-        QVERIFY(edit(m_root + u"/main.tf"_s, "Name = \"another\"", "Name = \"approved\""));
-        const Printed applied = call(u"apply"_s, {u"--approved"_s, approval});
-        CSIS_ENDS_WITH(applied, 0);
-    }
-
-    void aKilledApplyIsFinishedByTheNext()
-    {
-        const QString root = m_folder.filePath(u"killed"_s);
-        QVERIFY(writeBytes(root + u"/main.tf"_s, providers + "resource \"aws_ebs_volume\" \"many\" {\n  for_each = toset([for i in range(14) : \"v${i}\"])\n"
-                                                             "  availability_zone = \"us-east-2a\"\n  size = 1\n}\n"));
-        const QStringList arguments{u"stateless"_s, u"apply"_s, root, u"--estate"_s, u"killed"_s, u"--yes"_s};
-        QProcess process;
-        QProcessEnvironment variables = QProcessEnvironment::systemEnvironment();
-        for (auto one = m_variables.cbegin(); one != m_variables.cend(); ++one)
-            variables.insert(one.key(), *one);
-        process.setProcessEnvironment(variables);
-        process.setProcessChannelMode(QProcess::MergedChannels);
-        process.start(environment("CSIS_PROGRAM"), arguments);
-        QByteArray said;
-        QElapsedTimer clock;
-        clock.start();
-        while (!said.contains("Creating...") && clock.elapsed() < 120000) {
-            process.waitForReadyRead(1000);
-            said += process.readAll();
-        }
-        QVERIFY2(said.contains("Creating..."), said.constData());
-        QTRY_VERIFY_WITH_TIMEOUT(volumes(u"killed"_s).toInt() > 0, 20000);
-        ::kill(static_cast<pid_t>(process.processId()), SIGKILL);
-        process.waitForFinished();
-        const Printed next = runProgram(arguments, m_folder.path(), m_variables, {}, 600000);
-        CSIS_ENDS_WITH(next, 0);
-        QCOMPARE(volumes(u"killed"_s), u"14"_s);
-        const Printed plan = runProgram({u"stateless"_s, u"plan"_s, root, u"--estate"_s, u"killed"_s, u"--detailed-exitcode"_s}, m_folder.path(), m_variables);
-        CSIS_ENDS_WITH(plan, 0);
     }
 };
 

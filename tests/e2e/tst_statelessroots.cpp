@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
-// Whole roots without a state, with the real tool against the sandbox: those of a tree, one with each type, one with machines.
+// Whole roots without a state, with the real tool against the sandbox: those of a tree, one with machines.
 #include "tests/e2e/statelessstand.h"
 
 #include <QCoreApplication>
@@ -47,21 +47,6 @@ private Q_SLOTS:
         const Printed plan = ask(u"plan"_s, {u"--detailed-exitcode"_s});
         CSIS_ENDS_WITH(plan, 0);
         QVERIFY(plan.out.startsWith("No changes"_L1));
-    }
-
-    // A type may be in the table when a plan that was made from nothing changes nothing.
-    void everyTypeIsKnownAgain()
-    {
-        const QString root = m_folder.filePath(u"types"_s);
-        const QByteArray source = fileBytes(sourceDir() + u"/tests/data/stateless/types.tf"_s);
-        QVERIFY(!source.isEmpty() && writeBytes(root + u"/main.tf"_s, providers + source));
-        const auto ask = [&](const QString &action, const QStringList &more) {
-            return runProgram(QStringList{u"stateless"_s, action, root, u"--estate"_s, u"types"_s} + more, m_folder.path(), m_variables, {}, 600000);
-        };
-        const Printed applied = ask(u"apply"_s, {u"--yes"_s});
-        CSIS_ENDS_WITH(applied, 0);
-        const Printed plan = ask(u"plan"_s, {u"--detailed-exitcode"_s});
-        CSIS_ENDS_WITH(plan, 0);
     }
 
     void anAttachmentThatLeftTheSourceIsUndone()

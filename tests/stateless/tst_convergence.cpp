@@ -74,8 +74,15 @@ class TestConvergence : public QObject
 private:
     static Convergence begun(const QList<LiveObject> &objects, const Policy &policy = {}, const QSet<QString> &sets = {})
     {
-        Convergence convergence({u"lab"_s, sets, {}}, policy, {{QString(), {u"us-east-2"_s, u"123456789012"_s}}});
-        convergence.setObjects(objects);
+        // AWS is simulated: volume vol-1 is attached to i-1, and only the empty S3 object has the configured content.
+        const Transport attached = [](const ApiRequest &) {
+            return "<DescribeVolumesResponse><volumeSet><item><attachmentSet><item><instanceId>i-1</instanceId><device>/dev/f</device>"
+                   "<status>attached</status></item></attachmentSet></item></volumeSet></DescribeVolumesResponse>"_ba;
+        };
+        const CloudAccess cloud{{{QString(), {u"us-east-2"_s, u"123456789012"_s}}}, [attached](const QString &) { return attached; },
+                                [](const QString &, const PlannedInstance &one) { return one.before["etag"_L1] == "empty"_L1; }};
+        Convergence convergence({u"lab"_s, sets, {}}, policy, cloud, {{u"aws_s3_object.o"_s, {{u"content"_s}, {}}}});
+        convergence.start({objects, {}, {{u"aws_kms_key"_s, u"AccessDenied"_s}}, {}});
         return convergence;
     }
 
@@ -177,45 +184,49 @@ private Q_SLOTS:
         Convergence one = begun({});
         const QJsonObject wanted = object(R"({"bucket":"b","key":"a/","content":"","force_destroy":false})");
         QVERIFY(one.learn(planned({change(u"aws_s3_object.o"_s, create, {}, wanted)})));
-        QCOMPARE(one.seeds().first().attributes.value(u"content"_s), QJsonValue(u""_s));
-        // The digest of the object shows that its content is the source's.
-        const QJsonObject live = object(R"({"bucket":"b","key":"a/","content":"","force_destroy":false,"etag":"d41d8cd98f00b204e9800998ecf8427e"})");
-        QVERIFY(!one.learn(planned({change(u"aws_s3_object.o"_s, same, live, wanted)})));
         // Another content is a change, whatever the source says.
-        const QJsonObject edited = object(R"({"bucket":"b","key":"a/","content":"","force_destroy":false,"etag":"0123456789abcdef0123456789abcdef"})");
-        QVERIFY(one.learn(planned({change(u"aws_s3_object.o"_s, same, edited, wanted)})));
+        QJsonObject live = object(R"({"bucket":"b","key":"a/","content":null,"force_destroy":false,"etag":"edited"})");
+        QVERIFY(!one.learn(planned({change(u"aws_s3_object.o"_s, {u"update"_s}, live, wanted)})));
         QVERIFY(!one.seeds().first().attributes.contains(u"content"_s));
+        live.insert(u"etag"_s, u"empty"_s);
+        QVERIFY(one.learn(planned({change(u"aws_s3_object.o"_s, {u"update"_s}, live, wanted)})));
+        QCOMPARE(one.seeds().first().attributes.value(u"content"_s), QJsonValue(u""_s));
+    }
+
+    void aTypeThatCouldNotBeListedIsNotCreated()
+    {
+        Convergence one = begun({});
+        one.learn(planned({change(u"aws_kms_key.a"_s, create, {}, object(R"({"is_enabled":true})"))}));
+        QCOMPARE(problemsOf(one), QStringList{u"stateless.discovery"_s});
     }
 
     void whatTiesObjectsTogetherGoesFirst()
     {
         const QList<LiveObject> objects{{u"aws_ebs_volume"_s, u"vol-1"_s, {}, {}, marked(u"aws_ebs_volume.a"_s)},
                                         {u"aws_instance"_s, u"i-1"_s, {}, {}, marked(u"aws_instance.a"_s)}};
-        const Tie tie{u"aws_volume_attachment"_s, u"/dev/f:vol-1:i-1"_s, object(R"({"device_name":"/dev/f","volume_id":"vol-1","instance_id":"i-1"})"),
-                      {u"vol-1"_s, u"i-1"_s}, {}};
         const QJsonObject volume = object(R"({"id":"vol-1"})");
         const QJsonObject machine = object(R"({"id":"i-1"})");
         const PlanView bare = planned({change(u"aws_ebs_volume.a"_s, same, volume, volume), change(u"aws_instance.a"_s, same, machine, machine)});
-        Convergence one({u"lab"_s, {}, {}}, {}, {});
-        one.setObjects(objects, {tie});
+        Convergence one = begun(objects);
         QVERIFY(!one.learn(bare));
-        QVERIFY(one.settle());
+        QVERIFY(one.settle(bare));
         const QString address = u"aws_volume_attachment.undeclared[\"/dev/f:vol-1:i-1\"]"_s;
         QVERIFY(seedsOf(one).contains(address + u" = /dev/f:vol-1:i-1"_s));
-        QVERIFY(!one.settle());
+        QVERIFY(!one.settle(bare));
 
         // Declared under another device it is the same attachment, to be replaced and not made beside the old one.
-        Convergence declared({u"lab"_s, {}, {}}, {}, {});
-        declared.setObjects(objects, {tie});
+        Convergence declared = begun(objects);
         QVERIFY(declared.learn(planned({change(u"aws_ebs_volume.a"_s, same, volume, volume), change(u"aws_instance.a"_s, same, machine, machine),
                                         change(u"aws_volume_attachment.t"_s, create, {}, object(R"({"device_name":"/dev/g","volume_id":"vol-1","instance_id":"i-1"})"))})));
         QVERIFY(seedsOf(declared).contains(u"aws_volume_attachment.t = /dev/f:vol-1:i-1"_s));
-        QVERIFY(!declared.settle());
+        const QJsonObject attachment = object(R"({"device_name":"/dev/f","volume_id":"vol-1","instance_id":"i-1"})");
+        PlanView replaced = bare;
+        replaced.add(planned({change(u"aws_volume_attachment.t"_s, destroy + create, attachment, attachment)}).instances.first());
+        QVERIFY(!declared.settle(replaced));
 
         // What ties an object to somebody else's is not ours to undo.
-        Convergence foreign({u"lab"_s, {}, {}}, {}, {});
-        foreign.setObjects({objects.first()}, {tie});
-        QVERIFY(!foreign.settle());
+        Convergence foreign = begun({objects.first()});
+        QVERIFY(!foreign.settle(planned({change(u"aws_ebs_volume.a"_s, same, volume, volume)})));
     }
 
     void twoInstancesOfOneObjectStopTheRun()

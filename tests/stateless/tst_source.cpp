@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
 // What the source of a root says: what cannot do without a state, where it works, and how it is stamped.
+#include "core/stateless/lint.h"
 #include "core/stateless/source.h"
 #include "core/stateless/stamping.h"
 #include "tests/support/testmain.h"
@@ -17,6 +18,13 @@ namespace {
 hcl::Syntax file(const QByteArray &text, const QString &name = u"main.tf"_s)
 {
     return hcl::parse(name, text);
+}
+
+// The findings of a root module, or of a module that an otherwise empty root calls.
+QList<Diagnostic> lintModule(const QList<hcl::Syntax> &files, bool isRoot)
+{
+    const auto load = [&files](const QString &, const QString &, const QString &) { return files; };
+    return inspect(isRoot ? files : QList{file("module \"m\" {\n  source = \"./m\"\n}\n")}, {}, {}, load).findings;
 }
 
 } // namespace
@@ -67,12 +75,12 @@ private Q_SLOTS:
                                       << u"stateless.ignore-changes"_s;
         QTest::newRow("one tag ignored") << QByteArray("resource \"aws_vpc\" \"a\" {\n  lifecycle {\n    ignore_changes = [tags[\"Owner\"]]\n  }\n}\n") << QString();
         QTest::newRow("a name that the provider invents") << QByteArray("resource \"aws_s3_bucket\" \"a\" {\n  bucket_prefix = \"x\"\n}\n")
-                                                          << u"stateless.name-omitted"_s;
-        QTest::newRow("a role to open") << QByteArray("provider \"aws\" {\n  assume_role {\n    role_arn = \"x\"\n  }\n}\n") << u"stateless.assume-role"_s;
+                                                          << QString();
+        QTest::newRow("a role to open") << QByteArray("provider \"aws\" {\n  assume_role_with_web_identity {\n    role_arn = \"x\"\n  }\n}\n") << u"stateless.assume-role"_s;
         QTest::newRow("markers hidden") << QByteArray("provider \"aws\" {\n  ignore_tags {\n    key_prefixes = [\"tofu-\"]\n  }\n}\n") << u"stateless.ignore-tags"_s;
         QTest::newRow("keys") << QByteArray("provider \"aws\" {\n  access_key = \"x\"\n}\n") << u"stateless.provider-keys"_s;
         QTest::newRow("files of keys") << QByteArray("provider \"aws\" {\n  shared_config_files = [\"x\"]\n}\n") << u"stateless.provider-keys"_s;
-        QTest::newRow("a region of its own") << QByteArray("resource \"aws_vpc\" \"a\" {\n  region = \"eu-west-1\"\n}\n") << u"stateless.resource-region"_s;
+        QTest::newRow("a region of its own") << QByteArray("resource \"aws_vpc\" \"a\" {\n  region = \"eu-west-1\"\n}\nprovider \"aws\" {\n  region = \"us-east-2\"\n}\n") << u"stateless.resource-region"_s;
         QTest::newRow("what a state would forget") << QByteArray("removed {\n  from = aws_vpc.a\n  lifecycle {\n    destroy = false\n  }\n}\n")
                                                    << u"stateless.removed-block"_s;
         QTest::newRow("a reserved name") << QByteArray("variable \"csis_stateless_path\" {\n}\n") << u"stateless.reserved-name"_s;

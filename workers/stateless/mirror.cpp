@@ -71,7 +71,7 @@ Result<QList<hcl::Syntax>> readModuleFiles(const QString &folder)
             continue;
         QFile file(folder + u'/' + name);
         if (!file.open(QIODevice::ReadOnly))
-            return failure(u"stateless.root"_s, say("%1 cannot be read").arg(file.fileName()));
+            return failure(u"stateless.root"_s, say("Cannot read %1").arg(file.fileName()));
         files.append(hcl::parse(file.fileName(), file.readAll()));
     }
     return files;
@@ -82,7 +82,7 @@ Result<SourceTree> readSourceTree(const QString &root)
     // Links are followed once, here: above a linked folder lies what the tool finds there.
     SourceTree tree{QFileInfo(root).canonicalFilePath(), {}, {}};
     if (!QFileInfo(tree.root).isDir())
-        return failure(u"stateless.root"_s, say("%1 is no folder").arg(root));
+        return failure(u"stateless.root"_s, say("%1 is not a directory").arg(root));
     tree.top = tree.root;
     QStringList waiting{tree.root};
     while (!waiting.isEmpty()) {
@@ -94,7 +94,7 @@ Result<SourceTree> readSourceTree(const QString &root)
             return std::unexpected(files.error());
         tree.modules.insert(folder, *files);
         if (tree.modules.size() > mostModules)
-            return failure(u"stateless.root"_s, say("the modules of %1 are too many").arg(root));
+            return failure(u"stateless.root"_s, say("%1 calls too many modules").arg(root));
         for (const hcl::Syntax &file : *files) {
             const QString highest = above(folder, climbIn(file.text()));
             if (!(tree.top + u'/').startsWith(highest == "/"_L1 ? highest : highest + u'/'))
@@ -105,7 +105,7 @@ Result<SourceTree> readSourceTree(const QString &root)
             for (const QString &source : localSources(file)) {
                 const QString module = QFileInfo(QDir::cleanPath(folder + u'/' + source)).canonicalFilePath();
                 if (module.isEmpty())
-                    return failure(u"stateless.root"_s, say("%1: the module %2 is not there").arg(file.file(), source));
+                    return failure(u"stateless.root"_s, say("%1: module %2 does not exist").arg(file.file(), source));
                 // The top holds every folder that is opened.
                 while (tree.top != "/"_L1 && !(module + u'/').startsWith(tree.top + u'/'))
                     tree.top = QFileInfo(tree.top).path();
@@ -114,7 +114,7 @@ Result<SourceTree> readSourceTree(const QString &root)
         }
     }
     if (tree.modules.value(tree.root).isEmpty())
-        return failure(u"stateless.root"_s, say("%1 holds no .tf files").arg(root));
+        return failure(u"stateless.root"_s, say("%1 contains no .tf files").arg(root));
     return tree;
 }
 
@@ -150,7 +150,7 @@ Result<void> Mirror::open(const QString &original)
     if (QFileInfo(copy).isSymLink())
         QFile::remove(copy);
     if (!QDir().mkpath(copy))
-        return failure(u"stateless.copy"_s, say("%1 cannot be made").arg(copy));
+        return failure(u"stateless.copy"_s, say("Cannot create %1").arg(copy));
     const bool isModule = m_modules.contains(original);
     for (const QFileInfo &entry : QDir(original).entryInfoList(QDir::AllEntries | QDir::Hidden | QDir::System | QDir::NoDotAndDotDot)) {
         const QString target = copy + u'/' + entry.fileName();
@@ -158,7 +158,7 @@ Result<void> Mirror::open(const QString &original)
             continue;
         const bool made = isModule && entry.isFile() ? QFile::copy(entry.filePath(), target) : QFile::link(entry.filePath(), target);
         if (!made && !QFileInfo(target).isSymLink())
-            return failure(u"stateless.copy"_s, say("%1 cannot be copied to %2").arg(entry.filePath(), target));
+            return failure(u"stateless.copy"_s, say("Cannot copy %1 to %2").arg(entry.filePath(), target));
         if (made && isModule && entry.isFile())
             QFile::setPermissions(target, QFile::ReadOwner | QFile::WriteOwner | (entry.isExecutable() ? QFile::ExeOwner : QFile::Permission(0)));
     }

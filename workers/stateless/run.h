@@ -25,6 +25,11 @@ struct RunRequest {
     std::optional<QByteArray> state; ///< a state whose objects are this estate's from now on
     gate::Whitelist whitelist;
     QList<gate::GuardSanction> allowedChanges;
+    QString records; ///< location of the record store; empty: none
+    bool takesLease = false;
+    bool strict = false;
+    bool allServices = false;
+    int attempts = 4; ///< of each discovery request
 };
 
 /// One thing that the plan would do.
@@ -45,6 +50,9 @@ struct Planned {
     gate::Verdict verdict;
     gate::PlanTerms terms;
     QStringList notes;
+    QStringList kept;       ///< undeclared resources that stay
+    bool movesRecords = false; ///< a move changes the address of a record
+    bool isComplete = true; ///< false: some types could not be checked for undeclared resources
 
     /// True when it writes tags of ours and changes nothing else.
     bool onlyMarks() const;
@@ -71,6 +79,8 @@ public:
     Result<void> apply();
     /// The outputs after the apply, as a state without objects that other roots can read. Errors: "stateless.state".
     Result<QByteArray> outputs() const;
+    /// An ordinary state of the resources that `plan` found. Changes nothing in AWS. Errors: "stateless.tool".
+    Result<QByteArray> exportState();
     /// Ends politely what goes on; called again it goes one step further.
     void stop();
 

@@ -69,8 +69,8 @@ Result<Scratch> Scratch::make(const QString &estate, const std::function<void()>
 {
     const QString base = privateFolder();
     if (base.isEmpty())
-        return failure(u"stateless.no-memory"_s, say("neither /dev/shm nor XDG_RUNTIME_DIR is a folder in memory where only you can read; a plan holds "
-                                                     "secrets, so it is kept nowhere else"));
+        return failure(u"stateless.no-memory"_s, say("Plans contain secrets and are kept in memory only. Make /dev/shm writable, or set "
+                                                     "XDG_RUNTIME_DIR to a tmpfs directory."));
     sweep(base);
     const QString path = base + u'/' + sha256Hex(estate.toUtf8()).first(16);
     Result<process::FileLock> lock = lockOf(path + u".lock"_s, waiting, stop);
@@ -80,7 +80,7 @@ Result<Scratch> Scratch::make(const QString &estate, const std::function<void()>
     lock->bequeath();
     QDir(path).removeRecursively();
     if (!isOurs(QFile::encodeName(path)))
-        return failure(u"stateless.no-memory"_s, say("%1 cannot be made").arg(path));
+        return failure(u"stateless.no-memory"_s, say("Cannot create %1").arg(path));
     return Scratch(path, std::move(*lock));
 }
 

@@ -3,6 +3,7 @@
 #include "workers/stateless/tool.h"
 
 #include <QEventLoop>
+#include <QJsonDocument>
 
 #include <algorithm>
 
@@ -72,6 +73,20 @@ Result<QByteArray> Tool::plan(const QString &file) const
     const auto shown = [&] { return process::output(command({u"show"_s, u"-json"_s, file}), showTimeout, u"stateless.tool"_s); };
     const Result<QByteArray> json = shown();
     return json || !lacksProvider(json.error().message) ? json : shown();
+}
+
+Result<QJsonValue> Tool::evaluate(const QByteArray &expression, const QStringList &arguments) const
+{
+    // Base64 avoids the console's own quoting.
+    const Result<process::Captured> console = process::capture(command(QStringList{u"console"_s, u"-no-color"_s} + arguments), showTimeout, {},
+                                                               "nonsensitive(sensitive(base64encode(jsonencode([" + expression + "]))))\n");
+    if (!console)
+        return std::unexpected(console.error());
+    for (const QByteArray &line : console->out.split('\n')) {
+        if (const QJsonDocument json = QJsonDocument::fromJson(QByteArray::fromBase64(line)); line.startsWith('"') && json.isArray())
+            return json[0];
+    }
+    return failure(u"stateless.tool"_s, QString::fromUtf8(console->err).trimmed());
 }
 
 void Tool::stop()

@@ -4,6 +4,8 @@
 
 #include "workers/process/process.h"
 
+#include <QJsonValue>
+
 #include <functional>
 
 namespace csis::stateless {
@@ -27,6 +29,9 @@ public:
     Ended ask(const QStringList &arguments);
     /// The JSON of a saved plan. Errors: "stateless.tool".
     Result<QByteArray> plan(const QString &file) const;
+
+    /// Evaluates an expression with `console`. Errors: "stateless.tool".
+    Result<QJsonValue> evaluate(const QByteArray &expression, const QStringList &arguments) const;
 
     /// Asks what runs to end, one degree less politely each time. Nothing is started afterwards.
     void stop();

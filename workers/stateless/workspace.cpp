@@ -11,6 +11,8 @@
 #include <QRegularExpression>
 #include <QStandardPaths>
 
+#include <filesystem>
+
 using namespace Qt::StringLiterals;
 
 namespace csis::stateless {
@@ -24,6 +26,8 @@ void dropForeign(QProcessEnvironment &environment)
     for (const QString &name : environment.keys()) {
         if (name == "TF_DATA_DIR"_L1 || name == "TF_WORKSPACE"_L1 || name.startsWith("TF_LOG"_L1) || name.startsWith("TF_CLI_ARGS"_L1))
             environment.remove(name);
+        else if (name == "TF_ENCRYPTION"_L1)
+            environment.insert(name, QString::fromUtf8(withoutEncryption(environment.value(name).toUtf8())));
     }
 }
 
@@ -62,18 +66,56 @@ QString lastLines(const QString &text)
     return text.trimmed().section(u'\n', -20);
 }
 
+// The directory of each module call that init has installed, by key.
+QMap<QString, QString> installedModules(const QString &root)
+{
+    QMap<QString, QString> folders;
+    const QJsonDocument manifest = QJsonDocument::fromJson(fileText(root + u"/.terraform/modules/modules.json"_s));
+    for (const QJsonValue &entry : manifest["Modules"_L1].toArray())
+        folders.insert(entry["Key"_L1].toString(), QDir::cleanPath(QDir(root).absoluteFilePath(entry["Dir"_L1].toString())));
+    return folders;
+}
+
+Inspection inspectSurvey(const Survey &survey, const QMap<QString, QString> &installed)
+{
+    const auto load = [&installed](const QString &key, const QString &caller, const QString &source) {
+        const bool isLocal = source.startsWith("./"_L1) || source.startsWith("../"_L1);
+        const QString folder = isLocal ? QDir::cleanPath(QFileInfo(caller).path() + u'/' + source) : installed.value(key);
+        return folder.isEmpty() ? QList<hcl::Syntax>() : readModuleFiles(folder).value_or(QList<hcl::Syntax>());
+    };
+    return inspect(survey.source.modules.value(survey.source.root), survey.variables, survey.options, load);
+}
+
+// Init installs a module from an absolute path as a link. Tags must be added to a copy.
+Result<void> copyLinkedModules(const QString &root)
+{
+    for (const QFileInfo &entry : QDir(root + u"/.terraform/modules"_s).entryInfoList(QDir::Dirs | QDir::NoDotAndDotDot)) {
+        const std::filesystem::path original = entry.filesystemCanonicalFilePath();
+        if (!entry.isSymLink() || !QFile::remove(entry.filePath()))
+            continue;
+        std::error_code error;
+        std::filesystem::copy(original, entry.filesystemFilePath(), std::filesystem::copy_options::recursive, error);
+        if (error)
+            return failure(u"stateless.copy"_s, say("Cannot copy module %1: %2").arg(entry.fileName(), QString::fromStdString(error.message())));
+    }
+    return {};
+}
+
 } // namespace
 
-Result<Survey> survey(const QString &root, const QMap<QString, QString> &variables, const QStringList &valueFiles, const QProcessEnvironment &environment)
+Result<Survey> survey(const QString &root, const QMap<QString, QString> &variables, const QStringList &valueFiles, const QProcessEnvironment &environment,
+                      const LintOptions &options, bool readsInstalled)
 {
+    for (const QString &file : valueFiles) {
+        if (!QFileInfo(file).isReadable())
+            return failure(u"stateless.file"_s, say("Cannot read %1").arg(file));
+    }
     Result<SourceTree> source = readSourceTree(root);
     if (!source)
         return std::unexpected(source.error());
     Survey survey;
     survey.source = std::move(*source);
     for (auto module = survey.source.modules.begin(); module != survey.source.modules.end(); ++module) {
-        const bool isRoot = module.key() == survey.source.root;
-        survey.findings += lintModule(*module, isRoot);
         for (const QString &estate : estatesIn(*module)) {
             if (!survey.estates.contains(estate))
                 survey.estates.append(estate);
@@ -92,23 +134,22 @@ Result<Survey> survey(const QString &root, const QMap<QString, QString> &variabl
             inherited.insert(name.sliced(7), environment.value(name));
     }
     const QList<hcl::Syntax> files = survey.source.modules.value(survey.source.root);
-    survey.places = providerPlaces(files, knownVariables(files, parsed, variables, inherited));
-    for (const ProviderPlace &place : std::as_const(survey.places)) {
-        if (!place.isKnown)
-            survey.findings.append({u"stateless.provider-place"_s, Severity::Error,
-                                    say("provider aws %1: region and profile must be known from the text; write them, or variables with values").arg(place.alias),
-                                    {}, {}, {}});
-    }
+    survey.variables = knownVariables(files, parsed, variables, inherited);
+    survey.places = providerPlaces(files, survey.variables);
+    survey.options = options;
+    survey.inspection = inspectSurvey(survey, readsInstalled ? installedModules(survey.source.root) : QMap<QString, QString>());
     return survey;
 }
 
-Result<Workspace> Workspace::make(const Survey &survey, const QString &scratch, const QString &tool, QProcessEnvironment environment,
+Result<Workspace> Workspace::make(const Survey &survey, const QString &estate, const QString &scratch, const QString &tool, QProcessEnvironment environment,
                                   const std::function<void(const std::shared_ptr<Tool> &)> &started)
 {
     const Result<Mirror> mirror = Mirror::make(survey.source, scratch + u"/copy"_s);
     if (!mirror)
         return std::unexpected(mirror.error());
     Workspace made;
+    made.m_estate = estate;
+    made.m_scratch = QFileInfo(scratch).canonicalFilePath();
     made.m_folder = mirror->inside(survey.source.root);
     for (auto module = survey.source.modules.begin(); module != survey.source.modules.end(); ++module) {
         if (const auto stamped = made.stampModule(*module, mirror->inside(module.key())); !stamped)
@@ -130,25 +171,30 @@ Result<Workspace> Workspace::make(const Survey &survey, const QString &scratch, 
         return failure(u"stateless.tool"_s, say("%1 init failed: %2").arg(tool, lastLines(ended.said + ended.outcome.message)));
     if (const auto read = made.readModules(survey); !read)
         return std::unexpected(read.error());
-    static const QRegularExpression lock(u"^provider \"(\\S+/hashicorp/aws)\""_s, QRegularExpression::MultilineOption);
-    made.m_provider = lock.match(QString::fromUtf8(fileText(made.m_folder + u"/.terraform.lock.hcl"_s))).captured(1);
+    static const QRegularExpression lock(u"^provider \"(\\S+/hashicorp/aws)\" \\{\\s*version\\s*= \"(\\S+)\""_s, QRegularExpression::MultilineOption);
+    const QRegularExpressionMatch locked = lock.match(QString::fromUtf8(fileText(made.m_folder + u"/.terraform.lock.hcl"_s)));
+    made.m_provider = locked.captured(1);
+    made.m_providerVersion = locked.captured(2);
     if (made.m_provider.isEmpty())
-        return failure(u"stateless.root"_s, say("%1 uses no provider hashicorp/aws, and no other is known here").arg(survey.source.root));
+        return failure(u"stateless.root"_s, say("%1 does not use the hashicorp/aws provider, which stateless mode requires").arg(survey.source.root));
     return made;
 }
 
 Result<void> Workspace::put(const QString &path, const QByteArray &bytes) const
 {
     QFile file(QDir(m_folder).absoluteFilePath(path));
+    if (!QFileInfo(QFileInfo(file).path()).canonicalFilePath().startsWith(m_scratch + u'/'))
+        return failure(u"stateless.copy"_s, say("%1 is a link to a module outside the working copy. Call the module by its real path.").arg(path));
+    file.remove(); // it may be a link, or read-only
     if (!file.open(QIODevice::WriteOnly | QIODevice::Truncate, QFile::ReadOwner | QFile::WriteOwner) || file.write(bytes) != bytes.size() || !file.flush())
-        return failure(u"stateless.copy"_s, say("%1 cannot be written: %2").arg(file.fileName(), file.errorString()));
+        return failure(u"stateless.copy"_s, say("Cannot write %1: %2").arg(file.fileName(), file.errorString()));
     return {};
 }
 
 Result<void> Workspace::stampModule(const QList<hcl::Syntax> &files, const QString &folder) const
 {
     for (const hcl::Syntax &file : files) {
-        if (const auto written = put(folder + u'/' + file.file().section(u'/', -1), stamped(file)); !written)
+        if (const auto written = put(folder + u'/' + file.file().section(u'/', -1), stamped(file, m_estate)); !written)
             return written;
     }
     return put(folder + u'/' + QString::fromLatin1(stampFile), stampDeclarations());
@@ -157,34 +203,33 @@ Result<void> Workspace::stampModule(const QList<hcl::Syntax> &files, const QStri
 // What init found out: which call leads to which folder. Modules that it fetched are stamped where they lie.
 Result<void> Workspace::readModules(const Survey &survey)
 {
-    const auto addSets = [this](const QList<hcl::Syntax> &files, const QString &key) {
-        const QString path = key.isEmpty() ? QString() : u"module."_s + QString(key).replace(u"."_s, u".module."_s) + u'.';
-        for (const QString &set : alikeSets(files))
-            m_sets.insert(path + set);
-    };
-    addSets(survey.source.modules.value(survey.source.root), {});
-    const QJsonObject list = QJsonDocument::fromJson(fileText(m_folder + u"/.terraform/modules/modules.json"_s)).object();
-    QSet<QString> stamped;
-    for (const QJsonValue &entry : list["Modules"_L1].toArray()) {
-        const QString key = entry["Key"_L1].toString();
-        if (key.isEmpty())
+    if (const auto copied = copyLinkedModules(m_folder); !copied)
+        return copied;
+    const QMap<QString, QString> installed = installedModules(m_folder);
+    m_inspection = inspectSurvey(survey, installed);
+    for (const QString &folder : QSet<QString>(installed.begin(), installed.end())) {
+        if (!folder.startsWith(m_folder + u"/.terraform/"_s))
             continue;
-        const QString folder = QDir::cleanPath(QDir(m_folder).absoluteFilePath(entry["Dir"_L1].toString()));
         const Result<QList<hcl::Syntax>> files = readModuleFiles(folder);
         if (!files)
             return std::unexpected(files.error());
-        if (folder.startsWith(m_folder + u"/.terraform/"_s) && !stamped.contains(folder)) {
-            stamped.insert(folder);
-            for (const Diagnostic &finding : lintModule(*files, false)) {
-                if (finding.severity == Severity::Error)
-                    return failure(u"stateless.lint"_s, say("module %1: %2").arg(key, finding.message));
-            }
-            if (const auto written = stampModule(*files, folder); !written)
-                return written;
-        }
-        addSets(*files, key);
+        if (const auto written = stampModule(*files, folder); !written)
+            return written;
     }
     return {};
+}
+
+Result<ProviderPlace> Workspace::evaluate(const ProviderPlace &place, const QStringList &variableArguments) const
+{
+    const QString name = u"csis_stateless_provider.tf"_s;
+    const Result<QJsonValue> value = put(name, "locals {\ncsis_stateless_provider = " + place.expression + "\n}\n").and_then([&] {
+        return m_tool->evaluate("local.csis_stateless_provider", variableArguments);
+    });
+    QDir(m_folder).remove(name);
+    if (!value)
+        return std::unexpected(value.error());
+    const hcl::Syntax parsed = nativeValues({{u"value"_s, *value}});
+    return placeOfValue(hcl::evaluate(parsed, parsed.child(parsed.child(parsed.root(), 0), 0)).value);
 }
 
 QByteArray Workspace::state() const

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/stateless/lint.h"
 #include "core/stateless/projection.h"
 #include "core/stateless/source.h"
 #include "core/stateless/stamping.h"
@@ -15,24 +16,32 @@ namespace csis::stateless {
 /// What the sources of a root say before any tool is asked.
 struct Survey {
     SourceTree source;
-    QList<Diagnostic> findings;
+    hcl::Constant variables;
+    LintOptions options;
+    Inspection inspection;
     QStringList estates; ///< that are written in it
     QList<ProviderPlace> places;
 };
-/// Reads a root and its modules. `variables`: what the command line says of them. Errors: those of readSourceTree.
-Result<Survey> survey(const QString &root, const QMap<QString, QString> &variables, const QStringList &valueFiles, const QProcessEnvironment &environment);
+/// Reads a root and its modules. `variables`: what the command line says of them. `readsInstalled`: also the remote modules in
+/// its .terraform directory. Errors: those of readSourceTree.
+Result<Survey> survey(const QString &root, const QMap<QString, QString> &variables, const QStringList &valueFiles, const QProcessEnvironment &environment,
+                      const LintOptions &options, bool readsInstalled);
 
 /// A root as the tool gets it: a copy with markers in it, and a state that lives as long as the copy.
 class Workspace
 {
 public:
-    /// Errors: "stateless.copy", "stateless.tool" (init failed; with what it said), "stateless.lint" (a module that init brought).
-    static Result<Workspace> make(const Survey &survey, const QString &scratch, const QString &tool, QProcessEnvironment environment,
+    /// Errors: "stateless.copy", "stateless.tool" (init failed; with what it said).
+    static Result<Workspace> make(const Survey &survey, const QString &estate, const QString &scratch, const QString &tool, QProcessEnvironment environment,
                                   const std::function<void(const std::shared_ptr<Tool> &)> &started);
 
     Tool &tool() const { return *m_tool; }
-    /// Declarations of `count` whose instances are alike.
-    const QSet<QString> &sets() const { return m_sets; }
+    const QString &folder() const { return m_folder; }
+    const QString &providerVersion() const { return m_providerVersion; }
+    /// Of all modules, including those that init installed.
+    const Inspection &inspection() const { return m_inspection; }
+    /// Has OpenTofu evaluate a provider configuration. Errors: "stateless.copy", "stateless.tool".
+    Result<ProviderPlace> evaluate(const ProviderPlace &place, const QStringList &variableArguments) const;
     /// Writes what the next plan is made from. Errors: "stateless.copy".
     Result<void> write(const QList<Seed> &seeds, const QMap<QString, Tags> &markers) const;
     /// The state as the tool left it.
@@ -46,7 +55,10 @@ private:
     QString m_folder;
     QString m_provider;
     std::shared_ptr<Tool> m_tool;
-    QSet<QString> m_sets;
+    QString m_providerVersion;
+    QString m_estate;
+    QString m_scratch;
+    Inspection m_inspection;
 };
 
 } // namespace csis::stateless

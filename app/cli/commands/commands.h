@@ -21,7 +21,6 @@ int publicSafe(const Arguments &arguments);
 int initConfig(const Arguments &arguments);
 int sandbox(const Arguments &arguments);
 int stateMigration(const Arguments &arguments);
-int stateless(const Arguments &arguments);
 int printSchema(const Arguments &arguments);
 int printRules(const Arguments &arguments);
 int explain(const Arguments &arguments);

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/stateless/run.h"
 
+#include "app/cli/command.h"
 #include "app/cli/commands/commands.h"
 #include "app/cli/console.h"
 #include "core/gate/explain.h"
@@ -29,6 +30,33 @@ constexpr int exitFailed = 1;
 constexpr int exitChanges = 2;
 constexpr int exitRefused = 3;
 
+struct StatelessOptions {
+    QString action;
+    QStringList operands;
+    QString estate;
+    QString tool = u"tofu"_s;
+    QString target;
+    QStringList variables;
+    QStringList variableFiles;
+    QStringList allowDestroy;
+    QStringList allowDestroyFrom;
+    QStringList allowChange;
+    QStringList adopt;
+    QStringList foreign;
+    QString undeclared = u"delete"_s;
+    QString approvalOut;
+    QString approved;
+    QString outputs;
+    QString records;
+    int attempts = 4;
+    bool lease = false;
+    bool strict = false;
+    bool allServices = false;
+    bool yes = false;
+    bool detailedExit = false;
+    bool json = false;
+};
+
 int giveUp(const Error &error)
 {
     complain(u"stateless: "_s + error.message);
@@ -48,7 +76,7 @@ Result<QProcessEnvironment> statelessEnvironment(const Arguments &arguments)
     const QString root = treeRoot(arguments);
     const Result<runs::LoadedTree> tree = runs::loadTree({root, overlayPaths(arguments), arguments.undeclare}, files::SystemClock().now());
     if (!tree || !tree->loads)
-        return failure(u"sandbox.tree"_s, tree ? tr("the tree does not load; see `validate`") : tree.error().message);
+        return failure(u"sandbox.tree"_s, tree ? tr("The configuration has errors. Run `validate` to see them.") : tree.error().message);
     const Result<runs::TargetEnvironment> target = runs::prepareTarget(root, runs::Target::Sandbox, *tree, true);
     if (!target)
         return std::unexpected(target.error());
@@ -56,19 +84,32 @@ Result<QProcessEnvironment> statelessEnvironment(const Arguments &arguments)
     return target->environment;
 }
 
-Result<stateless::RunRequest> statelessRequest(const Arguments &arguments, const QString &root)
+Result<stateless::RunRequest> statelessRequest(const StatelessOptions &arguments, const QString &root)
 {
     stateless::RunRequest request;
     request.root = absolutePath(root);
     request.estate = arguments.estate;
-    request.policy.adopt = arguments.adopt;
+    if (arguments.lease && arguments.records.isEmpty())
+        return failure(u"stateless.usage"_s, tr("--lease requires --records, because the lease is kept in the record store"));
+    request.records = arguments.records.isEmpty() || arguments.records.contains("://"_L1) ? arguments.records : absolutePath(arguments.records);
+    request.takesLease = arguments.lease && arguments.action != "plan"_L1;
+    request.strict = arguments.strict;
+    request.allServices = arguments.allServices;
+    request.attempts = arguments.attempts;
+    request.policy.foreign = arguments.foreign;
+    for (const QString &entry : arguments.adopt) {
+        if (const qsizetype equals = entry.indexOf(u'=', entry.lastIndexOf(u']') + 1); equals > 0)
+            request.policy.adoptIds.insert(entry.first(equals), entry.sliced(equals + 1));
+        else
+            request.policy.adopt.append(entry);
+    }
     const Result<stateless::Policy::Undeclared> undeclared = stateless::undeclaredPolicy(arguments.undeclared);
     if (!undeclared)
         return std::unexpected(undeclared.error());
     request.policy.undeclaredTagged = *undeclared;
     for (const QString &variable : arguments.variables) {
         if (!variable.contains(u'='))
-            return failure(u"stateless.variable"_s, tr("--var '%1': it is written NAME=VALUE").arg(variable));
+            return failure(u"stateless.variable"_s, tr("--var '%1' must have the form NAME=VALUE").arg(variable));
         request.variables.insert(variable.section(u'=', 0, 0), variable.section(u'=', 1));
     }
     for (const QString &file : arguments.variableFiles)
@@ -77,7 +118,7 @@ Result<stateless::RunRequest> statelessRequest(const Arguments &arguments, const
     for (const QString &file : arguments.allowDestroyFrom) {
         const std::optional<QByteArray> bytes = files::readLargeFile(file);
         if (!bytes)
-            return failure(u"stateless.file"_s, tr("%1 cannot be read").arg(file));
+            return failure(u"stateless.file"_s, tr("Cannot read %1").arg(file));
         request.whitelist.declared += gate::readSanctionFile(*bytes);
     }
     for (const QString &text : arguments.allowChange) {
@@ -86,11 +127,6 @@ Result<stateless::RunRequest> statelessRequest(const Arguments &arguments, const
             return std::unexpected(sanction.error());
         request.allowedChanges.append(*sanction);
     }
-    const Result<QProcessEnvironment> environment = statelessEnvironment(arguments);
-    if (!environment)
-        return std::unexpected(environment.error());
-    request.environment = *environment;
-    request.tool = statelessTool(arguments.tool, request.environment);
     return request;
 }
 
@@ -126,8 +162,13 @@ void showPlanned(const stateless::Planned &planned)
             printLine(u"      "_s + detail);
     }
     const gate::Plan &plan = planned.verdict.plan;
-    if (std::ranges::none_of(planned.changes, isRealChange))
-        printLine(tr("No changes: estate %1 is as the source says (%2 objects).").arg(planned.estate).arg(planned.known));
+    const bool isUnchanged = std::ranges::none_of(planned.changes, isRealChange);
+    if (isUnchanged && !planned.kept.isEmpty())
+        printLine(tr("Nothing to apply, but estate %1 has resources that are not in the configuration (%2 kept).").arg(planned.estate).arg(planned.kept.size()));
+    else if (isUnchanged && !planned.isComplete)
+        printLine(tr("Nothing to apply, but estate %1 could not be fully checked for removed resources.").arg(planned.estate));
+    else if (isUnchanged)
+        printLine(tr("No changes: estate %1 matches the configuration (%2 resources).").arg(planned.estate).arg(planned.known));
     else
         printLine(tr("Estate %1: %2 to create, %3 to change, %4 to replace, %5 to destroy.")
                       .arg(planned.estate).arg(plan.creates).arg(plan.updates).arg(plan.replaces).arg(plan.destroys));
@@ -136,9 +177,11 @@ void showPlanned(const stateless::Planned &planned)
     for (const gate::Change &change : plan.changes) {
         if (change.sanction != gate::Sanction::Refused)
             continue;
-        complain(tr("If you mean that, give --allow-destroy '%1'.").arg(change.address));
-        if (const QString renamed = renamedTo(change, plan); !renamed.isEmpty())
-            complain(tr("If it was renamed, say so: stateless mv '%1' '%2'").arg(change.address, renamed));
+        complain(tr("To destroy it, pass --allow-destroy '%1'.").arg(change.address));
+        if (change.address.startsWith(change.type + u'.' + QLatin1StringView(stateless::undeclaredName) + u'['))
+            complain(tr("If someone else manages it, pass --foreign '%1'.").arg(change.address));
+        else if (const QString renamed = renamedTo(change, plan); !renamed.isEmpty())
+            complain(tr("If you renamed it, run: stateless mv '%1' '%2'").arg(change.address, renamed));
     }
 }
 
@@ -151,6 +194,8 @@ void printPlanned(const stateless::Planned &planned, bool applied)
                           {u"known"_s, planned.known},
                           {u"changes"_s, list},
                           {u"notes"_s, QJsonArray::fromStringList(planned.notes)},
+                          {u"kept"_s, QJsonArray::fromStringList(planned.kept)},
+                          {u"complete"_s, planned.isComplete},
                           {u"gate"_s, runs::gateReport(planned.verdict)},
                           {u"applied"_s, applied}});
 }
@@ -160,7 +205,7 @@ Result<QStringList> strayed(const QString &approved, const stateless::Planned &p
 {
     const std::optional<QByteArray> bytes = files::readLargeFile(approved);
     if (!bytes)
-        return failure(u"stateless.file"_s, tr("%1 cannot be read").arg(approved));
+        return failure(u"stateless.file"_s, tr("Cannot read %1").arg(approved));
     const Result<gate::PlanTerms> terms = gate::decodeTerms(*bytes);
     if (!terms)
         return std::unexpected(terms.error());
@@ -177,35 +222,62 @@ bool answersYes(const process::StopSignals &signals, const QString &question)
 }
 
 // What a command is about beside the root.
-Result<void> addSubject(const Arguments &arguments, stateless::RunRequest &request)
+Result<void> addSubject(const StatelessOptions &arguments, stateless::RunRequest &request)
 {
     if (arguments.action == "mv"_L1) {
         const std::pair<QString, QString> move{arguments.operands.value(0), arguments.operands.value(1)};
         if (move.first.isEmpty() || move.second.isEmpty())
             return failure(u"stateless.usage"_s, tr("mv needs the old and the new address"));
         request.policy.moves.append(move);
+    } else if (arguments.action == "export-state"_L1) {
+        if (arguments.operands.isEmpty() || QFileInfo::exists(absolutePath(arguments.operands.first())))
+            return failure(u"stateless.usage"_s, tr("export-state requires the name of a file that does not exist yet"));
+        // Otherwise the first ordinary apply would destroy them, without the gate.
+        request.policy.undeclaredTagged = stateless::Policy::Undeclared::Keep;
     } else if (arguments.action == "import-state"_L1) {
         request.state = files::readLargeFile(arguments.operands.value(0));
         if (!request.state)
-            return failure(u"stateless.file"_s, tr("%1 cannot be read").arg(arguments.operands.value(0, tr("the state file"))));
+            return failure(u"stateless.file"_s, tr("Cannot read %1").arg(arguments.operands.value(0, tr("the state file"))));
     }
     return {};
 }
 
-int planOrApply(const Arguments &arguments)
+int exportState(stateless::Run &run, const stateless::Planned &planned, const StatelessOptions &arguments)
 {
-    const qsizetype subjects = arguments.action == "mv"_L1 ? 2 : arguments.action == "import-state"_L1 ? 1 : 0;
+    for (const QString &note : planned.notes)
+        complain(note);
+    const QString file = absolutePath(arguments.operands.first());
+    const auto written = run.exportState().and_then([&](const QByteArray &state) { return files::replaceFile(file, state, {.root = {}, .mode = 0600}); });
+    if (!written)
+        return giveUp(written.error());
+    if (arguments.json)
+        printJson(QJsonObject{{u"estate"_s, planned.estate}, {u"known"_s, planned.known}, {u"state"_s, file}});
+    else
+        printLine(tr("Exported %1 resources to %2. Load it with `tofu state push`; the next apply removes the ownership tags.").arg(planned.known).arg(file));
+    return 0;
+}
+
+int planOrApply(const StatelessOptions &arguments, const Arguments &global)
+{
+    const qsizetype subjects = arguments.action == "mv"_L1 ? 2 : arguments.action.endsWith("-state"_L1) ? 1 : 0;
     Result<stateless::RunRequest> request = statelessRequest(arguments, arguments.operands.value(subjects, u"."_s));
     if (!request)
         return giveUp(request.error());
     if (const auto added = addSubject(arguments, *request); !added)
         return giveUp(added.error());
+    const Result<QProcessEnvironment> environment = statelessEnvironment(global);
+    if (!environment)
+        return giveUp(environment.error());
+    request->environment = *environment;
+    request->tool = statelessTool(arguments.tool, *environment);
     stateless::Run run(*request, {complain, complainRaw, [](const Diagnostic &finding) { complain(formatDiagnostic(finding)); }});
     process::StopSignals signals;
     QObject::connect(&signals, &process::StopSignals::arrived, &run, &stateless::Run::stop);
     const Result<stateless::Planned> planned = run.plan();
     if (!planned)
         return giveUp(planned.error());
+    if (arguments.action == "export-state"_L1)
+        return exportState(run, *planned, arguments);
     const bool applies = arguments.action != "plan"_L1;
     const bool hasChanges = std::ranges::any_of(planned->changes, isRealChange);
     if (!arguments.json)
@@ -225,7 +297,7 @@ int planOrApply(const Arguments &arguments)
     if (!applies)
         return ended(arguments.detailedExit && hasChanges ? exitChanges : 0);
     if (subjects > 0 && !planned->onlyMarks()) {
-        complain(tr("%1 changes nothing but markers, and this plan does more: apply the rest first, or take it back").arg(arguments.action));
+        complain(tr("%1 may only change ownership tags, but this plan does more. Apply or revert the other changes first.").arg(arguments.action));
         return ended(exitRefused);
     }
     if (!arguments.approved.isEmpty()) {
@@ -233,20 +305,20 @@ int planOrApply(const Arguments &arguments)
         if (!differences)
             return giveUp(differences.error());
         if (!differences->isEmpty()) {
-            complain(tr("This is not what was approved:"));
+            complain(tr("The plan differs from the approved plan:"));
             for (const QString &line : *differences)
                 complain(u"  "_s + line);
             return ended(exitRefused);
         }
     }
-    if (!hasChanges && arguments.action == "mv"_L1) {
-        complain(tr("stateless: no object is marked as %1").arg(arguments.operands.value(0)));
+    if (!hasChanges && arguments.action == "mv"_L1 && !planned->movesRecords) {
+        complain(tr("stateless: no resource is tagged as %1").arg(arguments.operands.value(0)));
         return ended(exitFailed);
     }
-    // Outputs are made by an apply, though nothing else is.
-    if (!hasChanges && arguments.outputs.isEmpty())
+    // Outputs and records are made by an apply, though nothing else is.
+    if (!hasChanges && arguments.outputs.isEmpty() && arguments.records.isEmpty())
         return ended(0);
-    if (hasChanges && arguments.approved.isEmpty() && !arguments.yes && !answersYes(signals, tr("Apply this? Only 'yes' is taken for a yes.")))
+    if (hasChanges && arguments.approved.isEmpty() && !arguments.yes && !answersYes(signals, tr("Apply these changes? Enter 'yes' to continue.")))
         return ended(exitRefused);
     if (const auto applied = run.apply(); !applied) {
         giveUp(applied.error());
@@ -264,34 +336,92 @@ int planOrApply(const Arguments &arguments)
 }
 
 // What the source alone shows: no credentials, no tool.
-int checkSource(const Arguments &arguments)
+int checkSource(const StatelessOptions &arguments)
 {
-    const Result<stateless::Survey> found =
-        stateless::survey(absolutePath(arguments.operands.value(0, u"."_s)), {}, {}, QProcessEnvironment::systemEnvironment());
+    const Result<stateless::Survey> found = statelessRequest(arguments, arguments.operands.value(0, u"."_s)).and_then([](const stateless::RunRequest &request) {
+        return stateless::survey(request.root, request.variables, request.valueFiles, QProcessEnvironment::systemEnvironment(),
+                                 {!request.records.isEmpty(), request.strict}, true);
+    });
     if (!found)
         return giveUp(found.error());
-    QJsonArray list;
-    for (const Diagnostic &finding : found->findings) {
-        list.append(runs::diagnosticJson(finding));
-        if (!arguments.json)
-            complain(formatDiagnostic(finding));
-    }
-    const bool sound = !hasErrors(found->findings);
+    const auto listed = [&arguments](const QList<Diagnostic> &diagnostics) {
+        QJsonArray list;
+        for (const Diagnostic &one : diagnostics) {
+            list.append(runs::diagnosticJson(one));
+            if (!arguments.json)
+                complain(formatDiagnostic(one));
+        }
+        return list;
+    };
+    const QJsonArray findings = listed(found->inspection.findings);
+    if (!arguments.json && !found->inspection.undecided.isEmpty())
+        complain(tr("Undecided:"));
+    const QJsonArray undecided = listed(found->inspection.undecided);
+    const bool sound = !hasErrors(found->inspection.findings);
     if (arguments.json)
-        printJson(QJsonObject{{u"sound"_s, sound}, {u"modules"_s, found->source.modules.size()}, {u"findings"_s, list}});
+        printJson(QJsonObject{{u"sound"_s, sound}, {u"modules"_s, found->source.modules.size()}, {u"findings"_s, findings}, {u"undecided"_s, undecided}});
+    else if (sound && !undecided.isEmpty())
+        printLine(tr("No errors, %1 undecided. Run `stateless plan` to decide.").arg(undecided.size()));
     else
-        printLine(sound ? tr("This root can do without a state, as far as its source shows (%1 modules).").arg(found->source.modules.size())
-                        : tr("This root cannot do without a state."));
-    return sound ? 0 : exitFailed;
+        printLine(sound ? tr("This root module can run in stateless mode.") : tr("This root module cannot run in stateless mode."));
+    return sound && (undecided.isEmpty() || !arguments.strict) ? 0 : exitFailed;
 }
+
+class StatelessCommand : public Command
+{
+public:
+    CommandInfo info() const override
+    {
+        return {"stateless", "Plan and apply a root module without a state file, discovering resources by tag", CommandGroup::Resources,
+                "cs-image-system stateless check roots/network\ncs-image-system stateless apply roots/network --estate network"};
+    }
+
+    void declare(OptionSet &options) override
+    {
+        using enum OptionSet::Presence;
+        options.text("action", m_options.action, "plan, apply, check, mv, import-state or export-state", Required,
+                     {u"plan"_s, u"apply"_s, u"check"_s, u"mv"_s, u"import-state"_s, u"export-state"_s});
+        options.list("operands", m_options.operands, "[ROOT] (default: the current directory); mv: OLD NEW [ROOT]; import-state, export-state: FILE [ROOT]");
+        options.text("--estate", m_options.estate, "The name in the ownership tags of this root module's resources");
+        options.text("--tofu", m_options.tool, "The program to run (default: tofu, else terraform)");
+        options.list("--var", m_options.variables, "NAME=VALUE: set an input variable");
+        options.list("--var-file", m_options.variableFiles, "Read input variables from this file");
+        options.list("--allow-destroy", m_options.allowDestroy, "Allow this address, and everything below it, to be destroyed");
+        options.list("--allow-destroy-from", m_options.allowDestroyFrom, "Read such addresses from this file, one per line");
+        options.list("--allow-change", m_options.allowChange, "ADDRESS=RULE: allow a change that this gate rule blocks");
+        options.list("--adopt", m_options.adopt, "ADDRESS[=ID]: adopt an existing resource that has no ownership tags");
+        options.list("--foreign", m_options.foreign, "Ignore an undeclared rule, route or policy (address) or an unreadable resource (ID)");
+        options.text("--undeclared", m_options.undeclared, "Delete or keep resources that are no longer in the configuration", Optional, {u"delete"_s, u"keep"_s});
+        options.text("--out", m_options.approvalOut, "plan: write an approval file for `apply --approved`");
+        options.text("--approved", m_options.approved, "apply: proceed only if the plan matches this approval file");
+        options.text("--outputs", m_options.outputs, "apply: write the outputs to this file, for terraform_remote_state");
+        options.text("--records", m_options.records, "Use a record store: a directory or s3://BUCKET/PREFIX");
+        options.flag("--lease", m_options.lease, "Take a lease in the record store, so that only one apply runs at a time");
+        options.flag("--strict", m_options.strict, "Treat untested types, undecided checks and incomplete discovery as errors");
+        options.flag("--all-services", m_options.allServices, "Look for removed resources in every supported service, without the tag index");
+        options.number("--attempts", m_options.attempts, "How often to try each discovery request (default: 4)", 1, 20);
+        options.flag("--yes", m_options.yes, "Apply without asking; the gate still runs");
+        options.flag("--detailed-exitcode", m_options.detailedExit, "plan: exit with code 2 if there are changes");
+        options.text("--target", m_options.target, "The AWS account (cloud), or the sandbox of the project in --root-dir", Optional, {u"sandbox"_s, u"cloud"_s});
+    }
+
+    int execute(const Arguments &global) override
+    {
+        const QString catalog = qEnvironmentVariable("CSIS_STATELESS_CATALOG");
+        if (!catalog.isEmpty() && !csis::stateless::useCatalog(files::readLargeFile(catalog).value_or(QByteArray())))
+            return giveUp({u"stateless.file"_s, tr("CSIS_STATELESS_CATALOG: %1 is not a type catalog").arg(catalog)});
+        m_options.json = global.json;
+        Arguments project = global;
+        if (!m_options.target.isEmpty())
+            project.target = m_options.target;
+        return m_options.action == "check"_L1 ? checkSource(m_options) : planOrApply(m_options, project);
+    }
+
+private:
+    StatelessOptions m_options;
+};
+
+const RegisterCommand<StatelessCommand> statelessCommand;
 
 } // namespace
-
-int stateless(const Arguments &arguments)
-{
-    if (arguments.action == "check"_L1)
-        return checkSource(arguments);
-    return planOrApply(arguments);
-}
-
 } // namespace csis::cli

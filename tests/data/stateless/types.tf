@@ -64,13 +64,13 @@ resource "aws_vpc_security_group_ingress_rule" "ssh" {
   ip_protocol       = "tcp"
 }
 
-resource "aws_security_group" "b" {
+resource "aws_security_group" "nfs" {
   name   = "types-b"
   vpc_id = aws_vpc.a.id
 }
 
 resource "aws_security_group_rule" "nfs" {
-  security_group_id = aws_security_group.b.id
+  security_group_id = aws_security_group.nfs.id
   type              = "ingress"
   protocol          = "tcp"
   from_port         = 2049
@@ -98,7 +98,7 @@ resource "aws_efs_access_point" "a" {
 resource "aws_efs_mount_target" "a" {
   file_system_id  = aws_efs_file_system.a.id
   subnet_id       = aws_subnet.a[0].id
-  security_groups = [aws_security_group.b.id]
+  security_groups = [aws_security_group.nfs.id]
 }
 
 resource "aws_dynamodb_table" "a" {

@@ -1,0 +1,572 @@
+# SPDX-FileCopyrightText: CSIS Studio contributors
+# SPDX-License-Identifier: Apache-2.0
+# How each resource type is discovered. docs/dev/stateless.md describes the keys and how to regenerate catalog.json.
+
+# ---- VPC
+aws_vpc: {layer: 1, version: 1, settings: ipv4_ipam_pool_id ipv4_netmask_length ipv6_netmask_length, list: {call: ec2.DescribeVpcs, id: "{VpcId}"}}
+aws_default_vpc: {like: aws_vpc}
+aws_subnet: {layer: 3, version: 1, list: {call: ec2.DescribeSubnets, id: "{SubnetId}"}}
+aws_default_subnet: {like: aws_subnet}
+aws_internet_gateway: {layer: 2, list: {call: ec2.DescribeInternetGateways, id: "{InternetGatewayId}"}}
+aws_egress_only_internet_gateway: {layer: 2, list: {call: ec2.DescribeEgressOnlyInternetGateways, id: "{EgressOnlyInternetGatewayId}"}}
+aws_eip: {layer: 3, settings: associate_with_private_ip, list: {call: ec2.DescribeAddresses, id: "{AllocationId}"}}
+aws_eip_association:
+  name: "{allocation_id}"
+  lookup: true
+  settings: allow_reassociation
+  list: {call: ec2.DescribeAddresses, with: {AllocationIds: ["{arg.allocation_id}"]}, id: "{AssociationId}", where: {"{AssociationId}": .+}, set: {allocation_id: "{AllocationId}"}}
+aws_nat_gateway: {layer: 5, list: {call: ec2.DescribeNatGateways, id: "{NatGatewayId}", where: {"{State}": pending|available}}}
+aws_network_interface: {layer: 4, settings: private_ip_list_enabled ipv6_address_list_enabled, list: {call: ec2.DescribeNetworkInterfaces, id: "{NetworkInterfaceId}"}}
+aws_vpc_endpoint: {layer: 5, list: {call: ec2.DescribeVpcEndpoints, id: "{VpcEndpointId}", where: {"{State}": &alive "(?i)(?!delet|expired).*"}}}
+aws_vpc_endpoint_route_table_association: {name: "{vpc_endpoint_id}/{route_table_id}"}
+aws_vpc_endpoint_subnet_association: {name: "{vpc_endpoint_id}/{subnet_id}"}
+aws_vpc_peering_connection:
+  layer: 2
+  list: {call: ec2.DescribeVpcPeeringConnections, id: "{VpcPeeringConnectionId}", where: {"{Status.Code}": active|provisioning|pending-acceptance|initiating-request}}
+aws_route_table: {layer: 3, list: {call: ec2.DescribeRouteTables, id: "{RouteTableId}"}}
+aws_default_route_table:
+  like: aws_route_table
+  list: {call: ec2.DescribeRouteTables, id: "{RouteTableId}", set: {default_route_table_id: "{RouteTableId}", vpc_id: "{VpcId}"}}
+aws_route:
+  name: "{route_table_id}_{destination_cidr_block|destination_ipv6_cidr_block|destination_prefix_list_id}"
+  parent: route_table_id = aws_route_table.id
+  list:
+    state: route
+    inline: route
+    set: {destination_cidr_block: "{cidr_block}", destination_ipv6_cidr_block: "{ipv6_cidr_block}", destination_prefix_list_id: "{destination_prefix_list_id}"}
+aws_route_table_association:
+  name: "{subnet_id|gateway_id}/{route_table_id}"
+  lookup: true
+  parent: route_table_id = aws_route_table.id
+  list:
+    call: ec2.DescribeRouteTables
+    with: {RouteTableIds: ["{arg.route_table_id}"]}
+    items: RouteTables.Associations
+    id: "{RouteTableAssociationId}"
+    where: {"{SubnetId|GatewayId}": .+}
+    set: {subnet_id: "{SubnetId}", gateway_id: "{GatewayId}"}
+    blocking: true
+aws_security_group: {layer: 3, version: 1, list: {call: ec2.DescribeSecurityGroups, id: "{GroupId}"}}
+aws_default_security_group: {like: aws_security_group}
+aws_vpc_security_group_ingress_rule: {layer: 4, list: {call: ec2.DescribeSecurityGroupRules, id: "{SecurityGroupRuleId}", where: {"{IsEgress}": "false"}}}
+aws_vpc_security_group_egress_rule: {layer: 4, list: {call: ec2.DescribeSecurityGroupRules, id: "{SecurityGroupRuleId}", where: {"{IsEgress}": "true"}}}
+aws_security_group_rule:
+  name: "{security_group_id}_{type}_{protocol}_{from_port}_{to_port}"
+  seeds: security_group_id type protocol from_port to_port cidr_blocks ipv6_cidr_blocks prefix_list_ids source_security_group_id self
+  parent: security_group_id = aws_security_group.id
+  list:
+    - &rules
+      call: ec2.DescribeSecurityGroupRules
+      with: {Filters: [{Name: group-id, Values: ["{arg.security_group_id}"]}]}
+      id: "{SecurityGroupRuleId}"
+      where: {"{IsEgress}": "false", "{Tags.Key}": &untagged "(?!.*tofu-address).*"}
+      inline: ingress
+      set: &rule
+        type: ingress
+        protocol: "{IpProtocol}"
+        from_port: "{FromPort}"
+        to_port: "{ToPort}"
+        cidr_blocks: ["{CidrIpv4}"]
+        ipv6_cidr_blocks: ["{CidrIpv6}"]
+        prefix_list_ids: ["{PrefixListId}"]
+        source_security_group_id: "{ReferencedGroupInfo.GroupId}"
+    - {<<: *rules, where: {"{IsEgress}": "true", "{Tags.Key}": *untagged}, inline: egress, set: {<<: *rule, type: egress}}
+aws_network_acl: {layer: 4, list: {call: ec2.DescribeNetworkAcls, id: "{NetworkAclId}"}}
+aws_default_network_acl: {like: aws_network_acl, list: {call: ec2.DescribeNetworkAcls, id: "{NetworkAclId}", set: {default_network_acl_id: "{NetworkAclId}"}}}
+aws_network_acl_rule:
+  name: "{network_acl_id}:{rule_number}:{egress}"
+  parent: network_acl_id = aws_network_acl.id
+  list:
+    - {state: ingress, inline: ingress, set: {rule_number: "{rule_no}", egress: false}}
+    - {state: egress, inline: egress, set: {rule_number: "{rule_no}", egress: true}}
+aws_vpc_dhcp_options: {layer: 0, list: {call: ec2.DescribeDhcpOptions, id: "{DhcpOptionsId}"}}
+aws_vpc_dhcp_options_association: {name: "{dhcp_options_id}-{vpc_id}"}
+aws_vpc_ipv4_cidr_block_association:
+  layer: 2
+  name: "{vpc_id}/{cidr_block}"
+  lookup: true
+  needsRecords: {ipv4_netmask_length: .+}
+  list:
+    call: ec2.DescribeVpcs
+    with: {VpcIds: ["{arg.vpc_id}"]}
+    items: Vpcs.CidrBlockAssociationSet
+    id: "{AssociationId}"
+    where: {"{CidrBlockState.State}": associat.*}
+    set: {vpc_id: "{arg.vpc_id}", cidr_block: "{CidrBlock}"}
+aws_vpc_block_public_access_exclusion:
+  layer: 4
+  list: {call: ec2.DescribeVpcBlockPublicAccessExclusions, with: {MaxResults: 100}, id: "{ExclusionId}", where: {"{State}": *alive}}
+aws_vpc_block_public_access_options: {name: "{@region}"}
+aws_customer_gateway: {layer: 0, list: {call: ec2.DescribeCustomerGateways, id: "{CustomerGatewayId}", where: {"{State}": *alive}}}
+aws_vpn_gateway: {layer: 2, list: {call: ec2.DescribeVpnGateways, id: "{VpnGatewayId}", where: {"{State}": *alive}}}
+aws_vpn_gateway_attachment: {name: "{vpn_gateway_id}/{vpc_id}"}
+aws_vpn_gateway_route_propagation:
+  name: "{vpn_gateway_id}_{route_table_id}"
+  parent: route_table_id = aws_route_table.id
+  list: {state: propagating_vgws, inline: propagating_vgws, set: {vpn_gateway_id: "{value}"}}
+aws_vpn_connection: {layer: 4, list: {call: ec2.DescribeVpnConnections, id: "{VpnConnectionId}", where: {"{State}": *alive}}}
+aws_flow_log: {layer: 5, list: {call: ec2.DescribeFlowLogs, id: "{FlowLogId}"}}
+aws_ec2_managed_prefix_list: {layer: 0, list: {call: ec2.DescribeManagedPrefixLists, id: "{PrefixListId}", where: {"{State}": *alive}}}
+aws_ec2_managed_prefix_list_entry:
+  name: "{prefix_list_id},{cidr}"
+  parent: prefix_list_id = aws_ec2_managed_prefix_list.id
+  list: {state: entry, inline: entry, set: {cidr: "{cidr}"}}
+aws_ec2_transit_gateway: {layer: 0, list: {call: ec2.DescribeTransitGateways, id: "{TransitGatewayId}", where: {"{State}": *alive}}}
+aws_ec2_transit_gateway_route_table: {layer: 1, list: {call: ec2.DescribeTransitGatewayRouteTables, id: "{TransitGatewayRouteTableId}", where: {"{State}": *alive}}}
+aws_ec2_transit_gateway_vpc_attachment: {layer: 4, list: {call: ec2.DescribeTransitGatewayVpcAttachments, id: "{TransitGatewayAttachmentId}", where: {"{State}": *alive}}}
+
+# ---- EC2 and Auto Scaling
+aws_instance:
+  layer: 6
+  version: 1
+  settings: user_data_replace_on_change get_password_data volume_tags network_interface
+  evidence: {user_data_base64: present user_data}
+  list: {call: ec2.DescribeInstances, items: Reservations.Instances, id: "{InstanceId}", where: {"{State.Name}": pending|running|stopping|stopped}}
+aws_ebs_volume:
+  layer: 1
+  settings: final_snapshot
+  list: {call: ec2.DescribeVolumes, id: "{VolumeId}", where: {"{State}": *alive}, implicit: {"{Attachments.DeleteOnTermination}": ".*true.*"}}
+aws_ebs_snapshot: {layer: 2, copiesTags: true, settings: permanent_restore temporary_restore_days, list: {call: ec2.DescribeSnapshots, with: {OwnerIds: [self]}, id: "{SnapshotId}"}}
+aws_volume_attachment:
+  name: "{device_name}:{volume_id}:{instance_id}"
+  key: "{volume_id}:{instance_id}"
+  lookup: true
+  settings: stop_instance_before_detaching
+  parent: volume_id = aws_ebs_volume.id
+  peer: instance_id
+  list:
+    call: ec2.DescribeVolumes
+    with: {VolumeIds: ["{arg.volume_id}"]}
+    items: Volumes.Attachments
+    where: {"{State}": "(?!detach).*"}
+    set: {device_name: "{Device}", instance_id: "{InstanceId}"}
+    blocking: true
+aws_key_pair:
+  layer: 0
+  name: "{key_name}"
+  version: 1
+  evidence: {public_key: same-key public_key}
+  list: {call: ec2.DescribeKeyPairs, with: {IncludePublicKey: true}, id: "{KeyName}", set: {public_key: "{PublicKey}"}}
+aws_launch_template: {layer: 4, settings: update_default_version, list: {call: ec2.DescribeLaunchTemplates, id: "{LaunchTemplateId}"}}
+aws_placement_group: {layer: 0, name: "{name}", list: {call: ec2.DescribePlacementGroups, id: "{GroupName}", where: {"{State}": *alive}}}
+aws_ec2_capacity_reservation: {layer: 1, list: {call: ec2.DescribeCapacityReservations, id: "{CapacityReservationId}", where: {"{State}": active|pending}}}
+aws_ec2_tag: {name: "{resource_id},{key}"}
+aws_autoscaling_group:
+  layer: 7
+  name: "{name}"
+  settings: min_elb_capacity ignore_failed_scaling_activities instance_refresh initial_lifecycle_hook
+  list: {call: autoscaling.DescribeAutoScalingGroups, id: "{AutoScalingGroupName}", where: {"{Status}": *alive}}
+aws_autoscaling_schedule:
+  name: "{scheduled_action_name}"
+  key: "{autoscaling_group_name}/{scheduled_action_name}"
+  parent: &group autoscaling_group_name = aws_autoscaling_group.id
+  list: {call: autoscaling.DescribeScheduledActions, with: &ofGroup {AutoScalingGroupName: "{arg.autoscaling_group_name}"}, set: {scheduled_action_name: "{ScheduledActionName}"}}
+aws_autoscaling_policy:
+  name: "{name}"
+  key: "{autoscaling_group_name}/{name}"
+  parent: *group
+  list: {call: autoscaling.DescribePolicies, with: *ofGroup, where: {"{PolicyName}": "(?!ECSManaged).*"}, set: {name: "{PolicyName}"}}
+aws_autoscaling_lifecycle_hook: {name: "{name}", key: "{autoscaling_group_name}/{name}"}
+aws_autoscaling_attachment: {name: "{autoscaling_group_name}/{lb_target_group_arn|elb}"}
+
+# ---- Load balancers
+aws_lb:
+  layer: 5
+  list: {call: elbv2.DescribeLoadBalancers, id: "{LoadBalancerArn}", then: &elbTags {DescribeTags: {ResourceArns: ["{@id}"]}}}
+aws_lb_target_group:
+  layer: 2
+  settings: lambda_multi_value_headers_enabled proxy_protocol_v2 slow_start deregistration_delay
+  list: {call: elbv2.DescribeTargetGroups, id: "{TargetGroupArn}", then: *elbTags}
+aws_lb_listener:
+  layer: 6
+  settings: default_action
+  list: {within: aws_lb, call: elbv2.DescribeListeners, with: {LoadBalancerArn: "{@outer}"}, id: "{ListenerArn}", then: *elbTags}
+aws_lb_listener_rule:
+  layer: 7
+  settings: action
+  list:
+    within: aws_lb_listener
+    call: elbv2.DescribeRules
+    with: {ListenerArn: "{@outer}"}
+    id: "{RuleArn}"
+    where: {"{IsDefault}": "(?!true).*"}
+    then: *elbTags
+aws_lb_target_group_attachment: {name: "{target_group_arn},{target_id}{port?,}{availability_zone?,}"}
+aws_lb_listener_certificate: {name: "{listener_arn}_{certificate_arn}"}
+aws_alb: {like: aws_lb}
+aws_alb_target_group: {like: aws_lb_target_group}
+aws_alb_listener: {like: aws_lb_listener}
+aws_alb_listener_rule: {like: aws_lb_listener_rule}
+aws_elb: {layer: 5, name: "{name}", list: {call: elb.DescribeLoadBalancers, id: "{LoadBalancerName}", then: {DescribeTags: {LoadBalancerNames: ["{@id}"]}}}}
+
+# ---- IAM
+aws_iam_role:
+  layer: 1
+  name: "{name}"
+  list: {call: iam.ListRoles, id: "{RoleName}", where: {"{Path}": "(?!/aws-service-role/|/aws-reserved/).*"}, then: {ListRoleTags: {RoleName: "{@id}"}}}
+aws_iam_role_policy:
+  name: "{role}:{name}"
+  generated: name
+  parent: role = aws_iam_role.id
+  list: {state: inline_policy, inline: inline_policy, where: {"{name}": .+}, set: {name: "{name}"}, blocking: true}
+aws_iam_role_policy_attachment:
+  name: "{role}/{policy_arn}"
+  parent: role = aws_iam_role.id
+  list: {state: managed_policy_arns, inline: managed_policy_arns, set: {policy_arn: "{value}"}, blocking: true}
+aws_iam_instance_profile:
+  layer: 2
+  name: "{name}"
+  list: {call: iam.ListInstanceProfiles, id: "{InstanceProfileName}", then: {GetInstanceProfile: {InstanceProfileName: "{@id}"}}}
+aws_iam_policy:
+  layer: 0
+  name: "arn:{@partition}:iam::{@account}:policy{path}{name}"
+  settings: delay_after_policy_creation_in_ms
+  list: {call: iam.ListPolicies, with: {Scope: Local}, id: "{Arn}", then: {ListPolicyTags: {PolicyArn: "{@id}"}}}
+aws_iam_user: {layer: 1, name: "{name}", list: {call: iam.ListUsers, id: "{UserName}", then: {ListUserTags: {UserName: "{@id}"}}}}
+aws_iam_user_policy:
+  name: "{user}:{name}"
+  generated: name
+  parent: user = aws_iam_user.id
+  list: {call: iam.ListUserPolicies, with: {UserName: "{arg.user}"}, set: {name: "{value}"}, blocking: true}
+aws_iam_user_policy_attachment:
+  name: "{user}/{policy_arn}"
+  parent: user = aws_iam_user.id
+  list: {call: iam.ListAttachedUserPolicies, with: {UserName: "{arg.user}"}, set: {policy_arn: "{PolicyArn}"}, blocking: true}
+aws_iam_group_policy: {name: "{group}:{name}", generated: name}
+aws_iam_group_policy_attachment: {name: "{group}/{policy_arn}"}
+aws_iam_openid_connect_provider:
+  layer: 0
+  list: {call: iam.ListOpenIDConnectProviders, id: "{Arn}", then: {ListOpenIDConnectProviderTags: {OpenIDConnectProviderArn: "{@id}"}}}
+aws_iam_saml_provider: {layer: 0, list: {call: iam.ListSAMLProviders, id: "{Arn}", then: {ListSAMLProviderTags: {SAMLProviderArn: "{@id}"}}}}
+aws_iam_account_password_policy: {name: iam-account-password-policy}
+
+# ---- KMS, Secrets Manager, Systems Manager, ACM
+aws_kms_key:
+  layer: 0
+  settings: deletion_window_in_days
+  list:
+    call: kms.ListKeys
+    id: "{KeyId}"
+    then: {DescribeKey: {KeyId: "{@id}"}, ListResourceTags: {KeyId: "{@id}"}}
+    where: {"{DescribeKey.KeyMetadata.KeyManager}": "(?!AWS).*", "{DescribeKey.KeyMetadata.KeyState}": "(?!Pending.*Deletion).*"}
+aws_kms_alias:
+  name: "{name}"
+  key: "{target_key_id!last}/{name}"
+  lookup: true
+  needsRecords: {name: ""}
+  parent: target_key_id = aws_kms_key.id
+  list: {call: kms.ListAliases, with: {KeyId: "{arg.target_key_id}"}, set: {name: "{AliasName}"}, blocking: true}
+aws_kms_key_policy: {name: "{key_id}"}
+aws_secretsmanager_secret:
+  layer: 1
+  settings: recovery_window_in_days
+  # Without a recovery window, the provider would delete a removed secret at once.
+  list: {call: secretsmanager.ListSecrets, id: "{ARN}", where: {"{DeletedDate}": "", "{OwningService}": ""}, set: {recovery_window_in_days: 30}}
+aws_secretsmanager_secret_version:
+  name: "{secret_id}"
+  lookup: true
+  list:
+    call: secretsmanager.ListSecretVersionIds
+    with: {SecretId: "{arg.secret_id}"}
+    id: "{arg.secret_id}|{VersionId}"
+    where: {"{VersionStages}": .*AWSCURRENT.*}
+    set: {secret_id: "{arg.secret_id}", version_id: "{VersionId}"}
+aws_secretsmanager_secret_policy:
+  name: "{secret_arn}"
+  settings: block_public_policy
+  parent: secret_arn = aws_secretsmanager_secret.id
+  list: &policy {state: policy, inline: policy}
+aws_ssm_parameter:
+  layer: 1
+  name: "{name}"
+  settings: overwrite insecure_value
+  list: {call: ssm.DescribeParameters, with: {ParameterFilters: [{Key: "tag:tofu-estate", Values: ["{@estate}"]}]}, id: "{Name}", then: {ListTagsForResource: {ResourceType: Parameter, ResourceId: "{@id}"}}}
+aws_acm_certificate:
+  layer: 0
+  settings: early_renewal_duration
+  needsRecords: {private_key: .+}
+  list:
+    call: acm.ListCertificates
+    with: {Includes: {keyTypes: [RSA_1024, RSA_2048, RSA_3072, RSA_4096, EC_prime256v1, EC_secp384r1, EC_secp521r1]}}
+    id: "{CertificateArn}"
+    then: {ListTagsForCertificate: {CertificateArn: "{@id}"}}
+aws_acm_certificate_validation: {name: "{certificate_arn}", settings: validation_record_fqdns}
+
+# ---- S3
+aws_s3_bucket:
+  layer: 1
+  name: "{bucket}"
+  list: {call: s3.ListBuckets, with: {BucketRegion: "{@region}"}, id: "{Name}", then: {GetBucketTagging: {Bucket: "{@id}"}}}
+aws_s3_bucket_policy: {name: "{bucket}", parent: &bucket bucket = aws_s3_bucket.id, list: *policy}
+aws_s3_bucket_cors_configuration: {name: "{bucket}", parent: *bucket, list: {state: cors_rule, inline: cors_rule}}
+aws_s3_bucket_lifecycle_configuration: {name: "{bucket}", parent: *bucket, list: {state: lifecycle_rule, inline: lifecycle_rule}}
+aws_s3_bucket_website_configuration: {name: "{bucket}", parent: *bucket, list: {state: website, inline: website}}
+aws_s3_bucket_logging: {name: "{bucket}", parent: *bucket, list: {state: logging, inline: logging}}
+aws_s3_bucket_replication_configuration: {name: "{bucket}", parent: *bucket, list: {state: replication_configuration, inline: replication_configuration}}
+aws_s3_bucket_notification: {name: "{bucket}"}
+aws_s3_bucket_ownership_controls: {name: "{bucket}"}
+aws_s3_bucket_public_access_block: {name: "{bucket}"}
+aws_s3_bucket_server_side_encryption_configuration: {name: "{bucket}"}
+aws_s3_bucket_versioning: {name: "{bucket}"}
+aws_s3_bucket_accelerate_configuration: {name: "{bucket}"}
+aws_s3_bucket_object_lock_configuration: {name: "{bucket}"}
+aws_s3_bucket_request_payment_configuration: {name: "{bucket}"}
+aws_s3_bucket_metadata_configuration: {name: "{bucket}"}
+aws_s3_bucket_analytics_configuration: {name: "{bucket}:{name}"}
+aws_s3_bucket_intelligent_tiering_configuration: {name: "{bucket}:{name}"}
+aws_s3_bucket_inventory: {name: "{bucket}:{name}"}
+aws_s3_bucket_metric: {name: "{bucket}:{name}"}
+aws_s3_bucket_acl:
+  # The provider takes a canned ACL from the ID without checking it, so it is recognized by its grants.
+  name: "{bucket}{acl?,}"
+  lookup: true
+  needsRecords: {acl: "(?!(private|public-read|log-delivery-write)$).+"}
+  list:
+    - &acl {call: s3.GetBucketAcl, with: {Bucket: "{arg.bucket}"}, items: "", set: {bucket: "{arg.bucket}"}}
+    - {<<: *acl, where: {"{Grants.Permission}": FULL_CONTROL}, set: {bucket: "{arg.bucket}", acl: private}}
+    - {<<: *acl, where: {"{Grants.Grantee.URI}": "[^,]*AllUsers", "{Grants.Permission}": "FULL_CONTROL,READ"}, set: {bucket: "{arg.bucket}", acl: public-read}}
+    - {<<: *acl, where: {"{Grants.Grantee.URI}": "([^,]*LogDelivery,?)+"}, set: {bucket: "{arg.bucket}", acl: log-delivery-write}}
+aws_s3_object:
+  name: "{bucket}/{key}"
+  settings: source_hash override_provider checksum_algorithm
+  needsRecords: {acl: .+}
+  evidence: {content: body, content_base64: body, source: body}
+aws_s3_account_public_access_block: {name: "{account_id|@account}"}
+
+# ---- EFS
+aws_efs_file_system: {layer: 1, list: {call: efs.DescribeFileSystems, id: "{FileSystemId}", where: {"{LifeCycleState}": *alive}}}
+aws_efs_access_point: {layer: 2, list: {call: efs.DescribeAccessPoints, id: "{AccessPointId}", where: {"{LifeCycleState}": *alive}}}
+aws_efs_mount_target:
+  layer: 5
+  name: "{file_system_id}/{subnet_id}"
+  seeds: ""
+  lookup: true
+  parent: &fileSystem file_system_id = aws_efs_file_system.id
+  list:
+    call: efs.DescribeMountTargets
+    with: &ofFileSystem {FileSystemId: "{arg.file_system_id}"}
+    id: "{MountTargetId}"
+    where: {"{LifeCycleState}": *alive}
+    set: {subnet_id: "{SubnetId}"}
+    blocking: true
+aws_efs_file_system_policy: {name: "{file_system_id}", parent: *fileSystem, list: {call: efs.DescribeFileSystemPolicy, with: *ofFileSystem, items: Policy}}
+aws_efs_backup_policy: {name: "{file_system_id}"}
+aws_efs_replication_configuration: {name: "{source_file_system_id}"}
+
+# ---- Databases
+aws_dynamodb_table:
+  layer: 1
+  version: 1
+  name: "{name}"
+  list: {call: dynamodb.ListTables, id: "{value}", then: {ListTagsOfResource: {ResourceArn: "arn:{@partition}:dynamodb:{@region}:{@account}:table/{@id}"}}}
+aws_db_instance:
+  layer: 6
+  settings: &database final_snapshot_identifier delete_automated_backups allow_major_version_upgrade
+  evidence: &managed {manage_master_user_password: present master_user_secret}
+  needsRecords: {password: .+, snapshot_identifier: .+}
+  list:
+    call: rds.DescribeDBInstances
+    id: "{DbiResourceId}"
+    where: {"{DBInstanceStatus}": *alive, "{DBClusterIdentifier}": ""}
+    set: {identifier: "{DBInstanceIdentifier}", final_snapshot_identifier: "final-{DbiResourceId}"}
+aws_rds_cluster:
+  layer: 5
+  name: "{cluster_identifier}"
+  settings: *database
+  evidence: *managed
+  needsRecords: {master_password: .+, snapshot_identifier: .+}
+  list: {call: rds.DescribeDBClusters, id: "{DBClusterIdentifier}", where: {"{Status}": *alive}, set: {final_snapshot_identifier: "final-{DbClusterResourceId}"}}
+aws_rds_cluster_instance:
+  layer: 6
+  name: "{identifier}"
+  copiesTags: true
+  list: {call: rds.DescribeDBInstances, id: "{DBInstanceIdentifier}", where: {"{DBInstanceStatus}": *alive, "{DBClusterIdentifier}": .+}}
+aws_db_subnet_group:
+  layer: 4
+  name: "{name}"
+  list: {call: rds.DescribeDBSubnetGroups, id: "{DBSubnetGroupName}", then: {ListTagsForResource: {ResourceName: "{DBSubnetGroupArn}"}}}
+aws_db_parameter_group:
+  layer: 0
+  name: "{name}"
+  settings: parameter
+  list: {call: rds.DescribeDBParameterGroups, id: "{DBParameterGroupName}", where: &custom {"{@id}": "(?!default[.:]).*"}, then: {ListTagsForResource: {ResourceName: "{DBParameterGroupArn}"}}}
+aws_rds_cluster_parameter_group:
+  layer: 0
+  name: "{name}"
+  settings: parameter
+  list: {call: rds.DescribeDBClusterParameterGroups, id: "{DBClusterParameterGroupName}", where: *custom, then: {ListTagsForResource: {ResourceName: "{DBClusterParameterGroupArn}"}}}
+aws_db_option_group:
+  layer: 4
+  name: "{name}"
+  settings: option
+  list: {call: rds.DescribeOptionGroups, id: "{OptionGroupName}", where: *custom, then: {ListTagsForResource: {ResourceName: "{OptionGroupArn}"}}}
+aws_elasticache_subnet_group:
+  layer: 4
+  name: "{name}"
+  list: {call: elasticache.DescribeCacheSubnetGroups, id: "{CacheSubnetGroupName}", then: {ListTagsForResource: {ResourceName: "{ARN}"}}}
+aws_redshift_subnet_group: {layer: 4, name: "{name}", list: {call: redshift.DescribeClusterSubnetGroups, id: "{ClusterSubnetGroupName}"}}
+
+# ---- Lambda and containers
+aws_lambda_function:
+  layer: 6
+  name: "{function_name}"
+  settings: publish replace_security_groups_on_destroy replacement_security_group_ids
+  evidence: {source_code_hash: code, filename: code, s3_bucket: code, s3_key: code, s3_object_version: code}
+  list: {call: lambda.ListFunctions, id: "{FunctionName}", then: {ListTags: {Resource: "{FunctionArn}"}}}
+aws_lambda_permission:
+  name: "{statement_id}"
+  key: "{function_name!last}{qualifier?:}/{statement_id}"
+  generated: statement_id
+  parent: &function function_name = aws_lambda_function.id
+  list: {call: lambda.GetPolicy, with: &ofFunction {FunctionName: "{arg.function_name}"}, document: Policy, items: Statement, where: {"{Sid}": "(?!FunctionURLAllow).*"}, set: {statement_id: "{Sid}"}}
+aws_lambda_alias:
+  name: "{function_name!last}/{name}"
+  lookup: true
+  parent: *function
+  list: {call: lambda.ListAliases, with: *ofFunction, id: "{AliasArn}", set: {name: "{Name}"}}
+aws_lambda_function_event_invoke_config: {name: "{function_name}{qualifier?:}"}
+aws_lambda_function_url: {name: "{function_name}{qualifier?/}"}
+aws_lambda_event_source_mapping:
+  layer: 7
+  list: {call: lambda.ListEventSourceMappings, id: "{UUID}", where: {"{State}": *alive}, then: {ListTags: {Resource: "{EventSourceMappingArn}"}}}
+aws_ecr_repository: {layer: 1, name: "{name}", list: {call: ecr.DescribeRepositories, id: "{repositoryName}", then: {ListTagsForResource: {resourceArn: "{repositoryArn}"}}}}
+aws_ecr_repository_policy:
+  name: "{repository}"
+  parent: repository = aws_ecr_repository.id
+  list: {call: ecr.GetRepositoryPolicy, with: {repositoryName: "{arg.repository}"}, items: policyText}
+aws_ecr_lifecycle_policy:
+  name: "{repository}"
+  parent: repository = aws_ecr_repository.id
+  list: {call: ecr.GetLifecyclePolicy, with: {repositoryName: "{arg.repository}"}, items: lifecyclePolicyText}
+aws_ecs_cluster:
+  layer: 1
+  name: "arn:{@partition}:ecs:{@region}:{@account}:cluster/{name}"
+  list: {call: ecs.ListClusters, id: "{value}", then: &ecsTags {ListTagsForResource: {resourceArn: "{@id}"}}}
+aws_ecs_service:
+  layer: 8
+  list: {within: aws_ecs_cluster, call: ecs.ListServices, with: {cluster: "{@outer}"}, id: "{value}", set: {cluster: "{@outer}"}, then: *ecsTags}
+  settings: task_definition
+aws_eks_cluster:
+  layer: 5
+  name: "{name}"
+  settings: bootstrap_self_managed_addons access_config
+  list: {call: eks.ListClusters, id: "{value}", then: {DescribeCluster: {name: "{@id}"}}}
+aws_eks_node_group:
+  layer: 7
+  name: "{cluster_name}:{node_group_name}"
+  list: {within: aws_eks_cluster, call: eks.ListNodegroups, with: {clusterName: "{@outer}"}, id: "{@outer}:{value}", then: {DescribeNodegroup: {clusterName: "{@outer}", nodegroupName: "{value}"}}}
+
+# ---- Messaging
+aws_sqs_queue: {layer: 1, list: {call: sqs.ListQueues, with: {MaxResults: 1000}, id: "{value}", then: {ListQueueTags: {QueueUrl: "{@id}"}}}, unique: {name: "{@id!last}"}}
+aws_sqs_queue_policy: {name: "{queue_url}", parent: &queue queue_url = aws_sqs_queue.id, list: *policy}
+aws_sqs_queue_redrive_policy: {name: "{queue_url}", parent: *queue, list: {state: redrive_policy, inline: redrive_policy}}
+aws_sqs_queue_redrive_allow_policy: {name: "{queue_url}", parent: *queue, list: {state: redrive_allow_policy, inline: redrive_allow_policy}}
+aws_sns_topic:
+  layer: 1
+  name: "arn:{@partition}:sns:{@region}:{@account}:{name}"
+  list: {call: sns.ListTopics, id: "{TopicArn}", then: {ListTagsForResource: {ResourceArn: "{@id}"}}}
+aws_sns_topic_policy: {name: "{arn}", parent: arn = aws_sns_topic.id, list: {<<: *policy, where: {"{value}": "(?!.*__default_policy_ID).*"}}}
+aws_sns_topic_subscription:
+  name: "{topic_arn}/{protocol}/{endpoint}"
+  lookup: true
+  settings: confirmation_timeout_in_minutes endpoint_auto_confirms
+  # SNS does not list the ARN of a subscription until it is confirmed.
+  needsRecords: {protocol: email.*|http.*}
+  parent: topic_arn = aws_sns_topic.id
+  list:
+    call: sns.ListSubscriptionsByTopic
+    with: {TopicArn: "{arg.topic_arn}"}
+    id: "{SubscriptionArn}"
+    where: {"{SubscriptionArn}": "arn:.*"}
+    set: {protocol: "{Protocol}", endpoint: "{Endpoint}"}
+aws_kinesis_stream:
+  layer: 1
+  name: "arn:{@partition}:kinesis:{@region}:{@account}:stream/{name}"
+  settings: enforce_consumer_deletion
+  list: {call: kinesis.ListStreams, items: StreamSummaries, id: "{StreamARN}", set: {name: "{StreamName}"}, then: {ListTagsForStream: {StreamName: "{StreamName}", Limit: 50}}}
+aws_sfn_state_machine:
+  layer: 7
+  name: "arn:{@partition}:states:{@region}:{@account}:stateMachine:{name}"
+  settings: publish
+  list: {call: stepfunctions.ListStateMachines, id: "{stateMachineArn}", then: {ListTagsForResource: {resourceArn: "{@id}"}}}
+
+# ---- CloudWatch and EventBridge
+aws_cloudwatch_log_group:
+  layer: 1
+  name: "{name}"
+  list: {call: logs.DescribeLogGroups, id: "{logGroupName}", then: {ListTagsForResource: {resourceArn: "arn:{@partition}:logs:{@region}:{@account}:log-group:{@id}"}}}
+aws_cloudwatch_log_stream: {name: "{name}", key: "{log_group_name}:{name}"}
+aws_cloudwatch_log_metric_filter:
+  name: "{name}"
+  key: "{log_group_name}:{name}"
+  parent: log_group_name = aws_cloudwatch_log_group.id
+  list: {call: logs.DescribeMetricFilters, with: {logGroupName: "{arg.log_group_name}"}, set: {name: "{filterName}"}}
+aws_cloudwatch_log_subscription_filter: {name: "{log_group_name}|{name}"}
+aws_cloudwatch_metric_alarm:
+  layer: 7
+  name: "{alarm_name}"
+  list: {call: cloudwatch.DescribeAlarms, items: MetricAlarms, id: "{AlarmName}", then: &alarmTags {ListTagsForResource: {ResourceARN: "{AlarmArn}"}}}
+aws_cloudwatch_composite_alarm:
+  layer: 8
+  name: "{alarm_name}"
+  list: {call: cloudwatch.DescribeAlarms, with: {AlarmTypes: [CompositeAlarm]}, items: CompositeAlarms, id: "{AlarmName}", then: *alarmTags}
+aws_cloudwatch_event_bus: {layer: 1, name: "{name}", list: {call: events.ListEventBuses, id: "{Name}", then: &eventTags {ListTagsForResource: {ResourceARN: "{Arn}"}}}}
+aws_cloudwatch_event_rule:
+  layer: 2
+  unique: {name: "{Name}", event_bus_name: "{@outer}"}
+  list:
+    - &eventRules {within: aws_cloudwatch_event_bus, call: events.ListRules, with: {EventBusName: "{@outer}"}, id: "{Name}", where: {"{@outer}": default}, then: *eventTags}
+    - {<<: *eventRules, id: "{@outer}/{Name}", where: {"{@outer}": "(?!default$).*"}}
+aws_cloudwatch_event_target:
+  name: "{rule}-{target_id}"
+  key: "{event_bus_name!last}/{rule}/{target_id}"
+  generated: target_id
+  parent: rule = aws_cloudwatch_event_rule.name
+  list:
+    call: events.ListTargetsByRule
+    with: {Rule: "{arg.rule}", EventBusName: "{parent.event_bus_name}"}
+    set: {target_id: "{Id}", event_bus_name: "{parent.event_bus_name}"}
+    blocking: true
+
+# ---- Route 53 and CloudFront
+aws_route53_zone:
+  layer: 2
+  list: {call: route53.ListHostedZones, id: "{Id!last}", then: {ListTagsForResource: {ResourceType: hostedzone, ResourceId: "{@id}"}}}
+aws_route53_health_check:
+  layer: 0
+  settings: reference_name
+  list: {call: route53.ListHealthChecks, id: "{Id}", then: {ListTagsForResource: {ResourceType: healthcheck, ResourceId: "{@id}"}}}
+aws_route53_record:
+  name: "{zone_id}_{name?}_{type}{set_identifier?_}"
+  key: "{zone_id}_{fqdn|name|zone_id!dns}_{type}{set_identifier?_}"
+  settings: allow_overwrite
+  parent: zone_id = aws_route53_zone.id
+  list:
+    call: route53.ListResourceRecordSets
+    with: {HostedZoneId: "{arg.zone_id}"}
+    # The NS and SOA records at the apex belong to the zone itself.
+    where: {"{Type} {Name!dns} {parent.name!dns}": '(?!(?:NS|SOA) (\S+) \1$).*'}
+    set: {name: "{Name!dns}", type: "{Type}", set_identifier: "{SetIdentifier}"}
+    blocking: true
+aws_route53_zone_association: {name: "{zone_id}:{vpc_id}:{vpc_region|@region}"}
+aws_cloudfront_distribution:
+  layer: 7
+  list: {call: cloudfront.ListDistributions, items: DistributionList.Items, id: "{Id}", then: {ListTagsForResource: {Resource: "{ARN}"}}}
+
+# ---- Types with no reliable sign of ownership in AWS. They need a record store.
+aws_launch_configuration: {recorded: true}
+aws_spot_instance_request: {recorded: true}
+aws_ecs_task_definition: {recorded: true}
+aws_appautoscaling_target: {recorded: true}
+aws_appautoscaling_policy: {recorded: true}
+aws_iam_group: {recorded: true}
+aws_iam_group_membership: {recorded: true}
+aws_iam_user_group_membership: {recorded: true}
+aws_iam_user_login_profile: {recorded: true}
+aws_iam_user_ssh_key: {recorded: true}
+aws_iam_account_alias: {recorded: true}
+aws_lambda_layer_version: {recorded: true}
+aws_s3_directory_bucket: {recorded: true}
+aws_cloudwatch_dashboard: {recorded: true}
+aws_cloudfront_origin_access_control: {recorded: true}
+aws_cloudfront_origin_access_identity: {recorded: true}

@@ -1,0 +1,128 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "core/stateless/inventory.h"
+
+#include "core/stateless/say.h"
+#include "core/stateless/templates.h"
+
+#include <algorithm>
+
+using namespace Qt::StringLiterals;
+
+namespace csis::stateless {
+namespace {
+
+// With more items than this, tags are read only for those that the tag index reports.
+constexpr qsizetype maxUnindexedReads = 50;
+
+QString serviceOf(const TypeRow &row)
+{
+    return row.listings.value(0).request.value("service"_L1).toString();
+}
+
+bool isGlobalService(const QString &service)
+{
+    return hasValue(catalog().services[service]["global"_L1]);
+}
+
+class Discovery
+{
+public:
+    Discovery(Lister &lister, const DiscoverySite &site, const DiscoveryScope &scope, Inventory &inventory)
+        : m_lister(lister), m_site(site), m_scope(scope), m_inventory(inventory), m_index(lister.list(catalog().tagIndex))
+    {
+    }
+
+    Result<void> run()
+    {
+        QSet<QString> services{u"ec2"_s, u"efs"_s, u"autoscaling"_s};
+        for (const QString &type : m_scope.types) {
+            if (const TypeRow *row = rowOf(type))
+                services.insert(serviceOf(*row));
+        }
+        for (const ListedItem &item : m_index.value_or(QList<ListedItem>()))
+            services.insert(item.id.section(u':', 2, 2));
+        for (const TypeRow &row : catalog().types) {
+            const QString service = serviceOf(row);
+            const bool inUse = services.contains(service) || services.contains(catalog().services[service]["signingName"_L1].toString());
+            // A regional tag index does not cover global services.
+            const bool wanted = isGlobalService(service) ? m_site.includesGlobal : inUse || m_scope.allServices || !m_index;
+            if (!row.isTaggable() || !wanted)
+                continue;
+            for (const Listing &listing : row.listings)
+                scan(row, listing);
+            if (m_fatal)
+                return std::unexpected(*m_fatal);
+        }
+        return {};
+    }
+
+private:
+    void addGap(const TypeRow &row, const Error &error, const QString &hint = {})
+    {
+        if (error.id == "aws.session"_L1 || error.id == "cloud.cancelled"_L1)
+            m_fatal = error;
+        m_inventory.gaps.insert(row.type, error.message + hint);
+    }
+
+    void scan(const TypeRow &row, const Listing &listing)
+    {
+        Result<QList<ListedItem>> items = m_lister.list(listing);
+        if (!items)
+            return addGap(row, items.error());
+        if (m_index && items->size() > maxUnindexedReads && !listing.details.isEmpty() && !m_scope.exhaustive.contains(row.type) && !m_scope.allServices && !isGlobalService(serviceOf(row))) {
+            m_inventory.indexedOnly.insert(row.type);
+            items->removeIf([this](const ListedItem &item) {
+                const QString name = expand(u"{@id!last}"_s, item.fields).value_or(QString());
+                return std::ranges::none_of(*m_index, [&](const ListedItem &indexed) { return indexed.id.contains(name); });
+            });
+        }
+        for (ListedItem &item : *items) {
+            if (m_fatal || (!listing.details.isEmpty() && m_scope.foreign.contains(item.id)))
+                continue;
+            const Result<bool> exists = m_lister.readDetails(listing, item);
+            if (!exists)
+                addGap(row, exists.error(), tr(" (if %1 is not yours, pass --foreign '%1')").arg(item.id));
+            else if (*exists)
+                classify(row, listing, item);
+        }
+    }
+
+    void classify(const TypeRow &row, const Listing &listing, const ListedItem &item)
+    {
+        LiveObject object{row.type, item.id, m_site.region, m_site.provider, tagsAt(item.fields, listing.tags), false, {}};
+        if (object.tags.value(QLatin1StringView(estateTag)) != m_scope.estate) {
+            object.attributes = expandAll(listing.unique, item.fields);
+            if (!object.attributes.isEmpty())
+                m_inventory.others.append(object);
+            return;
+        }
+        const QString marked = readMarker(object.tags, m_scope.estate).address;
+        const std::optional<Address> address = unescaped(marked).or_else([&] { return parseAddress(marked); });
+        const TypeRow *markedRow = address ? rowOf(address->type) : nullptr;
+        const bool inFamily = markedRow && markedRow->family == row.family;
+        if (row.type != (inFamily ? markedRow->type : row.family) || (address && !inFamily && row.copiesTags))
+            return;
+        // default_tags also reach volumes that an instance creates, and named resources before their first apply.
+        if (marked.isEmpty() && (row.finding == Finding::Name || (!listing.implicit.isEmpty() && satisfies(listing.implicit, item.fields))))
+            return;
+        object.attributes = expandAll(listing.attributes, item.fields);
+        m_inventory.owned.append(object);
+    }
+
+    Lister &m_lister;
+    const DiscoverySite &m_site;
+    const DiscoveryScope &m_scope;
+    Inventory &m_inventory;
+    Result<QList<ListedItem>> m_index;
+    std::optional<Error> m_fatal;
+};
+
+} // namespace
+
+Result<void> discover(Lister &lister, const DiscoverySite &site, const DiscoveryScope &scope, Inventory &into)
+{
+    return Discovery(lister, site, scope, into).run();
+}
+
+} // namespace csis::stateless

@@ -1,0 +1,22 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+// Arguments that the provider does not read back unless the prior state has them.
+#pragma once
+
+#include "core/stateless/identity.h"
+#include "core/stateless/planview.h"
+
+#include <QSet>
+
+#include <functional>
+
+namespace csis::stateless {
+
+/// The configured values that can go into the prior state without hiding a real change. `written` holds the arguments
+/// that the block sets. `hasSameBody` compares an S3 object with its configured content.
+QJsonObject restorableArguments(const TypeRow &row, const PlannedInstance &instance, const QSet<QString> &written, const std::function<bool()> &hasSameBody);
+
+/// The arguments whose value a later run could not verify without a record store.
+QStringList unverifiableArguments(const TypeRow &row, const PlannedInstance &instance, const QSet<QString> &written);
+
+} // namespace csis::stateless

@@ -1,0 +1,80 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "core/stateless/records.h"
+
+#include "core/stateless/say.h"
+
+#include <QJsonArray>
+#include <QJsonDocument>
+
+using namespace Qt::StringLiterals;
+
+namespace csis::stateless {
+
+Result<Records> recordsInState(const QByteArray &state)
+{
+    const QJsonObject json = QJsonDocument::fromJson(state).object();
+    if (json["version"_L1].toInteger() != 4 || !json["resources"_L1].isArray())
+        return failure(u"stateless.state"_s, tr("This is not an unencrypted version 4 state. Create one with `tofu state pull`."));
+    Records records;
+    for (const QJsonValue &resource : json["resources"_L1].toArray()) {
+        for (const QJsonValue &value : resource["instances"_L1].toArray()) {
+            QJsonObject instance = value.toObject();
+            if (resource["mode"_L1] != "managed"_L1 || instance.contains("deposed"_L1))
+                continue;
+            Address address{resource["module"_L1].toString(), resource["type"_L1].toString(), resource["name"_L1].toString(), {}};
+            if (const QJsonValue key = instance.take("index_key"_L1); key.isDouble())
+                address.key = key.toInteger();
+            else if (key.isString())
+                address.key = key.toString();
+            records.insert(address.text(), {{u"provider"_s, resource["provider"_L1]}, {u"instance"_s, instance}});
+        }
+    }
+    return records;
+}
+
+Result<Records> decodeRecords(const QByteArray &json, const QString &estate)
+{
+    const QJsonObject document = QJsonDocument::fromJson(json).object();
+    const QJsonObject entries = document["records"_L1].toObject();
+    bool isValid = document["format"_L1] == 1 && document["estate"_L1] == estate && document["records"_L1].isObject();
+    Records records;
+    for (auto one = entries.begin(); one != entries.end(); ++one) {
+        const QJsonObject record = one.value().toObject();
+        isValid = isValid && parseAddress(one.key()) && record["instance"_L1].isObject();
+        records.insert(one.key(), record);
+    }
+    if (!isValid)
+        return failure(u"stateless.records"_s, tr("%1/records.json in the record store is damaged, belongs to another estate or was written by a newer version. Restore it from a backup, or upgrade.").arg(estate));
+    return records;
+}
+
+QByteArray encodeRecords(const Records &records, const QString &estate)
+{
+    QJsonObject entries;
+    for (auto one = records.begin(); one != records.end(); ++one)
+        entries.insert(one.key(), *one);
+    return QJsonDocument(QJsonObject{{u"format"_s, 1}, {u"estate"_s, estate}, {u"records"_s, entries}}).toJson();
+}
+
+Records mergeRecords(const Records &base, const Records &ours, Records theirs)
+{
+    for (auto one = base.begin(); one != base.end(); ++one) {
+        if (!ours.contains(one.key()))
+            theirs.remove(one.key());
+    }
+    for (auto one = ours.begin(); one != ours.end(); ++one) {
+        if (base.value(one.key()) != *one)
+            theirs.insert(one.key(), *one);
+    }
+    return theirs;
+}
+
+Seed seedOfRecord(const Address &address, const QJsonObject &record)
+{
+    // provider["registry.opentofu.org/hashicorp/aws"].alias
+    const QString alias = record["provider"_L1].toString().section(u"\"]"_s, 1).mid(1);
+    return {address, record["instance"_L1]["attributes"_L1]["id"_L1].toString(), alias, 0, {}, {}, record};
+}
+
+} // namespace csis::stateless

@@ -1,0 +1,248 @@
+# SPDX-FileCopyrightText: CSIS Studio contributors
+# SPDX-License-Identifier: Apache-2.0
+"""Generates the stateless type catalog and its reference page.
+
+types.yaml names the AWS operation that lists each type. The wire format, pagination and location of the tags come from
+botocore's service models; schema versions and provider-only arguments come from the provider's schema.
+"""
+
+import argparse
+import importlib
+import json
+import re
+from collections.abc import Callable
+from pathlib import Path
+from typing import Any
+from urllib.parse import unquote
+
+Json = dict[str, Any]
+ROOT = Path(__file__).resolve().parents[2]
+CATALOG = ROOT / "core/stateless/catalog"
+PLACEHOLDER = re.compile(r"\{([^}!?]+)([^}]*)\}")
+PROVIDER_ONLY = re.compile(r"(force|skip|wait_for|bypass)_.*|.*_on_delete|apply_immediately|auto_accept")
+TAG_MEMBERS = ("Tags", "tags", "TagList", "TagSet")
+CHILD_LAYER = 9
+SESSION = importlib.import_module("botocore.session").get_session()
+SERIALIZE = importlib.import_module("botocore.serialize")
+
+
+def arguments_in(template: str) -> list[str]:
+    names = (name for match in PLACEHOLDER.finditer(template) for name in match[1].split("|"))
+    return [name for name in names if not name.startswith("@")]
+
+
+def rewrite(value: Any, translate: Callable[[str], str]) -> Any:
+    """Applies `translate` to every path in every template of a JSON value."""
+    if isinstance(value, dict):
+        return {key: rewrite(item, translate) for key, item in value.items()}
+    if isinstance(value, list):
+        return [rewrite(item, translate) for item in value]
+    if isinstance(value, str):
+        return PLACEHOLDER.sub(lambda found: "{" + "|".join(map(translate, found[1].split("|"))) + found[2] + "}", value)
+    return value
+
+
+class Operation:
+    """One AWS operation. A member name that its model lacks raises an error."""
+
+    def __init__(self, service: str, name: str) -> None:
+        self.service, self.name = service, name
+        self.model = SESSION.get_service_model(service).operation_model(name)
+        offered = self.model.metadata.get("protocols", [self.model.metadata["protocol"]])
+        self.protocol = next(one for one in ("ec2", "query", "json", "rest-json", "rest-xml") if one in offered)
+        self.is_xml = "json" not in self.protocol
+        self.output = self.model.output_shape
+
+    def resolve(self, shape: Any, path: str) -> tuple[str, Any]:
+        """Returns the path as it appears in a response, and the shape of the values there."""
+        steps = []
+        for name in filter(None, path.split(".")):
+            is_payload = shape.serialization.get("payload") == name
+            shape = shape.members[name]
+            if not is_payload:
+                steps.append(shape.serialization.get("name", name))
+            if shape.type_name == "list":
+                if self.is_xml and not shape.serialization.get("flattened"):
+                    steps.append(shape.member.serialization.get("name", "member"))
+                shape = shape.member
+        return ".".join(steps), shape
+
+    def only_list(self) -> str:
+        (name,) = (name for name, shape in self.output.members.items() if shape.type_name == "list")
+        return str(name)
+
+    def tags_path(self, shape: Any) -> str:
+        paths = list(shape.members)
+        for path in paths:  # breadth first: the list grows
+            wire, found = self.resolve(shape, path)
+            members = getattr(found, "members", {})
+            if path.rpartition(".")[2] in TAG_MEMBERS:
+                return self.resolve(shape, path + ".Items")[0] if "Items" in members else wire
+            paths += [f"{path}.{name}" for name in members]
+        raise KeyError(f"{self.name} returns no tags")
+
+    def page_tokens(self) -> dict[str, str]:
+        try:
+            paginator = SESSION.get_paginator_model(self.service).get_paginator(self.name)
+            inputs, outputs = paginator["input_token"], paginator["output_token"]
+        except ValueError:
+            inputs = outputs = [name for name in ("NextToken", "nextToken") if name in self.output.members]
+        pairs = [(inputs, outputs)] if isinstance(inputs, str) else zip(inputs, outputs, strict=True)
+        return {name: "{page." + self.resolve(self.output, path)[0] + "}" for name, path in pairs}
+
+    def request(self, parameters: Json) -> Json:
+        tokens = self.page_tokens()
+        serializer = SERIALIZE.create_serializer(self.protocol, include_validation=False)
+        missing = set(getattr(self.model.input_shape, "required_members", [])) - set(parameters)
+        if missing:
+            raise KeyError(f"{self.name} requires {missing}")
+        sent = serializer.serialize_to_request(parameters | tokens, self.model)
+        request = {"service": self.service, "action": self.name, "method": sent["method"], "xml": self.is_xml}
+        request |= {"path": unquote(sent["url_path"]), "query": sent["query_string"], "next": next(iter(tokens.values()), "")}
+        request |= {"contentType": sent["headers"].get("Content-Type"), "target": sent["headers"].get("X-Amz-Target")}
+        request = {key: value for key, value in request.items() if value}
+        if isinstance(sent["body"], dict):
+            request["form"] = sent["body"]
+        elif sent["body"]:
+            request["body"] = json.loads(sent["body"])
+        return request
+
+
+def compile_listing(source: Json, tagged: bool, unique: Json) -> Json:
+    if "state" in source:
+        return source
+    service, name = source["call"].split(".")
+    operation = Operation(service, name)
+    details = {name: Operation(service, name) for name in source.get("then", {})}
+    items, shape = source["items"] if "items" in source else operation.only_list(), None
+    if "document" not in source:
+        items, shape = operation.resolve(operation.output, items)
+
+    def translate(path: str) -> str:
+        first, _, rest = path.partition(".")
+        if shape is None or first in ("arg", "parent", "value") or first.startswith("@"):
+            return path
+        if first in details:
+            return first + "." + details[first].resolve(details[first].output, rest)[0]
+        return operation.resolve(shape, path)[0]
+
+    parameters = dict(source.get("with", {}))
+    if tagged and service == "ec2":
+        member = "Filters" if "Filters" in operation.model.input_shape.members else "Filter"
+        parameters[member] = [{"Name": "tag:tofu-estate", "Values": ["{@estate}"]}]
+    listing = {key: source[key] for key in ("within", "inline", "blocking", "document") if key in source}
+    listing |= {key: rewrite(source[key], translate) for key in ("id", "set") if key in source}
+    listing |= {"request": operation.request(parameters), "items": items, "unique": rewrite(unique, translate)}
+    if items and service in ("ec2", "efs") and source.get("id"):  # other services omit an empty list
+        listing["request"]["requires"] = items.split(".")[0]
+    for key in ("where", "implicit"):
+        listing[key] = {rewrite(template, translate): pattern for template, pattern in source.get(key, {}).items()}
+    listing["then"] = [one.request(rewrite(source["then"][name], translate)) for name, one in details.items()]
+    if tagged and details:
+        last = list(details.values())[-1]
+        listing["tags"] = f"{last.name}.{last.tags_path(last.output)}"
+    elif tagged:
+        listing["tags"] = operation.tags_path(shape)
+    return {key: value for key, value in listing.items() if value}
+
+
+def compile_type(source: Json, schema: Json) -> Json:
+    attributes = schema["block"]["attributes"]
+    known = attributes | schema["block"].get("block_types", {})
+    tagged = "list" in source and ("tags" in known or "tag" in known)
+    row = {key: value for key, value in source.items() if key != "unique"}
+    by_tags = "name" if "name" in source else "tags"
+    row["found"] = "record" if row.pop("recorded", False) else by_tags if tagged else "parent"
+    row["tagBlocks"] = tagged and "tags" not in known
+    row.setdefault("layer", CHILD_LAYER)
+    row.setdefault("version", schema["version"])
+    naming = sorted(set(arguments_in(source.get("name", "") + source.get("key", ""))))
+    row["seeds"] = source["seeds"].split() if "seeds" in source else naming
+    settable = [name for name, attribute in attributes.items() if attribute.get("optional")]
+    row["settings"] = sorted({*source.get("settings", "").split(), *filter(PROVIDER_ONLY.fullmatch, settable)})
+    row["switches"] = [name for name in row["settings"] if attributes.get(name, {}).get("type") == "bool"]
+    row["needsRecords"] = source.get("needsRecords", {}) | {name: ".+" for name in settable if name.endswith("_wo_version")}
+    listings = source.get("list", [])
+    listings = [listings] if isinstance(listings, dict) else listings
+    row["list"] = [compile_listing(one, tagged, source.get("unique", {})) for one in listings]
+    if "parent" in source:
+        row["parent"] = dict(zip(("argument", "type", "attribute"), re.split(r" = |\.", source["parent"]), strict=True))
+    if "like" in source:
+        row["settings"] = [name for name in row["settings"] if name in known]
+    used = {*row["seeds"], *row["settings"], *row["needsRecords"], *source.get("evidence", {})}
+    used |= {name for one in listings for name in one.get("set", {})}
+    if unknown := used - set(known):
+        raise KeyError(f"the provider's schema has no {unknown}")
+    return {key: value for key, value in row.items() if value}
+
+
+def describe_service(name: str) -> Json:
+    model = SESSION.get_service_model(name)
+    endpoints = {}
+    for partition in SESSION.get_data("endpoints")["partitions"]:
+        entry = partition["services"].get(model.endpoint_prefix, {})
+        if entry.get("isRegionalized") is False:
+            endpoint = entry["endpoints"][entry["partitionEndpoint"]]
+            endpoints[partition["partition"]] = {"host": endpoint["hostname"], "region": endpoint["credentialScope"]["region"]}
+    variable = "AWS_ENDPOINT_URL_" + model.service_id.upper().replace(" ", "_")
+    return {"signingName": model.signing_name, "host": model.endpoint_prefix, "variable": variable, "global": endpoints}
+
+
+def reference_page(types: Json, version: str) -> str:
+    found_by = {"tags": "tags", "name": "tags or name", "parent": "arguments", "record": "record store"}
+    recorded = sum(row["found"] == "record" for row in types.values())
+    lines = [f"<!-- {line[2:]} -->" for line in Path(__file__).read_text().splitlines()[:2]] + [
+        "<!-- Generated by packaging/stateless/make_catalog.py. -->",
+        "# Resource types in stateless mode",
+        "",
+        f"[Stateless mode](../stateless.md) supports {len(types)} AWS resource types, of which {recorded} need a record store.",
+        f"{sum('tested' in row for row in types.values())} were tested with AWS provider {version} in the emulator (simulated).",
+        "None was tested in a real account. The requests for untested types were only checked against AWS's service models.",
+        "",
+        "**Removal detected** tells whether a plan without a record store notices that you deleted the block.",
+        "",
+        "| Type | Found by | Removal detected | Arguments that can need a record store | Status |",
+        "| --- | --- | --- | --- | --- |",
+    ]
+    for name, row in types.items():
+        removal = "yes" if row["found"] in ("tags", "name") else "no"
+        if "parent" in row:
+            removal = f"if the estate owns the `{row['parent']['type']}`"
+        arguments = ", ".join(f"`{one}`" for one in row.get("needsRecords", {}))
+        lines.append(f"| `{name}` | {found_by[row['found']]} | {removal} | {arguments} | {'tested' if 'tested' in row else 'untested'} |")
+    return "\n".join(lines) + "\n"
+
+
+def one_per_line(entries: Json) -> str:
+    return "{\n" + ",\n".join(f'"{name}": {json.dumps(value, sort_keys=True)}' for name, value in entries.items()) + "\n}"
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("schema", type=Path, help="output of `tofu providers schema -json`")
+    parser.add_argument("version", help="version of the AWS provider that the schema describes")
+    options = parser.parse_args()
+    providers = json.loads(options.schema.read_text())["provider_schemas"]
+    schemas = next(one for name, one in providers.items() if name.endswith("/aws"))["resource_schemas"]
+    sources = importlib.import_module("yaml").safe_load((CATALOG / "types.yaml").read_text())
+    fixtures = "".join(path.read_text() for path in (ROOT / "tests/data/stateless").glob("*.tf"))
+    types = {}
+    for name, source in sorted(sources.items()):
+        try:
+            complete = sources.get(source.get("like"), {}) | source | {"tested": f'resource "{name}"' in fixtures}
+            types[name] = compile_type(complete, schemas[name])
+        except (KeyError, ValueError) as error:
+            raise SystemExit(f"types.yaml: {name}: {error!r}") from error
+    estate = {"TagFilters": [{"Key": "tofu-estate", "Values": ["{@estate}"]}]}
+    index = compile_listing({"call": "resourcegroupstaggingapi.GetResources", "with": estate, "id": "{ResourceARN}"}, True, {})
+    listings = [index, *(one for row in types.values() for one in row.get("list", []) if "request" in one)]
+    services = {name: describe_service(name) for name in sorted({one["request"]["service"] for one in listings})}
+    (CATALOG / "catalog.json").write_text(
+        f'{{"provider": "{options.version}",\n"index": {json.dumps(index)},\n'
+        f'"services": {one_per_line(services)},\n"types": {one_per_line(types)}}}\n'
+    )
+    (ROOT / "docs/reference/stateless-types.md").write_text(reference_page(types, options.version))
+
+
+if __name__ == "__main__":
+    main()

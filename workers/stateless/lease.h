@@ -1,0 +1,41 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "workers/stateless/recordstore.h"
+
+#include <QDateTime>
+
+#include <functional>
+#include <mutex>
+#include <thread>
+
+namespace csis::stateless {
+
+/// The exclusive right to apply one estate. It is renewed in the background, released on destruction, and expires if the
+/// process dies.
+class Lease
+{
+public:
+    Lease(std::shared_ptr<RecordStore> store, const QString &estate, std::chrono::milliseconds duration = std::chrono::minutes(5));
+    ~Lease();
+    Q_DISABLE_COPY_MOVE(Lease)
+
+    /// `lost` is called from another thread if the lease cannot be kept. Errors: "stateless.lease", those of the store.
+    Result<void> acquire(const std::function<void()> &lost);
+    /// Extends the lease. Errors: "stateless.lease" if another run has taken it over, those of the store.
+    Result<void> renew();
+
+private:
+    Result<void> write(std::chrono::milliseconds validFor, bool isAcquiring);
+    void keepAlive(const std::stop_token &stop, const std::function<void()> &lost);
+
+    std::shared_ptr<RecordStore> m_store;
+    QString m_key;
+    QString m_token;
+    std::chrono::milliseconds m_duration;
+    std::mutex m_writing;
+    std::jthread m_renewal;
+};
+
+} // namespace csis::stateless

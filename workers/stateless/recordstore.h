@@ -1,0 +1,37 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/stateless/records.h"
+#include "core/stateless/source.h"
+
+#include <QProcessEnvironment>
+
+#include <memory>
+
+namespace csis::stateless {
+
+/// A key-value store with conditional writes, in a directory or an S3 bucket. It can be used from several threads.
+class RecordStore
+{
+public:
+    struct Value {
+        QByteArray bytes;
+        QString version; ///< empty if the key does not exist
+    };
+
+    /// `location` is an existing directory or s3://BUCKET/PREFIX[?region=R&profile=P]. S3 is accessed as `provider` unless the
+    /// location names a profile. Errors: "stateless.records", those of AwsSite::signIn.
+    static Result<std::shared_ptr<RecordStore>> open(const QString &location, ProviderPlace provider, const QProcessEnvironment &environment, int attempts);
+
+    virtual ~RecordStore() = default;
+    virtual Result<Value> get(const QString &key) = 0;
+    /// Writes only if the key still has `version`. Returns false if it does not.
+    virtual Result<bool> putIf(const QString &key, const QByteArray &bytes, const QString &version) = 0;
+
+    Result<Records> load(const QString &estate);
+    /// Stores the differences between `base` and `records`, and keeps what other runs wrote in the meantime.
+    Result<void> save(const QString &estate, const Records &base, const Records &records);
+};
+
+} // namespace csis::stateless
