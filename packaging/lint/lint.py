@@ -1,0 +1,155 @@
+# SPDX-FileCopyrightText: CSIS Studio contributors
+# SPDX-License-Identifier: Apache-2.0
+"""Runs clang-format, clang-tidy, ruff, mypy and ShellCheck on the files that exempt.txt does not list."""
+
+import argparse
+import json
+import os
+import re
+import shlex
+import subprocess
+import sys
+import tempfile
+import time
+from collections import defaultdict
+from collections.abc import Callable
+from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
+
+HERE = Path(__file__).resolve().parent
+TOP = HERE.parents[1]
+RUFF_VERSION = "0.15.9"
+DATA_FOLDERS = {"golden", "data", "corpus", "fixtures"}
+LIBRARIES = ["Qt6Widgets", "Qt6Network", "Qt6Concurrent", "Qt6Svg", "Qt6Test", "libpq", "libzip"]
+
+
+def succeeds(*command: str | Path) -> bool:
+    return subprocess.run(command, check=False).returncode == 0
+
+
+def source_files(paths: list[str]) -> list[Path]:
+    exempt = set((HERE / "exempt.txt").read_text().splitlines())
+    listed = subprocess.check_output(["git", "ls-files", "-z", "--cached", "--others", "--exclude-standard", "--", *paths], text=True)
+    files = map(Path, sorted(set(listed.split("\0")) - exempt))
+    return [file for file in files if file.is_file() and DATA_FOLDERS.isdisjoint(file.parts)]
+
+
+def with_suffix(files: list[Path], *suffixes: str) -> list[Path]:
+    return [file for file in files if file.suffix in suffixes]
+
+
+def check_format(files: list[Path], fix: bool) -> bool:
+    files = with_suffix(files, ".cpp", ".h")
+    return not files or succeeds("clang-format", *(["-i"] if fix else ["--dry-run", "--Werror", "--ferror-limit=1"]), *files)
+
+
+def compiler_flags() -> list[str]:
+    found = shlex.split(subprocess.check_output(["pkg-config", "--cflags", *LIBRARIES], text=True))
+    found = [re.sub("^-I", "-isystem", flag) for flag in found if flag.startswith("-I")]
+    warnings = ["-Wall", "-Wextra", "-Wno-missing-field-initializers"]
+    defines = ["-DQT_NO_KEYWORDS", "-DQT_GUI_LIB", "-DQT_WIDGETS_LIB", "-DCSIS_TEST_GROUP", '-DCSIS_VERSION="0"']
+    return ["-std=c++23", "-fPIC", f"-I{TOP}", "-isystem/usr/include/KF6/KSyntaxHighlighting", *found, *warnings, *defines]
+
+
+def precompiled_headers(batch: list[Path]) -> list[str]:
+    """Returns the headers that the build includes ahead of these files."""
+    if batch[0].parts[0] == "tests":
+        return re.findall(r"<\w+>", (TOP / "tests/support/CMakeLists.txt").read_text().partition("if(flavor")[0])
+    lists = dict(re.findall(r"csis_room_headers\((\w+) ([^)]*)", (TOP / "CMakeLists.txt").read_text()))
+    return re.findall(r"<\w+>", lists["widgets" if batch[0].parts[0] == "widgets" else "core"])
+
+
+def tidy_batch(batch: list[Path], options: list[str]) -> str:
+    """Returns the diagnostics. The files are parsed as one unit, because most of the time goes into Qt's headers."""
+    with tempfile.TemporaryDirectory(prefix="csis-lint-") as folder:
+        unit = Path(folder, "unit.cpp")
+        lines = [f"#include {name}" for name in precompiled_headers(batch)]
+        for number, file in enumerate(batch):
+            lines += [f"#define testMain testMain{number}", f"#define testRegistered testRegistered{number}"]
+            lines += [f'#include "{file}"', "#undef testMain", "#undef testRegistered"]
+            Path(folder, f"{file.stem}.moc").touch()
+        unit.write_text("\n".join(lines) + "\n")
+        done = subprocess.run(["clang-tidy-19", unit, *options, f"-I{folder}"], capture_output=True, text=True, check=False)
+    if "clang-diagnostic-error" in done.stdout and len(batch) > 1:  # two files may use the same private name
+        middle = len(batch) // 2
+        return tidy_batch(batch[:middle], options) + tidy_batch(batch[middle:], options)
+    return "" if done.returncode == 0 else done.stdout or done.stderr or f"clang-tidy failed on {batch[0]}\n"
+
+
+def check_tidy(files: list[Path], fix: bool) -> bool:
+    files = with_suffix(files, ".cpp", ".h")
+    batches: dict[Path, list[Path]] = defaultdict(list)
+    for file in files:
+        batches[file.parent if file.parts[0] in ("app", "tests") else Path(file.parts[0])].append(file)
+    options = ["--quiet", "--config-file=.clang-tidy", "--line-filter=" + json.dumps([{"name": str(file)} for file in files])]
+    options += [*(["--fix"] if fix else []), "--", *compiler_flags()]
+    # Fixes run one at a time: two units may share a header.
+    with ThreadPoolExecutor(1 if fix else len(os.sched_getaffinity(0))) as pool:
+        report = "".join(pool.map(lambda batch: tidy_batch(batch, options), batches.values()))
+    print(report, end="")
+    return not report
+
+
+def check_ruff(files: list[Path], fix: bool) -> bool:
+    if not (files := with_suffix(files, ".py")):
+        return True
+    folder = TOP / "build" / f"ruff-{RUFF_VERSION}"
+    ruff = folder / "bin" / "ruff"
+    install = ["-m", "pip", "install", "--quiet", "--root-user-action=ignore", "--upgrade", f"--target={folder}", f"ruff=={RUFF_VERSION}"]
+    if not ruff.exists() and not succeeds(sys.executable, *install):
+        return False
+    common = ["--quiet", "--no-cache", f"--config={HERE / 'ruff.toml'}", *map(str, files)]
+    if fix:
+        succeeds(ruff, "check", "--fix-only", *common)
+    formatted = succeeds(ruff, "format", *([] if fix else ["--diff"]), *common)
+    return succeeds(ruff, "check", *common) and formatted
+
+
+def check_types(files: list[Path], _fix: bool) -> bool:
+    files = [file for file in with_suffix(files, ".py") if file.parts[0] != "tests"]
+    options = ["--strict", "--ignore-missing-imports", "--follow-imports=silent", "--no-error-summary", "--cache-dir=build/mypy"]
+    return not files or succeeds("mypy", *options, *files)
+
+
+def check_shell(files: list[Path], _fix: bool) -> bool:
+    first_lines = {file: file.read_bytes().partition(b"\n")[0] for file in with_suffix(files, "", ".sh", ".postinst", ".prerm", ".postrm")}
+    programs = [file for file, line in first_lines.items() if re.match(rb"#!.*[/ ](ba)?sh$", line)]
+    sourced = [file for file, line in first_lines.items() if line.startswith(b"# shellcheck shell=")]
+    # A sourced file shares its variables with the program that reads it.
+    passed = not sourced or succeeds("shellcheck", "--exclude=SC2034,SC2154,SC1091", *sourced)
+    return (not programs or succeeds("shellcheck", "-x", *programs)) and passed
+
+
+CHECKS: dict[str, Callable[[list[Path], bool], bool]] = {
+    "format": check_format,
+    "ruff": check_ruff,
+    "mypy": check_types,
+    "shellcheck": check_shell,
+    "tidy": check_tidy,
+}
+
+
+def main() -> int:
+    parser = argparse.ArgumentParser(prog=".ci/lint", description=__doc__)
+    parser.add_argument("paths", nargs="*", help="files or directories to check (default: all)")
+    parser.add_argument("--fix", action="store_true", help="format the files and apply automatic fixes")
+    parser.add_argument("--skip", action="append", default=[], choices=CHECKS, help="leave out a check; tidy is the slow one")
+    options = parser.parse_args()
+    paths = [os.path.abspath(path) for path in options.paths]
+    if missing := [path for path in paths if not os.path.exists(path)]:
+        parser.error(f"{missing[0]} does not exist")
+    os.chdir(TOP)
+    files = source_files(paths)
+    status = 0
+    for name, check in CHECKS.items():
+        if name in options.skip:
+            continue
+        start = time.monotonic()
+        passed = check(files, options.fix)
+        print(f"lint: {name} {'passed' if passed else 'FAILED'} ({time.monotonic() - start:.0f} s)", flush=True)
+        status |= not passed
+    return status
+
+
+if __name__ == "__main__":
+    sys.exit(main())
