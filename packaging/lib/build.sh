@@ -4,14 +4,15 @@
 #
 # Configures and builds a preset in the environment.
 
-# csis_build PRESET: leaves the programs in build/PRESET. CMake itself notices changed CMakeLists.txt files.
+# csis_build PRESET [TARGET...]: leaves the programs in build/PRESET. CMake itself notices changed CMakeLists.txt files.
 csis_build() {
     local preset=$1 folder=$CSIS_TOP/build/$1
+    shift
     cd -- "$CSIS_TOP" || exit 1
     if [ ! -e "$folder/build.ninja" ] || [ CMakePresets.json -nt "$folder/build.ninja" ]; then
         csis_in cmake --preset "$preset" >&2 || csis_die "configuring failed; see above"
     fi
-    csis_in cmake --build "$folder" >&2 || csis_die "building failed; see above"
+    csis_in cmake --build "$folder" ${1:+--target} "$@" >&2 || csis_die "building failed; see above"
 }
 
 # csis_has_display: does a display server answer?

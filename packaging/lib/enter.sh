@@ -50,7 +50,8 @@ csis_plan_mounts() {
     CSIS_MOUNTS+=($'tmpfs\t/run\t/run')
     csis_mount rw /tmp # holds the sockets of X11, too
     csis_mount rw /var/tmp
-    for folder in "${HOME:-}" "${TMPDIR:-}" "${XDG_RUNTIME_DIR:-}" "${CCACHE_DIR:-}" "$CSIS_CACHE" "$CSIS_TOP" "$PWD" "$@"; do
+    for folder in "${HOME:-}" "${TMPDIR:-}" "${XDG_RUNTIME_DIR:-}" "${CCACHE_DIR:-}" "${TF_PLUGIN_CACHE_DIR:-}" \
+        "${XDG_CACHE_HOME:-}" "$CSIS_CACHE" "$CSIS_TOP" "$PWD" "$@"; do
         csis_mount_folder rw "$folder"
     done
     # a work tree of git keeps its history with the main one
@@ -69,25 +70,26 @@ csis_plan_mounts() {
     csis_mount ro /usr/local/share/ca-certificates
     # test data, the provider mirror and other files that variables name
     for name in CSIS_REFERENCE_TREES CSIS_REFERENCE_ERRORS CSIS_HCL_SPECSUITE CSIS_AGE_VECTORS CSIS_PROVIDER_MIRROR \
-        PIP_FIND_LINKS TF_CLI_CONFIG_FILE TF_PLUGIN_CACHE_DIR; do
+        CSIS_VAULT PIP_FIND_LINKS TF_CLI_CONFIG_FILE; do
         case ${!name:-} in
         /*) csis_mount ro "${!name}" ;;
         esac
     done
-    csis_plan_tools
+    csis_plan_tools "${1:-$PWD}"
 }
 
 # The host's tofu and terraform, alone in /usr/local/bin.
 csis_plan_tools() {
-    local name file
+    local name file program
     CSIS_MOUNTS+=($'tmpfs\t/usr/local/bin\t/usr/local/bin')
     for name in tofu terraform; do
         file=$(command -v "$name" 2>/dev/null) || continue
-        file=$(realpath -e "$file" 2>/dev/null) || continue
+        program=$(csis_program_behind "$name" "$1")
+        file=$(realpath -e "${program:-$file}" 2>/dev/null) || continue
         if [ "$(head -c 4 "$file" 2>/dev/null | tail -c 3)" = ELF ] && [ "${file##*/}" != snap ]; then
             csis_mount ro "$file" "/usr/local/bin/$name"
         else
-            csis_say "$name is a script here ($file), so it is left outside; put the program itself first on PATH to use it"
+            csis_say "$name is a script ($file) that does not start $name, so it is ignored. Check that '$name version' works."
         fi
     done
 }

@@ -32,14 +32,14 @@ csis_make_sandbox() {
     done
     new=$(mktemp -d "$venv.new.XXXXXX") || exit 1
     CSIS_UNFINISHED=$new
-    csis_say "installing the AWS emulator in $venv: half a minute, once (log: $log)"
+    csis_say "installing the AWS emulator in $venv (first use only, about 30 seconds)"
     : >"$log"
     # pip of the environment around it fills it; one of its own would only cost time
     if ! csis_work "$log" csis_in python3 -m venv --without-pip "$new" ||
         ! csis_work "$log" csis_in python3 -m pip --python "$new/bin/python" install --no-input --quiet \
             --disable-pip-version-check --require-hashes -r "$CSIS_REQUIREMENTS"; then
         tail -n 15 "$log" >&2
-        csis_die "the AWS emulator could not be installed; the whole log is $log"
+        csis_die "cannot install the AWS emulator. Check that pip can download packages. Log: $log"
     fi
     # Only the interpreter survives a rename; the other programs name the folder they were made in.
     find "$new/bin" -mindepth 1 ! -name 'python*' -delete

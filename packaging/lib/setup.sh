@@ -12,9 +12,12 @@ source "$CSIS_LIB/root.sh"
 source "$CSIS_LIB/enter.sh"
 source "$CSIS_LIB/mirror.sh"
 source "$CSIS_LIB/sandbox.sh"
+source "$CSIS_LIB/opentofu.sh"
+source "$CSIS_LIB/toolchain.sh"
 source "$CSIS_LIB/build.sh"
 
 # csis_setup [--with GROUP] [FOLDER…]: after this csis_in runs commands in the environment, with these folders seen.
+# CSIS_PURPOSE (studio, headless or test) selects the tools to install: see toolchain.sh.
 csis_setup() {
     local groups=("${CSIS_DEFAULT_GROUPS[@]}") platform
     if [ "${1:-}" = --with ]; then
@@ -25,7 +28,11 @@ csis_setup() {
     fi
     platform=$(csis_platform) || exit 1
     case $platform in
-    native) csis_ensure_native "${groups[@]}" ;;
+    native)
+        # A private root always has every group, so that ./test does not have to make it again.
+        [ "${CSIS_PURPOSE:-test}" = test ] || groups=(build sandbox run)
+        csis_ensure_native "${groups[@]}"
+        ;;
     root)
         csis_ensure_root "${groups[@]}" || exit 1
         csis_need_host_packages
@@ -36,6 +43,7 @@ csis_setup() {
         exit 1
         ;;
     esac
+    csis_ensure_toolchain "${CSIS_PURPOSE:-}" "${1:-$PWD}"
     if [ -z "${CSIS_PROVIDER_MIRROR:-}" ]; then
         CSIS_PROVIDER_MIRROR=$(csis_find_mirror)
     fi

@@ -140,7 +140,12 @@ class Root:
             "CHECKPOINT_DISABLE": "1",
         }
         if endpoint:
-            self.environment["AWS_ENDPOINT_URL"] = endpoint
+            self.environment |= {
+                "AWS_ENDPOINT_URL": endpoint,
+                "AWS_ENDPOINT_URL_S3_CONTROL": "http://s3-control.sandbox.invalid",
+                "HTTP_PROXY": endpoint,
+                "NO_PROXY": "127.0.0.1",
+            }
 
     def run(self, *arguments, accept=(0,)):
         begin = time.monotonic()

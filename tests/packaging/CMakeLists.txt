@@ -8,3 +8,5 @@ foreach(part shellcheck packages platform root enter sandbox mirror treecopy mai
 endforeach()
 add_test(NAME packaging-headers COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/tst_headers.py ${CMAKE_SOURCE_DIR})
 set_tests_properties(packaging-headers PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 60)
+add_test(NAME packaging-opentofu COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/test_opentofu.py)
+set_tests_properties(packaging-opentofu PROPERTIES TIMEOUT 120)

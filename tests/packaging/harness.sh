@@ -13,6 +13,7 @@ failures=0
 # The machine that the tests run on must not be asked.
 export HOME=$work/home
 unset CSIS_STUDIO_MODE CSIS_STUDIO_ENTRY CSIS_PROVIDER_MIRROR TF_CLI_CONFIG_FILE CSIS_STUDIO_ROOT XDG_CACHE_HOME
+export CSIS_OPENTOFU_RELEASES=file://$work/no-releases
 mkdir -p "$HOME"
 
 fail() {

@@ -7,7 +7,7 @@
 source "$(dirname -- "${BASH_SOURCE[0]}")/harness.sh"
 mkdir -p "$work/checkout/packaging" "$work/checkout/examples/quickstart" "$work/bin" "$work/shared/data/age-vectors"
 cp -r "$source_dir/run" "$source_dir/test" "$source_dir/.ci" "$work/checkout/"
-cp -r "$source_dir/packaging/lib" "$source_dir/packaging/main-job" "$source_dir/packaging/debian-packages.txt" "$work/checkout/packaging/"
+cp -r "$source_dir"/packaging/{lib,main-job,compare_plans.py,debian-packages.txt} "$work/checkout/packaging/"
 export CSIS_STUDIO_MODE=native CSIS_SANDBOX_PYTHON=/bin/true CSIS_STUDIO_ROOT=$work/cache/debian13
 export CSIS_PROVIDER_MIRROR=$work
 unset CSIS_AGE_VECTORS DISPLAY WAYLAND_DISPLAY
@@ -16,6 +16,13 @@ printf '#!/bin/sh\necho "cmake $*" >>"%s"\n' "$work/calls" >"$work/bin/cmake"
 printf '#!/bin/sh\necho "ctest $* CI=$CI vectors=$CSIS_AGE_VECTORS $QT_QPA_PLATFORM"\nexit "${CTEST_STATUS:-0}"\n' >"$work/bin/ctest"
 # shellcheck disable=SC2016 # expanded by the stand-in
 printf '#!/bin/sh\nfor name; do echo "$name installed"; done\n' >"$work/bin/dpkg-query"
+cat >"$work/bin/micromamba" <<'FAKE'
+#!/bin/sh
+while [ "$1" != --prefix ]; do shift; done
+mkdir -p "$2/bin" && cp /bin/true "$2/bin/tofu"
+FAKE
+mkdir "$work/checkout/packaging/lint"
+echo 'import os, sys; sys.exit(int(os.environ.get("LINT_STATUS", 0)))' >"$work/checkout/packaging/lint/lint.py"
 chmod +x "$work/bin"/*
 export PATH=$work/bin:$PATH
 cd "$work/checkout" || exit 1
@@ -35,6 +42,8 @@ out=$(.ci/run 2>/dev/null)
 holds "CI is set" grep -q 'CI=true' <<<"$out"
 holds "data beside the checkout are named" grep -q "vectors=$work/shared/data/age-vectors" <<<"$out"
 same "ctest speaks last" "$out" "$(tail -n 1 <<<"$out")"
+LINT_STATUS=1 .ci/run >/dev/null 2>&1
+same "a lint failure fails CI" 1 $?
 
 ./run nowhere >"$work/out" 2>&1
 same "a tree that is not there" 1 $?
@@ -43,9 +52,13 @@ holds "is named" grep -q nowhere "$work/out"
 same "an unknown option" 2 $?
 
 mkdir -p build/release/app
-printf '#!/bin/sh\necho "system $*"\n' >build/release/app/cs-image-system
+cat >build/release/app/cs-image-system <<'FAKE'
+#!/usr/bin/env bash
+[ "$3" != run ] || echo '{"event": "plan", "root": "disks", "counts": {}}' >"${!#}"
+FAKE
 chmod +x build/release/app/cs-image-system
-out=$(./run 2>/dev/null)
+out=$(TMPDIR=$work ./run 2>/dev/null)
 same "without a display the main job runs" 0 $?
 holds "on the default tree" grep -q "copy of $work/checkout/examples/quickstart" <<<"$out"
+same "only the program is built" "cmake --build $PWD/build/release --target cs-image-system" "$(tail -n 1 "$work/calls")"
 finish

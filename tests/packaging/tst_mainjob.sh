@@ -11,9 +11,12 @@ export TMPDIR=$work/tmp
 cat >"$work/program" <<'FAKE'
 #!/usr/bin/env bash
 shift 2 # --root-dir COPY
-echo "$*" >>"$CALLS"
-case $1 in
-generate) mkdir -p "$(dirname "$CALLS")/x" ;;
+call=$*
+echo "${call% --events *}" >>"$CALLS"
+plan() { printf '{"event": "plan", "root": "%s", "counts": {"create": %d, "unchanged": 1}}\n' "$@"; }
+case $call in
+*--apply*) plan disks 2 >"${!#}" ;;
+*--until*) plan "${SECOND_ROOT:-disks}" "${SECOND_CHANGES:-0}" >"${!#}" ;;
 esac
 case " $FAILING " in *" $1 "*) exit 3 ;; esac
 FAKE
@@ -31,21 +34,28 @@ job() {
 }
 bare=$work/bare
 mkdir -p "$bare"
-for name in bash realpath dirname basename mktemp tar grep sed sort find mkdir paste cat; do
+for name in bash realpath dirname basename mktemp tar grep sed sort find mkdir paste cat python3; do
     ln -s "$(command -v "$name")" "$bare/$name"
 done
 
 before=$(find "$work/tree" -printf '%p %T@\n')
 job '' "$work/tool:$bare"
 same "all well" 0 "$status"
+run='run storage instance-image --no-dry-run --target sandbox'
 same "the steps" \
-    'validate|generate --target sandbox|run storage --no-dry-run --until gate --target sandbox|sandbox stop' "$steps"
-holds "the copy is printed" grep -qE "the copy +$work/tmp/csis-run\." <<<"$output"
+    "validate|$run --apply|$run --until gate|sandbox stop" "$steps"
+holds "the copy is printed" grep -qE "Copy: +$work/tmp/csis-run\." <<<"$output"
 same "the tree is untouched" "$before" "$(find "$work/tree" -printf '%p %T@\n')"
 
 job '' "$bare"
-same "no tool is no failure" 0 "$status"
-same "no tool, no plan" 'validate|generate --target sandbox --no-tool' "$steps"
+same "a missing tool is a failure" 1 "$status"
+lacks "and no success is claimed" grep -q 'Everything worked' <<<"$output"
+
+SECOND_CHANGES=1 job '' "$work/tool:$bare"
+same "a second plan with changes" 1 "$status"
+holds "is shown" grep -q 'second plan: 1 to create' <<<"$output"
+SECOND_ROOT=other job '' "$work/tool:$bare"
+same "a root module that was not planned again" 1 "$status"
 
 job validate "$work/tool:$bare"
 same "a tree with mistakes" 1 "$status"

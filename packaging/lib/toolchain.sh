@@ -1,0 +1,98 @@
+# shellcheck shell=bash
+# SPDX-FileCopyrightText: CSIS Studio contributors
+# SPDX-License-Identifier: Apache-2.0
+#
+# The versions of OpenTofu, Terraform, the providers and Vault that ./run and ./test use.
+
+CSIS_AWS_PROVIDER_VERSION=6.46.0
+CSIS_EXTERNAL_PROVIDER_VERSION=2.4.0
+CSIS_CURRENT_TOOLS=(terraform=1.15.5 vault=2.0.1)
+CSIS_OLDEST_TOOLS=(terraform=1.11.2 terraform-provider-aws=5.100.0)
+
+# csis_ensure_toolchain PURPOSE PROJECT
+#   studio    the user's OpenTofu, else the pinned one; projects choose their own provider versions
+#   headless  the same, with the pinned providers where micromamba can install them
+#   test      everything, in the pinned versions
+csis_ensure_toolchain() {
+    local purpose=$1 project=$2
+    [ -n "$purpose" ] || return 0
+    if [ "$purpose" = test ] || ! csis_tool_runs tofu "$project"; then
+        if ! csis_has_micromamba && ! command -v curl >/dev/null; then csis_apt_install curl ca-certificates; fi
+        if ! csis_ensure_opentofu; then
+            csis_tool_runs tofu "$project" || csis_tool_runs terraform "$project" ||
+                csis_die "cannot install OpenTofu. Check your network connection, or install it yourself and add it to PATH."
+            csis_say "cannot install OpenTofu $CSIS_OPENTOFU_VERSION; using the tofu or terraform on PATH"
+        fi
+    fi
+    case $purpose in
+    headless) if csis_has_micromamba; then csis_ensure_providers; fi ;;
+    test)
+        csis_ensure_providers
+        csis_ensure_test_tools
+        ;;
+    esac
+}
+
+# csis_tool_runs NAME PROJECT: a version manager's shim may be on PATH with no version selected.
+csis_tool_runs() { CHECKPOINT_DISABLE=1 env -C "$2" "$1" version >/dev/null 2>&1 </dev/null; }
+
+csis_ensure_providers() {
+    local name=providers-$CSIS_AWS_PROVIDER_VERSION-$CSIS_EXTERNAL_PROVIDER_VERSION
+    [ -z "${CSIS_PROVIDER_MIRROR:-}" ] || return 0
+    if ! csis_install_once "$name" "AWS provider $CSIS_AWS_PROVIDER_VERSION" csis_fetch_providers; then
+        csis_say "cannot install the pinned providers; looking for a provider mirror on this computer"
+        return 0
+    fi
+    export CSIS_PROVIDER_MIRROR=$CSIS_CACHE/$name/plugins
+}
+
+# csis_fetch_providers FOLDER: FOLDER/plugins becomes a filesystem mirror for both OpenTofu and Terraform.
+csis_fetch_providers() {
+    local plugins=$1/plugins file
+    if csis_has_micromamba; then
+        csis_conda_create "$1" "terraform-provider-aws=$CSIS_AWS_PROVIDER_VERSION" \
+            "terraform-provider-external=$CSIS_EXTERNAL_PROVIDER_VERSION" || return
+        # Every tofu command hashes the provider, and debug symbols are a quarter of it.
+        for file in "$plugins"/*/hashicorp/aws/*/*/terraform-provider-*; do
+            if strip -o "$1/stripped" "$file"; then mv -f -- "$1/stripped" "$file"; fi
+        done
+        cp -al -- "$plugins/registry.terraform.io" "$plugins/registry.opentofu.org"
+    else
+        mkdir -p -- "$1" || return
+        printf '{"terraform": {"required_providers": {"aws": {"version": "%s"}, "external": {"version": "%s"}}}}\n' \
+            "$CSIS_AWS_PROVIDER_VERSION" "$CSIS_EXTERNAL_PROVIDER_VERSION" >"$1/main.tf.json"
+        env -u TF_DATA_DIR tofu -chdir="$1" init -input=false -no-color || return
+        cp -rL -- "$1/.terraform/providers" "$plugins" && rm -rf -- "$1/.terraform" &&
+            cp -al -- "$plugins/registry.opentofu.org" "$plugins/registry.terraform.io"
+    fi
+}
+
+csis_ensure_test_tools() {
+    local name
+    if ! csis_has_micromamba; then
+        csis_say "micromamba is not installed, so the tests that need Terraform or Vault will be skipped"
+        return 0
+    fi
+    name=tools-$(csis_hash <<<"${CSIS_CURRENT_TOOLS[*]}")
+    if csis_install_once "$name" "${CSIS_CURRENT_TOOLS[*]}" csis_conda_create "${CSIS_CURRENT_TOOLS[@]}"; then
+        export CSIS_TERRAFORM_CURRENT=$CSIS_CACHE/$name/bin/terraform CSIS_VAULT=${CSIS_VAULT:-$CSIS_CACHE/$name/bin/vault}
+    else
+        csis_say "cannot install ${CSIS_CURRENT_TOOLS[*]}; their tests will be skipped"
+    fi
+    name=tools-$(csis_hash <<<"${CSIS_OLDEST_TOOLS[*]}")
+    if csis_install_once "$name" "${CSIS_OLDEST_TOOLS[*]}" csis_conda_create "${CSIS_OLDEST_TOOLS[@]}"; then
+        export CSIS_TERRAFORM_OLDEST=$CSIS_CACHE/$name/bin/terraform CSIS_PROVIDER_MIRROR_OLDEST=$CSIS_CACHE/$name/plugins
+    else
+        csis_say "cannot install ${CSIS_OLDEST_TOOLS[*]}; their tests will be skipped"
+    fi
+}
+
+# csis_program_behind NAME PROJECT: prints the executable that a version manager's shim starts in PROJECT. The shim
+# may not work inside the private root. Having the program name its own file works for every version manager.
+csis_program_behind() {
+    local empty
+    empty=$(mktemp -d) || return
+    CHECKPOINT_DISABLE=1 env -C "$2" timeout 120 "$1" -chdir="$empty" console 2>/dev/null \
+        <<<'regex("/.*", file("/proc/self/maps"))' | sed -n 's|^"\(/.*\)"$|\1|p' || true
+    rm -rf -- "$empty"
+}
