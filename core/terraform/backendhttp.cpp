@@ -90,7 +90,10 @@ private:
     static QString below(const QString &address, const model::HttpBackend &http, const StateOf &state)
     {
         const QString &project = http.project.isEmpty() ? state.treeId : http.project;
-        return address + u'/' + segment(project) + u'/' + segment(superSafeName(state.workspace));
+        const QString path = u'/' + segment(project) + u'/' + segment(superSafeName(state.workspace));
+        // A `:state` segment marks where the path goes, as in GitLab's <state>/lock.
+        const qsizetype mark = QString(address + u'/').indexOf("/:state/"_L1);
+        return mark < 0 ? address + path : QString(address).replace(mark, "/:state"_L1.size(), path);
     }
 
     static SourceList projectSources(const model::HttpBackend &http)

@@ -215,6 +215,9 @@ shared_config_files = ["/etc/aws"]
                  readOf(backend, u"aws-ebs"_s).constData());
         QVERIFY(!readOf(backend, u"aws-ebs"_s).contains("variable"));
 
+        backend.lockAddress = u"https://state.test:8443/v1/:state/lock"_s;
+        QCOMPARE(fileOf(backend, u"aws-ebs"_s).count("lock_address = \"https://state.test:8443/v1/demo/aws_ebs/lock\"\n"), 2);
+
         backend.project = u"my project"_s;
         backend.lockAddress = u"https://locks.test"_s;
         backend.updateMethod = u"PUT"_s;
