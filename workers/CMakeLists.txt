@@ -10,4 +10,5 @@ csis_room(workers runs USES csis_workers_sandbox csis_workers_tools csis_workers
 csis_room(workers stateless USES csis_core_stateless csis_workers_cloud csis_workers_runs)
 csis_room(workers live USES csis_workers_files csis_core_rules Qt6::Concurrent)
 csis_room(workers desk USES csis_core_desk csis_workers_cloud csis_workers_runs Qt6::Concurrent)
-csis_room(workers stateserver USES csis_core_statestore csis_workers_files csis_workers_process Qt6::Network)
+csis_room(workers stateserver USES csis_workers_stateclient csis_workers_files csis_workers_process Qt6::Network PkgConfig::libpq)
+csis_room(workers stateclient USES csis_core_statestore CURL::libcurl)

@@ -16,19 +16,29 @@ bool anyMatches(const QList<Pattern> &patterns, QByteArrayView text)
     return std::ranges::any_of(patterns, [text](const Pattern &pattern) { return pattern.matches(text); });
 }
 
+// True if a pattern matches the path or a path that it is nested in.
+bool anyCovers(const QList<Pattern> &patterns, QByteArrayView path)
+{
+    for (; path.contains('/'); path.truncate(path.lastIndexOf('/'))) {
+        if (anyMatches(patterns, path))
+            return true;
+    }
+    return false;
+}
+
 Result<QList<Pattern>> readPatterns(const yaml::Record &rule, const QString &key, bool arePaths)
 {
     QList<Pattern> patterns;
     if (!rule.has(key))
         return patterns;
     if (!rule[key].isList())
-        return failure(u"config.access"_s, u"access: %1 is no list"_s.arg(key));
+        return failure(u"config.access"_s, u"access: %1 must be a list"_s.arg(key));
     for (const yaml::Record &one : rule[key].list()) {
         const Result<Pattern> pattern = Pattern::read(one.text());
         if (!pattern)
             return std::unexpected(pattern.error());
-        if (arePaths && one.text().count(u'/') != 1)
-            return failure(u"config.access"_s, u"access: %1: '%2' is no path of two names"_s.arg(key, one.text()));
+        if (arePaths && !one.text().contains(u'/'))
+            return failure(u"config.access"_s, u"access: %1: '%2' must have the form project/name"_s.arg(key, one.text()));
         patterns.append(*pattern);
     }
     return patterns;
@@ -39,7 +49,7 @@ constexpr QLatin1StringView standardRules(R"(
   all: [project1/example-<uuid>, project1/example-<uuid>-<name>]
   read: [project1/example-hosting-provider-addresses]
 - users: [cd, workstation-<person>]
-  all: [<name>/<name>]
+  all: [<name>/<path>]
   never: [project1/example-<uuid>, project1/example-<uuid>-<name>]
 )");
 
@@ -52,13 +62,14 @@ Result<Pattern> Pattern::read(const QString &text)
         expression.replace(QRegularExpression::escape(gap), by);
     };
     fill("<name>"_L1, u"[A-Za-z0-9._-]+"_s);
+    fill("<path>"_L1, u"[A-Za-z0-9._/-]+"_s);
     fill("<uuid>"_L1, u"[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}"_s);
     fill("<person>"_L1, u"[a-z0-9]+"_s);
     Pattern pattern;
     pattern.m_text = text;
     pattern.m_expression.setPattern(QRegularExpression::anchoredPattern(expression));
     if (text.isEmpty() || expression.contains(u'<') || !pattern.m_expression.isValid())
-        return failure(u"config.pattern"_s, u"'%1' is no pattern: its gaps are <name>, <uuid> and <person>"_s.arg(text));
+        return failure(u"config.pattern"_s, u"'%1' is not a valid pattern; the placeholders are <name>, <path>, <uuid> and <person>"_s.arg(text));
     return pattern;
 }
 
@@ -108,7 +119,7 @@ Result<AccessRules> AccessRules::read(const yaml::Record &record)
         rules.append({*users, *all, *reads, *never});
     }
     if (rules.isEmpty())
-        return failure(u"config.access"_s, u"access: there is no rule, so nobody may do anything"_s);
+        return failure(u"config.access"_s, u"access must have at least one rule"_s);
     return AccessRules(std::move(rules));
 }
 
@@ -121,7 +132,7 @@ bool AccessRules::permits(QByteArrayView user, Method method, const StatePath &p
 {
     const QByteArray text = path.text();
     const auto lets = [&](const AccessRule &rule) {
-        return anyMatches(rule.users, user) && !anyMatches(rule.never, text)
+        return anyMatches(rule.users, user) && !anyCovers(rule.never, text)
             && (anyMatches(rule.all, text) || (method == Method::Get && anyMatches(rule.read, text)));
     };
     return owns(path) && std::ranges::any_of(m_rules, lets);
@@ -129,6 +140,8 @@ bool AccessRules::permits(QByteArrayView user, Method method, const StatePath &p
 
 bool AccessRules::owns(const StatePath &path) const
 {
+    if (path.isNested())
+        return true;
     const QByteArray joined = path.project + '-' + path.name;
     for (const QByteArray &project : m_projects) {
         if (joined.startsWith(project + '-'))
@@ -139,7 +152,7 @@ bool AccessRules::owns(const StatePath &path) const
 
 bool AccessRules::isAmbiguous(const StatePath &path) const
 {
-    return (path.project.contains('-') || path.name.contains('-')) && !m_projects.contains(path.project);
+    return !path.isNested() && (path.project.contains('-') || path.name.contains('-')) && !m_projects.contains(path.project);
 }
 
 } // namespace csis::statestore

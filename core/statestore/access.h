@@ -15,6 +15,7 @@ class Record;
 namespace csis::statestore {
 
 /// A name or path with gaps: `<name>` is any name, `<uuid>` a UUID in lower case, `<person>` lower-case letters and digits.
+/// `<path>` is one or more names separated by slashes.
 class Pattern
 {
 public:

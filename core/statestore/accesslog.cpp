@@ -22,6 +22,7 @@ QByteArray logLine(const LogEntry &entry, const Answer &answer)
     add(u"path"_s, QString::fromLatin1(entry.path));
     add(u"lock"_s, QString::fromUtf8(answer.lockId.isEmpty() ? entry.lockId : answer.lockId));
     add(u"serial"_s, QString::fromLatin1(answer.serial));
+    add(u"route"_s, QString::fromLatin1(entry.route));
     add(u"note"_s, answer.note);
     if (entry.received > 0)
         fields.insert(u"received"_s, entry.received);

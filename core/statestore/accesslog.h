@@ -18,6 +18,7 @@ struct LogEntry {
     QByteArray lockId; ///< that the client says it holds
     qint64 received = 0; ///< bytes of the body
     std::chrono::microseconds took{0};
+    QByteArray route; ///< Route::name; empty if no route matched
 };
 
 /// One line of JSON, without a line end.

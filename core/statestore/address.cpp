@@ -10,7 +10,7 @@
 namespace csis::statestore {
 namespace {
 
-constexpr QByteArrayView statePrefix = "/state/";
+constexpr qsizetype mostNames = 12;
 constexpr qsizetype longestName = 128;
 
 bool isName(QByteArrayView text, bool upperCase)
@@ -41,50 +41,22 @@ QByteArray methodName(Method method)
     return {};
 }
 
-std::optional<Method> methodNamed(QByteArrayView word)
-{
-    for (const Method method : allMethods) {
-        if (methodName(method) == word)
-            return method;
-    }
-    return std::nullopt;
-}
-
 std::optional<StatePath> readPath(QByteArrayView text, bool upperCase)
 {
     const qsizetype cut = text.indexOf('/');
-    if (cut < 0 || !isName(text.first(cut), upperCase) || !isName(text.sliced(cut + 1), upperCase))
+    if (cut < 0 || text.count('/') >= mostNames)
+        return std::nullopt;
+    const QByteArrayList names = text.toByteArray().split('/');
+    if (!std::ranges::all_of(names, [upperCase](const QByteArray &name) { return isName(name, upperCase); }))
+        return std::nullopt;
+    if (names.size() > 2 && (names.back() == "lock" || names.back() == "unlock"))
         return std::nullopt;
     return StatePath{text.first(cut).toByteArray(), text.sliced(cut + 1).toByteArray()};
 }
 
-std::optional<Target> readTarget(QByteArrayView target, bool upperCase)
-{
-    if (!target.startsWith(statePrefix))
-        return std::nullopt;
-    const qsizetype mark = target.indexOf('?');
-    const QByteArrayView place = mark < 0 ? target : target.first(mark);
-    const auto path = readPath(place.sliced(statePrefix.size()), upperCase);
-    if (!path)
-        return std::nullopt;
-    Target read{*path, {}};
-    if (mark < 0)
-        return read;
-    bool found = false;
-    for (const QByteArray &part : target.sliced(mark + 1).toByteArray().split('&')) {
-        if (!part.startsWith("ID="))
-            continue;
-        if (found) // which of the two would count?
-            return std::nullopt;
-        found = true;
-        read.lockId = QByteArray::fromPercentEncoding(part.sliced(3));
-    }
-    return read;
-}
-
 QByteArray stateId(const StatePath &path, QByteArrayView secret)
 {
-    return hexDigest(secret.toByteArray() + ':' + hexDigest(path.project + '-' + path.name));
+    return hexDigest(secret.toByteArray() + ':' + hexDigest(path.isNested() ? path.text() : path.project + '-' + path.name));
 }
 
 } // namespace csis::statestore

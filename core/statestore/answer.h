@@ -17,6 +17,8 @@ struct Answer {
     QString note;         ///< for the log: why, or what else happened
     QByteArray serial;    ///< of the state that was written
     QByteArray lockId;    ///< that the client named in its record
+    QByteArray allow;     ///< the Allow header of a 405
+    QByteArrayView contentType = "application/json";
 };
 
 /// An answer whose reason is for the log. Clients show no text of a refusal, so none is sent.

@@ -20,4 +20,7 @@ struct StateDocument {
 /// Reads a state of version 4, or one that the client encrypted. Error: "state.syntax" with what it is instead.
 Result<StateDocument> readStateDocument(QByteArrayView text);
 
+/// A valid state with its serial replaced. Every other byte stays as it is.
+QByteArray withSerial(const QByteArray &state, quint64 serial);
+
 } // namespace csis::statestore

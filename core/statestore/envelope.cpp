@@ -98,7 +98,7 @@ Result<QByteArray> sealState(StateHeader header, QByteArrayView state, const Sta
 {
     std::array<unsigned char, nonceSize> nonce{};
     if (!random.fill(nonce))
-        return failure(u"envelope.random"_s, u"the system gives no random bytes"_s);
+        return failure(u"envelope.random"_s, u"cannot get random bytes from the system"_s);
     header.key = key.id;
     QByteArray file = headerLines(header);
     if (file.size() > longestHeader || !encrypt(file, state, key, nonce))
@@ -145,7 +145,7 @@ Result<QByteArray> openState(QByteArrayView file, QByteArrayView id, const KeyRi
         return failure(u"envelope.place"_s, u"the file belongs to the state %1"_s.arg(QString::fromUtf8(header->path)));
     const StateKey *key = keys.find(header->key);
     if (!key)
-        return failure(u"envelope.key"_s, u"the file needs the key %1, which the key file does not hold"_s.arg(QString::fromLatin1(header->key)));
+        return failure(u"envelope.key"_s, u"the file needs the key %1, which is not in the key file"_s.arg(QString::fromLatin1(header->key)));
     const qsizetype end = headerEnd(file);
     const auto state = decrypt(file.first(end), file.sliced(end), *key);
     if (!state)

@@ -44,12 +44,12 @@ Result<KeyRing> KeyRing::read(QByteArrayView text)
             ring.m_keys.push_back(keyOf(decoded.decoded));
         secrets::wipe(decoded.decoded);
         if (!fits)
-            return failure(u"key.syntax"_s, u"the key file has a line that is no key of 16, 24 or 32 bytes in base64"_s);
+            return failure(u"key.syntax"_s, u"each line of the key file must be a base64 key of 16, 24 or 32 bytes"_s);
     }
     if (ring.m_keys.empty())
-        return failure(u"key.syntax"_s, u"the key file holds no key"_s);
+        return failure(u"key.syntax"_s, u"the key file contains no key"_s);
     if (ring.active().bytes.size() != activeSize)
-        return failure(u"key.syntax"_s, u"the first key of the key file has not 32 bytes"_s);
+        return failure(u"key.syntax"_s, u"the first key in the key file must be 32 bytes long"_s);
     return ring;
 }
 
@@ -57,7 +57,7 @@ Result<secrets::SecretBytes> KeyRing::make(Random &random)
 {
     secrets::SecretBytes key(activeSize);
     if (!random.fill(key))
-        return failure(u"key.random"_s, u"the system gives no random bytes for a key"_s);
+        return failure(u"key.random"_s, u"cannot get random bytes from the system"_s);
     QByteArray text = QByteArray::fromRawData(reinterpret_cast<const char *>(key.data()), qsizetype(key.size())).toBase64();
     secrets::SecretBytes line = secrets::secretOf(text);
     secrets::wipe(text);

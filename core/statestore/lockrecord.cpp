@@ -33,14 +33,14 @@ Result<LockRecord> LockRecord::read(const QByteArray &text)
     QJsonParseError error;
     const QJsonDocument document = QJsonDocument::fromJson(text, &error);
     if (!document.isObject())
-        return failure(u"lock.record"_s, u"the lock's record is no JSON object"_s);
+        return failure(u"lock.record"_s, u"the lock record is not a JSON object"_s);
     LockRecord record;
     record.m_text = text;
     record.m_fields = document.object();
     for (const char *name : lockFields) {
         const QJsonValue value = record.m_fields.value(QLatin1StringView(name));
         if (!value.isUndefined() && !value.isString())
-            return failure(u"lock.record"_s, u"%1 of the lock's record is no text"_s.arg(QLatin1StringView(name)));
+            return failure(u"lock.record"_s, u"%1 in the lock record must be a string"_s.arg(QLatin1StringView(name)));
     }
     return record;
 }

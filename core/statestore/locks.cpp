@@ -18,6 +18,13 @@ QString releasedFile(const QByteArray &id)
     return nameIn("locks/", id, ".released");
 }
 
+// A file that cannot be read may exist.
+bool mayExist(const Storage &storage, const QString &name)
+{
+    const Result<QByteArray> start = storage.read(name, 1);
+    return start || !isMissing(start.error());
+}
+
 QString described(const LockRecord &record)
 {
     return u"%1, taken by %2"_s.arg(QString::fromUtf8(record.id()), QString::fromUtf8(record.field("Who")));
@@ -67,7 +74,7 @@ Answer Locks::lock(const QByteArray &id, const QByteArray &text)
     if (!record)
         return refusal(400, record.error().message);
     if (record->id().isEmpty() || !record->isKnown())
-        return refusal(400, u"the lock's record has no ID"_s);
+        return refusal(400, u"the lock record has no ID"_s);
     Result<std::optional<LockRecord>> known = knownHolder(id);
     if (known && !*known) {
         const Result<bool> made = m_storage.create(fileOf(id), text);
@@ -81,8 +88,8 @@ Answer Locks::lock(const QByteArray &id, const QByteArray &text)
         return trouble(known.error());
     const std::optional<LockRecord> &before = *known;
     if (before && before->isSameAs(*record))
-        return repeated(id, {.body = before->text(), .note = u"held already"_s});
-    return before ? held(423, *before) : refusal(503, u"the lock changed hands meanwhile"_s);
+        return repeated(id, {.body = before->text(), .note = u"the client already holds this lock"_s});
+    return before ? held(423, *before) : refusal(503, u"the lock changed during the request"_s);
 }
 
 Answer Locks::unlock(const QByteArray &id, const QByteArray &text, bool mayForce)
@@ -104,16 +111,16 @@ Answer Locks::unlock(const QByteArray &id, const QByteArray &text, bool mayForce
             return trouble(last.error());
         const Result<LockRecord> released = last ? LockRecord::read(*last) : std::unexpected(last.error());
         const bool isRepeat = asked.isEmpty() || (released && isSameSecret(released->id(), asked));
-        return isRepeat ? repeated(id, {.note = u"nothing was locked any more"_s}) : refusal(409, u"nothing is locked"_s);
+        return isRepeat ? repeated(id, {.note = u"already unlocked"_s}) : refusal(409, u"the state is not locked"_s);
     }
     const bool isForced = asked.isEmpty() || !before->isKnown();
     if (!asked.isEmpty() && !isSameSecret(asked, before->id()))
         return held(409, *before);
     if (isForced && !mayForce)
-        return refusal(403, u"a forced unlock is switched off (force_unlock)"_s);
+        return refusal(403, u"force-unlock is disabled (force_unlock)"_s);
     if (const auto done = release(id, before->isKnown()); !done)
         return trouble(done.error());
-    return {.note = isForced ? u"forced, without its ID: "_s + described(*before) : QString()};
+    return {.note = isForced ? u"forced unlock without an ID: "_s + described(*before) : QString()};
 }
 
 Result<std::optional<LockRecord>> Locks::force(const QByteArray &id)
@@ -124,6 +131,32 @@ Result<std::optional<LockRecord>> Locks::force(const QByteArray &id)
     if (const auto done = release(id, (*before)->isKnown()); !done)
         return std::unexpected(done.error());
     return before;
+}
+
+Result<void> Locks::recordPath(const QByteArray &id, const QByteArray &path)
+{
+    return recordedPath(id) == path ? Result<void>() : m_storage.replace(nameIn("locks/", id, ".path"), path);
+}
+
+Result<QByteArray> Locks::recordedPath(const QByteArray &id) const
+{
+    const Result<QByteArray> path = m_storage.read(nameIn("locks/", id, ".path"));
+    return !path && isMissing(path.error()) ? QByteArray() : path;
+}
+
+bool Locks::wasEverLocked(const QByteArray &id) const
+{
+    return mayExist(m_storage, nameIn("locks/", id, ".path")) || mayExist(m_storage, releasedFile(id));
+}
+
+Result<void> Locks::recordUnlockByDelete(const QByteArray &id)
+{
+    return unlocksByDelete(id) ? Result<void>() : m_storage.replace(nameIn("locks/", id, ".method"), "DELETE");
+}
+
+bool Locks::unlocksByDelete(const QByteArray &id) const
+{
+    return mayExist(m_storage, nameIn("locks/", id, ".method"));
 }
 
 Result<void> Locks::release(const QByteArray &id, bool isReadable)

@@ -30,6 +30,15 @@ public:
     /// Releases whatever lock there is; the record of who held it.
     Result<std::optional<LockRecord>> force(const QByteArray &id);
 
+    /// Records the path that locks an ID. Before the first write, nothing else says whose lock it is.
+    Result<void> recordPath(const QByteArray &id, const QByteArray &path);
+    /// Empty if none is recorded.
+    Result<QByteArray> recordedPath(const QByteArray &id) const;
+    bool wasEverLocked(const QByteArray &id) const;
+    /// Records that a client of this state has `unlock_method = "DELETE"`.
+    Result<void> recordUnlockByDelete(const QByteArray &id);
+    bool unlocksByDelete(const QByteArray &id) const;
+
     static QString fileOf(const QByteArray &id);
 
 private:

@@ -32,7 +32,7 @@ Result<Manifest> readManifest(const QByteArray &text)
 {
     const QJsonObject object = QJsonDocument::fromJson(text).object();
     if (object.value("version"_L1).toInt() != manifestVersion || !object.value("files"_L1).isObject() || object.value("keys"_L1).toArray().isEmpty())
-        return failure(u"backup.manifest"_s, u"this is no backup of a state server, or one of a newer version"_s);
+        return failure(u"backup.manifest"_s, u"this is not a state server backup, or a newer version wrote it"_s);
     Manifest manifest;
     manifest.at = object.value("at"_L1).toString().toLatin1();
     for (const QJsonValue key : object.value("keys"_L1).toArray())
@@ -53,7 +53,7 @@ QString manifestFault(const Manifest &manifest, const QMap<QString, QByteArray> 
     }
     for (auto file = found.cbegin(); file != found.cend(); ++file) {
         if (!manifest.files.contains(file.key()))
-            return u"%1 does not belong to it"_s.arg(file.key());
+            return u"%1 is not in the manifest"_s.arg(file.key());
     }
     return {};
 }

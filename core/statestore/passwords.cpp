@@ -60,13 +60,13 @@ PasswordBook PasswordBook::read(QByteArrayView text, QStringList &faults)
             continue;
         const QByteArrayList parts = line.split(':');
         const QByteArray &user = parts.front();
-        const QString fault = parts.size() < 2 || user.isEmpty() ? u"it is no 'user:hash'"_s
-            : book.m_hashes.contains(user)                       ? u"the user stands above already"_s
+        const QString fault = parts.size() < 2 || user.isEmpty() ? u"expected 'user:hash'"_s
+            : book.m_hashes.contains(user)                       ? u"duplicate user"_s
                                                                  : faultOf(parts.at(1));
         if (fault.isEmpty())
             book.m_hashes.insert(user, parts.at(1));
         else
-            faults.append(u"line %1 is left out: %2"_s.arg(number).arg(fault));
+            faults.append(u"line %1 is ignored: %2"_s.arg(number).arg(fault));
     }
     return book;
 }
@@ -82,15 +82,23 @@ QByteArray PasswordBook::hashOf(const QByteArray &user) const
     return hash;
 }
 
+Result<QByteArray> generatePassword(Random &random)
+{
+    secrets::SecretBytes bytes(24);
+    if (!random.fill(bytes))
+        return failure(u"password.random"_s, u"cannot get random bytes from the system"_s);
+    return secrets::viewOf(bytes).toByteArray().toBase64(QByteArray::Base64UrlEncoding);
+}
+
 Result<QByteArray> hashPassword(const QByteArray &password, int cost, Random &random)
 {
     if (password.isEmpty() || password.contains('\0'))
-        return failure(u"password.empty"_s, u"the password is empty, or has a zero byte"_s);
+        return failure(u"password.empty"_s, u"the password is empty or contains a NUL byte"_s);
     std::array<unsigned char, saltSize> salt{};
     std::array<char, CRYPT_GENSALT_OUTPUT_SIZE> setting{};
     if (!random.fill(salt)
         || !crypt_gensalt_rn("$2y$", static_cast<unsigned long>(cost), reinterpret_cast<const char *>(salt.data()), saltSize, setting.data(), int(setting.size())))
-        return failure(u"password.hash"_s, u"no salt could be made for the cost %1"_s.arg(cost));
+        return failure(u"password.hash"_s, u"cannot generate a salt for cost %1"_s.arg(cost));
     const QByteArray hash = hashWith(password, setting.data());
     if (!faultOf(hash).isEmpty())
         return failure(u"password.hash"_s, u"the password could not be hashed"_s);

@@ -34,6 +34,9 @@ private:
     QHash<QByteArray, QByteArray> m_hashes;
 };
 
+/// A random password of 32 URL-safe characters. Error: "password.random".
+Result<QByteArray> generatePassword(Random &random);
+
 /// A hash of the password. Errors: "password.empty", "password.hash".
 Result<QByteArray> hashPassword(const QByteArray &password, int cost, Random &random);
 

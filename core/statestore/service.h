@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/statestore/passwords.h"
+#include "core/statestore/routes.h"
 #include "core/statestore/states.h"
 
 #include <expected>
@@ -24,9 +25,13 @@ struct Admission {
     Credential credential;
     QByteArray hash; ///< what the password has to fit
     QByteArray digest;
+    Endpoint endpoint = Endpoint::Backend;
+    QueryParameters query;
+
+    bool readsState() const { return endpoint == Endpoint::Backend && method == Method::Get; }
 };
 
-/// The front: who may ask for what. It looks at a request in this order: path (404), method (405), credential (401),
+/// The front: who may ask for what. It looks at a request in this order: path (400, 404), method (405), credential (401),
 /// permission (403), and leaves the password to its caller, for that takes time. Nobody is sent elsewhere.
 class Front
 {
@@ -52,15 +57,20 @@ class Service
 {
 public:
     Service(Storage &storage, const KeyRing &keys, Random &random, const Clock &clock, States::Options options, bool mayForce)
-        : m_states(storage, keys, random, clock, std::move(options)), m_locks(storage), m_mayForce(mayForce)
+        : m_storage(storage), m_states(storage, keys, random, clock, std::move(options)), m_locks(storage), m_mayForce(mayForce)
     {
     }
 
     Answer serve(const Admission &admission, QByteArrayView body);
     States &states() { return m_states; }
     Locks &locks() { return m_locks; }
+    Storage &storage() { return m_storage; }
+    bool allowsForceUnlock() const { return m_mayForce; }
 
 private:
+    Answer remove(const Admission &admission);
+
+    Storage &m_storage;
     States m_states;
     Locks m_locks;
     bool m_mayForce;

@@ -6,6 +6,7 @@
 #include "core/yaml/record.h"
 
 #include <QDir>
+#include <QUrl>
 
 #include <limits>
 
@@ -25,7 +26,7 @@ public:
     Section(const Record &record, QString name, QString folder) : m_record(record), m_name(std::move(name)), m_folder(std::move(folder))
     {
         if (!record.isMap())
-            fail(u"config.value"_s, u"%1 is no mapping"_s.arg(m_name.isEmpty() ? u"the configuration"_s : m_name));
+            fail(u"config.value"_s, u"%1 must be a mapping"_s.arg(m_name.isEmpty() ? u"the configuration"_s : m_name));
     }
 
     const Record &take(const QString &key)
@@ -38,7 +39,7 @@ public:
         if (const Record &value = take(key); value.isText())
             into = value.text();
         else if (!value.isNull())
-            fail(u"config.value"_s, u"%1 is no text"_s.arg(place(key)));
+            fail(u"config.value"_s, u"%1 must be a string"_s.arg(place(key)));
     }
     void path(const QString &key, QString &into)
     {
@@ -54,23 +55,48 @@ public:
         bool isNumber = false;
         const qint64 read = value.text().toLongLong(&isNumber);
         if (!isNumber || read < least || read > most)
-            return fail(u"config.value"_s, u"%1 is no whole number from %2 to %3"_s.arg(place(key)).arg(least).arg(most));
+            return fail(u"config.value"_s, u"%1 must be an integer from %2 to %3"_s.arg(place(key)).arg(least).arg(most));
         into = T(read);
     }
     void flag(const QString &key, bool &into)
     {
         const Record &value = take(key);
         if (!value.isNull() && value.text() != "true"_L1 && value.text() != "false"_L1)
-            return fail(u"config.value"_s, u"%1 is neither true nor false"_s.arg(place(key)));
+            return fail(u"config.value"_s, u"%1 must be true or false"_s.arg(place(key)));
         into = value.boolean(into);
     }
     void list(const QString &key, QStringList &into)
     {
         const Record &value = take(key);
         if (!value.isNull() && !value.isList())
-            return fail(u"config.value"_s, u"%1 is no list"_s.arg(place(key)));
+            return fail(u"config.value"_s, u"%1 must be a list"_s.arg(place(key)));
         for (const Record &one : value.list())
             into.append(one.text());
+    }
+    void url(const QString &key, QString &into)
+    {
+        text(key, into);
+        while (into.endsWith(u'/'))
+            into.chop(1);
+        const QUrl url(into, QUrl::StrictMode);
+        require((url.scheme() == "http"_L1 || url.scheme() == "https"_L1) && !url.host().isEmpty() && url.userInfo().isEmpty() && !url.hasQuery(),
+                key, u"must be an http:// or https:// URL without credentials or a query"_s);
+    }
+    void require(bool holds, const QString &key, const QString &rule)
+    {
+        if (!holds)
+            fail(u"config.value"_s, place(key) + u' ' + rule);
+    }
+    // Reads an optional nested mapping.
+    template<class T> void nested(const QString &key, T &into, void (*read)(Section &, T &))
+    {
+        const Record &value = take(key);
+        if (value.isNull())
+            return;
+        Section inner(value, place(key), m_folder);
+        read(inner, into);
+        if (const Error error = inner.end(); !error.id.isEmpty())
+            fail(error.id, error.message);
     }
     void fail(const QString &id, const QString &message)
     {
@@ -108,11 +134,71 @@ Result<ListenSettings> readListen(const Record &record, const QString &folder)
     section.path(u"key"_s, one.key);
     section.path(u"client_ca"_s, one.clientCa);
     section.list(u"sources"_s, one.sources);
+    section.list(u"client_spiffe_ids"_s, one.clientSpiffeIds);
+    static const QRegularExpression spiffeId(u"\\Aspiffe://[a-z0-9._-]+(/[A-Za-z0-9._-]+)*\\z"_s);
+    for (const QString &id : std::as_const(one.clientSpiffeIds)) {
+        section.require(spiffeId.match(id).hasMatch(), u"client_spiffe_ids"_s, u"must list IDs such as spiffe://example.org/ci"_s);
+        section.require(!one.clientCa.isEmpty(), u"client_spiffe_ids"_s, u"requires client_ca, the trust bundle"_s);
+    }
     if (one.certificate.isEmpty() != one.key.isEmpty() || (!one.clientCa.isEmpty() && one.isPlain()))
-        section.fail(u"config.value"_s, u"listen: certificate and key go together, and client_ca needs them"_s);
+        section.fail(u"config.value"_s, u"listen: certificate and key must be set together, and client_ca requires both"_s);
     if (const Error error = section.end(); !error.id.isEmpty())
         return std::unexpected(error);
     return one;
+}
+
+void readPostgreSql(Section &section, PostgreSqlSettings &settings)
+{
+    section.text(u"connection"_s, settings.connection);
+    section.path(u"password_file"_s, settings.passwordFile);
+    section.number(u"connections"_s, settings.connections, 1, 32);
+    section.require(!settings.connection.isEmpty(), u"connection"_s, u"is required"_s);
+}
+
+void readVault(Section &section, VaultSettings &settings)
+{
+    section.url(u"address"_s, settings.address);
+    section.path(u"token_file"_s, settings.tokenFile);
+    section.path(u"ca_file"_s, settings.caFile);
+    section.text(u"namespace"_s, settings.nameSpace);
+    section.text(u"mount"_s, settings.mount);
+    section.text(u"user"_s, settings.user);
+    section.text(u"path"_s, settings.path);
+    section.text(u"field"_s, settings.field);
+    section.number(u"refresh_seconds"_s, settings.refreshSeconds, 1, 86400);
+    section.require(!settings.tokenFile.isEmpty(), u"token_file"_s, u"is required"_s);
+}
+
+void readBucket(Section &section, BucketSettings &settings)
+{
+    section.text(u"name"_s, settings.name);
+    section.url(u"endpoint"_s, settings.endpoint);
+    section.text(u"region"_s, settings.region);
+    section.text(u"prefix"_s, settings.prefix);
+    section.path(u"ca_file"_s, settings.caFile);
+    section.text(u"vault_path"_s, settings.vaultPath);
+    section.number(u"keep"_s, settings.keep, 0, 100000);
+    static const QRegularExpression name(u"\\A\\w[\\w.-]*\\z"_s);
+    static const QRegularExpression prefix(u"\\A(\\w[\\w.-]*+/?)*\\z"_s);
+    section.require(name.match(settings.name).hasMatch(), u"name"_s, u"must be the name of a bucket"_s);
+    section.require(name.match(settings.region).hasMatch(), u"region"_s, u"must be the name of a region"_s);
+    section.require(prefix.match(settings.prefix).hasMatch(), u"prefix"_s, u"must be a relative path of letters, digits, '.', '_' and '-'"_s);
+}
+
+void readServices(Section &section, ServerSettings &settings)
+{
+    section.nested(u"postgresql"_s, settings.postgreSql, readPostgreSql);
+    section.nested(u"vault"_s, settings.vault, readVault);
+    section.nested(u"backup_bucket"_s, settings.bucket, readBucket);
+    QString store = u"directory"_s;
+    section.text(u"store"_s, store);
+    section.require(store == "directory"_L1 || store == "postgresql"_L1, u"store"_s, u"must be directory or postgresql"_s);
+    if (store == "postgresql"_L1) {
+        settings.store = StoreKind::PostgreSql;
+        section.require(!settings.postgreSql.connection.isEmpty(), u"postgresql.connection"_s, u"is required with store: postgresql"_s);
+    }
+    section.require(settings.bucket.vaultPath.isEmpty() || !settings.vault.address.isEmpty(), u"backup_bucket.vault_path"_s,
+                    u"requires the vault section"_s);
 }
 
 void readLimits(const Record &record, Limits &limits, Section &whole)
@@ -151,6 +237,9 @@ Result<ServerSettings> readSettings(QByteArrayView text, const QString &folder)
     Section section(*record, {}, folder);
     section.path(u"data"_s, settings.data);
     section.path(u"key_file"_s, settings.keyFile);
+    section.text(u"key_credential"_s, settings.keyCredential);
+    section.require(!settings.keyCredential.contains(u'/'), u"key_credential"_s, u"must be a credential name, not a path"_s);
+    readServices(section, settings);
     section.path(u"passwords"_s, settings.passwords);
     section.path(u"log"_s, settings.log);
     section.flag(u"upper_case"_s, settings.upperCase);
@@ -177,7 +266,8 @@ Result<ServerSettings> readSettings(QByteArrayView text, const QString &folder)
             section.fail(rules.error().id, rules.error().message);
     }
     QStringList unlocked{u"project1/example-hosting-provider-addresses"_s};
-    if (section.take(u"write_without_lock"_s).isList())
+    settings.writesNeverLocked = !section.take(u"write_without_lock"_s).isList();
+    if (!settings.writesNeverLocked)
         unlocked.clear();
     section.list(u"write_without_lock"_s, unlocked);
     for (const QString &one : std::as_const(unlocked)) {
@@ -187,11 +277,11 @@ Result<ServerSettings> readSettings(QByteArrayView text, const QString &folder)
             section.fail(pattern.error().id, pattern.error().message);
     }
     if (settings.data.isEmpty())
-        section.fail(u"config.value"_s, u"data is missing: the folder for states and locks"_s);
+        section.fail(u"config.value"_s, u"data is missing; set it to the directory for states and locks"_s);
     if (settings.passwords.isEmpty() && settings.ownPasswords.isEmpty())
-        section.fail(u"config.value"_s, u"passwords is missing: the file of users and their hashes"_s);
+        section.fail(u"config.value"_s, u"passwords is missing; set it to the file of user:hash lines"_s);
     if (settings.listen.isEmpty())
-        section.fail(u"config.value"_s, u"listen is missing: at least one address and port"_s);
+        section.fail(u"config.value"_s, u"listen is missing; add at least one address and port"_s);
     if (settings.keyFile.isEmpty())
         settings.keyFile = settings.data + u"/state.key"_s;
     if (const Error error = section.end(); !error.id.isEmpty())

@@ -19,6 +19,7 @@ struct ListenSettings {
     QString key;          ///< PEM
     QString clientCa;     ///< PEM; clients have to show a certificate of one of these
     QStringList sources;  ///< networks that may connect, as 10.0.0.0/8; none: all
+    QStringList clientSpiffeIds; ///< SPIFFE IDs or trust domains that may connect; empty: any certificate of clientCa
 
     bool isPlain() const { return certificate.isEmpty(); }
 };
@@ -32,6 +33,40 @@ struct Limits {
     std::chrono::seconds idle{75};    ///< between two requests
     std::chrono::seconds stalled{30}; ///< without a byte in a body or an answer
     std::chrono::seconds stop{30};    ///< for requests that are being answered when the server is told to stop
+};
+
+enum class StoreKind { Directory, PostgreSql };
+
+struct PostgreSqlSettings {
+    QString connection; ///< a libpq connection string or URI
+    QString passwordFile;
+    int connections = 8;
+};
+
+/// A KV version 2 secrets engine of OpenBao or Vault.
+struct VaultSettings {
+    QString address; ///< empty if Vault is not used
+    QString tokenFile;
+    QString caFile;
+    QString nameSpace;
+    QString mount = QStringLiteral("secret");
+    QString user = QStringLiteral("operator"); ///< whose password is generated; empty: nobody's
+    QString path = QStringLiteral("terraform-backend-operator/password");
+    QString field = QStringLiteral("password");
+    int refreshSeconds = 30;
+
+    bool managesPassword() const { return !address.isEmpty() && !user.isEmpty(); }
+};
+
+/// An S3-compatible bucket for backups.
+struct BucketSettings {
+    QString name; ///< empty if no bucket is used
+    QString endpoint;
+    QString region = QStringLiteral("us-east-1");
+    QString prefix;
+    QString caFile;
+    QString vaultPath; ///< the secret with the access key; empty: use the environment
+    int keep = 30;
 };
 
 /// The configuration file.
@@ -50,6 +85,12 @@ struct ServerSettings {
     QStringList backupRecipients;      ///< age1…; who can read the key in a backup
     QString log;                       ///< file of the access log; empty: standard output
     Limits limits;
+    bool writesNeverLocked = true;     ///< false if write_without_lock is set
+    QString keyCredential;             ///< name of the systemd credential that holds a copy of keyFile
+    StoreKind store = StoreKind::Directory;
+    PostgreSqlSettings postgreSql;
+    VaultSettings vault;
+    BucketSettings bucket;
 };
 
 /// Reads a configuration; relative paths are taken from `folder`. Errors: "config.syntax", "config.key" (an unknown key, with

@@ -25,10 +25,10 @@ QString acceptFile(const QByteArray &id)
 std::optional<Answer> belongsElsewhere(const StateHeader &header, const StateCall &call)
 {
     if (header.isLegacy && call.isAmbiguous)
-        return refusal(409, u"another server wrote the state, and it may be that of another path; a rule of access that names the project %1 settles it"_s.arg(QString::fromUtf8(call.path.project)));
+        return refusal(409, u"this imported state could belong to another path with the same ID; add an access rule that names the project %1"_s.arg(QString::fromUtf8(call.path.project)));
     if (header.path.isEmpty() || header.path == call.path.text())
         return std::nullopt;
-    return refusal(409, u"this name and %1 have the same id; rename one"_s.arg(QString::fromUtf8(header.path)));
+    return refusal(409, u"this path and %1 have the same ID; choose another name"_s.arg(QString::fromUtf8(header.path)));
 }
 
 // Empty when the bytes are those that the client's digest is of.
@@ -38,11 +38,16 @@ QString digestFault(const QByteArray &digest, QByteArrayView body)
         return {};
     const auto given = QByteArray::fromBase64Encoding(digest, QByteArray::AbortOnBase64DecodingErrors);
     if (!given || given.decoded.size() != QCryptographicHash::hashLength(QCryptographicHash::Md5))
-        return u"Content-MD5 is no MD5 in base64"_s;
-    return given.decoded == QCryptographicHash::hash(body, QCryptographicHash::Md5) ? QString() : u"the state is not what its Content-MD5 says"_s;
+        return u"Content-MD5 is not a base64 MD5 digest"_s;
+    return given.decoded == QCryptographicHash::hash(body, QCryptographicHash::Md5) ? QString() : u"the body does not match Content-MD5"_s;
 }
 
 } // namespace
+
+Result<StateHeader> storedHeader(const Storage &storage, const QString &file)
+{
+    return storage.read(file, longestHeader).and_then(readHeader);
+}
 
 States::States(Storage &storage, const KeyRing &keys, Random &random, const Clock &clock, Options options)
     : m_storage(storage), m_keys(keys), m_random(random), m_clock(clock), m_options(std::move(options)), m_locks(storage)
@@ -73,8 +78,22 @@ std::optional<Answer> States::misnamed(const StateCall &call) const
     const Result<QByteArray> start = m_storage.read(fileOf(call.id), longestHeader);
     if (!start && isBusy(start.error()))
         return trouble(start.error());
-    const Result<StateHeader> header = start ? readHeader(*start) : std::unexpected(start.error());
-    return header ? belongsElsewhere(*header, call) : std::nullopt; // a damaged state can be locked and released
+    const Result<StateHeader> header = start.and_then(readHeader);
+    return header ? belongsElsewhere(*header, call) : claimedElsewhere(call); // a damaged state can be locked and released
+}
+
+// Without a readable state, an ID belongs to the path of its newest version, or else to the path that holds its lock.
+std::optional<Answer> States::claimedElsewhere(const StateCall &call) const
+{
+    if (const QStringList names = m_storage.list(folderOfVersions(call.id)); !names.isEmpty()) {
+        const auto header = storedHeader(m_storage, folderOfVersions(call.id) + u'/' + names.back());
+        if (header && !header->path.isEmpty())
+            return belongsElsewhere(*header, call);
+    }
+    if (!m_locks.holder(call.id))
+        return std::nullopt;
+    const Result<QByteArray> path = m_locks.recordedPath(call.id);
+    return path ? belongsElsewhere({.path = *path}, call) : trouble(path.error());
 }
 
 std::optional<Answer> States::lockedOut(const StateCall &call) const
@@ -88,10 +107,12 @@ std::optional<Answer> States::lockedOut(const StateCall &call) const
     if (holder)
         return std::nullopt;
     if (!call.lockId.isEmpty())
-        return refusal(409, u"the lock was taken away; nobody holds one"_s);
+        return refusal(409, u"the client's lock has been released"_s);
+    if (m_options.writesNeverLocked && !m_locks.wasEverLocked(call.id))
+        return std::nullopt;
     const QByteArray path = call.path.text();
     if (std::ranges::none_of(m_options.writtenWithoutLock, [&path](const Pattern &pattern) { return pattern.matches(path); }))
-        return refusal(409, u"a write without a lock (write_without_lock says which states allow it)"_s);
+        return refusal(409, u"this state requires a lock; set lock_address and unlock_address, or list the state in write_without_lock"_s);
     return std::nullopt;
 }
 
@@ -124,19 +145,19 @@ Result<StateHeader> States::standing(const QByteArray &id) const
 std::optional<Answer> States::outdated(const StateCall &call, const StateHeader &before, const StateDocument &state, QByteArrayView body) const
 {
     if (!before.lineage.isEmpty() && before.lineage != state.lineage && !before.isEmpty)
-        return refusal(409, u"the state is of another lineage than the one here"_s);
+        return refusal(409, u"the lineage differs from that of the stored state"_s);
     if (!before.hasSerial || !state.hasSerial || before.lineage != state.lineage || state.serial > before.serial)
         return std::nullopt;
-    const QString serials = u"serial %1 comes after serial %2"_s.arg(state.serial).arg(before.serial);
+    const QString serials = u"serial %1 is not higher than the stored serial %2"_s.arg(state.serial).arg(before.serial);
     if (state.serial < before.serial)
         return refusal(409, serials);
     const Result<QByteArray> old = opened(call.id);
     if (!old)
         return refusal(500, old.error().message);
     if (*old != body)
-        return refusal(409, serials + u" with other content"_s);
+        return refusal(409, serials + u", and the contents differ"_s);
     // The same bytes again: the answer to the first request got lost, or the disk failed after it had them.
-    return repeated(call.id, {.note = u"stands already"_s, .serial = QByteArray::number(state.serial)});
+    return repeated(call.id, {.note = u"already stored"_s, .serial = QByteArray::number(state.serial)});
 }
 
 Answer States::repeated(const QByteArray &id, Answer answer) const
@@ -153,41 +174,76 @@ Answer States::write(const StateCall &call, const QByteArray &digest, QByteArray
     if (!state)
         return refusal(state.error().id == "state.syntax"_L1 ? 400 : 500, state.error().message);
     if (const std::optional<Answer> locked = lockedOut(call))
-        return *locked;
+        return misnamed(call).value_or(*locked); // do not reveal the lock of another path
 
     const Result<StateHeader> before = standing(call.id);
     const bool isNew = !before && isMissing(before.error());
     const bool isAccepted = !isNew && m_storage.read(acceptFile(call.id)).has_value();
     if (!before && !isNew && !isAccepted)
-        return refusal(500, u"the state here cannot be read, so nothing is written over it: "_s + before.error().message);
-    if (const auto elsewhere = before ? belongsElsewhere(*before, call) : std::nullopt)
+        return refusal(500, u"the stored state cannot be read and was not overwritten: "_s + before.error().message);
+    if (const auto elsewhere = before ? belongsElsewhere(*before, call) : claimedElsewhere(call))
         return *elsewhere;
     if (before && !isAccepted) {
         if (const std::optional<Answer> old = outdated(call, *before, *state, body))
             return *old;
     }
     const StateHeader old = before.value_or(StateHeader());
-    const Result<QString> kept = isNew ? Result<QString>() : keepOld(call.id, old);
-    if (!kept)
-        return trouble(kept.error());
-
-    StateHeader header{.id = call.id, .path = call.path.text(), .by = call.by, .at = timeText(m_clock.now()), .lineage = state->lineage,
-                       .serial = state->serial, .hasSerial = state->hasSerial, .isEmpty = state->isEmpty};
-    const Result<QByteArray> sealed = sealState(std::move(header), body, m_keys.active(), m_random);
-    const Result<void> done = sealed ? m_storage.replace(fileOf(call.id), *sealed) : std::unexpected(sealed.error());
-    if (!done) {
-        forget(call.id, *kept);
+    if (const auto done = install(call, *state, body, isNew ? nullptr : &old, m_keys.active()); !done)
         return trouble(done.error());
-    }
-    prune(call.id, *kept);
     Answer answer{.serial = QByteArray::number(state->serial)};
     if (isAccepted) {
         static_cast<void>(m_storage.remove(acceptFile(call.id)));
         answer.note = u"accepted over serial %1 of lineage %2"_s.arg(old.serial).arg(QString::fromUtf8(old.lineage));
     } else if (!state->hasSerial) {
-        answer.note = u"the state has no serial, so older ones cannot be told from newer"_s;
+        answer.note = u"the state has no serial, so stale writes cannot be detected"_s;
     }
     return answer;
+}
+
+Result<StateHeader> States::install(const StateCall &call, const StateDocument &state, QByteArrayView body, const StateHeader *replaced, const StateKey &key)
+{
+    const StateHeader header{.id = call.id, .path = call.path.text(), .by = call.by, .at = timeText(m_clock.now()), .lineage = state.lineage,
+                             .serial = state.serial, .hasSerial = state.hasSerial, .isEmpty = state.isEmpty};
+    const Result<QByteArray> sealed = sealState(header, body, key, m_random);
+    if (!sealed)
+        return std::unexpected(sealed.error());
+    const Result<KeptVersion> kept = replaced ? keepOld(call.id, *replaced) : KeptVersion();
+    if (!kept)
+        return std::unexpected(kept.error());
+    if (const auto done = m_storage.replace(fileOf(call.id), *sealed); !done) {
+        forget(call.id, kept->name);
+        return std::unexpected(done.error());
+    }
+    prune(call.id, *kept);
+    return header;
+}
+
+Result<StateHeader> States::reinstate(const StateCall &call, const QString &name)
+{
+    if (const auto holder = m_locks.holder(call.id)) {
+        return failure(u"state.locked"_s, u"%1 is locked by %2; wait for that operation to finish, or unlock the state"_s.arg(
+                                              QString::fromUtf8(call.path.text()), QString::fromUtf8(holder->field("Who"))));
+    }
+    Result<QByteArray> body = version(call.id, name);
+    Result<StateDocument> state = body.and_then(readStateDocument);
+    if (!state)
+        return std::unexpected(state.error());
+    const Result<StateHeader> current = standing(call.id);
+    if (!current && isBusy(current.error()))
+        return current;
+    const bool isDeleted = !current && isMissing(current.error());
+    const QList<StateVersion> history = versions(call.id);
+    StateHeader newest = current.value_or(history.value(0).header);
+    if (!current && !isDeleted)
+        ++newest.serial; // the damaged state came after the newest version
+    // An undeleted state comes back unchanged, and a client-encrypted one has its serial inside the ciphertext.
+    if (!state->isEncrypted && !(isDeleted && name == history.value(0).name)) {
+        state->serial = std::max(state->serial, newest.serial) + 1;
+        body = withSerial(*body, state->serial);
+    }
+    // A running server does not know a key that was added after it started.
+    const StateKey *key = m_keys.find(newest.key);
+    return install(call, *state, *body, isDeleted ? nullptr : &newest, key ? *key : m_keys.active());
 }
 
 Answer States::remove(const StateCall &call)
@@ -203,11 +259,13 @@ Answer States::remove(const StateCall &call)
     const Result<StateHeader> header = readHeader(*file);
     if (const auto elsewhere = header ? belongsElsewhere(*header, call) : std::nullopt)
         return *elsewhere;
-    const Result<QString> kept = keepOld(call.id, header.value_or(StateHeader()));
+    const Result<KeptVersion> kept = keepOld(call.id, header.value_or(StateHeader()));
     if (!kept)
         return trouble(kept.error());
-    if (const auto done = m_storage.remove(fileOf(call.id)); !done) {
-        forget(call.id, *kept);
+    // The version is about to be the only copy, so it must be durable first.
+    const Result<void> settled = kept->name.isEmpty() ? Result<void>() : m_storage.settle(folderOfVersions(call.id) + u'/' + kept->name);
+    if (const auto done = settled ? m_storage.remove(fileOf(call.id)) : settled; !done) {
+        forget(call.id, kept->name);
         return trouble(done.error());
     }
     prune(call.id, *kept);
@@ -215,27 +273,26 @@ Answer States::remove(const StateCall &call)
 }
 
 // Lets the state that stands here stand among the versions too; its name there, empty where none are kept.
-Result<QString> States::keepOld(const QByteArray &id, const StateHeader &before)
+Result<States::KeptVersion> States::keepOld(const QByteArray &id, const StateHeader &before)
 {
     if (m_options.versions <= 0)
         return {};
-    const QString name = u"%1-%2.tfstate"_s.arg(m_clock.now().sinceEpoch.count(), 16, 10, QChar(u'0')).arg(before.serial);
+    // Names keep their order even if the clock was set back or another server's clock is ahead.
+    const QStringList older = m_storage.list(folderOfVersions(id));
+    const qint64 last = older.isEmpty() ? 0 : older.back().left(16).toLongLong();
+    const QString name = u"%1-%2.tfstate"_s.arg(std::max<qint64>(m_clock.now().sinceEpoch.count(), last + 1), 16, 10, QChar(u'0')).arg(before.serial);
     if (const auto kept = m_storage.keep(fileOf(id), folderOfVersions(id) + u'/' + name); !kept)
         return std::unexpected(kept.error());
-    return name;
+    return KeptVersion{name, older};
 }
 
-// Removes the oldest versions above the number that is kept. The clock may have been set back, so the last one is not the
-// newest by its name.
-void States::prune(const QByteArray &id, const QString &kept)
+// Removes the oldest versions above the number that is kept.
+void States::prune(const QByteArray &id, const KeptVersion &kept)
 {
-    if (kept.isEmpty())
+    if (kept.name.isEmpty())
         return;
-    const QString folder = folderOfVersions(id);
-    QStringList others = m_storage.list(folder);
-    others.removeOne(kept);
-    for (qsizetype i = 0; i <= others.size() - m_options.versions; ++i)
-        static_cast<void>(m_storage.remove(folder + u'/' + others.at(i))); // one too many does no harm
+    for (qsizetype i = 0; i <= kept.older.size() - m_options.versions; ++i)
+        m_storage.discard(folderOfVersions(id) + u'/' + kept.older.at(i));
 }
 
 // The state was not replaced, so what was kept of it is no version. A disk that failed late may have replaced it: then it is.
@@ -259,8 +316,7 @@ QList<StateVersion> States::versions(const QByteArray &id) const
 {
     QList<StateVersion> found;
     for (const QString &name : m_storage.list(folderOfVersions(id))) {
-        const Result<QByteArray> file = m_storage.read(folderOfVersions(id) + u'/' + name);
-        const Result<StateHeader> header = file ? readHeader(*file) : std::unexpected(file.error());
+        const Result<StateHeader> header = storedHeader(m_storage, folderOfVersions(id) + u'/' + name);
         found.prepend({name, header.value_or(StateHeader())});
     }
     return found;

@@ -24,6 +24,9 @@ struct StateVersion {
     StateHeader header;
 };
 
+/// Reads only the header of a stored state or version.
+Result<StateHeader> storedHeader(const Storage &storage, const QString &file);
+
 /// The states themselves, each encrypted in a file, with those before it beside. Calls about one state must not overlap,
 /// except `read`.
 class States
@@ -32,6 +35,7 @@ public:
     struct Options {
         int versions = 100;                 ///< how many old versions of a state are kept
         QList<Pattern> writtenWithoutLock;  ///< states that may be written although nobody locked them
+        bool writesNeverLocked = false;     ///< so may a state that no client has ever locked
     };
     States(Storage &storage, const KeyRing &keys, Random &random, const Clock &clock, Options options);
 
@@ -57,6 +61,10 @@ public:
     /// The bytes of one of them.
     Result<QByteArray> version(const QByteArray &id, const QString &name) const;
 
+    /// Makes a version current, with a serial above all earlier ones. The state it replaces becomes a version.
+    /// Error: "state.locked".
+    Result<StateHeader> reinstate(const StateCall &call, const QString &name);
+
     static QString fileOf(const QByteArray &id);
 
 private:
@@ -65,8 +73,14 @@ private:
     Result<QByteArray> opened(const QByteArray &id) const;
     std::optional<Answer> outdated(const StateCall &call, const StateHeader &before, const StateDocument &state, QByteArrayView body) const;
     Answer repeated(const QByteArray &id, Answer answer) const;
-    Result<QString> keepOld(const QByteArray &id, const StateHeader &before);
-    void prune(const QByteArray &id, const QString &kept);
+    struct KeptVersion {
+        QString name;      ///< empty if no version was kept
+        QStringList older; ///< oldest first
+    };
+    std::optional<Answer> claimedElsewhere(const StateCall &call) const;
+    Result<StateHeader> install(const StateCall &call, const StateDocument &state, QByteArrayView body, const StateHeader *replaced, const StateKey &key);
+    Result<KeptVersion> keepOld(const QByteArray &id, const StateHeader &before);
+    void prune(const QByteArray &id, const KeptVersion &kept);
     void forget(const QByteArray &id, const QString &kept);
 
     Storage &m_storage;

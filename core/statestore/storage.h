@@ -32,6 +32,10 @@ public:
     virtual Result<void> settle(const QString &name) = 0;
     /// The names in a folder, sorted; none when it is not there.
     virtual QStringList list(const QString &folder) const = 0;
+    /// The names of the folders in a folder, sorted.
+    virtual QStringList folders(const QString &folder) const = 0;
+    /// Removes a file that does no harm if it survives or comes back after a power cut.
+    virtual void discard(const QString &name) { static_cast<void>(remove(name)); }
     /// When a file was written.
     virtual Clock::Instant writtenAt(const QString &name) const = 0;
 };

@@ -19,5 +19,7 @@ install(FILES docs/man/cs-image-studio.1 docs/man/cs-image-system.1 DESTINATION 
 install(FILES docs/man/csis-state-server.1 DESTINATION ${CMAKE_INSTALL_MANDIR}/man1)
 configure_file(packaging/state-server/csis-state-server.service.in ${CMAKE_BINARY_DIR}/csis-state-server.service @ONLY)
 install(FILES ${CMAKE_BINARY_DIR}/csis-state-server.service packaging/state-server/csis-state-server.socket DESTINATION lib/systemd/system)
+configure_file(packaging/state-server/csis-state-server-backup.service.in ${CMAKE_BINARY_DIR}/csis-state-server-backup.service @ONLY)
+install(FILES ${CMAKE_BINARY_DIR}/csis-state-server-backup.service packaging/state-server/csis-state-server-backup.timer DESTINATION lib/systemd/system)
 install(FILES packaging/state-server/csis-state-server.sysusers DESTINATION lib/sysusers.d RENAME csis-state-server.conf)
 install(FILES packaging/state-server/config.yaml DESTINATION ${CMAKE_INSTALL_DOCDIR}/state-server)

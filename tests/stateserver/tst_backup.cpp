@@ -176,8 +176,8 @@ private Q_SLOTS:
             QCOMPARE(stand.cd("GET", "team/web").status, 404); // served all the time
         };
         refused(changed(u"states/"_s + state, flip), "is damaged");
-        refused(changed(u"states/"_s + QString(64, u'0') + u".tfstate"_s, [](const QByteArray &) { return "more"; }), "does not belong to it");
-        refused(changed(u"manifest.json"_s, [](const QByteArray &) { return "{}"; }), "no backup of a state server");
+        refused(changed(u"states/"_s + QString(64, u'0') + u".tfstate"_s, [](const QByteArray &) { return "more"; }), "is not in the manifest");
+        refused(changed(u"manifest.json"_s, [](const QByteArray &) { return "{}"; }), "not a state server backup");
         QVERIFY(writeBytes(m_folder.filePath(u"cut.tar"_s), fileBytes(m_archive).first(2000)));
         refused(m_folder.filePath(u"cut.tar"_s), "tar failed");
         refused(m_folder.filePath(u"none.tar"_s), "tar failed");

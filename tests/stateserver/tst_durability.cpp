@@ -233,7 +233,8 @@ private Q_SLOTS:
             return status == 200 ? seen : QByteArrayList();
         };
         const QByteArrayList locked = steps("LOCK", "team/web", lockRecord(one));
-        QCOMPARE(locked, (QByteArrayList{"flush draft", "link locks", "flush locks", "answer client"}));
+        // The first lock of a state also records its path.
+        QCOMPARE(locked, (QByteArrayList{"flush draft", "rename locks", "flush locks", "flush draft", "link locks", "flush locks", "answer client"}));
         const QByteArrayList written = steps("POST", "team/web?ID=" + one, stateText(1));
         QCOMPARE(written, (QByteArrayList{"flush draft", "rename states", "flush states", "answer client"}));
         const QByteArrayList again = steps("POST", "team/web?ID=" + one, stateText(2));
@@ -330,7 +331,7 @@ private Q_SLOTS:
         for (const QByteArray &text : {QByteArray(), QByteArray("# nobody\n"), QByteArray("cd:$apr1$abcdefgh$0123456789012345678901\n")}) {
             QVERIFY(writeBytes(m_stand->file(u"users"_s), text));
             QVERIFY(!m_stand->start());
-            QVERIFY2(m_stand->said().contains("names no user"), m_stand->said().constData());
+            QVERIFY2(m_stand->said().contains("contains no valid user"), m_stand->said().constData());
         }
         QVERIFY(writeBytes(m_stand->file(u"users"_s), users));
         QVERIFY(m_stand->start());

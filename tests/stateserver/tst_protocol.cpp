@@ -133,13 +133,13 @@ private Q_SLOTS:
 
     void otherMethodsAndPlaces()
     {
-        const Reply put = m_stand.cd("PUT", "team/x", stateText(1));
-        QCOMPARE(put.status, 405);
-        QCOMPARE(put.field("Allow"), QByteArray("GET, POST, DELETE, LOCK, UNLOCK"));
-        for (const char *target : {"/state/team/x/", "/state//team/x", "/state/team", "/", "/metrics"}) {
+        const Reply other = m_stand.cd("PROPFIND", "team/x", stateText(1));
+        QCOMPARE(other.status, 405);
+        QCOMPARE(other.field("Allow"), QByteArray("GET, POST, PUT, PATCH, DELETE, LOCK, UNLOCK"));
+        for (const char *target : {"/state/team/x/", "/state//team/x", "/state/team", "/", "/team/x"}) {
             for (const char *method : {"GET", "LOCK", "POST"}) {
                 const Reply reply = m_stand.raw(request(method, target, basic("cd", "pass of cd"), lockRecord(one)));
-                QCOMPARE(reply.status, 404);
+                QCOMPARE(reply.status, QByteArrayView(method) == "GET" ? 400 : 404); // a 404 would let `init` succeed
                 QVERIFY(reply.field("Location").isEmpty()); // a client would turn LOCK into GET
             }
         }

@@ -116,7 +116,7 @@ private Q_SLOTS:
         QCOMPARE(who, QByteArray("second"));
         QVERIFY(writeBytes(m_stand.file(u"used.pem"_s), "no certificate")); // the one before stays
         m_stand.signal(SIGHUP);
-        QTRY_VERIFY(m_stand.said().contains("holds no certificate"));
+        QTRY_VERIFY(m_stand.said().contains("contains no certificate"));
         QCOMPARE(get(trusting(u"second"_s)).status, 404);
         kept.write(request("GET", "/state/team/web", basic("cd", "pass of cd")));
         QCOMPARE(readReply(kept).status, 404);
@@ -141,12 +141,12 @@ private Q_SLOTS:
     {
         QTest::addColumn<QByteArray>("listen");
         QTest::addColumn<QByteArray>("said");
-        QTest::newRow("no certificate") << QByteArray("  - {port: 0, certificate: none.pem, key: server.key}\n") << QByteArray("holds no certificate");
-        QTest::newRow("no key") << QByteArray("  - {port: 0, certificate: server.pem, key: server.pem}\n") << QByteArray("holds no private key");
-        QTest::newRow("the key of another") << QByteArray("  - {port: 0, certificate: server.pem, key: second.key}\n") << QByteArray("does not belong to the certificate");
-        QTest::newRow("open to all without TLS") << QByteArray("  - {address: 0.0.0.0, port: 0}\n") << QByteArray("would show passwords");
-        QTest::newRow("a name") << QByteArray("  - {address: state.example.org, port: 0}\n") << QByteArray("is no IP address");
-        QTest::newRow("no network") << QByteArray("  - {port: 0, sources: [here]}\n") << QByteArray("is no network");
+        QTest::newRow("no certificate") << QByteArray("  - {port: 0, certificate: none.pem, key: server.key}\n") << QByteArray("contains no certificate");
+        QTest::newRow("no key") << QByteArray("  - {port: 0, certificate: server.pem, key: server.pem}\n") << QByteArray("contains no private key");
+        QTest::newRow("the key of another") << QByteArray("  - {port: 0, certificate: server.pem, key: second.key}\n") << QByteArray("does not match the first certificate");
+        QTest::newRow("open to all without TLS") << QByteArray("  - {address: 0.0.0.0, port: 0}\n") << QByteArray("would expose passwords");
+        QTest::newRow("a name") << QByteArray("  - {address: state.example.org, port: 0}\n") << QByteArray("is not an IP address");
+        QTest::newRow("no network") << QByteArray("  - {port: 0, sources: [here]}\n") << QByteArray("is not a network");
     }
     void unfit()
     {

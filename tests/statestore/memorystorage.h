@@ -64,6 +64,14 @@ public:
         }
         return names;
     }
+    QStringList folders(const QString &folder) const override
+    {
+        QStringList names;
+        for (const QString &name : list(folder).filter(u"/"))
+            names.append(name.section(u'/', 0, 0));
+        names.removeDuplicates();
+        return names;
+    }
     Clock::Instant writtenAt(const QString &) const override { return written; }
 };
 

@@ -92,7 +92,10 @@ private Q_SLOTS:
         row("/state/project1/a+b", false);
         row("/state/project1/a%20b", false);
         row("/state/project1", false);
-        row("/state/a/b/c", false);
+        row("/state/a/b/c", true);
+        row("/state/a/lock", true);
+        row("/state/a/b/lock/lock", false);
+        row("/state/1/2/3/4/5/6/7/8/9/10/11/12/13", false);
         row("/state", false);
         row("/", false);
         row("*", false);
@@ -105,21 +108,21 @@ private Q_SLOTS:
     {
         QFETCH(QByteArray, target);
         QFETCH(bool, isState);
-        QCOMPARE(readTarget(target).has_value(), isState);
+        QCOMPARE(matchRoute("GET", target).has_value(), isState);
         for (const Method method : allMethods)
-            QCOMPARE(statusOf(methodName(method), target, {}), isState ? 401 : 404);
+            QCOMPARE(statusOf(methodName(method), target, {}), isState ? 401 : method == Method::Get ? 400 : 404);
     }
 
     void upperCaseWhereItIsAskedFor()
     {
-        QVERIFY(readTarget("/state/Team/Example", true));
-        QVERIFY(!readTarget("/STATE/Team/Example", true));
+        QVERIFY(matchRoute("GET", "/state/Team/Example", true));
+        QVERIFY(!matchRoute("GET", "/STATE/Team/Example", true));
     }
 
     void lockIdOfTheAddress()
     {
-        QCOMPARE(readTarget("/state/a/b?tenant=t1&ID=f0%2D1")->lockId, QByteArray("f0-1"));
-        QCOMPARE(readTarget("/state/a/b?id=f0")->lockId, QByteArray());
+        QCOMPARE(matchRoute("GET", "/state/a/b?tenant=t1&ID=f0%2D1")->query.value("ID"), QByteArray("f0-1"));
+        QCOMPARE(matchRoute("GET", "/state/a/b?id=f0")->query.value("ID"), QByteArray());
     }
 
     // What each deployer may do, method by method.
@@ -192,7 +195,7 @@ private Q_SLOTS:
 
     void otherMethods()
     {
-        for (const char *method : {"PUT", "HEAD", "PATCH", "PROPFIND", "lock", "TRACE"})
+        for (const char *method : {"OPTIONS", "HEAD", "PROPFIND", "lock", "TRACE"})
             QCOMPARE(statusOf(method, "/state/team/web", basic("cd", "pass of cd")), 405);
         QCOMPARE(statusOf("PUT", "/elsewhere", basic("cd", "pass of cd")), 404);
     }

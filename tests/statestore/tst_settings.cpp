@@ -78,10 +78,8 @@ private Q_SLOTS:
                     QCOMPARE(settings->access.permits(user, method, *readPath(path)), standard.permits(user, method, *readPath(path)));
             }
         }
-        QByteArray whole = text; // what is commented out is right too
-        whole.replace("# key_file", "key_file").replace("# own_", "own_").replace("# backup_", "backup_").replace("# log:", "log:").replace("# versions", "versions");
-        whole.replace("# force", "force").replace("# upper", "upper").replace("# id_", "id_").replace("# limits", "limits").replace("\n#   ", "\n  ").replace("\n# - address", "\n  - address");
-        whole.replace("\n  port", "\n    port").replace("\n  certificate", "\n    certificate").replace("\n  key:", "\n    key:").replace("\n  client_ca", "\n    client_ca").replace("\n  sources", "\n    sources");
+        // The commented settings are valid too.
+        const QByteArray whole = QString::fromUtf8(text).replace(QRegularExpression(u"\n# (?=[a-z ])"_s), u"\n"_s).toUtf8();
         const auto all = readSettings(whole, u"/etc/csis-state-server"_s);
         QVERIFY2(all, all ? "" : qPrintable(all.error().message));
         QCOMPARE(all->listen.size(), 2);
@@ -100,17 +98,22 @@ private Q_SLOTS:
         QTest::addColumn<QByteArray>("text");
         QTest::addColumn<QString>("said");
         QTest::newRow("no YAML") << QByteArray("a: [") << u""_s;
-        QTest::newRow("a list") << QByteArray("- a") << u"no mapping"_s;
+        QTest::newRow("a list") << QByteArray("- a") << u"must be a mapping"_s;
         QTest::newRow("no data") << QByteArray("passwords: p\nlisten: [{port: 1}]") << u"data is missing"_s;
         QTest::newRow("nobody") << QByteArray("data: d\nlisten: [{port: 1}]") << u"passwords is missing"_s;
         QTest::newRow("nowhere") << QByteArray("data: d\npasswords: p") << u"listen is missing"_s;
         QTest::newRow("a typo") << QByteArray(least + "force_unlok: false") << u"did you mean force_unlock?"_s;
         QTest::newRow("a typo below") << QByteArray(least + "limits: {state_mbs: 1}") << u"limits.state_mbs is unknown; did you mean state_mb?"_s;
-        QTest::newRow("no number") << QByteArray(least + "versions: many") << u"versions is no whole number from 0 to 100000"_s;
+        QTest::newRow("no number") << QByteArray(least + "versions: many") << u"versions must be an integer from 0 to 100000"_s;
         QTest::newRow("too large") << QByteArray(least + "limits: {state_mb: 4096}") << u"from 1 to 1024"_s;
-        QTest::newRow("neither yes nor no") << QByteArray(least + "force_unlock: perhaps") << u"neither true nor false"_s;
-        QTest::newRow("half of TLS") << QByteArray(least + "  - {port: 1, key: k}") << u"certificate and key go together"_s;
+        QTest::newRow("neither yes nor no") << QByteArray(least + "force_unlock: perhaps") << u"must be true or false"_s;
+        QTest::newRow("half of TLS") << QByteArray(least + "  - {port: 1, key: k}") << u"certificate and key must be set together"_s;
         QTest::newRow("a port that is none") << QByteArray(least + "  - {port: 70000}") << u"from 0 to 65535"_s;
+        QTest::newRow("unknown store") << QByteArray(least + "store: mysql") << u"must be directory or postgresql"_s;
+        QTest::newRow("no database") << QByteArray(least + "store: postgresql") << u"postgresql.connection is required"_s;
+        QTest::newRow("vault address") << QByteArray(least + "vault: {address: vault, token_file: t}") << u"vault.address must be"_s;
+        QTest::newRow("bucket prefix") << QByteArray(least + "backup_bucket: {name: b, endpoint: 'http://s3.test', prefix: a/../b}") << u"prefix must be"_s;
+        QTest::newRow("no trust bundle") << QByteArray(least + "  - {client_spiffe_ids: ['spiffe://a']}") << u"requires client_ca"_s;
         QTest::newRow("rules") << QByteArray(least + "access: [{all: [a/b]}]") << u"names no users"_s;
     }
     void faults()

@@ -2,35 +2,51 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/statestore/settings.h"
-#include "core/statestore/states.h"
+#include "core/statestore/management.h"
+#include "workers/files/system.h"
+#include "workers/files/systemrandom.h"
+#include "workers/stateserver/store.h"
 
-/// What a person does with the store beside a server that may be running. Paths are `project/name`. Errors of all:
-/// "state.path" for no path, those of readKeys, those of Storage.
 namespace csis::stateserver {
 
-struct StateRow {
-    QByteArray id;
-    statestore::StateHeader header;
-    std::optional<statestore::LockRecord> lock;
-    bool isThere = true; ///< false when there is only a lock
+/// Gives a command access to one state, whether or not servers are running.
+class StateSession
+{
+public:
+    /// Releasing a lock needs no key, so it also works when the key is lost.
+    enum class Access { Read, Write, LockOnly };
+
+    /// Returns `work(service, call)`. Errors: "state.path", those of readKeys and openStore.
+    template<class Work>
+    static std::invoke_result_t<Work, statestore::Service &, statestore::StateCall>
+    run(const statestore::ServerSettings &settings, const QString &path, Access access, const Work &work)
+    {
+        const auto session = open(settings, path, access);
+        if (!session)
+            return std::unexpected(session.error());
+        const auto withService = [&](statestore::Storage &storage) {
+            files::SystemRandom random;
+            const files::SystemClock clock;
+            statestore::Service service(storage, session->m_keys, random, clock,
+                                        {.versions = settings.versions}, true);
+            return work(service, session->m_call);
+        };
+        return access == Access::Read ? session->m_store->query(withService)
+                                      : session->m_store->update(withService);
+    }
+
+private:
+    static Result<StateSession> open(const statestore::ServerSettings &settings, const QString &path,
+                                     Access access);
+
+    statestore::StateCall m_call;
+    statestore::KeyRing m_keys;
+    std::unique_ptr<Store> m_store;
 };
-/// Every state and every lock, by id.
-Result<QList<StateRow>> listStates(const statestore::ServerSettings &settings);
 
-/// Releases the lock of a state, also one that cannot be read; who held it.
-Result<std::optional<statestore::LockRecord>> forceUnlock(const statestore::ServerSettings &settings, const QByteArray &path);
-
-/// Lets the next write of a state pass, whatever its serial and lineage.
-Result<void> acceptNext(const statestore::ServerSettings &settings, const QByteArray &path);
-
-/// The versions of a state that are kept, the newest first.
-Result<QList<statestore::StateVersion>> listVersions(const statestore::ServerSettings &settings, const QByteArray &path);
-
-/// The bytes of a state, or of one of its versions.
-Result<QByteArray> showState(const statestore::ServerSettings &settings, const QByteArray &path, const QString &version);
-
-/// Puts a new key before the old ones; the server writes with it from its next start on.
+Result<QList<statestore::StateSummary>> listStoredStates(const statestore::ServerSettings &settings);
+Result<statestore::VerifyReport> verifyStore(const statestore::ServerSettings &settings);
+/// Adds a key at the top of the key file. The server writes with it after its next start.
 Result<void> addKey(const statestore::ServerSettings &settings);
 
 } // namespace csis::stateserver

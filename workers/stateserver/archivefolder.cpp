@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/stateserver/archivefolder.h"
 
+#include "workers/stateserver/descriptor.h"
+
 #include <QCryptographicHash>
 #include <QDir>
 #include <QDirIterator>
@@ -9,6 +11,9 @@
 #include <QProcess>
 
 #include <cstdlib>
+
+#include <fcntl.h>
+#include <sys/stat.h>
 
 using namespace Qt::StringLiterals;
 
@@ -18,7 +23,7 @@ Result<ArchiveFolder> ArchiveFolder::make(const QString &beside)
 {
     QByteArray path = QFile::encodeName(beside + u"/archive-XXXXXX"_s);
     if (!::mkdtemp(path.data()))
-        return failure(u"backup.folder"_s, u"no folder can be made in %1: %2"_s.arg(beside, qt_error_string(errno)));
+        return failure(u"backup.folder"_s, u"cannot create a directory in %1: %2"_s.arg(beside, qt_error_string(errno)));
     return ArchiveFolder(QFile::decodeName(path));
 }
 
@@ -40,10 +45,38 @@ Result<QMap<QString, QByteArray>> ArchiveFolder::digests() const
         QFile file(info.filePath());
         QCryptographicHash hash(QCryptographicHash::Sha256);
         if (info.isSymLink() || !info.isFile() || !file.open(QIODevice::ReadOnly) || !hash.addData(&file))
-            return failure(u"backup.damaged"_s, u"%1 in the archive is no file that can be read"_s.arg(name));
+            return failure(u"backup.damaged"_s, u"%1 in the archive is not a readable regular file"_s.arg(name));
         found.insert(name, hash.result().toHex());
     }
     return found;
+}
+
+QString ArchiveFolder::keepAs(const QString &path)
+{
+    const QString temporary = std::exchange(m_path, QString());
+    return QDir().rename(temporary, path) ? path : temporary;
+}
+
+Result<void> ArchiveFolder::handOver() const
+{
+    const QFileInfo parent(QFileInfo(m_path).path());
+    QStringList paths{m_path};
+    QDirIterator entries(m_path, QDir::AllEntries | QDir::Hidden | QDir::NoDotAndDotDot, QDirIterator::Subdirectories);
+    while (entries.hasNext())
+        paths.append(entries.next());
+    for (const QString &path : std::as_const(paths)) {
+        const Descriptor entry(::open(QFile::encodeName(path).constData(), O_RDONLY | O_NOFOLLOW | O_CLOEXEC));
+        if (!entry || ::fchmod(entry.get(), QFileInfo(path).isDir() ? 0700 : 0600) != 0
+            || (::geteuid() == 0 && ::fchown(entry.get(), parent.ownerId(), parent.groupId()) != 0) || ::fsync(entry.get()) != 0)
+            return failure(u"backup.folder"_s, u"cannot write %1: %2"_s.arg(path, qt_error_string(errno)));
+    }
+    return {};
+}
+
+bool syncPath(const QString &path)
+{
+    const Descriptor entry(::open(QFile::encodeName(path).constData(), O_RDONLY | O_CLOEXEC));
+    return entry && ::fsync(entry.get()) == 0;
 }
 
 Result<void> runToEnd(const QString &program, const QStringList &arguments, const QString &error)
@@ -53,7 +86,7 @@ Result<void> runToEnd(const QString &program, const QStringList &arguments, cons
     process.setInputChannelMode(QProcess::ForwardedInputChannel);
     process.start(program, arguments);
     if (!process.waitForStarted())
-        return failure(error, u"%1 cannot be started: %2"_s.arg(program, process.errorString()));
+        return failure(error, u"cannot start %1: %2"_s.arg(program, process.errorString()));
     process.waitForFinished(-1);
     if (process.exitStatus() == QProcess::NormalExit && process.exitCode() == 0)
         return {};

@@ -22,8 +22,10 @@ public:
     ~ArchiveFolder();
 
     const QString &path() const { return m_path; }
-    /// What stands at the path now stays when this value goes.
-    void keep() { m_path.clear(); }
+    /// Keeps the folder instead of removing it, renamed if possible. Returns its path.
+    QString keepAs(const QString &path);
+    /// Makes the contents durable, and private to the owner of the parent directory. Error: "backup.folder".
+    Result<void> handOver() const;
     QString file(const QString &name) const { return m_path + u'/' + name; }
     /// SHA-256 of each file below, by relative name. Error: "backup.damaged" when something else than files and folders is there.
     Result<QMap<QString, QByteArray>> digests() const;
@@ -32,6 +34,9 @@ private:
     explicit ArchiveFolder(QString path) : m_path(std::move(path)) {}
     QString m_path;
 };
+
+/// Flushes a file or directory to disk.
+bool syncPath(const QString &path);
 
 /// Runs a program to its end with our standard input and output. `error`: the id of what goes wrong.
 Result<void> runToEnd(const QString &program, const QStringList &arguments, const QString &error);

@@ -10,6 +10,7 @@
 namespace csis::stateserver {
 
 /// While it lives, what root writes belongs to the owner of the data folder: else the server could not touch it.
+/// An empty `folder` changes nothing.
 class AsOwner
 {
 public:

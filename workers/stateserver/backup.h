@@ -17,11 +17,20 @@ inline constexpr QLatin1StringView sealedKeyName("state.key.age");
 /// Errors: "backup.recipients", "backup.busy", "backup.tar", "backup.folder", those of readKeys.
 Result<void> backup(const statestore::ServerSettings &settings, const QString &file);
 
+struct UploadedBackup {
+    QString name;
+    QStringList expired; ///< older backups that were deleted
+};
+
+/// Streams the same archive to the configured bucket, then applies its retention. Errors: also "backup.empty", "backup.bucket".
+Result<UploadedBackup> backupToBucket(const statestore::ServerSettings &settings);
+
 struct RestoreOptions {
     QString archive;  ///< the file; "-" for standard input
     QString key;      ///< a key file that fits the archive
     QString identity; ///< an age identity file that opens the key in the archive
     QString unit;     ///< the systemd unit to stop before and to start after
+    bool fromBucket = false; ///< `archive` is the name of a backup in the bucket, or "latest"
 };
 struct Restored {
     QString before;         ///< the folder that the states of before lie in now; empty when there were none

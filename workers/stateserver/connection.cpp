@@ -15,7 +15,7 @@ using namespace Qt::StringLiterals;
 namespace csis::stateserver {
 namespace {
 
-constexpr qint64 readBuffer = 1 << 20;
+constexpr qint64 readBuffer = 256 << 10;
 constexpr qint64 slowestBytes = 16384; // a second; who is slower for long only keeps memory
 constexpr int drainMs = 5000;
 constexpr qsizetype smallAnswer = 4096; // a refusal gets through whatever the memory
@@ -45,11 +45,12 @@ QByteArray headOf(const statestore::Answer &answer, bool isLast)
     QByteArray head;
     head.reserve(256);
     head.append("HTTP/1.1 ").append(QByteArray::number(answer.status)).append(' ').append(reasonOf(answer.status));
-    head.append("\r\nContent-Type: application/json\r\nCache-Control: no-store\r\nContent-Length: ").append(QByteArray::number(answer.body.size()));
+    head.append("\r\nContent-Type: ").append(answer.contentType);
+    head.append("\r\nCache-Control: no-store\r\nContent-Length: ").append(QByteArray::number(answer.body.size()));
     if (answer.status == 401)
         head.append("\r\nWWW-Authenticate: Basic realm=\"state\", charset=\"UTF-8\"");
     if (answer.status == 405)
-        head.append("\r\nAllow: GET, POST, DELETE, LOCK, UNLOCK");
+        head.append("\r\nAllow: ").append(answer.allow);
     if (answer.retryAfter > 0)
         head.append("\r\nRetry-After: ").append(QByteArray::number(answer.retryAfter));
     if (isLast)
@@ -107,19 +108,23 @@ void Connection::advance()
             if (!m_entry.by.isEmpty())
                 extend(more.size());
             if (!holdBody())
-                answer(later(u"no memory for another body"_s));
+                answer(later(u"not enough memory for the request (limits.bodies_mb)"_s));
             return;
         case RequestReader::Step::HasHead: admit(); break;
         case RequestReader::Step::Refused: answer(m_reader.fault()); break;
         case RequestReader::Step::Done:
             m_entry.received = m_reader.body().size();
+            if (m_admission.endpoint == statestore::Endpoint::Metrics) {
+                answer(m_server.metrics());
+                break;
+            }
             if (const auto known = m_server.remembered(m_admission)) {
                 answer(*known);
                 break;
             }
             m_phase = Phase::Serving;
             if (!m_server.serve(m_admission, m_reader.body(), this))
-                answer(later(u"too many requests wait"_s));
+                answer(later(u"too many pending requests"_s));
             break;
         }
     }
@@ -128,17 +133,15 @@ void Connection::advance()
 void Connection::admit()
 {
     const statestore::RequestHead &head = m_reader.head();
-    if (head.target == "/health") { // for whoever watches the server; it tells nothing else
-        statestore::Answer health{.status = m_server.isSound() ? 200 : 503};
-        health.body = m_server.isSound() ? "{\"status\":\"ok\"}" : "{\"status\":\"the disk fails\"}";
-        return answer(std::move(health));
-    }
-    if (const auto target = statestore::readTarget(head.target, m_server.settings().upperCase)) {
-        m_entry.path = target->path.text();
-        m_entry.lockId = target->lockId;
-    }
-    if (statestore::methodNamed(head.method))
-        m_entry.method = head.method;
+    const auto match = statestore::matchRoute(head.method, head.target, m_server.settings().upperCase);
+    if (!match)
+        return answer(match.error());
+    m_entry.route = match->route->name.toByteArray();
+    if (match->route->endpoint == statestore::Endpoint::Health)
+        return answer(m_server.health());
+    m_entry.method = head.method;
+    m_entry.path = match->path ? match->path->text() : QByteArray();
+    m_entry.lockId = match->query.value("ID");
     auto admission = m_server.admit(head);
     if (!admission)
         return answer(std::move(admission.error()));
@@ -146,7 +149,7 @@ void Connection::admit()
     switch (m_server.check(m_admission, m_socket->peerAddress(), this)) {
     case Verdict::Right: return judge(true);
     case Verdict::Wrong: return judge(false);
-    case Verdict::Busy: return answer(later(u"too many passwords wait to be checked"_s));
+    case Verdict::Busy: return answer(later(u"too many pending password checks"_s));
     case Verdict::Pending: m_phase = Phase::Checking;
     }
 }
@@ -155,13 +158,31 @@ void Connection::judge(bool isRight)
 {
     m_phase = Phase::Reading;
     if (!isRight)
-        return answer(statestore::unauthorized(u"wrong password, or a user without one"_s));
+        return answer(statestore::unauthorized(u"incorrect user name or password"_s));
     m_entry.by = m_admission.call.by;
+    const auto resume = [this] { QMetaObject::invokeMethod(this, &Connection::leaveQueue, Qt::QueuedConnection); };
+    if (m_server.uploads().enter(this, m_reader.bodySize(), resume))
+        beginBody();
+    else
+        m_phase = Phase::Queued;
+}
+
+void Connection::leaveQueue()
+{
+    if (m_phase != Phase::Queued)
+        return; // the client disconnected
+    m_phase = Phase::Reading;
+    beginBody();
+    advance();
+}
+
+void Connection::beginBody()
+{
     m_moved = 0;
     m_moving.start();
     extend(0);
     if (!holdBody())
-        return answer(later(u"no memory for another body"_s));
+        return answer(later(u"not enough memory for the request (limits.bodies_mb)"_s));
     if (m_reader.expectsContinue() && !m_reader.isWhole())
         m_socket->write("HTTP/1.1 100 Continue\r\n\r\n");
 }
@@ -183,6 +204,7 @@ void Connection::served(const statestore::Answer &given)
 
 void Connection::answer(statestore::Answer given)
 {
+    m_server.uploads().leave(this);
     m_isLast = m_isLast || m_server.isStopping() || !m_reader.keepsConnection() || !m_reader.isWhole();
     if (given.body.isEmpty() && (given.status == 400 || given.status == 409 || given.status == 413))
         given.body = QJsonDocument(QJsonObject{{u"error"_s, given.note}}).toJson(QJsonDocument::Compact);
@@ -191,7 +213,7 @@ void Connection::answer(statestore::Answer given)
         if (m_server.hold(given.body.size()))
             m_held += given.body.size();
         else
-            given = later(u"no memory for another answer"_s);
+            given = later(u"not enough memory for the response (limits.bodies_mb)"_s);
     }
     m_entry.took = std::chrono::microseconds(m_clock.nsecsElapsed() / 1000);
     if (m_reader.head().target != "/health")
@@ -261,7 +283,7 @@ void Connection::extend(qint64 bytes)
 
 void Connection::checkTime()
 {
-    const bool waitsForUs = m_phase == Phase::Checking || m_phase == Phase::Serving;
+    const bool waitsForUs = m_phase == Phase::Checking || m_phase == Phase::Queued || m_phase == Phase::Serving;
     if (!waitsForUs && m_deadline.hasExpired())
         end();
 }
@@ -286,6 +308,7 @@ void Connection::gone()
     if (isWaitedFor || m_phase == Phase::Ended)
         return; // who works for it comes back here
     m_phase = Phase::Ended;
+    m_server.uploads().leave(this);
     m_server.hold(-m_held);
     m_held = 0;
     Q_EMIT ended();

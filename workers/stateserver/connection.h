@@ -40,11 +40,13 @@ Q_SIGNALS:
     void ended();
 
 private:
-    enum class Phase { Reading, Checking, Serving, Answering, Draining, Ended };
+    enum class Phase { Reading, Checking, Queued, Serving, Answering, Draining, Ended };
 
     void advance();
     void admit();
     void judge(bool isRight);
+    void beginBody();
+    void leaveQueue();
     void answer(statestore::Answer answer);
     void written(qint64 bytes);
     void gone();

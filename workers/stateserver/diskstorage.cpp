@@ -8,6 +8,7 @@
 
 #include <cerrno>
 
+#include <dirent.h>
 #include <fcntl.h>
 #include <sys/stat.h>
 
@@ -22,7 +23,7 @@ constexpr mode_t onlyOwner = 0700;
 std::unexpected<Error> diskError(const QString &name, int error)
 {
     if (error == ENOENT)
-        return failure(u"storage.missing"_s, u"%1 is not there"_s.arg(name));
+        return failure(u"storage.missing"_s, u"%1 does not exist"_s.arg(name));
     if (error == ENOSPC || error == EDQUOT)
         return failure(u"storage.full"_s, u"%1 was not written: the disk is full"_s.arg(name));
     if (error == EMFILE || error == ENFILE)
@@ -32,7 +33,7 @@ std::unexpected<Error> diskError(const QString &name, int error)
 
 std::unexpected<Error> unsound()
 {
-    return failure(u"storage.failed"_s, u"the disk refused to keep an earlier write; nothing is written until the server is restarted"_s);
+    return failure(u"storage.failed"_s, u"an earlier write could not be synced to disk; check the disk and restart the server"_s);
 }
 
 bool makeFolder(const QByteArray &path)
@@ -52,7 +53,7 @@ DiskStorage::DiskStorage(QString folder) : m_folder(std::move(folder))
     const mode_t before = ::umask(077);
     QDir().mkpath(m_folder);
     ::umask(before);
-    for (const char *name : {"states", "locks", "versions", "accept", "damaged"})
+    for (const char *name : {"states", "locks", "versions", "accept", "damaged", "meta"})
         makeFolder(pathOf(QLatin1StringView(name)));
 }
 
@@ -75,7 +76,7 @@ Result<QByteArray> DiskStorage::read(const QString &name, qint64 most) const
     if (!file || ::fstat(file.get(), &status) != 0)
         return diskError(name, errno);
     if (!S_ISREG(status.st_mode))
-        return failure(u"storage.failed"_s, u"%1 is no file"_s.arg(name));
+        return failure(u"storage.failed"_s, u"%1 is not a regular file"_s.arg(name));
     QByteArray bytes(most < 0 ? status.st_size : std::min<qint64>(most, status.st_size), Qt::Uninitialized);
     qsizetype done = 0;
     while (done < bytes.size()) {
@@ -85,7 +86,7 @@ Result<QByteArray> DiskStorage::read(const QString &name, qint64 most) const
         if (part < 0)
             return diskError(name, errno);
         if (part == 0)
-            return failure(u"storage.failed"_s, u"%1 ended early"_s.arg(name));
+            return failure(u"storage.failed"_s, u"%1 is truncated"_s.arg(name));
         done += part;
     }
     return bytes;
@@ -222,14 +223,43 @@ Result<void> DiskStorage::remove(const QString &name)
 
 QStringList DiskStorage::list(const QString &folder) const
 {
-    return QDir(m_folder + u'/' + folder).entryList(QDir::Files, QDir::Name);
+    // Every write lists the versions of its state, and QDir is several times slower.
+    QStringList names;
+    DIR *const directory = ::opendir(pathOf(folder).constData());
+    if (!directory)
+        return names;
+    while (const dirent *entry = ::readdir(directory)) {
+        if (entry->d_name[0] == '.')
+            continue;
+        QString name = QString::fromUtf8(static_cast<const char *>(entry->d_name));
+        if (entry->d_type == DT_REG || QFileInfo(m_folder + u'/' + folder + u'/' + name).isFile())
+            names.append(std::move(name));
+    }
+    ::closedir(directory);
+    names.sort();
+    return names;
+}
+
+QStringList DiskStorage::folders(const QString &folder) const
+{
+    return QDir(m_folder + u'/' + folder).entryList(QDir::Dirs | QDir::NoDotAndDotDot, QDir::Name);
+}
+
+void DiskStorage::discard(const QString &name)
+{
+    ::unlink(pathOf(name).constData());
 }
 
 FileStamp DiskStorage::stampOf(const QString &name) const
 {
+    return stampOfFile(m_folder + u'/' + name);
+}
+
+FileStamp stampOfFile(const QString &path)
+{
     constexpr qint64 second = 1000000000;
     struct stat status = {};
-    if (::stat(pathOf(name).constData(), &status) != 0)
+    if (::stat(QFile::encodeName(path).constData(), &status) != 0)
         return {};
     return {status.st_ino, status.st_size, status.st_mtim.tv_sec * second + status.st_mtim.tv_nsec, status.st_ctim.tv_sec * second + status.st_ctim.tv_nsec};
 }

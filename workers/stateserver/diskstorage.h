@@ -19,6 +19,9 @@ struct FileStamp {
     friend bool operator==(const FileStamp &, const FileStamp &) = default;
 };
 
+/// Follows symbolic links.
+FileStamp stampOfFile(const QString &path);
+
 /// States and locks in a folder of this machine, readable by its owner alone. A file is written beside its place, flushed
 /// and renamed, and the folder is flushed after it, so a power cut leaves the old file or the new one.
 class DiskStorage : public statestore::Storage
@@ -38,6 +41,8 @@ public:
     Result<void> remove(const QString &name) override;
     Result<void> settle(const QString &name) override;
     QStringList list(const QString &folder) const override;
+    QStringList folders(const QString &folder) const override;
+    void discard(const QString &name) override;
     Clock::Instant writtenAt(const QString &name) const override;
     FileStamp stampOf(const QString &name) const;
 

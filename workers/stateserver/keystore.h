@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/statestore/keyring.h"
+#include "core/statestore/settings.h"
 
 namespace csis::stateserver {
 
@@ -10,8 +11,10 @@ namespace csis::stateserver {
 /// "key.syntax".
 Result<statestore::KeyRing> readKeys(const QString &file);
 
-/// The same; a key is made where there is none, and no state either: a new key could not open them.
-Result<statestore::KeyRing> readOrMakeKeys(const QString &file, const QString &store, Random &random);
+/// Reads the keys from keySource().
+Result<statestore::KeyRing> readKeys(const statestore::ServerSettings &settings);
+/// The systemd credential if one is configured and this process has credentials; otherwise the key file.
+QString keySource(const statestore::ServerSettings &settings);
 
 /// Puts these lines into the key file, for its owner alone.
 Result<void> writeKeys(const QString &file, const secrets::SecretBytes &text);

@@ -3,6 +3,7 @@
 #include "workers/stateserver/listener.h"
 
 #include "core/secrets/secretbytes.h"
+#include "workers/stateserver/spiffe.h"
 
 #include <QFile>
 #include <QSslCertificate>
@@ -38,7 +39,7 @@ Result<Networks> networksOf(const QStringList &texts)
     for (const QString &text : texts) {
         const auto network = QHostAddress::parseSubnet(text);
         if (network.second < 0)
-            return failure(u"listen.sources"_s, u"listen: '%1' is no network, as 10.0.0.0/8"_s.arg(text));
+            return failure(u"listen.sources"_s, u"listen: '%1' is not a network such as 10.0.0.0/8"_s.arg(text));
         networks.append(network);
     }
     return networks;
@@ -64,7 +65,7 @@ Result<QSslKey> readKey(const QString &path)
         if (QSslKey key(text, algorithm); !key.isNull())
             return key;
     }
-    return unfit(path, u"holds no private key (RSA or EC, PEM, without a passphrase)"_s);
+    return unfit(path, u"contains no private key (RSA or EC, PEM, without a passphrase)"_s);
 }
 
 // Without this a renewal of only one of them would be noticed by clients first.
@@ -87,12 +88,12 @@ Result<QSslConfiguration> tlsOf(const statestore::ListenSettings &settings)
     QSslConfiguration tls = QSslConfiguration::defaultConfiguration();
     const QList<QSslCertificate> chain = QSslCertificate::fromPath(settings.certificate);
     if (chain.isEmpty())
-        return unfit(settings.certificate, u"holds no certificate (PEM)"_s);
+        return unfit(settings.certificate, u"contains no certificate (PEM)"_s);
     const Result<QSslKey> key = readKey(settings.key);
     if (!key)
         return std::unexpected(key.error());
     if (!belongTogether(chain.front(), *key))
-        return unfit(settings.key, u"does not belong to the certificate %1; its own comes first in that file"_s.arg(settings.certificate));
+        return unfit(settings.key, u"does not match the first certificate in %1"_s.arg(settings.certificate));
     tls.setLocalCertificateChain(chain);
     tls.setPrivateKey(*key);
     tls.setProtocol(QSsl::TlsV1_2OrLater);
@@ -101,7 +102,7 @@ Result<QSslConfiguration> tlsOf(const statestore::ListenSettings &settings)
     if (!settings.clientCa.isEmpty()) {
         const QList<QSslCertificate> authorities = QSslCertificate::fromPath(settings.clientCa);
         if (authorities.isEmpty())
-            return unfit(settings.clientCa, u"holds no certificate (PEM)"_s);
+            return unfit(settings.clientCa, u"contains no certificate (PEM)"_s);
         tls.setCaCertificates(authorities);
         tls.setPeerVerifyMode(QSslSocket::VerifyPeer);
     }
@@ -212,13 +213,13 @@ Result<void> Listener::check(const statestore::ListenSettings &settings)
 {
     const QHostAddress address(settings.address);
     if (address.isNull())
-        return failure(u"listen.address"_s, u"listen: '%1' is no IP address"_s.arg(settings.address));
+        return failure(u"listen.address"_s, u"listen: '%1' is not an IP address"_s.arg(settings.address));
     const Result<Networks> sources = networksOf(settings.sources);
     if (!sources)
         return std::unexpected(sources.error());
     const bool hasInsideSources = !sources->isEmpty() && std::ranges::all_of(*sources, isInside, &std::pair<QHostAddress, int>::first);
     if (settings.isPlain() && !isInside(address) && !hasInsideSources)
-        return failure(u"listen.plain"_s, u"listen: %1 without a certificate would show passwords to the outside; give it one, or sources in a private network"_s.arg(settings.address));
+        return failure(u"listen.plain"_s, u"listen: plain HTTP on %1 would expose passwords; add a certificate, or limit sources to private networks"_s.arg(settings.address));
     if (settings.isPlain())
         return {};
     const auto tls = tlsOf(settings);
@@ -243,11 +244,28 @@ Result<void> Listener::reload()
 {
     if (m_settings.isPlain())
         return {};
+    m_loadedStamps = tlsStamps();
     const auto tls = tlsOf(m_settings);
     if (!tls)
         return std::unexpected(tls.error());
     static_cast<TlsServer *>(m_server.get())->setTls(*tls);
     return {};
+}
+
+QList<FileStamp> Listener::tlsStamps() const
+{
+    return {stampOfFile(m_settings.certificate), stampOfFile(m_settings.key), stampOfFile(m_settings.clientCa)};
+}
+
+Result<void> Listener::reloadIfChanged()
+{
+    return m_settings.isPlain() || tlsStamps() == m_loadedStamps ? Result<void>() : reload();
+}
+
+bool Listener::hasAllowedIdentity(const QTcpSocket &socket) const
+{
+    const auto *secure = qobject_cast<const QSslSocket *>(&socket);
+    return m_settings.clientSpiffeIds.isEmpty() || (secure && hasAllowedSpiffeId(secure->peerCertificate(), m_settings.clientSpiffeIds));
 }
 
 QString Listener::address() const
@@ -268,7 +286,7 @@ bool Listener::isAllowed(const QHostAddress &peer) const
 void Listener::take()
 {
     while (QTcpSocket *socket = m_server->nextPendingConnection()) {
-        if (isAllowed(socket->peerAddress())) {
+        if (isAllowed(socket->peerAddress()) && hasAllowedIdentity(*socket)) {
             Q_EMIT connected(socket);
         } else {
             socket->abort();

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/statestore/settings.h"
+#include "workers/stateserver/diskstorage.h"
 
 #include <QHostAddress>
 #include <QTcpServer>
@@ -28,6 +29,8 @@ public:
 
     /// Takes certificate and key from their files again; the old ones stay when those are unfit.
     Result<void> reload();
+    /// Reloads if the certificate, key or client CA file has changed since the last attempt.
+    Result<void> reloadIfChanged();
     void close() { m_server->close(); }
     /// `https://127.0.0.1:8443`
     QString address() const;
@@ -40,10 +43,13 @@ private:
     Listener(statestore::ListenSettings settings, int handshakes);
     bool isAllowed(const QHostAddress &peer) const;
     void take();
+    bool hasAllowedIdentity(const QTcpSocket &socket) const;
+    QList<FileStamp> tlsStamps() const;
 
     statestore::ListenSettings m_settings;
     QList<std::pair<QHostAddress, int>> m_sources;
     std::unique_ptr<QTcpServer> m_server;
+    QList<FileStamp> m_loadedStamps;
 };
 
 } // namespace csis::stateserver

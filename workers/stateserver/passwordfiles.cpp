@@ -16,7 +16,8 @@ constexpr int ownCost = 10; // the machine makes these passwords, long and rando
 } // namespace
 
 PasswordFiles::PasswordFiles(const statestore::ServerSettings &settings, Random &random, std::function<void(const QString &)> say)
-    : m_file(settings.passwords), m_own(settings.ownPasswords), m_random(random), m_say(std::move(say))
+    : m_file(settings.passwords), m_own(settings.ownPasswords), m_random(random), m_say(std::move(say)),
+      m_vaultUser(settings.vault.managesPassword() ? settings.vault.user.toUtf8() : QByteArray())
 {
 }
 
@@ -27,6 +28,10 @@ const statestore::PasswordBook &PasswordFiles::current()
         m_stamp = std::move(now);
         load();
     }
+    if (m_vaultHash.isEmpty())
+        m_book.remove(m_vaultUser);
+    else
+        m_book.set(m_vaultUser, m_vaultHash);
     return m_book;
 }
 
@@ -52,7 +57,7 @@ void PasswordFiles::load()
     QFile file(m_file);
     const bool isRead = m_file.isEmpty() || file.open(QIODevice::ReadOnly);
     if (!isRead)
-        m_say(u"%1 cannot be read, so its users are not let in: %2"_s.arg(m_file, file.errorString()));
+        m_say(u"cannot read %1, so its users cannot sign in: %2"_s.arg(m_file, file.errorString()));
     m_book = statestore::PasswordBook::read(file.isOpen() ? file.readAll() : QByteArray(), faults);
     for (const QString &fault : std::as_const(faults))
         m_say(m_file + u": "_s + fault);

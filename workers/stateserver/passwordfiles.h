@@ -17,6 +17,8 @@ public:
     PasswordFiles(const statestore::ServerSettings &settings, Random &random, std::function<void(const QString &)> say);
 
     const statestore::PasswordBook &current();
+    /// Sets the hash of the user whose password is in Vault; empty while it is unknown. The files have no effect on that user.
+    void setVaultHash(const QByteArray &hash) { m_vaultHash = hash; }
 
 private:
     QByteArray stamp() const;
@@ -28,6 +30,8 @@ private:
     std::function<void(const QString &)> m_say;
     QByteArray m_stamp; ///< what told the files apart when they were read
     statestore::PasswordBook m_book;
+    QByteArray m_vaultUser;
+    QByteArray m_vaultHash;
 };
 
 } // namespace csis::stateserver

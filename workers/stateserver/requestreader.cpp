@@ -73,14 +73,14 @@ RequestReader::Step RequestReader::readHead(QByteArray &input)
     const qsizetype size = end < 0 ? input.size() : end + 4; // what follows is the body's, which has lines of its own
     for (qsizetype line = input.indexOf('\n', m_searched); line >= 0 && line < size; line = input.indexOf('\n', line + 1)) {
         if (line == 0 || input.at(line - 1) != '\r')
-            return refuse(400, u"a line of the head ends without CR"_s);
+            return refuse(400, u"a header line does not end with CRLF"_s);
         if (line + 1 < size && (input.at(line + 1) == ' ' || input.at(line + 1) == '\t'))
-            return refuse(400, u"a folded line in the head"_s);
+            return refuse(400, u"folded header lines are not allowed"_s);
     }
     if (const qsizetype first = input.indexOf("\r\n"); std::min(first < 0 ? input.size() : first, size) > longestLine)
         return refuse(414, u"the address is too long"_s);
     if (size > longestHead || input.first(size).count('\n') > mostFields + 2)
-        return refuse(431, u"the head is too large"_s);
+        return refuse(431, u"the request headers are too large"_s);
     if (end < 0) {
         m_searched = std::max<qsizetype>(0, input.size() - 1); // a folded line shows with the byte after it
         return Step::NeedsMore;
@@ -92,21 +92,21 @@ RequestReader::Step RequestReader::readHead(QByteArray &input)
     if (error == http::error::body_limit)
         return refuse(413, u"the state is larger than limits.state_mb"_s);
     if (error && error != http::error::need_more)
-        return refuse(400, u"no HTTP: %1"_s.arg(QString::fromStdString(error.message())));
+        return refuse(400, u"invalid HTTP request: %1"_s.arg(QString::fromStdString(error.message())));
     if (!parser.is_header_done())
-        return refuse(400, u"no HTTP"_s);
+        return refuse(400, u"invalid HTTP request"_s);
     const auto &fields = parser.get();
     const auto countOf = [&fields](http::field name) {
         const auto range = fields.equal_range(name);
         return std::distance(range.first, range.second);
     };
     if (countOf(http::field::host) != 1)
-        return refuse(400, u"Host does not stand there once"_s);
+        return refuse(400, u"exactly one Host header is required"_s);
     if (countOf(http::field::content_length) > 1 || countOf(http::field::authorization) > 1 || countOf(http::field::content_md5) > 1)
-        return refuse(400, u"a field that may stand there once stands there twice"_s);
+        return refuse(400, u"duplicate Content-Length, Authorization or Content-MD5 header"_s);
     const std::string_view coding = fields[http::field::transfer_encoding];
     if (countOf(http::field::transfer_encoding) > 1 || (!coding.empty() && !boost::beast::iequals(coding, "chunked")))
-        return refuse(400, u"another transfer coding than chunked"_s);
+        return refuse(400, u"only the chunked transfer encoding is supported"_s);
     input.remove(0, size);
     m_head = {bytesOf(fields.method_string()), bytesOf(fields.target()), bytesOf(fields[http::field::authorization]),
               bytesOf(fields[http::field::content_md5])};
@@ -126,11 +126,11 @@ RequestReader::Step RequestReader::readBody(QByteArray &input)
         const size_t taken = parser.put(boost::asio::buffer(input.constData(), size_t(input.size())), error);
         input.remove(0, qsizetype(taken));
         if (error == http::error::need_more)
-            return input.size() > longestHead ? refuse(400, u"the chunks are no chunks"_s) : Step::NeedsMore;
+            return input.size() > longestHead ? refuse(400, u"invalid chunked encoding"_s) : Step::NeedsMore;
         if (error == http::error::body_limit)
             return refuse(413, u"the state is larger than limits.state_mb"_s);
         if (error)
-            return refuse(400, u"the body breaks off: %1"_s.arg(QString::fromStdString(error.message())));
+            return refuse(400, u"invalid request body: %1"_s.arg(QString::fromStdString(error.message())));
     }
     return Step::Done;
 }

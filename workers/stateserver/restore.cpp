@@ -10,8 +10,9 @@
 #include "workers/stateserver/archivefolder.h"
 #include "workers/stateserver/asowner.h"
 #include "workers/stateserver/backup.h"
-#include "workers/stateserver/descriptor.h"
+#include "workers/stateserver/backupbucket.h"
 #include "workers/stateserver/keystore.h"
+#include "workers/stateserver/store.h"
 #include "workers/stateserver/storefolder.h"
 
 #include <QDir>
@@ -33,7 +34,7 @@ Result<SecretBytes> fileText(const QString &path)
 {
     QFile file(path);
     if (!file.open(QIODevice::ReadOnly))
-        return failure(u"backup.key"_s, u"%1 cannot be read: %2"_s.arg(path, file.errorString()));
+        return failure(u"backup.key"_s, u"cannot read %1: %2"_s.arg(path, file.errorString()));
     QByteArray text = file.readAll();
     SecretBytes bytes = secrets::secretOf(text);
     secrets::wipe(text);
@@ -113,24 +114,6 @@ void markLocks(const QString &folder, const QByteArray &at)
     }
 }
 
-// Files and folders for the owner of the data folder alone, and on the disk.
-void handOver(const QString &folder, const struct stat &owner)
-{
-    QStringList paths{folder};
-    QDirIterator entries(folder, QDir::AllEntries | QDir::Hidden | QDir::NoDotAndDotDot, QDirIterator::Subdirectories);
-    while (entries.hasNext())
-        paths.append(entries.next());
-    for (const QString &path : std::as_const(paths)) {
-        const Descriptor entry(::open(QFile::encodeName(path).constData(), O_RDONLY | O_NOFOLLOW | O_CLOEXEC));
-        if (!entry)
-            continue;
-        ::fchmod(entry.get(), QFileInfo(path).isDir() ? 0700 : 0600);
-        if (::geteuid() == 0)
-            static_cast<void>(::fchown(entry.get(), owner.st_uid, owner.st_gid) == 0);
-        ::fsync(entry.get());
-    }
-}
-
 // The service, and before it the socket that would start it again for the next client.
 QStringList unitsOf(const QString &unit)
 {
@@ -140,24 +123,21 @@ QStringList unitsOf(const QString &unit)
     return runToEnd(u"systemctl"_s, {u"is-active"_s, u"--quiet"_s, socket}, u"backup.unit"_s) ? QStringList{socket, unit} : QStringList{unit};
 }
 
-Result<QString> exchange(const QString &store, ArchiveFolder &folder, const QByteArray &at)
+Result<void> unpack(const statestore::ServerSettings &settings, const RestoreOptions &options, const ArchiveFolder &into)
 {
-    const QByteArray here = QFile::encodeName(store);
-    const QByteArray there = QFile::encodeName(folder.path());
-    // One step for all of them: there is no moment at which half of the states are the old ones.
-    const bool hadStore = ::renameat2(AT_FDCWD, there.constData(), AT_FDCWD, here.constData(), RENAME_EXCHANGE) == 0;
-    if (!hadStore && (errno != ENOENT || ::rename(there.constData(), here.constData()) != 0))
-        return failure(u"backup.folder"_s, u"the states could not be exchanged: %1"_s.arg(qt_error_string(errno)));
-    folder.keep(); // those of before lie there now
-    QString before;
-    if (hadStore) {
-        before = store + u".before-"_s + QString::fromLatin1(at);
-        if (::rename(there.constData(), QFile::encodeName(before).constData()) != 0)
-            before = QFile::decodeName(there);
-    }
-    const Descriptor parent(::open(QFile::encodeName(QFileInfo(store).path()).constData(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
-    ::fsync(parent.get());
-    return before;
+    const auto extract = [&into](const QString &archive) {
+        return runToEnd(u"tar"_s, {u"--extract"_s, u"--file="_s + archive, u"--force-local"_s, u"--directory="_s + into.path(),
+                                   u"--no-same-owner"_s, u"--no-same-permissions"_s}, u"backup.tar"_s);
+    };
+    if (!options.fromBucket)
+        return extract(options.archive);
+    const auto downloads = ArchiveFolder::make(settings.data);
+    if (!downloads)
+        return std::unexpected(downloads.error());
+    const QString archive = downloads->file(u"backup.tar"_s);
+    return BackupBucket::open(settings)
+        .and_then([&](const BackupBucket &bucket) { return bucket.download(options.archive, archive); })
+        .and_then([&] { return extract(archive); });
 }
 
 } // namespace
@@ -168,8 +148,7 @@ Result<Restored> restore(const statestore::ServerSettings &settings, const Resto
     auto folder = ArchiveFolder::make(settings.data);
     if (!folder)
         return std::unexpected(folder.error());
-    const auto unpacked = runToEnd(u"tar"_s, {u"--extract"_s, u"--file="_s + options.archive, u"--force-local"_s, u"--directory="_s + folder->path(),
-                                              u"--no-same-owner"_s, u"--no-same-permissions"_s}, u"backup.tar"_s);
+    const auto unpacked = unpack(settings, options, *folder);
     if (!unpacked)
         return std::unexpected(unpacked.error());
     QFile text(folder->file(manifestName));
@@ -182,7 +161,7 @@ Result<Restored> restore(const statestore::ServerSettings &settings, const Resto
     found->remove(manifestName);
     found->remove(keyName); // whoever restores may have put it there
     if (const QString fault = statestore::manifestFault(*manifest, *found); !fault.isEmpty())
-        return failure(u"backup.damaged"_s, u"the archive is damaged, nothing was changed: "_s + fault);
+        return failure(u"backup.damaged"_s, u"nothing was changed, because the archive is damaged: "_s + fault);
     const auto keys = keysFor(*manifest, *folder, settings, options);
     if (!keys)
         return std::unexpected(keys.error());
@@ -195,7 +174,9 @@ Result<Restored> restore(const statestore::ServerSettings &settings, const Resto
     markLocks(folder->path(), manifest->at);
     struct stat owner = {};
     ::stat(QFile::encodeName(settings.data).constData(), &owner);
-    handOver(folder->path(), owner);
+    const auto store = openStore(settings, StoreUser::Migration);
+    if (!store)
+        return std::unexpected(store.error());
 
     const QStringList units = unitsOf(options.unit);
     const auto systemctl = [&units](const QString &verb) {
@@ -213,9 +194,9 @@ Result<Restored> restore(const statestore::ServerSettings &settings, const Resto
         // The keys first: with them both the old states and the new ones can be read.
         if (const auto written = writeKeys(settings.keyFile, *keys); !written)
             return std::unexpected(written.error());
-        if (::geteuid() == 0 && ::chown(QFile::encodeName(settings.keyFile).constData(), owner.st_uid, owner.st_gid) != 0)
-            return failure(u"backup.folder"_s, u"%1 cannot be given to the server's user"_s.arg(settings.keyFile));
-        return exchange(storeFolder(settings), *folder, statestore::timeText(files::SystemClock().now()));
+        if (::geteuid() == 0 && settings.keyCredential.isEmpty() && ::chown(QFile::encodeName(settings.keyFile).constData(), owner.st_uid, owner.st_gid) != 0)
+            return failure(u"backup.folder"_s, u"cannot change the owner of %1 to the server's user"_s.arg(settings.keyFile));
+        return (*store)->replaceWith(*folder);
     }();
     const auto started = systemctl(u"start"_s);
     if (!before || !started)

@@ -2,11 +2,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/stateserver/server.h"
 
+#include "core/statestore/management.h"
 #include "workers/stateserver/connection.h"
-#include "workers/stateserver/keystore.h"
 #include "workers/stateserver/listener.h"
+#include "workers/stateserver/startup.h"
 
-#include <QDir>
+#include <QCryptographicHash>
 #include <QFile>
 #include <QThread>
 
@@ -16,6 +17,7 @@
 #include <memory>
 
 #include <fcntl.h>
+#include <malloc.h>
 #include <sys/resource.h>
 
 using namespace Qt::StringLiterals;
@@ -39,31 +41,14 @@ secrets::SecretBytes randomKey(Random &random)
     return key;
 }
 
-// What needs a key that is not there: a state, or the oldest version of one. Later versions are not looked at, for there may be
-// very many of them, and keys only get younger.
-QString withoutKey(const QString &store, const statestore::KeyRing &keys)
+// By default, glibc returns medium buffers to the kernel after each request and keeps large ones in every thread's arena.
+void tuneAllocator()
 {
-    const DiskStorage storage(store);
-    QString lacking;
-    const auto tellsKey = [&](const QString &name) {
-        const Result<QByteArray> start = storage.read(name, statestore::longestHeader);
-        const auto header = start ? statestore::readHeader(*start) : std::unexpected(start.error());
-        if (!header || header->key.isEmpty())
-            return false;
-        if (!keys.find(header->key))
-            lacking = u"%1 (%2) needs the key %3"_s.arg(QString::fromUtf8(header->path), name.section(u'/', 0, 0), QString::fromLatin1(header->key));
-        return true;
-    };
-    for (const QString &name : storage.list(u"states"_s))
-        tellsKey(u"states/"_s + name);
-    for (const QString &state : QDir(store + u"/versions"_s).entryList(QDir::Dirs | QDir::NoDotAndDotDot)) {
-        const QString folder = u"versions/%1/"_s.arg(state);
-        for (const QString &name : storage.list(folder)) {
-            if (tellsKey(folder + name))
-                break;
-        }
-    }
-    return lacking;
+#ifdef __GLIBC__
+    ::mallopt(M_ARENA_MAX, 4);
+    ::mallopt(M_MMAP_THRESHOLD, 4 << 20);
+    ::mallopt(M_TRIM_THRESHOLD, 16 << 20);
+#endif
 }
 
 // How many files clients may keep open. The system allows more when asked, and the disk needs some whatever clients do.
@@ -93,17 +78,18 @@ Result<process::FileLock> takeStore(const statestore::ServerSettings &settings)
 {
     auto lock = process::FileLock::take(settings.data + u"/server.lock"_s, 0);
     if (!lock && lock.error().id == "lock.timeout"_L1)
-        return failure(u"server.running"_s, u"a state server uses %1 already"_s.arg(settings.data));
+        return failure(u"server.running"_s, u"a running state server uses %1; stop it first"_s.arg(settings.data));
     return lock;
 }
 
-Server::Server(statestore::ServerSettings settings, statestore::KeyRing keys, process::FileLock lock)
-    : m_settings(std::move(settings)), m_keys(std::move(keys)), m_lock(std::move(lock)), m_storage(storeFolder(m_settings)),
-      m_gate(m_settings.data), m_front(m_settings.access, m_settings.idSecret, m_settings.upperCase),
-      m_service(m_storage, m_keys, m_random, m_clock, {m_settings.versions, m_settings.writeWithoutLock}, m_settings.forceUnlock),
+Server::Server(statestore::ServerSettings settings, statestore::KeyRing keys, process::FileLock lock, std::unique_ptr<Store> store)
+    : m_settings(std::move(settings)), m_keys(std::move(keys)), m_lock(std::move(lock)), m_store(std::move(store)),
+      m_front(m_settings.access, m_settings.idSecret, m_settings.upperCase),
       m_passwords(m_settings, m_random, &Server::say), m_verdicts(randomKey(m_random))
 {
-    m_storage.sweepDrafts();
+    tuneAllocator();
+    if (m_settings.vault.managesPassword())
+        m_vaultPassword.emplace(m_settings.vault, &Server::say);
     // Handshakes get at most half of what there is.
     const int files = filesForClients();
     const int securePorts = int(std::ranges::count_if(m_settings.listen, [](const auto &one) { return !one.isPlain(); }));
@@ -141,21 +127,21 @@ Result<std::unique_ptr<Server>> Server::start(statestore::ServerSettings setting
     auto lock = takeStore(settings);
     if (!lock)
         return std::unexpected(lock.error());
-    files::SystemRandom random;
-    auto keys = readOrMakeKeys(settings.keyFile, storeFolder(settings), random);
+    auto store = openStore(settings, StoreUser::Server);
+    if (!store)
+        return std::unexpected(store.error());
+    auto keys = prepareStore(settings, **store);
     if (!keys)
         return std::unexpected(keys.error());
-    if (const QString lacking = withoutKey(storeFolder(settings), *keys); !lacking.isEmpty())
-        return failure(u"server.key"_s, u"%1, which %2 does not hold; put its line back"_s.arg(lacking, settings.keyFile));
-    std::unique_ptr<Server> server(new Server(std::move(settings), std::move(*keys), std::move(*lock)));
+    std::unique_ptr<Server> server(new Server(std::move(settings), std::move(*keys), std::move(*lock), std::move(*store)));
     const QByteArrayList users = server->m_passwords.current().users();
     for (const QByteArray &user : users) {
         if (!server->m_front.rules().knows(user))
-            say(u"no rule of access is about the user %1, so nobody gets in by that name"_s.arg(QString::fromUtf8(user)));
+            say(u"user %1 is in no access rule and cannot sign in"_s.arg(QString::fromUtf8(user)));
     }
     const auto isGiven = [&server](const QByteArray &user) { return !server->m_settings.ownPasswords.contains(QString::fromUtf8(user)); };
     if (!server->m_settings.passwords.isEmpty() && std::ranges::none_of(users, isGiven))
-        return failure(u"server.no-users"_s, u"%1 names no user that could get in"_s.arg(server->m_settings.passwords));
+        return failure(u"server.no-users"_s, u"%1 contains no valid user; add one with 'password'"_s.arg(server->m_settings.passwords));
     server->openLog();
     for (const statestore::ListenSettings &one : std::as_const(server->m_settings.listen)) {
         auto listener = Listener::open(one, server->m_handshakes);
@@ -226,6 +212,18 @@ void Server::sweep()
     const QSet<Connection *> all = m_connections;
     for (Connection *connection : all)
         connection->checkTime();
+    m_uploads.relieve();
+    for (const auto &listener : m_listeners) {
+        if (const auto loaded = listener->reloadIfChanged(); !loaded)
+            say(loaded.error().message);
+    }
+    if (!m_isProbing.exchange(true)) {
+        constexpr int beforeRequests = 1;
+        m_workers.start([this] {
+            m_isHealthy = m_store->isHealthy();
+            m_isProbing = false;
+        }, beforeRequests);
+    }
     if (m_isStopping && m_stopBy.hasExpired())
         Q_EMIT stopped();
 }
@@ -245,6 +243,8 @@ void Server::stop()
 
 std::expected<statestore::Admission, statestore::Answer> Server::admit(const statestore::RequestHead &head)
 {
+    if (m_vaultPassword)
+        m_passwords.setVaultHash(m_vaultPassword->hash());
     return m_front.admit(head, m_passwords.current());
 }
 
@@ -253,18 +253,26 @@ Verdict Server::check(const statestore::Admission &admission, const QHostAddress
     const auto now = std::chrono::steady_clock::now();
     if (const auto known = m_verdicts.find(admission.credential, admission.hash, now))
         return *known ? Verdict::Right : Verdict::Wrong;
+    // Parallel jobs that start together with the same password share one check.
+    const QByteArray key = QCryptographicHash::hash(admission.hash + admission.credential.user + ':' + admission.credential.password, QCryptographicHash::Sha256);
+    if (const auto running = m_awaitingCheck.find(key); running != m_awaitingCheck.end()) {
+        running->append(connection);
+        return Verdict::Pending;
+    }
     if (m_checking >= mostChecking || m_checkingOf.value(peer) >= mostCheckingOfOne)
         return Verdict::Busy;
     ++m_checking;
     ++m_checkingOf[peer];
-    m_checkers.start([this, connection, peer, credential = admission.credential, hash = admission.hash] {
+    m_awaitingCheck.insert(key, {connection});
+    m_checkers.start([this, key, peer, credential = admission.credential, hash = admission.hash] {
         const bool isRight = statestore::isPassword(credential, hash);
-        QMetaObject::invokeMethod(connection, [=, this] {
+        QMetaObject::invokeMethod(this, [=, this] {
             --m_checking;
             if (--m_checkingOf[peer] == 0)
                 m_checkingOf.remove(peer);
             m_verdicts.insert(credential, hash, isRight, std::chrono::steady_clock::now());
-            connection->checked(isRight);
+            for (Connection *waiting : m_awaitingCheck.take(key))
+                waiting->checked(isRight);
         }, Qt::QueuedConnection);
     });
     return Verdict::Pending;
@@ -272,10 +280,47 @@ Verdict Server::check(const statestore::Admission &admission, const QHostAddress
 
 std::optional<statestore::Answer> Server::remembered(const statestore::Admission &admission) const
 {
-    const ReadState *read = admission.method == statestore::Method::Get ? m_read.object(admission.call.id) : nullptr;
-    if (!read || read->path != admission.call.path.text() || read->stamp != m_storage.stampOf(statestore::States::fileOf(admission.call.id)))
+    const ReadState *read = admission.readsState() ? m_read.object(admission.call.id) : nullptr;
+    if (!read || read->path != admission.call.path.text() || read->stamp != m_store->stampOf(admission.call.id))
         return std::nullopt;
     return statestore::Answer{.body = read->body};
+}
+
+// Runs on a worker thread.
+statestore::Answer Server::execute(const statestore::Admission &admission, QByteArrayView body)
+{
+    statestore::Answer answer;
+    const auto work = [&](statestore::Storage &storage) {
+        statestore::Service service(storage, m_keys, m_random, m_clock, {m_settings.versions, m_settings.writeWithoutLock, m_settings.writesNeverLocked},
+                                    m_settings.forceUnlock);
+        answer = admission.endpoint == statestore::Endpoint::Backend ? service.serve(admission, body)
+                                                                     : statestore::Management(service).serve(admission, m_settings.access);
+    };
+    const auto done = admission.method == statestore::Method::Get ? m_store->read(work) : m_store->write(admission.call.id, work);
+    if (done)
+        return answer;
+    if (done.error().id.startsWith("store."_L1))
+        return {.status = 503, .retryAfter = 5, .note = done.error().message};
+    return statestore::trouble(done.error());
+}
+
+statestore::Answer Server::health() const
+{
+    if (m_isHealthy)
+        return {.body = R"({"status":"ok"})"};
+    const bool isDisk = m_settings.store == statestore::StoreKind::Directory;
+    return {.status = 503, .body = isDisk ? R"({"status":"the disk fails"})" : R"({"status":"the database is unavailable"})"};
+}
+
+statestore::Answer Server::metrics() const
+{
+    QList<statestore::Metrics::Gauge> gauges{{"store_up", "Whether the store accepts writes.", m_isHealthy ? 1 : 0},
+                                             {"connections", "Open client connections.", m_connections.size()},
+                                             {"buffered_bytes", "Bytes reserved for request and response bodies.", m_held},
+                                             {"uploads_waiting", "Uploads that are waiting for memory.", m_uploads.waiting()}};
+    if (m_vaultPassword)
+        gauges.append({"vault_up", "Whether the last password refresh succeeded.", m_vaultPassword->isReachable() ? 1 : 0});
+    return {.body = m_metrics.render(gauges), .contentType = "text/plain; version=0.0.4; charset=utf-8"};
 }
 
 bool Server::serve(const statestore::Admission &admission, QByteArrayView body, Connection *connection)
@@ -287,15 +332,9 @@ bool Server::serve(const statestore::Admission &admission, QByteArrayView body, 
         statestore::Answer answer;
         FileStamp stamp; // from before the read: a state that is written meanwhile has another
         try {
-            if (admission.method == statestore::Method::Get) {
-                stamp = m_storage.stampOf(statestore::States::fileOf(admission.call.id));
-                answer = m_service.serve(admission, body);
-            } else {
-                const std::lock_guard turn(m_turns.at(admission.call.id.first(4).toUInt(nullptr, 16) % m_turns.size()));
-                const Descriptor pass = m_gate.pass(); // without it a backup would not be of one moment
-                answer = pass ? m_service.serve(admission, body)
-                              : statestore::refusal(500, u"gate.entrance or gate.inside in the data folder cannot be opened: they are no files of the server's user, or too many files are open"_s);
-            }
+            if (admission.readsState())
+                stamp = m_store->stampOf(admission.call.id);
+            answer = execute(admission, body);
         } catch (const std::exception &error) { // no memory
             answer = statestore::refusal(500, QString::fromUtf8(error.what()));
         }
@@ -326,6 +365,7 @@ statestore::LogEntry Server::logEntry(const QTcpSocket &socket) const
 
 void Server::record(const statestore::LogEntry &entry, const statestore::Answer &answer)
 {
+    m_metrics.count(entry.route.isEmpty() ? "invalid"_ba : entry.route, answer.status, entry.took);
     const QByteArray line = statestore::logLine(entry, answer) + '\n';
     [[maybe_unused]] const ssize_t written = ::write(m_log ? m_log.get() : STDOUT_FILENO, line.constData(), size_t(line.size()));
 }

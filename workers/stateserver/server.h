@@ -3,14 +3,16 @@
 #pragma once
 
 #include "core/statestore/accesslog.h"
+#include "core/statestore/metrics.h"
 #include "core/statestore/service.h"
 #include "core/statestore/settings.h"
 #include "workers/files/system.h"
 #include "workers/files/systemrandom.h"
-#include "workers/stateserver/diskstorage.h"
 #include "workers/stateserver/passwordfiles.h"
-#include "workers/stateserver/snapshotgate.h"
+#include "workers/stateserver/store.h"
 #include "workers/stateserver/storefolder.h"
+#include "workers/stateserver/uploadqueue.h"
+#include "workers/stateserver/vaultpassword.h"
 
 #include <QCache>
 #include <QHostAddress>
@@ -18,8 +20,7 @@
 #include <QThreadPool>
 #include <QTimer>
 
-#include <array>
-#include <mutex>
+#include <atomic>
 #include <optional>
 
 class QTcpSocket;
@@ -43,7 +44,7 @@ class Server : public QObject
     Q_OBJECT
 public:
     /// Takes the data folder for itself, reads or makes the key, and listens. Errors: "server.running" (another server has the
-    /// folder), "server.no-users", "server.key" (a state needs a key that is not there), those of readOrMakeKeys and Listener::open.
+    /// folder), "server.no-users", "server.key" (a state needs a key that is not there), those of prepareStore and Listener::open.
     static Result<std::unique_ptr<Server>> start(statestore::ServerSettings settings);
     ~Server() override;
 
@@ -70,7 +71,9 @@ public:
     statestore::LogEntry logEntry(const QTcpSocket &socket) const;
     void record(const statestore::LogEntry &entry, const statestore::Answer &answer);
     bool isStopping() const { return m_isStopping; }
-    bool isSound() const { return m_storage.isSound(); }
+    UploadQueue &uploads() { return m_uploads; }
+    statestore::Answer health() const;
+    statestore::Answer metrics() const;
 
 Q_SIGNALS:
     void stopped();
@@ -81,7 +84,8 @@ private:
         QByteArray path;
         QByteArray body;
     };
-    Server(statestore::ServerSettings settings, statestore::KeyRing keys, process::FileLock lock);
+    Server(statestore::ServerSettings settings, statestore::KeyRing keys, process::FileLock lock, std::unique_ptr<Store> store);
+    statestore::Answer execute(const statestore::Admission &admission, QByteArrayView body);
     void accept(QTcpSocket *socket);
     void openLog();
     void sweep();
@@ -91,13 +95,15 @@ private:
     process::FileLock m_lock;
     files::SystemRandom m_random;
     files::SystemClock m_clock;
-    DiskStorage m_storage;
-    SnapshotGate m_gate;
+    std::unique_ptr<Store> m_store;
     statestore::Front m_front;
-    statestore::Service m_service;
     PasswordFiles m_passwords;
     statestore::VerdictCache m_verdicts;
-    std::array<std::mutex, 64> m_turns; ///< requests that write one state come one after the other
+    std::optional<VaultPassword> m_vaultPassword;
+    statestore::Metrics m_metrics;
+    UploadQueue m_uploads;
+    std::atomic<bool> m_isHealthy = true;
+    std::atomic<bool> m_isProbing = false;
     QCache<QByteArray, ReadState> m_read; ///< by id; what it costs is its bytes
     QThreadPool m_workers;
     QThreadPool m_checkers;
@@ -105,6 +111,7 @@ private:
     int m_serving = 0;
     int m_checking = 0;
     QHash<QHostAddress, int> m_checkingOf; ///< the same by client
+    QHash<QByteArray, QList<Connection *>> m_awaitingCheck; ///< by a digest of the credential that is being checked
     qint64 m_held = 0;
     std::vector<std::unique_ptr<Listener>> m_listeners;
     QSet<Connection *> m_connections;

@@ -45,6 +45,8 @@ Descriptor SnapshotGate::pass() const
 Result<Descriptor> SnapshotGate::close(std::chrono::milliseconds timeout) const
 {
     const Descriptor entrance = lockFile(m_entrance, LOCK_EX);
+    if (!entrance)
+        return failure(u"storage.failed"_s, u"cannot open %1: %2"_s.arg(QFile::decodeName(m_entrance), qt_error_string(errno)));
     QElapsedTimer clock;
     clock.start();
     while (true) {
@@ -52,7 +54,7 @@ Result<Descriptor> SnapshotGate::close(std::chrono::milliseconds timeout) const
         if (inside)
             return inside;
         if (clock.hasExpired(timeout.count()))
-            return failure(u"backup.busy"_s, u"writes of states do not come to an end"_s);
+            return failure(u"backup.busy"_s, u"timed out waiting for writes in progress to finish"_s);
         QThread::msleep(pauseMs);
     }
 }

@@ -1,0 +1,143 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "app/stateserver/commands.h"
+
+#include "workers/stateserver/administration.h"
+#include "workers/stateserver/backup.h"
+#include "workers/stateserver/backupbucket.h"
+#include "workers/stateserver/migration.h"
+#include "workers/stateserver/server.h"
+
+using namespace Qt::StringLiterals;
+using csis::statestore::ServerSettings;
+
+namespace csis::stateserver {
+namespace {
+
+Result<Report> verify(const ServerSettings &settings)
+{
+    return verifyStore(settings).transform([](const statestore::VerifyReport &found) {
+        QStringList lines;
+        QJsonArray problems;
+        for (const auto &[file, message] : found.problems.asKeyValueRange()) {
+            lines.append(file + u": "_s + message);
+            problems.append(QJsonObject{{u"file"_s, file}, {u"message"_s, message}});
+        }
+        lines.append(u"Files checked: %1. Problems: %2."_s.arg(found.files).arg(problems.size()));
+        return Report{.lines = lines,
+                      .json = {{u"files"_s, found.files}, {u"problems"_s, problems}},
+                      .exitCode = problems.isEmpty() ? 0 : 1};
+    });
+}
+
+Result<Report> newKey(const ServerSettings &settings)
+{
+    return addKey(settings).transform([&] {
+        const QString next = settings.store == statestore::StoreKind::Directory
+                                 ? u"Restart the server to use it."_s
+                                 : u"Copy the file to every server, then restart them together."_s;
+        return Report{.lines = {u"Added a key to %1. %2"_s.arg(settings.keyFile, next)},
+                      .json = {{u"key_file"_s, settings.keyFile}}};
+    });
+}
+
+Report uploadReport(const UploadedBackup &uploaded)
+{
+    Report report{
+        .lines = {u"Uploaded "_s + uploaded.name},
+        .json = {{u"backup"_s, uploaded.name}, {u"expired"_s, QJsonArray::fromStringList(uploaded.expired)}}};
+    for (const QString &name : uploaded.expired)
+        report.lines.append(u"Deleted expired backup "_s + name);
+    return report;
+}
+
+void addBackup(CommandLine &cli)
+{
+    const Command command = cli.add("backup", "Write all states, versions and locks to a tar archive");
+    const auto file = command.text("file", "The archive (default: standard output)");
+    const auto toBucket =
+        command.flag("--bucket", "Stream the archive to backup_bucket and delete expired backups");
+    cli.onRun(command, [=](const ServerSettings &settings) -> Result<Report> {
+        if (*toBucket && !file->isEmpty())
+            return failure(u"usage"_s,
+                           u"specify either a file or --bucket; the bucket's name is in the configuration"_s);
+        if (*toBucket)
+            return backupToBucket(settings).transform(uploadReport);
+        return backup(settings, *file).transform([&] {
+            return file->isEmpty() ? Report() : Report{.json = {{u"backup"_s, *file}}};
+        });
+    });
+}
+
+Result<Report> listBackups(const ServerSettings &settings)
+{
+    return BackupBucket::open(settings).and_then(&BackupBucket::list).transform([](const QStringList &names) {
+        return Report{.lines = names, .json = {{u"backups"_s, QJsonArray::fromStringList(names)}}};
+    });
+}
+
+Report restoreReport(const Restored &restored)
+{
+    for (const QString &name : restored.unreadable)
+        Server::say(u"%1 was damaged before the backup was taken"_s.arg(name));
+    return {.lines = {restored.before.isEmpty()
+                          ? u"Restored."_s
+                          : u"Restored. The previous states are in "_s + restored.before},
+            .json = {{u"previous"_s, restored.before},
+                     {u"damaged"_s, QJsonArray::fromStringList(restored.unreadable)}}};
+}
+
+void addRestore(CommandLine &cli)
+{
+    const Command command = cli.add("restore", "Replace all states with those in a backup");
+    const auto file = command.required(
+        "file", "The archive, or - for standard input; with --bucket, a backup name or 'latest'");
+    const auto fromBucket = command.flag("--bucket", "Download the archive from backup_bucket");
+    const auto key = command.text("--key", "The key file that the backup was written with");
+    const auto identity =
+        command.text("--identity", "An age identity file that decrypts the key in the archive");
+    const auto unit = command.text("--unit", "A systemd unit to stop before the restore and start after it");
+    cli.onRun(command, [=](const ServerSettings &settings) {
+        return restore(settings, {.archive = *file,
+                                  .key = *key,
+                                  .identity = *identity,
+                                  .unit = *unit,
+                                  .fromBucket = *fromBucket})
+            .transform(restoreReport);
+    });
+}
+
+void addMigrate(CommandLine &cli)
+{
+    const Command command = cli.add("migrate", "Move all states between the data directory and PostgreSQL");
+    const auto to = command.required("--to", "The destination", {"postgresql", "directory"});
+    cli.onRun(command, [=](const ServerSettings &settings) {
+        const auto kind =
+            *to == "directory"_L1 ? statestore::StoreKind::Directory : statestore::StoreKind::PostgreSql;
+        return migrateStore(settings, kind).transform([&](qsizetype count) {
+            return Report{
+                .lines =
+                    {u"Files copied and verified: %1. Set 'store: %2' in the configuration and start the server."_s
+                         .arg(count)
+                         .arg(*to)},
+                .json = {{u"files"_s, count}, {u"store"_s, *to}}};
+        });
+    });
+}
+
+} // namespace
+
+void addStoreCommands(CommandLine &commandLine)
+{
+    commandLine.onRun(commandLine.add("verify", "Check that every state, version and lock can be read"),
+                      verify);
+    commandLine.onRun(
+        commandLine.add("new-key", "Add an encryption key, which the server uses after a restart"), newKey);
+    addBackup(commandLine);
+    commandLine.onRun(commandLine.add("backups", "List the backups in backup_bucket, oldest first"),
+                      listBackups);
+    addRestore(commandLine);
+    addMigrate(commandLine);
+}
+
+} // namespace csis::stateserver

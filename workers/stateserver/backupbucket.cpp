@@ -1,0 +1,210 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "workers/stateserver/backupbucket.h"
+
+#include "workers/stateserver/vault.h"
+
+#include <QCryptographicHash>
+#include <QDateTime>
+#include <QFile>
+#include <QThread>
+#include <QUrl>
+#include <QXmlStreamReader>
+
+using namespace Qt::StringLiterals;
+
+namespace csis::stateserver {
+namespace {
+
+constexpr qint64 uploadPartSize = qint64(16) << 20; // S3 allows 10,000 parts
+constexpr int bucketAttempts = 3;
+
+QStringList xmlTexts(const QByteArray &xml, QStringView element)
+{
+    QStringList texts;
+    QXmlStreamReader reader(xml);
+    while (!reader.atEnd()) {
+        if (reader.readNext() == QXmlStreamReader::StartElement && reader.name() == element)
+            texts.append(reader.readElementText());
+    }
+    return texts;
+}
+
+QString queryValue(const QString &text)
+{
+    return QString::fromLatin1(QUrl::toPercentEncoding(text));
+}
+
+std::unexpected<Error> bucketFailure(const QString &message)
+{
+    return failure(u"backup.bucket"_s, message);
+}
+
+} // namespace
+
+Result<BackupBucket> BackupBucket::open(const statestore::ServerSettings &settings)
+{
+    if (settings.bucket.name.isEmpty())
+        return bucketFailure(u"no bucket is configured; add backup_bucket to the configuration"_s);
+    const auto tls = stateclient::loadTlsFiles(settings.bucket.caFile);
+    if (!tls)
+        return std::unexpected(tls.error());
+    const bool usesVault = !settings.bucket.vaultPath.isEmpty();
+    const auto secret =
+        usesVault ? readVaultSecret(settings.vault, settings.bucket.vaultPath) : VaultSecret();
+    if (!secret)
+        return bucketFailure(u"cannot get the bucket's access key from Vault. "_s + secret.error().message);
+    const auto credential = [&](QStringView field, const char *variable) {
+        return usesVault ? secret->fields[field].toString().toUtf8() : qgetenv(variable);
+    };
+    BackupBucket bucket;
+    bucket.m_settings = settings.bucket;
+    bucket.m_signing = {.headers = {"Content-Type: application/octet-stream"},
+                        .user = credential(u"access_key_id", "AWS_ACCESS_KEY_ID"),
+                        .password = credential(u"secret_access_key", "AWS_SECRET_ACCESS_KEY"),
+                        .s3Region = settings.bucket.region.toUtf8(),
+                        .tls = *tls};
+    if (const QByteArray token = credential(u"session_token", "AWS_SESSION_TOKEN"); !token.isEmpty())
+        bucket.m_signing.headers.append("X-Amz-Security-Token: " + token);
+    if (bucket.m_signing.user.isEmpty() || bucket.m_signing.password.isEmpty()) {
+        return bucketFailure(
+            usesVault
+                ? u"the secret %1 must have the fields access_key_id and secret_access_key"_s.arg(
+                      settings.bucket.vaultPath)
+                : u"no access key for the bucket; set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or backup_bucket.vault_path"_s);
+    }
+    return bucket;
+}
+
+QString BackupBucket::objectPath(const QString &name) const
+{
+    return u'/' + m_settings.prefix + name;
+}
+
+Result<stateclient::Response> BackupBucket::send(const QByteArray &method, const QString &target,
+                                                 const QByteArray &body, QIODevice *sink) const
+{
+    stateclient::Request request = m_signing;
+    request.method = method;
+    request.url = m_settings.endpoint + u'/' + m_settings.name + target;
+    request.body = body;
+    request.sink = sink;
+    request.headers.append("x-amz-content-sha256: " +
+                           QCryptographicHash::hash(body, QCryptographicHash::Sha256).toHex());
+    if (method == "PUT") // buckets with Object Lock require it
+        request.headers.append("Content-MD5: " +
+                               QCryptographicHash::hash(body, QCryptographicHash::Md5).toBase64());
+    auto response = stateclient::transfer(request);
+    for (int attempt = 1; attempt < bucketAttempts && (!response || response->status >= 500); ++attempt) {
+        QThread::sleep(std::chrono::seconds(attempt));
+        if (sink && !sink->reset())
+            break;
+        response = stateclient::transfer(request);
+    }
+    if (!response)
+        return response;
+    // Completing an upload can fail with status 200 and an error document.
+    const QStringList codes = xmlTexts(response->body, u"Code");
+    if (response->status / 100 == 2 && codes.isEmpty())
+        return response;
+    return bucketFailure(u"bucket %1 returned HTTP %2 %3: %4"_s.arg(
+        m_settings.name, QString::number(response->status), codes.value(0),
+        xmlTexts(response->body, u"Message").value(0)));
+}
+
+Result<void> BackupBucket::uploadParts(const QString &object, const QString &uploadId,
+                                       const Source &source) const
+{
+    QString parts;
+    for (int number = 1;; ++number) {
+        const auto bytes = source(uploadPartSize);
+        if (!bytes)
+            return std::unexpected(bytes.error());
+        if (bytes->isEmpty())
+            break;
+        const auto sent = send(
+            "PUT", u"%1?partNumber=%2&uploadId=%3"_s.arg(object, QString::number(number), uploadId), *bytes);
+        if (!sent)
+            return std::unexpected(sent.error());
+        parts += u"<Part><PartNumber>%1</PartNumber><ETag>%2</ETag></Part>"_s.arg(number).arg(
+            QString::fromLatin1(sent->etag).toHtmlEscaped());
+    }
+    const auto completed = send("POST", object + u"?uploadId="_s + uploadId,
+                                "<CompleteMultipartUpload>" + parts.toUtf8() + "</CompleteMultipartUpload>");
+    if (!completed)
+        return std::unexpected(completed.error());
+    if (xmlTexts(completed->body, u"ETag").isEmpty())
+        return bucketFailure(u"bucket %1 did not confirm the upload"_s.arg(m_settings.name));
+    return {};
+}
+
+Result<QString> BackupBucket::upload(const Source &source) const
+{
+    QString name =
+        u"csis-state-%1Z.tar"_s.arg(QDateTime::currentDateTimeUtc().toString(u"yyyyMMdd'T'HHmmss.zzz"));
+    const auto started = send("POST", objectPath(name) + u"?uploads="_s);
+    if (!started)
+        return std::unexpected(started.error());
+    const QString uploadId = queryValue(xmlTexts(started->body, u"UploadId").value(0));
+    if (uploadId.isEmpty())
+        return bucketFailure(
+            u"%1 is not an S3 endpoint; check backup_bucket.endpoint"_s.arg(m_settings.endpoint));
+    if (const auto sent = uploadParts(objectPath(name), uploadId, source); !sent) {
+        std::ignore = send("DELETE", objectPath(name) + u"?uploadId="_s + uploadId);
+        return std::unexpected(sent.error());
+    }
+    return name;
+}
+
+Result<QStringList> BackupBucket::list() const
+{
+    static const QRegularExpression backupName(uR"(\Acsis-state-\d{8}T\d{6}\.\d{3}Z\.tar\z)"_s);
+    QStringList names;
+    QString token;
+    do {
+        const QString resume =
+            token.isEmpty() ? QString() : u"continuation-token=%1&"_s.arg(queryValue(token));
+        const auto page =
+            send("GET", u"?%1list-type=2&prefix=%2csis-state-"_s.arg(resume, queryValue(m_settings.prefix)));
+        if (!page)
+            return std::unexpected(page.error());
+        for (const QString &key : xmlTexts(page->body, u"Key"))
+            names.append(key.mid(m_settings.prefix.size()));
+        token = xmlTexts(page->body, u"NextContinuationToken").value(0);
+    } while (!token.isEmpty());
+    names.sort();
+    return names.filter(backupName);
+}
+
+Result<void> BackupBucket::download(const QString &name, const QString &file) const
+{
+    const auto names = list();
+    if (!names)
+        return std::unexpected(names.error());
+    const QString chosen = name == "latest"_L1 && !names->isEmpty() ? names->back() : name;
+    if (!names->contains(chosen))
+        return bucketFailure(
+            u"bucket %1 has no backup '%2'; 'backups' lists them"_s.arg(m_settings.name, name));
+    QFile sink(file);
+    if (!sink.open(QIODevice::WriteOnly | QIODevice::Unbuffered))
+        return bucketFailure(u"cannot write %1: %2"_s.arg(file, sink.errorString()));
+    return send("GET", objectPath(chosen), {}, &sink).transform([](const auto &) {});
+}
+
+Result<QStringList> BackupBucket::prune(const QString &newest) const
+{
+    if (m_settings.keep == 0)
+        return {};
+    auto names = list();
+    if (!names)
+        return names;
+    names->removeOne(newest);
+    names->resize(std::max<qsizetype>(0, names->size() + 1 - m_settings.keep));
+    for (const QString &name : std::as_const(*names)) {
+        if (const auto deleted = send("DELETE", objectPath(name)); !deleted)
+            return std::unexpected(deleted.error());
+    }
+    return names;
+}
+
+} // namespace csis::stateserver

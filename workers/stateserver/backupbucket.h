@@ -1,0 +1,43 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/statestore/settings.h"
+#include "workers/stateclient/transfer.h"
+
+#include <functional>
+
+namespace csis::stateserver {
+
+/// The backups in an S3-compatible bucket. Other objects in it are never listed or deleted.
+/// Errors: "backup.bucket", "http.failed".
+class BackupBucket
+{
+public:
+    /// Returns the next `size` bytes of an archive; fewer only at its end.
+    using Source = std::function<Result<QByteArray>(qint64 size)>;
+
+    /// Takes the access key from Vault or from the environment.
+    static Result<BackupBucket> open(const statestore::ServerSettings &settings);
+
+    /// Streams an archive and returns its name. If anything fails, no object appears.
+    Result<QString> upload(const Source &source) const;
+    /// Oldest first.
+    Result<QStringList> list() const;
+    /// `name` may be "latest".
+    Result<void> download(const QString &name, const QString &file) const;
+    /// Deletes the oldest backups beyond the number to keep, but never `newest`. Returns their names.
+    Result<QStringList> prune(const QString &newest) const;
+
+private:
+    BackupBucket() = default;
+    Result<stateclient::Response> send(const QByteArray &method, const QString &target,
+                                       const QByteArray &body = {}, QIODevice *sink = nullptr) const;
+    Result<void> uploadParts(const QString &object, const QString &uploadId, const Source &source) const;
+    QString objectPath(const QString &name) const;
+
+    statestore::BucketSettings m_settings;
+    stateclient::Request m_signing; ///< what all requests share
+};
+
+} // namespace csis::stateserver

@@ -1,0 +1,37 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "workers/stateserver/snapshotgate.h"
+#include "workers/stateserver/store.h"
+
+#include <array>
+#include <mutex>
+
+namespace csis::stateserver {
+
+/// The default store: files on a local disk, used by one server. Commands coordinate with that server
+/// through the snapshot gate.
+class DirectoryStore : public Store
+{
+public:
+    DirectoryStore(const statestore::ServerSettings &settings, StoreUser user);
+
+    Result<void> read(const Work &work) override;
+    Result<void> write(const QByteArray &id, const Work &work) override;
+    Result<void> exportTo(const QString &directory) override;
+    Result<QString> replaceWith(ArchiveFolder &snapshot) override;
+    FileStamp stampOf(const QByteArray &id) const override;
+    bool isHealthy() override { return m_storage.isSound(); }
+
+private:
+    Result<Descriptor> pauseWriters() const;
+
+    QString m_data;
+    QString m_folder;
+    DiskStorage m_storage;
+    SnapshotGate m_gate;
+    std::array<std::mutex, 1024> m_stateMutexes; ///< indexed by a hash of the state ID
+};
+
+} // namespace csis::stateserver
