@@ -24,5 +24,8 @@ endif()
 install(TARGETS cs-image-studio RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR})
 csis_program(csis-state-server stateserver csis_workers_stateserver CLI11::CLI11)
 
+add_library(csis_app_serverpanel STATIC serverpanel/stateservercontroller.cpp serverpanel/stateservercontroller.h)
+target_link_libraries(csis_app_serverpanel PUBLIC csis_widgets_stateserver csis_workers_stateclient)
+
 # A program that runs from the build folder finds the examples here; an installed one looks below share/.
 file(GENERATE OUTPUT ${CMAKE_CURRENT_BINARY_DIR}/csis-data-dir CONTENT "${CMAKE_SOURCE_DIR}\n")

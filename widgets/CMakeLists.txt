@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Views. They get models and send intents; no file, process or network access of their own.
 csis_room(widgets look USES csis_core_base Qt6::Widgets Qt6::Svg)
+csis_room(widgets stateserver USES csis_widgets_look csis_core_statestore)
 csis_room(widgets editor USES csis_widgets_look csis_core_schema csis_core_secrets KF6::SyntaxHighlighting)
 csis_room(widgets forms USES csis_widgets_look csis_core_schema csis_core_secrets)
 csis_room(widgets outline USES csis_widgets_look csis_core_config)
