@@ -20,3 +20,24 @@ add_dependencies(tst_stateserver_terraform csis-state-server)
 csis_test(stateserver_bench SOURCES tst_bench.cpp USES csis_core_statestore Qt6::Network LABELS bench TIMEOUT 300
   ENVIRONMENT "CSIS_STATE_SERVER=$<TARGET_FILE:csis-state-server>")
 add_dependencies(tst_stateserver_bench csis-state-server)
+
+csis_test(stateserver_panel SOURCES tst_panel.cpp USES csis_app_serverpanel Qt6::Network
+  ENVIRONMENT "CSIS_STATE_SERVER=$<TARGET_FILE:csis-state-server>" "AWS_EC2_METADATA_DISABLED=true")
+add_dependencies(tst_stateserver_panel csis-state-server)
+
+# End-to-end tests with the real OpenTofu, PostgreSQL and Vault. S3 is emulated.
+function(csis_stateserver_script name script)
+  cmake_parse_arguments(T "" "" "CLASSES;LABELS" ${ARGN})
+  add_test(NAME stateserver_${name} COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/${script} ${T_CLASSES})
+  set_tests_properties(stateserver_${name} PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 900 LABELS "${T_LABELS}"
+    ENVIRONMENT "CSIS_STATE_SERVER=$<TARGET_FILE:csis-state-server>")
+endfunction()
+csis_stateserver_script(directory test_stores.py CLASSES DirectoryStore)
+csis_stateserver_script(postgresql test_stores.py CLASSES PostgresStore)
+csis_stateserver_script(cluster test_cluster.py LABELS e2e)
+csis_stateserver_script(clients test_clients.py LABELS e2e)
+csis_stateserver_script(vault test_services.py CLASSES VaultPassword LABELS e2e)
+csis_stateserver_script(bucket test_services.py CLASSES BucketBackup LABELS e2e)
+csis_stateserver_script(credentials test_services.py CLASSES Credentials)
+csis_stateserver_script(uploads test_load.py CLASSES Uploads)
+csis_stateserver_script(kills test_load.py CLASSES Kills LABELS long)

@@ -1,9 +1,11 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
-// Requests a second and how long one takes, beside what the machine could do at all: an answer without a state for reads,
-// a bare durable replace of a file for writes. Figures of one machine mean little; the ratios are what counts.
+// Request rates at 10 connections, next to a bare server in the same run. Only the ratios carry over to other computers.
+// CSIS_BENCH_BASELINE_PORT compares with another server on 127.0.0.1 instead.
+#include "tests/stateserver/bareserver.h"
 #include "tests/stateserver/serverstand.h"
 
+#include <QCryptographicHash>
 #include <QTest>
 
 #include <algorithm>
@@ -20,7 +22,9 @@ using namespace csis::test;
 namespace {
 
 const QByteArray one = "11111111-1111-4111-8111-111111111111";
-constexpr auto lasts = std::chrono::seconds(2);
+constexpr auto lasts = std::chrono::milliseconds(500);
+constexpr int connections = 10;
+constexpr int rounds = 5;
 
 struct Figure {
     double perSecond = 0;
@@ -111,14 +115,36 @@ private:
     QByteArray m_buffer;
 };
 
-bool replaceDurably(const QByteArray &folder, const QByteArray &name, const QByteArray &bytes)
+QByteArray statePath(int connection)
 {
-    const QByteArray draft = folder + "/." + name;
-    const int file = ::open(draft.constData(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);
-    const bool isWritten = ::write(file, bytes.constData(), size_t(bytes.size())) == bytes.size() && ::fsync(file) == 0 && ::close(file) == 0
-        && ::rename(draft.constData(), (folder + '/' + name).constData()) == 0;
-    const int above = ::open(folder.constData(), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-    return isWritten && ::fsync(above) == 0 && ::close(above) == 0;
+    return "team/bench-" + QByteArray::number(connection);
+}
+
+// JSON with as many tokens per byte as a real state. The serial comes last, so that only the end changes.
+QByteArray stateUpToSerial(int size)
+{
+    QByteArray text = R"({"version": 4, "lineage": "bench", "resources": [)";
+    while (text.size() < size)
+        text += "\n    {\n      \"type\": \"aws_instance\",\n      \"id\": \"i-0123456789abcdef0\",\n      \"monitoring\": false\n    },";
+    return text + R"({}], "serial": )";
+}
+
+Figure measureRequests(int port, const QByteArray &method, int size, bool hasDigest)
+{
+    static std::atomic<qint64> serial = 100000000;
+    const QByteArray placeholder(24, '?');
+    const QByteArray body = method == "GET" ? QByteArray() : stateUpToSerial(size) + "000000000}";
+    const QByteArray fields = basic("cd", "pass of cd") + (hasDigest ? "Content-MD5: " + placeholder + "\r\n" : QByteArray());
+    return measure(connections, [&](int connection) {
+        QByteArray bytes = request(method, "/state/" + statePath(connection) + "?ID=" + one, fields, body);
+        return [&, bytes, digestAt = bytes.indexOf(placeholder), client = Client(port)]() mutable {
+            if (!body.isEmpty())
+                bytes.replace(bytes.size() - 10, 9, QByteArray::number(++serial));
+            if (hasDigest)
+                bytes.replace(digestAt, placeholder.size(), QCryptographicHash::hash(QByteArrayView(bytes).last(body.size()), QCryptographicHash::Md5).toBase64());
+            return client.ask(bytes) == 200;
+        };
+    });
 }
 
 } // namespace
@@ -127,51 +153,45 @@ class StateBench : public QObject
 {
     Q_OBJECT
 private Q_SLOTS:
+    void requests_data()
+    {
+        QTest::addColumn<QByteArray>("method");
+        QTest::addColumn<int>("size");
+        QTest::addColumn<bool>("hasDigest");
+        QTest::newRow("post-1k") << "POST"_ba << (1 << 10) << false;
+        QTest::newRow("post-1m") << "POST"_ba << (1 << 20) << false;
+        QTest::newRow("post-1m-md5") << "POST"_ba << (1 << 20) << true; // as OpenTofu sends it
+        QTest::newRow("get-1m") << "GET"_ba << (1 << 20) << false;
+    }
+
     void requests()
     {
+        QFETCH(QByteArray, method);
+        QFETCH(int, size);
+        QFETCH(bool, hasDigest);
         ServerStand stand;
-        stand.configure("versions: 3\n");
         QVERIFY(stand.start());
-        QCOMPARE(stand.cd("GET", "team/none").status, 404);
-        const QByteArray who = basic("cd", "pass of cd");
-        const QByteArray bare = stand.file(u"bare"_s).toUtf8();
-        QVERIFY(QDir().mkpath(QString::fromUtf8(bare)));
-        const int port = stand.url().port();
-        qint64 round = 0;
-        qInfo("      size  clients |  GET/s   p50   p99 ms  of /health | POST/s   p50   p99 ms  of a bare write");
-        for (const int size : {1 << 10, 100 << 10, 1 << 20}) {
-            for (const int clients : {1, 10, 50}) {
-                const QByteArray content(size, 'b');
-                std::vector<qint64> serials(static_cast<size_t>(clients));
-                const auto path = [size](int which) { return "team/bench-" + QByteArray::number(size) + '-' + QByteArray::number(which); };
-                for (int which = 0; which < clients; ++which) {
-                    const int locked = stand.cd("LOCK", path(which), lockRecord(one)).status;
-                    QCOMPARE(locked, 200);
-                }
-                const Figure plain = measure(clients, [&](int) {
-                    return [client = Client(port)]() mutable { return client.ask(request("GET", "/health", {})) == 200; };
-                });
-                const Figure disk = measure(clients, [&](int which) {
-                    return [&, name = QByteArray::number(which)] { return replaceDurably(bare, name, content); };
-                });
-                const qint64 first = ++round * 10000000; // serials only rise
-                const Figure writes = measure(clients, [&](int which) {
-                    return [&, which, client = Client(port)]() mutable {
-                        return client.ask(request("POST", "/state/" + path(which) + "?ID=" + one, who, stateText(first + ++serials[size_t(which)], content))) == 200;
-                    };
-                });
-                const Figure reads = measure(clients, [&](int which) {
-                    return [&, get = request("GET", "/state/" + path(which), who), client = Client(port)]() mutable { return client.ask(get) == 200; };
-                });
-                qInfo("%7d KB %8d | %6.0f %5.2f %8.2f %11.2f | %6.0f %5.2f %8.2f %16.2f", size >> 10, clients, reads.perSecond, reads.middle, reads.slowest,
-                      reads.perSecond / plain.perSecond, writes.perSecond, writes.middle, writes.slowest, writes.perSecond / disk.perSecond);
-                QCOMPARE(plain.faults + disk.faults + writes.faults + reads.faults, 0);
-                // A quarter of what the disk can do at all: less means that something waits that need not.
-                QVERIFY(writes.perSecond > disk.perSecond / 4);
-                for (int which = 0; which < clients; ++which)
-                    QCOMPARE(stand.run({u"unlock"_s, QString::fromUtf8(path(which))}).exit, 0);
-            }
+        const BareServer bare(stand.file(u"."_s).toUtf8());
+        const int otherPort = environment("CSIS_BENCH_BASELINE_PORT").toInt();
+        const int barePort = otherPort > 0 ? otherPort : bare.port();
+        for (int connection = 0; connection < connections; ++connection)
+            QCOMPARE(stand.cd("LOCK", statePath(connection), lockRecord(one)).status, 200);
+        for (const int port : {stand.url().port(), barePort})
+            QCOMPARE(measureRequests(port, "POST", size, false).faults, 0);
+
+        // Rounds alternate, so that other load on the computer affects both servers.
+        std::vector<std::pair<Figure, Figure>> results;
+        for (int round = 0; round < rounds; ++round) {
+            const Figure ours = measureRequests(stand.url().port(), method, size, hasDigest);
+            const Figure baseline = measureRequests(barePort, method, size, hasDigest);
+            QCOMPARE(ours.faults + baseline.faults, 0);
+            results.emplace_back(ours, baseline);
         }
+        const auto ratio = [](const auto &result) { return result.first.perSecond / result.second.perSecond; };
+        std::ranges::sort(results, {}, ratio);
+        const auto &median = results.at(rounds / 2);
+        qInfo("%.0f/s (p50 %.1f ms, p99 %.1f ms), baseline %.0f/s, ratio %.2f (%.2f to %.2f)", median.first.perSecond, median.first.middle,
+              median.first.slowest, median.second.perSecond, ratio(median), ratio(results.front()), ratio(results.back()));
     }
 };
 

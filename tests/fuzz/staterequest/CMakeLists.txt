@@ -1,0 +1,3 @@
+# SPDX-FileCopyrightText: CSIS Studio contributors
+# SPDX-License-Identifier: Apache-2.0
+csis_fuzz(staterequest csis_workers_stateserver)

@@ -1,0 +1,209 @@
+# SPDX-FileCopyrightText: CSIS Studio contributors
+# SPDX-License-Identifier: Apache-2.0
+"""The store contract, run through HTTP and the command line against both stores."""
+
+import json
+import shutil
+from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
+
+from harness import Case, Postgres, Server, lock, main, run, state
+
+DATA = Path(__file__).parent / "data"
+DEPLOYMENT = "project1/example-123e4567-e89b-42d3-a456-426614174000"
+
+
+class StoreContract:
+    def server(self, **settings):
+        return Server(self, **(self.store() | settings))
+
+    def test_states_and_locks_survive_a_kill(self):
+        server = self.server(versions=2).start()
+        server.expect(404, "GET", "team/web")
+        server.write("team/web", *(state(serial) for serial in (1, 2, 3, 4, 4)))
+        server.expect(409, "POST", "team/web", state(5))
+        server.expect(200, "LOCK", "team/web", lock("it's; --"))
+        server.kill().start()
+        self.assertEqual(server.read("team/web"), state(4))
+        self.assertEqual([v["serial"] for v in server.json("versions", "team/web")["versions"]], ["4", "3", "2"])
+        server.expect(200, "LOCK", "team/web", lock("it's; --"))
+        server.expect(423, "LOCK", "team/web", lock("other"))
+        server.expect(423, "POST", "team/web?ID=other", state(5))
+        server.expect(423, "DELETE", "team/web")
+        server.expect(409, "UNLOCK", "team/web", lock("other"))
+        self.assertEqual(server.json("unlock", "team/web")["released"]["id"], "it's; --")
+        server.expect(200, "LOCK", "team/web", lock("b"))
+        server.expect(409, "POST", "team/web?ID=b", state(1))
+        server.cli("accept", "team/web")
+        server.expect(200, "POST", "team/web?ID=b", state(1))
+
+    def test_one_of_many_gets_the_lock(self):
+        server = self.server().start()
+        with ThreadPoolExecutor(20) as pool:
+            statuses = pool.map(lambda n: server.send("LOCK", "team/web", lock(str(n)))[0], range(20))
+        self.assertEqual(sorted(statuses), [200] + [423] * 19)
+
+    def test_no_form_of_force_unlock_deletes_a_state(self):
+        server = self.server().start()
+        server.write("team/web", state(1))
+        terraform = {"Content-MD5": "1B2M2Y8AsgTpgAmY7PhCfg=="}
+        server.expect(200, "LOCK", "team/web", lock("a"))
+        server.expect(200, "DELETE", "team/web", headers=terraform)
+        server.expect(200, "DELETE", "team/web", headers=terraform)
+        server.expect(409, "DELETE", "team/web", lock("unknown"))
+        server.expect(409, "DELETE", "team/web")  # OpenTofu 1.8 and 1.9
+        server.expect(200, "DELETE", "team/web/lock")
+        self.assertEqual(server.read("team/web"), state(1))
+        server.expect(200, "DELETE", "team/web?purge=true")
+        server.expect(404, "GET", "team/web")
+
+    def test_write_without_lock_can_require_locks_everywhere(self):
+        self.server(write_without_lock=[]).start().expect(409, "POST", "team/new", state(1))
+
+    def test_no_other_path_reaches_a_state(self):
+        rules = [{"users": ["cd"], "all": ["<name>/prod-web"]}, {"users": ["operator"], "all": ["<path>/web"]}]
+        server = self.server(access=rules).start()
+
+        def check_isolation():
+            for method, target, body in [
+                ("LOCK", "team-prod/web", lock("x")),
+                ("POST", "team-prod/web/lock", lock("x")),
+                ("DELETE", "team-prod/web/lock", None),
+                ("DELETE", "team-prod/web", None),
+                ("PUT", "team-prod/web", state(9)),
+                ("PUT", "team-prod/web?ID=mine", state(9)),
+                ("GET", "/api/v1/versions/team-prod/web", None),
+                ("GET", "/api/v1/diff/team-prod/web", None),
+                ("POST", "/api/v1/unlock/team-prod/web?ID=mine", None),
+                ("POST", "/api/v1/rollback/team-prod/web?version=1&latest_at=x", None),
+            ]:
+                self.assertIn(b"same ID", server.expect(409, method, target, body, user="operator"))
+            server.expect(404, "GET", "team/prod/web", user="operator")
+            server.expect(200, "DELETE", "team/prod/web/lock", user="operator")
+            self.assertEqual(json.loads(server.read("/api/v1/states", user="operator")), {"states": []})
+
+        server.expect(200, "LOCK", "team/prod-web", lock("mine"))
+        check_isolation()
+        server.expect(200, "POST", "team/prod-web?ID=mine", state(1))
+        check_isolation()
+        server.expect(200, "UNLOCK", "team/prod-web", lock("mine"))
+        server.expect(200, "DELETE", "team/prod-web")
+        check_isolation()
+
+    def test_api_and_metrics_obey_access_rules(self):
+        server = self.server().start()
+        server.write(DEPLOYMENT, state(1), state(2), user="operator")
+        for method, name in [("GET", "versions"), ("GET", "diff"), ("POST", "rollback"), ("POST", "unlock")]:
+            server.expect(403, method, f"/api/v1/{name}/{DEPLOYMENT}")
+        server.expect(403, "POST", DEPLOYMENT + "/lock", lock("a"))
+        server.expect(403, "GET", DEPLOYMENT + "/nested")
+        server.expect(401, "GET", "/api/v1/states", password="wrong")
+        server.expect(401, "GET", "/metrics", password="wrong")
+        metrics = server.read("/metrics").decode()
+        self.assertIn('csis_state_requests_total{route="write",code="200"} 2\n', metrics)
+        self.assertIn('csis_state_request_duration_seconds_bucket{route="write",le="+Inf"} 2\n', metrics)
+        self.assertIn("csis_state_store_up 1\n", metrics)
+        self.assertNotIn("project1", metrics)
+        server.expect(200, "LOCK", "team/web", lock("a"))
+        server.expect(409, "POST", "/api/v1/unlock/team/web?ID=earlier")
+        server.kill().configure(force_unlock=False).start()
+        server.expect(403, "POST", "/api/v1/unlock/team/web?ID=a")
+
+    def test_rollback_and_undelete(self):
+        server = self.server().start()
+        exact = {"serial": 1, "large": 2**63 + 1}
+        server.write("team/web", state(1, exact), state(9, "new"))
+        server.read("team/web")
+        server.cli("new-key")  # which the running server does not know
+        server.expect(200, "LOCK", "team/web", lock("a"))
+        self.assertIn("is locked", server.cli("rollback", "team/web", "1", code=1))
+        server.cli("unlock", "team/web")
+        self.assertIn("has no version", server.cli("rollback", "team/web", "../x", code=1))
+        self.assertIn("is not deleted", server.cli("undelete", "team/web", code=1))
+        server.cli("rollback", "team/web", "1")
+        self.assertEqual(server.read("team/web"), state(10, exact))
+        self.assertEqual(server.cli("show", "team/web", "previous").encode(), state(9, "new"))
+        server.expect(200, "DELETE", "team/web")
+        self.assertEqual(server.cli("states"), "")
+        self.assertTrue(server.json("states", "--deleted")["states"][0]["deleted"])
+        server.cli("undelete", "team/web")
+        self.assertEqual(server.read("team/web"), state(10, exact))
+
+    def test_client_encrypted_states_roll_back_unchanged(self):
+        server = self.server().start()
+        states = [json.dumps({"serial": n, "encrypted_data": "eA==", "encryption_version": "v0"}).encode() for n in (1, 2)]
+        server.write("team/web", *states)
+        self.assertIn("client encrypted", server.cli("diff", "team/web", code=1))
+        server.cli("rollback", "team/web", "previous")
+        self.assertEqual(server.read("team/web"), states[0])
+
+    def test_verify_finds_damage_and_rollback_repairs_it(self):
+        server = self.server().start()
+        server.write("team/web", state(1), state(2, "b"))
+        self.assertEqual(server.json("verify"), {"files": 2, "problems": []})
+        self.damage_states(server)
+        server.expect(500, "GET", "team/web")
+        self.assertIn("is damaged", server.json("verify", code=1)["problems"][0]["message"])
+        server.cli("rollback", "team/web", "previous")
+        self.assertEqual(server.read("team/web"), state(3))
+
+    def old_node(self):
+        folder = self.folder()
+        run("tar", "-xzf", DATA / "node-0.1.0.tar.gz", "--no-same-owner", "-C", folder)
+        return folder
+
+    def check_old_contents(self, server):
+        self.assertEqual(server.json("verify"), {"files": 7, "problems": []})
+        self.assertEqual(server.read("team/prod-web"), state(3, "three"))
+        self.assertEqual(server.cli("diff", "team/prod-web", "1", "2"), '~ output.x.value: "one" -> "two"\n')
+        self.assertEqual(server.read("team/lock"), state(1))
+        for path in ("team/prod-web", "team/unwritten"):
+            server.expect(423, "LOCK", path, lock("other"))
+            server.expect(200, "POST", path + "?ID=held", state(4))
+        server.cli("undelete", "team/deleted")
+        self.assertEqual(server.read("team/deleted"), state(7))
+
+    def test_data_of_version_0_1_0(self):
+        server = self.server()
+        shutil.copytree(self.old_node() / "data", server.folder / "data")
+        if "postgresql" in server.settings:
+            self.assertIn("migrate --to postgresql", server.cli("serve", code=1))
+            server.cli("migrate", "--to", "postgresql")
+        self.check_old_contents(server.start())
+
+    def test_backup_of_version_0_1_0(self):
+        old = self.old_node()
+        server = self.server(backup_recipients=[self.identity()[1]]).start()
+        server.write("team/replaced", state(1))
+        server.cli("backup", old / "new.tar")
+        restored = server.kill().json("restore", old / "backup.tar", "--identity", old / "identity")
+        self.assertEqual(len(list(Path(restored["previous"]).glob("states/*"))), 1)
+        self.check_old_contents(server.start())
+        server.kill().cli("restore", old / "new.tar")
+        self.assertEqual(server.start().read("team/replaced"), state(1))
+        server.expect(404, "GET", "team/lock")
+
+
+class DirectoryStore(StoreContract, Case):
+    def store(self):
+        return {}
+
+    def damage_states(self, server):
+        for file in server.folder.glob("data/store/states/*"):
+            file.write_bytes(file.read_bytes() + b"x")
+
+
+class PostgresStore(StoreContract, Case):
+    @classmethod
+    def setUpClass(cls):
+        cls.postgres = Postgres(cls)
+
+    def store(self):
+        return self.postgres.database()
+
+    def damage_states(self, _server):
+        self.postgres.sql("UPDATE csis_state_files SET bytes = bytes || 'x' WHERE name LIKE 'states/%'")
+
+
+if __name__ == "__main__":
+    main()
