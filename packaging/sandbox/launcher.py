@@ -25,6 +25,7 @@ import traceback
 
 sys.dont_write_bytecode = True  # what is installed, or checked out, stays as it is
 
+from discovery_fixes import support_discovery  # noqa: E402
 from mending import mend_moto, profiles_on_demand, steady_backends  # noqa: E402
 from s3_control import foreign_host, keep_creation_tags  # noqa: E402
 from seeding import SeedError, Seeder, read_seed  # noqa: E402
@@ -293,6 +294,7 @@ def serve(options, say):
     mend_moto()
     keep_creation_tags()
     steady_backends()
+    support_discovery()
     if seed["instance_profiles"] is None:
         profiles_on_demand(str(seed["account_id"]))
     try:
