@@ -11,14 +11,18 @@ namespace {
 
 QStringList securityGroupRuleKeys(const QJsonObject &rule)
 {
-    static const QMap<QString, QString> withPorts{{u"1"_s, u"icmp"_s}, {u"6"_s, u"tcp"_s}, {u"17"_s, u"udp"_s}, {u"58"_s, u"icmpv6"_s}};
-    const auto text = [&rule](const QString &pattern) { return expand(pattern, rule).value_or(QString()).toLower(); };
+    static const QMap<QString, QString> withPorts{
+        {u"1"_s, u"icmp"_s}, {u"6"_s, u"tcp"_s}, {u"17"_s, u"udp"_s}, {u"58"_s, u"icmpv6"_s}};
+    const auto text = [&rule](const QString &pattern) {
+        return expand(pattern, rule).value_or(QString()).toLower();
+    };
     const QString given = text(u"{protocol}"_s);
     QString traffic = given == "-1"_L1 ? u"all"_s : withPorts.value(given, given);
     if (!withPorts.key(traffic).isEmpty())
         traffic += text(u"_{from_port}_{to_port}"_s);
     QStringList keys = text(u"{cidr_blocks?,}{ipv6_cidr_blocks?,}{prefix_list_ids?,}"_s).split(u',');
-    keys.append(text(rule["self"_L1].toBool() ? u"{security_group_id}"_s : u"{source_security_group_id!last}"_s));
+    keys.append(
+        text(rule["self"_L1].toBool() ? u"{security_group_id}"_s : u"{source_security_group_id!last}"_s));
     keys.removeAll(QString());
     for (QString &key : keys)
         key = text(u"{security_group_id}_{type}_"_s) + traffic + u'_' + key;
@@ -27,9 +31,11 @@ QStringList securityGroupRuleKeys(const QJsonObject &rule)
 
 } // namespace
 
-Result<QList<ChildResource>> listChildren(Lister &lister, const TypeRow &row, const Listing &listing, const QJsonObject &arguments, const QJsonObject &parent)
+Result<QList<ChildResource>> listChildren(Lister &lister, const TypeRow &row, const Listing &listing,
+                                          const QJsonObject &arguments, const QJsonObject &parent)
 {
-    const Result<QList<ListedItem>> items = lister.list(listing, {{u"arg"_s, arguments}, {u"parent"_s, parent}});
+    const Result<QList<ListedItem>> items =
+        lister.list(listing, {{u"arg"_s, arguments}, {u"parent"_s, parent}});
     if (!items)
         return std::unexpected(items.error());
     QList<ChildResource> children;
@@ -37,7 +43,8 @@ Result<QList<ChildResource>> listChildren(Lister &lister, const TypeRow &row, co
         QJsonObject attributes = expandAll(listing.attributes, item.fields);
         if (!row.parentArgument.isEmpty())
             attributes.insert(row.parentArgument, arguments[row.parentArgument]);
-        children.append({item.id.isEmpty() ? expand(row.id, attributes).value_or(QString()) : item.id, attributes});
+        children.append(
+            {item.id.isEmpty() ? expand(row.id, attributes).value_or(QString()) : item.id, attributes});
     }
     return children;
 }

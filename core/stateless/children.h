@@ -7,15 +7,18 @@
 
 namespace csis::stateless {
 
-struct ChildResource {
+struct ChildResource
+{
     QString id;
     QJsonObject attributes;
 };
 
 /// Runs one listing of a child type. `parent` holds the parent's attributes, if they are known.
-Result<QList<ChildResource>> listChildren(Lister &lister, const TypeRow &row, const Listing &listing, const QJsonObject &arguments, const QJsonObject &parent = {});
+Result<QList<ChildResource>> listChildren(Lister &lister, const TypeRow &row, const Listing &listing,
+                                          const QJsonObject &arguments, const QJsonObject &parent = {});
 
-/// Keys of the live items that a resource with these attributes manages. A security group rule has one per source.
+/// Keys of the live items that a resource with these attributes manages. A security group rule has one per
+/// source.
 QStringList childKeys(const TypeRow &row, const QJsonObject &attributes);
 
 } // namespace csis::stateless

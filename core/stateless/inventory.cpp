@@ -29,7 +29,8 @@ class Discovery
 {
 public:
     Discovery(Lister &lister, const DiscoverySite &site, const DiscoveryScope &scope, Inventory &inventory)
-        : m_lister(lister), m_site(site), m_scope(scope), m_inventory(inventory), m_index(lister.list(catalog().tagIndex))
+        : m_lister(lister), m_site(site), m_scope(scope), m_inventory(inventory),
+          m_index(lister.list(catalog().tagIndex))
     {
     }
 
@@ -44,9 +45,11 @@ public:
             services.insert(item.id.section(u':', 2, 2));
         for (const TypeRow &row : catalog().types) {
             const QString service = serviceOf(row);
-            const bool inUse = services.contains(service) || services.contains(catalog().services[service]["signingName"_L1].toString());
+            const bool inUse = services.contains(service) ||
+                               services.contains(catalog().services[service]["signingName"_L1].toString());
             // A regional tag index does not cover global services.
-            const bool wanted = isGlobalService(service) ? m_site.includesGlobal : inUse || m_scope.allServices || !m_index;
+            const bool wanted =
+                isGlobalService(service) ? m_site.includesGlobal : inUse || m_scope.allServices || !m_index;
             if (!row.isTaggable() || !wanted)
                 continue;
             for (const Listing &listing : row.listings)
@@ -70,11 +73,14 @@ private:
         Result<QList<ListedItem>> items = m_lister.list(listing);
         if (!items)
             return addGap(row, items.error());
-        if (m_index && items->size() > maxUnindexedReads && !listing.details.isEmpty() && !m_scope.exhaustive.contains(row.type) && !m_scope.allServices && !isGlobalService(serviceOf(row))) {
+        if (m_index && items->size() > maxUnindexedReads && !listing.details.isEmpty() &&
+            !m_scope.exhaustive.contains(row.type) && !m_scope.allServices &&
+            !isGlobalService(serviceOf(row))) {
             m_inventory.indexedOnly.insert(row.type);
             items->removeIf([this](const ListedItem &item) {
                 const QString name = expand(u"{@id!last}"_s, item.fields).value_or(QString());
-                return std::ranges::none_of(*m_index, [&](const ListedItem &indexed) { return indexed.id.contains(name); });
+                return std::ranges::none_of(
+                    *m_index, [&](const ListedItem &indexed) { return indexed.id.contains(name); });
             });
         }
         for (ListedItem &item : *items) {
@@ -90,7 +96,8 @@ private:
 
     void classify(const TypeRow &row, const Listing &listing, const ListedItem &item)
     {
-        LiveObject object{row.type, item.id, m_site.region, m_site.provider, tagsAt(item.fields, listing.tags), false, {}};
+        LiveObject object{
+            row.type, item.id, m_site.region, m_site.provider, tagsAt(item.fields, listing.tags), false, {}};
         if (object.tags.value(QLatin1StringView(estateTag)) != m_scope.estate) {
             object.attributes = expandAll(listing.unique, item.fields);
             if (!object.attributes.isEmpty())
@@ -98,13 +105,16 @@ private:
             return;
         }
         const QString marked = readMarker(object.tags, m_scope.estate).address;
-        const std::optional<Address> address = unescaped(marked).or_else([&] { return parseAddress(marked); });
+        const std::optional<Address> address =
+            unescaped(marked).or_else([&] { return parseAddress(marked); });
         const TypeRow *markedRow = address ? rowOf(address->type) : nullptr;
         const bool inFamily = markedRow && markedRow->family == row.family;
         if (row.type != (inFamily ? markedRow->type : row.family) || (address && !inFamily && row.copiesTags))
             return;
-        // default_tags also reach volumes that an instance creates, and named resources before their first apply.
-        if (marked.isEmpty() && (row.finding == Finding::Name || (!listing.implicit.isEmpty() && satisfies(listing.implicit, item.fields))))
+        // default_tags also reach volumes that an instance creates, and named resources before their first
+        // apply.
+        if (marked.isEmpty() && (row.finding == Finding::Name ||
+                                 (!listing.implicit.isEmpty() && satisfies(listing.implicit, item.fields))))
             return;
         object.attributes = expandAll(listing.attributes, item.fields);
         m_inventory.owned.append(object);

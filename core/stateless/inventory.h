@@ -8,7 +8,8 @@
 namespace csis::stateless {
 
 /// What to look for.
-struct DiscoveryScope {
+struct DiscoveryScope
+{
     QString estate;
     QSet<QString> types;      ///< their services are listed whatever the tag index reports
     QSet<QString> exhaustive; ///< types for which the tag index may not be used to save requests
@@ -17,7 +18,8 @@ struct DiscoveryScope {
 };
 
 /// The taggable resources that discovery saw.
-struct Inventory {
+struct Inventory
+{
     QList<LiveObject> owned;
     QList<LiveObject> others;    ///< not the estate's; `attributes` holds their unique arguments
     QMap<QString, QString> gaps; ///< by type: why its list is incomplete
@@ -25,14 +27,16 @@ struct Inventory {
 };
 
 /// One account and region.
-struct DiscoverySite {
+struct DiscoverySite
+{
     QString provider;
     QString region;
     bool includesGlobal = true; ///< false if another site covers this account's global services
 };
 
-/// Adds the resources of one site to `into`. A request that AWS rejects becomes a gap; expired credentials and
-/// cancellation are errors.
-Result<void> discover(Lister &lister, const DiscoverySite &site, const DiscoveryScope &scope, Inventory &into);
+/// Adds the resources of one site to `into`. A request that AWS rejects becomes a gap; expired credentials
+/// and cancellation are errors.
+Result<void> discover(Lister &lister, const DiscoverySite &site, const DiscoveryScope &scope,
+                      Inventory &into);
 
 } // namespace csis::stateless

@@ -13,12 +13,14 @@
 namespace csis::stateless {
 
 /// What the configuration shows about one resource block.
-struct BlockFacts {
-    QSet<QString> written;        ///< arguments and nested blocks that are set, or may be
+struct BlockFacts
+{
+    QSet<QString> written;       ///< arguments and nested blocks that are set, or may be
     QList<Diagnostic> ifPlanned; ///< errors if a plan contains an instance of the block
 };
 
-struct Inspection {
+struct Inspection
+{
     QList<Diagnostic> findings;
     QList<Diagnostic> undecided;       ///< only a plan can decide these
     QHash<QString, BlockFacts> blocks; ///< by Address::declaration
@@ -26,15 +28,19 @@ struct Inspection {
     QSet<QString> types;               ///< that have instances, or may have
 };
 
-struct LintOptions {
+struct LintOptions
+{
     bool hasRecords = false;
     bool strict = false; ///< reject untested types, and types whose removal would go unnoticed
 };
 
-/// Returns the files of a called module, or none if it is not installed. `key` is as in modules.json: "network.subnets".
-using ModuleLoader = std::function<QList<hcl::Syntax>(const QString &key, const QString &callerFile, const QString &source)>;
+/// Returns the files of a called module, or none if it is not installed. `key` is as in modules.json:
+/// "network.subnets".
+using ModuleLoader =
+    std::function<QList<hcl::Syntax>(const QString &key, const QString &callerFile, const QString &source)>;
 
 /// Checks a root module and the modules it calls, using the values of variables, locals and module arguments.
-Inspection inspect(const QList<hcl::Syntax> &root, const hcl::Constant &variables, const LintOptions &options = {}, const ModuleLoader &load = {});
+Inspection inspect(const QList<hcl::Syntax> &root, const hcl::Constant &variables,
+                   const LintOptions &options = {}, const ModuleLoader &load = {});
 
 } // namespace csis::stateless

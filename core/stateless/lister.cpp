@@ -44,17 +44,23 @@ QByteArray formEncoded(const QJsonObject &parameters)
 {
     QByteArrayList pairs;
     for (auto one = parameters.begin(); one != parameters.end(); ++one)
-        pairs.append(QUrl::toPercentEncoding(one.key()) + '=' + QUrl::toPercentEncoding(one.value().toVariant().toString()));
+        pairs.append(QUrl::toPercentEncoding(one.key()) + '=' +
+                     QUrl::toPercentEncoding(one.value().toVariant().toString()));
     return pairs.join('&');
 }
 
 ApiRequest buildRequest(const QJsonObject &spec, const QJsonObject &context)
 {
     const auto expanded = [&](QLatin1StringView key) { return expandAll(spec[key].toObject(), context); };
-    ApiRequest request{spec["service"_L1].toString(), spec["action"_L1].toString(), spec["method"_L1].toString().toLatin1(),
-                       expand(spec["path"_L1].toString(), context, true).value_or(QString()), formEncoded(expanded("form"_L1)),
-                       spec["contentType"_L1].toString().toLatin1(), spec["target"_L1].toString().toLatin1()};
-    if (const QByteArray query = formEncoded(expanded("query"_L1)); !query.isEmpty() && !request.path.isEmpty())
+    ApiRequest request{spec["service"_L1].toString(),
+                       spec["action"_L1].toString(),
+                       spec["method"_L1].toString().toLatin1(),
+                       expand(spec["path"_L1].toString(), context, true).value_or(QString()),
+                       formEncoded(expanded("form"_L1)),
+                       spec["contentType"_L1].toString().toLatin1(),
+                       spec["target"_L1].toString().toLatin1()};
+    if (const QByteArray query = formEncoded(expanded("query"_L1));
+        !query.isEmpty() && !request.path.isEmpty())
         request.path += (request.path.contains(u'?') ? u'&' : u'?') + QString::fromLatin1(query);
     if (spec.contains("body"_L1))
         request.body = QJsonDocument(expanded("body"_L1)).toJson(QJsonDocument::Compact);
@@ -63,7 +69,9 @@ ApiRequest buildRequest(const QJsonObject &spec, const QJsonObject &context)
 
 std::unexpected<Error> unexpectedResponse(const QJsonObject &spec)
 {
-    return failure(u"aws.answer"_s, tr("%1: the response is incomplete or has an unexpected format").arg(spec["action"_L1].toString()));
+    return failure(
+        u"aws.answer"_s,
+        tr("%1: the response is incomplete or has an unexpected format").arg(spec["action"_L1].toString()));
 }
 
 // A response that cannot be understood must never count as an empty list.
@@ -76,7 +84,8 @@ Result<QJsonObject> parseResponse(const QJsonObject &spec, const QByteArray &bod
     QString root;
     const QString action = spec["action"_L1].toString();
     const Result<QJsonObject> response = xmlToJson(body, &root);
-    if (!response || root == "html"_L1 || root == "Error"_L1 || (spec.contains("form"_L1) && root != action + "Response"_L1))
+    if (!response || root == "html"_L1 || root == "Error"_L1 ||
+        (spec.contains("form"_L1) && root != action + "Response"_L1))
         return unexpectedResponse(spec);
     return response->value(QString(action + "Result"_L1)).toObject(*response);
 }
@@ -112,7 +121,10 @@ Tags tagsAt(const QJsonObject &fields, const QString &path)
     return tags;
 }
 
-Lister::Lister(Transport transport, QJsonObject context) : m_transport(std::move(transport)), m_context(std::move(context)) {}
+Lister::Lister(Transport transport, QJsonObject context)
+    : m_transport(std::move(transport)), m_context(std::move(context))
+{
+}
 
 Result<QJsonValue> Lister::pages(const QJsonObject &spec, QJsonObject context)
 {
@@ -121,9 +133,11 @@ Result<QJsonValue> Lister::pages(const QJsonObject &spec, QJsonObject context)
         const ApiRequest request = buildRequest(spec, context);
         if (request.path.isEmpty())
             return unexpectedResponse(spec);
-        auto &cached = m_responses[QString(request.service + request.action + request.path).toUtf8() + request.body];
+        auto &cached =
+            m_responses[QString(request.service + request.action + request.path).toUtf8() + request.body];
         if (!cached)
-            cached = m_transport(request).and_then([&](const QByteArray &body) { return parseResponse(spec, body); });
+            cached = m_transport(request).and_then(
+                [&](const QByteArray &body) { return parseResponse(spec, body); });
         const Result<QJsonObject> &response = *cached;
         if (!response)
             return std::unexpected(response.error());
@@ -134,20 +148,24 @@ Result<QJsonValue> Lister::pages(const QJsonObject &spec, QJsonObject context)
         if (!expand(spec["next"_L1].toString(), context))
             return all;
     }
-    return failure(u"aws.answer"_s, tr("%1: the response has too many pages").arg(spec["action"_L1].toString()));
+    return failure(u"aws.answer"_s,
+                   tr("%1: the response has too many pages").arg(spec["action"_L1].toString()));
 }
 
 Result<QList<ListedItem>> Lister::listIn(const Listing &listing, const QJsonObject &scope)
 {
     const QJsonObject context = merged(m_context, scope);
-    Result<QJsonValue> source = listing.request.isEmpty() ? Result<QJsonValue>(scope["parent"_L1][listing.parentAttribute]) : pages(listing.request, context);
+    Result<QJsonValue> source = listing.request.isEmpty()
+                                    ? Result<QJsonValue>(scope["parent"_L1][listing.parentAttribute])
+                                    : pages(listing.request, context);
     if (!source && (scope.isEmpty() || source.error().id != notFoundError))
         return std::unexpected(source.error());
     QList<ListedItem> items;
     if (!source)
         return items;
     if (!listing.document.isEmpty())
-        source = QJsonDocument::fromJson(valuesAt(*source, listing.document).value(0).toString().toUtf8()).object();
+        source = QJsonDocument::fromJson(valuesAt(*source, listing.document).value(0).toString().toUtf8())
+                     .object();
     for (const QJsonValue &value : valuesAt(*source, listing.items)) {
         ListedItem item{{}, merged(value.toObject({{u"value"_s, value}}), context)};
         item.id = expand(listing.id, item.fields).value_or(QString());
@@ -184,7 +202,8 @@ Result<bool> Lister::readDetails(const Listing &listing, ListedItem &item)
     for (const QJsonObject &detail : listing.details) {
         const Result<QJsonValue> response = pages(detail, item.fields);
         if (!response)
-            return response.error().id == notFoundError ? Result<bool>(false) : std::unexpected(response.error());
+            return response.error().id == notFoundError ? Result<bool>(false)
+                                                        : std::unexpected(response.error());
         item.fields.insert(detail["action"_L1].toString(), *response);
         if (!satisfies(listing.where, item.fields))
             return false;

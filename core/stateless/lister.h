@@ -11,7 +11,8 @@
 
 namespace csis::stateless {
 
-struct ApiRequest {
+struct ApiRequest
+{
     QString service; ///< a key of Catalog::services
     QString action;
     QByteArray method;
@@ -26,7 +27,8 @@ inline constexpr QLatin1StringView notFoundError("aws.not-found");
 /// Sends a request and returns the body of a successful response.
 using Transport = std::function<Result<QByteArray>(const ApiRequest &)>;
 
-struct ListedItem {
+struct ListedItem
+{
     QString id;
     QJsonObject fields; ///< the item and its context, for templates
 };

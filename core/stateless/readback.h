@@ -12,11 +12,13 @@
 
 namespace csis::stateless {
 
-/// The configured values that can go into the prior state without hiding a real change. `written` holds the arguments
-/// that the block sets. `hasSameBody` compares an S3 object with its configured content.
-QJsonObject restorableArguments(const TypeRow &row, const PlannedInstance &instance, const QSet<QString> &written, const std::function<bool()> &hasSameBody);
+/// The configured values that can go into the prior state without hiding a real change. `written` holds the
+/// arguments that the block sets. `hasSameBody` compares an S3 object with its configured content.
+QJsonObject restorableArguments(const TypeRow &row, const PlannedInstance &instance,
+                                const QSet<QString> &written, const std::function<bool()> &hasSameBody);
 
 /// The arguments whose value a later run could not verify without a record store.
-QStringList unverifiableArguments(const TypeRow &row, const PlannedInstance &instance, const QSet<QString> &written);
+QStringList unverifiableArguments(const TypeRow &row, const PlannedInstance &instance,
+                                  const QSet<QString> &written);
 
 } // namespace csis::stateless

@@ -15,19 +15,24 @@ Result<Records> recordsInState(const QByteArray &state)
 {
     const QJsonObject json = QJsonDocument::fromJson(state).object();
     if (json["version"_L1].toInteger() != 4 || !json["resources"_L1].isArray())
-        return failure(u"stateless.state"_s, tr("This is not an unencrypted version 4 state. Create one with `tofu state pull`."));
+        return failure(u"stateless.state"_s,
+                       tr("This is not an unencrypted version 4 state. Create one with `tofu state pull`."));
     Records records;
     for (const QJsonValue &resource : json["resources"_L1].toArray()) {
         for (const QJsonValue &value : resource["instances"_L1].toArray()) {
             QJsonObject instance = value.toObject();
             if (resource["mode"_L1] != "managed"_L1 || instance.contains("deposed"_L1))
                 continue;
-            Address address{resource["module"_L1].toString(), resource["type"_L1].toString(), resource["name"_L1].toString(), {}};
+            Address address{resource["module"_L1].toString(),
+                            resource["type"_L1].toString(),
+                            resource["name"_L1].toString(),
+                            {}};
             if (const QJsonValue key = instance.take("index_key"_L1); key.isDouble())
                 address.key = key.toInteger();
             else if (key.isString())
                 address.key = key.toString();
-            records.insert(address.text(), {{u"provider"_s, resource["provider"_L1]}, {u"instance"_s, instance}});
+            records.insert(address.text(),
+                           {{u"provider"_s, resource["provider"_L1]}, {u"instance"_s, instance}});
         }
     }
     return records;
@@ -37,7 +42,8 @@ Result<Records> decodeRecords(const QByteArray &json, const QString &estate)
 {
     const QJsonObject document = QJsonDocument::fromJson(json).object();
     const QJsonObject entries = document["records"_L1].toObject();
-    bool isValid = document["format"_L1] == 1 && document["estate"_L1] == estate && document["records"_L1].isObject();
+    bool isValid =
+        document["format"_L1] == 1 && document["estate"_L1] == estate && document["records"_L1].isObject();
     Records records;
     for (auto one = entries.begin(); one != entries.end(); ++one) {
         const QJsonObject record = one.value().toObject();
@@ -45,7 +51,10 @@ Result<Records> decodeRecords(const QByteArray &json, const QString &estate)
         records.insert(one.key(), record);
     }
     if (!isValid)
-        return failure(u"stateless.records"_s, tr("%1/records.json in the record store is damaged, belongs to another estate or was written by a newer version. Restore it from a backup, or upgrade.").arg(estate));
+        return failure(u"stateless.records"_s,
+                       tr("%1/records.json in the record store is damaged, belongs to another estate or was "
+                          "written by a newer version. Restore it from a backup, or upgrade.")
+                           .arg(estate));
     return records;
 }
 
@@ -54,7 +63,8 @@ QByteArray encodeRecords(const Records &records, const QString &estate)
     QJsonObject entries;
     for (auto one = records.begin(); one != records.end(); ++one)
         entries.insert(one.key(), *one);
-    return QJsonDocument(QJsonObject{{u"format"_s, 1}, {u"estate"_s, estate}, {u"records"_s, entries}}).toJson();
+    return QJsonDocument(QJsonObject{{u"format"_s, 1}, {u"estate"_s, estate}, {u"records"_s, entries}})
+        .toJson();
 }
 
 Records mergeRecords(const Records &base, const Records &ours, Records theirs)

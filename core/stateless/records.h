@@ -9,7 +9,8 @@
 
 namespace csis::stateless {
 
-/// What the last apply left for each resource instance, by address: {"provider": ..., "instance": ...} as in a state.
+/// What the last apply left for each resource instance, by address: {"provider": ..., "instance": ...} as in
+/// a state.
 using Records = QMap<QString, QJsonObject>;
 
 /// Errors: "stateless.state".

@@ -11,7 +11,8 @@ using namespace Qt::StringLiterals;
 namespace csis::stateless {
 namespace {
 
-void collectValues(const QJsonValue &value, const QStringList &steps, qsizetype depth, QList<QJsonValue> &into)
+void collectValues(const QJsonValue &value, const QStringList &steps, qsizetype depth,
+                   QList<QJsonValue> &into)
 {
     if (value.isArray()) {
         for (const QJsonValue &element : value.toArray())
@@ -66,7 +67,8 @@ QJsonValue expandValue(const QJsonValue &pattern, const QJsonObject &context)
 
 bool hasValue(const QJsonValue &value)
 {
-    return value.isBool() || value.isDouble() || !value.toString().isEmpty() || !value.toArray().isEmpty() || !value.toObject().isEmpty();
+    return value.isBool() || value.isDouble() || !value.toString().isEmpty() || !value.toArray().isEmpty() ||
+           !value.toObject().isEmpty();
 }
 
 QList<QJsonValue> valuesAt(const QJsonValue &root, const QString &path)
@@ -106,7 +108,8 @@ QJsonObject expandAll(const QJsonObject &patterns, const QJsonObject &context)
 bool satisfies(const QJsonObject &conditions, const QJsonObject &context)
 {
     for (auto one = conditions.begin(); one != conditions.end(); ++one) {
-        const QRegularExpression form(QRegularExpression::anchoredPattern(one.value().toString()), QRegularExpression::DotMatchesEverythingOption);
+        const QRegularExpression form(QRegularExpression::anchoredPattern(one.value().toString()),
+                                      QRegularExpression::DotMatchesEverythingOption);
         if (!form.match(expand(one.key(), context).value_or(u""_s)).hasMatch())
             return false;
     }

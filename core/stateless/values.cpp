@@ -19,7 +19,8 @@ hcl::Constant objectOf(const NamedValues &values)
 
 bool isEmptyCollection(const hcl::Constant &value)
 {
-    return (value.kind() == ValueKind::List && value.items().empty()) || (value.kind() == ValueKind::Object && value.members().empty());
+    return (value.kind() == ValueKind::List && value.items().empty()) ||
+           (value.kind() == ValueKind::Object && value.members().empty());
 }
 
 hcl::Constant converted(hcl::Constant value, QByteArrayView type)
@@ -27,10 +28,14 @@ hcl::Constant converted(hcl::Constant value, QByteArrayView type)
     if (!value.isEvaluated() || value.kind() == ValueKind::Null || type.isEmpty() || type == "any")
         return value;
     if (type == "string" || type == "number" || type == "bool")
-        return (type == "string" ? value.asText() : type == "number" ? value.asNumber() : value.asBoolean()).value_or(hcl::Constant());
+        return (type == "string"   ? value.asText()
+                : type == "number" ? value.asNumber()
+                                   : value.asBoolean())
+            .value_or(hcl::Constant());
     if (value.kind() == ValueKind::Text) { // from --var or TF_VAR_
         const hcl::Syntax parsed = hcl::parseExpression(value.bytes());
-        value = parsed.diagnostics().isEmpty() ? hcl::evaluate(parsed, parsed.child(parsed.root(), 0)).value : hcl::Constant();
+        value = parsed.diagnostics().isEmpty() ? hcl::evaluate(parsed, parsed.child(parsed.root(), 0)).value
+                                               : hcl::Constant();
     }
     // OpenTofu fills in optional attributes and reorders sets.
     const bool isReshaped = type.contains("optional(") || type.contains("set(");
@@ -51,7 +56,8 @@ hcl::Constant moduleVariables(const QList<hcl::Syntax> &files, const NamedValues
             const QByteArray name = block.labels.value(0).toUtf8();
             hcl::Constant value = given.value(name);
             const hcl::NodeId fallback = argumentOf(file, block.body, "default");
-            if (fallback && (!given.contains(name) || (value.kind() == ValueKind::Null && source("nullable") == "false")))
+            if (fallback &&
+                (!given.contains(name) || (value.kind() == ValueKind::Null && source("nullable") == "false")))
                 value = hcl::evaluate(file, fallback).value;
             // A second declaration is in an override file, which only OpenTofu merges.
             values.insert(name, values.contains(name) ? hcl::Constant() : converted(value, source("type")));

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
-// Importing a state, renames, adoption, approvals and a killed apply in stateless mode, with OpenTofu against the sandbox.
+// Importing a state, renames, adoption, approvals and a killed apply in stateless mode, with OpenTofu against
+// the sandbox.
 #include "tests/e2e/statelessstand.h"
 
 #include <QCoreApplication>
@@ -34,7 +35,8 @@ resource "aws_ebs_volume" "pool" {
   size              = 1
 }
 )"));
-        for (const QStringList &step : {QStringList{u"init"_s, u"-input=false"_s}, {u"apply"_s, u"-input=false"_s, u"-auto-approve"_s}}) {
+        for (const QStringList &step : {QStringList{u"init"_s, u"-input=false"_s},
+                                        {u"apply"_s, u"-input=false"_s, u"-auto-approve"_s}}) {
             const Printed printed = runCommand(tool(), step, m_root, m_variables, {}, 600000);
             CSIS_ENDS_WITH(printed, 0);
         }
@@ -53,18 +55,21 @@ resource "aws_ebs_volume" "pool" {
     void aRenameIsNoNewObject()
     {
         begin(u"renamed"_s);
-        const QString before = aws(u"print(sorted(v['VolumeId'] for v in ec2.describe_volumes()['Volumes']))"_s);
+        const QString before =
+            aws(u"print(sorted(v['VolumeId'] for v in ec2.describe_volumes()['Volumes']))"_s);
         QVERIFY(edit(m_root + u"/main.tf"_s, "\"data\" {", "\"renamed\" {"));
         const Printed planned = call(u"plan"_s);
         CSIS_ENDS_WITH(planned, 3); // as it stands, the one would go and another come
-        QVERIFY2(planned.err.contains(u"stateless mv 'aws_ebs_volume.data' 'aws_ebs_volume.renamed'"_s), ending(planned.err).constData());
+        QVERIFY2(planned.err.contains(u"stateless mv 'aws_ebs_volume.data' 'aws_ebs_volume.renamed'"_s),
+                 ending(planned.err).constData());
         const Printed moved = call(u"mv"_s, {u"aws_ebs_volume.data"_s, u"aws_ebs_volume.renamed"_s});
         CSIS_ENDS_WITH(moved, 0);
         const Printed plan = call(u"plan"_s, {u"--detailed-exitcode"_s});
         CSIS_ENDS_WITH(plan, 0);
         // A moved block says the same.
         QVERIFY(edit(m_root + u"/main.tf"_s, "\"renamed\" {", "\"third\" {"));
-        QVERIFY(writeBytes(m_root + u"/moved.tf"_s, "moved {\n  from = aws_ebs_volume.renamed\n  to   = aws_ebs_volume.third\n}\n"));
+        QVERIFY(writeBytes(m_root + u"/moved.tf"_s,
+                           "moved {\n  from = aws_ebs_volume.renamed\n  to   = aws_ebs_volume.third\n}\n"));
         const Printed applied = call(u"apply"_s, {u"--yes"_s});
         CSIS_ENDS_WITH(applied, 0);
         QVERIFY(QFile::remove(m_root + u"/moved.tf"_s));
@@ -75,24 +80,29 @@ resource "aws_ebs_volume" "pool" {
     void whatIsNobodysStaysAndTwoOfOneAreRefused()
     {
         begin(u"foreign"_s);
-        const QString foreign = aws(u"print(ec2.create_volume(AvailabilityZone='us-east-2a', Size=3)['VolumeId'])"_s);
+        const QString foreign =
+            aws(u"print(ec2.create_volume(AvailabilityZone='us-east-2a', Size=3)['VolumeId'])"_s);
         CSIS_ENDS_WITH(call(u"plan"_s, {u"--detailed-exitcode"_s}), 0);
         aws(u"ec2.create_tags(Resources=['%1'], Tags=[{'Key': 'tofu-estate', 'Value': 'foreign'}, {'Key': 'tofu-address', 'Value': 'aws_ebs_volume.data'}])"_s
                 .arg(foreign));
         const Printed refused = call(u"apply"_s, {u"--yes"_s});
         CSIS_ENDS_WITH(refused, 1);
-        QVERIFY2(refused.err.contains(foreign) && refused.err.contains(u"[stateless.duplicate-marker]"_s), ending(refused.err).constData());
-        aws(u"ec2.delete_tags(Resources=['%1'], Tags=[{'Key': 'tofu-estate'}, {'Key': 'tofu-address'}])"_s.arg(foreign));
+        QVERIFY2(refused.err.contains(foreign) && refused.err.contains(u"[stateless.duplicate-marker]"_s),
+                 ending(refused.err).constData());
+        aws(u"ec2.delete_tags(Resources=['%1'], Tags=[{'Key': 'tofu-estate'}, {'Key': 'tofu-address'}])"_s
+                .arg(foreign));
         // A name that stands already is nobody's either.
         aws(u"s3.create_bucket(Bucket='somebody-elses', CreateBucketConfiguration={'LocationConstraint': 'us-east-2'})"_s);
-        QVERIFY(writeBytes(m_root + u"/more.tf"_s, "resource \"aws_s3_bucket\" \"more\" {\n  bucket = \"somebody-elses\"\n}\n"));
+        QVERIFY(writeBytes(m_root + u"/more.tf"_s,
+                           "resource \"aws_s3_bucket\" \"more\" {\n  bucket = \"somebody-elses\"\n}\n"));
         const Printed unowned = call(u"apply"_s, {u"--yes"_s});
         CSIS_ENDS_WITH(unowned, 1);
         QVERIFY2(unowned.err.contains(u"[stateless.unowned]"_s), ending(unowned.err).constData());
         const Printed adopted = call(u"apply"_s, {u"--yes"_s, u"--adopt"_s, u"aws_s3_bucket.more"_s});
         CSIS_ENDS_WITH(adopted, 0);
         CSIS_ENDS_WITH(call(u"plan"_s, {u"--detailed-exitcode"_s}), 0);
-        QCOMPARE(aws(u"print(ec2.describe_volumes(VolumeIds=['%1'])['Volumes'][0]['State'])"_s.arg(foreign)), u"available"_s);
+        QCOMPARE(aws(u"print(ec2.describe_volumes(VolumeIds=['%1'])['Volumes'][0]['State'])"_s.arg(foreign)),
+                 u"available"_s);
     }
 
     void onlyWhatWasApprovedIsApplied()
@@ -101,7 +111,8 @@ resource "aws_ebs_volume" "pool" {
         QVERIFY(edit(m_root + u"/main.tf"_s, "Name = \"data\"", "Name = \"approved\""));
         const QString approval = m_folder.filePath(u"approval"_s);
         CSIS_ENDS_WITH(call(u"plan"_s, {u"--out"_s, approval}), 0);
-        QVERIFY(!fileBytes(approval).isEmpty() && !fileBytes(approval).contains("us-east-2a")); // digests, no values
+        QVERIFY(!fileBytes(approval).isEmpty() &&
+                !fileBytes(approval).contains("us-east-2a")); // digests, no values
         QVERIFY(edit(m_root + u"/main.tf"_s, "Name = \"approved\"", "Name = \"another\""));
         const Printed refused = call(u"apply"_s, {u"--approved"_s, approval});
         CSIS_ENDS_WITH(refused, 3);
@@ -114,8 +125,10 @@ resource "aws_ebs_volume" "pool" {
     void aKilledApplyIsFinishedByTheNext()
     {
         const QString root = m_folder.filePath(u"killed"_s);
-        QVERIFY(writeBytes(root + u"/main.tf"_s, providers + "resource \"aws_ebs_volume\" \"many\" {\n  for_each = toset([for i in range(14) : \"v${i}\"])\n"
-                                                             "  availability_zone = \"us-east-2a\"\n  size = 1\n}\n"));
+        QVERIFY(writeBytes(root + u"/main.tf"_s,
+                           providers + "resource \"aws_ebs_volume\" \"many\" {\n  for_each = toset([for i in "
+                                       "range(14) : \"v${i}\"])\n"
+                                       "  availability_zone = \"us-east-2a\"\n  size = 1\n}\n"));
         const QStringList arguments{u"stateless"_s, u"apply"_s, root, u"--estate"_s, u"killed"_s, u"--yes"_s};
         QProcess process;
         QProcessEnvironment variables = QProcessEnvironment::systemEnvironment();
@@ -138,7 +151,9 @@ resource "aws_ebs_volume" "pool" {
         const Printed next = runProgram(arguments, m_folder.path(), m_variables, {}, 600000);
         CSIS_ENDS_WITH(next, 0);
         QCOMPARE(volumes(u"killed"_s), u"14"_s);
-        const Printed plan = runProgram({u"stateless"_s, u"plan"_s, root, u"--estate"_s, u"killed"_s, u"--detailed-exitcode"_s}, m_folder.path(), m_variables);
+        const Printed plan = runProgram(
+            {u"stateless"_s, u"plan"_s, root, u"--estate"_s, u"killed"_s, u"--detailed-exitcode"_s},
+            m_folder.path(), m_variables);
         CSIS_ENDS_WITH(plan, 0);
     }
 };

@@ -13,7 +13,8 @@ namespace csis::stateless {
 
 QString AwsSite::regionOf(const ProviderPlace &provider, const QProcessEnvironment &environment)
 {
-    for (const QString &region : {provider.region, environment.value(u"AWS_REGION"_s), environment.value(u"AWS_DEFAULT_REGION"_s)}) {
+    for (const QString &region :
+         {provider.region, environment.value(u"AWS_REGION"_s), environment.value(u"AWS_DEFAULT_REGION"_s)}) {
         if (!region.isEmpty())
             return region;
     }
@@ -24,7 +25,8 @@ QString AwsSite::regionOf(const ProviderPlace &provider, const QProcessEnvironme
     return user ? user->settings.value(profile.isEmpty() ? u"default"_s : profile, u"region"_s) : QString();
 }
 
-Result<AwsSite> AwsSite::signIn(const ProviderPlace &provider, const QProcessEnvironment &environment, int attempts, const std::stop_token &stop)
+Result<AwsSite> AwsSite::signIn(const ProviderPlace &provider, const QProcessEnvironment &environment,
+                                int attempts, const std::stop_token &stop)
 {
     static const QRegularExpression regionName(u"\\A[a-z0-9-]+\\z"_s);
     AwsSite site;
@@ -33,8 +35,11 @@ Result<AwsSite> AwsSite::signIn(const ProviderPlace &provider, const QProcessEnv
     site.m_patience.attempts = attempts;
     site.m_place.region = regionOf(provider, environment);
     if (!regionName.match(site.m_place.region).hasMatch())
-        return failure(u"stateless.region"_s, say("No valid region is configured. Set `region` in the provider block, or AWS_REGION."));
-    const Result<live::CallerIdentity> caller = site.renew(stop).and_then([&] { return site.client({}).callerIdentity(stop); });
+        return failure(
+            u"stateless.region"_s,
+            say("No valid region is configured. Set `region` in the provider block, or AWS_REGION."));
+    const Result<live::CallerIdentity> caller =
+        site.renew(stop).and_then([&] { return site.client({}).callerIdentity(stop); });
     if (!caller)
         return std::unexpected(caller.error());
     site.m_place.account = caller->account;
@@ -51,13 +56,17 @@ Result<void> AwsSite::renew(const std::stop_token &stop)
     if (!access)
         return std::unexpected(access.error());
     if (access->keys.isEmpty())
-        return failure(u"aws.session"_s, say("No AWS credentials were found. Set AWS_PROFILE, or `profile` in the provider block."));
+        return failure(
+            u"aws.session"_s,
+            say("No AWS credentials were found. Set AWS_PROFILE, or `profile` in the provider block."));
     for (const AssumedRole &role : std::as_const(m_provider.roles)) {
         live::SignIn request;
         request.role = role.arn;
         request.sessionName = role.sessionName;
         request.externalId = role.externalId;
-        const Result<live::AwsKeys> keys = cloud::AwsClient(access->keys, m_place.region, m_environment, access->endpoint, m_patience).assumeRole(request, stop);
+        const Result<live::AwsKeys> keys =
+            cloud::AwsClient(access->keys, m_place.region, m_environment, access->endpoint, m_patience)
+                .assumeRole(request, stop);
         if (!keys)
             return std::unexpected(keys.error());
         access->keys = *keys;
@@ -79,14 +88,23 @@ cloud::AwsClient AwsSite::client(const QJsonValue &service) const
         endpoint = live::serviceEndpoint(host, m_place.region);
     QProcessEnvironment environment = m_environment;
     if (service.isObject())
-        environment.insert(live::endpointVariable(signingName), m_environment.value(service["variable"_L1].toString()));
+        environment.insert(live::endpointVariable(signingName),
+                           m_environment.value(service["variable"_L1].toString()));
     return {m_access.keys, global["region"_L1].toString(m_place.region), environment, endpoint, m_patience};
 }
 
-Result<cloud::HttpAnswer> AwsSite::send(const ApiRequest &request, const QByteArrayList &headers, const std::stop_token &stop)
+Result<cloud::HttpAnswer> AwsSite::send(const ApiRequest &request, const QByteArrayList &headers,
+                                        const std::stop_token &stop)
 {
     const QJsonValue service = catalog().services[request.service];
-    const live::AwsCall call{service["signingName"_L1].toString(), request.action, request.method, request.path, request.body, request.contentType, request.target, headers};
+    const live::AwsCall call{service["signingName"_L1].toString(),
+                             request.action,
+                             request.method,
+                             request.path,
+                             request.body,
+                             request.contentType,
+                             request.target,
+                             headers};
     Result<cloud::HttpAnswer> response = client(service).call(call, stop);
     if (!response && response.error().id == "aws.session"_L1 && renew(stop))
         response = client(service).call(call, stop);
@@ -107,13 +125,17 @@ Result<QByteArray> responseBody(const ApiRequest &request, const Result<cloud::H
         return response->body;
     const live::AwsFault fault = live::readFault(response->body);
     const QString reason = fault.code.isEmpty() ? say("HTTP status %1").arg(response->status) : fault.code;
-    return failure(response->status == 404 || fault.code.contains(absent) ? QString(notFoundError) : u"aws.fault"_s,
+    return failure(response->status == 404 || fault.code.contains(absent) ? QString(notFoundError)
+                                                                          : u"aws.fault"_s,
                    u"%1:%2: %3 %4"_s.arg(request.service, request.action, reason, fault.message).trimmed());
 }
 
 ApiRequest getObjectRequest(const QString &bucket, const QString &key)
 {
-    return {u"s3"_s, u"GetObject"_s, "GET", QString::fromLatin1(QUrl::toPercentEncoding(bucket + u'/' + key, "/")), {}, {}, {}};
+    return {u"s3"_s, u"GetObject"_s,
+            "GET",   QString::fromLatin1(QUrl::toPercentEncoding(bucket + u'/' + key, "/")),
+            {},      {},
+            {}};
 }
 
 } // namespace csis::stateless

@@ -14,12 +14,15 @@ class AwsSite
 public:
     /// The provider's region, else that of the environment or the profile. Empty if there is none.
     static QString regionOf(const ProviderPlace &provider, const QProcessEnvironment &environment);
-    /// Resolves credentials and assumes the provider's roles. Errors: those of cloud::accessOf, "stateless.region".
-    static Result<AwsSite> signIn(const ProviderPlace &provider, const QProcessEnvironment &environment, int attempts, const std::stop_token &stop);
+    /// Resolves credentials and assumes the provider's roles. Errors: those of cloud::accessOf,
+    /// "stateless.region".
+    static Result<AwsSite> signIn(const ProviderPlace &provider, const QProcessEnvironment &environment,
+                                  int attempts, const std::stop_token &stop);
 
     const CloudPlace &place() const { return m_place; }
     /// Returns the response whatever its status. Signs in again if the session has expired.
-    Result<cloud::HttpAnswer> send(const ApiRequest &request, const QByteArrayList &headers, const std::stop_token &stop);
+    Result<cloud::HttpAnswer> send(const ApiRequest &request, const QByteArrayList &headers,
+                                   const std::stop_token &stop);
     /// A Transport.
     Result<QByteArray> fetch(const ApiRequest &request, const std::stop_token &stop);
 

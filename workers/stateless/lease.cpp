@@ -14,7 +14,8 @@ using namespace Qt::StringLiterals;
 namespace csis::stateless {
 
 Lease::Lease(std::shared_ptr<RecordStore> store, const QString &estate, std::chrono::milliseconds duration)
-    : m_store(std::move(store)), m_key(estate + u"/lease.json"_s), m_token(QUuid::createUuid().toString(QUuid::WithoutBraces)), m_duration(duration)
+    : m_store(std::move(store)), m_key(estate + u"/lease.json"_s),
+      m_token(QUuid::createUuid().toString(QUuid::WithoutBraces)), m_duration(duration)
 {
 }
 
@@ -29,7 +30,9 @@ Lease::~Lease()
 
 Result<void> Lease::acquire(const std::function<void()> &lost)
 {
-    return write(m_duration, true).transform([&] { m_renewal = std::jthread([this, lost](const std::stop_token &stop) { keepAlive(stop, lost); }); });
+    return write(m_duration, true).transform([&] {
+        m_renewal = std::jthread([this, lost](const std::stop_token &stop) { keepAlive(stop, lost); });
+    });
 }
 
 Result<void> Lease::renew()
@@ -60,18 +63,27 @@ Result<void> Lease::write(std::chrono::milliseconds validFor, bool isAcquiring)
     const QDateTime now = QDateTime::currentDateTimeUtc();
     const QDateTime expires = QDateTime::fromString(held["expires"_L1].toString(), Qt::ISODateWithMs);
     if (!stored->version.isEmpty() && !expires.isValid())
-        return failure(u"stateless.lease"_s, say("%1 in the record store is damaged. Delete it when no apply is running.").arg(m_key));
+        return failure(
+            u"stateless.lease"_s,
+            say("%1 in the record store is damaged. Delete it when no apply is running.").arg(m_key));
     if (isAcquiring ? expires.isValid() && expires > now : held["token"_L1] != m_token) {
-        return failure(u"stateless.lease"_s, say("Another apply holds the lease on this estate (%1). Try again when it has finished. If it was killed, the lease expires at %2.")
-                                                 .arg(held["holder"_L1].toString(), expires.toString(Qt::ISODate)));
+        return failure(u"stateless.lease"_s,
+                       say("Another apply holds the lease on this estate (%1). Try again when it has "
+                           "finished. If it was killed, the lease expires at %2.")
+                           .arg(held["holder"_L1].toString(), expires.toString(Qt::ISODate)));
     }
-    const QString holder = u"%1@%2, process %3"_s.arg(qEnvironmentVariable("USER"), QSysInfo::machineHostName(), QString::number(QCoreApplication::applicationPid()));
-    const QJsonObject ours{{u"token"_s, m_token}, {u"holder"_s, holder}, {u"expires"_s, now.addMSecs(validFor.count()).toString(Qt::ISODateWithMs)}};
+    const QString holder =
+        u"%1@%2, process %3"_s.arg(qEnvironmentVariable("USER"), QSysInfo::machineHostName(),
+                                   QString::number(QCoreApplication::applicationPid()));
+    const QJsonObject ours{{u"token"_s, m_token},
+                           {u"holder"_s, holder},
+                           {u"expires"_s, now.addMSecs(validFor.count()).toString(Qt::ISODateWithMs)}};
     const Result<bool> written = m_store->putIf(m_key, QJsonDocument(ours).toJson(), stored->version);
     if (!written)
         return std::unexpected(written.error());
     if (!*written)
-        return failure(u"stateless.lease"_s, say("Another apply holds the lease on this estate. Try again when it has finished."));
+        return failure(u"stateless.lease"_s,
+                       say("Another apply holds the lease on this estate. Try again when it has finished."));
     return {};
 }
 

@@ -12,16 +12,18 @@
 
 namespace csis::stateless {
 
-/// The exclusive right to apply one estate. It is renewed in the background, released on destruction, and expires if the
-/// process dies.
+/// The exclusive right to apply one estate. It is renewed in the background, released on destruction, and
+/// expires if the process dies.
 class Lease
 {
 public:
-    Lease(std::shared_ptr<RecordStore> store, const QString &estate, std::chrono::milliseconds duration = std::chrono::minutes(5));
+    Lease(std::shared_ptr<RecordStore> store, const QString &estate,
+          std::chrono::milliseconds duration = std::chrono::minutes(5));
     ~Lease();
     Q_DISABLE_COPY_MOVE(Lease)
 
-    /// `lost` is called from another thread if the lease cannot be kept. Errors: "stateless.lease", those of the store.
+    /// `lost` is called from another thread if the lease cannot be kept. Errors: "stateless.lease", those of
+    /// the store.
     Result<void> acquire(const std::function<void()> &lost);
     /// Extends the lease. Errors: "stateless.lease" if another run has taken it over, those of the store.
     Result<void> renew();

@@ -24,7 +24,9 @@ constexpr int storeLockTimeoutMs = 30000;
 
 std::unexpected<Error> keepsChanging(const QString &key)
 {
-    return failure(u"stateless.records"_s, say("Other runs keep changing %1 in the record store. Use --lease for every apply.").arg(key));
+    return failure(
+        u"stateless.records"_s,
+        say("Other runs keep changing %1 in the record store. Use --lease for every apply.").arg(key));
 }
 
 QString recordsKey(const QString &estate)
@@ -51,20 +53,24 @@ public:
         if (!std::filesystem::exists(file.filesystemFileName(), error) && !error)
             return Value();
         if (!file.open(QIODevice::ReadOnly))
-            return failure(u"stateless.records"_s, say("Cannot read %1: %2").arg(file.fileName(), file.errorString()));
+            return failure(u"stateless.records"_s,
+                           say("Cannot read %1: %2").arg(file.fileName(), file.errorString()));
         const QByteArray bytes = file.readAll();
         return Value{bytes, sha256Hex(bytes)};
     }
 
     Result<bool> putIf(const QString &key, const QByteArray &bytes, const QString &version) override
     {
-        const Result<process::FileLock> lock = process::FileLock::take(m_path + key + u".lock"_s, storeLockTimeoutMs);
+        const Result<process::FileLock> lock =
+            process::FileLock::take(m_path + key + u".lock"_s, storeLockTimeoutMs);
         const Result<Value> current = lock ? get(key) : std::unexpected(lock.error());
         if (!current)
             return std::unexpected(current.error());
         if (current->version != version)
             return false;
-        return files::replaceFile(m_path + key, bytes, {.root = {}, .mode = 0600}).transform([] { return true; });
+        return files::replaceFile(m_path + key, bytes, {.root = {}, .mode = 0600}).transform([] {
+            return true;
+        });
     }
 
 private:
@@ -75,7 +81,10 @@ private:
 class BucketStore : public RecordStore
 {
 public:
-    BucketStore(AwsSite site, QString bucket, QString prefix) : m_site(std::move(site)), m_bucket(std::move(bucket)), m_prefix(std::move(prefix)) {}
+    BucketStore(AwsSite site, QString bucket, QString prefix)
+        : m_site(std::move(site)), m_bucket(std::move(bucket)), m_prefix(std::move(prefix))
+    {
+    }
 
     Result<Value> get(const QString &key) override
     {
@@ -88,15 +97,21 @@ public:
                 return Value();
             const Result<cloud::HttpAnswer> response = send(request, {"If-Match: " + etag->toLatin1()});
             if (!isConflict(response))
-                return responseBody(request, response).transform([&](const QByteArray &bytes) { return Value{bytes, *etag}; });
+                return responseBody(request, response).transform([&](const QByteArray &bytes) {
+                    return Value{bytes, *etag};
+                });
         }
         return keepsChanging(key);
     }
 
     Result<bool> putIf(const QString &key, const QByteArray &bytes, const QString &version) override
     {
-        const ApiRequest request{u"s3"_s, u"PutObject"_s, "PUT", getObjectRequest(m_bucket, m_prefix + key).path, bytes, "application/json", {}};
-        const Result<cloud::HttpAnswer> response = send(request, {version.isEmpty() ? "If-None-Match: *"_ba : QByteArray("If-Match: " + version.toLatin1())});
+        const ApiRequest request{
+            u"s3"_s, u"PutObject"_s,     "PUT", getObjectRequest(m_bucket, m_prefix + key).path,
+            bytes,   "application/json", {}};
+        const Result<cloud::HttpAnswer> response =
+            send(request,
+                 {version.isEmpty() ? "If-None-Match: *"_ba : QByteArray("If-Match: " + version.toLatin1())});
         // A write that was retried after a lost response conflicts with itself.
         if (isConflict(response))
             return get(key).transform([&](const Value &value) { return value.bytes == bytes; });
@@ -104,7 +119,10 @@ public:
     }
 
 private:
-    static bool isConflict(const Result<cloud::HttpAnswer> &response) { return response && (response->status == 412 || response->status == 409); }
+    static bool isConflict(const Result<cloud::HttpAnswer> &response)
+    {
+        return response && (response->status == 412 || response->status == 409);
+    }
 
     Result<cloud::HttpAnswer> send(const ApiRequest &request, const QByteArrayList &headers)
     {
@@ -115,11 +133,17 @@ private:
     // Unlike a failed GET, a listing tells a missing key from a missing bucket.
     Result<QString> etagOf(const QString &key)
     {
-        const QString path = m_bucket + u"?list-type=2&max-keys=1&prefix="_s + QString::fromLatin1(QUrl::toPercentEncoding(key));
+        const QString path = m_bucket + u"?list-type=2&max-keys=1&prefix="_s +
+                             QString::fromLatin1(QUrl::toPercentEncoding(key));
         const ApiRequest request{u"s3"_s, u"ListObjectsV2"_s, "GET", path, {}, {}, {}};
-        const Result<QJsonObject> list = responseBody(request, send(request, {})).and_then([](const QByteArray &xml) { return xmlToJson(xml); });
+        const Result<QJsonObject> list =
+            responseBody(request, send(request, {})).and_then([](const QByteArray &xml) {
+                return xmlToJson(xml);
+            });
         if (!list)
-            return failure(u"stateless.records"_s, say("Cannot read the record store in bucket %1: %2").arg(m_bucket, list.error().message));
+            return failure(
+                u"stateless.records"_s,
+                say("Cannot read the record store in bucket %1: %2").arg(m_bucket, list.error().message));
         const QJsonValue first = valuesAt(*list, u"Contents"_s).value(0);
         return first["Key"_L1] == key ? first["ETag"_L1].toString().simplified() : QString();
     }
@@ -132,13 +156,17 @@ private:
 
 } // namespace
 
-Result<std::shared_ptr<RecordStore>> RecordStore::open(const QString &location, ProviderPlace provider, const QProcessEnvironment &environment, int attempts)
+Result<std::shared_ptr<RecordStore>> RecordStore::open(const QString &location, ProviderPlace provider,
+                                                       const QProcessEnvironment &environment, int attempts)
 {
     const QUrl url(location);
     if (url.scheme() != "s3"_L1 || url.host().isEmpty()) {
         // A mistyped path must not look like an estate without records.
         if (!QFileInfo(location).isDir())
-            return failure(u"stateless.records"_s, say("The record store %1 does not exist. Create the directory, or use s3://BUCKET/PREFIX.").arg(location));
+            return failure(
+                u"stateless.records"_s,
+                say("The record store %1 does not exist. Create the directory, or use s3://BUCKET/PREFIX.")
+                    .arg(location));
         return std::make_shared<DirectoryStore>(location);
     }
     const QUrlQuery query(url);
@@ -149,7 +177,8 @@ Result<std::shared_ptr<RecordStore>> RecordStore::open(const QString &location, 
     const Result<AwsSite> site = AwsSite::signIn(provider, environment, attempts, {});
     if (!site)
         return std::unexpected(site.error());
-    return std::make_shared<BucketStore>(*site, url.host(), (url.path().split(u'/', Qt::SkipEmptyParts) << QString()).join(u'/'));
+    return std::make_shared<BucketStore>(
+        *site, url.host(), (url.path().split(u'/', Qt::SkipEmptyParts) << QString()).join(u'/'));
 }
 
 Result<Records> RecordStore::load(const QString &estate)

@@ -11,18 +11,21 @@
 
 namespace csis::stateless {
 
-/// A key-value store with conditional writes, in a directory or an S3 bucket. It can be used from several threads.
+/// A key-value store with conditional writes, in a directory or an S3 bucket. It can be used from several
+/// threads.
 class RecordStore
 {
 public:
-    struct Value {
+    struct Value
+    {
         QByteArray bytes;
         QString version; ///< empty if the key does not exist
     };
 
-    /// `location` is an existing directory or s3://BUCKET/PREFIX[?region=R&profile=P]. S3 is accessed as `provider` unless the
-    /// location names a profile. Errors: "stateless.records", those of AwsSite::signIn.
-    static Result<std::shared_ptr<RecordStore>> open(const QString &location, ProviderPlace provider, const QProcessEnvironment &environment, int attempts);
+    /// `location` is an existing directory or s3://BUCKET/PREFIX[?region=R&profile=P]. S3 is accessed as
+    /// `provider` unless the location names a profile. Errors: "stateless.records", those of AwsSite::signIn.
+    static Result<std::shared_ptr<RecordStore>> open(const QString &location, ProviderPlace provider,
+                                                     const QProcessEnvironment &environment, int attempts);
 
     virtual ~RecordStore() = default;
     virtual Result<Value> get(const QString &key) = 0;

@@ -174,7 +174,8 @@ public:
     {
         if (const auto same = stillStands(); !same)
             return same;
-        const Tool::Ended ended = m_tool->run({u"apply"_s, u"-input=false"_s, u"-no-color"_s, u"-lock=false"_s, planFile}, m_voice.output);
+        const Tool::Ended ended = m_tool->run({u"apply"_s, u"-input=false"_s, u"-no-color"_s, u"-lock=false"_s,
+                                               u"-parallelism=%1"_s.arg(m_request.parallelism), planFile}, m_voice.output);
         if (const auto saved = saveRecords(); !saved)
             return saved;
         if (ended.ok())

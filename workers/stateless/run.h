@@ -29,6 +29,7 @@ struct RunRequest {
     bool takesLease = false;
     bool strict = false;
     bool allServices = false;
+    int parallelism = 10;
     int attempts = 4; ///< of each discovery request
 };
 

@@ -48,6 +48,7 @@ struct StatelessOptions {
     QString approved;
     QString outputs;
     QString records;
+    int parallelism = 10;
     int attempts = 4;
     bool lease = false;
     bool strict = false;
@@ -95,6 +96,7 @@ Result<stateless::RunRequest> statelessRequest(const StatelessOptions &arguments
     request.takesLease = arguments.lease && arguments.action != "plan"_L1;
     request.strict = arguments.strict;
     request.allServices = arguments.allServices;
+    request.parallelism = arguments.parallelism;
     request.attempts = arguments.attempts;
     request.policy.foreign = arguments.foreign;
     for (const QString &entry : arguments.adopt) {
@@ -400,6 +402,7 @@ public:
         options.flag("--strict", m_options.strict, "Treat untested types, undecided checks and incomplete discovery as errors");
         options.flag("--all-services", m_options.allServices, "Look for removed resources in every supported service, without the tag index");
         options.number("--attempts", m_options.attempts, "How often to try each discovery request (default: 4)", 1, 20);
+        options.number("--parallelism", m_options.parallelism, "apply: how many resources to change at once (default: 10)", 1, 256);
         options.flag("--yes", m_options.yes, "Apply without asking; the gate still runs");
         options.flag("--detailed-exitcode", m_options.detailedExit, "plan: exit with code 2 if there are changes");
         options.text("--target", m_options.target, "The AWS account (cloud), or the sandbox of the project in --root-dir", Optional, {u"sandbox"_s, u"cloud"_s});

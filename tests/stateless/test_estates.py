@@ -1,0 +1,140 @@
+# SPDX-FileCopyrightText: CSIS Studio contributors
+# SPDX-License-Identifier: Apache-2.0
+"""Whole estates, with OpenTofu and the AWS provider against the emulator."""
+
+import json
+import os
+import re
+import shutil
+import subprocess
+import zipfile
+
+from estate import PROVIDER, SOURCE, EstateTest, main
+
+DATA = SOURCE / "tests/data/stateless"
+
+
+def allowing(addresses):
+    return [f"--allow-destroy={address}" for address in addresses]
+
+
+class Sample(EstateTest):
+    def test_converges_and_notices_removals(self):
+        shutil.copy(DATA / "sample/main.tf", self.root)
+        self.write("a" * 6_000_000, "large.bin")
+        self.stateless("apply", "--yes")
+        self.assertIn("-", self.aws("client('s3').head_object(Bucket='sample-files', Key='large file')['ETag']"))
+        self.assert_converged()
+
+        self.write("b" * 6_000_000, "large.bin")
+        removed = ["aws_iam_role_policy.undeclared", "aws_route.undeclared", "aws_security_group_rule.undeclared"]
+        changes = self.changes("apply", "--yes", "--var=ports=[443]", "--var=extras=0", *allowing(removed))
+        self.assertCountEqual(
+            [(address.split("[")[0], action) for address, action in changes.items()],
+            [(address, "destroy") for address in removed] + [("aws_s3_object.large", "update")],
+        )
+        (group,) = self.aws("[g for g in client('ec2').describe_security_groups()['SecurityGroups'] if g['GroupName'] == 'doors']")
+        self.assertEqual([rule["FromPort"] for rule in group["IpPermissions"]], [443])
+        self.assertEqual(len(group["IpPermissionsEgress"]), 1)
+        policies = "[client('iam').list_role_policies(RoleName=r['RoleName'])['PolicyNames'] for r in client('iam').list_roles()['Roles']]"
+        self.assertEqual(self.aws(policies), [[]])
+
+
+class Types(EstateTest):
+    def test_create_plan_update_remove(self):
+        fixtures = "".join(path.read_text() for path in sorted(DATA.glob("*.tf")))
+        provider = 'variable "revision" { default = 1 }\nprovider "aws" {\ndefault_tags { tags = { Revision = var.revision } }\n}\n'
+        self.write(provider + fixtures)
+        with zipfile.ZipFile(self.root / "function.zip", "w") as archive:
+            archive.writestr("main.py", "def handle(event, context): pass\n")
+        catalog = json.loads((SOURCE / "core/stateless/catalog/catalog.json").read_text())["types"]
+        created = self.changes("apply", "--yes", "--parallelism=50")
+        types = {address.split(".")[0] for address in created}
+        self.assertEqual(types, {name for name, row in catalog.items() if row.get("tested")})
+        tagged = {address for address in created if catalog[address.split(".")[0]]["found"] != "parent"}
+        with self.subTest("empty plan"):
+            self.assert_converged()
+        with self.subTest("update"):
+            updated = self.changes("apply", "--yes", "--parallelism=50", "--var=revision=2")
+            self.assertEqual({address for address, action in updated.items() if action != "update"}, set())
+            self.assertEqual(tagged - set(updated), set())
+        self.write(provider)
+        allowed = allowing([*created, *(f"{name}.undeclared" for name in types)])
+        removed = self.changes("apply", "--yes", "--parallelism=50", "--all-services", *allowed)
+        self.assertEqual(tagged - set(removed), set())
+        self.assert_converged("--all-services")
+
+
+class Providers(EstateTest):
+    def test_alias_assumed_role_and_remote_module(self):
+        module = self.folder / "module"
+        module.mkdir()
+        (module / "main.tf").write_text('resource "aws_sns_topic" "a" { name_prefix = "far-" }\n')
+        git = ["git", "-C", module, "-c", "user.name=test", "-c", "user.email=test@example.invalid"]
+        for step in (["init"], ["add", "."], ["commit", "-m", "Add a topic"]):
+            self.execute(*git, *step)
+        self.write(f"""{PROVIDER}
+            provider "aws" {{
+              alias  = "far"
+              region = lower("EU-WEST-1")
+              dynamic "assume_role" {{
+                for_each = ["210987654321"]
+                content {{ role_arn = "arn:aws:iam::${{assume_role.value}}:role/deploy" }}
+              }}
+            }}
+            module "far" {{
+              source    = "git::{module.as_uri()}"
+              providers = {{ aws = aws.far }}
+            }}
+            module "linked" {{ source = "{module}" }}
+            resource "aws_vpc" "old" {{ cidr_block = "10.7.0.0/16" }}
+        """)
+        vpc = self.aws("client('ec2').create_vpc(CidrBlock='10.7.0.0/16')['Vpc']['VpcId']")
+        applied = self.stateless("apply", "--yes", f"--adopt=aws_vpc.old={vpc}")
+        self.assertIn(f"~ aws_vpc.old ({vpc})", applied.stdout)
+        self.assertIn("arn:aws:sns:eu-west-1:210987654321:far-", applied.stderr)
+        self.assert_converged()
+        self.assertEqual(self.execute(*git, "status", "--porcelain").stdout, "")
+
+
+class Team(EstateTest):
+    def test_lease_records_and_export(self):
+        self.aws("client('s3').create_bucket(Bucket='records', CreateBucketConfiguration={'LocationConstraint': 'us-east-2'})")
+        records = "--records=s3://records/team"
+        kept = PROVIDER + 'resource "terraform_data" "token" {}\nresource "aws_sns_topic" "a" { name = terraform_data.token.id }\n'
+        self.write(kept + 'resource "aws_iam_group" "a" { name = "staff" }\n')
+        command = self.command("apply", "--yes", "--lease", records)
+        options = {"cwd": self.root, "env": self.environment, "stdout": subprocess.PIPE, "stderr": subprocess.STDOUT, "text": True}
+        runs = [subprocess.Popen(command, **options) for _ in range(2)]
+        printed = "".join(run.communicate()[0] for run in runs)
+        self.assertEqual(sorted(run.returncode for run in runs), [0, 1], printed)
+        self.assertIn("Another apply holds the lease", printed)
+
+        self.write(kept)
+        changes = self.changes("apply", "--yes", "--lease", records, "--allow-destroy=aws_iam_group.a")
+        self.assertEqual(changes, {"aws_iam_group.a": "destroy"})
+
+        self.stateless("export-state", "terraform.tfstate", records)
+        self.assertEqual((self.root / "terraform.tfstate").stat().st_mode & 0o777, 0o600)
+        self.stateless("export-state", "terraform.tfstate", records, code=1)
+        self.tofu_init()
+        plan = self.execute("tofu", "plan", "-no-color").stdout
+        self.assertIn("0 to add, 1 to change, 0 to destroy", plan)
+        self.assertEqual(set(re.findall(r'- "(\S+)"', plan)), {"tofu-address", "tofu-estate"})
+
+
+class PublicModules(EstateTest):
+    def test_apply_then_empty_plan(self):
+        modules = os.environ.get("CSIS_PUBLIC_MODULES")
+        if not modules:
+            self.skipTest("CSIS_PUBLIC_MODULES does not name a directory with checkouts of terraform-aws-modules")
+        shutil.copytree(modules, self.root / "modules", ignore=shutil.ignore_patterns(".git", "examples"))
+        shutil.copy(DATA / "public-modules/main.tf", self.root)
+        self.stateless("check")
+        created = self.changes("apply", "--yes", "--parallelism=50")
+        self.assertEqual(len({address.split(".")[1] for address in created}), 7)
+        self.assert_converged()
+
+
+if __name__ == "__main__":
+    main()
