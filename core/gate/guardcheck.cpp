@@ -158,7 +158,8 @@ private:
         const bool creates = std::ranges::any_of(m_verdict.plan.changes, [](const Change &one) { return one.action == PlanAction::Create && !one.isData; });
         if (!knows || !creates)
             return;
-        if (facts.standing == 0) {
+        // Resources that vanished were in the state, and recreations() has dealt with each.
+        if (facts.standing == 0 && facts.vanished.isEmpty()) {
             lost(u"the plan would make everything again, and the records hold what stands; put the state back and plan again (no "
                  "sanction lets this pass)"_s);
             return;

@@ -142,7 +142,7 @@ private:
         change.actions = actionWords(action, entry.actions);
         change.actionReason = intern(entry.actionReason);
         change.previousAddress = json::toText(entry.previousAddress);
-        change.isData = entry.mode == "data";
+        change.isData = entry.mode == "data" || entry.mode == "ephemeral";
         change.isDeposed = !entry.deposed.empty();
         change.isImported = isImport(entry);
         if (!readPaths(entry, change))
@@ -182,7 +182,7 @@ private:
         readEntryKeys(entry.address, entry.object, entry.change, facts);
         if (action == PlanAction::Unknown)
             facts.notEvaluated.append(u"%1 has a list of actions that has no rule"_s.arg(json::toText(entry.address)));
-        if (entry.mode != "managed" && entry.mode != "data")
+        if (entry.mode != "managed" && entry.mode != "data" && entry.mode != "ephemeral")
             facts.notEvaluated.append(u"%1 is of a mode that has no rule: '%2'"_s.arg(json::toText(entry.address), json::toText(entry.mode)));
         else if (!suits(action, entry.mode))
             facts.notEvaluated.append(u"%1 has an action that its mode (%2) does not have"_s.arg(json::toText(entry.address), json::toText(entry.mode)));
@@ -204,7 +204,7 @@ private:
     {
         const bool isRead = action == PlanAction::Read;
         const bool isEither = action == PlanAction::NoOp || action == PlanAction::Delete || action == PlanAction::Unknown;
-        return isEither || isRead == (mode == "data");
+        return isEither || isRead == (mode != "managed");
     }
 
     // The rules of losses compare values; where there are none to compare they would hold for nothing.
@@ -387,6 +387,10 @@ bool isRefusal(const Error &error)
 
 Result<Plan> readPlan(QByteArray json, ReadOptions options)
 {
+    if (json.startsWith("\xff\xfe") || json.startsWith("\xfe\xff") || json.left(2).contains('\0'))
+        return std::unexpected(unreadable(u"the file is UTF-16, as `>` writes it in Windows PowerShell, and must be UTF-8"_s));
+    if (json.startsWith("{\"@level\""))
+        return std::unexpected(unreadable(u"the file is the log of `plan -json`, not a plan"_s));
     const qsizetype size = json.size();
     json.reserve(size + qsizetype(simdjson::SIMDJSON_PADDING));
     json::PartParser parser;

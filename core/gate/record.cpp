@@ -48,6 +48,8 @@ QJsonObject recordObject(const GateRecord &record)
                                                  {u"destroy"_s, record.destroys},
                                                  {u"unchanged"_s, record.noops}}},
                        {u"errors"_s, QJsonArray::fromStringList(record.errors)}};
+    if (!record.inputs.isEmpty())
+        object.insert(u"inputs"_s, record.inputs);
     if (!record.rule.isEmpty())
         object.insert(u"rule"_s, record.rule);
     if (!record.guards.isEmpty())
@@ -78,7 +80,8 @@ GateRecord recordFrom(const QJsonObject &object)
             .replaces = counts["replace"_L1].toInt(),
             .destroys = counts["destroy"_L1].toInt(),
             .noops = counts["unchanged"_L1].toInt(),
-            .errors = linesOf(object["errors"_L1])};
+            .errors = linesOf(object["errors"_L1]),
+            .inputs = object["inputs"_L1].toString()};
 }
 
 std::optional<QString> notJudged(const std::optional<QByteArray> &record, const QString &sha256)

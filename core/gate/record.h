@@ -29,6 +29,7 @@ struct GateRecord {
     int destroys = 0;
     int noops = 0;
     QStringList errors;
+    QString inputs{}; ///< digest of the files that the plan was made from; empty in older records
 
     friend bool operator==(const GateRecord &, const GateRecord &) = default;
 };

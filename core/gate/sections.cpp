@@ -27,6 +27,8 @@ constexpr ActionRow actionRows[] = {
     {"create", "delete", PlanAction::Replace},
     {"forget", "", PlanAction::Forget},
     {"create", "forget", PlanAction::ReplaceForget},
+    {"forget", "create", PlanAction::ReplaceForget},
+    {"open", "", PlanAction::Read},
 };
 
 enum class SectionRule {

@@ -6,12 +6,14 @@
 #include "core/gate/applycheck.h"
 #include "core/gate/record.h"
 #include "workers/files/system.h"
+#include "workers/runs/planinputs.h"
 #include "workers/runs/tree.h"
 #include "workers/runs/say.h"
 
 #include <QCoreApplication>
 #include <QDir>
 #include <QFileInfo>
+#include <QJsonDocument>
 
 using namespace Qt::StringLiterals;
 
@@ -52,7 +54,13 @@ std::optional<QString> planNotJudged()
     if (!QFileInfo::exists(path))
         return std::nullopt;
     const std::optional<QByteArray> plan = fileBytes(path);
-    return gate::notJudged(fileBytes(path + u".gate.json"_s), plan ? sha256Hex(*plan) : QString());
+    const std::optional<QByteArray> record = fileBytes(path + u".gate.json"_s);
+    if (auto reason = gate::notJudged(record, plan ? sha256Hex(*plan) : QString()))
+        return reason;
+    const QString inputs = gate::recordFrom(QJsonDocument::fromJson(*record).object()).inputs;
+    if (!inputs.isEmpty() && inputs != planInputsDigest(QDir::currentPath()))
+        return u"STALE PLANFILE: "_s + tr("a file of the root module or of a module it calls changed after the gate. Plan again.");
+    return std::nullopt;
 }
 
 } // namespace

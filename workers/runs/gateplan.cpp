@@ -5,17 +5,19 @@
 #include "core/base/text.h"
 #include "core/gate/explain.h"
 #include "core/gate/guards.h"
+#include "core/gate/plantargets.h"
 #include "core/gate/receipts.h"
 #include "core/gate/record.h"
+#include "core/lifecycle/appliedstate.h"
 #include "workers/files/atomic.h"
 #include "workers/files/largefile.h"
 #include "workers/process/command.h"
 #include "workers/runs/gatereport.h"
+#include "workers/runs/planinputs.h"
 #include "workers/runs/say.h"
 
 #include <QCoreApplication>
 #include <QDir>
-#include <QDirIterator>
 
 #include <sys/stat.h>
 
@@ -41,11 +43,8 @@ QList<gate::TfFile> sourcesBelow(const QString &folder)
 {
     QList<gate::TfFile> files;
     const QDir base(folder);
-    QDirIterator iterator(folder, {u"*.tf"_s}, QDir::Files | QDir::Hidden, QDirIterator::Subdirectories);
-    while (iterator.hasNext()) {
-        const QString path = iterator.next();
+    for (const QString &path : planInputs(folder))
         files.append({base.relativeFilePath(path), planTime(path).value_or(0)});
-    }
     return files;
 }
 
@@ -81,6 +80,14 @@ Result<QByteArray> show(const GateRequest &request)
     command.arguments = {u"show"_s, u"-json"_s, name.startsWith(u'-') ? u"./"_s + name : name};
     command.folder = plan.absolutePath();
     return process::output(command, showTimeout, u"gate.show"_s);
+}
+
+// An encrypted plan hides its state. The backend's will do, because OpenTofu applies no plan that was made from another.
+Result<gate::PlanState> backendState(const GateRequest &request)
+{
+    return process::output({request.tool, {u"state"_s, u"pull"_s}, QFileInfo(request.planFile).absolutePath()}, showTimeout, u"gate.state"_s)
+        .and_then(lifecycle::readRootState)
+        .transform([](const lifecycle::RootState &state) { return gate::PlanState{state.lineage, state.serial}; });
 }
 
 /// One call, from the question to the answer and the record.
@@ -143,6 +150,7 @@ private:
             const QString folder = QFileInfo(m_request.planFile).absolutePath();
             if (const auto stale = gate::stalePlan(m_request.planFile, planTime(m_request.planFile), sourcesBelow(folder)))
                 return ended(3, u"stale-plan"_s, {*stale});
+            m_record.inputs = planInputsDigest(folder);
         }
         Result<QByteArray> json = m_request.planFile.isEmpty() ? planBytes(m_request.planJson) : shown();
         if (!json)
@@ -159,6 +167,8 @@ private:
 
     GateAnswer verdict(gate::Plan plan)
     {
+        if (m_targeted && plan.facts && plan.facts->notEvaluated.isEmpty())
+            plan.facts->notEvaluated.append(u"the plan is not complete: it was limited with -target or -exclude; plan the whole root module"_s);
         m_record.fingerprint = plan.fingerprint;
         m_record.toolVersion = plan.toolVersion;
         m_record.creates = plan.creates;
@@ -215,7 +225,8 @@ private:
     {
         if (!m_planBytes)
             return std::unexpected(m_planBytes.error());
-        m_state = gate::readPlanState(*m_planBytes);
+        m_state = m_guards && gate::isEncryptedPlan(*m_planBytes) ? backendState(m_request) : gate::readPlanState(*m_planBytes);
+        m_targeted = m_guards && gate::isTargeted(*m_planBytes);
         m_planBytes = QByteArray();
         Result<QByteArray> json = show(m_request);
         const Result<QByteArray> after = planBytes(m_request.planFile);
@@ -239,6 +250,7 @@ private:
     std::optional<Result<gate::PlanState>> m_state;
     QStringList m_missing;
     QString m_problem;
+    bool m_targeted = false;
 };
 
 } // namespace
