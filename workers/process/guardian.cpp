@@ -9,6 +9,7 @@
 #include <fcntl.h>
 #include <sys/wait.h>
 #include <unistd.h>
+#include <utility>
 
 namespace csis::process {
 namespace {
@@ -26,14 +27,19 @@ bool endsWithin(pid_t group, int tenths)
     return false;
 }
 
-[[noreturn]] void watch(int life, pid_t group)
+[[noreturn]] void watch(int life, pid_t group, int graceSeconds)
 {
     setsid();
     for (const int signal : {SIGINT, SIGTERM, SIGHUP, SIGPIPE})
         ::signal(signal, SIG_IGN);
-    if (life > 0)
-        close_range(0, static_cast<unsigned>(life) - 1, 0);
-    close_range(static_cast<unsigned>(life) + 1, ~0U, 0);
+    // The output pipes keep a reader. Otherwise the program would die of SIGPIPE at its next line instead of stopping cleanly.
+    dup2(std::exchange(life, STDIN_FILENO), STDIN_FILENO);
+    for (const auto &[path, descriptor] : {std::pair("/proc/self/fd/1", STDOUT_FILENO), std::pair("/proc/self/fd/2", STDERR_FILENO)}) {
+        const int reader = open(path, O_RDONLY | O_NONBLOCK);
+        if (reader < 0 || dup2(reader, descriptor) < 0)
+            close(descriptor);
+    }
+    close_range(STDERR_FILENO + 1, ~0U, 0);
     char byte = 0;
     ssize_t got = 0;
     do
@@ -41,7 +47,7 @@ bool endsWithin(pid_t group, int tenths)
     while (got < 0 && errno == EINTR);
     if (got == 0) { // the pipe broke: the parent is gone
         kill(-group, SIGINT);
-        if (!endsWithin(group, 50)) {
+        if (!endsWithin(group, graceSeconds * 10)) {
             kill(-group, SIGTERM);
             if (!endsWithin(group, 50))
                 kill(-group, SIGKILL);
@@ -71,9 +77,9 @@ Guardian::~Guardian()
     close(m_write);
 }
 
-std::function<void()> Guardian::childPart() const
+std::function<void()> Guardian::childPart(int graceSeconds) const
 {
-    return [life = m_read] {
+    return [life = m_read, graceSeconds] {
         setsid();
         if (life < 0)
             return;
@@ -82,7 +88,7 @@ std::function<void()> Guardian::childPart() const
         const pid_t between = _Fork();
         if (between == 0) {
             if (_Fork() == 0)
-                watch(life, group);
+                watch(life, group, graceSeconds);
             _exit(0);
         }
         if (between > 0) {

@@ -19,7 +19,7 @@ public:
     Guardian &operator=(const Guardian &) = delete;
 
     /// To be run in the child between fork and exec. Async-signal-safe.
-    std::function<void()> childPart() const;
+    std::function<void()> childPart(int graceSeconds = 5) const;
     /// To be called in the parent once the child has started or failed to.
     void childStarted();
 

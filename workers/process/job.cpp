@@ -71,7 +71,7 @@ void Job::start(const Command &command)
     m_process->setWorkingDirectory(command.folder);
     m_process->setStandardInputFile(QProcess::nullDevice());
     m_process->setUnixProcessParameters(QProcess::UnixProcessFlag::ResetSignalHandlers);
-    m_process->setChildProcessModifier(m_guardian->childPart());
+    m_process->setChildProcessModifier(m_guardian->childPart(m_afterInterrupt == unlimitedPatience ? 600 : 5));
     m_process->start(*program, command.arguments);
 }
 

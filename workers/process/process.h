@@ -29,6 +29,9 @@ struct Outcome {
 enum class StopStep { Interrupt, Terminate, Kill };
 QString stopStepName(StopStep step); ///< "interrupt", "terminate", "kill"
 
+/// For Process::setPatience: a stop goes no further by itself.
+inline constexpr int unlimitedPatience = std::numeric_limits<int>::max();
+
 /// Starts programs, one at a time, each in a session and process group of its own with its standard input closed.
 /// When the program that started it dies, a guardian ends the group. What is still running when the object goes is
 /// ended elsewhere; nothing is deleted while it runs.
