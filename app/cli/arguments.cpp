@@ -5,6 +5,7 @@
 
 #include "core/lifecycle/emit.h"
 #include "core/model/registry.h"
+#include "workers/runs/targetkind.h"
 
 #include <CLI/CLI.hpp>
 
@@ -95,27 +96,40 @@ void addCommands(CLI::App &app, Arguments &a, Binder &bind)
     }
 }
 
-void addRunOptions(CLI::App *app, Arguments &a, Binder &bind, bool generateOnly)
+void addRunOptions(CLI::App *app, Arguments &a, Binder &bind, Verb verb)
 {
-    bind.list(app, "lifecycles", a.lifecycles, "identity, storage, base-image, instance-image, release, retention or all");
-    app->add_flag("--all", a.all, "every lifecycle");
-    app->add_flag("--state-query,!--no-state-query", a.stateQuery, "compare the records with the account first (default)");
-    bind.list(app, "--only", a.only, "bake these images only; 'none' bakes nothing");
-    bind.text(app, "--only-runtime", a.onlyRuntime, "emit and bake for this runtime only");
-    bind.text(app, "--apply-runtime", a.applyRuntime, "let the roots of this runtime apply in this run");
-    bind.list(app, "--force-bake", a.forceBake, "bake this image, or 'all', even when it is current");
-    app->add_flag("--allow-unscoped-bakes", a.allowUnscopedBakes, "bake outside the apply scope too");
-    bind.text(app, "--events", a.events, "write one JSON event a line to FILE, or to standard output for '-'");
-    bind.text(app, "--target", a.target, "sandbox or cloud")->check(CLI::IsMember({"sandbox", "cloud"}));
-    app->add_flag("--no-tool", a.noTool, "leave out the tool's fmt, init and validate of generate and dry runs");
-    if (generateOnly)
+    const bool isShort = verb == Verb::Plan || verb == Verb::Apply;
+    bind.list(app, "lifecycles", a.lifecycles, isShort ? "storage or instance-image (default: both)" : "identity, storage, base-image, instance-image, release, retention or all");
+    app->add_flag("--state-query,!--no-state-query", a.stateQuery, "Check for drift first (default)");
+    bind.text(app, "--only-runtime", a.onlyRuntime, "Limit the run to this runtime");
+    bind.text(app, "--apply-runtime", a.applyRuntime, "Allow this runtime's root modules to be applied in this run");
+    bind.text(app, "--events", a.events, "Write JSON events, one per line, to this file or to standard output (-)");
+    bind.text(app, "--target", a.target, "The AWS account (cloud) or the local emulator (sandbox)")->check(CLI::IsMember({"sandbox", "cloud"}));
+    CLI::Option *move = app->add_flag("--move", a.move, "Treat an entry that replaced another as a rename");
+    app->add_flag("--no-move", a.noMove, "Treat it as a removal and an addition")->excludes(move);
+    app->add_option("--allow-removals", a.allowRemovals, "Confirm the removal of exactly this many entries")->check(CLI::Range(0, 1000000));
+    app->add_flag("--upgrade-providers", a.upgradeProviders, "Use the newest allowed providers and update the lock files");
+    if (!isShort) {
+        app->add_flag("--all", a.all, "Select every lifecycle");
+        bind.list(app, "--only", a.only, "Generate the Packer files of these images only, or of none");
+        bind.list(app, "--force-bake", a.forceBake, "Has no effect: images are baked elsewhere");
+        app->add_flag("--allow-unscoped-bakes", a.allowUnscopedBakes, "Has no effect: images are baked elsewhere");
+        app->add_flag("--no-tool", a.noTool, "Skip OpenTofu's fmt, init and validate in generate and dry runs");
+    }
+    if (verb == Verb::Generate)
         return;
-    app->add_flag("--apply,!--no-apply", a.apply, "execute the deferred work (default)");
-    app->add_flag("--commit,!--no-commit", a.commit, "commit the emission and the records");
-    bind.list(app, "--migrate-state", a.migrateState, "move this workspace's state");
-    bind.list(app, "--allow-change", a.allowChange, "ADDRESS=RULE: a loss or exposure that this run means, see gate-plan");
-    bind.text(app, "--until", a.until, "stop each root behind its verdict: gate")->check(CLI::IsMember({"gate"}));
-    app->add_flag("--ask", a.ask, "ask on standard input before each root is applied");
+    bind.list(app, "--allow-change", a.allowChange, "ADDRESS=RULE: allow a change that this gate rule blocks");
+    if (verb == Verb::Plan)
+        return;
+    app->add_flag("--commit,!--no-commit", a.commit, "Commit the generated files and meta-state");
+    bind.list(app, "--migrate-state", a.migrateState, "Move this root module's state to its new backend");
+    if (verb == Verb::Apply) {
+        app->add_flag("--yes", a.yes, "Apply without asking; the gate still runs");
+        return;
+    }
+    app->add_flag("--apply,!--no-apply", a.apply, "Plan and apply after generating (default)");
+    bind.text(app, "--until", a.until, "Stop after the gate")->check(CLI::IsMember({"gate"}));
+    app->add_flag("--ask", a.ask, "Ask before each changed root module is applied");
 }
 
 void addGatePlan(CLI::App *app, Arguments &a, Binder &bind)
@@ -250,6 +264,8 @@ void addSecrets(const std::function<CLI::App *(const char *, const char *, Verb)
 void addGlobal(CLI::App &app, Arguments &a, Binder &bind)
 {
     bind.text(&app, "--root-dir", a.rootDir, "the tree (the current folder)");
+    a.target = runs::targetName(runs::defaultTarget());
+    bind.text(&app, "--target", a.target, "The AWS account or the local emulator (default: CSIS_TARGET, else cloud)")->check(CLI::IsMember({"sandbox", "cloud"}));
     app.add_flag("--verbose,!--no-verbose", a.verbose, "say more");
     app.add_flag("--dry-run,!--no-dry-run", a.dryRun, "only generate and show (default)");
     bind.list(&app, "--overlay", a.overlays, "a file laid over the tree for this call");
@@ -294,6 +310,8 @@ QList<CommandWords> commandWords(const CLI::App &app)
             words.choices.append(u"all"_s);
             for (const lifecycle::Lifecycle one : lifecycle::allLifecycles())
                 words.choices.append(lifecycle::lifecycleName(one));
+        } else if (words.name == "plan"_L1 || words.name == "apply"_L1) {
+            words.choices = {u"storage"_s, u"instance-image"_s};
         } else if (words.name == "upgrade"_L1) {
             words.choices = {u"instance"_s, u"image"_s};
         } else if (words.name == "schema"_L1) {
@@ -347,8 +365,10 @@ std::expected<Arguments, EarlyExit> parseArguments(int argc, char **argv)
         ->check(CLI::IsMember({"sandbox", "cloud"}));
     validate->add_flag_callback("--sarif", [&a] { a.format = u"sarif"_s; }, "the same as --format sarif");
     // Commands share values where their options mean the same; only what was given is carried over.
-    addRunOptions(add("generate", "write what the tree makes; execute nothing", Verb::Generate), a, bind, true);
-    addRunOptions(add("run", "generate lifecycles and, with --no-dry-run, execute them", Verb::Run), a, bind, false);
+    addRunOptions(add("generate", "write what the tree makes; execute nothing", Verb::Generate), a, bind, Verb::Generate);
+    addRunOptions(add("plan", "Show what an apply would change, and whether the gate allows it", Verb::Plan), a, bind, Verb::Plan);
+    addRunOptions(add("apply", "Plan, ask for approval, and apply", Verb::Apply), a, bind, Verb::Apply);
+    addRunOptions(add("run", "generate lifecycles and, with --no-dry-run, execute them", Verb::Run), a, bind, Verb::Run);
     add("build-all", "run --all --apply --no-commit", Verb::BuildAll);
     addGatePlan(add("gate-plan", "judge a plan's destroys", Verb::GatePlan), a, bind);
     addApplyCheck(add("apply-check", "ask whether a root may apply now", Verb::ApplyCheck), a, bind);
@@ -368,9 +388,9 @@ std::expected<Arguments, EarlyExit> parseArguments(int argc, char **argv)
     addStateMigration(add("state-migration", "move a root's state to the place the tree names now, in steps", Verb::StateMigration), a, bind);
     addStateless(add("stateless", "plan and apply a root with no state: what stands is known again by its tags", Verb::Stateless), a, bind);
     CLI::App *sandbox = add("sandbox", "the AWS emulator of this tree", Verb::Sandbox);
-    bind.text(sandbox, "action", a.action, "start, stop, status, reset or env")
+    bind.text(sandbox, "action", a.action, "start, stop, status, reset, env or move-records")
         ->required()
-        ->check(CLI::IsMember({"start", "stop", "status", "reset", "env"}));
+        ->check(CLI::IsMember({"start", "stop", "status", "reset", "env", "move-records"}));
     sandbox->add_option("--timeout", a.timeout, "seconds to wait")->check(CLI::Range(1, 3600));
     CLI::App *schema = add("schema", "print the JSON Schema of a tree's files, for other editors", Verb::Schema);
     bind.text(schema, "kind", a.schemaKind, "cfg, groups, storages, images, instances or overlays; else one for all files");
@@ -412,6 +432,14 @@ std::expected<Arguments, EarlyExit> parseArguments(int argc, char **argv)
             a.verb = verb;
     }
     bind.carry();
+    if (a.verb == Verb::Plan || a.verb == Verb::Apply) {
+        a.dryRun = a.dryRun && app.count("--dry-run") > 0;
+        a.ask = a.verb == Verb::Apply && !a.yes && !a.dryRun;
+        if (a.verb == Verb::Plan && !a.dryRun)
+            a.until = u"gate"_s;
+        if (a.lifecycles.isEmpty())
+            a.lifecycles = {u"storage"_s, u"instance-image"_s};
+    }
     return a;
 }
 

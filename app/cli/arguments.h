@@ -17,6 +17,8 @@ enum class Verb {
     Generate,
     Run,
     BuildAll,
+    Plan,
+    Apply,
     GatePlan,
     ApplyCheck,
     Materialize,
@@ -78,6 +80,10 @@ struct Arguments {
     QString events;
     QString until;
     QString target = QStringLiteral("cloud");
+    bool move = false;
+    bool noMove = false;
+    int allowRemovals = 0;
+    bool upgradeProviders = false;
 
     // gate-plan
     QString planJson;

@@ -3,6 +3,7 @@
 #include "app/cli/arguments.h"
 #include "app/cli/commands/commands.h"
 #include "app/cli/console.h"
+#include "workers/runs/targetkind.h"
 #include "workers/tools/cachelock.h"
 
 #include <QCoreApplication>
@@ -38,6 +39,8 @@ int dispatch(const csis::cli::Arguments &arguments)
     case Verb::Validate: return validate(arguments);
     case Verb::Generate:
     case Verb::Run:
+    case Verb::Plan:
+    case Verb::Apply:
     case Verb::BuildAll: return run(arguments);
     case Verb::GatePlan: return gatePlan(arguments);
     case Verb::ApplyCheck: return applyCheck(arguments);
@@ -85,6 +88,8 @@ int main(int argc, char **argv)
         csis::cli::complainRaw(arguments.error().err);
         return arguments.error().code;
     }
+    // Everything that reads meta-state, here and in child processes, follows --target.
+    qputenv(csis::runs::targetVariable.data(), arguments->target.toUtf8());
     if (arguments->baseOnly) {
         csis::cli::complain(csis::cli::tr("--base-only: a load always reads the whole tree here; leave the option out"));
         return usage;

@@ -2,7 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/aws/instanceroot.h"
 
+#include "core/aws/addresses.h"
 #include "core/aws/securitygroup.h"
+#include "core/aws/transitions.h"
 #include "core/base/names.h"
 
 #include <QCoreApplication>
@@ -86,16 +88,59 @@ terraform::EmittedFile rootFile(const InstanceRoot &root)
     file.comment(u"Terraform configuration for instances, by cs-image-system (%1)"_s.arg(root.view.builder.name),
                  sources.of(SourceList{{root.view.builder, u"name"_s}} + root.result.sources));
     root.result.head.write(file, sources);
-    if (!root.view.runtime.vpc.isEmpty() && !root.instances.isEmpty())
+    if (!root.view.runtime.vpc.isEmpty() && (!root.instances.isEmpty() || root.hasRetained))
         writeSecurityGroup(file, sources, root.view, root.result.sources);
     terraform::EmittedFile made = terraform::emittedFile(root.view.place.path(u".tf"_s), hcl::write(file), sources);
     terraform::coverFile(made, root.result.sources);
     return made;
 }
 
+QString attachmentPart(const QString &storage)
+{
+    return u"aws_volume_attachment.this["_s + QString::fromUtf8(hcl::quoted(storage)) + u']';
+}
+
 QString attachmentAddress(const InstanceView &instance, const QString &storage)
 {
-    return instance.module() + u".aws_volume_attachment.this["_s + QString::fromUtf8(hcl::quoted(storage)) + u']';
+    return instance.module() + u'.' + attachmentPart(storage);
+}
+
+// The provider detaches volumes before it terminates an instance, so the instance is shut down first.
+template<class Mount> void stopFirst(terraform::GatedRoot &gated, const QString &instance, const QList<Mount> &mounts)
+{
+    const model::ItemRef item{instancesKind, instance};
+    if (std::ranges::contains(mounts, u"ebs"_s, &Mount::type))
+        gated.effects.append({u"stop"_s, instance, {{item, u"name"_s}, {item, u"storages"_s}, {item, u"ephemeral"_s}}});
+}
+
+void addMoves(terraform::StateChanges &changes, const QString &instance, const meta::ResourceRecord &record)
+{
+    if (record.movedFrom.isEmpty() && record.movedMounts.isEmpty())
+        return;
+    const model::ItemRef item{instancesKind, instance};
+    const QString module = moduleAddress(item);
+    QStringList earlier;
+    for (const QString &name : record.movedFrom)
+        earlier.append(moduleAddress({instancesKind, name}));
+    changes.move(earlier, module, {item, u"name"_s});
+    for (const auto &[storage, names] : record.movedMounts.asKeyValueRange()) {
+        earlier.clear();
+        for (const QString &name : names)
+            earlier.append(module + u'.' + attachmentPart(name));
+        changes.move(earlier, module + u'.' + attachmentPart(storage), {item, u"storages"_s});
+    }
+}
+
+void importRetained(terraform::StateChanges &changes, const InstanceView &instance, const meta::ResourceRecord &record)
+{
+    QMap<QString, QString> parts{{u"aws_instance.this"_s, record.id}};
+    for (const MountView &mount : instance.mounts) {
+        for (const QString &name : record.movedMounts.value(mount.storage) + QStringList{mount.storage}) {
+            if (record.parts.contains(attachmentPart(name)))
+                parts.insert(attachmentPart(mount.storage), record.parts.value(attachmentPart(name)));
+        }
+    }
+    changes.import(instance.module(), parts, u"retained instance %1 is declared again"_s.arg(instance.name), instance.key(u"name"_s));
 }
 
 // A mount that the declaration dropped: unmount it, ask for the receipt, allow this one attachment to go.
@@ -107,12 +152,13 @@ void detach(terraform::GatedRoot &gated, terraform::RootResult &result, const Sc
     const QString workdir = scope.configuration.root + u'/' + place.folder;
     for (const meta::LaunchMount &mount : instance.detached) {
         const QString reason = u"instance %1 no longer mounts %2"_s.arg(instance.name, mount.storage);
-        gated.beforePlan.append(
+        gated.effects.append({u"unmount"_s, instance.name + u':' + mount.storage, why});
+        gated.beforeApply.append(
             {terraform::systemStep(StepKind::Unmount, u"unmount %1 on %2"_s.arg(mount.storage, instance.name),
                                    scope.configuration.root, scope.overlays,
                                    {u"unmount"_s, u"storage"_s, u"--instance"_s, instance.name, u"--storage"_s,
                                     mount.storage, u"--mount-point"_s, mount.mountPoint, u"--workdir"_s, workdir},
-                                   QCoreApplication::translate("csis::aws", "The machine lets go before anything is detached: %1.").arg(reason)),
+                                   QCoreApplication::translate("csis::aws", "The storage is unmounted before it is detached: %1.").arg(reason)),
              why});
         gated.unmounted.append({instance.name + u':' + mount.storage, why});
         result.unmounts.insert(gated.unmounted.last().first, instance.launchedRun);
@@ -122,11 +168,14 @@ void detach(terraform::GatedRoot &gated, terraform::RootResult &result, const Sc
     }
 }
 
-void replace(terraform::GatedRoot &gated, const InstanceView &instance)
+void replace(terraform::GatedRoot &gated, terraform::RootResult &result, const Scope &scope, const InstanceView &instance)
 {
     const QString reason = u"instance %1 is replaced by one of build %2"_s.arg(instance.name, instance.replacedBy);
     const SourceList why{instance.key(u"image_policy"_s), instance.key(u"name"_s)};
     gated.replacements.append({instance.module() + u".aws_instance.this"_s, reason, why});
+    // A failed attempt may have terminated the old instance already.
+    result.allowed.append({instance.module(), u"recreate"_s, reason});
+    stopFirst(gated, instance.name, scope.meta.launchParams.value(instance.name).mounts);
     // An attachment binds a volume to the machine's id, so it is replaced with the machine.
     gated.sanctions.append({instance.module() + u".aws_volume_attachment.this"_s, reason, why});
 }
@@ -139,6 +188,8 @@ QList<terraform::SourcedStep> ephemeralSteps(const Scope &scope, const InstanceR
     teardown.sanctions.clear();
     teardown.replacements.clear();
     teardown.beforePlan.clear();
+    teardown.beforeApply.clear();
+    teardown.effects.clear();
     teardown.prePlan.clear();
     teardown.migrating = false; // the state has moved by then
     teardown.unmounted.clear();
@@ -158,6 +209,7 @@ QList<terraform::SourcedStep> ephemeralSteps(const Scope &scope, const InstanceR
                                                 QCoreApplication::translate("csis::aws", "What an ephemeral machine shows is recorded before it goes.")),
                           main.applySources + why});
         }
+        stopFirst(teardown, instance.name, instance.mounts);
         teardown.sanctions.append({instance.module(), u"instance %1 is ephemeral"_s.arg(instance.name), why});
     }
     if (teardown.sanctions.isEmpty())
@@ -194,7 +246,7 @@ QStringList leftInstances(const Scope &scope)
 {
     QStringList left;
     const auto consider = [&](const QString &name) {
-        if (!scope.configuration.instance(name) && !left.contains(name))
+        if (!scope.configuration.instance(name) && !left.contains(name) && !meta::Resources(scope.meta).find(instancesKind, name).retained)
             left.append(name);
     };
     for (auto it = scope.meta.launchParams.begin(); it != scope.meta.launchParams.end(); ++it) {
@@ -209,15 +261,21 @@ QStringList leftInstances(const Scope &scope)
 
 std::optional<InstanceRoot> instanceRoot(const Scope &scope, const InstanceOwner &owner,
                                          const QList<StorageOwner> &storages, const InstanceMaker &make,
-                                         const RootFileMaker &makeRootFile)
+                                         const RootFileMaker &makeRootFile, const QSet<model::ItemRef> &blocked)
 {
     const model::AwsRuntime *runtime = runtimeOf(scope.configuration, *owner.builder);
     if (!runtime || (!scope.runtimeScope().isEmpty() && scope.runtimeScope() != runtime->name))
         return {};
     InstanceRoot root;
+    const meta::Resources resources(scope.meta);
+    for (const QString &name : owner.instances.isEmpty() ? scope.meta.launchParams.keys() : QStringList()) {
+        const meta::ResourceRecord record = resources.find(instancesKind, name);
+        root.hasRetained = root.hasRetained || (record.retain && record.root == owner.builder->name);
+    }
     for (const QString &name : leftInstances(scope)) {
         const QString baked = runtimeOfBuild(scope, name);
-        if (baked.isEmpty() || baked == runtime->name)
+        const QString builder = resources.find(instancesKind, name).root;
+        if (builder.isEmpty() ? baked.isEmpty() || baked == runtime->name : builder == owner.builder->name)
             root.decommissioned.append(name);
     }
     if (owner.instances.isEmpty() && root.decommissioned.isEmpty())
@@ -246,23 +304,42 @@ std::optional<InstanceRoot> instanceRoot(const Scope &scope, const InstanceOwner
     }
     root.instances.reserve(owner.instances.size());
     result.files.reserve(2 * owner.instances.size() + 2);
+    gated.sanctions = unfinishedResources(scope.meta, gated.root);
+    terraform::StateChanges changes;
     InstanceViews views(scope, *runtime);
     for (const model::Instance *instance : owner.instances) {
         MadeInstancePtr made = make(root.view, views, *instance);
-        if (made->view.replaced)
-            replace(gated, made->view);
-        else
-            detach(gated, result, scope, root.view.place, made->view);
+        if (made->view.launched && !blocked.contains(instance->ref())) {
+            const meta::ResourceRecord record = resources.find(instance->kind, instance->name);
+            if (record.retained)
+                importRetained(changes, made->view, record);
+            else
+                addMoves(changes, instance->name, record);
+            if (made->view.replaced)
+                replace(gated, result, scope, made->view);
+            else
+                detach(gated, result, scope, root.view.place, made->view);
+        }
         result.files.append(made->files.module);
         result.files.append(made->files.userData);
         root.instances.append(std::move(made));
     }
     for (const QString &name : std::as_const(root.decommissioned)) {
-        gated.sanctions.append(Sanction{u"module.instance_"_s + hclLabel(name),
-                                u"instance %1 is no longer declared"_s.arg(name),
-                                {{{u"instances"_s, name}, u"name"_s}}});
+        const model::ItemRef item{instancesKind, name};
+        if (blocked.contains(item))
+            continue;
+        const meta::ResourceRecord record = resources.find(item.kind, name);
+        addMoves(changes, name, record);
+        if (record.retain) {
+            changes.forget(moduleAddress(item), u"instance %1 has on_remove: retain"_s.arg(name), {item, u"name"_s});
+            continue;
+        }
+        gated.sanctions.append(Sanction{moduleAddress(item), u"instance %1 is no longer declared"_s.arg(name), {{item, u"name"_s}}});
+        stopFirst(gated, name, scope.meta.launchParams.value(name).mounts);
     }
-    if (root.instances.isEmpty()) {
+    changes.addTo(result, root.view.place.path(u"-state-changes.tf"_s));
+    const bool isBlocked = std::ranges::any_of(root.decommissioned, [&](const QString &name) { return blocked.contains({instancesKind, name}); });
+    if (root.instances.isEmpty() && !root.hasRetained && !isBlocked) {
         gated.sanctions.append(Sanction{u"aws_security_group.csis_instances"_s, u"no instance is left on this root"_s, {}});
     }
     result.files.append(makeRootFile(root, [&] {

@@ -22,6 +22,7 @@ struct InstanceRoot {
     QList<MadeInstancePtr> instances;
     QStringList decommissioned; ///< recorded and no longer declared
     terraform::RootResult result;
+    bool hasRetained = false; ///< a retained instance still uses the root's security group
 };
 
 /// Makes one instance; a caller may answer from memory, without a look at it.
@@ -37,12 +38,12 @@ struct InstanceOwner {
 /// The instance builders in declaration order with their instances.
 QList<InstanceOwner> instanceOwners(const config::Configuration &configuration);
 
-/// Instances that are recorded as launched or pinned and are no longer declared.
+/// Instances that are recorded as launched or pinned and are no longer declared, without those already retained.
 QStringList leftInstances(const Scope &scope);
 
-/// The root of one instance builder; empty when it has no work.
+/// The root of one instance builder; empty when it has no work. No destroy is allowed for the `blocked` items.
 std::optional<InstanceRoot> instanceRoot(const Scope &scope, const InstanceOwner &owner,
                                          const QList<StorageOwner> &storages, const InstanceMaker &make,
-                                         const RootFileMaker &makeRootFile);
+                                         const RootFileMaker &makeRootFile, const QSet<model::ItemRef> &blocked = {});
 
 } // namespace csis::aws

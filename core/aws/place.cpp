@@ -122,6 +122,10 @@ terraform::Workspace headOf(const config::Configuration &configuration, const Pl
     };
     setting("region", runtime.region, u"region"_s);
     setting("profile", runtime.credentials.profileName, u"credentials.profile_name"_s);
+    if (!runtime.accountId.isEmpty()) {
+        provider.settings.append({"allowed_account_ids", hcl::Value::texts({runtime.accountId}), u"account_id"_s});
+        provider.settingSources.append({chosen, {runtime.ref(), u"is_default"_s}, {runtime.ref(), u"account_id"_s}});
+    }
     head.configureProvider(std::move(provider));
     head.bind(terraform::bindWorkspace(configuration, builder, &runtime));
     return head;

@@ -86,7 +86,8 @@ private:
     {
         text("performance_mode", m_root.performanceMode, builder(u"variables.performance_mode"_s));
         flag("encrypted", m_root.encrypted, builder(u"variables.encrypted"_s));
-        text("name", m_storage.name, own(u"name"_s));
+        // The module's security group is named after this value, and AWS cannot rename a security group.
+        text("name", m_storage.recorded.createdAs.isEmpty() ? m_storage.name : m_storage.recorded.createdAs, own(u"name"_s));
         text("existing_file_system_id", m_storage.fileSystemId, own(u"config.file_system_id"_s));
         days("transition_to_ia", u"ia_days"_s);
         days("transition_to_archive", u"archive_days"_s);

@@ -28,8 +28,11 @@ QList<StorageView> viewsOf(const Scope &scope, const StorageOwner &owner,
     for (auto it = scope.meta.storageState.begin(); it != scope.meta.storageState.end(); ++it) {
         if (it->state == "destroyed"_L1 || scope.configuration.storage(it.key()))
             continue;
-        if (recordedBuilder(scope, it.key(), *it) == owner.builder->name)
-            views.append(leftView(it.key(), *it));
+        StorageView view = leftView(it.key(), *it);
+        view.recorded = meta::Resources(scope.meta).find(u"storages"_s, it.key());
+        view.finalSnapshot = view.recorded.finalSnapshot;
+        if (!view.recorded.retained && recordedBuilder(scope, it.key(), *it) == owner.builder->name)
+            views.append(view);
     }
     return views;
 }
@@ -101,7 +104,7 @@ QHash<QString, QStringList> attachments(const config::Configuration &configurati
 
 std::optional<StorageRoot> storageRoot(const Scope &scope, const StorageOwner &owner,
                                        const QHash<QString, QStringList> &attachments,
-                                       const StorageFileMaker &makeFile)
+                                       const StorageFileMaker &makeFile, const QSet<model::ItemRef> &blocked)
 {
     const model::AwsRuntime *runtime = runtimeOf(scope.configuration, *owner.builder);
     if (!runtime || (!scope.runtimeScope().isEmpty() && scope.runtimeScope() != runtime->name))
@@ -121,7 +124,7 @@ std::optional<StorageRoot> storageRoot(const Scope &scope, const StorageOwner &o
     gated.aliases = {runtime->name};
     gated.overlays = scope.overlays;
     gated.applyRuntime = scope.applyRuntime;
-    root.view.applyCheck = terraform::applyCheckArguments(gated);
+    gated.sanctions = unfinishedResources(scope.meta, gated.root);
 
     terraform::RootResult &result = root.result;
     result.sources = {root.storages.first().key(u"type"_s), root.storages.first().key(u"name"_s)};
@@ -135,19 +138,18 @@ std::optional<StorageRoot> storageRoot(const Scope &scope, const StorageOwner &o
         result.files.append(*file);
     }
     result.files.append(rootFile(root.view, result.head, result.sources));
+    terraform::StateChanges changes;
     for (const StorageView &storage : std::as_const(root.storages)) {
         if (storage.declared)
             result.files.append(makeFile(root.view, storage));
-        Transition transition = transitionOf(root.view, storage);
-        if (transition.sanction)
-            gated.sanctions.append(*transition.sanction);
-        if (transition.script)
-            result.files.append(*transition.script);
-        if (transition.beforeApply)
-            gated.beforeApply.append(*transition.beforeApply);
-        if (transition.afterApply)
-            gated.afterApply.append(*transition.afterApply);
+        if (blocked.contains(storage.ref()))
+            continue;
+        const Transition transition = transitionOf(root.view, storage);
+        gated.sanctions += transition.sanctions;
+        gated.effects += transition.effects;
+        addStateChanges(changes, root.view, storage);
     }
+    changes.addTo(result, root.view.place.path(u"-state-changes.tf"_s));
     result.deferred = terraform::gatedSequence(gated);
     finish(result, root.view.place, root.view.runtime, gated, scope.dryRun);
     return root;

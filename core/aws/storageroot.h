@@ -29,9 +29,9 @@ QList<StorageOwner> storageOwners(const config::Configuration &configuration);
 /// Storage name to the instances that mount it, in declaration order.
 QHash<QString, QStringList> attachments(const config::Configuration &configuration);
 
-/// The root of one storage builder; empty when it has no work.
+/// The root of one storage builder; empty when it has no work. No destroy is allowed for the `blocked` items.
 std::optional<StorageRoot> storageRoot(const Scope &scope, const StorageOwner &owner,
                                        const QHash<QString, QStringList> &attachments,
-                                       const StorageFileMaker &makeFile);
+                                       const StorageFileMaker &makeFile, const QSet<model::ItemRef> &blocked = {});
 
 } // namespace csis::aws

@@ -63,10 +63,13 @@ StorageView viewOf(const Scope &scope, const model::Storage &storage, const QStr
     view.fileSystemId = storage.fileSystemId;
     view.tags = storage.tags;
     view.attachments = attachments;
+    view.finalSnapshot = storage.finalSnapshot;
     if (const auto record = scope.meta.storageState.constFind(storage.name);
         record != scope.meta.storageState.constEnd()) {
         view.current = record->state;
         view.generation = record->generation;
+        view.recorded = meta::Resources(scope.meta).find(storage.kind, storage.name);
+        view.archive = view.recorded.snapshot.id.isEmpty() ? record->facts.value(u"archive"_s) : view.recorded.snapshot.name;
         if (record->state == "destroyed"_L1 && storage.state == "active"_L1)
             ++view.generation;
     }
@@ -101,6 +104,8 @@ QString bucketOf(const StorageRootView &root, const StorageView &storage)
 
 QString archiveName(const StorageView &storage)
 {
+    if (!storage.archive.isEmpty())
+        return storage.archive;
     QString label = storage.label;
     return u"csis-%1-archive"_s.arg(label.replace(u'_', u'-'));
 }

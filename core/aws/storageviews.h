@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/aws/place.h"
+#include "core/meta/resources.h"
 
 namespace csis::aws {
 
@@ -26,7 +27,6 @@ struct StorageRootView {
     std::optional<bool> encrypted;
     std::optional<bool> forceDestroy;
     bool mayApply = false;
-    QStringList applyCheck; ///< arguments of the apply check that transition scripts make
 
     friend bool operator==(const StorageRootView &, const StorageRootView &) = default;
 };
@@ -39,6 +39,9 @@ struct StorageView {
     bool declared = true;
     std::optional<QString> current; ///< recorded
     int generation = 1;
+    meta::ResourceRecord recorded;
+    QString archive; ///< Name tag of the snapshot of an archived volume, as recorded
+    bool finalSnapshot = false;
     QList<identity::GroupIdentity> groups; ///< in declaration order; groups without identity are left out
     QStringList allowedGroups;
     bool publicRead = false;

@@ -3,19 +3,24 @@
 #pragma once
 
 #include "core/aws/storageviews.h"
+#include "core/terraform/statechanges.h"
 
 namespace csis::aws {
 
-/// What a change of a storage's state asks of its root beside the plan.
-struct Transition {
-    std::optional<terraform::Sanction> sanction;
-    std::optional<terraform::EmittedFile> script;
-    std::optional<terraform::SourcedStep> beforeApply;
-    std::optional<terraform::SourcedStep> afterApply;
+/// What a storage needs, beside its module call, to get from its recorded state to the requested one.
+struct Transition
+{
+    QList<terraform::Sanction> sanctions;
+    QList<terraform::SideEffect> effects;
 };
 
-/// From the recorded state to the requested one. The scripts ask the apply check themselves, so that one started by
-/// hand is no way around it.
 Transition transitionOf(const StorageRootView &root, const StorageView &storage);
+
+/// Adds the blocks that rename, retain or re-import a storage.
+void addStateChanges(terraform::StateChanges &changes, const StorageRootView &root,
+                     const StorageView &storage);
+
+/// Allows replacing the resources that a failed apply of a root left half created.
+QList<terraform::Sanction> unfinishedResources(const meta::MetaState &meta, const QString &root);
 
 } // namespace csis::aws

@@ -56,11 +56,13 @@ bool isSameButText(aws::InstanceView before, const aws::InstanceView &now)
 bool isSameButText(aws::StorageView before, const aws::StorageView &now)
 {
     before.tags = now.tags;
+    if (now.recorded.retained || (now.current && before.lifecycle.isEmpty() != now.lifecycle.isEmpty()))
+        return before == now; // imports and allowed destroys depend on the other keys
     before.lifecycle = now.lifecycle;
     before.zone = now.zone;
     before.bucket = now.bucket;
     before.fileSystemId = now.fileSystemId;
-    if (now.attachments.isEmpty()) {
+    if (now.attachments.isEmpty() && now.recorded.parts.isEmpty()) {
         before.shareMode = now.shareMode;
         before.publicRead = now.publicRead;
     }
@@ -115,7 +117,7 @@ bool EmitterMemory::amendStorage(const aws::Scope &scope, const model::Storage &
     if (view == known->view)
         return amended.file(known->file.path) != nullptr; // it may have been realised elsewhere meanwhile
     const aws::Transition transition = aws::transitionOf(root->view, view);
-    if (!isSameButText(known->view, view) || transition.sanction || transition.script || transition.beforeApply || transition.afterApply)
+    if (!isSameButText(known->view, view) || !transition.sanctions.isEmpty() || !transition.effects.isEmpty())
         return false;
     *known = {known->root, known->place, view, aws::storageFile(root->view, view), storageEntry(root->view, view)};
     return known->place < m_storageRecord.count() && m_storageRecord.replace(known->place, known->entry) && amended.replace(known->file);

@@ -3,6 +3,7 @@
 #include "core/lifecycle/appliedstate.h"
 
 #include "core/base/text.h"
+#include "core/hcl/body.h"
 
 #include <QCoreApplication>
 #include <QJsonArray>
@@ -24,6 +25,22 @@ constexpr int knownVersion = 4;
 QString moduleCall(const QString &address)
 {
     return address.section(u'.', 0, 1).section(u'[', 0, 0);
+}
+
+QString addressInModule(const QJsonObject &resource, const QJsonValue &instance)
+{
+    const QString address = resource["type"_L1].toString() + u'.' + resource["name"_L1].toString();
+    const QJsonValue key = instance["index_key"_L1];
+    if (key.isString())
+        return address + u'[' + QString::fromUtf8(hcl::quoted(key.toString())) + u']';
+    return key.isDouble() ? address + u"[%1]"_s.arg(key.toInt()) : address;
+}
+
+QString importId(const QString &type, const QJsonValue &attributes)
+{
+    if (type != "aws_volume_attachment"_L1)
+        return attributes["id"_L1].toString();
+    return attributes["device_name"_L1].toString() + u':' + attributes["volume_id"_L1].toString() + u':' + attributes["instance_id"_L1].toString();
 }
 
 } // namespace
@@ -56,14 +73,25 @@ Result<RootState> readRootState(const QByteArray &json)
         const QJsonArray instances = resource["instances"_L1].toArray();
         for (const QJsonValue &one : instances)
             state.addresses += one["deposed"_L1].toString().isEmpty() ? 1 : 0;
+        const QString parent = resource["module"_L1].toString();
+        QMap<QString, QString> parts;
+        for (const QJsonValue &one : instances) {
+            const QString address = addressInModule(resource, one);
+            if (one["status"_L1].toString() == "tainted"_L1)
+                state.tainted.append(parent.isEmpty() ? address : parent + u'.' + address);
+            else if (one["deposed"_L1].toString().isEmpty())
+                parts.insert(address, importId(resource["type"_L1].toString(), one["attributes"_L1]));
+        }
         const QString module = moduleCall(resource["module"_L1].toString());
         if (instances.isEmpty() || module.isEmpty())
             continue;
         StateMachine &machine = state.modules[module];
+        machine.parts.insert(parts);
         if (resource["type"_L1].toString() != "aws_instance"_L1 || !machine.id.isEmpty())
             continue;
         const QJsonObject attributes = instances.first()["attributes"_L1].toObject();
-        machine = {attributes["id"_L1].toString(), attributes["ami"_L1].toString(), attributes["private_dns"_L1].toString()};
+        machine = {attributes["id"_L1].toString(), attributes["ami"_L1].toString(), attributes["private_dns"_L1].toString(),
+                   attributes["private_ip"_L1].toString(), machine.parts};
     }
     return state;
 }

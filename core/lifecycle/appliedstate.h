@@ -13,6 +13,8 @@ struct StateMachine {
     QString id;       ///< of the instance, "i-…"; empty when the module made none
     QString image;    ///< the image it was made from
     QString hostname; ///< the provider's private name; empty when the state has none
+    QString address{}; ///< private IP address
+    QMap<QString, QString> parts{}; ///< import IDs of the module's resources, by address within the module
 };
 
 /// What the records need to know of a root's state.
@@ -23,6 +25,7 @@ struct RootState {
     bool empty = true;                    ///< neither resources nor outputs
     QString content;                      ///< digest of resources and outputs; empty when there are none
     QMap<QString, StateMachine> modules;  ///< of each module call that has something: "module.instance_web"
+    QStringList tainted{};                ///< addresses of resources whose creation failed
 };
 
 /// Reads what `state pull` prints (format 4). An empty document is a state without anything, lineage empty.

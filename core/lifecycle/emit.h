@@ -34,7 +34,8 @@ struct RunOptions {
     QList<gate::GuardSanction> allowedChanges; ///< --allow-change
     QMap<QString, QString> aliases; ///< drawn from the pool for machines that this run launches, by instance
     QStringList givenUp;      ///< ephemeral machines that are torn down without being verified again
-    bool throwaway = false; ///< a sandbox is the target: the records do not say what stands there
+    bool noMove = false;      ///< --no-move
+    int allowRemovals = 0;    ///< --allow-removals
 
     friend bool operator==(const RunOptions &, const RunOptions &) = default;
 };

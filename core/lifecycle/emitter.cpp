@@ -5,8 +5,10 @@
 #include "core/lifecycle/emittermemory.h"
 #include "core/lifecycle/guardsfile.h"
 #include "core/lifecycle/imagebuilds.h"
+#include "core/lifecycle/intent.h"
 #include "core/lifecycle/recording.h"
 #include "core/lifecycle/runnerscript.h"
+#include "core/lifecycle/sandboxed.h"
 #include "core/lifecycle/sealing.h"
 
 #include <QSet>
@@ -47,7 +49,7 @@ public:
         }
         add(gitignore(m_generated, m_configuration.settings.gitignore, true));
         add(finalScript(m_generated));
-        if (m_configuration.settings.config.useStateBackends && !m_heads.isEmpty())
+        if (m_configuration.settings.config.useStateBackends && !m_heads.isEmpty() && !m_generated.startsWith(sandboxFolder))
             add(stateLocations(m_options.runId, m_meta, m_heads, m_options.migrateState));
         check();
         m_emission.files = m_memory.sorted(std::move(m_files));
@@ -81,12 +83,11 @@ private:
                 if (number < 0)
                     number = m_memory.number(rootView);
                 const StorageMemory &known = m_memory.storage(number, rootView, view, entries.size());
-                if (!m_options.throwaway)
-                    m_standing[rootView.builder.name].add(rootView, view);
+                m_standing[rootView.builder.name].add(rootView, view);
                 entries.append({view.name, known.entry});
                 return known.file;
             };
-            if (auto root = aws::storageRoot(m_scope, owner, attachments, make))
+            if (auto root = aws::storageRoot(m_scope, owner, attachments, make, m_now.blocked))
                 m_results.push_back(std::move(root->result));
         }
         keepOthers(u"storages"_s, m_meta.storage[u"storages"_s], entries);
@@ -131,11 +132,10 @@ private:
             const auto rootFile = [this](aws::InstanceRoot &root, const std::function<EmittedFile()> &makeRoot) {
                 return m_memory.rootFile(m_now, root, makeRoot);
             };
-            if (auto root = aws::instanceRoot(m_scope, owner, m_owners, make, rootFile)) {
+            if (auto root = aws::instanceRoot(m_scope, owner, m_owners, make, rootFile, m_now.blocked)) {
                 for (const aws::MadeInstancePtr &made : std::as_const(root->instances))
                     bind(made->view);
-                if (!m_options.throwaway)
-                    m_standing.insert(owner.builder->name, m_memory.standing(owner.builder->name));
+                m_standing.insert(owner.builder->name, m_memory.standing(owner.builder->name));
                 m_results.push_back(std::move(root->result));
             }
         }
@@ -279,7 +279,8 @@ Emitter::~Emitter() = default;
 Emission Emitter::emit(const config::Configuration &configuration, const meta::MetaState &meta, const RunOptions &options)
 {
     const config::Configuration &tree = configuration.forEmission();
-    const Circumstances now(tree, meta, options);
+    Circumstances now(tree, meta, options);
+    now.blocked = reviewIntent(configuration, meta, options).blockedItems();
     const aws::Scope scope{tree, meta, options.runId, options.dryRun, options.onlyRuntime, options.applyRuntime, options.overlays,
                            options.migrateState, options.aliases, options.givenUp};
     std::optional<Emission> made = m_memory->amended(scope, now);

@@ -55,7 +55,7 @@ bool Circumstances::same(const Circumstances &other, std::initializer_list<confi
     return config::sameParts(parts, other.parts, which) && root == other.root && options.runId == other.options.runId
         && options.dryRun == other.options.dryRun && options.onlyRuntime == other.options.onlyRuntime
         && options.applyRuntime == other.options.applyRuntime && options.overlays == other.options.overlays
-        && options.migrateState == other.options.migrateState && options.throwaway == other.options.throwaway
+        && options.migrateState == other.options.migrateState && blocked == other.blocked
         && isSame(meta, other.meta);
 }
 
@@ -99,11 +99,12 @@ EmittedFile EmitterMemory::guards(const Circumstances &now, const terraform::Roo
     const auto isShared = [](const auto &a, const auto &b) { return a.isSharedWith(b) || (a.isEmpty() && b.isEmpty()); };
     GuardsMemory &known = m_guards[result.root.folder];
     const bool same = !known.file.path.isEmpty() && known.from.same(now, {}) && known.from.options.allowedChanges == now.options.allowedChanges
-        && known.sanctions == result.root.sanctions && known.sources == result.sources
+        && known.sanctions == result.root.sanctions && known.sources == result.sources && known.allowed == result.allowed
         && known.guardSources == result.guardSources && known.unmounts == result.unmounts && isShared(known.standing.addresses, standing.addresses)
         && isShared(known.standing.sources, standing.sources);
     if (!same)
-        known = {now, result.root.sanctions, result.sources, result.guardSources, result.unmounts, standing, guardsFile(result, now.meta, standing, now.options)};
+        known = {now, result.root.sanctions, result.sources, result.guardSources, result.unmounts, standing, guardsFile(result, now.meta, standing, now.options),
+                 result.allowed};
     return known.file;
 }
 

@@ -43,6 +43,7 @@ struct Circumstances {
     QString root;
     meta::MetaState meta;
     RunOptions options;
+    QSet<model::ItemRef> blocked; ///< items for which no destroy is allowed
     /// The heads of roots point to the builders.
     QMap<config::BuilderClass, QList<config::BuilderPtr>> builders;
 
@@ -80,6 +81,7 @@ struct GuardsMemory {
     QMap<QString, QString> unmounts;
     Standing standing;
     EmittedFile file;
+    QList<terraform::AllowedRule> allowed;
 };
 
 /// A whole emission, and what it was made from.

@@ -2,9 +2,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/lifecycle/recording.h"
 
-#include "core/base/names.h"
+#include "core/aws/addresses.h"
 #include "core/lifecycle/emit.h"
+#include "core/lifecycle/resourcerecording.h"
 #include "core/meta/applied.h"
+#include "core/meta/resources.h"
 
 #include <algorithm>
 
@@ -39,28 +41,79 @@ void move(meta::StorageRecord &record, bool existed, const QString &to, const QS
     record.history.append(transition);
 }
 
-void recordStorages(const config::Configuration &configuration, const meta::MetaState &meta, const Root &root, const QString &runId,
+// The builder's settings as applied, from which Studio tells resizes and replacements. Encrypted ones are not recorded.
+void noteSettings(QMap<QString, QString> &facts, const config::Configuration &configuration, const QString &root)
+{
+    const model::Builder *builder = configuration.builder(BuilderClass::Storage, root);
+    const bool isSecret = builder && std::ranges::contains(configuration.encryptedValues, builder->ref(), &config::EncryptedValue::item);
+    const auto note = [&](const QString &key, const QString &value) {
+        facts.remove(key);
+        if (!isSecret && !value.isEmpty())
+            facts.insert(key, value);
+    };
+    const auto flag = [](std::optional<bool> value) { return !value ? QString() : *value ? u"true"_s : u"false"_s; };
+    if (const auto *ebs = dynamic_cast<const model::EbsBuilder *>(builder)) {
+        note(u"size"_s, QString::number(ebs->size));
+        note(u"encrypted"_s, flag(ebs->encrypted));
+    } else if (const auto *efs = dynamic_cast<const model::EfsBuilder *>(builder)) {
+        note(u"performance_mode"_s, efs->performanceMode);
+        note(u"encrypted"_s, flag(efs->encrypted));
+    }
+}
+
+// The state that a storage reached on its way to `wanted`; empty when an unfinished apply left it as it was.
+QString reachedState(const meta::MetaState &meta, const AppliedRun &run, const QString &name, const QString &type, const QString &wanted)
+{
+    if (!run.partial)
+        return wanted;
+    const model::ItemRef item{aws::storagesKind, name};
+    if (run.state->modules.value(aws::moduleAddress(item)).parts.contains(aws::dataAddress(type)))
+        return active;
+    if (isInState(*run.state, meta, item) || meta.storageState.value(name).state != active)
+        return {};
+    if (wanted != active && wanted != "archived"_L1)
+        return wanted;
+    const meta::ResourceRecord record = meta::Resources(meta).find(item.kind, name);
+    return record.snapshot.complete && record.snapshot.volume == record.id ? u"archived"_s : QString();
+}
+
+void recordStorages(const config::Configuration &configuration, const meta::MetaState &meta, const Root &root, const AppliedRun &run,
                     RecordFiles &files)
 {
+    const QString &runId = run.occasion.run;
     QMap<QString, meta::StorageRecord> records = meta.storageState;
     bool changed = false;
     for (const model::Storage &storage : configuration.storages) {
         if (storage.type != root.name)
             continue;
         const bool existed = records.contains(storage.name);
-        meta::StorageRecord &record = records[storage.name];
-        if (existed && record.state == storage.state)
+        const QMap<QString, QString> facts = storageFacts(configuration, storage);
+        const QString reached = reachedState(meta, run, storage.name, facts.value(u"type"_s), storage.state);
+        if (reached.isEmpty())
             continue;
-        move(record, existed, storage.state, runId, {});
-        record.facts = storageFacts(configuration, storage);
-        sealState(record, configuration, storage);
-        changed = true;
+        meta::StorageRecord &record = records[storage.name];
+        const QMap<QString, QString> before = record.facts;
+        if (!existed || record.state != reached) {
+            move(record, existed, reached, runId, {});
+            record.facts = facts;
+            sealState(record, configuration, storage);
+            changed = true;
+        }
+        if (!run.partial) {
+            record.facts.insert(u"builder"_s, root.name); // a retained archive may come back under another builder
+            noteSettings(record.facts, configuration, root.name);
+        }
+        changed = changed || record.facts != before;
     }
     for (auto record = records.begin(); record != records.end(); ++record) {
         const bool ours = record->facts.value(u"builder"_s) == root.name;
         if (!ours || record->state == destroyed || configuration.storage(record.key()))
             continue;
-        move(*record, true, destroyed, runId, u"undeclared"_s);
+        const bool retain = meta::Resources(meta).find(aws::storagesKind, record.key()).retain;
+        const QString wanted = retain ? u"retained"_s : destroyed;
+        if ((retain && record->state != active) || reachedState(meta, run, record.key(), record->facts.value(u"type"_s), wanted) != wanted)
+            continue;
+        move(*record, true, wanted, runId, u"undeclared"_s);
         changed = true;
     }
     if (changed)
@@ -87,6 +140,8 @@ public:
         for (const model::Instance &instance : m_configuration.instances) {
             if (instance.type != m_root.name)
                 continue;
+            if (m_run.partial && !wasLaunched(instance.name))
+                continue;
             if (instance.ephemeral && isGone(instance.name)) {
                 countMoment(instance.name);
                 forget(instance.name, u"ephemeral"_s);
@@ -97,7 +152,11 @@ public:
         const QStringList recordedNames = m_meta.launchParams.keys() + m_meta.pins.instances.keys();
         for (const QString &name : recordedNames) {
             // Decommissioned: the machine is gone, and so is what was known of it.
-            if (!m_configuration.instance(name) && m_root.sanctions.contains(moduleOf(name)))
+            if (m_configuration.instance(name))
+                continue;
+            const meta::ResourceRecord record = meta::Resources(m_meta).find(aws::instancesKind, name);
+            if (m_run.partial ? record.root == m_root.name && !record.retain && !isInState(*m_run.state, m_meta, {aws::instancesKind, name})
+                              : m_root.sanctions.contains(moduleOf(name)))
                 forget(name, u"decommission"_s);
         }
         put(recorded.files, meta::file::launchParams, meta::encodeLaunchParams(m_launch, before(meta::file::launchParams)),
@@ -122,6 +181,14 @@ private:
         if (!m_run.state || !m_run.state->modules.contains(moduleOf(name)))
             return std::nullopt;
         return m_run.state->modules.value(moduleOf(name));
+    }
+
+    // Whether the state has a complete instance that meta-state does not know yet.
+    bool wasLaunched(const QString &name) const
+    {
+        const QString id = seen(name).value_or(StateMachine()).parts.value(u"aws_instance.this"_s);
+        const QString recorded = m_meta.instanceState.value(name).raw[u"current"_s][u"instance_id"_s].text();
+        return !id.isEmpty() && (recorded.isEmpty() ? !m_meta.launchParams.value(name).launched : id != recorded);
     }
 
     // The teardown of an ephemeral is the last thing its root does.
@@ -226,7 +293,13 @@ void recordState(const config::Configuration &configuration, const meta::MetaSta
     const meta::AppliedRoot before = roots.value(root.name);
     meta::AppliedRoot now = before;
     const auto *runtime = configuration.builderAs<model::AwsRuntime>(BuilderClass::Runtime, root.runtime);
-    now.account = runtime ? runtime->accountId : QString();
+    const QString declared = runtime ? runtime->accountId : QString();
+    // A declared account equals the observed one, and may be encrypted.
+    now.account = !declared.isEmpty() ? declared : !run.account.isEmpty() ? run.account : before.account;
+    if (run.partial && !run.state->tainted.isEmpty())
+        now.raw.set(u"tainted"_s, yaml::Record::List(run.state->tainted.begin(), run.state->tainted.end()));
+    else
+        now.raw.remove(u"tainted"_s);
     now.lineage = run.state->lineage;
     now.serial = run.state->serial;
     now.addresses = run.state->addresses;
@@ -245,7 +318,9 @@ bool mountsUnapplied(const config::Configuration &configuration, const meta::Met
             continue;
         for (const model::StorageMapping &mapping : instance.storages) {
             const model::Storage *storage = configuration.storage(mapping.storage);
-            if (storage && storage->type == producer && meta.storageState.value(storage->name).state != active)
+            if (!storage || storage->type != producer)
+                continue;
+            if (meta.storageState.value(storage->name).state != active || !meta::Resources(meta).find(storage->kind, storage->name).movedFrom.isEmpty())
                 return true;
         }
     }
@@ -306,8 +381,13 @@ Recorded recordApplied(const config::Configuration &whole, const meta::MetaState
 {
     const config::Configuration &configuration = whole.forEmission();
     Recorded recorded;
+    const meta::AppliedRoot before = meta::appliedRoots(meta).value(root.name);
+    // A lost, older or foreign state says nothing about what an unfinished apply did.
+    if (run.partial && (!run.state || (!before.lineage.isEmpty() && (run.state->lineage != before.lineage || run.state->serial < before.serial))))
+        return recorded;
+    recordResources(configuration, meta, root, run, recorded.files);
     if (root.lifecycle == lifecycleName(Lifecycle::Storage))
-        recordStorages(configuration, meta, root, run.occasion.run, recorded.files);
+        recordStorages(configuration, meta, root, run, recorded.files);
     else if (root.lifecycle == lifecycleName(Lifecycle::InstanceImage))
         InstanceRecords(configuration, meta, root, run).take(recorded);
     recordState(configuration, meta, root, run, recorded.files);

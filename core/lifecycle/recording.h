@@ -19,6 +19,8 @@ struct AppliedRun {
     QMap<QString, meta::LaunchParameters> launchParams; ///< as declared when the run generated
     std::optional<RootState> state;                     ///< nothing when it could not be asked
     bool complete = true;                               ///< every step of the root was done, not only the apply
+    bool partial = false;                               ///< the apply failed or was killed: only what `state` shows counts
+    QString account{};                                  ///< as STS reported it
 };
 
 struct Recorded {

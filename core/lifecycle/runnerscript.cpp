@@ -3,6 +3,7 @@
 #include "core/lifecycle/runnerscript.h"
 
 #include "core/base/text.h"
+#include "core/lifecycle/sandboxed.h"
 
 #include <algorithm>
 
@@ -75,6 +76,13 @@ EmittedFile runnerScript(Lifecycle lifecycle, const QString &folder, const QStri
     text.line(u"cd \"$(dirname \"$0\")\""_s, why);
     text.line(u"CSIS_ROOT=\"$(cd \"%1\" && pwd)\"   # the configuration root, relative to this script"_s.arg(up(folder)),
               why);
+    // Neither target may run with the other's states or credentials.
+    if (folder.startsWith(sandboxFolder)) {
+        text.line(u"sandbox=$(cs-image-system --root-dir \"$CSIS_ROOT\" sandbox env)"_s, why);
+        text.line(u"eval \"$sandbox\""_s, why);
+    } else {
+        text.line(u"[ \"${CSIS_TARGET:-}\" != sandbox ] || exec \"$CSIS_ROOT/%1/generated/%2/run-%2.sh\""_s.arg(sandboxFolder, name), why);
+    }
     QString phase;
     for (const terraform::RootResult *result : roots) {
         if (result->root.phase != phase) {

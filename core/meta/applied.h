@@ -12,7 +12,7 @@ inline constexpr QLatin1StringView applied{"applied.yaml"};
 
 /// One entry of applied.yaml: the state of a root as its last real apply left it.
 struct AppliedRoot {
-    QString account; ///< as the root's runtime declares it; empty when it declares none
+    QString account; ///< as STS reported it, else as the root's runtime declares it
     QString lineage; ///< of the state
     qint64 serial = 0;
     int addresses = 0; ///< managed resource instances in the state

@@ -3,7 +3,7 @@
 #include "core/meta/shape.h"
 
 #include "core/meta/applied.h"
-#include "core/meta/records.h"
+#include "core/meta/resources.h"
 #include "core/secrets/markers.h"
 
 #include <QCoreApplication>
@@ -189,6 +189,16 @@ Shape applied()
     return fields({{u"roots"_s, named(fields(each(text, {u"account"_s, u"lineage"_s, u"run"_s}) + each(integer, {u"serial"_s, u"addresses"_s})))}});
 }
 
+Shape resources()
+{
+    const Shape snapshot = fields(each(text, {u"id"_s, u"name"_s, u"volume"_s}) + each(boolean, {u"complete"_s, u"keep"_s}));
+    const Shape entry = fields(each(text, {u"root"_s, u"file"_s, u"id"_s, u"created_as"_s, u"share_mode"_s})
+                               + each(boolean, {u"protect"_s, u"retain"_s, u"final_snapshot"_s, u"retained"_s})
+                               + each(listed(text), {u"moved_from"_s, u"groups"_s})
+                               + QList<Field>{{u"moved_mounts"_s, named(listed(text))}, {u"parts"_s, named(text)}, {u"snapshot"_s, snapshot}});
+    return fields(each(named(entry), {u"storages"_s, u"instances"_s}));
+}
+
 const QMap<QString, Shape> &shapes()
 {
     static const QMap<QString, Shape> all{
@@ -199,7 +209,7 @@ const QMap<QString, Shape> &shapes()
         {QString(file::runs), runs()},                 {QString(file::verifications), verifications()},
         {QString(file::imageTests), imageTests()},     {QString(file::releases), releases()},
         {QString(file::modTests), modTests()},         {QString(file::loginProofs), loginProofs()},
-        {QString(file::applied), applied()}};
+        {QString(file::applied), applied()},           {QString(file::resources), resources()}};
     return all;
 }
 

@@ -7,7 +7,8 @@
 namespace csis::model {
 
 /// How a storage or an instance behaves when its entry is renamed or removed.
-struct RemovalPolicy {
+struct RemovalPolicy
+{
     bool protect = false;
     QString onRemove = QStringLiteral("destroy"); ///< "destroy" or "retain"
     QStringList movedFrom;                        ///< earlier names, as written

@@ -2,7 +2,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/operations/drift.h"
 
+#include "core/aws/addresses.h"
+#include "core/aws/instanceviews.h"
 #include "core/base/jsontext.h"
+#include "core/meta/resources.h"
 #include "core/operations/say.h"
 #include "core/operations/verification.h"
 
@@ -169,7 +172,10 @@ private:
             } else if (known && record->state != "destroyed"_L1) {
                 // One that is to go is gone already: the next run records it.
                 const model::Storage *declared = m_configuration.storage(name);
-                const bool isWanted = declared && declared->state != "destroyed"_L1;
+                const meta::ResourceRecord resource = meta::Resources(m_meta).find(aws::storagesKind, name);
+                const bool isArchiving = declared && declared->state == "archived"_L1 && record->state == "active"_L1
+                    && resource.snapshot.complete && resource.snapshot.volume == resource.id;
+                const bool isWanted = declared && declared->state != "destroyed"_L1 && !isArchiving;
                 add(u"storage"_s, name, missing, u"recorded %1 but not found in reality"_s.arg(record->state), isWanted);
             }
             told.insert(name, entry);
@@ -211,6 +217,14 @@ private:
         return builder ? builder->traits().capability : QString();
     }
 
+    bool isToBeReplaced(const QString &name) const
+    {
+        const model::Instance *instance = m_configuration.instance(name);
+        const model::Builder *builder = instance ? m_configuration.builder(config::BuilderClass::Instance, instance->type) : nullptr;
+        const model::AwsRuntime *runtime = builder ? aws::runtimeOf(m_configuration, *builder) : nullptr;
+        return runtime && aws::viewOf({.configuration = m_configuration, .meta = m_meta}, *instance, *runtime).replaced;
+    }
+
     void instances()
     {
         QJsonObject told;
@@ -218,7 +232,7 @@ private:
             if (!answer) {
                 m_report.unavailable.append(u"instances/%1: %2"_s.arg(name, answer.error().message));
             } else if (!*answer) {
-                add(u"instance"_s, name, missing, u"recorded launched but not found in reality"_s, true);
+                add(u"instance"_s, name, missing, u"recorded launched but not found in reality"_s, !isToBeReplaced(name));
             } else {
                 told.insert(name, QJsonObject{{u"instance_id"_s, (*answer)->id}, {u"provider_hostname"_s, (*answer)->hostname}});
                 compareInstance(name, **answer);
@@ -244,7 +258,7 @@ private:
             return;
         }
         add(u"instance"_s, name, changed,
-            u"booted image %1 != pinned build %2 (replace the instance: upgrade instance %3, then run instance-image)"_s.arg(machine.image, pin, name));
+            u"booted image %1 != pinned build %2 (to keep the instance as it is: upgrade instance %3 --to %1)"_s.arg(machine.image, pin, name));
     }
 
     void standingEphemeral(const model::Instance &instance, const live::Machine &machine)
@@ -311,10 +325,16 @@ QStringList StateReport::lines() const
     for (const QString &one : notes)
         text.append(u"  note: "_s + one);
     if (drift.isEmpty())
-        text.append(u"  no drift: meta-state agrees with reality"_s);
+        text.append(unavailable.isEmpty() ? u"  no drift: meta-state agrees with reality"_s : u"  the drift check is incomplete: see the unavailable items above"_s);
     for (const Drift &one : drift) {
         text.append(u"  %1%2%3: %4%5"_s.arg(one.drift.leftJustified(8), one.kind.leftJustified(9), one.name, one.detail,
                                             one.hard ? u" [HARD]"_s : QString()));
+    }
+    for (const Drift &one : drift) {
+        if (one.hard && (one.kind == "storage"_L1 || one.kind == "instance"_L1)) {
+            text.append(u"  Check the account and the region of %1. If it is gone for good, apply with --allow-change %2=recreate to create it again, empty."_s
+                            .arg(one.name, aws::moduleAddress({one.kind + u's', one.name})));
+        }
     }
     return text;
 }

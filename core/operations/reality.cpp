@@ -18,7 +18,9 @@ std::optional<Wanted> storageOf(const config::Configuration &configuration, cons
     const model::Storage *declared = configuration.storage(name);
     const auto record = meta.storageState.constFind(name);
     const bool known = record != meta.storageState.constEnd();
-    const QString owner = declared ? declared->type : known ? record->facts.value(u"builder"_s) : QString();
+    QString owner = known && (!declared || record->state != "destroyed"_L1) ? record->facts.value(u"builder"_s) : QString();
+    if (owner.isEmpty() && declared)
+        owner = declared->type;
     const auto *builder = configuration.builderAs<model::AwsStorageBuilder>(BuilderClass::Storage, owner);
     const model::AwsRuntime *runtime = builder ? aws::runtimeOf(configuration, *builder) : nullptr;
     if (!runtime)
@@ -31,10 +33,23 @@ std::optional<Wanted> storageOf(const config::Configuration &configuration, cons
             wanted.lookup = u"csis-"_s + hclLabel(name).replace(u'_', u'-') + u"-archive"_s;
     }
     if (const auto *s3 = dynamic_cast<const model::S3Builder *>(builder)) {
-        const QString own = declared ? declared->bucketName : record->facts.value(u"bucket_name"_s);
+        // The applied bucket counts, whatever the entry says now.
+        QString own = known && (!declared || record->state != "destroyed"_L1) ? record->facts.value(u"bucket_name"_s) : QString();
+        if (configuration.opened)
+            own = configuration.opened->clear(own);
+        if (own.isEmpty() && declared)
+            own = declared->bucketName;
         wanted.lookup = !own.isEmpty() ? own : !s3->bucketName.isEmpty() ? s3->bucketName : name;
     }
-    if (declared && wanted.type == "efs"_L1)
+    const meta::ResourceRecord resource = meta::Resources(meta).find(u"storages"_s, name);
+    wanted.id = wanted.archived ? resource.snapshot.id : resource.id;
+    // Older meta-state has no ID, which leaves the Name tag that the last apply set.
+    if (!wanted.archived && wanted.type != "s3"_L1) {
+        wanted.lookup = builder->variableTags.value(u"Name"_s, resource.createdAs.isEmpty() ? name : resource.createdAs);
+        if (declared)
+            wanted.lookup = declared->tags.value(u"Name"_s, wanted.lookup);
+    }
+    if (declared && wanted.type == "efs"_L1 && wanted.id.isEmpty())
         wanted.id = declared->fileSystemId;
     return wanted;
 }

@@ -193,6 +193,8 @@ QByteArray withVerification(const meta::MetaState &meta, const Verification &ver
     entry.set(u"time"_s, verification.time);
     entry.set(u"ok"_s, verification.ok());
     entry.set(u"checks"_s, checksRecord(verification.checks));
+    if (verification.simulated)
+        entry.set(u"simulated"_s, true);
     yaml::Record::List evidence;
     for (const QString &line : verification.evidence.last(std::min(keptEvidence, verification.evidence.size())))
         evidence.emplace_back(line);
@@ -214,6 +216,8 @@ QByteArray withImageTest(const meta::MetaState &meta, const Verification &verifi
     entry.set(u"instance"_s, verification.instance);
     entry.set(u"runtime"_s, verification.runtime);
     entry.set(u"image"_s, verification.image);
+    if (verification.simulated)
+        entry.set(u"simulated"_s, true);
     entry.set(u"time"_s, verification.time);
     entry.set(u"checks"_s, checksRecord(verification.checks));
     yaml::Record file = meta.files.value(QString(meta::file::imageTests));

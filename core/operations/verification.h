@@ -45,6 +45,7 @@ struct Verification {
     QList<Check> checks;
     QStringList evidence; ///< the last 20 lines that the machine said
     bool hasTests = false;
+    bool simulated = false; ///< the sandbox answered
 
     bool ok() const;
     /// "startup scripts: …; booted image: …" of what does not hold.

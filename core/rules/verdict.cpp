@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/rules/verdict.h"
 
+#include "core/lifecycle/moves.h"
 #include "core/rules/finish.h"
 
 #include <QCoreApplication>
@@ -74,7 +75,8 @@ Verdict Judge::judge(const config::SourceTree &tree, const config::LoadOptions &
 
     if (verdict.loaded.configuration) {
         const config::Configuration &configuration = *verdict.loaded.configuration;
-        const Subject subject{configuration, verdict.meta, run.dryRun, tree.files.value(config::stateReportFile), {},
+        const meta::MetaState moved = lifecycle::withDeclaredMoves(configuration, verdict.meta);
+        const Subject subject{configuration, moved, run.dryRun, tree.files.value(config::stateReportFile), {},
                               outside.executables.get(), outside.account.get()};
         verdict.diagnostics += validate(subject);
         // A run refuses a tree with errors before it writes anything, and the preview is what a run would write. That a
@@ -84,7 +86,7 @@ Verdict Judge::judge(const config::SourceTree &tree, const config::LoadOptions &
                 && !finding.id.startsWith("account."_L1); // a run asks no account before its plan
         };
         if (std::ranges::none_of(verdict.diagnostics, stops)) {
-            verdict.emission = m_memory->emitter.emit(configuration, verdict.meta, run);
+            verdict.emission = m_memory->emitter.emit(configuration, moved, run);
             verdict.emitted = true;
             verdict.diagnostics += verdict.emission.diagnostics;
             for (const lifecycle::LifecycleEmission &part : std::as_const(verdict.emission.lifecycles)) {

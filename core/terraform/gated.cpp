@@ -77,19 +77,57 @@ SourcedStep gate(const GatedRoot &root)
             sources += sanction.sources;
         }
     }
-    for (const auto &[pair, reasons] : root.unmounted) {
-        arguments << u"--require-unmounted"_s << pair;
-        sources += reasons;
-    }
     if (root.guards)
         arguments << u"--guards"_s << guardsFile();
     sources.append({settingsRef(), u"gate_guards"_s});
     QStringList why{say("Nothing is destroyed that the tree does not ask to destroy.")};
     if (const QString reasons = asked(root.sanctions + root.replacements); !reasons.isEmpty())
         why.append(say("Asked for: %1.").arg(reasons));
-    if (!root.unmounted.isEmpty())
-        why.append(say("What is detached must have been unmounted."));
     return {{StepKind::Gate, u"gate"_s, systemProgram(), arguments, why.join(u' ')}, sources};
+}
+
+SourcedStep receiptCheck(const GatedRoot &root)
+{
+    SourcedStep check = gate(root);
+    check.step.kind = StepKind::Unmount;
+    check.step.title = u"check the unmount receipts"_s;
+    check.step.why = say("A volume is detached only after it has been unmounted.");
+    check.sources += root.applySources;
+    for (const auto &[pair, reasons] : root.unmounted) {
+        check.step.arguments << u"--require-unmounted"_s << pair;
+        check.sources += reasons;
+    }
+    return check;
+}
+
+SourcedStep listEffects(const GatedRoot &root)
+{
+    QStringList arguments{u"side-effect"_s, u"list"_s};
+    SourceList sources = root.toolSources;
+    for (const SideEffect &effect : root.effects) {
+        arguments << effect.kind + u':' + effect.item;
+        sources += effect.sources;
+    }
+    arguments << u"--lifecycle"_s << root.applyKey << u"--root"_s << root.root << u"--tofu"_s << root.tool;
+    return {systemStep(StepKind::ListEffects, u"list the side effects"_s, root.treeRoot, root.overlays, arguments,
+                       say("Work outside the plan is listed with its resource IDs before anything is changed.")),
+            sources};
+}
+
+void appendEffects(const GatedRoot &root, const QStringList &kinds, QList<SourcedStep> &steps)
+{
+    for (const QString &kind : kinds) {
+        for (const SideEffect &effect : root.effects) {
+            if (effect.kind != kind)
+                continue;
+            QStringList arguments{u"side-effect"_s, kind, effect.item, u"--lifecycle"_s, root.applyKey, u"--root"_s, root.root};
+            if (!root.applyRuntime.isEmpty())
+                arguments << u"--apply-runtime"_s << root.applyRuntime;
+            steps.append({systemStep(StepKind::Transition, kind + u' ' + effect.item, root.treeRoot, root.overlays, arguments,
+                                     say("Acts on the resource ID that was listed with the plan.")),
+                          effect.sources + root.applySources});
+        }
+    }
 }
 
 Step stateStep(const GatedRoot &root, const QString &title, const QStringList &arguments, const QString &why)
@@ -167,6 +205,8 @@ QList<SourcedStep> gatedSequence(const GatedRoot &root)
     steps += root.beforePlan;
     steps.append(plan(root));
     steps.append(gate(root));
+    if (!root.effects.isEmpty())
+        steps.append(listEffects(root));
     if (root.migrating)
         steps.append({stateStep(root, u"record the move of the state"_s,
                                 {u"finish"_s, u"--workspace"_s, root.workspace, u"--run"_s, root.runId},
@@ -182,9 +222,14 @@ QList<SourcedStep> gatedSequence(const GatedRoot &root)
         step.sources += root.applySources;
         steps.append(step);
     }
+    if (!root.unmounted.isEmpty())
+        steps.append(receiptCheck(root));
+    // Checks come first and deletions last, so that a failure leaves as much as possible.
+    appendEffects(root, {u"check-detached"_s, u"stop"_s, u"snapshot"_s, u"final-snapshot"_s, u"empty"_s, u"delete-snapshot"_s}, steps);
     steps.append({toolStep(root, StepKind::Apply, u"apply"_s, {u"apply"_s, u"-input=false"_s, u"tfplan"_s},
                            say("Exactly the plan that passed the gate is carried out.")),
                   root.applySources + root.toolSources});
+    appendEffects(root, {u"restore"_s}, steps);
     for (SourcedStep step : root.afterApply) {
         step.sources += root.applySources;
         steps.append(step);

@@ -38,6 +38,13 @@ struct ToolCall {
     SourceList sources;
 };
 
+/// Work outside the plan that an item needs. `side-effect list` resolves it to an ID once the plan has passed the gate.
+struct SideEffect {
+    QString kind; ///< a subcommand of `side-effect`, or "unmount"
+    QString item; ///< a name; for an unmount, `instance:storage`
+    SourceList sources;
+};
+
 /// Everything that shapes the commands of one root.
 struct GatedRoot {
     QString tool;            ///< binary
@@ -57,7 +64,8 @@ struct GatedRoot {
     QList<Sanction> replacements; ///< forced replacements, sanctioned too
     QList<Sanction> sanctions;
     bool guards = false; ///< the gate reads guards.json beside the plan
-    QList<QPair<QString, SourceList>> unmounted; ///< `instance:storage` pairs whose receipt the gate asks for
+    QList<QPair<QString, SourceList>> unmounted; ///< `instance:storage` pairs whose receipt is checked after `beforeApply`
+    QList<SideEffect> effects;
     QList<SourcedStep> beforePlan; ///< after `prePlan`, as given
     bool mayApply = false;
     SourceList applySources;

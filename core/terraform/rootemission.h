@@ -19,7 +19,7 @@ struct EmittedFile {
 };
 
 /// What a deferred step is, so that a run can tell the verdict of a gate from a failed plan.
-enum class StepKind { Clean, Init, Plan, Gate, ApplyCheck, Apply, Unmount, Transition, Other };
+enum class StepKind { Clean, Init, Plan, Gate, ApplyCheck, Apply, Unmount, Transition, Other, ListEffects };
 
 /// One deferred command of a root.
 struct Step {

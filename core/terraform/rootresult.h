@@ -7,6 +7,14 @@
 
 namespace csis::terraform {
 
+/// A rule of the gate's guards that the configuration allows at an address.
+struct AllowedRule {
+    QString address;
+    QString rule;
+    QString reason;
+    friend bool operator==(const AllowedRule &, const AllowedRule &) = default;
+};
+
 /// What the maker of one root gives: its files, its commands and what it asked of the tool.
 struct RootResult {
     Root root;
@@ -18,6 +26,7 @@ struct RootResult {
     QMap<QString, QString> unmounts; ///< `instance:storage` pairs that are to be detached, and the run that launched the machine
     QList<Diagnostic> diagnostics;
     QStringList notes;
+    QList<AllowedRule> allowed;
 };
 
 } // namespace csis::terraform

@@ -28,7 +28,6 @@ StorageRootView root(const QString &capability)
     view.alias = u"r"_s;
     view.archives = capability == "ebs"_L1;
     view.mayApply = true;
-    view.applyCheck = {u"apply-check"_s, u"--lifecycle"_s, u"storage"_s};
     return view;
 }
 
@@ -99,17 +98,16 @@ private Q_SLOTS:
         QTest::addColumn<QString>("from");
         QTest::addColumn<QString>("to");
         QTest::addColumn<bool>("sanctioned");
-        QTest::addColumn<QString>("before");
-        QTest::addColumn<QString>("after");
-        QTest::newRow("create") << u"ebs"_s << QString() << u"active"_s << false << QString() << QString();
-        QTest::newRow("stay") << u"ebs"_s << u"active"_s << u"active"_s << false << QString() << QString();
-        QTest::newRow("archive") << u"ebs"_s << u"active"_s << u"archived"_s << true << u"archive-my_vol.sh"_s << QString();
-        QTest::newRow("restore") << u"ebs"_s << u"archived"_s << u"active"_s << false << QString() << u"restore-my_vol.sh"_s;
-        QTest::newRow("destroy") << u"ebs"_s << u"active"_s << u"destroyed"_s << true << QString() << QString();
-        QTest::newRow("destroy archived") << u"ebs"_s << u"archived"_s << u"destroyed"_s << false << u"unarchive-my_vol.sh"_s << QString();
-        QTest::newRow("bucket") << u"s3"_s << u"active"_s << u"destroyed"_s << true << u"empty-my_vol.sh"_s << QString();
-        QTest::newRow("share") << u"efs"_s << u"active"_s << u"destroyed"_s << true << QString() << QString();
-        QTest::newRow("again") << u"ebs"_s << u"destroyed"_s << u"active"_s << false << QString() << QString();
+        QTest::addColumn<QString>("effects");
+        QTest::newRow("create") << u"ebs"_s << QString() << u"active"_s << false << QString();
+        QTest::newRow("stay") << u"ebs"_s << u"active"_s << u"active"_s << false << QString();
+        QTest::newRow("archive") << u"ebs"_s << u"active"_s << u"archived"_s << true << u"check-detached snapshot"_s;
+        QTest::newRow("restore") << u"ebs"_s << u"archived"_s << u"active"_s << false << u"restore"_s;
+        QTest::newRow("destroy") << u"ebs"_s << u"active"_s << u"destroyed"_s << true << u"check-detached"_s;
+        QTest::newRow("destroy archived") << u"ebs"_s << u"archived"_s << u"destroyed"_s << false << u"delete-snapshot"_s;
+        QTest::newRow("bucket") << u"s3"_s << u"active"_s << u"destroyed"_s << true << u"empty"_s;
+        QTest::newRow("share") << u"efs"_s << u"active"_s << u"destroyed"_s << true << u"check-detached"_s;
+        QTest::newRow("again") << u"ebs"_s << u"destroyed"_s << u"active"_s << false << QString();
     }
     void transitions()
     {
@@ -119,16 +117,11 @@ private Q_SLOTS:
         StorageRootView view = root(capability);
         const StorageView item = storage(to, from.isEmpty() ? std::nullopt : std::optional(from));
         const Transition made = transitionOf(view, item);
-        QTEST(made.sanction.has_value(), "sanctioned");
-        QTEST(made.beforeApply ? made.beforeApply->step.arguments.value(0) : QString(), "before");
-        QTEST(made.afterApply ? made.afterApply->step.arguments.value(0) : QString(), "after");
-        QCOMPARE(made.script.has_value(), made.beforeApply || made.afterApply);
-        if (made.script)
-            QVERIFY(made.script->bytes.contains("\ncs-image-system apply-check --lifecycle storage || exit $?\n"));
-        view.mayApply = false;
-        const Transition forbidden = transitionOf(view, item);
-        QVERIFY(!forbidden.script && !forbidden.beforeApply && !forbidden.afterApply);
-        QCOMPARE(forbidden.sanction.has_value(), made.sanction.has_value());
+        QTEST(!made.sanctions.isEmpty(), "sanctioned");
+        QStringList effects;
+        for (const auto &effect : made.effects)
+            effects.append(effect.kind);
+        QTEST(effects.join(u' '), "effects");
     }
 
     // What the declaration holds reaches the machine as it stands, whatever signs it has.

@@ -62,7 +62,7 @@ private Q_SLOTS:
         }
         QVERIFY2(passed > 0, qPrintable(printed.out.right(4000)));
 
-        QDirIterator roots(m_tree + u"/generated/storage"_s, {u"*-storage-*.tf"_s}, QDir::Files, QDirIterator::Subdirectories);
+        QDirIterator roots(m_tree + u"/.csis/sandbox/generated/storage"_s, {u"*-storage-*.tf"_s}, QDir::Files, QDirIterator::Subdirectories);
         while (roots.hasNext()) {
             const QByteArray text = fileBytes(roots.next());
             for (const QString &key : {u"size"_s, u"encrypted"_s, u"public_read"_s, u"gid"_s}) {
@@ -88,8 +88,8 @@ private Q_SLOTS:
             }
             return found;
         };
-        QVERIFY(!holds(u"_private/storage"_s).isEmpty());
-        for (const QString &folder : {u"generated"_s, u"meta-state"_s, u".csis/runs"_s}) {
+        QVERIFY(!holds(u".csis/sandbox/_private/storage"_s).isEmpty());
+        for (const QString &folder : {u".csis/sandbox/generated"_s, u".csis/sandbox/meta-state"_s, u".csis/runs"_s}) {
             const QStringList found = holds(folder);
             QVERIFY2(found.isEmpty(), qPrintable(found.join(u'\n')));
         }

@@ -34,17 +34,18 @@ class MachineLife : public QObject
 private:
     QTemporaryDir m_folder;
     QString m_tree;
+    QString m_records = u".csis/sandbox/"_s; ///< where the target keeps its files
 
     Printed call(const QStringList &arguments, const QMap<QString, QString> &variables = {})
     {
-        return runProgram(QStringList{u"--root-dir"_s, m_tree} + arguments, m_folder.path(), variables, {}, runTimeout);
+        return runProgram(QStringList{u"--root-dir"_s, m_tree, u"--target"_s, m_records.isEmpty() ? u"cloud"_s : u"sandbox"_s} + arguments, m_folder.path(), variables, {}, runTimeout);
     }
     Printed real(const QStringList &lifecycles, const QStringList &more = {u"--target"_s, u"sandbox"_s}, const QMap<QString, QString> &variables = {})
     {
         return call(QStringList{u"run"_s} + lifecycles + QStringList{u"--no-dry-run"_s, u"--events"_s, u"-"_s} + more, variables);
     }
     QString path(const QString &file) const { return m_tree + u'/' + file; }
-    QByteArray record(const QString &name) const { return fileBytes(path(u"meta-state/"_s + name)); }
+    QByteArray record(const QString &name) const { return fileBytes(path(m_records + u"meta-state/"_s + name)); }
     bool edit(const QString &file, const QByteArray &before, const QByteArray &after) const
     {
         QByteArray text = fileBytes(path(file));
@@ -67,9 +68,9 @@ private Q_SLOTS:
             QSKIP(lacks.constData());
         m_tree = m_folder.filePath(u"quickstart"_s);
         CSIS_ENDS_WITH(runProgram({u"init-config"_s, m_tree}, m_folder.path()), 0);
-        QVERIFY(writeBytes(path(u"meta-state/aliases.txt"_s), "# birds\nheron\nplover\nwren\n"));
-        QVERIFY(writeBytes(path(u"meta-state/lineage.yaml"_s), builds));
-        QVERIFY(writeBytes(path(u"meta-state/pins.yaml"_s), "instances: {analysis: ami-0aaa0002, notebook: ami-0aaa0001, probe: ami-0aaa0002}\n"));
+        QVERIFY(writeBytes(path(m_records + u"meta-state/aliases.txt"_s), "# birds\nheron\nplover\nwren\n"));
+        QVERIFY(writeBytes(path(m_records + u"meta-state/lineage.yaml"_s), builds));
+        QVERIFY(writeBytes(path(m_records + u"meta-state/pins.yaml"_s), "instances: {analysis: ami-0aaa0002, notebook: ami-0aaa0001, probe: ami-0aaa0002}\n"));
         QVERIFY(writeBytes(path(u"instances/instances.yaml"_s), fileBytes(path(u"instances/instances.yaml"_s)) + probe));
         // What no machine mounts would only cost time.
         QVERIFY(cut(u"storages/storages.yaml"_s, "  # Not mounted by anybody", "  # Mounted by as many"));
@@ -106,7 +107,8 @@ private Q_SLOTS:
     void anEphemeralMachineIsGoneAgain()
     {
         const QByteArray verified = record(u"verifications.yaml"_s);
-        QVERIFY2(verified.contains("instance: probe") && verified.contains("ok: true") && verified.contains("ephemeral: true"), verified.constData());
+        QVERIFY2(verified.contains("instance: probe") && verified.contains("ok: true") && verified.contains("ephemeral: true")
+                     && verified.contains("simulated: true"), verified.constData());
         QVERIFY(!record(u"launch-params.yaml"_s).contains("probe:"));
         const QByteArray generations = record(u"instance-state.yaml"_s);
         QVERIFY2(generations.contains("ephemeral: 1") && generations.contains("why: ephemeral"), generations.constData());
@@ -130,7 +132,7 @@ private Q_SLOTS:
         const QByteArray launched = record(u"launch-params.yaml"_s);
         QVERIFY(!launched.contains("storage: results"));
         // An apply uses its receipts up.
-        const QString receipt = path(u"generated/instance-image/machines/instance-generation/unmount-receipts/analysis__results.json"_s);
+        const QString receipt = path(m_records + u"generated/instance-image/machines/instance-generation/unmount-receipts/analysis__results.json"_s);
         QVERIFY(!QFile::exists(receipt));
         QVERIFY(!QFile::exists(QString(receipt).replace("/generated/"_L1, "/_private/"_L1)));
 
@@ -171,6 +173,9 @@ private Q_SLOTS:
         });
         QMap<QString, QString> cloud = startSandbox(m_tree);
         QVERIFY(!cloud.isEmpty());
+        // From here on the emulator plays the cloud.
+        CSIS_ENDS_WITH(runCommand(u"cp"_s, {u"-r"_s, m_records + u"meta-state"_s, m_records + u"state"_s, u"."_s}, m_tree), 0);
+        m_records.clear();
         cloud.insert(u"AWS_ENDPOINT_URL_SSM"_s, service.url());
         const QByteArray mounting = QByteArray(probe) + "    storages: [{name: homes, mount_point: /mnt/x}]\n";
         QVERIFY(writeBytes(path(u"instances/instances.yaml"_s), fileBytes(path(u"instances/instances.yaml"_s)).replace(probe, "") + mounting));

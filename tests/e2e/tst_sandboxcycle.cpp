@@ -35,8 +35,8 @@ private:
         return call(QStringList{u"run"_s} + lifecycles
                     + QStringList{u"--no-dry-run"_s, u"--target"_s, u"sandbox"_s, u"--events"_s, u"-"_s} + more);
     }
-    QByteArray record(const QString &name) const { return fileBytes(m_tree + u"/meta-state/"_s + name); }
-    QJsonObject summary() const { return QJsonDocument::fromJson(fileBytes(m_tree + u"/generated/run-summary.json"_s)).object(); }
+    QByteArray record(const QString &name) const { return fileBytes(m_tree + u"/.csis/sandbox/meta-state/"_s + name); }
+    QJsonObject summary() const { return QJsonDocument::fromJson(fileBytes(m_tree + u"/.csis/sandbox/generated/run-summary.json"_s)).object(); }
 
 private Q_SLOTS:
     void initTestCase()
@@ -67,7 +67,7 @@ private Q_SLOTS:
         QCOMPARE(summary()["waiting"_L1].toArray(), QJsonArray{u"machines"_s});
         QCOMPARE(summary()["apply"_L1].toObject()["storage"_L1].toString(), u"not-attempted"_s);
         QVERIFY(record(u"storage-state.yaml"_s).isEmpty());
-        QVERIFY(!QFile::exists(m_tree + u"/state/disks.tfstate"_s));
+        QVERIFY(!QFile::exists(m_tree + u"/.csis/sandbox/state/disks.tfstate"_s));
     }
 
     void aNoAppliesNothing()
@@ -77,7 +77,7 @@ private Q_SLOTS:
         QCOMPARE(eventsNamed(printed, u"ask"_s).size(), 3);
         QCOMPARE(eventsNamed(printed, u"answer"_s).first()["answer"_L1].toString(), u"no"_s);
         QVERIFY(record(u"storage-state.yaml"_s).isEmpty());
-        QVERIFY(!QFile::exists(m_tree + u"/state/disks.tfstate"_s));
+        QVERIFY(!QFile::exists(m_tree + u"/.csis/sandbox/state/disks.tfstate"_s));
     }
 
     void theFirstRunApplies()

@@ -351,8 +351,10 @@ private Q_SLOTS:
         QVERIFY(rest > 0 && writeBytes(m_tree + u"/storages/storages.yaml"_s, storages.first(rest)));
         QVERIFY(writeBytes(m_tree + u"/instances/instances.yaml"_s, "instances: []\n"));
         const auto real = [&](const QStringList &more) {
-            return runProgram(QStringList{u"--root-dir"_s, m_tree, u"run"_s, u"storage"_s, u"--no-dry-run"_s, u"--target"_s, u"sandbox"_s} + more, m_folder.path(), {}, {}, 600000);
+            return runProgram(QStringList{u"--root-dir"_s, m_tree, u"run"_s, u"storage"_s, u"--no-dry-run"_s} + more, m_folder.path(), m_environment, {}, 600000);
         };
+        m_environment = startSandbox(m_tree);
+        QVERIFY(m_environment.contains(u"AWS_ENDPOINT_URL"_s));
         m_sandbox = true;
         const Printed first = real({});
         QVERIFY2(first.exit == 0, qPrintable(first.err.right(6000)));

@@ -76,7 +76,11 @@ private:
     Printed call(const QStringList &arguments) { return runProgram(QStringList{u"--root-dir"_s, m_tree} + arguments, m_folder.path(), m_variables, {}, runTimeout); }
     Printed real(const QStringList &more = {})
     {
-        return call(QStringList{u"--overlay"_s, m_overlay, u"run"_s, u"storage"_s, u"instance-image"_s, u"--no-dry-run"_s, u"--target"_s, u"sandbox"_s,
+        // The sandbox uses no declared backend, so its emulator plays the cloud.
+        m_variables.insert(startSandbox(m_tree, m_variables));
+        if (!m_variables.contains(u"AWS_ENDPOINT_URL"_s))
+            return {};
+        return call(QStringList{u"--overlay"_s, m_overlay, u"run"_s, u"storage"_s, u"instance-image"_s, u"--no-dry-run"_s, u"--no-state-query"_s,
                                 u"--events"_s, u"-"_s}
                     + more);
     }

@@ -48,7 +48,9 @@ EmittedTree emitSource(const config::SourceTree &tree, const QMap<QString, QStri
     EmittedTree made;
     made.loaded = config::Loader().load(tree, options);
     made.meta = meta::read(tree.files).state;
-    made.emission = lifecycle::emitTree(*made.loaded.configuration, made.meta, dryRun());
+    lifecycle::RunOptions run = dryRun();
+    run.noMove = true; // the fixtures record only some of the declared items
+    made.emission = lifecycle::emitTree(*made.loaded.configuration, made.meta, run);
     return made;
 }
 

@@ -89,6 +89,8 @@ Made emitted(const QMap<QString, QByteArray> &files = {}, const std::function<vo
         tree->files.insert(file.key(), *file);
     const config::Loaded loaded = config::Loader().load(*tree, {});
     lifecycle::RunOptions options = test::dryRun();
+    options.noMove = true;
+    options.allowRemovals = 2; // `gone` and `left`
     if (change)
         change(options);
     return {lifecycle::emitTree(*loaded.configuration, meta::read(tree->files).state, options)};
@@ -142,15 +144,6 @@ private Q_SLOTS:
         const Made made = emitted(records(), [&](lifecycle::RunOptions &options) { options.allowedChanges = {allowed}; });
         QVERIFY(made.guards(u"disks"_s).sanctions.contains(allowed));
         QVERIFY(made.guards(u"machines"_s).sanctions.contains(allowed));
-    }
-    void aSandboxIsNotWhatTheRecordsSay()
-    {
-        const Made made = emitted(records(), [](lifecycle::RunOptions &options) { options.throwaway = true; });
-        const gate::Guards disks = made.guards(u"disks"_s);
-        QVERIFY(!disks.isRecorded());
-        QVERIFY(disks.standing.isEmpty() && disks.account.isEmpty());
-        QCOMPARE(disks.addresses, 0);
-        QCOMPARE(disks.sanctions.size(), 1);
     }
     // A copy at another place may begin a line of its own: the run that moves asks for a clean plan instead of lineage and
     // serial, and for all else as before. Its end writes what it found into the records, and they are what follows.

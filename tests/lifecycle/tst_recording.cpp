@@ -46,6 +46,7 @@ meta::MetaState applied(const lifecycle::RecordFiles &files, meta::MetaState sta
     const meta::MetaState fresh = meta::read(tree).state;
     if (files.contains(u"storage-state.yaml"_s))
         state.storageState = fresh.storageState;
+    state.files.insert(fresh.files);
     return state;
 }
 

@@ -9,6 +9,7 @@
 #include <QFile>
 #include <QJsonDocument>
 #include <QJsonObject>
+#include <QRegularExpression>
 #include <QTest>
 
 using namespace Qt::StringLiterals;
@@ -95,6 +96,9 @@ private Q_SLOTS:
             // Guards are ours alone; without them the lines are the reference's.
             lifecycle::EmittedFile plain = emitted;
             plain.bytes.replace(" --guards guards.json", "");
+            // So are the provider's account check, the hand-over to the sandbox and the side effects.
+            static const QRegularExpression additions(u"(?m)^(  allowed_account_ids = |.*CSIS_TARGET|.* side-effect ).*\n"_s);
+            plain.bytes = QString::fromUtf8(plain.bytes).remove(additions).toUtf8();
             const QJsonValue meaning = test::meaningOf(plain, &error);
             QVERIFY2(error.isEmpty(), qPrintable(emitted.path + u": "_s + error));
             if (!meaning.isUndefined())

@@ -101,7 +101,7 @@ private Q_SLOTS:
         QVERIFY(module);
         QCOMPARE(module->bytes.count("\"device_name\" = \"/dev/xvdg\""), 2); // the template's and the module's
         QVERIFY(!module->bytes.contains("/dev/xvdf"));
-        const QString lines = made.emission.roots.last().deferred[2].arguments.join(u' ');
+        const QString lines = made.emission.roots.last().deferred[6].arguments.join(u' ');
         QVERIFY2(lines.contains("--storage gone"_L1), qPrintable(lines));
     }
 
@@ -162,12 +162,9 @@ private Q_SLOTS:
         const lifecycle::Root *root = rootOf(made.emission, u"buckets"_s);
         QVERIFY(root);
         using enum lifecycle::StepKind;
-        QCOMPARE(kinds(*root), (QList<lifecycle::StepKind>{Clean, Init, Plan, Gate, ApplyCheck, Transition, Apply}));
+        QCOMPARE(kinds(*root), (QList<lifecycle::StepKind>{Clean, Init, Plan, Gate, ListEffects, ApplyCheck, Transition, Apply}));
         QCOMPARE(root->sanctions.keys(), QStringList{u"module.storage_old_data"_s});
-        const lifecycle::EmittedFile *script
-            = made.emission.file(u"generated/storage/buckets/storage-generation/empty-old_data.sh"_s);
-        QVERIFY(script);
-        QVERIFY(script->bytes.indexOf("apply-check") < script->bytes.indexOf("aws s3 rm s3://old --recursive"));
+        QVERIFY(root->deferred[6].arguments.join(u' ').contains("side-effect empty old-data "_L1));
     }
 
     // A root that may not apply plans and gates, and neither deletes nor empties anything.
@@ -181,9 +178,9 @@ private Q_SLOTS:
         const lifecycle::Root *root = rootOf(made.emission, u"buckets"_s);
         QVERIFY(root);
         using enum lifecycle::StepKind;
-        QCOMPARE(kinds(*root), (QList<lifecycle::StepKind>{Clean, Init, Plan, Gate}));
+        QCOMPARE(kinds(*root), (QList<lifecycle::StepKind>{Clean, Init, Plan, Gate, ListEffects}));
         for (const lifecycle::EmittedFile &file : made.emission.files)
-            QVERIFY2(!file.bytes.contains("aws s3 rm"), qPrintable(file.path));
+            QVERIFY2(!file.bytes.contains("side-effect empty"), qPrintable(file.path));
     }
 
     void removedFromTheTreeIsSanctioned()
@@ -211,11 +208,9 @@ private Q_SLOTS:
         QVERIFY(machines->sanctions.contains(u"module.instance_analysis.aws_volume_attachment.this[\"gone\"]"_s));
         QVERIFY(machines->sanctions.contains(u"module.instance_left"_s));
         QVERIFY(!machines->sanctions.contains(u"module.instance_analysis.aws_volume_attachment.this"_s));
-        const auto gate = std::ranges::find(machines->deferred, lifecycle::StepKind::Gate, &lifecycle::Step::kind);
-        QVERIFY(gate != machines->deferred.end());
-        QVERIFY(gate->arguments.contains(u"analysis:gone"_s));
-        const auto unmount = std::ranges::find(machines->deferred, lifecycle::StepKind::Unmount, &lifecycle::Step::kind);
-        QVERIFY(unmount != machines->deferred.end() && unmount < gate);
+        using enum lifecycle::StepKind;
+        QCOMPARE(kinds(*machines), (QList<lifecycle::StepKind>{Clean, Init, Plan, Gate, ListEffects, ApplyCheck, Unmount, Unmount, Unmount, Apply}));
+        QVERIFY(machines->deferred[8].arguments.join(u' ').contains("--require-unmounted analysis:gone"_L1));
         // The machine that stands keeps its name and its record.
         const lifecycle::EmittedFile *record = made.emission.file(u"meta-state/launch-params.yaml"_s);
         QVERIFY(record && record->bytes.contains("storage: gone"));

@@ -34,7 +34,7 @@ inline QMap<QString, QString> startSandbox(const QString &tree, const QMap<QStri
     const QByteArray given = runProgram({u"--root-dir"_s, tree, u"sandbox"_s, u"env"_s, u"--json"_s}, tree, own).out.toUtf8();
     const QJsonObject object = QJsonDocument::fromJson(given).object();
     for (auto one = object.begin(); one != object.end(); ++one) {
-        if (one->isString())
+        if (one->isString() && one.key() != "CSIS_TARGET"_L1) // the emulator plays the cloud
             variables.insert(one.key(), one->toString());
     }
     return variables;

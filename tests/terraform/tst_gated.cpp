@@ -87,9 +87,11 @@ private Q_SLOTS:
 
         root = plainRoot();
         root.unmounted = {{u"web:data"_s, {}}, {u"web:share"_s, {}}};
-        root.beforePlan = {{{StepKind::Unmount, u"unmount"_s, u"cs-image-system"_s, {u"unmount"_s, u"storage"_s}}, {}}};
+        root.mayApply = true;
+        root.beforeApply = {{{StepKind::Unmount, u"unmount"_s, u"cs-image-system"_s, {u"unmount"_s, u"storage"_s}}, {}}};
         row("unmounts and their receipts", root,
-            {clean, init, u"cs-image-system unmount storage"_s, plan, gate + u" --require-unmounted web:data --require-unmounted web:share"_s});
+            {clean, init, plan, gate, u"cs-image-system unmount storage"_s, gate + u" --require-unmounted web:data --require-unmounted web:share"_s,
+             u"tofu apply -input=false tfplan"_s});
 
         root = plainRoot();
         root.sanctions = {{u"module.a"_s, {}, {}}};
@@ -177,10 +179,12 @@ private Q_SLOTS:
              u"cs-image-system --root-dir /tree --no-dry-run --overlay /o.yaml state-migration backup --workspace aws-ebs --tofu /opt/tofu --run run1"_s,
              u"/opt/tofu -chdir=. state rm x -no-color"_s, u"cs-image-system unmount storage"_s,
              u"/opt/tofu -chdir=. plan -input=false -out=tfplan -detailed-exitcode -replace=module.r -var=ephemeral_present=false -no-color"_s,
-             u"cs-image-system gate-plan --planfile tfplan --tofu /opt/tofu --allow-destroy module.s --allow-destroy module.r --require-unmounted web:data --guards guards.json"_s,
+             u"cs-image-system gate-plan --planfile tfplan --tofu /opt/tofu --allow-destroy module.s --allow-destroy module.r --guards guards.json"_s,
              u"cs-image-system --root-dir /tree --no-dry-run --overlay /o.yaml state-migration finish --workspace aws-ebs --run run1"_s,
              u"cs-image-system apply-check --lifecycle instances --root machines --root-alias aws-main --overlay /o.yaml --apply-runtime aws-main"_s,
-             u"bash archive.sh"_s, u"/opt/tofu -chdir=. apply -input=false tfplan -no-color"_s, u"bash cleanup.sh"_s});
+             u"bash archive.sh"_s,
+             u"cs-image-system gate-plan --planfile tfplan --tofu /opt/tofu --allow-destroy module.s --allow-destroy module.r --guards guards.json --require-unmounted web:data"_s,
+             u"/opt/tofu -chdir=. apply -input=false tfplan -no-color"_s, u"bash cleanup.sh"_s});
         root.mayApply = false;
         row("moved, and not applied", root,
             {clean,
@@ -189,7 +193,7 @@ private Q_SLOTS:
              u"cs-image-system --root-dir /tree --no-dry-run --overlay /o.yaml state-migration backup --workspace aws-ebs --tofu /opt/tofu --run run1"_s,
              u"/opt/tofu -chdir=. state rm x -no-color"_s, u"cs-image-system unmount storage"_s,
              u"/opt/tofu -chdir=. plan -input=false -out=tfplan -detailed-exitcode -replace=module.r -var=ephemeral_present=false -no-color"_s,
-             u"cs-image-system gate-plan --planfile tfplan --tofu /opt/tofu --allow-destroy module.s --allow-destroy module.r --require-unmounted web:data --guards guards.json"_s,
+             u"cs-image-system gate-plan --planfile tfplan --tofu /opt/tofu --allow-destroy module.s --allow-destroy module.r --guards guards.json"_s,
              u"cs-image-system --root-dir /tree --no-dry-run --overlay /o.yaml state-migration finish --workspace aws-ebs --run run1"_s});
 
         root = plainRoot();

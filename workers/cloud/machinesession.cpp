@@ -27,13 +27,13 @@ Result<live::Machine> machineAmong(const QList<live::Machine> &all, const QStrin
     QList<live::Machine> standing;
     QStringList ids;
     for (const live::Machine &one : all) {
-        if (!one.stands() || one.name() != name)
+        if (!one.stands() || (recorded.isEmpty() ? one.name() != name : one.id != recorded))
             continue;
-        if (one.id == recorded)
-            return one;
         standing.append(one);
         ids.append(one.id);
     }
+    if (standing.isEmpty() && !recorded.isEmpty())
+        return failure(u"machine.absent"_s, tr("instance %1, recorded for '%2', does not exist in this account and region").arg(recorded, name));
     if (standing.isEmpty())
         return failure(u"machine.absent"_s, tr("the account has no machine named '%1'").arg(name));
     if (standing.size() > 1)
@@ -43,7 +43,7 @@ Result<live::Machine> machineAmong(const QList<live::Machine> &all, const QStrin
 
 Result<live::Machine> machineNamed(const AwsClient &client, const QString &name, const QString &recorded, const std::stop_token &stop)
 {
-    const Result<QList<live::Machine>> all = client.machinesNamed(name, stop);
+    const Result<QList<live::Machine>> all = client.machinesNamed(recorded.isEmpty() ? name : QString(), stop);
     return all ? machineAmong(*all, name, recorded) : std::unexpected(all.error());
 }
 

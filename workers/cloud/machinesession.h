@@ -7,8 +7,8 @@
 
 namespace csis::cloud {
 
-/// The machine that bears a name, among those of an account. Several may while one replaces another: the one that the records
-/// name (`recorded`, an instance id or empty) is meant then. Errors: "machine.absent", "machine.several".
+/// The instance with the `recorded` ID. Only when no ID is recorded is it looked up by its Name tag, which anyone in the
+/// account can use. Errors: "machine.absent", "machine.several".
 Result<live::Machine> machineAmong(const QList<live::Machine> &all, const QString &name, const QString &recorded);
 /// The same, asked for. Errors besides: those of AwsClient.
 Result<live::Machine> machineNamed(const AwsClient &client, const QString &name, const QString &recorded, const std::stop_token &stop = {});

@@ -26,15 +26,16 @@ int modeOf(const QString &path)
 
 } // namespace
 
-Result<QList<WrittenFile>> writeEmission(const QString &root, const lifecycle::Emission &emission)
+Result<QList<WrittenFile>> writeEmission(const QString &root, const lifecycle::Emission &emission, const QString &recordsPrefix)
 {
     const QDir tree(root);
     QList<WrittenFile> written;
     QSet<QString> kept;
     for (const lifecycle::EmittedFile &file : emission.files) {
         kept.insert(file.path);
-        const QString path = tree.filePath(file.path);
-        WrittenFile one{file.path, sha256Hex(file.bytes), {}, u"new"_s};
+        const QString relative = file.path.startsWith("meta-state/"_L1) ? recordsPrefix + file.path : file.path;
+        const QString path = tree.filePath(relative);
+        WrittenFile one{relative, sha256Hex(file.bytes), {}, u"new"_s};
         QFile before(path);
         if (before.open(QIODevice::ReadOnly)) {
             const QByteArray bytes = before.readAll();

@@ -16,6 +16,7 @@ struct WrittenFile {
 
 /// Writes an emission: its files, and nothing else stays in the folders that it owns but the tool's lock files.
 /// A file whose bytes are the same is not touched. Error: "files.unwritable".
-Result<QList<WrittenFile>> writeEmission(const QString &root, const lifecycle::Emission &emission);
+/// `recordsPrefix` is put before the paths of meta-state files.
+Result<QList<WrittenFile>> writeEmission(const QString &root, const lifecycle::Emission &emission, const QString &recordsPrefix = {});
 
 } // namespace csis::files

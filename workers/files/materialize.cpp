@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/files/materialize.h"
 
+#include "core/lifecycle/sandboxed.h"
 #include "core/secrets/markers.h"
 #include "core/secrets/opener.h"
 #include "core/secrets/reveal.h"
@@ -140,20 +141,25 @@ void keepOutOfGit(const QString &root)
     file.write(text.isEmpty() || text.endsWith('\n') ? "_private/\n" : "\n_private/\n");
 }
 
-/// The tool's lock files travel back to the source.
+/// Copies a lock file back when `init` changed it in the mirror. If the source was edited or deleted since, the source wins.
 Result<void> takeLocks(const QString &mirror, const QString &source)
 {
-    for (const QString &path : filesBelow(mirror)) {
+    const auto read = [](const QString &path) { return DiskFiles().read(path).value_or(QByteArray()); };
+    for (const QString &path : filesBelow(mirror) + filesBelow(source)) {
         const QString target = source + u'/' + path;
         if (!path.endsWith(lockName) || !QFileInfo(target).dir().exists())
             continue;
-        const auto bytes = DiskFiles().read(mirror + u'/' + path);
-        if (!bytes)
-            continue;
-        if (const auto mine = DiskFiles().read(target); mine && *mine == *bytes)
-            continue;
-        if (const auto written = replaceFile(target, *bytes); !written)
-            return written;
+        const QString copy = mirror + u'/' + path;
+        const QByteArray synced = read(copy + u".synced"_s);
+        const QByteArray current = read(target) != synced || !QFile::exists(copy) ? read(target) : read(copy);
+        for (const QString &file : {target, copy, copy + u".synced"_s}) {
+            if (current.isEmpty()) {
+                QFile::remove(file);
+            } else if (read(file) != current) {
+                if (const auto written = replaceFile(file, current, {.root = {}, .mode = file == target ? -1 : 0600}); !written)
+                    return written;
+            }
+        }
     }
     return {};
 }
@@ -177,6 +183,8 @@ Result<QString> materialize(const QString &source, const QString &root, const QS
 {
     const QDir tree(root);
     const QString from = QDir::cleanPath(source);
+    if (const QString sandbox = QDir::cleanPath(tree.filePath(lifecycle::sandboxFolder)); liesBelow(from, sandbox))
+        return materialize(from, sandbox, u"generated"_s, destination);
     const QString mirror = QDir::cleanPath(tree.filePath(mirrorName));
     if (!QFileInfo(from).isDir())
         return failure(u"materialize.nothing"_s, tr("nothing to materialize at %1").arg(from));
@@ -201,6 +209,8 @@ Result<QString> materialize(const QString &source, const QString &root, const QS
         return std::unexpected(taken.error());
     Copier copier;
     for (const QString &path : paths) {
+        if (path.endsWith(lockName))
+            continue; // a copy with the source's time would make the plan look stale
         if (const auto done = copier.copy(from + u'/' + path, to + u'/' + path); !done)
             return std::unexpected(done.error());
     }

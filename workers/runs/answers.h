@@ -33,7 +33,7 @@ private:
     bool m_cancelled = false;
 };
 
-/// True when a line says yes to the question `id` about the plan `digest`.
+/// True when a line is a typed `yes`, or a JSON answer that approves the question `id` about the plan `digest`.
 bool saysYes(const QByteArray &line, const QString &id, const QString &digest);
 
 } // namespace csis::runs

@@ -13,12 +13,6 @@ using namespace Qt::StringLiterals;
 namespace csis::runs {
 namespace {
 
-// The own program is called by its path, so that a run never meets another installation.
-QString programOf(const QString &program)
-{
-    return program == "cs-image-system"_L1 ? QCoreApplication::applicationFilePath() : program;
-}
-
 QString executableName(const config::Configuration &configuration, const QString &binary)
 {
     for (const model::Executable &executable : configuration.executables) {
@@ -30,7 +24,7 @@ QString executableName(const config::Configuration &configuration, const QString
 
 } // namespace
 
-PlannedStep Engine::stepOf(const lifecycle::Root &root, const lifecycle::Step &step, const QString &id, const QString &folder) const
+PlannedStep Engine::stepOf(const lifecycle::Root &root, const lifecycle::Step &step, const QString &id) const
 {
     PlannedStep planned;
     planned.id = id;
@@ -40,10 +34,7 @@ PlannedStep Engine::stepOf(const lifecycle::Root &root, const lifecycle::Step &s
     planned.phase = root.phase;
     planned.title = step.title;
     planned.why = step.why;
-    planned.command.program = programOf(step.program);
-    planned.command.arguments = step.arguments;
-    planned.command.folder = folder;
-    planned.command.environment = m_target.environment;
+    planned.command = m_run.commandOf(root, step);
     return planned;
 }
 
@@ -53,9 +44,9 @@ void Engine::plan()
     steps.append(QJsonObject{{u"id"_s, u"write"_s},
                              {u"title"_s, tr("Write the generated files")},
                              {u"why"_s, tr("Every command works on what the configuration says now.")}});
-    const bool generates = !m_request.noTool;
-    const bool defers = !m_request.dryRun && (m_request.apply || m_request.untilGate);
-    for (const lifecycle::Root &root : std::as_const(m_emission.roots)) {
+    const bool generates = startsToolAtGeneration();
+    const bool defers = m_run.plans();
+    for (const lifecycle::Root &root : std::as_const(m_run.emission.roots)) {
         PlannedRoot planned;
         planned.root = &root;
         planned.parent.id = root.lifecycle + u'.' + root.name;
@@ -67,12 +58,11 @@ void Engine::plan()
                                            : tr("The configuration does not let it be applied: it ends at the gate.");
         if (!root.dependsOn.isEmpty())
             planned.parent.why += u' ' + tr("It reads the state of %1.").arg(root.dependsOn.join(u", "_s));
-        const QString folder = QDir(m_request.root).absoluteFilePath(root.folder);
         int number = 0;
         for (const lifecycle::Step &step : root.generation)
-            planned.generation.append(stepOf(root, step, u"%1.%2"_s.arg(planned.parent.id, QString::number(++number).rightJustified(2, u'0')), folder));
+            planned.generation.append(stepOf(root, step, u"%1.%2"_s.arg(planned.parent.id, QString::number(++number).rightJustified(2, u'0'))));
         for (const lifecycle::Step &step : root.deferred)
-            planned.deferred.append(stepOf(root, step, u"%1.%2"_s.arg(planned.parent.id, QString::number(++number).rightJustified(2, u'0')), folder));
+            planned.deferred.append(stepOf(root, step, u"%1.%2"_s.arg(planned.parent.id, QString::number(++number).rightJustified(2, u'0'))));
         if (generates || defers)
             steps.append(planned.parent.json());
         for (const PlannedStep &step : std::as_const(planned.generation)) {
@@ -85,25 +75,25 @@ void Engine::plan()
         }
         m_roots.append(planned);
     }
-    m_events.send(u"plan-of-run"_s, {{u"steps"_s, steps}});
+    m_run.events.send(u"plan-of-run"_s, {{u"steps"_s, steps}});
 }
 
 bool Engine::startsToolAtGeneration() const
 {
-    return !m_request.noTool;
+    return !m_run.request.noTool && !m_run.plans(); // a plan validates, too
 }
 
 QStringList Engine::missingTools() const
 {
-    const bool defers = !m_request.dryRun && (m_request.apply || m_request.untilGate);
+    const bool defers = m_run.plans();
     if (!startsToolAtGeneration() && !defers)
         return {};
     QStringList sentences;
     for (const PlannedRoot &planned : m_roots) {
         const QString binary = planned.root->tool;
-        if (binary.isEmpty() || process::resolveProgram(binary, m_target.environment))
+        if (binary.isEmpty() || process::resolveProgram(binary, m_run.target.environment))
             continue;
-        const QString sentence = live::missingBinary(executableName(*m_tree.configuration, binary), binary);
+        const QString sentence = live::missingBinary(executableName(*m_run.tree.configuration, binary), binary);
         if (!sentences.contains(sentence))
             sentences.append(sentence);
     }

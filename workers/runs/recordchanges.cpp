@@ -3,8 +3,11 @@
 #include "workers/runs/recordchanges.h"
 
 #include "core/base/names.h"
+#include "core/lifecycle/moves.h"
 #include "workers/files/system.h"
 #include "workers/runs/recordstore.h"
+#include "workers/runs/sandboxrecords.h"
+#include "workers/runs/say.h"
 
 using namespace Qt::StringLiterals;
 
@@ -21,13 +24,18 @@ CommandAnswer changeRecords(const TreeOptions &options, const RecordWork &change
 
 CommandAnswer changeRecords(LoadedTree &tree, const QString &root, const lifecycle::Occasion &occasion, const RecordWork &change)
 {
-    const Result<RecordStore> store = RecordStore::take(root);
+    const Result<RecordStore> store = RecordStore::take(root, tree.target);
     if (!store)
         return {1, {}, {store.error().message}};
     const meta::Read records = store->read(tree.configuration);
     if (hasErrors(records.diagnostics))
         return {1, {}, {records.diagnostics.first().message}};
-    tree.meta = records.state;
+    const auto moved = lifecycle::movedFiles(records.state, lifecycle::declaredMoves(*tree.configuration, records.state));
+    for (const auto &[file, bytes] : moved) {
+        if (const RecordStore::Written written = store->write(file, bytes); !written.refused.isEmpty())
+            return {1, {}, {written.refused}};
+    }
+    tree.meta = moved.isEmpty() ? records.state : store->read(tree.configuration).state;
     const Result<operations::RecordChange> made = change(tree, occasion);
     if (!made) {
         const bool isUsage = made.error().id == "forget.declared"_L1 || made.error().id == "release.unknown"_L1;
@@ -56,6 +64,8 @@ CommandAnswer forgetInstance(const TreeOptions &options, const QString &instance
 
 CommandAnswer releaseBuild(const TreeOptions &options, const operations::Release &release)
 {
+    if (options.target == Target::Cloud && findSandboxRecords(options.root).sandbox.contains(meta::file::imageTests))
+        return refusal(tr("release refused: meta-state has image tests that the sandbox simulated. Run `sandbox move-records` first."));
     return changeRecords(options, [&](const LoadedTree &tree, const lifecycle::Occasion &occasion) {
         return operations::release(*tree.configuration, tree.meta, release, occasion.run);
     });

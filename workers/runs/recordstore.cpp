@@ -15,7 +15,7 @@ using namespace Qt::StringLiterals;
 
 namespace csis::runs {
 
-Result<RecordStore> RecordStore::take(const QString &root, int timeoutMs)
+Result<RecordStore> RecordStore::take(const QString &root, Target target, int timeoutMs)
 {
     const Result<QString> folder = makePrivateFolder(root);
     if (!folder)
@@ -23,19 +23,19 @@ Result<RecordStore> RecordStore::take(const QString &root, int timeoutMs)
     Result<process::FileLock> lock = process::FileLock::take(*folder + u"/records.lock"_s, timeoutMs);
     if (!lock)
         return std::unexpected(lock.error());
-    return RecordStore(root, std::move(*lock));
+    return RecordStore(root, target, std::move(*lock));
 }
 
 meta::Read RecordStore::read(const config::ConfigurationPtr &configuration) const
 {
-    return readRecords(m_root, configuration);
+    return readRecords(m_root, configuration, m_target);
 }
 
 RecordStore::Written RecordStore::write(const QString &name, const QByteArray &bytes) const
 {
     Written written;
     written.file = u"meta-state/"_s + name;
-    const QString path = QDir(m_root).filePath(written.file);
+    const QString path = QDir(m_root).filePath(targetPath(m_target, written.file));
     const files::DiskFiles disk;
     if (disk.isFile(path)) {
         const Result<QByteArray> before = disk.read(path);

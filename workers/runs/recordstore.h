@@ -5,6 +5,7 @@
 #include "core/config/configuration.h"
 #include "core/meta/records.h"
 #include "workers/process/filelock.h"
+#include "workers/runs/targetkind.h"
 
 namespace csis::runs {
 
@@ -14,7 +15,8 @@ class RecordStore
 {
 public:
     /// Waits for at most `timeoutMs`. Errors: "run.unwritable", "lock.unwritable", "lock.timeout".
-    static Result<RecordStore> take(const QString &root, int timeoutMs = 60000);
+    static Result<RecordStore> take(const QString &root, Target target, int timeoutMs = 60000);
+    static Result<RecordStore> take(const QString &root, int timeoutMs = 60000) { return take(root, defaultTarget(), timeoutMs); }
 
     /// What stands on the disk now, as readRecords() tells it. Nothing is to be derived from records with errors.
     meta::Read read(const config::ConfigurationPtr &configuration = nullptr) const;
@@ -31,8 +33,9 @@ public:
     Written write(const QString &name, const QByteArray &bytes) const;
 
 private:
-    RecordStore(QString root, process::FileLock lock) : m_root(std::move(root)), m_lock(std::move(lock)) {}
+    RecordStore(QString root, Target target, process::FileLock lock) : m_root(std::move(root)), m_target(target), m_lock(std::move(lock)) {}
     QString m_root;
+    Target m_target;
     process::FileLock m_lock;
 };
 

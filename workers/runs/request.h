@@ -3,11 +3,9 @@
 #pragma once
 
 #include "core/lifecycle/emit.h"
+#include "workers/runs/targetkind.h"
 
 namespace csis::runs {
-
-enum class Target { Cloud, Sandbox };
-QString targetName(Target target); ///< "cloud", "sandbox"
 
 /// What a run was asked to do.
 struct RunRequest {
@@ -29,6 +27,10 @@ struct RunRequest {
     QStringList overlays;    ///< absolute paths
     QStringList undeclare;
     QList<gate::GuardSanction> allowedChanges;
+    bool move = false;   ///< an entry that replaced another is a rename
+    bool noMove = false; ///< it is not
+    int allowRemovals = 0;
+    bool upgradeProviders = false;
 };
 
 /// How a run ended.

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/runs/statequery.h"
 
-#include "core/base/names.h"
+#include "core/aws/addresses.h"
 #include "core/config/runtimes.h"
 #include "core/config/sourcetree.h"
 #include "workers/cloud/accounts.h"
@@ -10,11 +10,12 @@
 #include "workers/files/system.h"
 #include "workers/runs/recordchanges.h"
 #include "workers/runs/say.h"
-#include "workers/sandbox/sandbox.h"
+#include "workers/runs/target.h"
 
 #include <QDateTime>
 #include <QDir>
 #include <QJsonDocument>
+#include <QUrl>
 
 #include <algorithm>
 #include <map>
@@ -62,7 +63,7 @@ public:
         if (!*disks)
             return std::unexpected(disks->error());
         for (const live::Resource &one : **disks) {
-            if (one.tags.value(u"Name"_s) == wanted.lookup)
+            if (wanted.id.isEmpty() ? one.tags.value(u"Name"_s) == wanted.lookup : one.id == wanted.id)
                 return one;
         }
         return std::nullopt;
@@ -115,7 +116,7 @@ private:
         QList<live::Resource> all;
         QString marker;
         for (int page = 0; page < mostPages; ++page) {
-            const QString more = marker.isEmpty() ? QString() : u"?Marker="_s + marker;
+            const QString more = marker.isEmpty() ? QString() : u"?Marker="_s + QString::fromLatin1(QUrl::toPercentEncoding(marker));
             const Result<QByteArray> body = m_client->get(u"elasticfilesystem"_s, u"2015-02-01/file-systems"_s + more);
             const auto answer = body ? live::readFileSystems(*body) : std::unexpected(body.error());
             if (!answer)
@@ -134,18 +135,6 @@ private:
     Listed m_snapshots;
     std::optional<Result<QList<live::Machine>>> m_machines;
 };
-
-// The environment that leads to the target.
-Result<QProcessEnvironment> environmentOf(const StateRequest &request, const LoadedTree &tree, const QProcessEnvironment &environment)
-{
-    if (request.target == Target::Cloud)
-        return environment;
-    const sandbox::Sandbox sandbox(request.tree.root);
-    const std::optional<sandbox::Running> running = sandbox.status();
-    if (!running)
-        return failure(u"sandbox.none"_s, tr("no sandbox runs for this tree; start it with `sandbox start`"));
-    return sandbox.environment(environment, *tree.configuration, *running);
-}
 
 bool sessionsLast(const config::Configuration &configuration, const QProcessEnvironment &environment, QStringList &lines)
 {
@@ -215,25 +204,27 @@ operations::Reality askReality(const config::Configuration &configuration, const
     return reality;
 }
 
-QString stateReportPath(const QString &root)
-{
-    return QDir(root).filePath(config::stateReportFile);
-}
-
-Result<operations::StateReport> queryState(LoadedTree &tree, const QString &run, const QProcessEnvironment &environment, bool contact)
+Result<operations::StateReport> queryState(LoadedTree &tree, const QString &run, const QProcessEnvironment &environment, bool contact,
+                                           const QList<gate::GuardSanction> &allowed)
 {
     operations::Reality reality;
     if (contact)
         reality = askReality(*tree.configuration, tree.meta, environment);
     reality.asked = contact;
     operations::StateReport report = operations::compareState(*tree.configuration, tree.meta, reality, run);
+    for (operations::Drift &drift : report.drift) {
+        const QString module = aws::moduleAddress({drift.kind + u's', drift.name});
+        drift.hard = drift.hard && std::ranges::none_of(allowed, [&](const gate::GuardSanction &one) {
+            return one.rule == "recreate"_L1 && gate::sanctions(module, one.address);
+        });
+    }
     // A dry run leaves no report where there is nothing to say.
     if (!contact && tree.stateReport.isEmpty() && report.drift.isEmpty())
         return report;
     QByteArray bytes = contact ? report.encode() : operations::withRecordsOf(report, tree.stateReport);
     if (tree.configuration->opened)
         bytes = tree.configuration->opened->conceal(QString::fromUtf8(bytes)).toUtf8();
-    if (const auto written = files::replaceFile(stateReportPath(tree.configuration->root), bytes); !written)
+    if (const auto written = files::replaceFile(QDir(tree.configuration->root).filePath(targetPath(tree.target, config::stateReportFile)), bytes); !written)
         return std::unexpected(written.error());
     tree.stateReport = bytes;
     return report;
@@ -245,7 +236,7 @@ CommandAnswer stateQuery(const StateRequest &request, const QProcessEnvironment 
     Result<LoadedTree> tree = loadTree(request.tree, started);
     if (const auto failed = loadFailure(tree))
         return *failed;
-    const Result<QProcessEnvironment> environment = environmentOf(request, *tree, caller);
+    const Result<QProcessEnvironment> environment = environmentForTarget(*tree, caller);
     if (!environment)
         return {1, {}, {u"state: "_s + environment.error().message}};
     CommandAnswer answer;
@@ -266,7 +257,7 @@ CommandAnswer stateImport(const StateRequest &request, const QProcessEnvironment
     Result<LoadedTree> tree = loadTree(request.tree, started);
     if (const auto failed = loadFailure(tree))
         return *failed;
-    const Result<QProcessEnvironment> environment = environmentOf(request, *tree, caller);
+    const Result<QProcessEnvironment> environment = environmentForTarget(*tree, caller);
     if (!environment)
         return refusal(u"state: "_s + environment.error().message);
     operations::Reality reality = askReality(*tree->configuration, tree->meta, *environment);
@@ -300,7 +291,7 @@ CommandAnswer disposeImages(const StateRequest &request, const operations::Dispo
     const Result<operations::DisposalPlan> plan = operations::planDisposal(configuration, tree->meta, disposal);
     if (!plan)
         return refusal(plan.error().message);
-    const Result<QProcessEnvironment> environment = environmentOf(request, *tree, caller);
+    const Result<QProcessEnvironment> environment = environmentForTarget(*tree, caller);
     if (!environment)
         return refusal(u"dispose: "_s + environment.error().message);
 
@@ -314,7 +305,7 @@ CommandAnswer disposeImages(const StateRequest &request, const operations::Dispo
         }
         auto known = accounts.find(one.runtime);
         if (known == accounts.end())
-            known = accounts.emplace(one.runtime, imageAccount(configuration, one.runtime, request.target, *environment)).first;
+            known = accounts.emplace(one.runtime, imageAccount(configuration, one.runtime, tree->target, *environment)).first;
         const Result<ImageAccount> &account = known->second;
         if (!account) {
             answer.err.append(u"dispose: %1: %2"_s.arg(name, account.error().message));

@@ -12,16 +12,15 @@ namespace csis::runs {
 /// Asks the accounts of a tree for everything that its records tell of. What cannot be had is an error in its place.
 operations::Reality askReality(const config::Configuration &configuration, const meta::MetaState &meta, const QProcessEnvironment &environment);
 
-/// Where the report of a state query stands.
-QString stateReportPath(const QString &root);
 
 /// The state query of a run: with `contact` the accounts are asked, else the records are compared with each other, and what an
 /// older report says of the accounts stays. Writes the report and leaves it in `tree`; what cannot be written is an error.
-Result<operations::StateReport> queryState(LoadedTree &tree, const QString &run, const QProcessEnvironment &environment, bool contact);
+/// A missing resource is not hard drift when `allowed` lets the run create it again.
+Result<operations::StateReport> queryState(LoadedTree &tree, const QString &run, const QProcessEnvironment &environment, bool contact,
+                                           const QList<gate::GuardSanction> &allowed = {});
 
 struct StateRequest {
     TreeOptions tree;
-    Target target = Target::Cloud; ///< the sandbox must run
     bool strict = false;
     operations::Import import;
 };

@@ -22,6 +22,7 @@ struct PlannedStep {
     QString title;
     QString why; ///< a sentence
     process::Command command; ///< no program: the run does it by itself
+    bool mustFinish = false;  ///< a stop escalates only when the user asks again
 
     QJsonObject json() const;
 };
@@ -30,9 +31,12 @@ struct PlannedStep {
 struct Console {
     std::function<void(const QString &line)> say;
     std::function<void(const QString &text)> output; ///< what a command prints, as it comes
+
+    /// A line that the terminal's short view leaves out, as it does the output of commands.
+    void detail(const QString &line) const { output(line + u'\n'); }
 };
 
-/// Runs commands one after another; each gives its events and its log.
+/// Runs commands; each gives its events and its log.
 class StepRunner : public QObject
 {
     Q_OBJECT
@@ -44,6 +48,8 @@ public:
 
     /// Runs one step to its end. What did not start counts as exit 127.
     process::Outcome run(const PlannedStep &step);
+    /// Runs independent steps, up to four at a time, and returns their outcomes in the same order.
+    QList<process::Outcome> runAll(const QList<PlannedStep> &steps);
     /// After how long without output a command is said to be silent, in milliseconds; the next time after twice that.
     /// Default: one minute. Nothing is done to the command.
     void setQuiet(int milliseconds) { m_quiet = milliseconds; }
@@ -59,13 +65,14 @@ public:
     void stop();
     bool isStopped() const { return m_stopped; }
 
+Q_SIGNALS:
+    void stopRequested();
+
 private:
     Events &m_events;
     const RunFolder &m_folder;
     Console m_console;
     std::shared_ptr<const secrets::Opened> m_opened;
-    process::Process m_process;
-    QString m_current;
     int m_quiet = 60000;
     bool m_stopped = false;
 };

@@ -3,6 +3,7 @@
 #include "workers/runs/target.h"
 
 #include "core/config/runtimes.h"
+#include "core/lifecycle/sandboxed.h"
 #include "core/live/executables.h"
 #include "workers/process/command.h"
 #include "workers/runs/runfolder.h"
@@ -12,6 +13,7 @@
 
 #include <QCoreApplication>
 #include <QDir>
+#include <QStandardPaths>
 
 using namespace Qt::StringLiterals;
 
@@ -49,6 +51,32 @@ QString targetName(Target target)
     return target == Target::Sandbox ? u"sandbox"_s : u"cloud"_s;
 }
 
+Target defaultTarget()
+{
+    return qgetenv(targetVariable.data()) == "sandbox" ? Target::Sandbox : Target::Cloud;
+}
+
+QString targetPath(Target target, const QString &path)
+{
+    return target == Target::Sandbox ? lifecycle::sandboxFolder + u'/' + path : path;
+}
+
+Result<QProcessEnvironment> environmentForTarget(const LoadedTree &tree, const QProcessEnvironment &environment)
+{
+    if (tree.target == Target::Cloud)
+        return environment;
+    const sandbox::Sandbox sandbox(tree.configuration->root);
+    const std::optional<sandbox::Running> running = sandbox.status();
+    if (!running)
+        return failure(u"sandbox.none"_s, tr("the sandbox is not running; start it with `sandbox start`"));
+    return sandbox.environment(environment, *tree.configuration, *running);
+}
+
+config::ConfigurationPtr configurationForTarget(const LoadedTree &tree)
+{
+    return tree.target == Target::Sandbox ? lifecycle::sandboxed(*tree.configuration) : tree.configuration;
+}
+
 QString verdictName(RunVerdict verdict)
 {
     switch (verdict) {
@@ -63,6 +91,11 @@ QString verdictName(RunVerdict verdict)
 Result<void> prepareTools(const QString &folder, const config::Configuration &configuration, bool linkTofu, QProcessEnvironment &environment)
 {
     const QString mirror = environment.value(u"CSIS_PROVIDER_MIRROR"_s);
+    if (mirror.isEmpty() && !environment.contains(u"TF_PLUGIN_CACHE_DIR"_s)) {
+        const QString cache = QStandardPaths::writableLocation(QStandardPaths::GenericCacheLocation) + u"/csis-studio/plugin-cache"_s;
+        if (QDir().mkpath(cache))
+            environment.insert(u"TF_PLUGIN_CACHE_DIR"_s, cache);
+    }
     if (!mirror.isEmpty() && (linkTofu || !environment.contains(u"TF_CLI_CONFIG_FILE"_s))) {
         const Result<QString> file = tools::prepareProviders(QDir(mirror).absolutePath(), folder);
         if (!file)
@@ -84,6 +117,7 @@ Result<TargetEnvironment> prepareTarget(const QString &root, Target target, cons
 {
     TargetEnvironment made;
     made.environment = tools::toolEnvironment();
+    made.environment.insert(targetVariable, targetName(target));
     made.json = {{u"kind"_s, targetName(target)}};
     const Result<QString> folder = makePrivateFolder(root);
     if (!folder)
@@ -91,7 +125,7 @@ Result<TargetEnvironment> prepareTarget(const QString &root, Target target, cons
     if (target == Target::Cloud) {
         if (const auto tools = prepareTools(*folder + u"/tools"_s, *tree.configuration, false, made.environment); !tools)
             return std::unexpected(tools.error());
-        const QStringList named = accounts(*tree.configuration);
+        const QStringList named = accounts(tree.configuration->forEmission());
         made.description = tr("Target: cloud, %1").arg(named.isEmpty() ? tr("no account named") : named.join(u"; "_s));
         made.json.insert(u"account"_s, named.join(u"; "_s));
         return made;

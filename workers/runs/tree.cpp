@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/runs/tree.h"
 
+#include "core/lifecycle/moves.h"
 #include "core/rules/finish.h"
 #include "workers/files/diskfiles.h"
 #include "workers/files/system.h"
@@ -19,14 +20,28 @@ QMap<QString, QString> textsOf(const config::ConfigurationPtr &configuration)
     return configuration && configuration->opened ? configuration->opened->texts : QMap<QString, QString>();
 }
 
+// Replaces the project's meta-state and state report with those of the sandbox.
+void useSandboxRecords(config::SourceTree &tree, const Files &disk)
+{
+    const auto isRecord = [](const auto &entry) { return entry.key().startsWith("meta-state"_L1) || entry.key() == config::stateReportFile; };
+    tree.files.removeIf(isRecord);
+    tree.unreadable.removeIf(isRecord);
+    if (const auto sandbox = config::readTree(disk, QDir(tree.root).filePath(targetPath(Target::Sandbox, {})))) {
+        tree.files.insert(sandbox->files);
+        tree.unreadable.insert(sandbox->unreadable);
+    }
+}
+
 } // namespace
 
 Result<LoadedTree> loadTree(const TreeOptions &options, Clock::Instant started)
 {
     const files::DiskFiles disk;
-    const Result<config::SourceTree> source = config::readTree(disk, options.root, options.overlays);
+    Result<config::SourceTree> source = config::readTree(disk, options.root, options.overlays);
     if (!source)
         return std::unexpected(source.error());
+    if (options.target == Target::Sandbox)
+        useSandboxRecords(*source, disk);
     const files::SystemEnvironment environment;
     config::LoadOptions load;
     load.overlays = options.overlays;
@@ -41,7 +56,8 @@ Result<LoadedTree> loadTree(const TreeOptions &options, Clock::Instant started)
 
     LoadedTree tree;
     tree.configuration = loaded.configuration;
-    tree.meta = std::move(records.state);
+    tree.target = options.target;
+    tree.meta = loaded.configuration ? lifecycle::withDeclaredMoves(*loaded.configuration, records.state) : records.state;
     tree.stateReport = source->files.value(config::stateReportFile);
     tree.diagnostics = loaded.diagnostics + records.diagnostics;
     tree.documents = loaded.documents;
@@ -66,8 +82,9 @@ Validated validateTree(const LoadedTree &tree, bool dryRun, const QProcessEnviro
     return result;
 }
 
-meta::Read readRecords(const QString &root, const config::ConfigurationPtr &configuration)
+meta::Read readRecords(const QString &project, const config::ConfigurationPtr &configuration, Target target)
 {
+    const QString root = QDir::cleanPath(project + u'/' + targetPath(target, {}));
     const files::DiskFiles disk;
     const QString folder = QDir(root).absoluteFilePath(u"meta-state"_s);
     QMap<QString, QByteArray> files;

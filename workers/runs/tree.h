@@ -6,6 +6,7 @@
 #include "core/live/account.h"
 #include "core/meta/records.h"
 #include "core/rules/silence.h"
+#include "workers/runs/targetkind.h"
 
 #include <QProcessEnvironment>
 
@@ -22,6 +23,7 @@ struct LoadedTree {
     QHash<QString, yaml::Document> documents;
     QMap<QString, QByteArray> texts; ///< the files of the tree
     std::shared_ptr<const config::RenderedTexts> rendered; ///< what templates made
+    Target target = Target::Cloud; ///< whose meta-state `meta` is
 
     /// As the loader gave it, without its findings.
     config::Loaded loaded() const { return {configuration, {}, loads, documents, rendered, {}, {}}; }
@@ -31,6 +33,7 @@ struct TreeOptions {
     QString root;
     QStringList overlays;
     QStringList undeclare;
+    Target target = defaultTarget();
 };
 
 /// Reads and loads a tree. Errors: those of config::readTree.
@@ -48,6 +51,6 @@ Validated validateTree(const LoadedTree &tree, bool dryRun, const QProcessEnviro
 
 /// The records as they stand on disk now. The findings are those of meta::read, and that of the disk for each file and
 /// folder that is there and cannot be read. `configuration`: what it opened is read as its value here too.
-meta::Read readRecords(const QString &root, const config::ConfigurationPtr &configuration = nullptr);
+meta::Read readRecords(const QString &root, const config::ConfigurationPtr &configuration = nullptr, Target target = defaultTarget());
 
 } // namespace csis::runs

@@ -10,6 +10,7 @@
 #include "workers/files/diskfiles.h"
 #include "workers/files/system.h"
 #include "workers/runs/say.h"
+#include "workers/runs/target.h"
 
 #include <QDateTime>
 #include <QDir>
@@ -101,7 +102,9 @@ CommandAnswer unmountStorage(const UnmountRequest &request, const QProcessEnviro
     const Result<QString> mountPoint = openedText(request.mountPoint);
     if (!mountPoint)
         return refusal(u"unmount: "_s + mountPoint.error().message);
-    const Result<MachineAccess> access = accessTo(u"unmount"_s, *tree->configuration, request.instance, environment);
+    const Result<MachineAccess> access = environmentForTarget(*tree, environment).and_then([&](const QProcessEnvironment &target) {
+        return accessTo(u"unmount"_s, *tree->configuration, request.instance, target);
+    });
     if (!access)
         return refusal(access.error().message);
     const auto failed = [&](const QString &why) {
@@ -119,7 +122,7 @@ CommandAnswer unmountStorage(const UnmountRequest &request, const QProcessEnviro
     if (!answer)
         return failed(answer.error().message);
     receipt.ok = answer->isGood() && operations::saysUnmounted(answer->out, *mountPoint);
-    receipt.method = u"session"_s;
+    receipt.method = tree->target == Target::Sandbox ? u"simulated"_s : u"session"_s;
     receipt.runtime = access->runtime->name;
     receipt.exitStatus = answer->exit;
     receipt.output = (answer->out + answer->err).trimmed();

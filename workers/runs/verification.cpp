@@ -7,6 +7,7 @@
 #include "workers/files/system.h"
 #include "workers/runs/recordstore.h"
 #include "workers/runs/say.h"
+#include "workers/runs/target.h"
 
 #include <QElapsedTimer>
 
@@ -58,9 +59,9 @@ void hideOpened(operations::Verification &verification, const secrets::Opened *o
         line = opened->conceal(line);
 }
 
-Result<void> recordVerification(const QString &root, const operations::Verification &verification)
+Result<void> recordVerification(const TreeOptions &tree, const operations::Verification &verification)
 {
-    const Result<RecordStore> store = RecordStore::take(root);
+    const Result<RecordStore> store = RecordStore::take(tree.root, tree.target);
     if (!store)
         return std::unexpected(store.error());
     const meta::MetaState state = store->read().state;
@@ -79,7 +80,9 @@ CommandAnswer verifyInstance(const VerifyRequest &request, const QProcessEnviron
     if (const auto failed = loadFailure(tree))
         return *failed;
     const config::Configuration &configuration = *tree->configuration;
-    const Result<MachineAccess> access = accessTo(u"verify"_s, configuration, request.instance, environment);
+    const Result<MachineAccess> access = environmentForTarget(*tree, environment).and_then([&](const QProcessEnvironment &target) {
+        return accessTo(u"verify"_s, configuration, request.instance, target);
+    });
     if (!access)
         return refusal(access.error().message);
     const model::Instance &instance = *access->instance;
@@ -101,14 +104,17 @@ CommandAnswer verifyInstance(const VerifyRequest &request, const QProcessEnviron
     verification.run = environment.value(QString(runVariable), runId(started));
     verification.ephemeral = instance.ephemeral;
     verification.time = recordTime();
+    verification.simulated = tree->target == Target::Sandbox;
     verification.checks = operations::judge(expectation, heard->output, machine->image, heard->seconds);
     verification.evidence = heard->output.split(u'\n', Qt::SkipEmptyParts);
     verification.hasTests = !expectation.tests.isEmpty();
     hideOpened(verification, configuration.opened.get());
-    if (const auto recorded = recordVerification(request.tree.root, verification); !recorded)
+    if (const auto recorded = recordVerification(request.tree, verification); !recorded)
         return refusal(u"verify %1: %2"_s.arg(instance.name, recorded.error().message));
 
     CommandAnswer answer;
+    if (verification.simulated)
+        answer.out.append(tr("%1: these checks are simulated; the sandbox boots no instance").arg(instance.name));
     for (const operations::Check &check : std::as_const(verification.checks))
         answer.out.append(u"%1: %2: %3 (%4)"_s.arg(instance.name, check.name, check.ok ? u"ok"_s : u"FAILED"_s, check.detail));
     if (!verification.ok()) {
@@ -120,7 +126,7 @@ CommandAnswer verifyInstance(const VerifyRequest &request, const QProcessEnviron
 
 CommandAnswer assertVerified(const TreeOptions &options, const QString &name)
 {
-    const meta::Read records = readRecords(options.root);
+    const meta::Read records = readRecords(options.root, nullptr, options.target);
     if (hasErrors(records.diagnostics))
         return refusal(u"verify: "_s + records.diagnostics.first().message);
     const yaml::Record last = operations::lastVerification(records.state, name);
@@ -130,6 +136,8 @@ CommandAnswer assertVerified(const TreeOptions &options, const QString &name)
         return refusal(u"instance %1 failed verification: %2"_s.arg(name, operations::recordedFaults(last)));
     if (const QString why = operations::whyOutdated(records.state, name, last); !why.isEmpty())
         return refusal(u"verify: "_s + why);
+    if (last[u"simulated"_s].boolean())
+        return {0, {tr("instance %1 passed a simulated verification at %2").arg(name, last[u"time"_s].text())}, {}};
     return {0, {tr("instance %1 was verified at %2").arg(name, last[u"time"_s].text())}, {}};
 }
 

@@ -14,9 +14,7 @@ namespace {
 
 runs::StateRequest stateRequest(const Arguments &arguments)
 {
-    runs::StateRequest request{treeOptions(arguments)};
-    request.target = arguments.target == "sandbox"_L1 ? runs::Target::Sandbox : runs::Target::Cloud;
-    return request;
+    return {treeOptions(arguments)};
 }
 
 } // namespace

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/cli/commands/commands.h"
 #include "app/cli/console.h"
+#include "app/cli/terminalview.h"
 #include "core/config/runtimes.h"
 #include "workers/cloud/accounts.h"
 #include "workers/files/system.h"
@@ -160,7 +161,13 @@ int run(const Arguments &arguments)
     request.noTool = arguments.noTool;
     request.stateQuery = arguments.stateQuery && arguments.verb != Verb::Generate;
     request.target = arguments.target == "sandbox"_L1 ? runs::Target::Sandbox : runs::Target::Cloud;
-    request.commit = arguments.commit && arguments.verb == Verb::Run;
+    request.commit = arguments.commit && request.target == runs::Target::Cloud;
+    request.move = arguments.move;
+    request.noMove = arguments.noMove;
+    request.allowRemovals = arguments.allowRemovals;
+    request.upgradeProviders = arguments.upgradeProviders;
+    if (request.target == runs::Target::Sandbox && (arguments.commit || !arguments.migrateState.isEmpty()))
+        complain(tr("--commit and --migrate-state have no effect on the sandbox, which keeps its files and states under .csis"));
     request.only = arguments.only;
     request.overlays = overlayPaths(arguments);
     request.undeclare = arguments.undeclare;
@@ -186,7 +193,7 @@ int run(const Arguments &arguments)
     }
     if (const QString text = unknownName(arguments, *tree->configuration); !text.isEmpty())
         return refuse(text);
-    if (arguments.verb == Verb::Run) {
+    if (request.target == runs::Target::Cloud) {
         for (const QString &root : arguments.migrateState)
             request.migrateState.append(rootName(*tree->configuration, root));
     }
@@ -199,6 +206,13 @@ int run(const Arguments &arguments)
 
     runs::Events events;
     const bool toOutput = arguments.events == "-"_L1;
+    const bool forPerson = !toOutput && !arguments.json && !arguments.verbose && ::isatty(STDOUT_FILENO) && ::isatty(STDERR_FILENO);
+    runs::Console console{complain, complainRaw};
+    if (forPerson) {
+        auto view = std::make_unique<TerminalView>();
+        console = {std::bind_front(&TerminalView::message, view.get()), [](const QString &) {}};
+        events.add(std::move(view));
+    }
     if (toOutput) {
         events.add(std::make_unique<runs::LineSink>(STDOUT_FILENO));
     } else if (!arguments.events.isEmpty()) {
@@ -206,16 +220,18 @@ int run(const Arguments &arguments)
         if (!sink)
             return refuse(sink.error().message);
         events.add(std::move(*sink));
-    } else if (request.ask) {
+    } else if (request.ask && !forPerson) {
         events.add(std::make_unique<QuestionSink>());
     }
     runs::AnswerReader answers(STDIN_FILENO);
-    runs::Engine engine(request, std::move(*tree), started, events, {complain, complainRaw}, request.ask ? &answers : nullptr);
+    runs::Engine engine(request, std::move(*tree), started, events, console, request.ask ? &answers : nullptr);
     process::StopSignals signals;
     QObject::connect(&signals, &process::StopSignals::arrived, &engine, &runs::Engine::stop);
     const int code = engine.run();
     process::reapAll(2000);
 
+    if (forPerson)
+        return code;
     if (!toOutput)
         print(QString::fromUtf8(engine.summaryText()));
     if (code == 0) {

@@ -3,10 +3,12 @@
 #include "workers/files/system.h"
 #include "workers/sandbox/sandbox.h"
 
+#include "app/cli/commands/answers.h"
 #include "app/cli/commands/commands.h"
 #include "app/cli/console.h"
 #include "core/base/text.h"
 #include "workers/runs/runfolder.h"
+#include "workers/runs/sandboxrecords.h"
 #include "workers/runs/target.h"
 
 using namespace Qt::StringLiterals;
@@ -43,7 +45,7 @@ void tell(const Arguments &arguments, const csis::sandbox::Sandbox &sandbox, con
 Result<runs::LoadedTree> soundTree(const Arguments &arguments)
 {
     Result<runs::LoadedTree> tree =
-        runs::loadTree({treeRoot(arguments), overlayPaths(arguments), arguments.undeclare}, files::SystemClock().now());
+        runs::loadTree({treeRoot(arguments), overlayPaths(arguments), arguments.undeclare, runs::Target::Sandbox}, files::SystemClock().now());
     if (tree && !tree->loads)
         return failure(u"sandbox.tree"_s, tr("the tree does not load; see `validate`"));
     return tree;
@@ -81,7 +83,7 @@ int environment(const Arguments &arguments, csis::sandbox::Sandbox &sandbox)
     names.sort();
     for (const QString &name : std::as_const(names)) {
         const QString value = target->environment.value(name);
-        if (before.contains(name) && before.value(name) == value)
+        if (name != runs::targetVariable && before.contains(name) && before.value(name) == value)
             continue;
         object.insert(name, value);
         if (!arguments.json)
@@ -106,6 +108,8 @@ int sandbox(const Arguments &arguments)
     csis::sandbox::Sandbox sandbox(treeRoot(arguments));
     if (arguments.action == "start"_L1)
         return start(arguments, sandbox);
+    if (arguments.action == "move-records"_L1)
+        return cli::tell(arguments, runs::moveSandboxRecords(treeRoot(arguments)));
     if (arguments.action == "env"_L1)
         return environment(arguments, sandbox);
     if (arguments.action == "status"_L1) {

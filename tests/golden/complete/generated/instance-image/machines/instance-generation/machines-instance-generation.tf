@@ -10,9 +10,10 @@ terraform {
   backend "s3" {}
 }
 provider "aws" {
-  region  = "us-east-2"
-  profile = "complete"
-  alias   = "machines"
+  region              = "us-east-2"
+  profile             = "complete"
+  allowed_account_ids = ["123456789012"]
+  alias               = "machines"
 }
 variable "analysis_ami_id" {
   type    = string

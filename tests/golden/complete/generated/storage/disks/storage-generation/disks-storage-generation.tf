@@ -10,7 +10,8 @@ terraform {
   backend "s3" {}
 }
 provider "aws" {
-  region  = "us-east-2"
-  profile = "complete"
-  alias   = "disks"
+  region              = "us-east-2"
+  profile             = "complete"
+  allowed_account_ids = ["123456789012"]
+  alias               = "disks"
 }

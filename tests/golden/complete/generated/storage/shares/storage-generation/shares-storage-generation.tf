@@ -9,7 +9,8 @@ terraform {
   backend "s3" {}
 }
 provider "aws" {
-  region  = "us-east-2"
-  profile = "complete"
-  alias   = "shares"
+  region              = "us-east-2"
+  profile             = "complete"
+  allowed_account_ids = ["123456789012"]
+  alias               = "shares"
 }

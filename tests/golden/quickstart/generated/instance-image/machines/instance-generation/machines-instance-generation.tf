@@ -10,9 +10,10 @@ terraform {
   backend "local" {}
 }
 provider "aws" {
-  region  = "us-east-2"
-  profile = "quickstart"
-  alias   = "machines"
+  region              = "us-east-2"
+  profile             = "quickstart"
+  allowed_account_ids = ["123456789012"]
+  alias               = "machines"
 }
 variable "analysis_ami_id" {
   type    = string

@@ -10,7 +10,8 @@ terraform {
   backend "local" {}
 }
 provider "aws" {
-  region  = "us-east-2"
-  profile = "quickstart"
-  alias   = "shares"
+  region              = "us-east-2"
+  profile             = "quickstart"
+  allowed_account_ids = ["123456789012"]
+  alias               = "shares"
 }

@@ -10,9 +10,10 @@ terraform {
   backend "s3" {}
 }
 provider "aws" {
-  region  = "us-east-1"
-  profile = "standard"
-  alias   = "machines"
+  region              = "us-east-1"
+  profile             = "standard"
+  allowed_account_ids = ["123456789012"]
+  alias               = "machines"
 }
 variable "app_ami_id" {
   type    = string

@@ -10,7 +10,8 @@ terraform {
   backend "s3" {}
 }
 provider "aws" {
-  region  = "us-east-1"
-  profile = "standard"
-  alias   = "buckets"
+  region              = "us-east-1"
+  profile             = "standard"
+  allowed_account_ids = ["123456789012"]
+  alias               = "buckets"
 }

@@ -1,0 +1,44 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "app/cli/commands/answers.h"
+#include "core/base/names.h"
+#include "workers/runs/itemcommands.h"
+
+using namespace Qt::StringLiterals;
+
+namespace csis::cli {
+namespace {
+
+class RenameCommand : public Command
+{
+public:
+    CommandInfo info() const override
+    {
+        return {"rename", "Rename a storage or an instance and keep its resource", CommandGroup::Resources,
+                "cs-image-system rename storage results output"};
+    }
+
+    void declare(OptionSet &options) override
+    {
+        using enum OptionSet::Presence;
+        options.text("kind", m_kind, "What to rename", Required, {u"storage"_s, u"instance"_s});
+        options.text("old", m_old, "The current name", Required);
+        options.text("new", m_new, "The new name", Required);
+    }
+
+    int execute(const Arguments &global) override
+    {
+        return tell(global,
+                    runs::renameResource(treeOptions(global), {m_kind + u's', safeName(m_old)}, m_new));
+    }
+
+private:
+    QString m_kind;
+    QString m_old;
+    QString m_new;
+};
+
+const RegisterCommand<RenameCommand> renameCommand;
+
+} // namespace
+} // namespace csis::cli

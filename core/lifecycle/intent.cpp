@@ -1,0 +1,310 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "core/lifecycle/intent.h"
+
+#include "core/aws/addresses.h"
+#include "core/aws/instanceroot.h"
+#include "core/lifecycle/recording.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+
+using namespace Qt::StringLiterals;
+
+namespace csis::lifecycle {
+namespace {
+
+QString describeItems(const QList<model::ItemRef> &items)
+{
+    constexpr qsizetype shown = 20;
+    QStringList names;
+    for (const model::ItemRef &item : items.mid(0, shown))
+        names.append(u"%1 '%2'"_s.arg(item.kind.chopped(1), item.name));
+    return names.join(u", "_s) + (items.size() > shown ? u", …"_s : QString());
+}
+
+class IntentReviewer
+{
+    Q_DECLARE_TR_FUNCTIONS(csis::lifecycle::IntentReviewer)
+
+public:
+    IntentReviewer(const config::Configuration &configuration, const meta::MetaState &meta,
+                   const RunOptions &options)
+        : m_configuration(configuration), m_meta(meta), m_options(options), m_resources(meta),
+          m_scope{.configuration = configuration, .meta = meta}
+    {
+    }
+
+    IntentReview review()
+    {
+        for (const auto &[name, record] : m_meta.storageState.asKeyValueRange())
+            checkStorage(name, record);
+        for (const auto &[name, launch] : m_meta.launchParams.asKeyValueRange()) {
+            if (const model::Instance *instance = launch.launched ? m_configuration.instance(name) : nullptr)
+                checkInstance(*instance);
+        }
+        for (const QString &name : aws::leftInstances(m_scope)) {
+            if (!m_meta.launchParams.value(name).ephemeral)
+                noteRemoval({aws::instancesKind, name}, m_resources.find(aws::instancesKind, name));
+        }
+        if (!m_options.noMove)
+            checkRenames();
+        checkRemovalCount();
+        return m_review;
+    }
+
+private:
+    struct Removal
+    {
+        model::ItemRef item;
+        meta::ResourceRecord record;
+    };
+
+    void block(const QString &reason, const model::ItemRef &item, const QString &message)
+    {
+        m_review.blocks.append({reason, message, {item}, {}});
+    }
+
+    QString plain(const QString &text) const
+    {
+        return m_configuration.opened ? m_configuration.opened->clear(text) : text;
+    }
+
+    void checkStorage(const QString &name, const meta::StorageRecord &state)
+    {
+        if (state.state == "destroyed"_L1)
+            return;
+        const model::ItemRef item{aws::storagesKind, name};
+        meta::ResourceRecord record = m_resources.find(item.kind, name);
+        record.root = state.facts.value(u"builder"_s);
+        const model::Storage *storage = m_configuration.storage(name);
+        if (storage) {
+            checkDeclared(item, storage->type, record);
+            if (storage->state != "active"_L1 && storage->state != state.state &&
+                (storage->protect || record.protect))
+                blockProtected(item);
+            if (record.retained)
+                checkRetained(*storage, state);
+        } else if (!record.retained) {
+            noteRemoval(item, record);
+        }
+        const QString bucket = state.facts.value(u"bucket_name"_s);
+        if (bucket.isEmpty() || (storage ? storage->state != "destroyed"_L1 : record.retain))
+            return;
+        if (const model::Storage *user = storageUsingBucket(m_configuration, plain(bucket))) {
+            block(u"bucket"_s, item,
+                  tr("Removing storage '%1' would delete the bucket that storage '%2' declares. If this is a "
+                     "rename, add `moved_from: [%1]` to '%2'. Otherwise give '%2' another bucket_name.")
+                      .arg(name, user->name));
+        }
+    }
+
+    void checkRetained(const model::Storage &storage, const meta::StorageRecord &state)
+    {
+        const QMap<QString, QString> facts = storageFacts(m_configuration, storage);
+        if (facts.value(u"type"_s) == state.facts.value(u"type"_s) &&
+            facts.value(u"bucket_name"_s) == plain(state.facts.value(u"bucket_name"_s)))
+            return;
+        block(u"builder"_s, storage.ref(),
+              tr("Storage '%1' was retained with another type or bucket. Declare it as it was to import it, "
+                 "or give the new storage another name.")
+                  .arg(storage.name));
+    }
+
+    void checkInstance(const model::Instance &instance)
+    {
+        const meta::ResourceRecord record = m_resources.find(instance.kind, instance.name);
+        checkDeclared(instance.ref(), instance.type, record);
+        if (!instance.protect)
+            return;
+        const model::Builder *builder =
+            m_configuration.builder(config::BuilderClass::Instance, instance.type);
+        const model::AwsRuntime *runtime = builder ? aws::runtimeOf(m_configuration, *builder) : nullptr;
+        // Only the entry counts here: a pending replacement would block the very apply that lifts a recorded
+        // protection.
+        if (runtime && aws::viewOf(m_scope, instance, *runtime).replaced)
+            blockProtected(instance.ref());
+    }
+
+    void checkDeclared(const model::ItemRef &item, const QString &builder, const meta::ResourceRecord &record)
+    {
+        if (!record.root.isEmpty() && record.root != builder && !record.retained) {
+            block(u"builder"_s, item,
+                  tr("The %1 was applied by builder '%2' and now names builder '%3', which would create an "
+                     "empty copy. Change it back. To move it, apply it with `on_remove: retain`, remove the "
+                     "entry and apply, then declare it under '%3'.")
+                      .arg(describeItems({item}), record.root, builder));
+        }
+        checkNameReuse(item, record);
+    }
+
+    void checkNameReuse(const model::ItemRef &item, const meta::ResourceRecord &record)
+    {
+        for (const QString &earlier : record.movedFrom) {
+            if (isDeclared(m_configuration, {item.kind, earlier}))
+                block(u"name-reused"_s, item,
+                      tr("The rename of '%1' to '%2' is not applied yet. Apply it before you use the name "
+                         "'%1' again.")
+                          .arg(earlier, item.name));
+        }
+    }
+
+    void blockProtected(const model::ItemRef &item)
+    {
+        block(u"protected"_s, item,
+              tr("The %1 is protected, and this run would destroy it. To destroy it, first apply its entry "
+                 "with `protect: false`.")
+                  .arg(describeItems({item})));
+    }
+
+    void noteRemoval(const model::ItemRef &item, const meta::ResourceRecord &record)
+    {
+        checkNameReuse(item, record);
+        if (record.protect && !record.retain)
+            blockProtected(item);
+        const bool isExplicit = std::ranges::any_of(m_configuration.undeclared, [&](const QString &entry) {
+            return item.kind.startsWith(entry.section(u':', 0, 0)) &&
+                   safeName(entry.section(u':', 1)) == item.name;
+        });
+        if (!isExplicit)
+            m_removals.append({item, record});
+    }
+
+    // Builders of the same type count as one, so that a rename together with a change of builder is noticed
+    // too.
+    QString storageType(const QString &builder) const
+    {
+        const model::Builder *declared = m_configuration.builder(config::BuilderClass::Storage, builder);
+        return declared ? declared->type : QString();
+    }
+
+    QList<model::ItemRef> addedEntries(const QString &kind, const QString &type) const
+    {
+        QList<model::ItemRef> added;
+        for (const model::Storage &storage : m_configuration.storages) {
+            if (kind == storage.kind &&
+                (storage.state != "destroyed"_L1 || !m_meta.storageState.contains(storage.name)) &&
+                !isRecorded(m_meta, storage.ref()) && (type.isEmpty() || storageType(storage.type) == type))
+                added.append(storage.ref());
+        }
+        for (const model::Instance &instance : m_configuration.instances) {
+            if (kind == instance.kind && !instance.ephemeral &&
+                !m_meta.launchParams.value(instance.name).launched)
+                added.append(instance.ref());
+        }
+        return added;
+    }
+
+    void checkRenames()
+    {
+        QMap<std::pair<QString, QString>, QList<model::ItemRef>> byType;
+        for (const Removal &removal : std::as_const(m_removals))
+            byType[{removal.item.kind, storageType(removal.record.root)}].append(removal.item);
+        for (const auto &[key, removed] : byType.asKeyValueRange()) {
+            const QList<model::ItemRef> added = addedEntries(key.first, key.second);
+            if (added.isEmpty())
+                continue;
+            Block rename{u"rename"_s,
+                         tr("Removed: %1. Added: %2.").arg(describeItems(removed), describeItems(added)) +
+                             u' ',
+                         removed,
+                         {}};
+            if (removed.size() == 1 && added.size() == 1) {
+                m_review.likelyMoves.append({key.first, removed.first().name, added.first().name});
+                rename.message +=
+                    tr("If this is a rename, run again with --move to keep the resource and its data.");
+                rename.remedies.append({tr("Treat as a rename"), {u"--move"_s}});
+            } else {
+                rename.message += tr("Add `moved_from: [old name]` to each entry that you renamed.");
+            }
+            rename.message += u' ' + tr("To remove the old and create the new, run again with --no-move.");
+            rename.remedies.append({tr("Remove the old and create the new"), {u"--no-move"_s}});
+            m_review.blocks.prepend(rename);
+        }
+    }
+
+    bool fileWasEmptied(const Removal &removal) const
+    {
+        const auto isNeighbor = [&](const model::Item &item) {
+            return removal.record.file.isEmpty() || item.file == removal.record.file;
+        };
+        return removal.item.kind == aws::storagesKind
+                   ? std::ranges::none_of(m_configuration.storages, isNeighbor)
+                   : std::ranges::none_of(m_configuration.instances, isNeighbor);
+    }
+
+    void checkRemovalCount()
+    {
+        m_removals.removeIf([](const Removal &removal) { return removal.record.retain; });
+        const qsizetype count = m_removals.size();
+        if (count == 0 || count == m_options.allowRemovals ||
+            (count == 1 && !fileWasEmptied(m_removals.first())))
+            return;
+        QList<model::ItemRef> items;
+        for (const Removal &removal : std::as_const(m_removals))
+            items.append(removal.item);
+        const QString number = QString::number(count);
+        const QString cause =
+            count == 1
+                ? tr("The file that declared %1 is empty or missing.").arg(describeItems(items))
+                : tr("%1 applied entries are no longer declared: %2.").arg(number, describeItems(items));
+        m_review.blocks.append(
+            {u"removals"_s,
+             cause + u' ' +
+                 tr("Restore what is missing, or confirm the destroy with --allow-removals %1.").arg(number),
+             items,
+             {{tr("Confirm the removals"), {u"--allow-removals"_s, number}}}});
+    }
+
+    const config::Configuration &m_configuration;
+    const meta::MetaState &m_meta;
+    const RunOptions &m_options;
+    meta::Resources m_resources;
+    aws::Scope m_scope;
+    QList<Removal> m_removals;
+    IntentReview m_review;
+};
+
+} // namespace
+
+QSet<model::ItemRef> IntentReview::blockedItems() const
+{
+    QSet<model::ItemRef> items;
+    for (const Block &block : blocks) {
+        for (const model::ItemRef &item : block.items)
+            items.insert(item);
+    }
+    return items;
+}
+
+IntentReview reviewIntent(const config::Configuration &configuration, const meta::MetaState &meta,
+                          const RunOptions &options)
+{
+    return IntentReviewer(configuration, meta, options).review();
+}
+
+QStringList instancesMounting(const meta::MetaState &meta, const QString &storage)
+{
+    QStringList instances;
+    const auto mountsIt = [&](const meta::LaunchMount &mount) {
+        return mount.storage == storage && mount.type != "s3"_L1;
+    };
+    for (const auto &[name, launch] : meta.launchParams.asKeyValueRange()) {
+        if (launch.launched && std::ranges::any_of(launch.mounts, mountsIt))
+            instances.append(name);
+    }
+    return instances;
+}
+
+const model::Storage *storageUsingBucket(const config::Configuration &configuration, const QString &bucket)
+{
+    for (const model::Storage &storage : configuration.storages) {
+        if (storage.state != "destroyed"_L1 &&
+            storageFacts(configuration, storage).value(u"bucket_name"_s) == bucket)
+            return &storage;
+    }
+    return nullptr;
+}
+
+} // namespace csis::lifecycle

@@ -1,0 +1,45 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/lifecycle/emit.h"
+#include "core/lifecycle/moves.h"
+
+namespace csis::lifecycle {
+
+/// Flags that let a blocked run continue.
+struct Remedy
+{
+    QString title;
+    QStringList arguments;
+};
+
+/// A reason why a run must not go ahead with the configuration as it is.
+struct Block
+{
+    QString reason; ///< "rename", "removals", "protected", "builder", "bucket", "name-reused" or "attached"
+    QString message;
+    QList<model::ItemRef> items; ///< no destroy is allowed for these
+    QList<Remedy> remedies;
+};
+
+struct IntentReview
+{
+    QList<Block> blocks;
+    QList<Move> likelyMoves; ///< what `--move` records
+
+    QSet<model::ItemRef> blockedItems() const;
+};
+
+/// Compares the configuration with meta-state and finds the destroys that the user may not have meant.
+/// Declared moves must already be part of `meta`.
+IntentReview reviewIntent(const config::Configuration &configuration, const meta::MetaState &meta,
+                          const RunOptions &options);
+
+/// The launched instances that have a volume or a file system mounted, according to meta-state.
+QStringList instancesMounting(const meta::MetaState &meta, const QString &storage);
+
+/// The declared storage that keeps a bucket in use, or null.
+const model::Storage *storageUsingBucket(const config::Configuration &configuration, const QString &bucket);
+
+} // namespace csis::lifecycle

@@ -1,0 +1,152 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "core/lifecycle/resourcerecording.h"
+
+#include "core/aws/addresses.h"
+#include "core/meta/resources.h"
+
+#include <algorithm>
+
+using namespace Qt::StringLiterals;
+
+namespace csis::lifecycle {
+namespace {
+
+class ResourceRecorder
+{
+public:
+    ResourceRecorder(const config::Configuration &configuration, const meta::MetaState &meta,
+                     const Root &root, const AppliedRun &run)
+        : m_configuration(configuration), m_meta(meta), m_root(root), m_run(run), m_resources(meta)
+    {
+    }
+
+    void storages()
+    {
+        for (const model::Storage &storage : m_configuration.storages) {
+            if (storage.type != m_root.name)
+                continue;
+            meta::ResourceRecord record = observe(storage, storage);
+            const QString type = storageFacts(m_configuration, storage).value(u"type"_s);
+            record.finalSnapshot = storage.finalSnapshot || (m_run.partial && record.finalSnapshot);
+            record.groups = storage.groups;
+            if (!m_run.partial)
+                record.shareMode =
+                    type != "efs"_L1 || isEncrypted(storage, "share_mode"_L1) ? QString() : storage.shareMode;
+            if (isEncrypted(storage, "public_read"_L1))
+                record.parts.removeIf(
+                    [](const auto &part) { return part.key().contains(".public_read["_L1); });
+            if (type == "s3"_L1) {
+                for (QString &id : record.parts)
+                    id.clear();
+            }
+            record.id = record.parts.value(aws::dataAddress(type), record.id);
+            // An archive that outlived its storage belongs to no later volume of the same name.
+            if (storage.state == "destroyed"_L1 && !m_run.partial)
+                record.snapshot.keep = true;
+            m_resources.set(storage.kind, storage.name, record);
+        }
+        for (const auto &[name, state] : m_meta.storageState.asKeyValueRange()) {
+            if (state.facts.value(u"builder"_s) == m_root.name && state.state != "destroyed"_L1)
+                recordRemoval({aws::storagesKind, name});
+        }
+    }
+
+    void instances()
+    {
+        for (const model::Instance &instance : m_configuration.instances) {
+            if (instance.type != m_root.name || instance.ephemeral)
+                continue;
+            meta::ResourceRecord record = observe(instance, instance);
+            record.id = record.parts.value(u"aws_instance.this"_s, record.id);
+            m_resources.set(instance.kind, instance.name, record);
+        }
+        for (const QString &name : m_meta.launchParams.keys()) {
+            if (m_resources.find(aws::instancesKind, name).root == m_root.name)
+                recordRemoval({aws::instancesKind, name});
+        }
+    }
+
+    const meta::Resources &resources() const { return m_resources; }
+
+private:
+    bool isEncrypted(const model::Item &item, QLatin1StringView key) const
+    {
+        return std::ranges::any_of(m_configuration.encryptedValues, [&](const config::EncryptedValue &value) {
+            return value.key == key && value.item == item.ref();
+        });
+    }
+
+    // An apply that did not finish may add protection, and never lifts it.
+    meta::ResourceRecord observe(const model::Item &item, const model::RemovalPolicy &policy) const
+    {
+        meta::ResourceRecord record = m_resources.find(item.kind, item.name);
+        record.root = m_root.name;
+        record.file = item.transient ? QString() : item.file;
+        record.protect = policy.protect || (m_run.partial && record.protect);
+        record.retain = policy.onRemove == "retain"_L1 || (m_run.partial && record.retain);
+        const QMap<QString, QString> parts =
+            m_run.state ? m_run.state->modules.value(aws::moduleAddress(item.ref())).parts : record.parts;
+        if (m_run.partial) {
+            record.parts.insert(parts);
+            return record;
+        }
+        record.parts = parts;
+        record.retained = false;
+        record.movedFrom.clear();
+        record.movedMounts.clear();
+        return record;
+    }
+
+    void recordRemoval(const model::ItemRef &item)
+    {
+        if (m_configuration.item(item) ||
+            (m_run.partial && (!m_run.state || isInState(*m_run.state, m_meta, item))))
+            return;
+        meta::ResourceRecord record = m_resources.find(item.kind, item.name);
+        if (m_run.partial && item.kind == aws::storagesKind &&
+            m_meta.storageState.value(item.name).state == "archived"_L1)
+            return;
+        record.movedFrom.clear();
+        record.retained = record.retain;
+        if (!record.retain) {
+            record.parts.clear();
+            record.snapshot.keep = true;
+        }
+        if (record.retain || !record.snapshot.id.isEmpty())
+            m_resources.set(item.kind, item.name, record);
+        else
+            m_resources.remove(item.kind, item.name);
+    }
+
+    const config::Configuration &m_configuration;
+    const meta::MetaState &m_meta;
+    const Root &m_root;
+    const AppliedRun &m_run;
+    meta::Resources m_resources;
+};
+
+} // namespace
+
+void recordResources(const config::Configuration &configuration, const meta::MetaState &meta,
+                     const Root &root, const AppliedRun &run, RecordFiles &files)
+{
+    ResourceRecorder recorder(configuration, meta, root, run);
+    if (root.lifecycle == "storage"_L1)
+        recorder.storages();
+    else
+        recorder.instances();
+    if (recorder.resources().isModified())
+        files.insert(QString(meta::file::resources), recorder.resources().encode());
+}
+
+bool isInState(const RootState &state, const meta::MetaState &meta, const model::ItemRef &item)
+{
+    const QStringList names =
+        meta::Resources(meta).find(item.kind, item.name).movedFrom + QStringList{item.name};
+    return std::ranges::any_of(names, [&](const QString &name) {
+        return state.modules.contains(aws::moduleAddress({item.kind, name}));
+    });
+}
+
+} // namespace csis::lifecycle

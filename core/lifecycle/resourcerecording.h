@@ -1,0 +1,17 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/lifecycle/recording.h"
+
+namespace csis::lifecycle {
+
+/// Adds resources.yaml to `files` when an apply changed the IDs or the removal policy of a root's storages or
+/// instances.
+void recordResources(const config::Configuration &configuration, const meta::MetaState &meta,
+                     const Root &root, const AppliedRun &run, RecordFiles &files);
+
+/// Whether the state still has resources of an item, under its name or an earlier one.
+bool isInState(const RootState &state, const meta::MetaState &meta, const model::ItemRef &item);
+
+} // namespace csis::lifecycle

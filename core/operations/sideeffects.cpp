@@ -1,0 +1,198 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "core/operations/sideeffects.h"
+
+#include "core/aws/addresses.h"
+#include "core/aws/storageviews.h"
+#include "core/lifecycle/intent.h"
+
+#include <QCoreApplication>
+#include <QJsonArray>
+
+using namespace Qt::StringLiterals;
+
+namespace csis::operations {
+namespace {
+
+class EffectResolver
+{
+    Q_DECLARE_TR_FUNCTIONS(csis::operations::EffectResolver)
+
+public:
+    EffectResolver(const QJsonObject &plan, const config::Configuration &configuration,
+                   const meta::MetaState &meta, const SnapshotLookup &lookup)
+        : m_configuration(configuration), m_meta(meta), m_lookup(lookup)
+    {
+        const QJsonArray changes = plan["resource_changes"_L1].toArray();
+        for (const QJsonValue &entry : changes) {
+            if (entry["deposed"_L1].toString().isEmpty())
+                m_changes.insert(entry["address"_L1].toString(), entry["change"_L1]);
+        }
+    }
+
+    Result<void> resolve(const QString &step)
+    {
+        const QString kind = step.section(u':', 0, 0);
+        m_step = step;
+        m_item = step.section(u':', 1, 1);
+        m_record = meta::Resources(m_meta).find(aws::storagesKind, m_item);
+        if (kind == "snapshot"_L1 || kind == "final-snapshot"_L1)
+            return snapshot(kind == "snapshot"_L1);
+        if (kind == "empty"_L1)
+            return emptyBucket();
+        if (kind == "restore"_L1)
+            return restore();
+        if (kind == "delete-snapshot"_L1)
+            return deleteArchive();
+        if (kind == "check-detached"_L1) {
+            const QString id = deletedId(storageChange(u"ebs"_s)) + deletedId(storageChange(u"efs"_s));
+            add(u"check"_s, id, tr("Check that no instance uses %1").arg(id));
+        } else if (kind == "stop"_L1) {
+            const QString id = deletedId(instanceChange());
+            add(kind, id, tr("Stop instance %1 (%2) before its volumes are detached").arg(m_item, id));
+        } else if (kind == "unmount"_L1) {
+            const QString id = instanceChange()["before"_L1]["id"_L1].toString();
+            add(kind, id,
+                tr("Unmount %1 on instance %2 (%3), ending the processes that use it")
+                    .arg(step.section(u':', 2), m_item, id));
+        } else {
+            return failure(u"side-effect.unknown"_s,
+                           tr("Unknown side effect '%1'. Generate the runner script again.").arg(step));
+        }
+        return {};
+    }
+
+    const QList<SideEffect> &effects() const { return m_effects; }
+
+private:
+    static std::unexpected<Error> unsafe(const QString &message)
+    {
+        return failure(u"side-effect.unsafe"_s, message);
+    }
+
+    static QString deletedId(const QJsonValue &change)
+    {
+        return change["actions"_L1].toArray().contains(u"delete"_s) ? change["before"_L1]["id"_L1].toString()
+                                                                    : QString();
+    }
+
+    QJsonValue storageChange(const QString &type) const
+    {
+        return m_changes.value(aws::moduleAddress({aws::storagesKind, m_item}) + u'.' +
+                               aws::dataAddress(type));
+    }
+
+    QJsonValue instanceChange() const
+    {
+        const QString module = aws::moduleAddress({aws::instancesKind, m_item});
+        return m_changes.value(module + u".aws_instance.this"_s,
+                               m_changes.value(module + u"[0].aws_instance.this"_s));
+    }
+
+    void add(const QString &kind, const QString &id, const QString &text, bool destroysData = false)
+    {
+        if (!id.isEmpty())
+            m_effects.append({m_step, kind, m_item, id, text, destroysData});
+    }
+
+    Result<void> snapshot(bool isArchive)
+    {
+        const QString volume = deletedId(storageChange(u"ebs"_s));
+        if (volume.isEmpty() && isArchive &&
+            !(m_record.snapshot.complete && m_record.snapshot.volume == m_record.id)) {
+            return unsafe(tr("Storage '%1' cannot be archived: its volume no longer exists, and no snapshot "
+                             "of it is recorded. Check the account and the region.")
+                              .arg(m_item));
+        }
+        QString text = isArchive ? tr("Archive %1 (%2) as a new snapshot").arg(m_item, volume)
+                                 : tr("Take a final snapshot of %1 (%2)").arg(m_item, volume);
+        if (m_record.snapshot.volume == volume)
+            text = tr("%1, replacing %2 from an unfinished run").arg(text, m_record.snapshot.id);
+        add(u"snapshot"_s, volume, text);
+        return {};
+    }
+
+    Result<void> emptyBucket()
+    {
+        const QString bucket = deletedId(storageChange(u"s3"_s));
+        if (const model::Storage *user =
+                bucket.isEmpty() ? nullptr : lifecycle::storageUsingBucket(m_configuration, bucket))
+            return unsafe(tr("The plan deletes the bucket that storage '%1' declares. If this is a rename, "
+                             "add `moved_from: [%2]` to '%1'.")
+                              .arg(user->name, m_item));
+        add(u"empty"_s, bucket, tr("Delete every object and version in bucket %1").arg(bucket), true);
+        return {};
+    }
+
+    // A name that several snapshots share identifies none of them, and then nothing is deleted.
+    Result<QString> archiveId() const
+    {
+        if (!m_record.snapshot.id.isEmpty())
+            return m_record.snapshot.id;
+        const meta::StorageRecord state = m_meta.storageState.value(m_item);
+        return m_lookup(state.facts.value(u"archive"_s, aws::archiveName(aws::leftView(m_item, state))))
+            .transform([](const QStringList &ids) { return ids.size() == 1 ? ids.first() : QString(); });
+    }
+
+    Result<void> restore()
+    {
+        const QString source = storageChange(u"ebs"_s)["after"_L1]["snapshot_id"_L1].toString();
+        const Result<QString> archive = archiveId();
+        if (!archive)
+            return std::unexpected(archive.error());
+        if (source != *archive && !m_record.snapshot.id.isEmpty() &&
+            m_meta.storageState.value(m_item).state == "archived"_L1) {
+            return unsafe(tr("Storage '%1' would not be restored from its archive %2. Make sure that no "
+                             "other snapshot has the Name tag %3.")
+                              .arg(m_item, *archive, m_record.snapshot.name));
+        }
+        if (source == *archive && !m_record.snapshot.keep)
+            add(u"delete-snapshot"_s, source,
+                tr("Delete snapshot %1 after %2 has been restored from it").arg(source, m_item));
+        return {};
+    }
+
+    Result<void> deleteArchive()
+    {
+        const model::Storage *declared = m_configuration.storage(m_item);
+        if (declared && declared->state != "destroyed"_L1)
+            return unsafe(tr("Storage '%1' is declared again, so its archive is kept. Generate the runner "
+                             "script again.")
+                              .arg(m_item));
+        return archiveId().transform([this](const QString &id) {
+            add(u"delete-snapshot"_s, id, tr("Delete snapshot %1, the only copy of %2").arg(id, m_item),
+                true);
+        });
+    }
+
+    const config::Configuration &m_configuration;
+    const meta::MetaState &m_meta;
+    const SnapshotLookup &m_lookup;
+    QHash<QString, QJsonValue> m_changes;
+    QList<SideEffect> m_effects;
+    QString m_step;
+    QString m_item;
+    meta::ResourceRecord m_record;
+};
+
+} // namespace
+
+QJsonObject SideEffect::json() const
+{
+    return {{u"step"_s, step}, {u"kind"_s, kind}, {u"item"_s, item},
+            {u"id"_s, id},     {u"text"_s, text}, {u"destroysData"_s, destroysData}};
+}
+
+Result<QList<SideEffect>> resolveSideEffects(const QStringList &steps, const QJsonObject &plan,
+                                             const config::Configuration &configuration,
+                                             const meta::MetaState &meta, const SnapshotLookup &lookup)
+{
+    EffectResolver resolver(plan, configuration, meta, lookup);
+    for (const QString &step : steps) {
+        if (const Result<void> resolved = resolver.resolve(step); !resolved)
+            return std::unexpected(resolved.error());
+    }
+    return resolver.effects();
+}
+
+} // namespace csis::operations

@@ -1,0 +1,38 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/config/configuration.h"
+#include "core/meta/records.h"
+
+#include <QJsonObject>
+
+#include <functional>
+
+namespace csis::operations {
+
+/// Work outside the plan, bound to the resource that it acts on.
+struct SideEffect
+{
+    QString step; ///< as the runner script names it: "final-snapshot:results"
+    QString kind; ///< "unmount", "stop", "snapshot", "empty", "delete-snapshot", or "check", which changes
+                  ///< nothing
+    QString item;
+    QString id;
+    QString text;
+    bool destroysData = false;
+
+    QJsonObject json() const;
+};
+
+/// Returns the IDs of the snapshots that have a Name tag.
+using SnapshotLookup = std::function<Result<QStringList>(const QString &name)>;
+
+/// Binds each of `steps` to an ID from the plan (`show -json`) or from meta-state. A step is dropped when the
+/// plan does not call for it. `lookup` is used only for archives that were recorded by name. Error
+/// "side-effect.unsafe" when applying the plan would lose data that the configuration wants to keep.
+Result<QList<SideEffect>> resolveSideEffects(const QStringList &steps, const QJsonObject &plan,
+                                             const config::Configuration &configuration,
+                                             const meta::MetaState &meta, const SnapshotLookup &lookup);
+
+} // namespace csis::operations

@@ -1,0 +1,219 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "workers/cloud/resourceactions.h"
+
+#include "core/live/awselement.h"
+#include "workers/cloud/say.h"
+
+#include <QCryptographicHash>
+#include <QDeadlineTimer>
+#include <QUrl>
+
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+
+namespace csis::cloud {
+namespace {
+
+constexpr auto pollInterval = 5s;
+
+Result<live::Element> askEc2(const AwsClient &client, const QString &action,
+                             const QList<std::pair<QString, QString>> &parameters)
+{
+    return client.ask({u"ec2"_s, action, parameters}).and_then([](const QByteArray &body) {
+        return live::parse(body, {});
+    });
+}
+
+bool isNotFound(const Error &error)
+{
+    return error.id == "aws.fault"_L1 &&
+           (error.message.contains(".NotFound"_L1) || error.message.contains("NoSuchBucket"_L1));
+}
+
+Result<live::Element> askS3(const AwsClient &client, const live::AwsCall &call)
+{
+    const Result<HttpAnswer> answer = client.call(call);
+    if (!answer)
+        return std::unexpected(answer.error());
+    if (answer->status == 200)
+        return live::parse(answer->body, {});
+    const live::AwsFault fault = live::readFault(answer->body);
+    return failure(u"aws.fault"_s, u"%1: %2 %3: %4"_s.arg(call.name, QString::number(answer->status),
+                                                          fault.code, fault.message));
+}
+
+// White space is written as character references, because an XML parser would normalize it.
+QByteArray xmlText(const QString &text)
+{
+    QString escaped;
+    for (const QChar c : text.toHtmlEscaped())
+        escaped += c.unicode() <= u' ' ? u"&#%1;"_s.arg(int(c.unicode())) : QString(c);
+    return escaped.toUtf8();
+}
+
+QByteArrayList objectsIn(const live::Element &listing)
+{
+    const bool encoded = listing["EncodingType"_L1].text == "url"_L1;
+    QByteArrayList objects;
+    for (const live::Element &entry : listing.children) {
+        if (entry.name != "Version"_L1 && entry.name != "DeleteMarker"_L1)
+            continue;
+        const QString &listed = entry["Key"_L1].text;
+        const QString key = encoded ? QUrl::fromPercentEncoding(listed.toUtf8().replace('+', ' ')) : listed;
+        objects.append("<Object><Key>" + xmlText(key) + "</Key><VersionId>" +
+                       xmlText(entry["VersionId"_L1].text) + "</VersionId></Object>");
+    }
+    return objects;
+}
+
+} // namespace
+
+Result<void> requireDetached(const AwsClient &client, const QString &volume)
+{
+    const Result<live::Element> answer = askEc2(client, u"DescribeVolumes"_s, {{u"VolumeId.1"_s, volume}});
+    if (!answer)
+        return std::unexpected(answer.error());
+    const live::Element &item = (*answer)["volumeSet"_L1]["item"_L1];
+    const QString &status = item["status"_L1].text;
+    if (status == "available"_L1 || status == "error"_L1)
+        return {};
+    return failure(u"volume.attached"_s,
+                   tr("Volume %1 is %2 (instance %3). Unmount and detach it, then run again.")
+                       .arg(volume, status, item["attachmentSet"_L1]["item"_L1]["instanceId"_L1].text));
+}
+
+Result<void> requireRestored(const AwsClient &client, const QString &snapshot)
+{
+    const Result<live::Element> answer =
+        askEc2(client, u"DescribeVolumes"_s,
+               {{u"Filter.1.Name"_s, u"snapshot-id"_s}, {u"Filter.1.Value.1"_s, snapshot}});
+    if (!answer)
+        return std::unexpected(answer.error());
+    for (const live::Element &volume : (*answer)["volumeSet"_L1].children) {
+        if (volume["status"_L1].text == "available"_L1 || volume["status"_L1].text == "in-use"_L1)
+            return {};
+    }
+    return failure(
+        u"snapshot.needed"_s,
+        tr("No volume has been restored from snapshot %1 yet, so it is kept. Apply the plan first.")
+            .arg(snapshot));
+}
+
+Result<QString> startSnapshot(const AwsClient &client, const QString &volume, const live::AwsTags &tags)
+{
+    QList<std::pair<QString, QString>> parameters{{u"VolumeId"_s, volume},
+                                                  {u"TagSpecification.1.ResourceType"_s, u"snapshot"_s}};
+    int index = 0;
+    for (const auto &[key, value] : tags.asKeyValueRange()) {
+        const QString tag = u"TagSpecification.1.Tag.%1."_s.arg(++index);
+        parameters.append({tag + u"Key"_s, key});
+        parameters.append({tag + u"Value"_s, value});
+    }
+    return askEc2(client, u"CreateSnapshot"_s, parameters).and_then([](const live::Element &answer) {
+        const QString &id = answer["snapshotId"_L1].text;
+        return id.isEmpty() ? Result<QString>(live::noId("snapshotId"_L1)) : id;
+    });
+}
+
+Result<void> awaitSnapshot(const AwsClient &client, const QString &snapshot, const Progress &progress)
+{
+    const QDeadlineTimer becomesVisible(1min);
+    for (QString shown;; waitFor(pollInterval, {})) {
+        const Result<live::Element> answer =
+            askEc2(client, u"DescribeSnapshots"_s, {{u"SnapshotId.1"_s, snapshot}});
+        if (!answer && isNotFound(answer.error()) && !becomesVisible.hasExpired())
+            continue;
+        if (!answer)
+            return std::unexpected(answer.error());
+        const live::Element &item = (*answer)["snapshotSet"_L1]["item"_L1];
+        const QString &status = item["status"_L1].text;
+        if (status == "completed"_L1)
+            return {};
+        if (status != "pending"_L1)
+            return failure(u"snapshot.failed"_s,
+                           tr("Snapshot %1 failed (%2). The volume is untouched; run again to retry.")
+                               .arg(snapshot, status + u' ' + item["statusMessage"_L1].text));
+        if (std::exchange(shown, item["progress"_L1].text) != item["progress"_L1].text)
+            progress(tr("Snapshot %1: %2").arg(snapshot, shown));
+    }
+}
+
+Result<void> deleteSnapshot(const AwsClient &client, const QString &snapshot)
+{
+    const Result<live::Element> answer = askEc2(client, u"DeleteSnapshot"_s, {{u"SnapshotId"_s, snapshot}});
+    if (!answer && !isNotFound(answer.error()))
+        return std::unexpected(answer.error());
+    return {};
+}
+
+Result<void> stopInstance(const AwsClient &client, const QString &instance, const Progress &progress)
+{
+    const QList<std::pair<QString, QString>> which{{u"InstanceId.1"_s, instance}};
+    bool requested = false;
+    for (const QDeadlineTimer deadline(15min); !deadline.hasExpired();) {
+        const Result<live::Element> answer = askEc2(client, u"DescribeInstances"_s, which);
+        if (!answer)
+            return std::unexpected(answer.error());
+        const QString state = (*answer)["reservationSet"_L1]["item"_L1]["instancesSet"_L1]["item"_L1]
+                                       ["instanceState"_L1]["name"_L1]
+                                           .text;
+        if (state == "stopped"_L1 || state == "terminated"_L1)
+            return {};
+        if (state == "running"_L1 && !std::exchange(requested, true)) {
+            if (const auto stopping = askEc2(client, u"StopInstances"_s, which); !stopping)
+                return std::unexpected(stopping.error());
+            continue;
+        }
+        progress(tr("Instance %1 is %2").arg(instance, state));
+        waitFor(pollInterval, {});
+    }
+    return failure(
+        u"instance.timeout"_s,
+        tr("Instance %1 did not stop within 15 minutes. Stop it in the AWS console, then run again.")
+            .arg(instance));
+}
+
+Result<void> emptyBucket(const AwsClient &client, const QString &bucket, const QString &owner,
+                         const Progress &progress)
+{
+    const QByteArray expectedOwner = "x-amz-expected-bucket-owner: " + QUrl::toPercentEncoding(owner);
+    const QString path = QString::fromLatin1(QUrl::toPercentEncoding(bucket));
+    QByteArrayList previous;
+    // Each round deletes the first page, so no marker has to survive an interruption.
+    for (qsizetype deleted = 0;;) {
+        const auto listing = askS3(client, {.service = u"s3"_s,
+                                            .name = u"ListObjectVersions"_s,
+                                            .path = path + u"?encoding-type=url&versions="_s,
+                                            .headers = {expectedOwner}});
+        if (!listing)
+            return isNotFound(listing.error()) ? Result<void>() : std::unexpected(listing.error());
+        const QByteArrayList objects = objectsIn(*listing);
+        if (objects.isEmpty())
+            return {};
+        if (objects == std::exchange(previous, objects))
+            return failure(u"bucket.not-empty"_s, tr("Objects in bucket %1 reappear after they are deleted. "
+                                                     "Stop whatever writes to it, then run again.")
+                                                      .arg(bucket));
+        const QByteArray body = "<Delete><Quiet>true</Quiet>" + objects.join() + "</Delete>";
+        const QByteArray checksum =
+            "Content-MD5: " + QCryptographicHash::hash(body, QCryptographicHash::Md5).toBase64();
+        const auto result = askS3(client, {.service = u"s3"_s,
+                                           .name = u"DeleteObjects"_s,
+                                           .method = "POST",
+                                           .path = path + u"?delete="_s,
+                                           .body = body,
+                                           .contentType = "application/xml",
+                                           .headers = {expectedOwner, checksum}});
+        if (!result)
+            return std::unexpected(result.error());
+        if (const live::Element &error = (*result)["Error"_L1]; !error.isMissing())
+            return failure(u"bucket.not-empty"_s,
+                           tr("Cannot delete %1 from bucket %2: %3")
+                               .arg(error["Key"_L1].text, bucket, error["Message"_L1].text));
+        deleted += objects.size();
+        progress(tr("Objects deleted from %1: %2").arg(bucket, QString::number(deleted)));
+    }
+}
+
+} // namespace csis::cloud

@@ -1,0 +1,30 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "workers/cloud/awsclient.h"
+
+#include <functional>
+
+namespace csis::cloud {
+
+using Progress = std::function<void(const QString &line)>;
+
+// Each action is safe to repeat after an interruption.
+
+/// Fails unless the volume is attached to no instance.
+Result<void> requireDetached(const AwsClient &client, const QString &volume);
+/// Fails unless a usable volume was created from the snapshot.
+Result<void> requireRestored(const AwsClient &client, const QString &snapshot);
+/// Starts a snapshot and returns its ID.
+Result<QString> startSnapshot(const AwsClient &client, const QString &volume, const live::AwsTags &tags);
+/// Waits as long as the snapshot takes, which can be hours.
+Result<void> awaitSnapshot(const AwsClient &client, const QString &snapshot, const Progress &progress);
+Result<void> deleteSnapshot(const AwsClient &client, const QString &snapshot);
+/// Shuts an instance down cleanly and waits up to 15 minutes for it.
+Result<void> stopInstance(const AwsClient &client, const QString &instance, const Progress &progress);
+/// Deletes all objects, versions and delete markers. S3 rejects the requests unless `owner` owns the bucket.
+Result<void> emptyBucket(const AwsClient &client, const QString &bucket, const QString &owner,
+                         const Progress &progress);
+
+} // namespace csis::cloud

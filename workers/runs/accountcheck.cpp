@@ -1,0 +1,66 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "workers/runs/accountcheck.h"
+
+#include "core/meta/applied.h"
+#include "workers/cloud/accounts.h"
+#include "workers/runs/say.h"
+
+using namespace Qt::StringLiterals;
+
+namespace csis::runs {
+
+Result<QString> verifyAccount(const LoadedTree &tree, const model::AwsRuntime &runtime,
+                              const QStringList &roots, const QProcessEnvironment &environment)
+{
+    const Result<live::CallerIdentity> identity = cloud::askIdentity(runtime, environment);
+    const auto &opened = tree.configuration->opened;
+    const auto wrong = [&](const QString &cause) {
+        const QString message =
+            cause + u' ' +
+            (tree.target == Target::Sandbox
+                 ? tr("Restore account_id, or start over with `sandbox reset`.")
+                 : tr("Sign in to the right account, or correct the runtime's profile_name or account_id."));
+        return failure(u"account.wrong"_s, opened ? opened->conceal(message) : message);
+    };
+    if (identity && !runtime.accountId.isEmpty() && identity->account != runtime.accountId)
+        return wrong(tr("Wrong AWS account: runtime '%1' declares account %2, but the credentials belong to "
+                        "account %3.")
+                         .arg(runtime.name, runtime.accountId, identity->account));
+
+    // Without an answer from STS, the provider still enforces the declared account.
+    const QString account = identity ? identity->account : runtime.accountId;
+    const meta::AppliedRoots applied = meta::appliedRoots(tree.meta);
+    for (const QString &root : roots) {
+        const QString recorded =
+            opened ? opened->clear(applied.value(root).account) : applied.value(root).account;
+        if (recorded.isEmpty() || recorded == account)
+            continue;
+        if (!identity)
+            return wrong(
+                tr("Cannot confirm that the credentials belong to account %1, where '%2' was applied: %3.")
+                    .arg(recorded, root, identity.error().message));
+        return wrong(
+            tr("Wrong AWS account: '%1' was applied in account %2, but the credentials belong to account %3.")
+                .arg(root, recorded, account));
+    }
+    if (!identity)
+        return std::unexpected(identity.error());
+    return account;
+}
+
+QProcessEnvironment withDeclaredKeys(QProcessEnvironment environment, const model::AwsRuntime &runtime)
+{
+    const model::AwsCredentials &keys = runtime.credentials;
+    if (!keys.profileName.isEmpty() || keys.accessKeyId.isEmpty())
+        return environment;
+    environment.remove(u"AWS_PROFILE"_s);
+    environment.remove(u"AWS_SESSION_TOKEN"_s);
+    environment.insert(u"AWS_ACCESS_KEY_ID"_s, keys.accessKeyId);
+    environment.insert(u"AWS_SECRET_ACCESS_KEY"_s, keys.secretAccessKey);
+    if (!keys.sessionToken.isEmpty())
+        environment.insert(u"AWS_SESSION_TOKEN"_s, keys.sessionToken);
+    return environment;
+}
+
+} // namespace csis::runs

@@ -1,0 +1,19 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "workers/runs/tree.h"
+
+namespace csis::runs {
+
+/// Asks STS whose credentials a runtime has, and returns the account. Error "account.wrong" when it is not
+/// the one that the runtime declares or the one in which any of `roots` was last applied. Any other error
+/// means STS did not answer.
+Result<QString> verifyAccount(const LoadedTree &tree, const model::AwsRuntime &runtime,
+                              const QStringList &roots, const QProcessEnvironment &environment);
+
+/// `environment` with the access keys that a runtime declares, so that OpenTofu signs in as our own checks
+/// do.
+QProcessEnvironment withDeclaredKeys(QProcessEnvironment environment, const model::AwsRuntime &runtime);
+
+} // namespace csis::runs

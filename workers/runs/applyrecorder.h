@@ -1,0 +1,45 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/lifecycle/recording.h"
+#include "workers/runs/runcontext.h"
+
+namespace csis::runs {
+
+/// Brings meta-state up to date with the state of one root module. A marker file exists from the start of an
+/// apply until its result is recorded, so that the next run can finish the job after a crash.
+class ApplyRecorder
+{
+public:
+    enum class Outcome {
+        Unchanged, ///< the plan was empty and was not applied
+        Applied,
+        Incomplete, ///< the apply succeeded and a later step failed
+        Partial,    ///< the apply failed or was killed
+    };
+
+    ApplyRecorder(RunContext &context, const lifecycle::Root &root);
+
+    /// Call before the apply starts.
+    Result<void> begin();
+    Result<void> record(Outcome outcome);
+
+    /// Records the result of an apply that an earlier run did not finish, after saving a state that it could
+    /// not write.
+    Result<void> recover();
+
+private:
+    Result<void> lock();
+    Result<QByteArray> stateCommand(const QStringList &arguments) const;
+    std::optional<lifecycle::RootState> readState(Outcome outcome) const;
+    Result<void> writeReadModel(const RecordStore &store);
+    void announceResources(const lifecycle::RootState &state) const;
+
+    RunContext &m_context;
+    const lifecycle::Root &m_root;
+    QString m_folder; ///< the working copy
+    std::optional<process::FileLock> m_lock;
+};
+
+} // namespace csis::runs

@@ -1,0 +1,130 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "workers/runs/rootscheduler.h"
+
+#include "core/aws/addresses.h"
+#include "core/lifecycle/intent.h"
+#include "workers/runs/say.h"
+
+#include <algorithm>
+
+using namespace Qt::StringLiterals;
+
+namespace csis::runs {
+
+QStringList mountedStoragesToDestroy(const lifecycle::Root &root, const meta::MetaState &meta)
+{
+    QStringList storages = root.sanctions.isEmpty() ? QStringList() : meta.storageState.keys();
+    storages.removeIf([&](const QString &name) {
+        return !root.sanctions.contains(aws::moduleAddress({aws::storagesKind, name})) ||
+               lifecycle::instancesMounting(meta, name).isEmpty();
+    });
+    return storages;
+}
+
+RootScheduler::RootScheduler(RunContext &context, const QList<PlannedRoot> &roots)
+    : m_context(context), m_roots(roots)
+{
+}
+
+bool RootScheduler::has(RootRun::Status status, const QString &lifecycle) const
+{
+    return std::ranges::any_of(m_runs, [&](const RootRun &run) {
+        return run.status() == status && (lifecycle.isEmpty() || run.root().lifecycle == lifecycle);
+    });
+}
+
+bool RootScheduler::hasFailed() const
+{
+    return m_context.stopped() || has(RootRun::Status::Failed) || has(RootRun::Status::Refused);
+}
+
+// Storage comes before the instances that mount it, but a mounted storage is destroyed only after they have
+// released it.
+QList<QList<const PlannedRoot *>> RootScheduler::batches() const
+{
+    QList<QList<const PlannedRoot *>> batches(3);
+    for (const PlannedRoot &planned : m_roots) {
+        if (m_context.request.untilGate)
+            batches[0].append(&planned);
+        else if (planned.root->lifecycle != "storage"_L1)
+            batches[1].append(&planned);
+        else
+            batches[mountedStoragesToDestroy(*planned.root, m_context.tree.meta).isEmpty() ? 0 : 2].append(
+                &planned);
+    }
+    return batches;
+}
+
+void RootScheduler::run()
+{
+    for (const QList<const PlannedRoot *> &batch : batches()) {
+        if (!hasFailed())
+            runBatch(batch);
+    }
+}
+
+bool RootScheduler::mustWait(const PlannedRoot &planned)
+{
+    const lifecycle::Root &root = *planned.root;
+    QStringList producers;
+    if (m_context.request.untilGate)
+        producers = lifecycle::unappliedProducers(*m_context.emitted, m_context.tree.meta, root);
+    for (const RootRun &run : m_runs) {
+        if (run.status() == RootRun::Status::Declined)
+            producers.append(run.root().name);
+    }
+    if (producers.isEmpty())
+        return false;
+    m_context.summary.waiting.append(root.name);
+    m_context.events.send(u"waiting"_s,
+                          {{u"root"_s, root.name}, {u"producers"_s, QJsonArray::fromStringList(producers)}});
+    m_context.console.say(
+        tr("%1 can be planned only after applying %2").arg(root.name, producers.join(u", "_s)));
+    m_context.runner->skip(planned.parent, tr("waits for %1").arg(producers.join(u", "_s)));
+    return true;
+}
+
+void RootScheduler::runBatch(const QList<const PlannedRoot *> &batch)
+{
+    const bool applies = !m_context.request.untilGate;
+    QList<RootRun *> runs;
+    // One init at a time: they share the provider cache.
+    for (const PlannedRoot *planned : batch) {
+        if ((applies && hasFailed()) || mustWait(*planned))
+            continue;
+        m_reached.insert(planned->root->lifecycle);
+        const QString sibling = !m_runs.empty() && m_runs.back().root().tool == planned->root->tool
+                                    ? m_runs.back().folder()
+                                    : QString();
+        runs.append(&m_runs.emplace_back(m_context, *planned));
+        runs.last()->prepare(sibling);
+    }
+    for (const lifecycle::StepKind kind :
+         {lifecycle::StepKind::Plan, lifecycle::StepKind::Gate, lifecycle::StepKind::ListEffects})
+        runTogether(runs, kind);
+    for (RootRun *run : std::as_const(runs)) {
+        if (applies && hasFailed())
+            run->skipApply();
+        else if (applies)
+            run->apply();
+        run->close();
+    }
+}
+
+void RootScheduler::runTogether(const QList<RootRun *> &runs, lifecycle::StepKind kind)
+{
+    QList<RootRun *> active;
+    QList<PlannedStep> steps;
+    for (RootRun *run : runs) {
+        if (const std::optional<PlannedStep> step = run->beginStep(kind)) {
+            active.append(run);
+            steps.append(*step);
+        }
+    }
+    const QList<process::Outcome> outcomes = m_context.runner->runAll(steps);
+    for (qsizetype i = 0; i < active.size(); ++i)
+        active[i]->finishStep(outcomes[i]);
+}
+
+} // namespace csis::runs

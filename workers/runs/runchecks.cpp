@@ -1,0 +1,125 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "workers/runs/runchecks.h"
+
+#include "core/aws/addresses.h"
+#include "core/lifecycle/intent.h"
+#include "workers/runs/rootscheduler.h"
+#include "workers/runs/say.h"
+
+#include <algorithm>
+
+using namespace Qt::StringLiterals;
+
+namespace csis::runs {
+namespace {
+
+Result<void> writeMoves(RunContext &context, const RecordStore &store, const QList<lifecycle::Move> &moves)
+{
+    for (const auto &[name, bytes] : lifecycle::movedFiles(context.tree.meta, moves)) {
+        if (Result<void> written = context.writeRecords(store, {{name, bytes}}); !written)
+            return written;
+    }
+    for (const lifecycle::Move &move : moves)
+        context.console.say(
+            tr("Renamed '%1' to '%2' in meta-state; the resource is kept.").arg(move.from, move.to));
+    return moves.isEmpty() ? Result<void>() : context.reloadRecords();
+}
+
+QList<lifecycle::Block> attachmentBlocks(const RunContext &context)
+{
+    const QList<lifecycle::Root> &roots = context.emission.roots;
+    if (std::ranges::any_of(roots, [](const lifecycle::Root &root) {
+            return root.lifecycle != "storage"_L1 && root.mayApply;
+        }))
+        return {}; // the instances are applied first
+    QList<lifecycle::Block> blocks;
+    for (const lifecycle::Root &root : roots) {
+        for (const QString &storage : mountedStoragesToDestroy(root, context.tree.meta)) {
+            const QString instances = lifecycle::instancesMounting(context.tree.meta, storage).join(u", "_s);
+            blocks.append(
+                {u"attached"_s,
+                 tr("Storage '%1' is still mounted on %2. Apply instance-image first, or in the same run.")
+                     .arg(storage, instances),
+                 {{aws::storagesKind, storage}},
+                 {}});
+        }
+    }
+    return blocks;
+}
+
+} // namespace
+
+bool recordMoves(RunContext &context)
+{
+    const Result<RecordStore> store = context.takeRecords();
+    if (!store)
+        return context.fail(store.error().message);
+    const config::Configuration &configuration = *context.emitted;
+    Result<void> moved = context.reloadRecords().and_then([&] {
+        return writeMoves(context, *store, lifecycle::declaredMoves(configuration, context.tree.meta));
+    });
+    if (moved && context.request.move)
+        moved = writeMoves(
+            context, *store,
+            lifecycle::reviewIntent(configuration, context.tree.meta, context.options()).likelyMoves);
+    return moved || context.fail(moved.error().message);
+}
+
+bool checkAccounts(RunContext &context)
+{
+    QMap<QString, QStringList> rootsByRuntime;
+    for (const lifecycle::Root &root : std::as_const(context.emission.roots))
+        rootsByRuntime[root.runtime].append(root.name);
+    const auto &opened = context.emitted->opened;
+    QJsonArray accounts;
+    for (const auto &[runtime, roots] : rootsByRuntime.asKeyValueRange()) {
+        if (!context.checkAccount(runtime, roots))
+            return false;
+        const QString account = context.accounts.value(runtime);
+        accounts.append(QJsonObject{{u"runtime"_s, runtime},
+                                    {u"account"_s, opened ? opened->conceal(account) : account}});
+    }
+    context.events.send(u"target"_s, {{u"kind"_s, targetName(context.request.target)},
+                                      {u"description"_s, context.target.description},
+                                      {u"accounts"_s, accounts}});
+    return true;
+}
+
+bool recoverApplies(RunContext &context)
+{
+    for (const lifecycle::Root &root : std::as_const(context.emission.roots)) {
+        if (const Result<void> recovered = ApplyRecorder(context, root).recover(); !recovered)
+            return context.report(recovered.error().message);
+    }
+    return true;
+}
+
+bool checkIntent(RunContext &context)
+{
+    const auto isInRun = [&](const model::ItemRef &item) {
+        return context.request.lifecycles.contains(item.kind == aws::storagesKind
+                                                       ? lifecycle::Lifecycle::Storage
+                                                       : lifecycle::Lifecycle::InstanceImage);
+    };
+    bool clear = true;
+    for (const lifecycle::Block &block :
+         lifecycle::reviewIntent(*context.emitted, context.tree.meta, context.options()).blocks +
+             attachmentBlocks(context)) {
+        if (!context.plans() || std::ranges::none_of(block.items, isInRun)) {
+            context.console.say(tr("warning: %1").arg(block.message));
+            continue;
+        }
+        QJsonArray remedies;
+        for (const lifecycle::Remedy &remedy : block.remedies)
+            remedies.append(QJsonObject{{u"title"_s, remedy.title},
+                                        {u"arguments"_s, QJsonArray::fromStringList(remedy.arguments)}});
+        context.events.send(
+            u"blocked"_s,
+            {{u"reason"_s, block.reason}, {u"message"_s, block.message}, {u"remedies"_s, remedies}});
+        clear = context.report(block.message);
+    }
+    return clear;
+}
+
+} // namespace csis::runs

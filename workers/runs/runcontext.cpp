@@ -1,0 +1,139 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "workers/runs/runcontext.h"
+
+#include "core/base/text.h"
+#include "core/terraform/gated.h"
+#include "workers/files/materialize.h"
+#include "workers/runs/accountcheck.h"
+#include "workers/runs/say.h"
+
+#include <QDir>
+#include <QElapsedTimer>
+
+using namespace Qt::StringLiterals;
+
+namespace csis::runs {
+
+bool RunContext::fail(const QString &error)
+{
+    if (summary.error.isEmpty())
+        summary.error = u"LifecycleRunError: "_s + error;
+    return false;
+}
+
+bool RunContext::report(const QString &error)
+{
+    console.say(error);
+    return fail(error);
+}
+
+lifecycle::RunOptions RunContext::options() const
+{
+    lifecycle::RunOptions options;
+    options.lifecycles = request.lifecycles;
+    options.runId = summary.runId;
+    options.dryRun = request.dryRun;
+    options.commit = request.commit;
+    options.only = request.only;
+    options.onlyRuntime = request.onlyRuntime;
+    options.applyRuntime = request.applyRuntime;
+    options.overlays = request.overlays;
+    options.undeclared = request.undeclare;
+    options.migrateState = request.migrateState;
+    options.allowedChanges = request.allowedChanges;
+    options.noMove = request.noMove;
+    options.allowRemovals = request.allowRemovals;
+    return options;
+}
+
+process::Command RunContext::commandOf(const lifecycle::Root &root, const lifecycle::Step &step) const
+{
+    process::Command command{step.program, step.arguments, QDir(request.root).absoluteFilePath(root.folder),
+                             target.environment};
+    // This program is called by its path, so that a run never uses another installation.
+    if (step.program == terraform::systemProgram())
+        command.program = QCoreApplication::applicationFilePath();
+    if (step.kind == lifecycle::StepKind::Init && request.upgradeProviders)
+        command.arguments.append(u"-upgrade"_s);
+    if (const auto *runtime =
+            emitted->builderAs<model::AwsRuntime>(config::BuilderClass::Runtime, root.runtime))
+        command.environment = withDeclaredKeys(command.environment, *runtime);
+    return command;
+}
+
+Result<QString> RunContext::workingCopy(const lifecycle::Root &root) const
+{
+    return files::materialize(QDir(request.root).absoluteFilePath(root.folder), request.root,
+                              emitted->settings.generationDirectory);
+}
+
+bool RunContext::checkAccount(const QString &runtime, const QStringList &roots)
+{
+    const auto *declared = emitted->builderAs<model::AwsRuntime>(config::BuilderClass::Runtime, runtime);
+    if (!declared)
+        return true;
+    const Result<QString> account = verifyAccount(tree, *declared, roots, target.environment);
+    const QString planned = accounts.value(runtime);
+    if (!account && (account.error().id == "account.wrong"_L1 || !planned.isEmpty()))
+        return report(account.error().message);
+    if (account && !planned.isEmpty() && *account != planned)
+        return report(
+            tr("The credentials of runtime '%1' switched to another AWS account after the plan. Plan again.")
+                .arg(runtime));
+    if (!account && !accounts.contains(runtime))
+        console.say(tr("warning: cannot confirm the AWS account of runtime '%1': %2")
+                        .arg(runtime, account.error().message));
+    accounts.insert(runtime, account.value_or(QString()));
+    return true;
+}
+
+// Only a stop that arrives during the wait ends it. After an earlier one, what was applied must still be
+// recorded.
+Result<RecordStore> RunContext::takeRecords() const
+{
+    constexpr int turn = 100;
+    const int stops = stopsAsked;
+    QElapsedTimer clock;
+    clock.start();
+    for (;;) {
+        const qint64 left = request.recordsTimeoutMs - clock.elapsed();
+        Result<RecordStore> store =
+            RecordStore::take(request.root, request.target, int(std::clamp<qint64>(left, 0, turn)));
+        if (store || store.error().id != "lock.timeout"_L1 || left <= turn)
+            return store;
+        QCoreApplication::processEvents();
+        if (stopsAsked > stops)
+            return store;
+    }
+}
+
+Result<void> RunContext::reloadRecords()
+{
+    const meta::Read records = readRecords(request.root, tree.configuration, request.target);
+    for (const Diagnostic &diagnostic : records.diagnostics) {
+        if (diagnostic.severity == Severity::Error)
+            return failure(diagnostic.id, diagnostic.message);
+    }
+    tree.meta = records.state;
+    return {};
+}
+
+Result<void> RunContext::writeRecords(const RecordStore &store, const QMap<QString, QByteArray> &files) const
+{
+    Result<void> all;
+    for (const auto &[name, bytes] : files.asKeyValueRange()) {
+        const RecordStore::Written written = store.write(name, bytes);
+        if (!written.refused.isEmpty() && all)
+            all = failure(u"records.refused"_s, written.refused);
+        if (written.changed) {
+            events.send(u"record"_s,
+                        {{u"file"_s, targetPath(request.target, written.file)},
+                         {u"old"_s, written.before.isEmpty() ? QString() : sha256Hex(written.before)},
+                         {u"new"_s, sha256Hex(bytes)}});
+        }
+    }
+    return all;
+}
+
+} // namespace csis::runs

@@ -1,0 +1,94 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "workers/runs/runningstep.h"
+
+using namespace Qt::StringLiterals;
+
+namespace csis::runs {
+
+RunningStep::RunningStep(PlannedStep step, Events &events, Console console,
+                         const std::shared_ptr<const secrets::Opened> &opened, bool buffered)
+    : m_step(std::move(step)), m_events(events), m_console(std::move(console)), m_out(opened), m_err(opened),
+      m_buffered(buffered)
+{
+    connect(&m_quiet, &QTimer::timeout, this, &RunningStep::reportSilence);
+    connect(&m_process, &process::Process::finished, this, &RunningStep::finish);
+    connect(&m_process, &process::Process::stopping, this, [this](process::StopStep how) {
+        const QString name = process::stopStepName(how);
+        m_events.send(u"stop"_s, {{u"step"_s, m_step.id}, {u"how"_s, name}});
+        m_console.say(tr("Stopping %1: %2").arg(m_step.id, name));
+        if (m_step.mustFinish && how == process::StopStep::Interrupt)
+            m_console.say(tr("Waiting for the apply to save its state. Stopping again forces it to exit, "
+                             "which can leave resources untracked."));
+    });
+}
+
+void RunningStep::start(const QString &logPath, int quietMs)
+{
+    m_log.setFileName(logPath);
+    if (m_log.open(QIODevice::WriteOnly | QIODevice::Truncate)) {
+        m_log.setPermissions(QFile::ReadOwner | QFile::WriteOwner);
+        m_log.write("$ " + m_step.command.line().toUtf8() + "\n");
+    }
+    connect(&m_process, &process::Process::output, this,
+            [this, quietMs](process::Stream stream, const QString &text) {
+                m_silence.restart();
+                m_quiet.start(quietMs);
+                show(stream, (stream == process::Stream::Out ? m_out : m_err).take(text));
+            });
+    m_silence.start();
+    m_quiet.start(quietMs);
+    if (m_step.mustFinish)
+        m_process.setPatience(process::unlimitedPatience, process::unlimitedPatience);
+    m_process.start(m_step.command);
+}
+
+void RunningStep::show(process::Stream stream, const QString &text)
+{
+    if (text.isEmpty())
+        return;
+    m_log.write(text.toUtf8());
+    m_events.send(u"output"_s, {{u"step"_s, m_step.id},
+                                {u"stream"_s, stream == process::Stream::Out ? u"stdout"_s : u"stderr"_s},
+                                {u"text"_s, text}});
+    if (m_buffered)
+        m_buffer += text;
+    else
+        m_console.output(text);
+}
+
+void RunningStep::reportSilence()
+{
+    const qint64 seconds = m_silence.elapsed() / 1000;
+    m_events.send(u"quiet"_s, {{u"step"_s, m_step.id}, {u"seconds"_s, seconds}});
+    m_console.say(tr("%1: no output for %2 s")
+                      .arg(m_step.title.isEmpty() ? m_step.id : m_step.title + u" ("_s + m_step.id + u')')
+                      .arg(seconds));
+    m_quiet.setInterval(m_quiet.interval() * 2);
+}
+
+void RunningStep::finish(process::Outcome outcome)
+{
+    using enum process::Outcome::Kind;
+    m_quiet.stop();
+    show(process::Stream::Out, m_out.rest());
+    show(process::Stream::Err, m_err.rest());
+    if (!m_buffer.isEmpty())
+        m_console.output(std::exchange(m_buffer, {}));
+    QString reason;
+    if (outcome.kind == FailedToStart) {
+        outcome.exitCode = 127;
+        reason = outcome.message;
+        m_console.say(reason);
+    } else if (outcome.kind != Exited) {
+        reason = outcome.kind == Stopped ? tr("stopped") : tr("ended by signal %1").arg(outcome.signal);
+    }
+    if (outcome.kind == Crashed || outcome.signal != 0)
+        outcome.exitCode = 128 + outcome.signal;
+    if (!reason.isEmpty())
+        m_log.write(reason.toUtf8() + '\n');
+    m_log.close();
+    Q_EMIT finished(outcome, reason);
+}
+
+} // namespace csis::runs
