@@ -179,7 +179,7 @@ Result<QList<Attribute>> attributesOf(const QByteArray &planJson, const QString 
         if (entry["address"_L1].toString() == address)
             return attributesOf(entry.toObject());
     }
-    return failure(u"gate.no-change"_s, tr("The plan has no change of %1").arg(address));
+    return failure(u"gate.no-change"_s, tr("The plan does not change %1").arg(address));
 }
 
 } // namespace csis::gate

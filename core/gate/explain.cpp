@@ -22,7 +22,7 @@ QString because(const Change &change)
 {
     if (change.replacePaths.isEmpty())
         return {};
-    return u"It is replaced because %1 cannot be changed in place: take that change back, or "_s.arg(change.replacePaths.join(u", "_s));
+    return u"It would be replaced because %1 cannot be changed in place. Revert that change to keep it, or "_s.arg(change.replacePaths.join(u", "_s));
 }
 
 QString attachmentWords(const QString &instance, const QString &address)
@@ -30,9 +30,9 @@ QString attachmentWords(const QString &instance, const QString &address)
     const qsizetype open = address.indexOf(u"[\""_s);
     const QString key = open < 0 ? QString() : address.sliced(open + 2).section(u'"', 0, 0);
     if (key.isEmpty())
-        return u"Take the storage out of the storages of instance '%1': its detach sanctions this attachment and no other."_s.arg(instance);
-    return u"Take storage '%2' out of the storages of instance '%1': its detach, after the unmount, sanctions this attachment and no "
-           "other."_s.arg(instance, key);
+        return u"To keep the volume attached, revert the change. To detach it, remove it from the storages of instance '%1'."_s.arg(instance);
+    return u"To keep the volume attached, revert the change. To detach it, remove storage '%2' from the storages of "
+           "instance '%1'."_s.arg(instance, key);
 }
 
 QString destroyWords(const Change &change)
@@ -41,23 +41,26 @@ QString destroyWords(const Change &change)
     const QString instance = labelBehind(change.address, "module.instance_"_L1);
     const QString why = because(change);
     if (!storage.isEmpty() && change.replaces()) {
-        return (why.isEmpty() ? u"Keep it as it stands, or "_s : why)
-            + u"retire storage '%1' (`state: destroyed`, or take its entry out) and declare what you want under a new name."_s.arg(storage);
+        return (why.isEmpty() ? u"Revert the change to keep it, or "_s : why)
+            + u"declare a second storage, copy the data, and then retire storage '%1' with `state: destroyed`."_s.arg(storage);
     }
     if (!storage.isEmpty())
-        return u"Say that storage '%1' goes: `state: destroyed`, or take its entry out of storages/; a renamed storage is a new one and the old "
-               "one's end. `state: archived` keeps a disk as a snapshot."_s.arg(storage);
+        return u"To keep storage '%1' and its data, restore its entry. If you renamed it, use `rename storage OLD NEW` or list "
+               "the old name under `moved_from`. `state: archived` keeps an EBS volume as a snapshot. To delete the storage, "
+               "set `state: destroyed`."_s.arg(storage);
     if (!instance.isEmpty() && change.type == "aws_volume_attachment"_L1)
         return attachmentWords(instance, change.address);
     if (!instance.isEmpty() && change.replaces()) {
-        return (why.isEmpty() ? u"Keep it as it stands, or "_s : why)
-            + u"let instance '%1' be replaced by `upgrade instance` or `image_policy: follow`."_s.arg(instance);
+        return (why.isEmpty() ? u"Revert the change to keep it, or "_s : why)
+            + u"request the replacement of instance '%1' with `replace`, `upgrade instance` or `image_policy: follow`."_s.arg(instance);
     }
     if (!instance.isEmpty())
-        return u"Say that instance '%1' goes: take its entry out of instances/, which decommissions it."_s.arg(instance);
+        return u"To keep instance '%1', revert the change. If you renamed it, use `rename instance OLD NEW` or `moved_from`. To"
+               " terminate it, remove its entry from instances/."_s.arg(instance);
     if (change.address == "aws_security_group.csis_instances"_L1)
-        return u"It goes with the last instance of its root, and not before."_s;
-    return u"No operation of the tree means this destroy. If you mean it, give `--allow-destroy '%1'` to gate-plan by hand."_s.arg(change.address);
+        return u"This security group can only be destroyed with the last instance of its root module."_s;
+    return u"Nothing in the configuration requests this destroy. Revert the change to keep the resource, or pass "
+           "`--allow-destroy '%1'` to gate-plan."_s.arg(change.address);
 }
 
 } // namespace
@@ -69,7 +72,7 @@ QString explain(const Change &change)
         words.append(destroyWords(change));
     for (const Loss &loss : change.losses) {
         if (loss.lossClass >= LossClass::Exposure && loss.sanctionedBy.isEmpty()) {
-            words.append(u"It would mean %1: %2. Take the change back, or mean it: `run --allow-change '%3=%4'`."_s
+            words.append(u"Risk of %1: %2. Revert the change, or allow it with `run --allow-change '%3=%4'`."_s
                              .arg(lossClassName(loss.lossClass), loss.text, change.address, loss.rule));
         }
     }

@@ -201,7 +201,7 @@ QStringList changedPaths(const PlanTerm &before, const PlanTerm &now)
 
 Error badTerms()
 {
-    return {u"gate.terms"_s, u"what was approved cannot be read any more; approve the plan anew"_s};
+    return {u"gate.terms"_s, u"the approval can no longer be read; approve the plan again"_s};
 }
 
 } // namespace
@@ -243,7 +243,7 @@ Result<PlanTerms> readTerms(QByteArray json)
     json.reserve(size + qsizetype(simdjson::SIMDJSON_PADDING));
     if (parser.parse(json.constData(), std::size_t(size), false).get(root) != simdjson::SUCCESS
         || !root.is_object() || json::twin(parser))
-        return failure(u"gate.unreadable"_s, u"the plan is no JSON object; make it anew with `show -json` of a saved plan"_s);
+        return failure(u"gate.unreadable"_s, u"the plan is not a JSON object; re-create it with `show -json` of a saved plan"_s);
     return termsOf(root);
 }
 

@@ -71,7 +71,7 @@ private:
             if (change.sanction != Sanction::Sanctioned)
                 continue;
             if (const GuardSanction *sanction = sanctionOf(change.sanctionedBy, u"destroy"_s))
-                change.reason = u"sanctioned by %1: %2"_s.arg(change.sanctionedBy, sanction->reason);
+                change.reason = u"allowed by %1: %2"_s.arg(change.sanctionedBy, sanction->reason);
         }
     }
 
@@ -86,7 +86,7 @@ private:
                 if (const GuardSanction *sanction = sanctionOf(change.address, loss.rule)) {
                     loss.sanctionedBy = sanction->address;
                     loss.why = sanction->reason;
-                    m_shown.append(u"Sanctioned %1: %2: %3 (%4)"_s.arg(lossClassName(loss.lossClass), change.address, loss.text, loss.why));
+                    m_shown.append(u"Allowed %1: %2: %3 (%4)"_s.arg(lossClassName(loss.lossClass), change.address, loss.text, loss.why));
                     continue;
                 }
                 const QString name = lossClassName(loss.lossClass);
@@ -99,7 +99,7 @@ private:
     {
         for (const FailedCheck &check : facts.failedChecks) {
             if (sanctionOf(check.address, u"check"_s))
-                m_shown.append(u"Sanctioned check: %1 does not hold"_s.arg(check.address));
+                m_shown.append(u"Allowed check failure: %1"_s.arg(check.address));
             else
                 refuse(u"check"_s, u"CHECK DOES NOT HOLD: %1 (%2; rule check)"_s.arg(check.address, check.status));
         }
@@ -115,17 +115,17 @@ private:
         if (!m_guards.isRecorded())
             return;
         if (!state) {
-            notEvaluated(u"serial and lineage of the state stand in the plan file alone; pass it with --planfile"_s);
+            notEvaluated(u"the state's serial and lineage are only in the plan file; pass it with --planfile"_s);
         } else if (!*state) {
             notEvaluated(u"serial and lineage of the state: %1"_s.arg(state->error().message));
         } else if ((*state)->isAbsent()) {
-            lost(u"the plan was made without a state, and the records hold %1 object(s) of lineage %2 at serial %3; put the state "
-                 "back where the root's backend looks for it, and plan again"_s.arg(m_guards.addresses).arg(m_guards.lineage).arg(m_guards.serial));
+            lost(u"the plan was made without a state, but meta-state records %1 object(s) of lineage %2 at serial %3; restore the"
+                   " state in the backend and plan again"_s.arg(m_guards.addresses).arg(m_guards.lineage).arg(m_guards.serial));
         } else if ((*state)->lineage != m_guards.lineage) {
-            lost(u"the plan was made from a state of lineage %1, and the records know lineage %2; point the backend to the root's own "
-                 "state, and plan again"_s.arg((*state)->lineage, m_guards.lineage));
+            lost(u"the plan was made from a state of lineage %1, but meta-state records lineage %2; point the backend to this "
+                   "root module's state and plan again"_s.arg((*state)->lineage, m_guards.lineage));
         } else if ((*state)->serial < m_guards.serial) {
-            lost(u"the plan was made from a state at serial %1, older than the recorded %2; put the newer state back, and plan again"_s
+            lost(u"the plan was made from a state at serial %1, older than the recorded %2; restore the newer state and plan again"_s
                      .arg((*state)->serial).arg(m_guards.serial));
         }
     }
@@ -140,12 +140,13 @@ private:
                 continue;
             if (const GuardSanction *sanction = sanctionOf(change.address, u"recreate"_s)) {
                 m_recreated += recorded && !vanished.contains(change.address);
-                m_shown.append(u"Sanctioned loss: %1: would be made anew (%2)"_s.arg(change.address, sanction->reason));
+                m_shown.append(u"Allowed loss: %1: would be re-created (%2)"_s.arg(change.address, sanction->reason));
             } else if (recorded) {
-                lost(u"%1 would be made anew, and the records hold it as standing; if it stands, bring it back into the state with "
-                     "`import`; if it is gone for good, allow it (rule recreate)"_s.arg(change.address));
+                lost(u"%1 would be made again, but meta-state records it as deployed; if it still exists, `import` it into the state;"
+                       " otherwise allow the change (rule recreate)"_s.arg(change.address));
             } else {
-                lost(u"%1 vanished outside and would be made anew, empty; bring back what it held first, or allow it (rule recreate)"_s
+                lost(u"%1 vanished from the account and would be re-created empty; restore its data first, or allow the change"
+                       " (rule recreate)"_s
                          .arg(change.address));
             }
         }
@@ -160,14 +161,14 @@ private:
             return;
         // Resources that vanished were in the state, and recreations() has dealt with each.
         if (facts.standing == 0 && facts.vanished.isEmpty()) {
-            lost(u"the plan would make everything again, and the records hold what stands; put the state back and plan again (no "
-                 "sanction lets this pass)"_s);
+            lost(u"the plan would re-create every resource that meta-state records as deployed; restore the state and plan again "
+                   "(this cannot be overridden)"_s);
             return;
         }
         const qsizetype missing = m_guards.addresses - facts.standing - facts.vanished.size() - m_recreated;
         if (missing > 0)
-            lost(u"the state holds %1 object(s) less than the last apply left, and the plan would make new ones; put the state back, "
-                 "or bring the objects back with `import`, and plan again"_s.arg(missing));
+            lost(u"the state has %1 object(s) fewer than after the last apply, and the plan would create new ones; restore the "
+                   "state or `import` the objects, and plan again"_s.arg(missing));
     }
 
     void account(const GuardFacts &facts)
@@ -191,7 +192,7 @@ void applyGuards(Verdict &verdict, const Guards &guards, const std::optional<Res
 {
     // A plan that was read for no guards has nothing that they could judge, and that is no pass.
     if (!verdict.plan.facts)
-        verdict.plan.facts.emplace().notEvaluated.append(u"the plan was not read for guards"_s);
+        verdict.plan.facts.emplace().notEvaluated.append(u"the plan was loaded without the details that the guards need"_s);
     Guard(verdict, guards).judge(state);
 }
 

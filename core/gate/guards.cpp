@@ -82,7 +82,7 @@ private:
         m_taken.append(json::toText(key));
         return m_object[key].get(value) == simdjson::SUCCESS ? std::optional(value) : std::nullopt;
     }
-    void wrong(std::string_view key) { m_problem = u"'%1' is of a wrong type"_s.arg(json::toText(key)); }
+    void wrong(std::string_view key) { m_problem = u"'%1' has the wrong type"_s.arg(json::toText(key)); }
 
     const dom::object &m_object;
     QStringList m_taken;
@@ -94,7 +94,7 @@ QString readSanctions(const dom::array &list, Guards &guards)
     for (const dom::element element : list) {
         dom::object object;
         if (element.get_object().get(object) != simdjson::SUCCESS)
-            return u"a sanction is no object"_s;
+            return u"an allow rule is not an object"_s;
         GuardSanction sanction;
         Taker taker(object);
         taker.text("address", sanction.address);
@@ -103,7 +103,7 @@ QString readSanctions(const dom::array &list, Guards &guards)
         if (const QString problem = taker.problem(); !problem.isEmpty())
             return problem;
         if (sanction.address.isEmpty() || sanction.rule.isEmpty())
-            return u"a sanction names no address or no rule"_s;
+            return u"an allow rule is missing its address or rule"_s;
         guards.sanctions.append(sanction);
     }
     return {};
@@ -114,7 +114,7 @@ QString readStanding(const dom::array &list, Guards &guards)
     for (const dom::element element : list) {
         const auto address = json::text(element);
         if (!address)
-            return u"'standing' is of a wrong type"_s;
+            return u"'standing' has the wrong type"_s;
         guards.standing.append(json::toText(*address));
     }
     return {};
@@ -125,7 +125,7 @@ QString readUnmounts(const dom::object &object, Guards &guards)
     for (const auto field : object) {
         const auto launched = json::text(field.value);
         if (!launched)
-            return u"'unmounts' is of a wrong type"_s;
+            return u"'unmounts' has the wrong type"_s;
         guards.unmounts.insert(json::toText(field.key), json::toText(*launched));
     }
     return {};
@@ -140,9 +140,9 @@ Result<Guards> readGuards(const QByteArray &json)
     dom::object object;
     const simdjson::padded_string padded(json.constData(), std::size_t(json.size()));
     if (parser.parse(padded).get(root) != simdjson::SUCCESS || root.get_object().get(object) != simdjson::SUCCESS)
-        return std::unexpected(bad(u"they are no JSON object"_s));
+        return std::unexpected(bad(u"the file is not a JSON object"_s));
     if (const auto key = json::twin(parser))
-        return std::unexpected(bad(u"the key '%1' stands twice in one object"_s.arg(json::toText(*key))));
+        return std::unexpected(bad(u"the key '%1' appears twice in one object"_s.arg(json::toText(*key))));
 
     Guards guards;
     qint64 version = 0;
@@ -164,7 +164,7 @@ Result<Guards> readGuards(const QByteArray &json)
     if (problem.isEmpty())
         problem = taker.problem();
     if (version != guardsVersion)
-        problem = u"their version is not known"_s;
+        problem = u"the file's version is not supported"_s;
     if (!problem.isEmpty())
         return std::unexpected(bad(problem));
     return guards;

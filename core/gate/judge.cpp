@@ -100,12 +100,12 @@ Verdict judge(Plan plan, const Whitelist &whitelist)
         if (change.sanctionedBy.isEmpty()) {
             change.sanction = Sanction::Refused;
             change.reason = change.replaces()
-                ? u"would replace it, and nothing sanctions its destroy"_s
-                : u"would destroy it, and nothing sanctions that"_s;
+                ? u"would replace it, which was not requested"_s
+                : u"would destroy it, which was not requested"_s;
             verdict.errors.append(u"DESTROY NOT WHITELISTED: %1"_s.arg(change.address));
         } else {
             change.sanction = Sanction::Sanctioned;
-            change.reason = u"sanctioned by "_s + change.sanctionedBy;
+            change.reason = u"allowed by "_s + change.sanctionedBy;
         }
     }
     if (!verdict.errors.isEmpty()) {

@@ -93,10 +93,10 @@ void actionLosses(const Change &change, QList<Loss> &losses)
 {
     if (change.action == PlanAction::Forget || change.action == PlanAction::ReplaceForget) {
         losses.append({u"forget"_s, LossClass::Loss,
-                       u"leaves it standing and forgets it, so that nothing manages or destroys it any more"_s, {}, {}});
+                       u"removes it from the state without destroying it, so it is no longer managed"_s, {}, {}});
     }
     if (change.isImported)
-        losses.append({u"import"_s, LossClass::Exposure, u"takes an object that stands outside into this root"_s, {}, {}});
+        losses.append({u"import"_s, LossClass::Exposure, u"imports an existing resource into this root module"_s, {}, {}});
 }
 
 /// Which member of what says something of a standing thing names it.

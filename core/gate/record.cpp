@@ -90,17 +90,17 @@ std::optional<QString> notJudged(const std::optional<QByteArray> &record, const 
         return u"apply-check: %1; run `gate-plan --planfile tfplan` again; refusing to apply"_s.arg(why);
     };
     if (!record)
-        return refuse(u"no verdict about tfplan is there (tfplan.gate.json)"_s);
+        return refuse(u"tfplan has no gate result (tfplan.gate.json)"_s);
     json::dom::parser parser;
     json::dom::element root;
     const simdjson::padded_string padded(record->constData(), std::size_t(record->size()));
     if (parser.parse(padded).get(root) != simdjson::SUCCESS || json::twin(parser))
-        return refuse(u"the verdict about tfplan cannot be read (tfplan.gate.json)"_s);
+        return refuse(u"the gate result for tfplan cannot be read (tfplan.gate.json)"_s);
     const auto version = json::number(json::member(root, "version"));
     const auto verdict = json::text(json::member(root, "verdict"));
     const auto digest = json::text(json::member(root, "sha256"));
     if (version != double(recordVersion) || !verdict || !digest)
-        return refuse(u"the verdict about tfplan cannot be read (tfplan.gate.json)"_s);
+        return refuse(u"the gate result for tfplan cannot be read (tfplan.gate.json)"_s);
     if (*verdict != "passed")
         return refuse(u"tfplan did not pass the gate (tfplan.gate.json says %1)"_s.arg(json::toText(*verdict)));
     if (sha256.isEmpty() || json::toText(*digest) != sha256)

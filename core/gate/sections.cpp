@@ -91,7 +91,7 @@ void readDrift(const dom::array &entries, GuardFacts &facts)
         readEntryKeys(*address, members, changed, facts);
         const auto part = json::member(entry, "deposed");
         if (part && !part->is_null() && !part->is_string()) {
-            notEvaluated(facts, u"resource_drift of %1 is deposed, and its key is no text"_s.arg(json::toText(*address)));
+            notEvaluated(facts, u"resource_drift of %1 has a deposed key that is not a string"_s.arg(json::toText(*address)));
             continue;
         }
         const bool deposed = !json::text(part).value_or(std::string_view()).empty();
@@ -102,7 +102,7 @@ void readDrift(const dom::array &entries, GuardFacts &facts)
             if (!deposed)
                 facts.vanished.append(json::toText(*address));
             break;
-        default: notEvaluated(facts, u"resource_drift of %1 has actions that have no rule"_s.arg(json::toText(*address))); break;
+        default: notEvaluated(facts, u"resource_drift of %1 has unsupported actions"_s.arg(json::toText(*address))); break;
         }
     }
 }
@@ -117,7 +117,7 @@ void readOutputs(const dom::object &outputs, GuardFacts &facts)
             if (action == PlanAction::NoOp || action == PlanAction::Create || action == PlanAction::Update || action == PlanAction::Delete)
                 continue;
         }
-        notEvaluated(facts, u"output_changes of '%1' has actions that have no rule"_s.arg(json::toText(field.key)));
+        notEvaluated(facts, u"output_changes of '%1' has unsupported actions"_s.arg(json::toText(field.key)));
     }
 }
 
@@ -138,7 +138,7 @@ void readCheck(const dom::element &check, GuardFacts &facts)
     else if (*status == "fail" || *status == "error")
         facts.failedChecks.append({json::toText(shown), json::toText(*status)});
     else if (!isGood(*status))
-        notEvaluated(facts, u"the check %1 has a status that has no rule: %2"_s.arg(json::toText(shown), json::toText(*status)));
+        notEvaluated(facts, u"the check %1 has an unsupported status: %2"_s.arg(json::toText(shown), json::toText(*status)));
 }
 
 void readChecks(const dom::array &checks, GuardFacts &facts)
@@ -150,7 +150,7 @@ void readChecks(const dom::array &checks, GuardFacts &facts)
         if (!instances || !json::hasContent(*instances))
             continue;
         if (!instances->is_array()) {
-            notEvaluated(facts, u"the instances of a check are no list"_s);
+            notEvaluated(facts, u"the instances of a check are not a list"_s);
             continue;
         }
         if (!isGood(json::text(json::member(check, "status")).value_or(std::string_view())))
@@ -165,21 +165,21 @@ void judgeSection(const SectionRow &row, const dom::element &value, GuardFacts &
     const QString name = json::toText(row.name);
     if (row.rule == SectionRule::MustHold) {
         if (!json::isTrue(value)) {
-            notEvaluated(facts, u"the plan is not complete: parts of the root were left for a later one; plan the whole root"_s);
+            notEvaluated(facts, u"the plan is not complete: some changes were deferred; plan the whole root module"_s);
         }
         return;
     }
     if (!json::hasContent(value))
         return;
     if (value.type() != row.type) {
-        notEvaluated(facts, u"the section %1 is of another type than this gate knows"_s.arg(name));
+        notEvaluated(facts, u"the section %1 has an unexpected type"_s.arg(name));
         return;
     }
     switch (row.rule) {
     case SectionRule::Known:
     case SectionRule::MustHold: break;
     case SectionRule::Empty:
-        notEvaluated(facts, u"the section %1 has content, which no rule judges"_s.arg(name));
+        notEvaluated(facts, u"the section %1 has content that the gate cannot evaluate"_s.arg(name));
         break;
     case SectionRule::Drift: readDrift(json::listOf(value), facts); break;
     case SectionRule::Outputs: readOutputs(json::membersOf(value), facts); break;

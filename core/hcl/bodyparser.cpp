@@ -85,7 +85,7 @@ void Parser::bodyItems(NodeId body, quint32 openedAt, int column)
         case TokenKind::Newline: advance(); break;
         case TokenKind::End:
             if (nested) {
-                report("hcl.block-open"_L1, u"this block has no end; close it by }"_s, openedAt, openedAt + 1);
+                report("hcl.block-open"_L1, u"unclosed block; add }"_s, openedAt, openedAt + 1);
                 m_unbalanced = true;
             }
             more = false;
@@ -102,7 +102,7 @@ void Parser::bodyItems(NodeId body, quint32 openedAt, int column)
             if (const int here = columnOf(m_token.begin); inner < 0) {
                 inner = here;
             } else if (m_byIndent && nested && inner > column && here <= column && at(TokenKind::Identifier)) {
-                report("hcl.block-open"_L1, u"this block has no end; close it by } before the next one"_s, openedAt, openedAt + 1);
+                report("hcl.block-open"_L1, u"unclosed block; add } before the next block"_s, openedAt, openedAt + 1);
                 more = false;
                 break;
             }
@@ -120,8 +120,8 @@ void Parser::item(Chain &items, bool only)
 {
     const Token name = m_token;
     if (!at(TokenKind::Identifier)) {
-        fail("hcl.item"_L1, at(TokenKind::Quote) ? u"a name stands here without quotes; remove them"_s
-                                                 : u"%1 begins neither an argument nor a block; each begins with a name"_s.arg(tokenText()));
+        fail("hcl.item"_L1, at(TokenKind::Quote) ? u"this name must not be quoted; remove the quotes"_s
+                                                 : u"expected the name of an argument or block, found %1"_s.arg(tokenText()));
         recover(name.begin);
         return;
     }
@@ -132,7 +132,7 @@ void Parser::item(Chain &items, bool only)
     else if (at(TokenKind::OpenBrace) || at(TokenKind::Quote) || at(TokenKind::Identifier))
         append(items, block(name));
     else
-        fail("hcl.item"_L1, u"%1 follows the name; an argument goes on with =, a block with labels and {"_s.arg(tokenText()));
+        fail("hcl.item"_L1, u"expected =, a label or { after the name, found %1"_s.arg(tokenText()));
     if (m_failed) {
         recover(name.begin);
         ended = true;
@@ -174,7 +174,7 @@ void Parser::endOfItem(quint32 begin)
     if (at(TokenKind::End) || (m_byIndent && (at(TokenKind::CloseBrace) || (m_lastEnd > 0 && m_text[m_lastEnd - 1] == '\n'))))
         return;
     const bool brace = at(TokenKind::CloseBrace);
-    fail("hcl.line"_L1, u"%1 follows on the same line; each argument and each block has a line of its own"_s.arg(tokenText()));
+    fail("hcl.line"_L1, u"unexpected %1; put each argument and block on its own line"_s.arg(tokenText()));
     if (brace)
         m_failed = false; // the block's end is understood
     else
@@ -203,7 +203,7 @@ NodeId Parser::block(const Token &name)
         } else {
             label = quotedTemplate();
             if (m_nodes[label].kind == NodeKind::Template && !m_failed)
-                report("hcl.label"_L1, u"a label is fixed text; write ${ as $${"_s, m_nodes[label].begin, m_nodes[label].end);
+                report("hcl.label"_L1, u"a label cannot contain an interpolation; write ${ as $${"_s, m_nodes[label].begin, m_nodes[label].end);
             m_nodes[label].kind = NodeKind::Label;
             m_nodes[label].first = noNode;
             m_nodes[label].height = 0;
@@ -214,7 +214,7 @@ NodeId Parser::block(const Token &name)
     }
     const Token brace = m_token;
     if (!m_failed && !at(TokenKind::OpenBrace))
-        fail("hcl.block"_L1, u"%1 stands where the block's { is expected, on the line of its name"_s.arg(tokenText()));
+        fail("hcl.block"_L1, u"expected { on the same line as the block's name, found %1"_s.arg(tokenText()));
     if (!m_failed && m_depth >= maxDepth) {
         report("hcl.depth"_L1, u"blocks are nested too deeply; the rest of the file is not read"_s, brace.begin, brace.end);
         m_failed = true;
@@ -251,7 +251,7 @@ void Parser::oneLine(NodeId body, Chain &items, const Token &brace)
         const Token name = m_token;
         if (at(TokenKind::Newline)) {
             if (!told)
-                report("hcl.one-line"_L1, u"a block that begins with an argument on its line closes on the same line; put the argument on a line of its own"_s,
+                report("hcl.one-line"_L1, u"a single-line block must close on the same line; put the argument on its own line"_s,
                        m_token.begin, m_token.end);
             told = true;
             advance();
@@ -286,7 +286,7 @@ void Parser::oneLine(NodeId body, Chain &items, const Token &brace)
             advance(); // recovery found nothing to skip
     }
     if (at(TokenKind::End)) {
-        report("hcl.block-open"_L1, u"this block has no end; close it by }"_s, brace.begin, brace.end);
+        report("hcl.block-open"_L1, u"unclosed block; add }"_s, brace.begin, brace.end);
         m_unbalanced = true;
     }
     m_nodes[body].end = std::max(m_token.begin, m_nodes[body].begin);

@@ -28,7 +28,7 @@ bool Evaluator::spend(NodeId place, qsizetype bytes)
     if (++m_steps <= maxSteps && m_bytes <= maxBytes)
         return true;
     m_spent = true;
-    error("hcl.value-size"_L1, u"this makes too many values to be worked out here"_s, place);
+    error("hcl.value-size"_L1, u"the expression produces too many values to evaluate"_s, place);
     return false;
 }
 
@@ -54,7 +54,7 @@ Constant Evaluator::value(NodeId id)
     case NodeKind::Boolean: return Constant::boolean(node.detail != 0);
     case NodeKind::Number: {
         const auto number = Number::fromText(m_syntax.textOf(id));
-        return number ? Constant::number(*number) : error("hcl.value-number"_L1, u"the number is too long to be worked out here"_s, id);
+        return number ? Constant::number(*number) : error("hcl.value-number"_L1, u"the number is too long to evaluate"_s, id);
     }
     case NodeKind::String:
     case NodeKind::Name: return Constant::text(m_syntax.literalOf(id).value_or(QByteArray()));
@@ -136,7 +136,7 @@ Constant Evaluator::index(const Constant &value, NodeId step)
         const auto at = number ? number->toNumber().toInteger() : std::nullopt;
         if (at && *at >= 0 && size_t(*at) < value.items().size())
             return value.items()[size_t(*at)];
-        return error("hcl.value-index"_L1, u"the list has %1 elements; the index must be one of them, from 0"_s.arg(value.items().size()), step);
+        return error("hcl.value-index"_L1, u"index out of range: the list has %1 elements, numbered from 0"_s.arg(value.items().size()), step);
     }
     if (value.kind() == Constant::Kind::Object) {
         if (const auto text = key.asText()) {
@@ -145,7 +145,7 @@ Constant Evaluator::index(const Constant &value, NodeId step)
         }
         return error("hcl.value-index"_L1, u"there is no such key"_s, step);
     }
-    return error("hcl.value-index"_L1, u"only lists and maps have an index"_s, step);
+    return error("hcl.value-index"_L1, u"only lists and maps can be indexed"_s, step);
 }
 
 Constant Evaluator::list(NodeId id)
@@ -162,7 +162,7 @@ std::optional<QByteArray> Evaluator::key(const Constant &value, NodeId place)
         return std::nullopt;
     const auto text = value.asText();
     if (!text) {
-        error("hcl.value-key"_L1, u"a key is a text"_s, place);
+        error("hcl.value-key"_L1, u"a key must be a string"_s, place);
         return std::nullopt;
     }
     return text->bytes();
@@ -208,7 +208,7 @@ bool Evaluator::elements(const Constant &collection, NodeId place, const std::fu
     if (!collection.isEvaluated())
         return false;
     if (!collection.isCollection()) {
-        error("hcl.value-for"_L1, u"only lists and maps have elements to go through"_s, place);
+        error("hcl.value-for"_L1, u"only lists and maps can be iterated"_s, place);
         return false;
     }
     for (size_t i = 0; i < collection.items().size(); ++i) {
@@ -251,7 +251,7 @@ Constant Evaluator::forExpression(NodeId id)
             if (!holds) {
                 known = false;
                 if (condition.isEvaluated())
-                    error("hcl.value-condition"_L1, u"a condition is true or false"_s, parts.back());
+                    error("hcl.value-condition"_L1, u"a condition must be true or false"_s, parts.back());
                 return;
             }
             if (!holds->toBoolean())
@@ -269,7 +269,7 @@ Constant Evaluator::forExpression(NodeId id)
         std::vector<Constant> &group = groups[*name];
         if (!group.empty() && !(node.detail & ForGroup)) {
             known = false;
-            error("hcl.value-key"_L1, u"the key \"%1\" comes twice; group its values by ..."_s.arg(QString::fromUtf8(*name)), parts[names + 1]);
+            error("hcl.value-key"_L1, u"duplicate key \"%1\"; add ... to group its values"_s.arg(QString::fromUtf8(*name)), parts[names + 1]);
             return;
         }
         group.push_back(value(result));

@@ -14,7 +14,7 @@ Constant Evaluator::unary(NodeId id)
         return {};
     if (Operator(node.detail) == Operator::Not) {
         const auto on = operand.asBoolean();
-        return on ? Constant::boolean(!on->toBoolean()) : error("hcl.value-operand"_L1, u"! takes true or false"_s, id);
+        return on ? Constant::boolean(!on->toBoolean()) : error("hcl.value-operand"_L1, u"! requires a boolean"_s, id);
     }
     const auto number = operand.asNumber();
     return number ? Constant::number(number->toNumber().negated()) : error("hcl.value-operand"_L1, u"- takes a number"_s, id);
@@ -40,7 +40,7 @@ Constant Evaluator::binary(NodeId id)
         const auto a = left.asBoolean();
         const auto b = right.asBoolean();
         if (!a || !b)
-            return error("hcl.value-operand"_L1, u"&& and || take true and false"_s, id);
+            return error("hcl.value-operand"_L1, u"&& and || require booleans"_s, id);
         return Constant::boolean(op == Operator::And ? a->toBoolean() && b->toBoolean() : a->toBoolean() || b->toBoolean());
     }
     default: return arithmetic(op, left, right, id);
@@ -52,7 +52,7 @@ Constant Evaluator::arithmetic(Operator op, const Constant &left, const Constant
     const auto first = left.asNumber();
     const auto second = right.asNumber();
     if (!first || !second)
-        return error("hcl.value-operand"_L1, u"this operator takes numbers"_s, id);
+        return error("hcl.value-operand"_L1, u"this operator requires numbers"_s, id);
     const Number &a = first->toNumber();
     const Number &b = second->toNumber();
     const auto divided = [&](const std::optional<Number> &result) {
@@ -87,14 +87,14 @@ Constant Evaluator::conditional(NodeId id)
         return {};
     const auto holds = condition.asBoolean();
     if (!holds)
-        return error("hcl.value-condition"_L1, u"a condition is true or false"_s, first);
+        return error("hcl.value-condition"_L1, u"a condition must be true or false"_s, first);
     const Constant &chosen = holds->toBoolean() ? whenTrue : whenFalse;
     const Constant &other = holds->toBoolean() ? whenFalse : whenTrue;
     using Kind = Constant::Kind;
     if (chosen.kind() == other.kind() || chosen.kind() == Kind::Null || other.kind() == Kind::Null || !chosen.isEvaluated() || !other.isEvaluated())
         return chosen;
     if (chosen.isCollection() || other.isCollection())
-        return error("hcl.value-condition"_L1, u"both results of a condition are of one kind"_s, id);
+        return error("hcl.value-condition"_L1, u"both results of a conditional must have the same type"_s, id);
     return *chosen.asText();
 }
 

@@ -173,7 +173,7 @@ bool Evaluator::write(std::span<const TemplatePart> parts, QByteArray &out)
             if (!holds) {
                 known = false;
                 if (condition.isEvaluated())
-                    error("hcl.value-condition"_L1, u"a condition is true or false"_s, node.first);
+                    error("hcl.value-condition"_L1, u"a condition must be true or false"_s, node.first);
             } else if (holds->toBoolean()) {
                 known = write(inner, out) && known;
             } else if (otherwise) {
@@ -211,7 +211,7 @@ bool Evaluator::writeOne(const TemplatePart &part, QByteArray &out)
         return false;
     const auto text = inserted.asText();
     if (!text) {
-        error("hcl.value-template"_L1, u"only texts, numbers and truth values can be put into a text"_s, inner);
+        error("hcl.value-template"_L1, u"only strings, numbers and booleans can be interpolated"_s, inner);
         return false;
     }
     out += text->bytes();

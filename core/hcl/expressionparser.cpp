@@ -42,7 +42,7 @@ constexpr auto binaryOperators = makeBinaryOperators();
 NodeId Parser::expression()
 {
     if (m_depth >= maxDepth)
-        return fail("hcl.depth"_L1, u"the expression is nested too deeply; divide it into locals"_s);
+        return fail("hcl.depth"_L1, u"the expression is nested too deeply; split it into locals"_s);
     const QScopedValueRollback depth(m_depth, m_depth + 1);
     const quint32 begin = m_token.begin;
     const NodeId condition = binary(0);
@@ -53,7 +53,7 @@ NodeId Parser::expression()
     advance();
     append(parts, expression());
     if (!m_failed && !at(TokenKind::Colon))
-        fail("hcl.expression"_L1, u"%1 stands where the : of the condition is expected"_s.arg(tokenText()));
+        fail("hcl.expression"_L1, u"expected : in the conditional, found %1"_s.arg(tokenText()));
     if (!m_failed) {
         advance();
         append(parts, expression());
@@ -83,7 +83,7 @@ NodeId Parser::unary()
     if (!at(TokenKind::Minus) && !at(TokenKind::Not))
         return term();
     if (m_depth >= maxDepth)
-        return fail("hcl.depth"_L1, u"the expression is nested too deeply; divide it into locals"_s);
+        return fail("hcl.depth"_L1, u"the expression is nested too deeply; split it into locals"_s);
     const QScopedValueRollback depth(m_depth, m_depth + 1);
     const Token sign = m_token;
     advance();
@@ -107,7 +107,7 @@ NodeId Parser::term()
     case TokenKind::OpenParen: base = parentheses(); break;
     case TokenKind::OpenBracket: base = list(); break;
     case TokenKind::OpenBrace: base = object(); break;
-    default: return fail("hcl.expression"_L1, u"%1 stands where a value is expected"_s.arg(tokenText()));
+    default: return fail("hcl.expression"_L1, u"expected a value, found %1"_s.arg(tokenText()));
     }
     if (m_failed || (!at(TokenKind::Dot) && !at(TokenKind::OpenBracket)))
         return base;
@@ -134,7 +134,7 @@ NodeId Parser::traversal(NodeId base, quint32 begin)
             }
             off.restore();
             if (!m_failed && !accept(TokenKind::CloseBracket))
-                fail("hcl.expression"_L1, u"%1 stands where the ] of the index is expected"_s.arg(tokenText()));
+                fail("hcl.expression"_L1, u"expected ] after the index, found %1"_s.arg(tokenText()));
             append(steps, close(kind, from, key));
             continue;
         }
@@ -162,7 +162,7 @@ NodeId Parser::traversal(NodeId base, quint32 begin)
             m_nodes[step].nameEnd = name.end;
             append(steps, step);
         } else {
-            const NodeId missing = fail("hcl.expression"_L1, u"%1 follows the dot; a name, an index or * is expected"_s.arg(tokenText()));
+            const NodeId missing = fail("hcl.expression"_L1, u"expected a name, an index or * after the dot, found %1"_s.arg(tokenText()));
             append(steps, missing);
         }
     }
@@ -178,12 +178,12 @@ NodeId Parser::word()
         quint32 end = name.end;
         while (accept(TokenKind::DoubleColon)) {
             if (!at(TokenKind::Identifier))
-                return fail("hcl.expression"_L1, u"%1 follows ::; the name of a function is expected"_s.arg(tokenText()));
+                return fail("hcl.expression"_L1, u"expected a function name after ::, found %1"_s.arg(tokenText()));
             end = m_token.end;
             advance();
         }
         if (!at(TokenKind::OpenParen))
-            return fail("hcl.expression"_L1, u"%1 stands where the ( of the function is expected"_s.arg(tokenText()));
+            return fail("hcl.expression"_L1, u"expected ( after the function name, found %1"_s.arg(tokenText()));
         return call(name, end);
     }
     if (text == "true" || text == "false")
@@ -216,7 +216,7 @@ NodeId Parser::call(const Token &name, quint32 nameEnd)
     }
     off.restore();
     if (!m_failed && !accept(TokenKind::CloseParen))
-        fail("hcl.expression"_L1, u"%1 stands where a comma or the ) of the function is expected"_s.arg(tokenText()));
+        fail("hcl.expression"_L1, u"expected a comma or ) in the function call, found %1"_s.arg(tokenText()));
     const NodeId id = close(NodeKind::Call, name.begin, arguments, expanded);
     m_nodes[id].nameBegin = name.begin;
     m_nodes[id].nameEnd = nameEnd;
@@ -232,7 +232,7 @@ NodeId Parser::parentheses()
     append(inner, expression());
     off.restore();
     if (!m_failed && !accept(TokenKind::CloseParen))
-        fail("hcl.expression"_L1, u"%1 stands where a ) is expected"_s.arg(tokenText()));
+        fail("hcl.expression"_L1, u"expected ), found %1"_s.arg(tokenText()));
     return close(NodeKind::Parentheses, begin, inner);
 }
 
@@ -253,7 +253,7 @@ NodeId Parser::list()
     }
     off.restore();
     if (!m_failed && !accept(TokenKind::CloseBracket))
-        fail("hcl.expression"_L1, u"%1 stands where a comma or the ] of the list is expected"_s.arg(tokenText()));
+        fail("hcl.expression"_L1, u"expected a comma or ] in the list, found %1"_s.arg(tokenText()));
     return close(NodeKind::List, begin, items);
 }
 
@@ -279,7 +279,7 @@ NodeId Parser::object()
         }
         append(item, key);
         if (!m_failed && !at(TokenKind::Assign) && !at(TokenKind::Colon))
-            fail("hcl.object"_L1, u"%1 stands where the = or : behind a key is expected"_s.arg(tokenText()));
+            fail("hcl.object"_L1, u"expected = or : after the key, found %1"_s.arg(tokenText()));
         if (!m_failed) {
             advance();
             append(item, expression());
@@ -288,7 +288,7 @@ NodeId Parser::object()
         if (m_failed || at(TokenKind::CloseBrace))
             break;
         if (!at(TokenKind::Comma) && !at(TokenKind::Newline))
-            fail("hcl.object"_L1, u"%1 follows the value; entries are divided by a comma or a line's end"_s.arg(tokenText()));
+            fail("hcl.object"_L1, u"expected a comma or a newline after the value, found %1"_s.arg(tokenText()));
         else
             advance();
         while (!m_failed && accept(TokenKind::Newline)) { }
@@ -310,7 +310,7 @@ NodeId Parser::forExpression(quint32 begin, TokenKind last)
         if (m_failed)
             return;
         if (!at(TokenKind::Identifier)) {
-            fail("hcl.for"_L1, u"%1 stands where the for's name is expected"_s.arg(tokenText()));
+            fail("hcl.for"_L1, u"expected a variable name after for, found %1"_s.arg(tokenText()));
             return;
         }
         append(parts, add(NodeKind::Name, m_token.begin, m_token.end));
@@ -326,7 +326,7 @@ NodeId Parser::forExpression(quint32 begin, TokenKind last)
         if (there)
             advance();
         else
-            fail("hcl.for"_L1, u"%1 stands where %2 is expected"_s.arg(tokenText(), what));
+            fail("hcl.for"_L1, u"expected %2, found %1"_s.arg(tokenText(), what));
     };
     name();
     if (!m_failed && accept(TokenKind::Comma)) {
@@ -335,7 +335,7 @@ NodeId Parser::forExpression(quint32 begin, TokenKind last)
     }
     need(at(TokenKind::Identifier) && view(m_token) == "in", u"the for's \"in\""_s);
     part();
-    need(at(TokenKind::Colon), u"the for's colon"_s);
+    need(at(TokenKind::Colon), u": in the for expression"_s);
     part();
     if (isObject) {
         need(at(TokenKind::Arrow), u"the => between key and value"_s);

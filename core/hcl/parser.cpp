@@ -56,7 +56,7 @@ Parser::Parser(const QString &file, const QByteArray &text)
     m_data->text = m_bytes;
     m_data->lines = lineStarts(m_bytes);
     if (text.size() > maxText)
-        report("hcl.size"_L1, u"the file is larger than 1 GiB and is not read; divide it"_s, 0, 0);
+        report("hcl.size"_L1, u"the file is larger than 1 GiB; split it"_s, 0, 0);
     readText();
 }
 
@@ -105,7 +105,7 @@ Syntax Parser::takeExpression()
         jump(m_bytes.startsWith("\xef\xbb\xbf") ? 3 : 0);
         append(chain, expression());
         if (!m_failed && !at(TokenKind::End))
-            fail("hcl.expression"_L1, u"the expression ends before %1; remove the rest or join it by an operator"_s.arg(tokenText()));
+            fail("hcl.expression"_L1, u"unexpected %1 after the expression; remove it or add an operator"_s.arg(tokenText()));
     }
     m_nodes[0].first = chain.first;
     m_nodes[0].height = chain.height;
@@ -147,7 +147,7 @@ NodeId Parser::fail(QLatin1StringView id, const QString &message)
 {
     if (!m_failed) {
         if (at(TokenKind::OpenComment))
-            report("hcl.comment"_L1, u"this comment has no end; close it by */"_s, m_token.begin, m_token.end);
+            report("hcl.comment"_L1, u"unclosed comment; add */"_s, m_token.begin, m_token.end);
         else if (at(TokenKind::Bad))
             report("hcl.character"_L1, u"%1 has no meaning here; remove it or put it in quotes"_s.arg(tokenText()), m_token.begin, m_token.end);
         else
@@ -167,7 +167,7 @@ NodeId Parser::close(NodeKind kind, quint32 begin, const Chain &chain, quint8 de
     if (chain.height >= maxExpressionHeight && kind != NodeKind::Body && kind != NodeKind::Block) {
         // Whoever walks the tree may recurse, so what is too high is cut off.
         if (!m_failed)
-            report("hcl.depth"_L1, u"the expression is nested too deeply; divide it into locals"_s, begin, std::max(begin, m_lastEnd));
+            report("hcl.depth"_L1, u"the expression is nested too deeply; split it into locals"_s, begin, std::max(begin, m_lastEnd));
         m_failed = true;
         m_nodes[id].first = noNode;
         m_nodes[id].kind = NodeKind::Missing;

@@ -53,7 +53,7 @@ quint32 Parser::escape(quint32 at)
         report("hcl.escape"_L1, u"\\u takes four and \\U eight hexadecimal digits"_s, at, end);
         return end;
     }
-    report("hcl.escape"_L1, u"there is no such escape; a backslash itself is written \\\\"_s, at, std::min(at + 2, m_size));
+    report("hcl.escape"_L1, u"invalid escape sequence; write a backslash as \\\\"_s, at, std::min(at + 2, m_size));
     return c == '\n' || c == '\0' ? at + 1 : at + 2;
 }
 
@@ -83,7 +83,7 @@ quint32 Parser::insertion(Pieces &pieces, quint32 at)
         if (!m_failed && accept(TokenKind::Tilde))
             strip |= StripRight;
         if (!m_failed && !this->at(TokenKind::CloseBrace))
-            fail("hcl.template"_L1, u"%1 stands where the } of the template is expected"_s.arg(tokenText()));
+            fail("hcl.template"_L1, u"expected } in the template, found %1"_s.arg(tokenText()));
     }
     if (!m_failed)
         m_lastEnd = m_token.end;
@@ -108,14 +108,14 @@ NodeId Parser::directive(Pieces &pieces, quint32 begin, quint8 strip)
         do {
             advance();
             if (!at(TokenKind::Identifier)) {
-                append(parts, fail("hcl.template"_L1, u"%1 stands where the for's name is expected"_s.arg(tokenText())));
+                append(parts, fail("hcl.template"_L1, u"expected a variable name after for, found %1"_s.arg(tokenText())));
                 break;
             }
             append(parts, add(NodeKind::Name, m_token.begin, m_token.end));
             advance();
         } while (at(TokenKind::Comma) && m_nodes[parts.first].next == noNode);
         if (!m_failed && view(m_token) != "in")
-            fail("hcl.template"_L1, u"%1 stands where the for's \"in\" is expected"_s.arg(tokenText()));
+            fail("hcl.template"_L1, u"expected \"in\" in the for directive, found %1"_s.arg(tokenText()));
         if (!m_failed) {
             advance();
             append(parts, expression());
@@ -124,7 +124,7 @@ NodeId Parser::directive(Pieces &pieces, quint32 begin, quint8 strip)
         kind = keyword == "else" ? DirectiveKind::Else : keyword == "endif" ? DirectiveKind::EndIf : DirectiveKind::EndFor;
         advance();
     } else {
-        fail("hcl.template"_L1, u"%1 is no directive; these are if, else, endif, for and endfor"_s.arg(tokenText()));
+        fail("hcl.template"_L1, u"%1 is not a directive; use if, else, endif, for or endfor"_s.arg(tokenText()));
     }
     const NodeId id = close(NodeKind::Directive, begin, parts, quint8(strip | quint8(kind)));
     if (m_nodes[id].end >= word.end) { // else it was no keyword and is not in the node
@@ -150,27 +150,27 @@ void Parser::checkNesting(Pieces &pieces, NodeId directive, DirectiveKind kind)
     case DirectiveKind::If:
     case DirectiveKind::For:
         if (pieces.open.size() >= maxDepth)
-            stray(u"directives are nested too deeply; divide the template"_s);
+            stray(u"directives are nested too deeply; split the template"_s);
         else
             pieces.open.append({kind, directive});
         break;
     case DirectiveKind::Else:
         if (last != DirectiveKind::If)
-            stray(u"there is no if to this else"_s);
+            stray(u"else without a matching if"_s);
         else
             pieces.open.last().kind = DirectiveKind::Else;
         break;
     case DirectiveKind::EndIf:
         if (last != DirectiveKind::If && last != DirectiveKind::Else)
-            stray(any ? u"a for is open here; close it by endfor first"_s : u"there is no if to this endif"_s);
+            stray(any ? u"unclosed for; add endfor first"_s : u"endif without a matching if"_s);
         else if (any)
             pieces.open.removeLast();
         else
-            stray(u"there is no if to this endif"_s);
+            stray(u"endif without a matching if"_s);
         break;
     case DirectiveKind::EndFor:
         if (last != DirectiveKind::For)
-            stray(any ? u"an if is open here; close it by endif first"_s : u"there is no for to this endfor"_s);
+            stray(any ? u"unclosed if; add endif first"_s : u"endfor without a matching for"_s);
         else
             pieces.open.removeLast();
         break;
@@ -201,7 +201,7 @@ NodeId Parser::quotedTemplate()
             break;
         if (c == '\n') {
             quint32 end = at > begin + 1 && m_text[at - 1] == '\r' ? at - 1 : at;
-            report("hcl.quote"_L1, u"this text has no closing quote on its line; a line's break inside is written \\n"_s, begin, end);
+            report("hcl.quote"_L1, u"this string has no closing quote on its line; write a line break as \\n"_s, begin, end);
             m_lastEnd = end;
             pieces.flags |= TemplateBroken;
             break;
@@ -312,7 +312,7 @@ NodeId Parser::heredoc()
         if (m_failed)
             return close(NodeKind::Heredoc, begin, pieces.parts, pieces.flags | TemplateBroken);
     }
-    report("hcl.heredoc"_L1, u"the heredoc has no line with \"%1\" alone, which ends it"_s.arg(QString::fromUtf8(marker)), begin, introEnd);
+    report("hcl.heredoc"_L1, u"unclosed heredoc; end it with a line containing only \"%1\""_s.arg(QString::fromUtf8(marker)), begin, introEnd);
     // What follows is more likely the rest of the file than text; but only so often, for each look costs the whole of it.
     m_failed = true;
     if (++m_endlessHeredocs > 8) {

@@ -58,7 +58,7 @@ Result<RootState> readRootState(const QByteArray &json)
                        Applied::tr("the state cannot be read as JSON (at byte %1: %2)").arg(error.offset).arg(error.errorString()));
     }
     if (top["version"_L1].toInt() != knownVersion)
-        return failure(u"state.unreadable"_s, Applied::tr("the state has format %1; format %2 is known").arg(top["version"_L1].toInt()).arg(knownVersion));
+        return failure(u"state.unreadable"_s, Applied::tr("the state has format %1; only format %2 is supported").arg(top["version"_L1].toInt()).arg(knownVersion));
     state.lineage = top["lineage"_L1].toString();
     state.serial = top["serial"_L1].toInteger();
     const QJsonArray resources = top["resources"_L1].toArray();

@@ -193,16 +193,16 @@ Examined examine(const QString &path, const QString &name, const QByteArray &byt
     const Result<yaml::Record> record = yaml::readRecord(bytes);
     if (!record)
         return only(u"meta.syntax"_s, Places(path, bytes).broken(),
-                    Meta::tr("the record %1 cannot be read: %2; restore it from the last commit").arg(path, record.error().message));
+                    Meta::tr("meta-state file %1 cannot be read: %2; restore it from the last commit").arg(path, record.error().message));
     if (!record->isMap() && !record->isNull())
         return only(u"meta.not-a-mapping"_s, {path, {}}, u"Meta-state file %1 must hold a mapping at the top level"_s.arg(path));
     const yaml::Record version = (*record)[u"version"_s];
     if (!version.isNull() && version.integer(0) != version.integer(1))
         return only(u"meta.type"_s, Places(path, bytes).of({u"version"_s}),
-                    Meta::tr("the record %1: version must be a whole number; restore it from the last commit").arg(path));
+                    Meta::tr("meta-state file %1: version must be a whole number; restore it from the last commit").arg(path));
     if (version.integer(1) > knownVersion)
         return only(u"meta.newer"_s, Places(path, bytes).of({u"version"_s}),
-                    Meta::tr("the record %1 is of version %2, and this program knows version %3: it is left as it is; use a newer program")
+                    Meta::tr("meta-state file %1 has version %2, but this program supports version %3; upgrade cs-image-system (the file was not changed)")
                         .arg(path).arg(version.integer()).arg(knownVersion));
     Examined examined{*record, {}};
     if (const Shape *shape = shapeOf(name)) {
@@ -214,7 +214,7 @@ Examined examine(const QString &path, const QString &name, const QByteArray &byt
         Places places(path, bytes);
         for (const Misfit &one : found)
             examined.diagnostics.append({u"meta.type"_s, Severity::Error,
-                                         Meta::tr("the record %1: %2 %3; restore it from the last commit").arg(path, one.place(), one.message),
+                                         Meta::tr("meta-state file %1: %2 %3; restore it from the last commit").arg(path, one.place(), one.message),
                                          places.of(one.path), {}, {}});
     }
     return examined;

@@ -265,7 +265,7 @@ void search(const yaml::Record &record, const Shape &shape, QStringList &path, Q
 {
     if (record.isNull()) {
         if (shape.required)
-            found.append({path, Words::tr("must be there")});
+            found.append({path, Words::tr("is required")});
         return;
     }
     if (!fits(record, shape.kind)) {

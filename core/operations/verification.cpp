@@ -244,17 +244,17 @@ QString whyOutdated(const meta::MetaState &meta, const QString &instance, const 
     const auto machine = meta.launchParams.constFind(instance);
     // One that was made for a moment is gone on purpose.
     if (machine == meta.launchParams.constEnd())
-        return isEphemeral ? QString() : tr("no machine of instance '%1' is recorded any more").arg(instance);
+        return isEphemeral ? QString() : tr("instance '%1' is no longer recorded as launched").arg(instance);
     const QString build = verification[u"build"_s].text();
     if (machine->build != "unbound"_L1 && machine->build != build) {
-        return tr("the last verification of instance '%1' is of a machine of build %2, and the one that is recorded is of %3; verify it again")
+        return tr("instance '%1' was last verified on build %2, but now runs %3; verify it again")
             .arg(instance, build, machine->build);
     }
     // When one was adopted tells nothing of its age.
     const yaml::Record current = meta.instanceState.value(instance).raw[u"current"_s];
     const auto time = [](const yaml::Record &text) { return QDateTime::fromString(text.text(), Qt::ISODate); };
     const bool isYounger = !isEphemeral && current[u"how"_s].text() != "adopted"_L1 && time(verification[u"time"_s]) < time(current[u"opened_at"_s]);
-    return isYounger ? tr("the last verification of instance '%1' is older than the machine that is recorded; verify it again").arg(instance) : QString();
+    return isYounger ? tr("instance '%1' was launched after its last verification; verify it again").arg(instance) : QString();
 }
 
 QString recordedFaults(const yaml::Record &verification)

@@ -16,7 +16,7 @@ constexpr size_t nonceSize = 16;
 
 std::unexpected<Error> cryptoRefused()
 {
-    return failure(u"age.crypto"_s, Say::tr("the cryptographic library refused; is X25519 or ChaCha20-Poly1305 switched off?"));
+    return failure(u"age.crypto"_s, Say::tr("the cryptographic library failed; check that X25519 and ChaCha20-Poly1305 are enabled"));
 }
 
 std::unexpected<Error> badPayload(const QString &why)
@@ -52,7 +52,7 @@ Result<SecretBytes> fileKey(const QList<Stanza> &stanzas, std::span<const Identi
         if (*key)
             return std::move(**key);
     }
-    return failure(u"age.no-match"_s, Say::tr("no identity opens this file"));
+    return failure(u"age.no-match"_s, Say::tr("no identity can decrypt this file"));
 }
 
 std::optional<SecretBytes> headerCode(Bytes key, const QByteArray &text)
@@ -80,9 +80,9 @@ Result<void> decryptPayload(Input &input, const Write &write, Bytes key)
             plain = open(key, chunks.nonce(true), chunk);
         }
         if (!plain)
-            return badPayload(Say::tr("a part is forged or cut off"));
+            return badPayload(Say::tr("a chunk was modified or truncated"));
         if (plain->empty() && !chunks.isFirst())
-            return badPayload(Say::tr("its last part is empty"));
+            return badPayload(Say::tr("its last chunk is empty"));
         if (const auto written = write(*plain); !written)
             return written;
         if (last)
@@ -93,7 +93,7 @@ Result<void> decryptPayload(Input &input, const Write &write, Bytes key)
     const auto rest = input.fill({&trailing, 1});
     if (!rest)
         return std::unexpected(rest.error());
-    return *rest == 0 ? Result<void>() : badPayload(Say::tr("something stands behind its end"));
+    return *rest == 0 ? Result<void>() : badPayload(Say::tr("it has trailing data"));
 }
 
 Result<void> encryptPayload(Input &input, const Write &write, Bytes key)
@@ -132,13 +132,13 @@ Result<void> decrypt(const Read &read, const Write &write, std::span<const Ident
     if (!code)
         return cryptoRefused();
     if (!sameBytes(*code, bytesOf(header->mac)))
-        return failure(u"age.mac"_s, Say::tr("the header of the age file is forged"));
+        return failure(u"age.mac"_s, Say::tr("the header of the age file failed authentication"));
     SecretBytes nonce(nonceSize);
     const auto count = input.fill(nonce);
     if (!count)
         return std::unexpected(count.error());
     if (*count < nonceSize)
-        return failure(u"age.header"_s, Say::tr("the age file ends behind its header"));
+        return failure(u"age.header"_s, Say::tr("the age file ends after its header"));
     const auto payloadKey = derive(*key, nonce, "payload");
     return payloadKey ? decryptPayload(input, write, *payloadKey) : cryptoRefused();
 }
@@ -159,7 +159,7 @@ Result<SecretBytes> decrypt(QByteArrayView file, std::span<const Identity> ident
 Result<void> encrypt(const Read &read, const Write &write, std::span<const Recipient> recipients, Random &random)
 {
     if (recipients.empty())
-        return failure(u"age.no-recipients"_s, Say::tr("there is nobody to encrypt to"));
+        return failure(u"age.no-recipients"_s, Say::tr("no recipients were given"));
     SecretBytes key(fileKeySize);
     SecretBytes nonce(nonceSize);
     if (!random.fill(key) || !random.fill(nonce))

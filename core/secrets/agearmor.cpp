@@ -77,7 +77,7 @@ private:
         if (!found)
             return std::unexpected(found.error());
         if (text != head)
-            return badArmor(Say::tr("it does not begin as one"));
+            return badArmor(Say::tr("the BEGIN line is missing"));
         return {};
     }
 
@@ -95,7 +95,7 @@ private:
             return badArmor(Say::tr("only its last line may be short"));
         auto decoded = decodeBase64(text, true);
         if (text.isEmpty() || text.size() > lineLength || !decoded)
-            return badArmor(Say::tr("a line is no base64 of 64 characters"));
+            return badArmor(Say::tr("a line is not 64 characters of base64"));
         m_short = text.size() < lineLength || text.endsWith('=');
         m_decoded = std::move(*decoded);
         m_at = 0;
@@ -115,7 +115,7 @@ private:
             if (*count == 0)
                 return {};
             if (!std::ranges::all_of(std::span(rest).first(*count), [](unsigned char c) { return isBlank(char(c)); }))
-                return badArmor(Say::tr("something stands behind its end"));
+                return badArmor(Say::tr("it has trailing data"));
         }
     }
 

@@ -27,7 +27,7 @@ public:
         if (!next())
             return bad();
         if (m_line != version)
-            return bad(Say::tr("it is no age v1 file"));
+            return bad(Say::tr("it is not an age v1 file"));
         while (next() && !m_line.startsWith("---")) {
             if (!stanza())
                 return bad();

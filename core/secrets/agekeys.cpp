@@ -28,7 +28,7 @@ std::unexpected<Error> badStanza()
 
 std::unexpected<Error> noCrypto()
 {
-    return failure(u"age.crypto"_s, Say::tr("the cryptographic library refused; is X25519 or ChaCha20-Poly1305 switched off?"));
+    return failure(u"age.crypto"_s, Say::tr("the cryptographic library failed; check that X25519 and ChaCha20-Poly1305 are enabled"));
 }
 
 // The share and the point, as the salt of the key that wraps.
@@ -60,7 +60,7 @@ Result<Recipient> Recipient::parse(QByteArrayView text)
     if (!word)
         return std::unexpected(word.error());
     if (word->prefix != recipientPrefix || word->data.size() != keySize || text.front() != 'a')
-        return failure(u"age.key"_s, Say::tr("this is no age recipient (age1…)"));
+        return failure(u"age.key"_s, Say::tr("this is not an age recipient (age1…)"));
     Recipient recipient;
     recipient.m_point = std::move(word->data);
     return recipient;
@@ -91,7 +91,7 @@ Result<Identity> Identity::parse(QByteArrayView text)
     if (!word)
         return std::unexpected(word.error());
     if (word->prefix != secretPrefix || word->data.size() != keySize)
-        return failure(u"age.key"_s, Say::tr("this is no age identity (AGE-SECRET-KEY-1…)"));
+        return failure(u"age.key"_s, Say::tr("this is not an age identity (AGE-SECRET-KEY-1…)"));
     Identity identity;
     identity.m_secret = std::move(word->data);
     return identity;

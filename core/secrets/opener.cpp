@@ -48,7 +48,7 @@ Result<QString> Opener::open(QStringView marker)
     const QByteArray base64 = whole.sliced(openingSize).chopped(1).toLatin1();
     const auto file = QByteArray::fromBase64Encoding(base64, QByteArray::AbortOnBase64DecodingErrors);
     if (file.decodingStatus != QByteArray::Base64DecodingStatus::Ok)
-        return failure(u"secrets.marker"_s, Say::tr("not an ENC[age:...] marker: what is in it is no base64"));
+        return failure(u"secrets.marker"_s, Say::tr("not an ENC[age:...] marker: its content is not base64"));
     const auto plain = age::decrypt(file.decoded, **m_identities);
     if (!plain && plain.error().id == "age.no-match"_L1) {
         return failure(u"secrets.no-match"_s,

@@ -57,11 +57,11 @@ SourcedStep plan(const GatedRoot &root)
         arguments << u"-replace="_s + replacement.address;
         sources += replacement.sources;
     }
-    QStringList why{say("What would change is written to a file, so that exactly that is judged and applied.")};
+    QStringList why{say("Saves the plan to a file, so that the gate and the apply use the same plan.")};
     if (root.migrating)
-        why.append(say("At the state's new place there must be nothing to change."));
+        why.append(say("The plan must show no changes at the new state location."));
     if (const QString reasons = asked(root.replacements); !reasons.isEmpty())
-        why.append(say("Replaced on purpose: %1.").arg(reasons));
+        why.append(say("Replacement requested for: %1.").arg(reasons));
     return {toolStep(root, StepKind::Plan, u"plan"_s, arguments + root.planArguments, why.join(u' ')), sources};
 }
 
@@ -80,9 +80,9 @@ SourcedStep gate(const GatedRoot &root)
     if (root.guards)
         arguments << u"--guards"_s << guardsFile();
     sources.append({settingsRef(), u"gate_guards"_s});
-    QStringList why{say("Nothing is destroyed that the tree does not ask to destroy.")};
+    QStringList why{say("Blocks any destroy that the configuration does not request.")};
     if (const QString reasons = asked(root.sanctions + root.replacements); !reasons.isEmpty())
-        why.append(say("Asked for: %1.").arg(reasons));
+        why.append(say("Requested: %1.").arg(reasons));
     return {{StepKind::Gate, u"gate"_s, systemProgram(), arguments, why.join(u' ')}, sources};
 }
 
@@ -138,15 +138,15 @@ Step stateStep(const GatedRoot &root, const QString &title, const QStringList &a
 void appendMove(const GatedRoot &root, QList<SourcedStep> &steps)
 {
     const SourceList sources = root.toolSources + root.backendSources;
-    steps.append({stateStep(root, u"begin the move of the state"_s,
+    steps.append({stateStep(root, u"begin the state migration"_s,
                             {u"begin"_s, u"--workspace"_s, root.workspace, u"--tofu"_s, root.tool, u"--backend-config"_s,
                              root.backendFile, u"--location"_s, root.location, u"--run"_s, root.runId},
-                            say("The state moves to %1: both places are looked at, and a copy is kept.").arg(root.location)),
+                            say("Checks both locations and backs up the state before moving it to %1.").arg(root.location)),
                   sources});
-    steps.append({toolStep(root, StepKind::Init, u"init with the state moved"_s,
+    steps.append({toolStep(root, StepKind::Init, u"init and migrate the state"_s,
                            {u"init"_s, u"-input=false"_s, u"-migrate-state"_s, u"-force-copy"_s,
                             u"-backend-config="_s + root.backendFile},
-                           say("The tool copies the state to its new place.")),
+                           say("Copies the state to its new location.")),
                   sources});
 }
 
@@ -158,12 +158,12 @@ void appendPrePlan(const GatedRoot &root, QList<SourcedStep> &steps)
     for (const ToolCall &call : root.prePlan)
         all += call.sources;
     if (root.prePlanBackup)
-        steps.append({stateStep(root, u"keep a copy of the state"_s,
+        steps.append({stateStep(root, u"back up the state"_s,
                                 {u"backup"_s, u"--workspace"_s, root.workspace, u"--tofu"_s, root.tool, u"--run"_s, root.runId},
-                                say("Something is taken out of the state next: as it is now, it can be put back.")),
+                                say("The next step removes entries from the state; the backup lets you undo that.")),
                       all});
     for (const ToolCall &call : root.prePlan)
-        steps.append({toolStep(root, StepKind::Other, call.arguments.join(u' '), call.arguments, say("The plan is made from the state as this leaves it.")), root.toolSources + call.sources});
+        steps.append({toolStep(root, StepKind::Other, call.arguments.join(u' '), call.arguments, say("Updates the state before planning.")), root.toolSources + call.sources});
 }
 
 } // namespace
@@ -188,7 +188,7 @@ Step runnerInit(const GatedRoot &root)
     if (!root.backendFile.isEmpty())
         arguments << u"-backend-config="_s + root.backendFile;
     return toolStep(root, StepKind::Init, u"init"_s, arguments,
-                    say("This may be the first command here, or the backend's settings may have changed."));
+                    say("Initializes the directory with the current backend settings."));
 }
 
 QList<SourcedStep> gatedSequence(const GatedRoot &root)
@@ -196,7 +196,7 @@ QList<SourcedStep> gatedSequence(const GatedRoot &root)
     QList<SourcedStep> steps;
     // A failed plan must leave nothing for the gate to read.
     steps.append(SourcedStep{{StepKind::Clean, u"remove the old plan"_s, u"rm"_s, {u"-f"_s, u"tfplan"_s},
-                             say("A plan that fails must leave nothing for the gate to read.")}, {}});
+                             say("Prevents the gate from reading an old plan if planning fails.")}, {}});
     if (root.migrating)
         appendMove(root, steps);
     else
@@ -208,15 +208,15 @@ QList<SourcedStep> gatedSequence(const GatedRoot &root)
     if (!root.effects.isEmpty())
         steps.append(listEffects(root));
     if (root.migrating)
-        steps.append({stateStep(root, u"record the move of the state"_s,
+        steps.append({stateStep(root, u"record the state migration"_s,
                                 {u"finish"_s, u"--workspace"_s, root.workspace, u"--run"_s, root.runId},
-                                say("The plan at the new place was clean: the move is accepted.")),
+                                say("The plan at the new location showed no changes, so the migration is complete.")),
                       root.backendSources});
     if (!root.mayApply)
         return steps;
     if (!root.applyKey.isEmpty())
         steps.append({{StepKind::ApplyCheck, u"apply check"_s, systemProgram(), applyCheckArguments(root),
-                       say("apply_%1 is asked once more: this script may be older than the configuration.").arg(root.applyKey)},
+                       say("Checks apply_%1 again, in case the configuration has changed.").arg(root.applyKey)},
                       root.applySources});
     for (SourcedStep step : root.beforeApply) {
         step.sources += root.applySources;
@@ -227,7 +227,7 @@ QList<SourcedStep> gatedSequence(const GatedRoot &root)
     // Checks come first and deletions last, so that a failure leaves as much as possible.
     appendEffects(root, {u"check-detached"_s, u"stop"_s, u"snapshot"_s, u"final-snapshot"_s, u"empty"_s, u"delete-snapshot"_s}, steps);
     steps.append({toolStep(root, StepKind::Apply, u"apply"_s, {u"apply"_s, u"-input=false"_s, u"tfplan"_s},
-                           say("Exactly the plan that passed the gate is carried out.")),
+                           say("Applies exactly the plan that passed the gate.")),
                   root.applySources + root.toolSources});
     appendEffects(root, {u"restore"_s}, steps);
     for (SourcedStep step : root.afterApply) {
@@ -239,11 +239,11 @@ QList<SourcedStep> gatedSequence(const GatedRoot &root)
 
 QList<Step> mirrorReads(const GatedRoot &root, const QList<QStringList> &calls)
 {
-    QList<Step> steps{systemStep(StepKind::Other, u"open the private mirror"_s, root.treeRoot, root.overlays,
-                                 {u"materialize"_s, u"."_s}, say("Encrypted values are opened where nothing is committed.")),
+    QList<Step> steps{systemStep(StepKind::Other, u"create the decrypted working copy"_s, root.treeRoot, root.overlays,
+                                 {u"materialize"_s, u"."_s}, say("Decrypts values into a directory that is never committed.")),
                       runnerInit(root)};
     for (const QStringList &call : calls)
-        steps.append(toolStep(root, StepKind::Other, call.value(0), call, say("It reads opened values.")));
+        steps.append(toolStep(root, StepKind::Other, call.value(0), call, say("This step reads decrypted values.")));
     return steps;
 }
 
@@ -254,11 +254,11 @@ QList<Step> generationSteps(const GatedRoot &root, bool dryRun)
         init << u"-backend=false"_s;
     else if (!root.backendFile.isEmpty())
         init << u"-reconfigure"_s << u"-backend-config="_s + root.backendFile;
-    return {toolStep(root, StepKind::Other, u"fmt"_s, {u"fmt"_s}, say("The layout of the files is the tool's own.")),
+    return {toolStep(root, StepKind::Other, u"fmt"_s, {u"fmt"_s}, say("Formats the generated files.")),
             toolStep(root, StepKind::Init, u"init"_s, init,
-                     dryRun ? say("Providers and modules are needed to check the files; a dry run opens no state.")
-                            : say("Providers and modules are needed to check the files, and the state is bound.")),
-            toolStep(root, StepKind::Other, u"validate"_s, {u"validate"_s}, say("The tool refuses here what it would refuse in a plan."))};
+                     dryRun ? say("Installs providers and modules. A dry run does not access the state.")
+                            : say("Installs providers and modules, and configures the backend.")),
+            toolStep(root, StepKind::Other, u"validate"_s, {u"validate"_s}, say("Checks the generated files for errors before planning."))};
 }
 
 Step systemStep(StepKind kind, const QString &title, const QString &root, const QStringList &overlays,

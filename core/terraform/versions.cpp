@@ -219,8 +219,8 @@ Result<QList<VersionClause>> parseConstraint(QStringView constraint)
     for (const QStringView clause : constraint.split(u',')) {
         if (!parseClause(clause, clauses))
             return failure(u"version.syntax"_s,
-                           u"'%1' in the version constraint '%2' cannot be read; a clause is >=, >, <=, <, ~>, = or != "
-                           "(or nothing) before one to three numbers with points between them, such as `~> 5.1`"_s
+                           u"'%1' in the version constraint '%2' cannot be read; use an optional operator (>=, >, <=, <, ~>, = or !=) and a"
+                                  " version, such as `~> 5.1`"_s
                                .arg(clause.trimmed().toString().left(100), constraint.toString().left(200)));
     }
     return clauses;
@@ -261,7 +261,7 @@ Result<QString> mergeRequests(const QString &name, const QList<VersionRequest> &
     for (const VersionRequest &request : requests) {
         const auto parsed = parseConstraint(request.constraint);
         if (!parsed)
-            return failure(parsed.error().id, u"'%1' as %2 asks for it: %3"_s.arg(name, request.requestedBy, parsed.error().message));
+            return failure(parsed.error().id, u"'%1' as required by %2: %3"_s.arg(name, request.requestedBy, parsed.error().message));
         constraints.append(request.constraint);
         clauses += *parsed;
         const QString words = u"'%1' requested by %2"_s.arg(request.constraint.trimmed(), request.requestedBy);

@@ -151,8 +151,8 @@ private Q_SLOTS:
         row("empty settings", config, 1, {}, writes(config, {}));
         row("unreadable", instances, 1, u"cannot be read"_s, links(instances, u"/proc/self/mem"_s));
         row("a link to nowhere", instances, 1, u"does not exist"_s, links(instances, u"nowhere.yaml"_s));
-        row("a device without end", instances, 1, u"no ordinary file"_s, links(instances, u"/dev/zero"_s));
-        row("a pipe", u"instances/pipe.yaml"_s, 1, u"no ordinary file"_s,
+        row("a device without end", instances, 1, u"not a regular file"_s, links(instances, u"/dev/zero"_s));
+        row("a pipe", u"instances/pipe.yaml"_s, 1, u"not a regular file"_s,
             [](const QString &tree) { return ::mkfifo(QFile::encodeName(tree + u"/instances/pipe.yaml"_s).constData(), 0600) == 0; });
         row("half-written in a quote", instances, 0, {}, [](const QString &tree) {
             return writeBytes(tree + u"/instances/instances.yaml"_s, "instances:\n  - name: \"anal");

@@ -50,7 +50,7 @@ private Q_SLOTS:
     {
         const Printed told = drift();
         QCOMPARE(told.exit, 2);
-        QCOMPARE(told.err, u"config-drift: nothing lies under generated/; `generate` writes it\n"_s);
+        QCOMPARE(told.err, u"config-drift: generated/ is empty; run `generate`\n"_s);
         QVERIFY(told.out.isEmpty());
         QCOMPARE(QJsonDocument::fromJson(drift({u"--json"_s}).out.toUtf8()).object()["verdict"_L1].toString(), u"unknown"_s);
     }
@@ -61,7 +61,7 @@ private Q_SLOTS:
         const QMap<QString, QByteArray> before = everything();
         const Printed told = drift();
         QVERIFY2(told.exit == 0, qPrintable(told.all()));
-        QCOMPARE(told.out, u"generated/ is what the configuration makes.\n"_s);
+        QCOMPARE(told.out, u"generated/ is up to date.\n"_s);
         QCOMPARE(told.err, QString());
         QCOMPARE(everything(), before); // asked, not written
         const QJsonObject json = QJsonDocument::fromJson(drift({u"--json"_s}).out.toUtf8()).object();
@@ -78,7 +78,7 @@ private Q_SLOTS:
         QCOMPARE(::mkfifo(QFile::encodeName(path).constData(), 0600), 0);
         const Printed told = drift();
         QCOMPARE(told.exit, 2);
-        QCOMPARE(told.err, u"config-drift: %1 is no ordinary file\n"_s.arg(path));
+        QCOMPARE(told.err, u"config-drift: %1 is not a regular file\n"_s.arg(path));
         QCOMPARE(QJsonDocument::fromJson(drift({u"--json"_s}).out.toUtf8()).object()["verdict"_L1].toString(), u"unknown"_s);
     }
 
@@ -107,7 +107,7 @@ private Q_SLOTS:
         QVERIFY2(told.out.contains(u"--- a/%1\n+++ /dev/null\n@@ -1,"_s.arg(gone)), qPrintable(told.out));
         QVERIFY2(told.out.contains(u"--- /dev/null\n+++ b/%1\n@@ -0,0 +1,"_s.arg(made)), qPrintable(told.out));
         QVERIFY2(told.err.contains(u"config-drift: removed %1\n"_s.arg(gone)) && told.err.contains(u"config-drift: new %1\n"_s.arg(made)), qPrintable(told.err));
-        QVERIFY2(told.err.endsWith(" file(s) under generated/ are behind the configuration; `generate` writes them anew\n"_L1), qPrintable(told.err));
+        QVERIFY2(told.err.endsWith(" file(s) under generated/ are out of date; run `generate`\n"_L1), qPrintable(told.err));
         const QJsonObject json = QJsonDocument::fromJson(drift({u"--json"_s}).out.toUtf8()).object();
         QCOMPARE(json["verdict"_L1].toString(), u"behind"_s);
         QMap<QString, QString> states;
@@ -144,7 +144,7 @@ private Q_SLOTS:
         const Printed told = drift();
         QCOMPARE(told.exit, 1);
         QVERIFY2(told.err.startsWith(u"config-drift: changed %1disks-storage-generation.tf\n"_s.arg(m_disks)), qPrintable(told.err));
-        QVERIFY2(told.err.endsWith("config-drift: 1 file(s) under generated/ are behind the configuration; `generate` writes them anew\n"_L1), qPrintable(told.err));
+        QVERIFY2(told.err.endsWith("config-drift: 1 file(s) under generated/ are out of date; run `generate`\n"_L1), qPrintable(told.err));
     }
 
     // Overlays and removals of one call count as they do for `generate`.
@@ -164,7 +164,7 @@ private Q_SLOTS:
         const Printed told = drift();
         QCOMPARE(told.exit, 2);
         QVERIFY2(told.err.startsWith("config-drift: "_L1) && told.err.contains("nowhere"_L1)
-                     && told.err.endsWith("config-drift: the tree has faults, so nothing can be made of it\n"_L1),
+                     && told.err.endsWith("config-drift: the configuration has errors; run `validate`\n"_L1),
                  qPrintable(told.err));
         QVERIFY(!QJsonDocument::fromJson(drift({u"--json"_s}).out.toUtf8()).object()["errors"_L1].toArray().isEmpty());
         m_tree = m_folder.filePath(u"none"_s);

@@ -110,7 +110,7 @@ private Q_SLOTS:
         QVERIFY(changes[0]["explanation"_L1].toString().contains(u"size cannot be changed in place"_s));
         QVERIFY(!changes[0].toObject().contains("sanctionedBy"_L1));
         QCOMPARE(changes[1]["sanctionedBy"_L1].toString(), u"module.storage_b"_s);
-        QCOMPARE(changes[1]["reason"_L1].toString(), u"sanctioned by module.storage_b"_s);
+        QCOMPARE(changes[1]["reason"_L1].toString(), u"allowed by module.storage_b"_s);
         QVERIFY(!changes[1].toObject().contains("explanation"_L1));
         const QJsonObject kept = object["record"_L1].toObject();
         QCOMPARE(kept["verdict"_L1].toString(), u"refused"_s);
@@ -126,7 +126,7 @@ private Q_SLOTS:
         QCOMPARE(words.exit, 3);
         QCOMPARE(words.err.count(u"DESTROY NOT WHITELISTED"_s), 2);
         QCOMPARE(words.out.count(u'\n'), 2);
-        QVERIFY2(words.out.contains(u"module.storage_b.aws_ebs_volume.this: Say that storage 'b' goes"_s), qPrintable(words.out));
+        QVERIFY2(words.out.contains(u"module.storage_b.aws_ebs_volume.this: To keep storage 'b' and its data"_s), qPrintable(words.out));
     }
     void guardsOnTheCommandLine()
     {

@@ -209,7 +209,7 @@ private Q_SLOTS:
         QVERIFY(QFile::remove(root + u"/terraform.tfstate"_s));
         QCOMPARE(refuses(two, u"STATE LOST: the plan was made without a state"_s), QString());
         QVERIFY(plan(two));
-        QVERIFY2(gate().err.contains(u"would make everything again"_s), qPrintable(gate().all()));
+        QVERIFY2(gate().err.contains(u"would re-create every resource"_s), qPrintable(gate().all()));
         QJsonObject older = state;
         older.insert(u"serial"_s, 1);
         writeBytes(root + u"/terraform.tfstate"_s, QJsonDocument(older).toJson());
@@ -220,9 +220,9 @@ private Q_SLOTS:
         QCOMPARE(refuses(two, u"STATE LOST: the plan was made from a state of lineage 11111111"_s), QString());
         writeBytes(root + u"/terraform.tfstate"_s, sound);
         QVERIFY(run({u"state"_s, u"rm"_s, u"terraform_data.b"_s}));
-        QCOMPARE(refuses(two, u"STATE LOST: the state holds 1 object(s) less"_s), QString());
+        QCOMPARE(refuses(two, u"STATE LOST: the state has 1 object(s) fewer"_s), QString());
         guards(recorded + R"(,"standing":["terraform_data.b"])");
-        QCOMPARE(refuses(two, u"STATE LOST: terraform_data.b would be made anew"_s), QString());
+        QCOMPARE(refuses(two, u"STATE LOST: terraform_data.b would be made again"_s), QString());
         guards(recorded + R"(,"standing":["terraform_data.b"],"sanctions":[{"address":"terraform_data.b","rule":"recreate","reason":"gone"}])");
         QCOMPARE(passes(two), QString());
     }

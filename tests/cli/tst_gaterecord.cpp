@@ -77,7 +77,7 @@ private Q_SLOTS:
         QFile::setPermissions(path(u"slytool"_s), QFile::ReadOwner | QFile::ExeOwner);
         const Printed sly = call({u"gate-plan"_s, u"--planfile"_s, u"tfplan"_s, u"--tofu"_s, path(u"slytool"_s)}, u"rec"_s);
         QCOMPARE(sly.exit, 2);
-        QVERIFY2(sly.err.contains(u"changed while it was judged"_s), qPrintable(sly.err));
+        QVERIFY2(sly.err.contains(u"changed while the gate was evaluating it"_s), qPrintable(sly.err));
     }
     void nothingPassesWithoutARecord()
     {
@@ -162,7 +162,7 @@ private Q_SLOTS:
             if (!QFile::exists(name)) {
                 ++without;
                 const Printed unjudged = call(ask, root);
-                QVERIFY2(unjudged.exit == 3 && unjudged.err.contains(u"no verdict about tfplan is there"_s), qPrintable(unjudged.all()));
+                QVERIFY2(unjudged.exit == 3 && unjudged.err.contains(u"tfplan has no gate result"_s), qPrintable(unjudged.all()));
                 continue;
             }
             const QByteArray left = fileBytes(name);
@@ -222,7 +222,7 @@ private Q_SLOTS:
         writeBytes(path(root + u"/tfplan"_s), "the plan");
         const Printed unjudged = call(ask, root);
         QCOMPARE(unjudged.exit, 3);
-        QVERIFY2(unjudged.err.startsWith(u"apply-check: no verdict about tfplan is there"_s), qPrintable(unjudged.err));
+        QVERIFY2(unjudged.err.startsWith(u"apply-check: tfplan has no gate result"_s), qPrintable(unjudged.err));
         writeBytes(path(u"shown.json"_s), head + change("a.a", R"(["delete"])") + "]}");
         const QStringList judge{u"gate-plan"_s, u"--planfile"_s, u"tfplan"_s, u"--tofu"_s, fakeTool()};
         QCOMPARE(call(judge, root).exit, 3);

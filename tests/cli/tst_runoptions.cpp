@@ -71,7 +71,7 @@ private Q_SLOTS:
     {
         const Printed printed = run({u"--commit"_s});
         QVERIFY2(printed.exit == 0, qPrintable(printed.all()));
-        QVERIFY2(printed.err.contains(u"lies in no git repository; nothing is committed"_s), qPrintable(printed.err));
+        QVERIFY2(printed.err.contains(u"is not in a git repository; nothing is committed"_s), qPrintable(printed.err));
         QVERIFY(summary()["meta_state_commit"_L1].isNull());
     }
 
@@ -110,7 +110,7 @@ private Q_SLOTS:
     void aDryRunComparesTheRecordsAlone()
     {
         const Printed printed = run({});
-        QVERIFY2(printed.err.contains(u"state query: the records alone; no account is asked"_s), qPrintable(printed.err));
+        QVERIFY2(printed.err.contains(u"state query: checking meta-state only; the account is not contacted"_s), qPrintable(printed.err));
         QCOMPARE(summary()["state"_L1]["hard"_L1].toInt(-1), 0);
         QVERIFY(!QFile::exists(m_tree + u"/generated/state-report.json"_s)); // there is nothing to say
         QVERIFY(!run({u"--no-state-query"_s}).err.contains(u"state query"_s));

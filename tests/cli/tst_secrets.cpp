@@ -62,15 +62,15 @@ private Q_SLOTS:
         row("no marker", {u"decrypt"_s, u"plain"_s}, 1, u"decrypt: not an ENC[age:...] marker"_s);
         row("nothing to decrypt", {u"decrypt"_s}, 2, u"decrypt: a marker is required (or '-' for stdin, or --json)"_s);
         row("nothing to encrypt", {u"encrypt"_s}, 2, u"encrypt: a value is required"_s);
-        row("twice", {u"encrypt"_s, u"ENC[age:YWJj]"_s}, 2, u"an encrypted one already"_s);
-        row("file without field", {u"encrypt"_s, u"--file"_s, u"x"_s}, 2, u"--file and --field belong together"_s);
-        row("value and file", {u"encrypt"_s, u"v"_s, u"--file"_s, u"x"_s, u"--field"_s, u"y"_s}, 2, u"leave the value out"_s);
+        row("twice", {u"encrypt"_s, u"ENC[age:YWJj]"_s}, 2, u"is already encrypted"_s);
+        row("file without field", {u"encrypt"_s, u"--file"_s, u"x"_s}, 2, u"--file and --field must be used together"_s);
+        row("value and file", {u"encrypt"_s, u"v"_s, u"--file"_s, u"x"_s, u"--field"_s, u"y"_s}, 2, u"a value cannot be combined with --file"_s);
         row("no such file", {u"encrypt"_s, u"--file"_s, u"nowhere.yaml"_s, u"--field"_s, u"y"_s}, 1, u"encrypt: nowhere.yaml: "_s);
         row("no such field", {u"encrypt"_s, u"--file"_s, u"tree/cfg/state.yml"_s, u"--field"_s, u"nothing"_s}, 1, u"there is no value under nothing"_s);
         row("no object", {u"decrypt"_s, u"--json"_s}, 1, u"decrypt: expected a JSON object of string values on stdin"_s, "[1]");
         row("no texts", {u"decrypt"_s, u"--json"_s}, 1, u"decrypt: expected a JSON object of string values on stdin"_s, "{\"a\": 1}");
         row("two searches", {u"public-safe"_s, u"--staged"_s, u"--tree"_s, u"x"_s}, 2, u"public-safe: --staged and --tree"_s);
-        row("no repository", {u"public-safe"_s, u"--staged"_s}, 2, u"is in no git repository, so nothing is staged; --tree searches a folder"_s);
+        row("no repository", {u"public-safe"_s, u"--staged"_s}, 2, u"is not in one; use --tree to scan a directory"_s);
         row("no such folder", {u"public-safe"_s, u"--tree"_s, u"nowhere"_s}, 2, u"public-safe: "_s);
     }
 

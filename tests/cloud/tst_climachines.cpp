@@ -189,8 +189,7 @@ private Q_SLOTS:
         m_machine->id.clear();
         Printed printed = unmount();
         QCOMPARE(printed.exit, 1);
-        QCOMPARE(printed.err, u"unmount of /mnt/results on analysis failed: the account has no machine named 'analysis'; where nothing is mounted any "
-                              "more, say so with `unmount storage --confirm`\n"_s);
+        QCOMPARE(printed.err, u"unmount of /mnt/results on analysis failed: the account has no machine named 'analysis'; if it is already unmounted, run `unmount storage --confirm`\n"_s);
         QVERIFY(receipt().isEmpty());
         printed = unmount(u"results"_s, u"/mnt/results"_s, {u"--confirm"_s});
         QVERIFY2(printed.exit == 0, qPrintable(printed.all()));
@@ -225,7 +224,7 @@ private Q_SLOTS:
         QVERIFY(confirmed(now.addSecs(-25 * 3600)));
         const Printed printed = unmount();
         QCOMPARE(printed.exit, 1);
-        QVERIFY2(printed.err.contains(u"say so with `unmount storage --confirm`"_s), qPrintable(printed.err));
+        QVERIFY2(printed.err.contains(u"if it is already unmounted, run `unmount storage --confirm`"_s), qPrintable(printed.err));
         QVERIFY(receipt().isEmpty());
         QCOMPARE(gate(), 3);
     }
@@ -248,7 +247,7 @@ private Q_SLOTS:
         const QString failed = u"unmount of /mnt/results on analysis failed: "_s;
         QTest::newRow("unknown instance") << (QStringList{u"--instance"_s, u"nope"_s} + rest) << QByteArray("running") << 1
                                           << u"unmount: instance 'nope' is not declared"_s;
-        QTest::newRow("stopped") << (QStringList{u"--instance"_s, u"analysis"_s} + rest) << QByteArray("stopped") << 1 << failed + u"the machine is stopped;"_s;
+        QTest::newRow("stopped") << (QStringList{u"--instance"_s, u"analysis"_s} + rest) << QByteArray("stopped") << 1 << failed + u"the instance is stopped;"_s;
         QTest::newRow("no agent") << (QStringList{u"--instance"_s, u"analysis"_s} + rest) << QByteArray("no agent") << 1
                                   << failed + u"no agent of Systems Manager answers for i-0a1;"_s;
         QTest::newRow("several") << (QStringList{u"--instance"_s, u"analysis"_s} + rest) << QByteArray("several") << 1
@@ -301,7 +300,7 @@ private Q_SLOTS:
         QVERIFY(edit(file, "build: unbound", "build: ami-2"));
         Printed printed = asserted();
         QCOMPARE(printed.exit, 1);
-        QCOMPARE(printed.err, u"verify: the last verification of instance 'analysis' is of a machine of build ami-1, and the one that is recorded is of "
+        QCOMPARE(printed.err, u"verify: instance 'analysis' was last verified on build ami-1, but now runs "
                               "ami-2; verify it again\n"_s);
         QVERIFY(edit(file, "build: ami-2", "build: ami-1"));
         // Another machine of the same build.
@@ -310,14 +309,14 @@ private Q_SLOTS:
                                         "    current: {number: 2, kind: durable, how: observed, opened_at: '2999-01-01T00:00:00+00:00'}\n"));
         printed = asserted();
         QCOMPARE(printed.exit, 1);
-        QVERIFY2(printed.err.contains(u"is older than the machine"_s), qPrintable(printed.err));
+        QVERIFY2(printed.err.contains(u"was launched after its last verification"_s), qPrintable(printed.err));
         // One that stood before anybody kept count is the one that was verified.
         QVERIFY(edit(generations, "how: observed", "how: adopted"));
         QCOMPARE(asserted().exit, 0);
         QVERIFY(writeBytes(file, "instances: {}\n"));
         printed = asserted();
         QCOMPARE(printed.exit, 1);
-        QCOMPARE(printed.err, u"verify: no machine of instance 'analysis' is recorded any more\n"_s);
+        QCOMPARE(printed.err, u"verify: instance 'analysis' is no longer recorded as launched\n"_s);
     }
 
     void whatDoesNotHoldIsNamed()
@@ -387,8 +386,7 @@ private Q_SLOTS:
         images.account.account = "999999999999";
         const Printed printed = call({u"dispose"_s, u"image"_s, u"--all"_s});
         QCOMPARE(printed.exit, 1);
-        QVERIFY2(printed.err.contains(u"dispose: ami-2 (workbench@aws-ohio): runtime 'aws-ohio' declares account 123456789012, but its credentials are "
-                                      "those of account 999999999999"_s), qPrintable(printed.err));
+        QVERIFY2(printed.err.contains(u"dispose: ami-2 (workbench@aws-ohio): runtime 'aws-ohio' declares account 123456789012, but its credentials belong to account 999999999999"_s), qPrintable(printed.err));
         QCOMPARE(record(u"lineage.yaml"_s), QByteArray(builds));
         // In the right one it is gone.
         images.account.account = "123456789012";
@@ -403,7 +401,7 @@ private Q_SLOTS:
         const Printed printed = call({u"dispose"_s, u"image"_s, u"ami-2"_s});
         QCOMPARE(printed.exit, 1);
         QCOMPARE(printed.out, u"disposed ami-2 (workbench@aws-ohio)\n"_s);
-        QCOMPARE(printed.err, u"dispose: ami-2 (workbench@aws-ohio): the image is gone, but these snapshots of it are not: snap-a-ami-2; delete them in "
+        QCOMPARE(printed.err, u"dispose: ami-2 (workbench@aws-ohio): the image was deleted, but these snapshots remain: snap-a-ami-2; delete them in "
                               "the account\n"_s);
         QCOMPARE(m_service->count("snap-b-ami-2"), 1);
         QVERIFY(!record(u"lineage.yaml"_s).contains("ami-2"));

@@ -269,7 +269,7 @@ private Q_SLOTS:
         QVERIFY(initialise({u"-reconfigure"_s})); // at the new place, and nothing was copied
         const Printed refused = migration(u"finish"_s);
         CSIS_ENDS_WITH(refused, 1);
-        QVERIFY2(refused.err.contains(u"does not hold the state that was to move"_s), qPrintable(refused.err));
+        QVERIFY2(refused.err.contains(u"does not contain the migrated state"_s), qPrintable(refused.err));
         QCOMPARE(location(), u"local://state/disks.tfstate"_s);
         QVERIFY(QFile::exists(m_root + u"/disks.state-migration.json"_s));
     }

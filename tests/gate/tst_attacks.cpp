@@ -139,11 +139,11 @@ private Q_SLOTS:
         QTest::addColumn<QByteArray>("entry");
         QTest::addColumn<QString>("text"); // empty: passes
         const auto row = [](const char *name, const QByteArray &entry, const QString &text) { QTest::newRow(name) << entry << text; };
-        const QString lost = u"STATE LOST: b.b vanished outside and would be made anew"_s;
+        const QString lost = u"STATE LOST: b.b vanished from the account and would be re-created"_s;
         row("gone", R"({"address":"b.b","change":{"actions":["delete"]}})", lost);
         row("deposed null", R"({"address":"b.b","deposed":null,"change":{"actions":["delete"]}})", lost);
         row("deposed empty", R"({"address":"b.b","deposed":"","change":{"actions":["delete"]}})", lost);
-        row("deposed a flag", R"({"address":"b.b","deposed":true,"change":{"actions":["delete"]}})", u"NOT EVALUATED: resource_drift of b.b is deposed, and its key is no text"_s);
+        row("deposed a flag", R"({"address":"b.b","deposed":true,"change":{"actions":["delete"]}})", u"NOT EVALUATED: resource_drift of b.b has a deposed key that is not a string"_s);
         row("deposed", R"({"address":"b.b","deposed":"x","change":{"actions":["delete"]}})", {});
         row("an unknown key", R"({"address":"c.c","surprise":1,"change":{"actions":["no-op"]}})", u"NOT EVALUATED: c.c has a key that is not known to this gate: surprise"_s);
         row("an unknown key in its change", R"({"address":"c.c","change":{"actions":["no-op"],"surprise":1}})", u"NOT EVALUATED: the change of c.c has a key that is not known to this gate: surprise"_s);

@@ -68,15 +68,15 @@ private Q_SLOTS:
         section("complete", "false", "the plan is not complete");
         section("complete as text", R"("true")", "the plan is not complete");
         section("complete null", "null", "the plan is not complete");
-        section("deferred_changes of another type", R"({"a":1})", "the section deferred_changes is of another type");
+        section("deferred_changes of another type", R"({"a":1})", "the section deferred_changes has an unexpected type");
         for (const char *name : {"terraform_version", "timestamp", "applyable", "variables", "planned_values", "prior_state", "configuration", "relevant_attributes",
                                  "resource_drift", "output_changes", "checks"}) {
             QByteArray json = planOf(standing, '"' + QByteArray(name) + "\":7,");
             if (QByteArrayView(name) == "terraform_version")
                 json.replace(R"("terraform_version":"1.11.4",)", "");
-            QTest::addRow("%s a number", name) << json << u"the section %1 is of another type"_s.arg(QLatin1StringView(name));
+            QTest::addRow("%s a number", name) << json << u"the section %1 has an unexpected type"_s.arg(QLatin1StringView(name));
         }
-        section("resource_drift", R"([{"address":"a.a","change":{"actions":["create"]}}])", "resource_drift of a.a has actions that have no rule");
+        section("resource_drift", R"([{"address":"a.a","change":{"actions":["create"]}}])", "resource_drift of a.a has unsupported actions");
         section("resource_drift without actions", R"([{"address":"a.a","change":{}}])", "an entry of resource_drift");
         section("resource_drift without a change", R"([{"address":"a.a"}])", "an entry of resource_drift");
         section("resource_drift with a text for actions", R"([{"address":"a.a","change":{"actions":"delete"}}])", "an entry of resource_drift");
@@ -85,7 +85,7 @@ private Q_SLOTS:
         section("output_changes replaced", R"({"o":{"actions":["delete","create"]}})", "output_changes of 'o'");
         section("output_changes without actions", R"({"o":{}})", "output_changes of 'o'");
         section("output_changes with a text", R"({"o":"x"})", "output_changes of 'o'");
-        section("checks", R"([{"address":{"to_display":"check.c"},"status":"odd"}])", "the check check.c has a status that has no rule: odd");
+        section("checks", R"([{"address":{"to_display":"check.c"},"status":"odd"}])", "the check check.c has an unsupported status: odd");
         section("checks without a status", R"([{"address":{"to_display":"check.c"}}])", "an entry of checks");
         section("checks without an address", R"([{"status":"pass"}])", "an entry of checks");
         entry("actions forget create", changeOf("a.a", R"(["forget","create"])"), "a.a has a list of actions that has no rule");
@@ -96,7 +96,7 @@ private Q_SLOTS:
         entry("deposed create", changeOf("a.a", R"(["create"])", {}, R"(,"deposed":"x")"), "a.a changes a deposed object");
         entry("entry key", changeOf("a.a", R"(["no-op"])", {}, R"(,"surprise":1)"), "a.a has a key that is not known to this gate: surprise");
         entry("change key", changeOf("a.a", R"(["no-op"])", R"(,"surprise":"x")"), "the change of a.a has a key that is not known to this gate: surprise");
-        entry("mode", QByteArray(standing).replace("managed", "ephemeral"), "a.a is of a mode that has no rule: 'ephemeral'");
+        entry("mode", QByteArray(standing).replace("managed", "other"), "a.a is of a mode that has no rule: 'other'");
         entry("no mode", QByteArray(standing).replace(R"("mode":"managed",)", ""), "a.a is of a mode that has no rule: ''");
     }
     void notEvaluated()
@@ -194,11 +194,11 @@ private Q_SLOTS:
         const QByteArray json = planOf(changeOf("m.a.b", R"(["delete"])") + ',' + changeOf("m.c", R"(["update"])"));
         const auto reason = [&](const gate::Guards &guards, const QString &allowed) { return judged(json, guards, std::nullopt, {allowed}).plan.changes[0].reason; };
         const gate::Guards guards{.sanctions = {{u"m.c"_s, u"destroy"_s, u"other"_s}, {u"m.a"_s, u"forget"_s, u"other"_s}, {u"m.a"_s, u"destroy"_s, u"a is no longer declared"_s}}};
-        QCOMPARE(reason(guards, u"m.a"_s), u"sanctioned by m.a: a is no longer declared"_s);
-        QCOMPARE(reason({}, u"m.a"_s), u"sanctioned by m.a"_s);
+        QCOMPARE(reason(guards, u"m.a"_s), u"allowed by m.a: a is no longer declared"_s);
+        QCOMPARE(reason({}, u"m.a"_s), u"allowed by m.a"_s);
         const gate::Verdict refused = judged(json, guards);
         QVERIFY(!refused.passed()); // a reason is no permission
-        QCOMPARE(refused.plan.changes[0].reason, u"would destroy it, and nothing sanctions that"_s);
+        QCOMPARE(refused.plan.changes[0].reason, u"would destroy it, which was not requested"_s);
         QCOMPARE(refused.plan.changes[1].reason, u"destroys nothing"_s);
     }
     void deposedDestroysAreDestroys()
@@ -227,9 +227,9 @@ private Q_SLOTS:
         QTest::addColumn<QString>("text"); // empty: passes
         QTest::newRow("same") << qint64(7) << lineage << QString();
         QTest::newRow("newer") << qint64(8) << lineage << QString();
-        QTest::newRow("older") << qint64(6) << lineage << u"STATE LOST: the plan was made from a state at serial 6, older than the recorded 7; put the newer state back"_s;
+        QTest::newRow("older") << qint64(6) << lineage << u"STATE LOST: the plan was made from a state at serial 6, older than the recorded 7; restore the newer state"_s;
         QTest::newRow("another") << qint64(9) << u"other"_s << u"STATE LOST: the plan was made from a state of lineage other"_s;
-        QTest::newRow("absent") << qint64(0) << QString() << u"STATE LOST: the plan was made without a state, and the records hold 1 object(s)"_s;
+        QTest::newRow("absent") << qint64(0) << QString() << u"STATE LOST: the plan was made without a state, but meta-state records 1 object(s)"_s;
     }
     void stateOfThePlan()
     {
@@ -265,18 +265,18 @@ private Q_SLOTS:
         const gate::Verdict refused = judged(plan(R"(["create"])"), guards);
         QCOMPARE(refused.rule, u"lost-state"_s);
         QCOMPARE(refused.errors.size(), 1);
-        QVERIFY2(refused.errors[0].startsWith(u"STATE LOST: module.storage_a.aws_ebs_volume.this would be made anew, and the records hold it as standing"_s), qPrintable(refused.errors[0]));
+        QVERIFY2(refused.errors[0].startsWith(u"STATE LOST: module.storage_a.aws_ebs_volume.this would be made again, but meta-state records it as deployed"_s), qPrintable(refused.errors[0]));
         QVERIFY(judged(plan(R"(["update"])"), guards).passed());
         QVERIFY(judged(planOf(standing + ',' + changeOf("module.storage_a.aws_ebs_volume.that", R"(["create"])")), guards).passed());
         guards.sanctions = {{u"module.storage_a"_s, u"recreate"_s, u"it burned"_s}};
         const gate::Verdict passed = judged(plan(R"(["create"])"), guards);
         QVERIFY(passed.passed());
-        QCOMPARE(passed.notes[0], u"Sanctioned loss: module.storage_a.aws_ebs_volume.this: would be made anew (it burned)"_s);
+        QCOMPARE(passed.notes[0], u"Allowed loss: module.storage_a.aws_ebs_volume.this: would be re-created (it burned)"_s);
 
         const QByteArray vanished = R"("resource_drift":[{"address":"module.storage_a.aws_ebs_volume.this","change":{"actions":["delete"]}}],)";
         const gate::Verdict gone = judged(plan(R"(["create"])", vanished));
         QCOMPARE(gone.rule, u"lost-state"_s);
-        QVERIFY2(gone.errors[0].contains(u"vanished outside and would be made anew, empty"_s), qPrintable(gone.errors[0]));
+        QVERIFY2(gone.errors[0].contains(u"vanished from the account and would be re-created empty"_s), qPrintable(gone.errors[0]));
         QVERIFY(judged(plan(R"(["create"])", vanished), {.sanctions = guards.sanctions}).passed());
         QVERIFY(judged(planOf(standing, vanished)).passed()); // gone and not made anew: nothing more is lost
         const QByteArray data = changeOf("module.storage_a.aws_ebs_volume.this", R"(["read"])").replace("managed", "data");
@@ -286,13 +286,13 @@ private Q_SLOTS:
     {
         const gate::Verdict all = judged(planOf(creates), recorded(5), stateAt(7));
         QCOMPARE(all.rule, u"lost-state"_s);
-        QVERIFY2(all.errors[0].contains(u"would make everything again"_s), qPrintable(all.errors[0]));
+        QVERIFY2(all.errors[0].contains(u"would re-create every resource"_s), qPrintable(all.errors[0]));
         // No sanction helps, and neither does knowing only that something stands.
         gate::Guards guards{.standing = {u"b.b"_s}};
         for (const QString &rule : gate::sanctionableRules())
             guards.sanctions.append({u"b.b"_s, rule, u"really"_s});
         QVERIFY(!judged(planOf(creates), guards).passed());
-        QVERIFY(judged(planOf(creates), guards).errors.join(u' ').contains(u"no sanction lets this pass"_s));
+        QVERIFY(judged(planOf(creates), guards).errors.join(u' ').contains(u"this cannot be overridden"_s));
         const QByteArray read = changeOf("data.x.y", R"(["read"])").replace("managed", "data");
         QCOMPARE(judged(planOf(creates + ',' + read), {.standing = {u"c.c"_s}}).errors.size(), 1);
         // A first apply has nothing to lose.
@@ -306,7 +306,7 @@ private Q_SLOTS:
     {
         const gate::Verdict fewer = judged(planOf(standing + ',' + creates), recorded(2), stateAt(8));
         QCOMPARE(fewer.rule, u"lost-state"_s);
-        QVERIFY2(fewer.errors[0].startsWith(u"STATE LOST: the state holds 1 object(s) less than the last apply left"_s), qPrintable(fewer.errors[0]));
+        QVERIFY2(fewer.errors[0].startsWith(u"STATE LOST: the state has 1 object(s) fewer than after the last apply"_s), qPrintable(fewer.errors[0]));
         QVERIFY(judged(planOf(standing + ',' + creates), recorded(1), stateAt(8)).passed());
         QVERIFY(judged(planOf(standing), recorded(2), stateAt(8)).passed());
         // What the plan itself says is gone, and what may be made anew, are accounted for.
@@ -376,27 +376,27 @@ private Q_SLOTS:
         QTest::addColumn<QByteArray>("json");
         QTest::addColumn<QString>("text");
         const auto row = [](const char *name, const char *json, const char *text) { QTest::newRow(name) << QByteArray(json) << QString::fromLatin1(text); };
-        row("nothing", "", "no JSON object");
-        row("no JSON", "x", "no JSON object");
-        row("list", "[]", "no JSON object");
-        row("no version", "{}", "version is not known");
-        row("later version", R"({"version":2})", "version is not known");
-        row("version text", R"({"version":"1"})", "version is not known");
+        row("nothing", "", "not a JSON object");
+        row("no JSON", "x", "not a JSON object");
+        row("list", "[]", "not a JSON object");
+        row("no version", "{}", "version is not supported");
+        row("later version", R"({"version":2})", "version is not supported");
+        row("version text", R"({"version":"1"})", "version is not supported");
         row("unknown key", R"({"version":1,"more":1})", "'more' is not known");
-        row("key twice", R"({"version":1,"serial":1,"serial":2})", "'serial' stands twice");
-        row("serial text", R"({"version":1,"serial":"1"})", "'serial' is of a wrong type");
-        row("serial negative", R"({"version":1,"serial":-1})", "'serial' is of a wrong type");
-        row("lineage number", R"({"version":1,"lineage":1})", "'lineage' is of a wrong type");
-        row("account number", R"({"version":1,"account":1})", "'account' is of a wrong type");
-        row("addresses list", R"({"version":1,"addresses":[]})", "'addresses' is of a wrong type");
-        row("standing text", R"({"version":1,"standing":"x"})", "'standing' is of a wrong type");
-        row("standing numbers", R"({"version":1,"standing":[1]})", "'standing' is of a wrong type");
-        row("sanctions object", R"({"version":1,"sanctions":{}})", "'sanctions' is of a wrong type");
-        row("sanction text", R"({"version":1,"sanctions":["x"]})", "a sanction is no object");
-        row("sanction without rule", R"({"version":1,"sanctions":[{"address":"a"}]})", "names no address or no rule");
-        row("sanction without address", R"({"version":1,"sanctions":[{"rule":"a"}]})", "names no address or no rule");
+        row("key twice", R"({"version":1,"serial":1,"serial":2})", "'serial' appears twice");
+        row("serial text", R"({"version":1,"serial":"1"})", "'serial' has the wrong type");
+        row("serial negative", R"({"version":1,"serial":-1})", "'serial' has the wrong type");
+        row("lineage number", R"({"version":1,"lineage":1})", "'lineage' has the wrong type");
+        row("account number", R"({"version":1,"account":1})", "'account' has the wrong type");
+        row("addresses list", R"({"version":1,"addresses":[]})", "'addresses' has the wrong type");
+        row("standing text", R"({"version":1,"standing":"x"})", "'standing' has the wrong type");
+        row("standing numbers", R"({"version":1,"standing":[1]})", "'standing' has the wrong type");
+        row("sanctions object", R"({"version":1,"sanctions":{}})", "'sanctions' has the wrong type");
+        row("sanction text", R"({"version":1,"sanctions":["x"]})", "an allow rule is not an object");
+        row("sanction without rule", R"({"version":1,"sanctions":[{"address":"a"}]})", "is missing its address or rule");
+        row("sanction without address", R"({"version":1,"sanctions":[{"rule":"a"}]})", "is missing its address or rule");
         row("sanction with more", R"({"version":1,"sanctions":[{"address":"a","rule":"b","until":"x"}]})", "'until' is not known");
-        row("sanction of a wrong type", R"({"version":1,"sanctions":[{"address":1,"rule":"b"}]})", "'address' is of a wrong type");
+        row("sanction of a wrong type", R"({"version":1,"sanctions":[{"address":1,"rule":"b"}]})", "'address' has the wrong type");
     }
     void badFiles()
     {
@@ -421,7 +421,7 @@ private Q_SLOTS:
         QVERIFY(!gate::notJudged(bytes, u"abc"_s));
         const auto why = [](const std::optional<QByteArray> &bytes, const QString &digest) { return gate::notJudged(bytes, digest).value_or(QString()); };
         QVERIFY(why(bytes, u"abd"_s).startsWith(u"apply-check: tfplan is not the plan that passed the gate;"_s));
-        QVERIFY(why(std::nullopt, u"abc"_s).contains(u"no verdict about tfplan is there"_s));
+        QVERIFY(why(std::nullopt, u"abc"_s).contains(u"tfplan has no gate result"_s));
         for (const QByteArray &broken : {QByteArray("x"), QByteArray("[]"), QByteArray(R"({"version":2,"verdict":"passed","sha256":"abc"})"), QByteArray(R"({"verdict":"passed","sha256":"abc"})"),
                                          QByteArray(R"({"version":1,"sha256":"abc"})"), QByteArray(R"({"version":1,"verdict":"passed"})"), QByteArray(R"({"version":1,"verdict":true,"sha256":"abc"})"),
                                          QByteArray(R"({"version":1,"verdict":"refused","sha256":"abc","verdict":"passed"})"), bytes.chopped(4)})

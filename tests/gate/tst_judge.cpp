@@ -82,7 +82,7 @@ private Q_SLOTS:
         if (destroys) {
             QCOMPARE(allowed.plan.changes[0].sanction, gate::Sanction::Sanctioned);
             QCOMPARE(allowed.plan.changes[0].sanctionedBy, u"module.storage_a"_s);
-            QCOMPARE(allowed.plan.changes[0].reason, u"sanctioned by module.storage_a"_s);
+            QCOMPARE(allowed.plan.changes[0].reason, u"allowed by module.storage_a"_s);
         } else if (!allowed.plan.changes.isEmpty()) {
             QCOMPARE(allowed.plan.changes[0].sanction, gate::Sanction::None);
             QCOMPARE(allowed.plan.changes[0].reason, u"destroys nothing"_s);
@@ -94,8 +94,8 @@ private Q_SLOTS:
         QCOMPARE(judged(json, {u"module.a[0].x"_s, u"module.a"_s}).plan.changes[0].sanctionedBy, u"module.a[0].x"_s);
         QCOMPARE(judged(json, {u"module.a"_s, u"module.a[0].x"_s}).plan.changes[0].sanctionedBy, u"module.a"_s);
         QCOMPARE(judged(json, {u"module.a[0].x.this[\"k\"]"_s}).plan.changes[0].sanctionedBy, u"module.a[0].x.this[\"k\"]"_s);
-        QCOMPARE(judged(json, {u"module.b"_s}).plan.changes[0].reason, u"would replace it, and nothing sanctions its destroy"_s);
-        QCOMPARE(judged(planOf(changeOf("a.b", R"(["delete"])")), {}).plan.changes[0].reason, u"would destroy it, and nothing sanctions that"_s);
+        QCOMPARE(judged(json, {u"module.b"_s}).plan.changes[0].reason, u"would replace it, which was not requested"_s);
+        QCOMPARE(judged(planOf(changeOf("a.b", R"(["delete"])")), {}).plan.changes[0].reason, u"would destroy it, which was not requested"_s);
         // The declaration is exact, and asked only where the whitelist is silent.
         const gate::Verdict both = judged(json, {u"module.a"_s}, {u"module.a[0].x.this[\"k\"]"_s});
         QCOMPARE(both.plan.changes[0].sanctionedBy, u"module.a"_s);
@@ -112,20 +112,20 @@ private Q_SLOTS:
         QTest::addColumn<QStringList>("words");
         const auto row = [](const char *name, const QByteArray &change, const QStringList &words) { QTest::newRow(name) << change << words; };
         row("storage", changeOf("module.storage_data.aws_ebs_volume.this", R"(["delete"])"), {u"storage 'data'"_s, u"`state: destroyed`"_s, u"archived"_s});
-        row("a whole storage", changeOf("module.storage_data", R"(["delete"])"), {u"storage 'data' goes"_s});
+        row("a whole storage", changeOf("module.storage_data", R"(["delete"])"), {u"To keep storage 'data' and its data"_s, u"`rename storage"_s, u"`moved_from`"_s});
         row("storage replaced", changeOf("module.storage_data.aws_ebs_volume.this", R"(["delete","create"])", R"(,"replace_paths":[["availability_zone"]])"),
             {u"availability_zone cannot be changed in place"_s, u"retire storage 'data'"_s});
-        row("storage replaced without a path", changeOf("module.storage_data.aws_ebs_volume.this", R"(["delete","create"])"), {u"Keep it as it stands"_s, u"retire storage 'data'"_s});
-        row("instance", changeOf("module.instance_web[0].aws_instance.this", R"(["delete"])"), {u"instance 'web' goes"_s, u"decommissions"_s});
+        row("storage replaced without a path", changeOf("module.storage_data.aws_ebs_volume.this", R"(["delete","create"])"), {u"Revert the change to keep it"_s, u"retire storage 'data'"_s});
+        row("instance", changeOf("module.instance_web[0].aws_instance.this", R"(["delete"])"), {u"To keep instance 'web'"_s, u"To terminate it"_s});
         row("instance replaced", changeOf("module.instance_web.aws_instance.this", R"(["delete","create"])", R"(,"replace_paths":[["ami"]])"),
             {u"because ami cannot"_s, u"`upgrade instance`"_s, u"'web'"_s});
-        row("instance tainted", changeOf("module.instance_web.aws_instance.this", R"(["delete","create"])"), {u"Keep it as it stands"_s, u"`upgrade instance`"_s});
+        row("instance tainted", changeOf("module.instance_web.aws_instance.this", R"(["delete","create"])"), {u"Revert the change to keep it"_s, u"`upgrade instance`"_s});
         row("attachment", changeOf("module.instance_web.aws_volume_attachment.this[\"data\"]", R"(["delete"])", {}, {}, "aws_volume_attachment"),
-            {u"Take storage 'data' out of the storages of instance 'web'"_s, u"no other"_s});
+            {u"remove storage 'data' from the storages of instance 'web'"_s, u"To keep the volume attached"_s});
         row("attachment without a key", changeOf("module.instance_web.aws_volume_attachment.this", R"(["delete"])", {}, {}, "aws_volume_attachment"),
-            {u"Take the storage out of the storages of instance 'web'"_s});
+            {u"remove it from the storages of instance 'web'"_s});
         row("security group", changeOf("aws_security_group.csis_instances", R"(["delete"])"), {u"last instance of its root"_s});
-        row("anything", changeOf("aws_iam_role.x", R"(["delete"])"), {u"No operation of the tree"_s, u"--allow-destroy 'aws_iam_role.x'"_s});
+        row("anything", changeOf("aws_iam_role.x", R"(["delete"])"), {u"Nothing in the configuration requests"_s, u"--allow-destroy 'aws_iam_role.x'"_s});
     }
     void words()
     {

@@ -177,7 +177,7 @@ private Q_SLOTS:
             const gate::Verdict passed = judged(json, {.sanctions = {{address, rule, u"meant"_s}}});
             QVERIFY2(passed.passed(), qPrintable(passed.errors.join(u'\n')));
             QCOMPARE(passed.notes.last(), u"Plan passes the apply gate."_s);
-            QVERIFY2(passed.notes[0].startsWith(u"Sanctioned "_s + gate::lossClassName(LossClass(lossClass))) && passed.notes[0].endsWith(u"(meant)"_s), qPrintable(passed.notes[0]));
+            QVERIFY2(passed.notes[0].startsWith(u"Allowed "_s + gate::lossClassName(LossClass(lossClass))) && passed.notes[0].endsWith(u"(meant)"_s), qPrintable(passed.notes[0]));
             QVERIFY(gate::explain(passed).isEmpty());
             QVERIFY(gate::allowedChange(address + u'=' + rule));
         }

@@ -77,14 +77,14 @@ private Q_SLOTS:
         row("null", with("pass", "null"), {});
         row("one fails and the whole says that it holds", with("pass", '[' + one("pass") + ',' + one("fail") + ']'), u"CHECK DOES NOT HOLD: check.c[0] (fail; rule check)"_s);
         row("one in error", with("unknown", '[' + one("error") + ']'), u"CHECK DOES NOT HOLD: check.c[0] (error; rule check)"_s);
-        row("one unheard of", with("pass", '[' + one("Pass") + ']'), u"NOT EVALUATED: the check check.c[0] has a status that has no rule: Pass"_s);
+        row("one unheard of", with("pass", '[' + one("Pass") + ']'), u"NOT EVALUATED: the check check.c[0] has an unsupported status: Pass"_s);
         row("one without a status", with("pass", R"([{"address":{"to_display":"x"}}])"), u"NOT EVALUATED: an entry of checks has no address or no status"_s);
         row("one without an address", with("pass", R"([{"status":"pass"}])"), u"NOT EVALUATED: an entry of checks has no address or no status"_s);
         row("one null", with("pass", "[null]"), u"NOT EVALUATED: an entry of checks has no address or no status"_s);
-        row("instances are no list", with("pass", R"({"a":1})"), u"NOT EVALUATED: the instances of a check are no list"_s);
+        row("instances are no list", with("pass", R"({"a":1})"), u"NOT EVALUATED: the instances of a check are not a list"_s);
         row("the whole fails", with("fail", '[' + one("fail") + ']'), u"CHECK DOES NOT HOLD: check.c (fail; rule check)"_s);
-        row("upper case", with("FAIL", "[]"), u"NOT EVALUATED: the check check.c has a status that has no rule: FAIL"_s);
-        row("an empty status", with("", "[]"), u"NOT EVALUATED: the check check.c has a status that has no rule: "_s);
+        row("upper case", with("FAIL", "[]"), u"NOT EVALUATED: the check check.c has an unsupported status: FAIL"_s);
+        row("an empty status", with("", "[]"), u"NOT EVALUATED: the check check.c has an unsupported status: "_s);
     }
     void checksAndTheirInstances()
     {
@@ -162,9 +162,9 @@ private Q_SLOTS:
         QVERIFY(!judged(plan, kept, stateOf(before, 7)).passed());
         // While it moves it is still no state that may be lost.
         const QByteArray again = planOf(changeOf("a.a", R"(["create"])") + ',' + changeOf("b.b", R"(["create"])"));
-        QVERIFY(judged(again, moving, stateOf(after, 0)).errors.join(u' ').contains(u"would make everything again"_s));
+        QVERIFY(judged(again, moving, stateOf(after, 0)).errors.join(u' ').contains(u"would re-create every resource"_s));
         const QByteArray fewer = planOf(standing + ',' + changeOf("b.b", R"(["create"])"));
-        QVERIFY(judged(fewer, moving, stateOf(after, 0)).errors.join(u' ').contains(u"1 object(s) less"_s));
+        QVERIFY(judged(fewer, moving, stateOf(after, 0)).errors.join(u' ').contains(u"1 object(s) fewer"_s));
     }
 };
 

@@ -251,7 +251,7 @@ private Q_SLOTS:
     {
         Typist typist({u"--keys"_s, u"3"_s, u"--save-every"_s, u"0"_s, u"--refuse"_s});
         finish(typist);
-        QVERIFY2(typist.said().value(0).startsWith("f ") && typist.said().value(0).contains("may not write"), typist.said().join('\n').constData());
+        QVERIFY2(typist.said().value(0).startsWith("f ") && typist.said().value(0).contains("permission denied"), typist.said().join('\n').constData());
         QCOMPARE(contents(typist.path()), base);
     }
 };

@@ -171,7 +171,7 @@ void wrongBelow(const yaml::Record &record, const meta::Shape &shape, QStringLis
         put(list, u"must be a text, not a list"_s);
         put(map, u"must be a text, not a mapping"_s);
         if (shape.required)
-            put({}, u"must be there"_s);
+            put({}, u"is required"_s);
         return;
     case Kind::Integer:
         put(list, u"must be a whole number, not a list"_s);
@@ -283,7 +283,7 @@ private Q_SLOTS:
                 const QString place = meta::Misfit{one.path, {}}.place();
                 QTest::addRow("%s %s %d", qPrintable(it.key()), qPrintable(place), ++count)
                     << it.key() << yaml::writeRecord(changed(record, one.path, one.value))
-                    << u"the record meta-state/%1: %2 %3; restore it from the last commit"_s.arg(it.key(), place, one.words) << one.path.last();
+                    << u"meta-state file meta-state/%1: %2 %3; restore it from the last commit"_s.arg(it.key(), place, one.words) << one.path.last();
             }
         }
         QVERIFY(count > 250);
@@ -365,7 +365,7 @@ private Q_SLOTS:
         QCOMPARE(read.diagnostics.first().id, u"meta.newer"_s);
         QCOMPARE(read.diagnostics.first().where.range.begin.line, 1);
         QCOMPARE(read.diagnostics.first().message,
-                 u"the record meta-state/%1 is of version 2, and this program knows version 1: it is left as it is; use a newer program"_s.arg(name));
+                 u"meta-state file meta-state/%1 has version 2, but this program supports version 1; upgrade cs-image-system (the file was not changed)"_s.arg(name));
         QVERIFY(read.state.untouchable.contains(name));
     }
 

@@ -231,13 +231,12 @@ private Q_SLOTS:
             QVERIFY2(step.step.why.endsWith(u'.'), qPrintable(step.step.title));
             reasons.insert(step.step.title, step.step.why);
         }
-        QCOMPARE(reasons[u"gate"_s], u"Nothing is destroyed that the tree does not ask to destroy. Asked for: storage a is declared destroyed; "
-                                     "storage b is no longer declared; instance c is replaced; 1 more. What is detached must have been unmounted."_s);
-        QCOMPARE(reasons[u"plan"_s], u"What would change is written to a file, so that exactly that is judged and applied. At the state's new place "
-                                     "there must be nothing to change. Replaced on purpose: instance c is replaced; instance d is replaced."_s);
-        QCOMPARE(reasons[u"apply check"_s], u"apply_storage is asked once more: this script may be older than the configuration."_s);
-        QCOMPARE(reasons[u"begin the move of the state"_s], u"The state moves to local://state/aws_ebs.tfstate: both places are looked at, and a copy is kept."_s);
-        QCOMPARE(gatedSequence(plainRoot()).last().step.why, u"Nothing is destroyed that the tree does not ask to destroy."_s);
+        QCOMPARE(reasons[u"gate"_s], u"Blocks any destroy that the configuration does not request. Requested: storage a is declared destroyed; "
+                                     "storage b is no longer declared; instance c is replaced; 1 more."_s);
+        QCOMPARE(reasons[u"plan"_s], u"Saves the plan to a file, so that the gate and the apply use the same plan. The plan must show no changes at the new state location. Replacement requested for: instance c is replaced; instance d is replaced."_s);
+        QCOMPARE(reasons[u"apply check"_s], u"Checks apply_storage again, in case the configuration has changed."_s);
+        QCOMPARE(reasons[u"begin the state migration"_s], u"Checks both locations and backs up the state before moving it to local://state/aws_ebs.tfstate."_s);
+        QCOMPARE(gatedSequence(plainRoot()).last().step.why, u"Blocks any destroy that the configuration does not request."_s);
         for (const Step &step : generationSteps(plainRoot(), true) + mirrorReads(plainRoot(), {{u"plan"_s}}))
             QVERIFY2(step.why.endsWith(u'.'), qPrintable(step.title));
     }

@@ -191,7 +191,7 @@ private Q_SLOTS:
                  u"Irreconcilable version constraints for 'aws': '~> 4.0' requested by disks; '>= 5.0' requested by machines"_s);
         const auto unread = mergeRequests(u"aws"_s, {{u">= 1.x"_s, u"disks"_s}});
         QVERIFY(!unread);
-        QVERIFY2(unread.error().message.startsWith("'aws' as disks asks for it: '>= 1.x' in the version constraint"_L1),
+        QVERIFY2(unread.error().message.startsWith("'aws' as required by disks: '>= 1.x' in the version constraint"_L1),
                  qPrintable(unread.error().message));
     }
 

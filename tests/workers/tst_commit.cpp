@@ -150,7 +150,7 @@ private Q_SLOTS:
         const auto answer = commit();
         QVERIFY(answer.has_value());
         QVERIFY(answer->commit.isEmpty());
-        QVERIFY2(answer->notes.value(0).contains(u"lies in no git repository"_s), qPrintable(answer->notes.join(u'\n')));
+        QVERIFY2(answer->notes.value(0).contains(u"is not in a git repository"_s), qPrintable(answer->notes.join(u'\n')));
 
         git({u"init"_s, u"-q"_s});
         QVERIFY(runs::canCommit(m_tree, m_environment).has_value());

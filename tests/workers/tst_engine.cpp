@@ -196,7 +196,7 @@ private Q_SLOTS:
             QVERIFY(writeBytes(record, "storages: several\n"));
         });
         QCOMPARE(ended.exit, 1);
-        QVERIFY2(ended.error.contains(u" was applied but not recorded: the record meta-state/storage-state.yaml: "_s), qPrintable(ended.error));
+        QVERIFY2(ended.error.contains(u" was applied but not recorded: meta-state file meta-state/storage-state.yaml: "_s), qPrintable(ended.error));
         QCOMPARE(test::fileBytes(record), "storages: several\n");
     }
 

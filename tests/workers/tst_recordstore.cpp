@@ -134,7 +134,7 @@ private Q_SLOTS:
         QVERIFY(store.has_value());
         const RecordStore::Written written = store->write(u"runs.yaml"_s, "runs: []\n");
         QVERIFY(!written.changed);
-        QVERIFY2(written.refused.startsWith(u"meta-state/runs.yaml is left as it is: "_s), qPrintable(written.refused));
+        QVERIFY2(written.refused.startsWith(u"meta-state/runs.yaml was not changed: "_s), qPrintable(written.refused));
         QCOMPARE(bytesOf(path), stands);
         // Another file of the same folder is written all the same.
         QVERIFY(store->write(u"pins.yaml"_s, "{}\n").changed);
@@ -190,10 +190,10 @@ private Q_SLOTS:
         QVERIFY(QDir().mkpath(lock));
         QElapsedTimer clock;
         clock.start();
-        QCOMPARE(RecordStore::take(tree.path(), 20000).error().message, u"the lock %1 cannot be made: Is a directory"_s.arg(lock));
+        QCOMPARE(RecordStore::take(tree.path(), 20000).error().message, u"the lock %1 cannot be created: Is a directory"_s.arg(lock));
         QVERIFY(QDir(lock).removeRecursively());
         QCOMPARE(::mkfifo(QFile::encodeName(lock).constData(), 0600), 0);
-        QCOMPARE(RecordStore::take(tree.path(), 20000).error().message, u"the lock %1 is no ordinary file; remove it"_s.arg(lock));
+        QCOMPARE(RecordStore::take(tree.path(), 20000).error().message, u"the lock %1 is not a regular file; remove it"_s.arg(lock));
         QVERIFY2(clock.elapsed() < 5000, "what cannot be waited for was waited for");
     }
 

@@ -37,7 +37,7 @@ std::unexpected<Error> unwritable(const QString &path, int error)
     if (error == ENOSPC || error == EDQUOT)
         return failure(u"files.full"_s, Atomic::tr("%1 was not saved: the disk is full").arg(path));
     if (error == EROFS || error == EACCES || error == EPERM)
-        return failure(u"files.read-only"_s, Atomic::tr("%1 was not saved: you may not write there").arg(path));
+        return failure(u"files.read-only"_s, Atomic::tr("%1 was not saved: permission denied").arg(path));
     return failure(u"files.unwritable"_s, Atomic::tr("%1 was not saved: %2").arg(path, qt_error_string(error)));
 }
 
@@ -143,7 +143,7 @@ Result<QString> linkTarget(const QString &path, const QString &root)
     char resolved[PATH_MAX];
     if (!::realpath(name.constData(), resolved)) {
         if (errno == ELOOP)
-            return failure(u"files.link-loop"_s, Atomic::tr("%1 is a link that leads back to itself").arg(path));
+            return failure(u"files.link-loop"_s, Atomic::tr("%1 is a symbolic link loop").arg(path));
         if (S_ISLNK(status.st_mode) && (errno == ENOENT || errno == ENOTDIR))
             return failure(u"files.link-dangling"_s, Atomic::tr("%1 is a link to a file that does not exist").arg(path));
         return unwritable(path, errno);
@@ -187,7 +187,7 @@ Result<QString> saveDocument(const QString &path, const QByteArray &bytes, const
     if (exists && !file.open(QIODevice::ReadOnly))
         return failure(u"files.unreadable"_s, Atomic::tr("%1 cannot be read: %2").arg(path, file.errorString()));
     if (exists && sha256Hex(file.readAll()) != known) {
-        return changed(known.isEmpty() ? Atomic::tr("%1 was made by another program meanwhile")
+        return changed(known.isEmpty() ? Atomic::tr("%1 was created by another program in the meantime")
                                        : Atomic::tr("%1 was changed by another program since it was read"));
     }
     file.close();

@@ -24,7 +24,7 @@ Result<void> gather(const QString &folder, bool recursive, QStringList &paths)
 {
     const QFileInfo here(folder);
     if (!here.isReadable() || !here.isExecutable())
-        return failure(u"files.unreadable"_s, tr("%1 cannot be read: you may not look into it").arg(folder));
+        return failure(u"files.unreadable"_s, tr("%1 cannot be read: permission denied").arg(folder));
     QStringList below;
     QDirIterator iterator(folder, QDir::Files | QDir::Dirs | QDir::Hidden | QDir::System | QDir::NoDotAndDotDot);
     while (iterator.hasNext()) {
@@ -56,7 +56,7 @@ Result<QByteArray> DiskFiles::read(const QString &path) const
         return failure(u"files.folder"_s, tr("%1 is a folder").arg(path));
     // Reading a pipe or a device may never end.
     if (!info.isFile())
-        return failure(u"files.no-file"_s, tr("%1 is no ordinary file").arg(path));
+        return failure(u"files.no-file"_s, tr("%1 is not a regular file").arg(path));
     QFile file(path);
     if (!file.open(QIODevice::ReadOnly))
         return failure(u"files.unreadable"_s, tr("%1 cannot be read: %2").arg(path, file.errorString()));
@@ -80,7 +80,7 @@ bool DiskFiles::isFolder(const QString &path) const
 Result<QStringList> DiskFiles::list(const QString &folder, bool recursive) const
 {
     if (!isFolder(folder))
-        return failure(u"files.missing"_s, tr("%1 is no folder").arg(folder));
+        return failure(u"files.missing"_s, tr("%1 is not a directory").arg(folder));
     QStringList paths;
     if (const auto done = gather(folder, recursive, paths); !done)
         return std::unexpected(done.error());

@@ -105,7 +105,7 @@ Result<void> makeMirror(const QString &folder)
     if (::mkdir(name.constData(), ownersBits) != 0 && errno != EEXIST)
         return unwritable(folder);
     if (::lstat(name.constData(), &status) != 0 || !S_ISDIR(status.st_mode))
-        return failure(u"materialize.unwritable"_s, tr("%1 is no folder of its own; remove it").arg(folder));
+        return failure(u"materialize.unwritable"_s, tr("%1 is a link or a file instead of a directory; remove it").arg(folder));
     return ::chmod(name.constData(), ownersBits) == 0 ? Result<void>() : unwritable(folder);
 }
 
@@ -199,7 +199,7 @@ Result<QString> materialize(const QString &source, const QString &root, const QS
         if (const auto made = makeMirror(mirror); !made)
             return std::unexpected(made.error());
     } else if (holdsMarkers(from, paths)) {
-        return failure(u"materialize.open"_s, tr("%1 holds encrypted values; their plaintext is written below %2 only").arg(from, mirror));
+        return failure(u"materialize.open"_s, tr("%1 contains encrypted values, which can only be decrypted into %2").arg(from, mirror));
     }
     if (!QDir().mkpath(to))
         return unwritable(to);

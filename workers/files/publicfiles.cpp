@@ -31,7 +31,7 @@ Result<PublicSearch> searchFiles(const QStringList &names, const std::function<R
 Result<PublicSearch> searchFolder(const QString &folder, const secrets::PublicSafe &rules)
 {
     if (!QFileInfo(folder).isDir())
-        return failure(u"files.missing"_s, tr("%1 is no folder").arg(folder));
+        return failure(u"files.missing"_s, tr("%1 is not a directory").arg(folder));
     const QDir base(folder);
     QStringList names;
     QDirIterator iterator(folder, QDir::Files | QDir::Hidden, QDirIterator::Subdirectories);

@@ -169,7 +169,7 @@ Result<Reencryption> reencryptTree(const QString &root, bool dryRun)
         for (qsizetype back = 0; back < i; ++back) {
             if (const auto restored = replaceFile(changes.at(back).path, changes.at(back).before); !restored)
                 return failure(u"secrets.half-written"_s,
-                               tr("%1; and %2 could not be put back: it is encrypted anew already").arg(written.error().message, changes.at(back).path));
+                               tr("%1; %2 could not be restored and remains re-encrypted").arg(written.error().message, changes.at(back).path));
         }
         return std::unexpected(written.error());
     }

@@ -20,7 +20,7 @@ void store(const QDir &tree, const QString &folder, qint64 largest, lifecycle::O
     if (!here.isDir())
         return;
     if (!here.isReadable() || !here.isExecutable()) {
-        stored.unreadable.insert(folder, tr("%1 cannot be read: you may not look into it").arg(here.filePath()));
+        stored.unreadable.insert(folder, tr("%1 cannot be read: permission denied").arg(here.filePath()));
         return;
     }
     const DiskFiles disk;

@@ -94,10 +94,10 @@ Result<Captured> capture(const Command &command, int timeoutMs, const std::stop_
         process.kill();
         process.waitForFinished(2000);
         return stopped ? failure(u"process.stopped"_s, tr("%1 was stopped").arg(*program))
-                       : failure(u"process.timeout"_s, tr("%1 did not end within %2 s").arg(*program).arg(timeoutMs / 1000));
+                       : failure(u"process.timeout"_s, tr("%1 timed out after %2 s").arg(*program).arg(timeoutMs / 1000));
     }
     if (process.exitStatus() != QProcess::NormalExit)
-        return failure(u"process.crashed"_s, tr("%1 was ended by a signal").arg(*program));
+        return failure(u"process.crashed"_s, tr("%1 was terminated by a signal").arg(*program));
     return Captured{process.exitCode(), process.readAllStandardOutput(), process.readAllStandardError()};
 }
 
@@ -107,7 +107,7 @@ Result<QByteArray> output(const Command &command, int timeoutMs, const QString &
     if (!done)
         return std::unexpected(done.error());
     if (done->exitCode != 0)
-        return failure(errorId, tr("`%1` ended with %2: %3")
+        return failure(errorId, tr("`%1` exited with code %2: %3")
                                     .arg(command.line()).arg(done->exitCode).arg(QString::fromUtf8(done->err).trimmed()));
     return done->out;
 }

@@ -61,16 +61,16 @@ Result<FileLock> FileLock::take(const QString &path, int timeoutMs, const std::s
     FileLock lock(::open(QFile::encodeName(path).constData(), O_RDWR | O_CREAT | O_CLOEXEC | O_NOFOLLOW | O_NONBLOCK, 0666));
     if (lock.m_handle < 0)
         return errno == ELOOP ? failure(u"lock.unwritable"_s, Lock::tr("the lock %1 is a link; remove it").arg(path))
-                              : notTaken(Lock::tr("the lock %1 cannot be made").arg(path));
+                              : notTaken(Lock::tr("the lock %1 cannot be created").arg(path));
     struct stat kind = {};
     if (::fstat(lock.m_handle, &kind) != 0 || !S_ISREG(kind.st_mode))
-        return failure(u"lock.unwritable"_s, Lock::tr("the lock %1 is no ordinary file; remove it").arg(path));
+        return failure(u"lock.unwritable"_s, Lock::tr("the lock %1 is not a regular file; remove it").arg(path));
     QElapsedTimer clock;
     clock.start();
     while (const int fault = lockNow(lock.m_handle)) {
         if (fault != EWOULDBLOCK) {
             errno = fault;
-            return notTaken(Lock::tr("the lock %1 cannot be taken").arg(path));
+            return notTaken(Lock::tr("the lock %1 cannot be acquired").arg(path));
         }
         if (timeoutMs >= 0 && clock.hasExpired(timeoutMs))
             return failure(u"lock.timeout"_s, Lock::tr("another program (process %1) holds %2; try again when it is done").arg(holderIn(lock.m_handle), path));

@@ -62,7 +62,7 @@ public:
             return std::unexpected(done.error());
         if (done->exitCode != 0) {
             const QString said = QString::fromUtf8(done->err.isEmpty() ? done->out : done->err).trimmed();
-            return failure(u"commit.git"_s, tr("`%1` ended with %2: %3").arg(m_command.line()).arg(done->exitCode).arg(said));
+            return failure(u"commit.git"_s, tr("`%1` exited with code %2: %3").arg(m_command.line()).arg(done->exitCode).arg(said));
         }
         return done->out;
     }
@@ -73,7 +73,7 @@ public:
         const Result<process::Captured> inside = ask({u"rev-parse"_s, u"--is-inside-work-tree"_s});
         if (!inside)
             return std::unexpected(inside.error());
-        return inside->exitCode != 0 || inside->out.trimmed() != "true" ? tr("%1 lies in no git repository; nothing is committed").arg(root) : QString();
+        return inside->exitCode != 0 || inside->out.trimmed() != "true" ? tr("%1 is not in a git repository; nothing is committed").arg(root) : QString();
     }
 
 private:
@@ -101,7 +101,7 @@ Result<bool> canCommit(const QString &root, const QProcessEnvironment &environme
     if (!nowhere->isEmpty())
         return false;
     if (const auto identity = git.call({u"var"_s, u"GIT_COMMITTER_IDENT"_s}); !identity)
-        return failure(u"commit.identity"_s, tr("--commit: git does not know who commits; set user.name and user.email (git config)"));
+        return failure(u"commit.identity"_s, tr("--commit: git has no author identity; set user.name and user.email (git config)"));
     return true;
 }
 

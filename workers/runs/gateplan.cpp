@@ -231,7 +231,7 @@ private:
         Result<QByteArray> json = show(m_request);
         const Result<QByteArray> after = planBytes(m_request.planFile);
         if (json && (!after || sha256Hex(*after) != m_record.sha256))
-            return failure(u"gate.changed"_s, tr("%1 changed while it was judged").arg(m_request.planFile));
+            return failure(u"gate.changed"_s, tr("%1 changed while the gate was evaluating it").arg(m_request.planFile));
         return json;
     }
 

@@ -50,7 +50,7 @@ Result<MachineAccess> accessTo(const QString &verb, const config::Configuration 
         return failure(u"machine.unknown"_s, u"%1: instance '%2' names runtime '%3', which is not configured"_s.arg(verb, name, instance->runtime));
     if (runtime->sessionMechanism.isEmpty()) {
         return failure(u"machine.session"_s,
-                       u"%1: "_s.arg(verb) + tr("runtime '%1' has no session_mechanism, so nothing reaches its machines").arg(runtime->name));
+                       u"%1: "_s.arg(verb) + tr("runtime '%1' has no session_mechanism, so its instances cannot be reached").arg(runtime->name));
     }
     Result<cloud::AwsClient> client = cloud::clientOf(*runtime, environment);
     if (!client)

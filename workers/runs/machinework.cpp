@@ -27,7 +27,7 @@ void Engine::queryState()
     for (auto one = counts.begin(); one != counts.end(); ++one)
         m_run.summary.state.insert(one.key(), one->toInt());
     if (!contact)
-        m_run.console.detail(tr("state query: the records alone; no account is asked"));
+        m_run.console.detail(tr("state query: checking meta-state only; the account is not contacted"));
     if (contact || !report->drift.isEmpty()) {
         for (const QString &line : report->lines())
             report->drift.isEmpty() && report->unavailable.isEmpty() ? m_run.console.detail(line) : m_run.console.say(line);
@@ -72,7 +72,7 @@ void Engine::returnAliases()
     if (!written.refused.isEmpty())
         m_run.console.say(written.refused);
     else if (written.changed)
-        m_run.console.say(tr("names that no machine was launched under are free again"));
+        m_run.console.say(tr("unused aliases were returned to the pool"));
 }
 
 } // namespace csis::runs

@@ -43,7 +43,7 @@ void Engine::plan()
     QJsonArray steps;
     steps.append(QJsonObject{{u"id"_s, u"write"_s},
                              {u"title"_s, tr("Write the generated files")},
-                             {u"why"_s, tr("Every command works on what the configuration says now.")}});
+                             {u"why"_s, tr("Brings the generated files up to date with the configuration.")}});
     const bool generates = startsToolAtGeneration();
     const bool defers = m_run.plans();
     for (const lifecycle::Root &root : std::as_const(m_run.emission.roots)) {
@@ -54,8 +54,8 @@ void Engine::plan()
         planned.parent.root = root.name;
         planned.parent.phase = root.phase;
         planned.parent.title = tr("%1: %2").arg(root.lifecycle, root.name);
-        planned.parent.why = root.mayApply ? tr("The configuration lets it be applied.")
-                                           : tr("The configuration does not let it be applied: it ends at the gate.");
+        planned.parent.why = root.mayApply ? tr("The configuration allows it to be applied.")
+                                           : tr("The configuration does not allow it to be applied, so it stops after the gate.");
         if (!root.dependsOn.isEmpty())
             planned.parent.why += u' ' + tr("It reads the state of %1.").arg(root.dependsOn.join(u", "_s));
         int number = 0;

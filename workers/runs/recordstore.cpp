@@ -40,7 +40,7 @@ RecordStore::Written RecordStore::write(const QString &name, const QByteArray &b
     if (disk.isFile(path)) {
         const Result<QByteArray> before = disk.read(path);
         if (!before) {
-            written.refused = tr("%1 is left as it is: it cannot be read (%2)").arg(written.file, before.error().message);
+            written.refused = tr("%1 was not changed: it cannot be read (%2)").arg(written.file, before.error().message);
             return written;
         }
         written.before = *before;
@@ -48,7 +48,7 @@ RecordStore::Written RecordStore::write(const QString &name, const QByteArray &b
     if (written.before == bytes)
         return written;
     if (const meta::Read known = meta::read({{written.file, written.before}}); known.state.untouchable.contains(name)) {
-        written.refused = tr("%1 is left as it is: %2").arg(written.file, known.state.untouchable.value(name));
+        written.refused = tr("%1 was not changed: %2").arg(written.file, known.state.untouchable.value(name));
         return written;
     }
     if (const QList<secrets::Leak> leaks = secrets::PublicSafe::hardLeaks(written.file, bytes); !leaks.isEmpty()) {

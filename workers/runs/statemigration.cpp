@@ -130,7 +130,7 @@ Result<QByteArray> previousSettings(const MigrationRequest &request, const yaml:
     secrets::Opener opener(environment, disk);
     const Result<QByteArray> opened = secrets::reveal(previousFile(request), recorded, [&](const QString &marker) { return opener.open(marker); });
     if (opened && *opened != recorded && !request.folder.startsWith(QDir(request.root).filePath(u"_private/"_s)))
-        return failure(u"state-migration.not-private"_s, tr("the recorded place has encrypted values; run this in the root's private mirror (`materialize` prints where)"));
+        return failure(u"state-migration.not-private"_s, tr("the recorded location has encrypted values; run this in the decrypted working copy (`materialize` prints its path)"));
     return opened;
 }
 
@@ -155,7 +155,7 @@ MigrationAnswer beginMigration(const MigrationRequest &request, const LoadedTree
         return ended(2, who + tr("no location is recorded for workspace '%1', so there is nothing to move from").arg(request.workspace));
     move.to = lifecycle::declaredLocation(*tree.configuration, tree.meta, request.workspace);
     if (!move.to.isMap() || place(move.to) != request.location) {
-        return ended(2, who + tr("the tree binds workspace '%1' to %2 and not to %3; generate again")
+        return ended(2, who + tr("the configuration binds workspace '%1' to %2 and not to %3; generate again")
                                   .arg(request.workspace, move.to.isMap() ? place(move.to) : tr("no place"), request.location));
     }
 
@@ -191,7 +191,7 @@ MigrationAnswer beginMigration(const MigrationRequest &request, const LoadedTree
     if (!old->state.empty) {
         move.backup = u"%1.backup-%2.tfstate"_s.arg(request.workspace, request.run);
         if (const auto written = files::replaceFile(request.folder + u'/' + move.backup, old->bytes, {.root = {}, .mode = ownerOnly}); !written)
-            return ended(1, who + tr("no backup, no move: %1").arg(written.error().message));
+            return ended(1, who + tr("the state was not moved because the backup failed: %1").arg(written.error().message));
         answer.lines.append(who + tr("serial %1 of %2 is kept in %3").arg(move.serial).arg(place(move.from), move.backup));
     }
     if (move.already) {
@@ -214,18 +214,18 @@ MigrationAnswer finishMigration(const MigrationRequest &request)
     const QString who = verb + u" finish: "_s;
     const std::optional<QByteArray> begun = contents(progressFile(request));
     if (!begun)
-        return ended(2, who + tr("no move of workspace '%1' has begun here (%2 is missing); `state-migration begin` first").arg(request.workspace, progressFile(request)));
+        return ended(2, who + tr("no migration of workspace '%1' is in progress (%2 is missing); run `state-migration begin` first").arg(request.workspace, progressFile(request)));
     const Result<StateMove> move = StateMove::decode(*begun);
     if (!move)
         return ended(2, who + move.error().message);
     if (move->workspace != request.workspace)
-        return ended(2, who + tr("%1 is of workspace '%2'").arg(progressFile(request), move->workspace));
+        return ended(2, who + tr("%1 belongs to workspace '%2'").arg(progressFile(request), move->workspace));
     // What was kept must be what stands there now.
     const Result<Pulled> now = Tool(move->tool, request.folder).pull(request.folder);
     if (!now)
         return ended(1, who + tr("the new location %1 cannot be read: %2").arg(place(move->to), now.error().message));
     if (now->state.content != move->content)
-        return ended(1, who + tr("%1 does not hold the state that was to move; nothing is recorded, the old state is untouched").arg(place(move->to)));
+        return ended(1, who + tr("%1 does not contain the migrated state; nothing is recorded, the old state is untouched").arg(place(move->to)));
 
     const QString at = QDateTime::currentDateTimeUtc().toString(u"yyyy-MM-dd'T'HH:mm:ss'+00:00'"_s);
     const Result<RecordStore> store = RecordStore::take(request.root);

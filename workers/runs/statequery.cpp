@@ -126,7 +126,7 @@ private:
                 return all;
             marker = answer->next;
         }
-        return failure(u"aws.answer"_s, tr("the list of file systems does not end"));
+        return failure(u"aws.answer"_s, tr("the list of file systems has too many pages"));
     }
 
     Result<cloud::AwsClient> m_client;
@@ -159,7 +159,7 @@ Result<ImageAccount> imageAccount(const config::Configuration &configuration, co
 {
     const auto *runtime = configuration.builderAs<model::AwsRuntime>(config::BuilderClass::Runtime, name);
     if (!runtime)
-        return failure(u"runtime.unknown"_s, tr("its runtime is none of this tree"));
+        return failure(u"runtime.unknown"_s, tr("its runtime is not declared in this project"));
     // An image is deregistered while the records are held, and nobody waits for those longer than a minute.
     const cloud::Patience patience{.timeoutMs = 12000};
     Result<cloud::AwsClient> client = cloud::clientOf(*runtime, environment, patience);
@@ -170,7 +170,7 @@ Result<ImageAccount> imageAccount(const config::Configuration &configuration, co
         if (!who)
             return std::unexpected(who.error());
         if (!runtime->accountId.isEmpty() && who->account != runtime->accountId)
-            return failure(u"aws.account"_s, tr("runtime '%1' declares account %2, but its credentials are those of account %3; sign in to the account that is meant")
+            return failure(u"aws.account"_s, tr("runtime '%1' declares account %2, but its credentials belong to account %3; sign in to the declared account")
                                                  .arg(name, runtime->accountId, who->account));
     }
     Result<QList<live::OwnImage>> images = client->ownImages();
@@ -330,7 +330,7 @@ CommandAnswer disposeImages(const StateRequest &request, const operations::Dispo
             answer.out.append(tr("disposed %1").arg(name));
         if (const QStringList left = account->client.deleteSnapshots(snapshots); !left.isEmpty()) {
             answer.err.append(u"dispose: %1: "_s.arg(name)
-                              + tr("the image is gone, but these snapshots of it are not: %1; delete them in the account").arg(left.join(u", "_s)));
+                              + tr("the image was deleted, but these snapshots remain: %1; delete them in the account").arg(left.join(u", "_s)));
         }
     }
     answer.out += plan->notes;

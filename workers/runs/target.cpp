@@ -132,7 +132,7 @@ Result<TargetEnvironment> prepareTarget(const QString &root, Target target, cons
     }
     sandbox::Sandbox sandbox(root);
     if (!QDir().mkpath(sandbox.folder()))
-        return failure(u"run.unwritable"_s, tr("%1 cannot be made").arg(sandbox.folder()));
+        return failure(u"run.unwritable"_s, tr("%1 cannot be created").arg(sandbox.folder()));
     if (const auto tools = prepareTools(sandbox.folder(), *tree.configuration, true, made.environment); !tools)
         return std::unexpected(tools.error());
     if (!contact) {

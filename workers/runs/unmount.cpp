@@ -69,7 +69,7 @@ CommandAnswer unmountStorage(const UnmountRequest &request, const QProcessEnviro
 {
     const Result<QString> name = gate::receiptPath(request.instance + u':' + request.storage);
     if (!name)
-        return {2, {}, {tr("unmount: '%1' and '%2' are no names of an instance and a storage").arg(request.instance, request.storage)}};
+        return {2, {}, {tr("unmount: '%1' and '%2' are not valid instance and storage names").arg(request.instance, request.storage)}};
     const Result<LoadedTree> tree = loadTree(request.tree, files::SystemClock().now());
     if (const auto failed = loadFailure(tree))
         return *failed;
@@ -97,7 +97,7 @@ CommandAnswer unmountStorage(const UnmountRequest &request, const QProcessEnviro
     if (mount && mount->type == "s3"_L1) {
         receipt.ok = true;
         receipt.method = u"nothing-mounted"_s;
-        return keepReceipt(path, receipt, tr("a bucket is not mounted: %1 lets go of %2").arg(request.instance, request.storage));
+        return keepReceipt(path, receipt, tr("a bucket is not mounted: %1 needs no unmount for %2").arg(request.instance, request.storage));
     }
     const Result<QString> mountPoint = openedText(request.mountPoint);
     if (!mountPoint)
@@ -108,14 +108,14 @@ CommandAnswer unmountStorage(const UnmountRequest &request, const QProcessEnviro
     if (!access)
         return refusal(access.error().message);
     const auto failed = [&](const QString &why) {
-        return refusal(tr("unmount of %1 on %2 failed: %3; where nothing is mounted any more, say so with `unmount storage --confirm`")
+        return refusal(tr("unmount of %1 on %2 failed: %3; if it is already unmounted, run `unmount storage --confirm`")
                           .arg(request.mountPoint, request.instance, why));
     };
     const Result<live::Machine> machine = access->machine(tree->meta);
     if (!machine)
         return failed(machine.error().message);
     if (machine->state != "running"_L1)
-        return failed(tr("the machine is %1").arg(machine->state));
+        return failed(tr("the instance is %1").arg(machine->state));
     const Result<live::Invocation> answer =
         cloud::runOnMachine(access->client, machine->id, operations::unmountScript(*mountPoint, mount ? mount->type : QString()), request.timeout,
                             u"unmount %1 of %2"_s.arg(request.storage, request.instance));

@@ -98,7 +98,7 @@ Result<QString> prepareProviders(const QString &mirror, const QString &folder)
         }
     }
     if (packages.isEmpty())
-        return failure(u"providers.no-mirror"_s, tr("%1 holds no providers (CSIS_PROVIDER_MIRROR)").arg(mirror));
+        return failure(u"providers.no-mirror"_s, tr("%1 contains no providers (CSIS_PROVIDER_MIRROR)").arg(mirror));
     packages.sort();
     const QString file = folder + u"/cli.tfrc"_s;
     if (const auto written = files::replaceFile(file, cliConfiguration(links, packages)); !written)

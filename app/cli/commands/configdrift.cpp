@@ -81,13 +81,13 @@ int configDrift(const Arguments &arguments)
     if (!tree)
         return cannotTell(arguments, {tree.error().message});
     if (!tree->configuration)
-        return cannotTell(arguments, blocking(tree->diagnostics) + QStringList{tr("the tree cannot be read")});
+        return cannotTell(arguments, blocking(tree->diagnostics) + QStringList{tr("cannot read the project")});
     const config::Configuration &configuration = *tree->configuration;
     QStringList faults = blocking(tree->diagnostics);
     if (faults.isEmpty())
         faults = blocking(rules::validate({configuration, tree->meta, true, tree->stateReport, {}}));
     if (!faults.isEmpty())
-        return cannotTell(arguments, faults + QStringList{tr("the tree has faults, so nothing can be made of it")});
+        return cannotTell(arguments, faults + QStringList{tr("the configuration has errors; run `validate`")});
 
     lifecycle::RunOptions options;
     options.lifecycles = lifecycle::allLifecycles();
@@ -107,7 +107,7 @@ int configDrift(const Arguments &arguments)
     if (!stored.unreadable.isEmpty())
         return cannotTell(arguments, stored.unreadable.values());
     if (stored.files.isEmpty())
-        return cannotTell(arguments, {tr("nothing lies under %1/; `generate` writes it").arg(folder)});
+        return cannotTell(arguments, {tr("%1/ is empty; run `generate`").arg(folder)});
     const QList<ComparedFile> behind = lifecycle::driftBelow(folder, emission, stored.files);
     if (arguments.json) {
         QJsonArray list;
@@ -115,7 +115,7 @@ int configDrift(const Arguments &arguments)
             list.append(QJsonObject{{u"path"_s, file.path}, {u"state"_s, stateWord(file.state)}, {u"diff"_s, patchOf(file)}});
         printJson(QJsonObject{{u"verdict"_s, behind.isEmpty() ? u"current"_s : u"behind"_s}, {u"folder"_s, folder}, {u"files"_s, list}});
     } else if (behind.isEmpty()) {
-        printLine(tr("%1/ is what the configuration makes.").arg(folder));
+        printLine(tr("%1/ is up to date.").arg(folder));
     } else {
         for (const ComparedFile &file : behind)
             print(patchOf(file));
@@ -124,7 +124,7 @@ int configDrift(const Arguments &arguments)
         return 0;
     for (const ComparedFile &file : behind)
         complain(u"config-drift: %1 %2"_s.arg(stateWord(file.state), file.path));
-    complain(u"config-drift: "_s + tr("%1 file(s) under %2/ are behind the configuration; `generate` writes them anew").arg(behind.size()).arg(folder));
+    complain(u"config-drift: "_s + tr("%1 file(s) under %2/ are out of date; run `generate`").arg(behind.size()).arg(folder));
     return behindCode;
 }
 

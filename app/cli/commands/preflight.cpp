@@ -20,7 +20,7 @@ int preflight(const Arguments &arguments)
     const Result<runs::LoadedTree> tree =
         runs::loadTree({root, overlayPaths(arguments), arguments.undeclare}, files::SystemClock().now());
     if (!tree || !tree->configuration) {
-        complain(u"preflight: "_s + (tree ? tr("the tree cannot be read; see `validate`") : tree.error().message));
+        complain(u"preflight: "_s + (tree ? tr("cannot read the project; run `validate`") : tree.error().message));
         return notReady;
     }
     const desk::Preflight found = desk::preflight(root, *tree->configuration, tools::toolEnvironment(),

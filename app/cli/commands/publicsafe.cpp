@@ -32,7 +32,7 @@ Result<QByteArray> git(const QString &folder, const QStringList &arguments)
 Result<files::PublicSearch> searchStaged(const QString &root, const secrets::PublicSafe &rules)
 {
     if (!git(root, {u"rev-parse"_s, u"--git-dir"_s}))
-        return failure(u"public-safe.git"_s, tr("%1 is in no git repository, so nothing is staged; --tree searches a folder").arg(root));
+        return failure(u"public-safe.git"_s, tr("--staged needs a git repository, and %1 is not in one; use --tree to scan a directory").arg(root));
     return git(root, {u"diff"_s, u"--cached"_s, u"--name-only"_s, u"--diff-filter=ACMRT"_s, u"--no-renames"_s, u"-z"_s})
         .and_then([&](const QByteArray &list) {
             return files::searchFiles(process::namesIn(list), [&](const QString &name) { return git(root, {u"show"_s, u":"_s + name}); }, rules);
@@ -63,7 +63,7 @@ int publicSafe(const Arguments &arguments)
         return searchRefused;
     };
     if (arguments.staged && !arguments.tree.isEmpty())
-        return refuse(tr("--staged and --tree are two searches; choose one"));
+        return refuse(tr("--staged and --tree cannot be combined"));
     const QString root = treeRoot(arguments);
     QStringList allowed = files::settingsOf(root).publicSafeAllow;
     if (!arguments.configFile.isEmpty()) {

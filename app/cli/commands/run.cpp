@@ -75,11 +75,11 @@ QString contradiction(const Arguments &arguments)
     if (arguments.dryRun && !arguments.until.isEmpty())
         return tr("--until gate needs --no-dry-run: a dry run plans nothing");
     if (arguments.ask && !arguments.until.isEmpty())
-        return tr("--ask and --until gate exclude each other: nothing is applied until the gate");
+        return tr("--ask and --until gate cannot be combined: --until gate applies nothing");
     if (arguments.noTool && !arguments.dryRun && arguments.verb != Verb::Generate)
-        return tr("--no-tool is for generate and dry runs: a real run needs the tool");
+        return tr("--no-tool is for generate and dry runs: planning requires OpenTofu or Terraform");
     if (!arguments.migrateState.isEmpty() && (!arguments.apply || !arguments.until.isEmpty()))
-        return tr("--migrate-state needs the apply step: a move that stops before its end is none");
+        return tr("--migrate-state needs the apply step and cannot be combined with options that skip it");
     return {};
 }
 
@@ -104,7 +104,7 @@ QString unknownName(const Arguments &arguments, const config::Configuration &con
     }
     for (const QString &root : arguments.migrateState) {
         if (rootName(configuration, root).isEmpty())
-            return tr("--migrate-state: no builder is called '%1'; a root bears the name of its builder").arg(root);
+            return tr("--migrate-state: no builder is called '%1'; pass the name of a storage or instance builder").arg(root);
     }
     QStringList unknown;
     for (const QString &only : arguments.only) {
@@ -147,9 +147,9 @@ int run(const Arguments &arguments)
         return refuse(text);
 
     if (!arguments.forceBake.isEmpty())
-        complain(tr("--force-bake has no effect: images are baked elsewhere, and a run launches what the records name"));
+        complain(tr("--force-bake has no effect: images are baked elsewhere, and a run launches the builds in meta-state"));
     if (arguments.allowUnscopedBakes)
-        complain(tr("--allow-unscoped-bakes has no effect: no run bakes an image here"));
+        complain(tr("--allow-unscoped-bakes has no effect: images are baked elsewhere"));
     const Clock::Instant started = files::SystemClock().now();
     runs::RunRequest request;
     request.root = treeRoot(arguments);

@@ -47,7 +47,7 @@ Result<runs::LoadedTree> soundTree(const Arguments &arguments)
     Result<runs::LoadedTree> tree =
         runs::loadTree({treeRoot(arguments), overlayPaths(arguments), arguments.undeclare, runs::Target::Sandbox}, files::SystemClock().now());
     if (tree && !tree->loads)
-        return failure(u"sandbox.tree"_s, tr("the tree does not load; see `validate`"));
+        return failure(u"sandbox.tree"_s, tr("cannot load the project; run `validate`"));
     return tree;
 }
 
@@ -70,7 +70,7 @@ int environment(const Arguments &arguments, csis::sandbox::Sandbox &sandbox)
 {
     const std::optional<csis::sandbox::Running> running = sandbox.status();
     if (!running)
-        return fail({{}, tr("not running; `sandbox start` first")});
+        return fail({{}, tr("not running; run `sandbox start` first")});
     const Result<runs::LoadedTree> tree = soundTree(arguments);
     if (!tree)
         return fail(tree.error());

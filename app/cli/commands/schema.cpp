@@ -38,7 +38,7 @@ int printSchema(const Arguments &arguments)
         return 2;
     }
     const schema::Kind document = arguments.schemaKind.isEmpty() ? anyDocument() : *model::documentKind(arguments.schemaKind);
-    const QString title = arguments.schemaKind.isEmpty() ? tr("Files of a tree") : tr("Files in %1/").arg(arguments.schemaKind);
+    const QString title = arguments.schemaKind.isEmpty() ? tr("Configuration files") : tr("Files in %1/").arg(arguments.schemaKind);
     if (arguments.format == "markdown"_L1)
         print(schema::manualPage(document, title, typesOf));
     else

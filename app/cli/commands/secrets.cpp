@@ -56,9 +56,9 @@ std::optional<QString> usageFault(const Arguments &arguments, const QString &wan
 {
     const bool inPlace = !arguments.files.isEmpty() || !arguments.fields.isEmpty();
     if (inPlace && (arguments.files.isEmpty() || arguments.fields.isEmpty()))
-        return u"--file and --field belong together"_s;
+        return u"--file and --field must be used together"_s;
     if (inPlace && (arguments.hasValue || arguments.json))
-        return u"--file and --field change a file; leave the value out"_s;
+        return u"a value cannot be combined with --file and --field"_s;
     if (!inPlace && !arguments.hasValue && !arguments.json)
         return wanted;
     return std::nullopt;
@@ -136,7 +136,7 @@ int encrypt(const Arguments &arguments)
         return refused(command, u"a value is required (or '-' for stdin, or --file and --field)"_s, badCall);
     QString value = givenValue(arguments);
     if (secrets::isMarker(value))
-        return refused(command, tr("the value is an encrypted one already"), badCall);
+        return refused(command, tr("the value is already encrypted"), badCall);
     const Result<QString> marker = files::sealForTree(value, root);
     secrets::wipe(value);
     if (!marker)
@@ -178,7 +178,7 @@ int reencrypt(const Arguments &arguments)
     }
     for (const QString &file : done->files)
         printLine(file);
-    printLine((arguments.showOnly ? tr("reencrypt: %1 value(s) in %2 file(s) would be encrypted anew") : tr("reencrypt: %1 value(s) in %2 file(s) encrypted anew"))
+    printLine((arguments.showOnly ? tr("reencrypt: %1 value(s) in %2 file(s) would be re-encrypted") : tr("reencrypt: %1 value(s) in %2 file(s) re-encrypted"))
                   .arg(done->markers)
                   .arg(done->files.size()));
     return 0;
@@ -187,7 +187,7 @@ int reencrypt(const Arguments &arguments)
 int mask(const Arguments &arguments)
 {
     if (::isatty(STDOUT_FILENO) != 0)
-        return refused(u"mask"_s, tr("its output is plaintext for the runner of a pipeline, not for a terminal"));
+        return refused(u"mask"_s, tr("the output contains plaintext secrets and is meant for a CI runner, not for a terminal"));
     const auto tree = runs::loadTree({treeRoot(arguments), overlayPaths(arguments), arguments.undeclare}, files::SystemClock().now());
     if (!tree)
         return refused(u"mask"_s, tree.error().message);
