@@ -4,6 +4,7 @@
 
 #include "core/aws/userdata.h"
 #include "core/base/text.h"
+#include "core/secrets/markers.h"
 #include "core/secrets/reveal.h"
 
 using namespace Qt::StringLiterals;
@@ -17,7 +18,7 @@ using terraform::SourceList;
 class Module
 {
 public:
-    Module(const InstanceRootView &root, const InstanceView &instance) : m_root(root), m_instance(instance) {}
+    Module(const InstanceRootView &root, const InstanceView &instance, bool hasSecrets) : m_root(root), m_instance(instance), m_hasSecrets(hasSecrets) {}
 
     terraform::EmittedFile file()
     {
@@ -30,6 +31,11 @@ public:
                      m_sources.of(groupSources(m_instance)));
         m_body = &file.block("module", {u"instance_"_s + m_instance.label}, self);
         write();
+        if (const StockImage *stock = unresolvedStock(); stock && !stock->ssmParameter.isEmpty()) {
+            hcl::Body &lookup = file.block("data", {u"aws_ssm_parameter"_s, u"ami_"_s + m_instance.label}, m_sources.of(stock->sources));
+            lookup.attribute("provider", hcl::Expression("aws." + m_root.alias.toUtf8()), self);
+            lookup.attribute("name", stock->ssmParameter);
+        }
         return terraform::emittedFile(m_root.place.path(u"-instance-%1.tf"_s.arg(m_instance.label)), hcl::write(file),
                                       m_sources);
     }
@@ -65,6 +71,24 @@ private:
         userData();
     }
 
+    /// A run that contacts AWS records the AMI first. Until then the root module looks it up itself.
+    const StockImage *unresolvedStock() const
+    {
+        return m_instance.firstBoot && m_instance.ami.isEmpty() && !m_instance.launched ? &m_instance.firstBoot->image : nullptr;
+    }
+
+    void stockImage(const StockImage &stock, const SourceList &why)
+    {
+        if (!stock.amiId.isEmpty()) {
+            argument("ami_id", stock.amiId, why);
+        } else if (!stock.ssmParameter.isEmpty()) {
+            argument("ami_id", hcl::Expression("data.aws_ssm_parameter.ami_" + m_instance.label.toUtf8() + ".insecure_value"), why);
+        } else {
+            argument("ami_name_pattern", stock.name, why);
+            argument("ami_owners", hcl::Value::texts({stock.owner}), why);
+        }
+    }
+
     void image()
     {
         const model::ItemRef image{u"images"_s, m_instance.image};
@@ -72,6 +96,10 @@ private:
                              own(u"image"_s)};
         if (!m_instance.ami.isEmpty()) {
             argument("ami_id", m_instance.ami, why);
+            return;
+        }
+        if (const StockImage *stock = unresolvedStock()) {
+            stockImage(*stock, why + stock->sources);
             return;
         }
         argument("ami_id", hcl::Expression("var." + m_instance.label.toUtf8() + "_ami_id"), why);
@@ -91,7 +119,9 @@ private:
         }
         if (!view.subnet.isEmpty())
             argument("subnet_id", view.subnet, why);
-        if (!view.sessionProfile.isEmpty())
+        if (m_instance.identity && !m_instance.identity->iamRole.isEmpty())
+            argument("iam_instance_profile", m_instance.identity->iamRole, {{{u"groups"_s, m_instance.group}, u"iam_role"_s}});
+        else if (!view.sessionProfile.isEmpty())
             argument("iam_instance_profile", view.sessionProfile,
                      SourceList{m_root.runtime.key(u"session_mechanism"_s)} + runtime(u"session_instance_profile"_s));
     }
@@ -111,11 +141,15 @@ private:
         for (const MountView &mount : m_instance.mounts) {
             const model::ItemRef storage{u"storages"_s, mount.storage};
             mounts += SourceList{{storage, u"type"_s}, {storage, u"name"_s}, {storage, u"public_read"_s}};
+            if (mount.publicRead)
+                mounts.append({storage, u"groups"_s});
         }
         mounts.append(own(u"storages"_s));
         const QByteArray path = "\"${path.module}/user-data-" + m_instance.label.toUtf8() + ".sh.tftpl\"";
-        argument("user_data", hcl::Value::call("templatefile", {hcl::Expression(path), userDataVariables(m_instance)}),
-                 groupSources(m_instance) + SourceList{own(u"name"_s)} + mounts);
+        hcl::Value script = hcl::Value::call("templatefile", {hcl::Expression(path), userDataVariables(m_instance)});
+        if (m_hasSecrets) // version 6 of the provider prints user data in plans
+            script = hcl::Value::call("sensitive", {script});
+        argument("user_data", script, groupSources(m_instance) + SourceList{own(u"name"_s)} + mounts);
         const hcl::Value volumes = ebsVolumes(m_instance);
         if (!volumes.entries().isEmpty())
             argument("ebs_volumes", volumes, mounts);
@@ -123,6 +157,7 @@ private:
 
     const InstanceRootView &m_root;
     const InstanceView &m_instance;
+    bool m_hasSecrets;
     terraform::Sources m_sources;
     hcl::Body *m_body = nullptr;
 };
@@ -132,12 +167,18 @@ private:
 InstanceFiles instanceFiles(const InstanceRootView &root, const InstanceView &instance)
 {
     InstanceFiles files;
-    files.module = Module(root, instance).file();
     files.userData = userDataFile(root, instance);
+    files.module = Module(root, instance, !secrets::markersIn(QByteArrayView(files.userData.bytes)).isEmpty()).file();
     const auto plain = secrets::reveal(files.userData.path, files.userData.bytes, [&](const QString &marker) -> Result<QString> {
         return instance.opened.value(marker, marker);
     });
     files.userDataSha256 = sha256Hex(plain.value_or(files.userData.bytes));
+    // A running instance never reads its script again, but the module would reject the size and block the whole root module.
+    if (instance.launched && !instance.replaced && renderedSize(plain.value_or(files.userData.bytes)) > maxUserDataSize) {
+        terraform::TextBuilder text;
+        text.line(u"#!/bin/sh\necho 'csis-launch: FAILED: the launch script exceeds 16 KB' >&2\nexit 1"_s, {instance.key(u"userdata"_s)});
+        files.userData = text.file(files.userData.path);
+    }
     return files;
 }
 

@@ -111,8 +111,12 @@ const InstanceViews::Launched &InstanceViews::launched(const QString &name)
         made.pattern = image->displayName + u'-' + made.builder;
         made.group = image->group;
         made.identity = identity::identityOf(m_scope.configuration, image->group);
+        made.firstBoot = firstBootOf(m_scope.configuration, *image, m_runtime);
     }
-    made.head = meta::seriesHead(m_scope.meta, made.image, m_runtime.name);
+    if (const meta::BuildRecord *head = newestBuild(m_scope.meta, made.image, m_runtime.name)) {
+        made.head = head->buildId;
+        made.headIsBaked = originOf(*head).isEmpty();
+    }
     return *m_images.insert(name, std::move(made));
 }
 
@@ -128,7 +132,7 @@ const InstanceViews::Owner &InstanceViews::owner(const QString &type)
     return *m_owners.insert(type, std::move(made));
 }
 
-QList<MountView> InstanceViews::mountsOf(const model::Instance &instance)
+QList<MountView> InstanceViews::mountsOf(const model::Instance &instance, const QString &group)
 {
     QList<MountView> mounts;
     mounts.reserve(instance.storages.size());
@@ -141,9 +145,20 @@ QList<MountView> InstanceViews::mountsOf(const model::Instance &instance)
         if (!owner.builder)
             continue; // it is realised elsewhere
         mounts.append({storage->name, hclLabel(storage->name), owner.capability, owner.builder->name, mapping.mountPoint,
-                       storage->shareMode, storage->publicRead, owner.capability == "ebs"_L1 ? deviceName(devices++) : QString()});
+                       storage->shareMode, storage->publicRead, owner.capability == "ebs"_L1 ? deviceName(devices++) : QString(),
+                       storage->groups.contains(group)});
     }
     return mounts;
+}
+
+qsizetype InstanceViews::accountScriptSize(const QString &image)
+{
+    qsizetype size = 0;
+    if (const auto &boot = launched(image).firstBoot) {
+        for (const ScriptPart &part : boot->accounts)
+            size += 3 * part.text.size();
+    }
+    return size;
 }
 
 InstanceView InstanceViews::of(const model::Instance &instance)
@@ -159,9 +174,14 @@ InstanceView InstanceViews::of(const model::Instance &instance)
     view.identity = image.identity;
     if (view.identity)
         view.identityType = view.identity->type;
-    setBuild(view, m_scope, instance, image.head);
+    view.firstBoot = image.firstBoot;
+    // Adding a stock or registered image must not replace an instance whose AMI was found by name. `upgrade instance` does that.
+    const auto record = m_scope.meta.launchParams.constFind(instance.name);
+    const bool foundByName = record != m_scope.meta.launchParams.constEnd() && record->launched && record->build == "unbound"_L1
+        && !m_scope.meta.pins.instances.contains(instance.name);
+    setBuild(view, m_scope, instance, foundByName && !image.headIsBaked ? QString() : image.head);
     view.machineType = instance.machineType.isEmpty() ? m_runtime.defaultMachineType : instance.machineType;
-    view.mounts = mountsOf(instance);
+    view.mounts = mountsOf(instance, view.group);
     view.ephemeral = instance.ephemeral;
     view.teardown = (instance.onFailure.isEmpty() ? m_runtime.onFailure : instance.onFailure) == "teardown"_L1;
     view.userdata = instance.userdata.trimmed();
@@ -169,6 +189,8 @@ InstanceView InstanceViews::of(const model::Instance &instance)
         QString texts = view.userdata;
         for (const MountView &mount : std::as_const(view.mounts))
             texts += u' ' + mount.mountPoint;
+        for (const ScriptPart &part : view.firstBoot ? view.firstBoot->accounts : QList<ScriptPart>())
+            texts += u' ' + part.text;
         view.opened = opened->of(texts);
     }
     view.tags = instance.tags;
@@ -215,6 +237,16 @@ terraform::SourceList groupSources(const InstanceView &instance)
     terraform::SourceList sources{instance.key(u"image"_s), {{u"images"_s, instance.image}, u"group"_s}};
     if (instance.identity)
         sources += gidSources(*instance.identity);
+    return sources;
+}
+
+terraform::SourceList firstBootSources(const InstanceView &instance)
+{
+    if (!instance.firstBoot)
+        return {};
+    terraform::SourceList sources = instance.firstBoot->sources;
+    for (const ScriptPart &part : instance.firstBoot->accounts)
+        sources += part.sources;
     return sources;
 }
 

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/aws/firstboot.h"
 #include "core/aws/place.h"
 
 namespace csis::aws {
@@ -28,6 +29,7 @@ struct MountView {
     QString shareMode;
     bool publicRead = false;
     QString device;  ///< ebs only
+    bool groupAllowed = false; ///< the storage lists the instance's group
 
     friend bool operator==(const MountView &, const MountView &) = default;
 };
@@ -54,6 +56,7 @@ struct InstanceView {
     /// Plaintext of the markers in the user data, by marker: its fingerprint does not change when it is encrypted anew.
     QMap<QString, QString> opened;
     model::Tags tags;
+    std::optional<FirstBoot> firstBoot; ///< set on a stock image
     // The record of the machine that stands, and what this run does to it.
     bool launched = false;
     QString launchedRun;
@@ -77,6 +80,8 @@ public:
     /// Scope and runtime must outlive this.
     InstanceViews(const Scope &scope, const model::AwsRuntime &runtime) : m_scope(scope), m_runtime(runtime) {}
     InstanceView of(const model::Instance &instance);
+    /// An upper bound for the bytes that accounts and keys add to the launch scripts of an image.
+    qsizetype accountScriptSize(const QString &image);
 
 private:
     /// What an instance has of its image.
@@ -87,6 +92,8 @@ private:
         QString group;
         std::optional<identity::GroupIdentity> identity;
         QString head; ///< the newest build for the runtime
+        bool headIsBaked = false;
+        std::optional<FirstBoot> firstBoot;
     };
     struct Owner {
         const model::AwsStorageBuilder *builder = nullptr;
@@ -94,7 +101,7 @@ private:
     };
     const Launched &launched(const QString &image);
     const Owner &owner(const QString &storageType);
-    QList<MountView> mountsOf(const model::Instance &instance);
+    QList<MountView> mountsOf(const model::Instance &instance, const QString &group);
 
     const Scope &m_scope;
     const model::AwsRuntime &m_runtime;
@@ -111,6 +118,8 @@ meta::LaunchParameters launchParameters(const InstanceRootView &root, const Inst
 
 /// Why the machine's first lines depend on it: its image, that image's group, the group's number.
 terraform::SourceList groupSources(const InstanceView &instance);
+/// The keys behind the lines that only a stock image's launch script has.
+terraform::SourceList firstBootSources(const InstanceView &instance);
 /// Why a mount's lines read as they do.
 terraform::SourceList mountSources(const InstanceView &instance, const MountView &mount);
 

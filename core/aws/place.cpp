@@ -47,8 +47,7 @@ RuntimeView viewOf(const model::AwsRuntime &runtime)
     if (!runtime.networking)
         return view;
     const model::AwsNetworking &network = *runtime.networking;
-    if (!isReservedWord(network.network))
-        view.vpc = network.network;
+    view.vpc = isReservedWord(network.network) ? u"default"_s : network.network;
     if (const model::AwsSubnet *subnet = network.defaultSubnet())
         view.subnet = subnet->subnetId;
     view.zone = network.defaultAvailabilityZone();

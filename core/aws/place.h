@@ -54,7 +54,7 @@ struct RuntimeView {
     QString machineType;
     QString session;
     QString sessionProfile;
-    QString vpc;    ///< empty when no VPC is named
+    QString vpc;    ///< an ID, or "default" for the VPC of the default subnet; empty without networking
     QString subnet; ///< the default one
     QString zone;   ///< the default one
     QStringList privateSubnets; ///< one a zone

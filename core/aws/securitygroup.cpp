@@ -17,9 +17,16 @@ void writeSecurityGroup(hcl::Body &file, terraform::Sources &sources, const Inst
     const hcl::Origins alias = sources.of(terraform::SourceList{{root.builder, u"name"_s}});
     const hcl::Expression provider("aws." + root.alias.toUtf8());
 
+    hcl::Value vpcId = runtime.vpc;
+    if (runtime.vpc == "default"_L1) {
+        hcl::Body &subnet = file.block("data", {u"aws_subnet"_s, u"csis_instances"_s}, origins);
+        subnet.attribute("provider", provider, alias);
+        subnet.attribute("id", runtime.subnet, origins);
+        vpcId = hcl::Expression("data.aws_subnet.csis_instances.vpc_id");
+    }
     hcl::Body &vpc = file.block("data", {u"aws_vpc"_s, u"csis_instances"_s}, origins);
     vpc.attribute("provider", provider, alias);
-    vpc.attribute("id", runtime.vpc, origins);
+    vpc.attribute("id", vpcId, origins);
 
     hcl::Body &group = file.block("resource", {u"aws_security_group"_s, u"csis_instances"_s}, origins);
     group.attribute("provider", provider, alias);
@@ -44,8 +51,8 @@ void writeSecurityGroup(hcl::Body &file, terraform::Sources &sources, const Inst
     if (!root.configTag.isEmpty())
         tags.append({u"csis_config"_s, root.configTag, true});
     group.attribute("tags", hcl::Value::map(std::move(tags), hcl::Layout::OneLine), sources.of(configTagSources()));
-    group.comment(u"A group that machines wear cannot go before its successor stands,"_s);
-    group.comment(u"so a change makes the new one first and moves the machines over"_s);
+    group.comment(u"A security group cannot be deleted while it is attached,"_s);
+    group.comment(u"so a replacement is created and attached to the instances"_s);
     group.comment(u"before the old one is deleted."_s);
     group.block("lifecycle").attribute("create_before_destroy", true);
 }

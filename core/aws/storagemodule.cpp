@@ -91,12 +91,14 @@ private:
         days("transition_to_ia", u"ia_days"_s);
         days("transition_to_archive", u"archive_days"_s);
         accessPoints();
+        mountPolicy();
         if (m_storage.publicRead)
             argument("public_read", true, {own(u"public_read"_s)});
         const RuntimeView &network = m_root.runtime;
-        if (!network.vpc.isEmpty() && !network.privateSubnets.isEmpty() && !network.additionalGroups.isEmpty()) {
+        if (m_storage.efs.createsMountTargets && !network.privateSubnets.isEmpty() && !network.additionalGroups.isEmpty()) {
             const SourceList sources = runtime(u"networking"_s);
-            argument("vpc_id", network.vpc, sources);
+            if (network.vpc != "default"_L1) // otherwise the module uses the VPC of the first subnet
+                argument("vpc_id", network.vpc, sources);
             argument("mount_target_subnet_ids", hcl::Value::texts(network.privateSubnets), sources);
             argument("client_security_group_ids", hcl::Value::texts(network.additionalGroups), sources);
         }
@@ -108,6 +110,22 @@ private:
         if (!value.isEmpty())
             argument(name, (value == "1"_L1 ? u"AFTER_%1_DAY"_s : u"AFTER_%1_DAYS"_s).arg(value),
                      {own(u"lifecycle."_s + key)});
+    }
+
+    void mountPolicy()
+    {
+        if (!m_storage.efs.requiresAccessPoints)
+            return;
+        SourceList sources{own(u"mount_policy"_s)};
+        argument("require_access_points", true, sources);
+        QList<hcl::MapEntry> roles;
+        for (const identity::GroupIdentity &group : m_storage.groups) {
+            sources.append({{u"groups"_s, group.group}, u"iam_role"_s});
+            if (!group.iamRole.isEmpty())
+                roles.append({group.group, group.iamRole});
+        }
+        if (!roles.isEmpty())
+            argument("access_point_roles", hcl::Value::map(std::move(roles)), sources + SourceList{own(u"groups"_s)});
     }
 
     void accessPoints()

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/aws/userdata.h"
 
+#include "core/aws/launchfunctions.h"
 #include "core/base/names.h"
 
 #include <algorithm>
@@ -18,18 +19,6 @@ QString single(const QString &text)
 {
     QString escaped = text;
     escaped.replace(u'\'', u"'\\''"_s);
-    return hcl::templateText(escaped);
-}
-
-// Inside double quotes of the shell, and safe from the template.
-QString inDouble(const QString &text)
-{
-    QString escaped;
-    for (const QChar c : text) {
-        if (c == u'"' || c == u'$' || c == u'`' || c == u'\\')
-            escaped += u'\\';
-        escaped += c;
-    }
     return hcl::templateText(escaped);
 }
 
@@ -69,7 +58,7 @@ hcl::Value efsMap(const InstanceView &instance)
     for (const MountView &mount : instance.mounts) {
         if (mount.type != "efs"_L1)
             continue;
-        const bool open = mount.publicRead || instance.group.isEmpty();
+        const bool open = (mount.publicRead && !mount.groupAllowed) || instance.group.isEmpty();
         const hcl::Expression point = open ? output(mount).dot("public_read_access_point_id")
                                            : output(mount).dot("access_point_ids").at(instance.group);
         entries.append({mount.storage, hcl::Value::map({{u"access_point_id"_s, point},
@@ -99,8 +88,19 @@ public:
     terraform::EmittedFile file()
     {
         head();
+        const bool canFail = functions();
+        // Accounts come first, so that someone can log in when a later step fails, unless a mount would hide their homes.
+        const bool mountsHomes = std::ranges::any_of(m_instance.mounts, [](const MountView &one) { return one.mountPoint.section(u'/', 1, 1) == "home"_L1; });
+        if (!mountsHomes)
+            accounts();
+        prerequisites();
         for (const MountView &mount : m_instance.mounts)
             this->mount(mount);
+        if (mountsHomes)
+            accounts();
+        if (canFail)
+            m_text.line(u"rm -f /var/lib/csis/launch-failed"_s, storageSources());
+        alias();
         if (m_instance.identityType == "okta"_L1)
             enrollment();
         if (!m_instance.userdata.isEmpty()) {
@@ -122,14 +122,74 @@ private:
         m_text.line(comment(u"cs-image-system launch script of instance %1 (%2)"_s.arg(m_instance.name,
                                                                                          m_instance.hostname)),
                     self());
-        m_text.line(u"# Made from the launch parameters; they do not change once the machine is launched."_s, self());
-        m_text.line(u"# Anything but a removed mount takes effect with a replacement of the machine."_s, self());
+        m_text.line(u"# Runs at first boot only."_s, self());
+        m_text.line(u"# Any change other than a removed mount takes effect when the instance is replaced."_s, self());
         m_text.line(u"set -euo pipefail"_s, self());
         m_text.line(u"hostnamectl set-hostname '%1' || true"_s.arg(single(m_instance.hostname)), self());
         if (m_instance.group.isEmpty())
             return;
         m_text.line(comment(u"owning group: %1"_s.arg(m_instance.group)), groupSources(m_instance));
         m_text.line(u"GID=\"${group_gid}\""_s, groupSources(m_instance));
+    }
+
+    SourceList storageSources() const
+    {
+        SourceList sources{m_instance.key(u"storages"_s)};
+        for (const MountView &mount : m_instance.mounts)
+            sources += mountSources(m_instance, mount);
+        return sources;
+    }
+
+    QStringList storageTypes() const
+    {
+        QStringList types;
+        for (const MountView &mount : m_instance.mounts)
+            types.append(mount.type);
+        return types;
+    }
+
+    /// Writes the shell functions that the script calls. False if it calls none.
+    bool functions()
+    {
+        const QStringList types = storageTypes();
+        const bool ebs = types.contains("ebs"_L1);
+        const bool efs = types.contains("efs"_L1);
+        if (!ebs && !efs && !m_instance.firstBoot)
+            return false;
+        QString text = u"# functions\n"_s + shell::fail;
+        for (const auto &[used, function] : {std::pair(ebs || efs, shell::mounting), std::pair(ebs, shell::mountEbs), std::pair(efs, shell::mountEfs)}) {
+            if (used)
+                text.append(u'\n').append(function);
+        }
+        m_text.line(hcl::templateText(text) + u"\n# end of functions"_s, storageSources());
+        return true;
+    }
+
+    void accounts()
+    {
+        if (!m_instance.firstBoot)
+            return;
+        const int first = m_text.lines();
+        for (const ScriptPart &part : m_instance.firstBoot->accounts)
+            m_text.line(hcl::templateText(part.text), part.sources);
+        m_text.span(first, {m_instance.key(u"image"_s), {{u"images"_s, m_instance.image}, u"group"_s}});
+    }
+
+    void prerequisites()
+    {
+        if (const auto &boot = m_instance.firstBoot)
+            m_text.line(hcl::templateText(prerequisiteScript(boot->osType, storageTypes(), boot->sessionAgent)), storageSources() + boot->sources);
+    }
+
+    void alias()
+    {
+        if (m_instance.aliasName.isEmpty())
+            return;
+        const QString name = single(m_instance.aliasName);
+        m_text.line(u"hostnamectl set-hostname --pretty '%1' || true"_s.arg(name), self());
+        m_text.line(u"echo '127.0.1.1 %1 %2' >> /etc/hosts"_s.arg(single(m_instance.hostname), name), self());
+        if (m_instance.identityType == "okta"_L1)
+            m_text.line(u"mkdir -p /etc/sft && echo 'AltNames: [\"%1\", \"%2\"]' >> /etc/sft/sftd.yaml"_s.arg(single(m_instance.name), name), self());
     }
 
     void mount(const MountView &mount)
@@ -144,22 +204,16 @@ private:
             return;
         }
         const QString key = QString::fromUtf8(hcl::quoted(mount.storage));
-        const QString fstab = u"grep -q ' %1 ' /etc/fstab || echo \"%2\" >> /etc/fstab"_s;
-        const QString place = inDouble(mount.mountPoint);
         if (mount.type == "ebs"_L1) {
             line(u"DEV='%1'"_s.arg(mount.device));
             line(u"VOL=\"${ebs[%1].volume_id}\""_s.arg(key));
             line(u"BYID=\"/dev/disk/by-id/nvme-Amazon_Elastic_Block_Store_$(printf '%s' \"$VOL\" | tr -d -)\""_s);
-            line(u"# wait for the volume under either of its names"_s);
-            line(u"for i in $(seq 1 60); do [ -e \"$DEV\" ] && break; [ -e \"$BYID\" ] && DEV=\"$BYID\" && break; sleep 2; done"_s);
-            line(u"if ! blkid \"$DEV\" >/dev/null 2>&1; then mkfs -t xfs \"$DEV\"; fi"_s);
-            line(fstab.arg(mp, u"$DEV %1 xfs defaults,nofail 0 2"_s.arg(place)));
-            line(u"mount '%1' || mount \"$DEV\" '%1'"_s.arg(mp));
+            line(u"mount_ebs '%1'"_s.arg(mp));
         } else {
             line(u"EFS_ID=\"${efs[%1].file_system_id}\""_s.arg(key));
             line(u"EFS_AP=\"${efs[%1].access_point_id}\""_s.arg(key));
-            line(fstab.arg(mp, u"$EFS_ID:/ %1 efs _netdev,tls,accesspoint=$EFS_AP,nofail 0 0"_s.arg(place)));
-            line(u"mount '%1' || true"_s.arg(mp));
+            const bool signsIn = m_instance.identity && !m_instance.identity->iamRole.isEmpty();
+            line(u"mount_efs '%1'"_s.arg(mp) + (signsIn ? u" iam"_s : QString()));
         }
         line(u"findmnt -rn '%1' >/dev/null 2>&1 && echo 'csis-mount: %1 mounted' || echo 'csis-mount: %1 NOT mounted'"_s
                  .arg(mp));
@@ -207,6 +261,12 @@ private:
 terraform::EmittedFile userDataFile(const InstanceRootView &root, const InstanceView &instance)
 {
     return Script(root, instance).file();
+}
+
+qsizetype renderedSize(const QByteArray &script)
+{
+    // A reference such as ${ebs["x"].volume_id} is at least as long as the ID that replaces it.
+    return script.size() - script.count("$${") - script.count("%%{");
 }
 
 hcl::Value userDataVariables(const InstanceView &instance)

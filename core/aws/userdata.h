@@ -10,6 +10,11 @@ namespace csis::aws {
 /// only our own variables are filled in.
 terraform::EmittedFile userDataFile(const InstanceRootView &root, const InstanceView &instance);
 
+/// EC2's limit, in bytes.
+inline constexpr qsizetype maxUserDataSize = 16384;
+/// An upper bound for the size of the script after `templatefile`, not counting an enrollment token.
+qsizetype renderedSize(const QByteArray &script);
+
 /// The map of variables that the script's template is given.
 hcl::Value userDataVariables(const InstanceView &instance);
 

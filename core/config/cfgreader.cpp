@@ -98,6 +98,9 @@ const model::BuilderModel &modelOf(LoadState &state, const QString &file, const 
         state.error(u"names.template"_s, u"Type '%1' in list for key '%2' contains template markers."_s.arg(type, key), where);
     } else if (const model::BuilderModel *known = model::builderModel(key, type)) {
         return *known;
+    } else if (key == "storage_builders"_L1 && type == "tf-aws"_L1) {
+        state.error(u"builder.type"_s,
+                    u"TofuStorageBuilder must name its terraform module: "_s + Say::tr("tf-aws is only a base type. Use tf-aws-ebs, tf-aws-efs or tf-aws-s3."), where);
     } else if (key == "image_builders"_L1 && model::isElsewhereType(type)) {
         return *model::builderModel(key, u"packer-ebs"_s);
     } else if (key == "mod_builders"_L1 && model::isElsewhereType(type)) {

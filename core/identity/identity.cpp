@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/identity/identity.h"
 
+#include "core/identity/accounts.h"
+
 using namespace Qt::StringLiterals;
 
 namespace csis::identity {
@@ -15,6 +17,7 @@ std::optional<GroupIdentity> identityOf(const config::Configuration &configurati
     if (!builder)
         return {};
     GroupIdentity identity{found->name, builder->name, identityType(*builder)};
+    identity.iamRole = iamRoleOf(*found);
     if (found->gid)
         identity.gid = *found->gid;
     else if (dynamic_cast<const model::PosixGroupBuilder *>(builder))

@@ -15,6 +15,7 @@ struct GroupIdentity {
     QString type;      ///< "posix", "okta", …
     bool byReference = false; ///< read from the state of the builder's root
     int gid = 0;       ///< when it is not read by reference
+    QString iamRole = {}; ///< role and instance profile of the group's instances; empty: the runtime's
 
     friend bool operator==(const GroupIdentity &, const GroupIdentity &) = default;
 };

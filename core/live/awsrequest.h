@@ -35,7 +35,9 @@ struct AwsCall {
 QString endpointVariable(const QString &service);
 
 /// The service's own address in a region. China and the isolated partitions have other domains.
-QString serviceEndpoint(const QString &service, const QString &region);
+QString serviceEndpoint(const QString &service, const QString &region, bool fips = false);
+/// The region in a request's signature. IAM has one per partition.
+QString signingRegion(const QString &service, const QString &region);
 
 /// The same question for one page of at most `size` entries, going on at `token` unless it is empty.
 AwsRequest paged(AwsRequest request, int size, const QString &token);

@@ -46,8 +46,7 @@ QMap<QString, AwsSettings::Section> sectionsOf(QByteArrayView bytes)
 
 std::unexpected<Error> unsupported(const QString &profile, const QString &what)
 {
-    return failure(u"aws.sign-in"_s, tr("profile '%1' %2; export keys of a session for it (aws configure export-credentials --profile %1) "
-                                        "or name another profile")
+    return failure(u"aws.sign-in"_s, tr("profile '%1' %2, which requires the AWS CLI 2.9 or later on PATH (aws configure export-credentials)")
                                          .arg(profile, what));
 }
 
@@ -94,6 +93,8 @@ Result<SignIn> signInOf(const AwsSettings &settings, const QString &profile)
         return way;
     if (!value("sso_session"_L1).isEmpty() || !value("sso_start_url"_L1).isEmpty())
         return ssoOf(settings, profile);
+    if (!value("login_session"_L1).isEmpty())
+        return unsupported(profile, tr("uses `aws login`"));
     way.command = value("credential_process"_L1);
     if (!way.command.isEmpty()) {
         way.way = SignIn::Way::Process;
@@ -145,6 +146,32 @@ Result<QList<SignIn>> signInsOf(const AwsSettings &settings, const QString &prof
         if (seen.contains(way->source))
             return failure(u"aws.profile"_s, tr("profile '%1': its source_profile leads in a circle (%2)").arg(profile, seen.join(u" -> "_s)));
     }
+}
+
+QStringList splitShellWords(const QString &command)
+{
+    QStringList words;
+    bool inWord = false;
+    QChar quote;
+    for (qsizetype i = 0; i < command.size(); ++i) {
+        const QChar c = command[i];
+        if (quote.isNull() && c.isSpace()) {
+            inWord = false;
+            continue;
+        }
+        if (!std::exchange(inWord, true))
+            words.emplaceBack();
+        const QChar next = i + 1 < command.size() ? command[i + 1] : QChar();
+        if (c == u'\\' && !next.isNull() && (quote.isNull() || (quote == u'"' && (next == quote || next == c))))
+            words.last() += command[++i];
+        else if (c == quote)
+            quote = {};
+        else if (quote.isNull() && (c == u'"' || c == u'\''))
+            quote = c;
+        else
+            words.last() += c;
+    }
+    return words;
 }
 
 QString ssoCacheFile(const QString &ssoName)

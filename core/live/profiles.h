@@ -67,6 +67,9 @@ struct SignIn {
 /// in a circle), "aws.sign-in" (a way that is not supported here: a second factor, a token file, a machine's own role).
 Result<QList<SignIn>> signInsOf(const AwsSettings &settings, const QString &profile);
 
+/// Splits a credential_process value by the shell's quoting rules, without any expansion.
+QStringList splitShellWords(const QString &command);
+
 /// The name of the file in which an SSO session is kept, below `sso/cache`.
 QString ssoCacheFile(const QString &ssoName);
 

@@ -133,7 +133,7 @@ const Kind &awsRuntimeKind()
                    return value.trimmed().isEmpty() ? Say::tr("runtime '%1': default_machine_type must not be empty").arg(name) : QString();
                }})
             .add(&AwsRuntime::region, {.name = u"region"_s, .required = true, .doc = Say::tr("AWS region.")})
-            .add(&AwsRuntime::accountId, {.name = u"account_id"_s, .effect = Effect::Documentation,
+            .add(&AwsRuntime::accountId, {.name = u"account_id"_s, .effect = Effect::Gate,
                                           .doc = Say::tr("Account number, for people and templates.")})
             .object(&AwsRuntime::credentials,
                     {.name = u"credentials"_s, .type = FieldType::Object, .doc = Say::tr("How the provider signs in.")},
@@ -154,9 +154,9 @@ const Kind &awsRuntimeKind()
             .add(&AwsRuntime::iamInstanceProfile, {.name = u"iam_instance_profile"_s, .effect = Effect::Build,
                                                    .doc = Say::tr("IAM instance profile of machines that bake images.")})
             .add(&AwsRuntime::ephemeral, {.name = u"ephemeral"_s, .type = FieldType::Boolean, .defaultText = u"false"_s,
-                                          .effect = Effect::Build,
+                                          .effect = Effect::Gate,
                                           .doc = Say::tr("Retention disposes of every image baked here. Storages are untouched.")})
-            .add(&AwsRuntime::retentionKeep, {.name = u"retention_keep"_s, .type = FieldType::Integer, .effect = Effect::Build,
+            .add(&AwsRuntime::retentionKeep, {.name = u"retention_keep"_s, .type = FieldType::Integer, .effect = Effect::Gate,
                                               .doc = Say::tr("How many images of a series are kept."),
                                               .check = atLeast(0, u"runtime '%1': retention_keep must be a non-negative int, got %2"_s)})
             .add(&AwsRuntime::onFailure, {.name = u"on_failure"_s, .type = FieldType::Choice, .choices = {u"keep"_s, u"teardown"_s},

@@ -14,6 +14,20 @@ Field bakeTexts(const QString &name, const QString &doc)
     return {.name = name, .type = FieldType::TextList, .effect = Effect::Build, .doc = doc};
 }
 
+Field stockImageField()
+{
+    static const Kind kind{
+        .key = u"stock_image"_s, .singular = Say::tr("stock image"),
+        .doc = Say::tr("An existing AMI to boot. Set ami_id, or ssm_parameter, or owner and name. Accounts and packages are set up at first boot."),
+        .fields = {{.name = u"ami_id"_s, .doc = Say::tr("ID of an AMI in the runtime's region.")},
+                   {.name = u"ssm_parameter"_s, .doc = Say::tr("Name of an SSM parameter whose value is an AMI ID.")},
+                   {.name = u"owner"_s, .doc = Say::tr("Account ID of the AMI's owner, or amazon or self. Requires name.")},
+                   {.name = u"name"_s, .doc = Say::tr("AMI name, with * and ? as wildcards. The newest match is used. Requires owner.")},
+                   {.name = u"preinstalled"_s, .type = FieldType::TextList, .choices = {u"efs"_s, u"okta"_s}, .effect = Effect::Gate,
+                    .doc = Say::tr("Storage or identity types whose software the AMI already contains, such as efs for amazon-efs-utils.")}}};
+    return {.name = kind.key, .type = FieldType::Object, .doc = kind.doc, .object = [] { return &kind; }};
+}
+
 Describe<ImageRuntime> imageRuntime(bool ofBase)
 {
     Describe<ImageRuntime> d({.key = u"runtimes"_s, .singular = ofBase ? Say::tr("runtime of a base image") : Say::tr("runtime of an image"),
@@ -23,6 +37,7 @@ Describe<ImageRuntime> imageRuntime(bool ofBase)
         .add(&ImageRuntime::imageBuilder,
              {.name = u"image_builder"_s, .type = FieldType::Reference, .defaultText = u"default"_s,
               .refersTo = u"image_builders"_s, .doc = Say::tr("The image builder, and so the runtime, it is baked with.")})
+        .checked(stockImageField())
         .add(&ImageRuntime::owners, bakeTexts(u"owners"_s, Say::tr("Accounts that may own the image to start from.")))
         .add(&ImageRuntime::query, {.name = u"query"_s, .type = FieldType::Object, .effect = Effect::Build,
                                     .doc = Say::tr("How the vendor's image is found; the newest match is taken.")});
@@ -71,13 +86,13 @@ Field mounts()
     return field;
 }
 
-Field testsField()
+Field testsField(Effect effect)
 {
-    return {.name = u"tests"_s, .type = FieldType::Object, .effect = Effect::Build, .doc = Say::tr("What must hold of the finished image."),
+    return {.name = u"tests"_s, .type = FieldType::Object, .effect = effect, .doc = Say::tr("What must hold of the finished image."),
             .object = [] { return &imageTestsKind(); }};
 }
 
-const QStringList osTypes{u"rhel"_s, u"fedora"_s, u"debian"_s, u"ubuntu"_s, u"alpine"_s};
+const QStringList osTypes{u"rhel"_s, u"fedora"_s, u"debian"_s, u"ubuntu"_s, u"alpine"_s, u"amazon"_s};
 
 } // namespace
 
@@ -88,7 +103,7 @@ const Kind &imageTestsKind()
                                    .doc = Say::tr("What must hold on a launched instance."),
                                    .fields = testFields() << mounts()};
         return Kind{.key = u"tests"_s, .singular = Say::tr("image tests"), .doc = Say::tr("What must hold of the finished image."),
-                    .fields = testFields() << Field{.name = u"post_bake"_s, .type = FieldType::Object, .effect = Effect::Build,
+                    .fields = testFields() << Field{.name = u"post_bake"_s, .type = FieldType::Object, .effect = Effect::Gate,
                                                     .doc = postBake.doc, .object = [] { return &postBake; }}};
     }();
     return kind;
@@ -122,16 +137,17 @@ const Kind &osBuilderKind()
             .add(&OsBuilder::storageTypes,
                  {.name = u"storage_types"_s, .type = FieldType::TextList, .choices = {u"ebs"_s, u"efs"_s, u"s3"_s},
                   .effect = Effect::Gate, .doc = Say::tr("Storage types that its machines can mount.")})
-            .add(&OsBuilder::adminUser, {.name = u"admin_user"_s, .defaultText = u"csisadmin"_s, .effect = Effect::Build,
+            .add(&OsBuilder::adminUser, {.name = u"admin_user"_s, .defaultText = u"csisadmin"_s,
                                          .doc = Say::tr("The local administrator that every image has.")})
             .add(&OsBuilder::adminPublicKeys,
-                 {.name = u"admin_public_keys"_s, .type = FieldType::TextList, .oneTextForList = true, .effect = Effect::Build,
+                 {.name = u"admin_public_keys"_s, .type = FieldType::TextList, .oneTextForList = true,
                   .doc = Say::tr("Public keys of the local administrator, besides those of `config`.")})
             .object(&OsBuilder::runtimes,
                     {.name = u"runtimes"_s, .type = FieldType::ObjectList, .required = true,
                      .doc = Say::tr("Where it is baked: at least one, each with another image builder.")},
                     baseRuntimeKind)
-            .checked(testsField())
+            .checked(stockImageField())
+            .checked(testsField(Effect::Build))
             .checked({.name = u"update"_s, .type = FieldType::Object, .effect = Effect::Build, .doc = Say::tr("What a bake updates."),
                       .object = [] { return &updatePolicyKind(); }});
         return d.done();
@@ -205,21 +221,22 @@ const Kind &imageKind()
                     {.name = u"runtimes"_s, .type = FieldType::ObjectList, .required = true,
                      .doc = Say::tr("Where it is baked: at least one, each with another image builder.")},
                     imageRuntimeKind)
+            .checked(stockImageField())
             .add(&Image::parentPolicy, {.name = u"parent_policy"_s, .type = FieldType::Choice, .defaultText = u"pinned"_s,
-                                        .choices = {u"pinned"_s, u"follow"_s}, .effect = Effect::Build,
+                                        .choices = {u"pinned"_s, u"follow"_s}, .effect = Effect::Gate,
                                         .doc = Say::tr("pinned bakes from the same parent until told otherwise; follow takes the newest.")})
             .add(&Image::modifications, {.name = u"modifications"_s, .type = FieldType::Any, .effect = Effect::Build,
                                          .doc = Say::tr("What is done to the parent, in order.")})
-            .add(&Image::tests, testsField())
+            .add(&Image::tests, testsField(Effect::Gate))
             .add(&Image::variables,
                  {.name = u"variables"_s, .type = FieldType::Object, .effect = Effect::Build, .doc = Say::tr("Inputs of the bake.")})
             .add(&Image::architecture,
                  {.name = u"architecture"_s, .effect = Effect::Build, .doc = Say::tr("Processor, such as x86_64.")})
             .add(&Image::primaryDiskSize, {.name = u"primary_disk_size"_s, .type = FieldType::Integer, .effect = Effect::Build,
                                            .doc = Say::tr("Size of the root disk, in GB.")})
-            .add(&Image::retention, {.name = u"retention"_s, .type = FieldType::Any, .effect = Effect::Build,
+            .add(&Image::retention, {.name = u"retention"_s, .type = FieldType::Any, .effect = Effect::Gate,
                                      .doc = Say::tr("How many builds are kept: {keep: number}.")})
-            .add(&Image::release, {.name = u"release"_s, .type = FieldType::Any, .effect = Effect::Build,
+            .add(&Image::release, {.name = u"release"_s, .type = FieldType::Any, .effect = Effect::Gate,
                                    .doc = Say::tr("The release model it joins: {model: name}.")});
         return d.done();
     }();

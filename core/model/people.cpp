@@ -105,6 +105,8 @@ const Kind &groupKind()
                   .effect = Effect::Identity, .doc = Say::tr("Admins of the root group are admins here too.")})
             .add(&Group::unmanaged, {.name = u"unmanaged"_s, .type = FieldType::Boolean, .defaultText = u"false"_s,
                                      .effect = Effect::Identity, .doc = Say::tr("Leaves management; the entry stays.")})
+            .checked({.name = u"iam_role"_s,
+                      .doc = Say::tr("Name of an IAM role and its instance profile. The group's instances use it instead of session_instance_profile.")})
             .add(&Group::attributes, {.name = u"attributes"_s, .type = FieldType::Object, .effect = Effect::Identity,
                                       .doc = Say::tr("Attributes at an identity system; a posix group has none.")});
         return d.done();

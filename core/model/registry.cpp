@@ -74,7 +74,7 @@ const QList<BuilderModel> &builderModels()
             row<ImageBuilder, imageBuilderKind>(u"image_builders"_s, u"packer-ebs"_s),
             row<TofuInstanceBuilder, tofuInstanceBuilderKind>(u"instance_builders"_s, u"tofu"_s),
         };
-        for (const QString &type : {u"rhel"_s, u"fedora"_s, u"debian"_s, u"ubuntu"_s, u"alpine"_s})
+        for (const QString &type : {u"rhel"_s, u"fedora"_s, u"debian"_s, u"ubuntu"_s, u"alpine"_s, u"amazon"_s})
             all.append(row<OsBuilder, osBuilderKind>(u"os_builders"_s, type));
         return all;
     }();

@@ -119,7 +119,7 @@ const Kind &configMapKind()
                  {.name = u"module_source_base"_s, .defaultText = u"../tfmodules"_s,
                   .doc = Say::tr("Where the modules are: relative to the tree, absolute, or a remote address.")})
             .add(&ConfigMap::adminPublicKeys,
-                 {.name = u"admin_public_keys"_s, .type = FieldType::TextList, .oneTextForList = true, .effect = Effect::Build,
+                 {.name = u"admin_public_keys"_s, .type = FieldType::TextList, .oneTextForList = true,
                   .doc = Say::tr("Public keys of the local administrator of every base image.")})
             .add(&ConfigMap::requireModTests, {.name = u"require_mod_tests"_s, .type = FieldType::Boolean, .defaultText = u"false"_s,
                                                .effect = Effect::Gate, .doc = Say::tr("A release needs tests of its modifications.")})
@@ -138,7 +138,7 @@ const Kind &configMapKind()
             .add(&ConfigMap::knownTypes,
                  {.name = u"known_types"_s, .type = FieldType::TextList, .oneTextForList = true, .effect = Effect::Load,
                   .doc = Say::tr("Builder types of other plugins, which are kept and realised elsewhere.")})
-            .checked({.name = u"okta_gateway_selector"_s, .effect = Effect::Identity, .doc = Say::tr("Used with Okta only.")});
+            .checked({.name = u"okta_gateway_selector"_s, .effect = Effect::None, .doc = Say::tr("Used with Okta only.")});
         addNested(d, u"preflight"_s, Say::tr("What is asked before a run."), Effect::Gate, preflightKind);
         return d.done();
     }();
@@ -154,7 +154,7 @@ const Kind &globalSettingsKind()
             .add(&GlobalSettings::generationDirectory, {.name = u"generation_directory"_s, .defaultText = u"generated"_s,
                                                         .doc = Say::tr("Folder of the generated files, below the tree.")})
             .add(&GlobalSettings::dateFormat, {.name = u"dateformat"_s, .defaultText = u"%Y%m%d_%H%M%S"_s,
-                                               .effect = Effect::Build, .doc = Say::tr("Form of `execution.timestamp`.")})
+                                               .effect = Effect::Load, .doc = Say::tr("Form of `execution.timestamp`.")})
             .add(&GlobalSettings::gitignore, {.name = u"gitignore"_s, .type = FieldType::TextList,
                                               .doc = Say::tr("Further lines of the generated .gitignore files.")})
             .add(&GlobalSettings::sleepBeforeFinalization,

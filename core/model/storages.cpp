@@ -97,6 +97,20 @@ void readGroups(Storage &storage, const yaml::Node &node, const Field &field, sc
     }
 }
 
+/// A storage's `config:` is free-form, except for `file_system_id`.
+Kind withAdoption(Kind kind)
+{
+    Field &config = *std::ranges::find(kind.fields, u"config"_s, &Field::name);
+    config.doc = Say::tr("Your own values, for templates. On EFS, file_system_id adopts an existing file system instead of creating one.");
+    config.store = [](void *target, const yaml::Node &node, const Field &field, schema::Binder &binder) {
+        Storage &storage = *static_cast<Storage *>(target);
+        binder.read(storage.config, node, field);
+        if (const yaml::Node id = node.find(u"file_system_id"); !id.isMissing() && !id.isNull())
+            binder.read(storage.fileSystemId, id, {.name = u"file_system_id"_s});
+    };
+    return kind;
+}
+
 Field unread(const QString &name, FieldType type)
 {
     return {.name = name, .type = type, .effect = Effect::None, .doc = Say::tr("Accepted; the AWS builders do not read it.")};
@@ -172,6 +186,10 @@ const Kind &storageKind()
             .add(&Storage::lifecycle, {.name = u"lifecycle"_s, .type = FieldType::Any,
                                        .doc = Say::tr("When data moves or goes. EFS: ia_days, archive_days. S3: transition_days, "
                                                       "storage_class, expire_days, prefix.")})
+            .checked({.name = u"mount_targets"_s, .type = FieldType::Choice, .choices = {u"create"_s, u"existing"_s},
+                      .doc = Say::tr("EFS only. Whether to create mount targets. The default is existing with config.file_system_id, otherwise create.")})
+            .checked({.name = u"mount_policy"_s, .type = FieldType::Choice, .defaultText = u"open"_s, .choices = {u"open"_s, u"access-points"_s},
+                      .doc = Say::tr("EFS only. With access-points, clients must use TLS and an access point, and the iam_role of its group if that has one.")})
             .checked(unread(u"mount_point"_s, FieldType::Text))
             .checked(unread(u"source"_s, FieldType::Any))
             .checked(unread(u"ephemeral"_s, FieldType::Boolean))
@@ -181,7 +199,7 @@ const Kind &storageKind()
         describeRemovalPolicy(d);
         d.add(&Storage::finalSnapshot, {.name = u"final_snapshot"_s, .type = FieldType::Boolean, .defaultText = u"false"_s, .effect = Effect::Gate,
                                         .doc = Say::tr("EBS only. Takes a snapshot before the volume is destroyed, so that `undelete` can restore it.")});
-        return d.done();
+        return withAdoption(d.done());
     }();
     return kind;
 }

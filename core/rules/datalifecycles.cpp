@@ -41,7 +41,7 @@ struct Judge {
             return;
         bool number = false;
         const int days = value.text().toInt(&number);
-        if (number && !value.isQuoted() && std::ranges::contains(allowed, days))
+        if (number && value.text() == QString::number(days) && std::ranges::contains(allowed, days))
             return;
         QStringList texts;
         for (const int one : allowed)
@@ -55,9 +55,18 @@ struct Judge {
             return;
         bool number = false;
         const int days = value.text().toInt(&number);
-        if (!number || value.isQuoted() || days <= 0)
+        if (!number || days <= 0)
             add(value, u"lifecycle.%1 must be a positive int, got %2"_s.arg(key, shown(value)));
     }
+    void later(const QString &key, const QString &earlierKey) const
+    {
+        const yaml::Node value = storage.lifecycle.find(key);
+        const int days = value.text().toInt();
+        const int earlier = storage.lifecycle.find(earlierKey).text().toInt();
+        if (days > 0 && days <= earlier)
+            add(value, u"lifecycle.%1 must be greater than %2 (%3)"_s.arg(key, earlierKey).arg(earlier));
+    }
+
     static QString shown(const yaml::Node &value)
     {
         bool number = false;
@@ -88,11 +97,13 @@ void judgeLifecycles(const Subject &subject, Findings &findings)
             judge.knownKeys(keys, token);
             judge.oneOf(u"ia_days"_s, {1, 7, 14, 30, 60, 90, 180, 270, 365});
             judge.oneOf(u"archive_days"_s, {90, 180, 270, 365});
+            judge.later(u"archive_days"_s, u"ia_days"_s);
         } else if (token == "s3"_L1) {
             static const QStringList keys{u"transition_days"_s, u"storage_class"_s, u"expire_days"_s, u"prefix"_s};
             judge.knownKeys(keys, token);
             judge.positive(u"transition_days"_s);
             judge.positive(u"expire_days"_s);
+            judge.later(u"expire_days"_s, u"transition_days"_s);
             const yaml::Node storageClass = storage.lifecycle.find(u"storage_class");
             const bool classed = !storageClass.isMissing() && !storageClass.isNull();
             static const QStringList classes{u"STANDARD_IA"_s, u"ONEZONE_IA"_s, u"INTELLIGENT_TIERING"_s,

@@ -5,6 +5,7 @@
 #include "core/rules/areas.h"
 #include "core/rules/findings.h"
 
+#include <QRegularExpression>
 #include <algorithm>
 
 using namespace Qt::StringLiterals;
@@ -39,6 +40,13 @@ meta::LaunchParameters cleared(meta::LaunchParameters recorded, const secrets::O
     return recorded;
 }
 
+// Earlier versions read the shell's `${#...#}` as a template comment and recorded the text without it.
+bool sameUserdata(const QString &recorded, QString declared)
+{
+    static const QRegularExpression eaten(uR"((?<=\$)\{#.*?#\})"_s, QRegularExpression::DotMatchesEverythingOption);
+    return recorded == declared || recorded == declared.remove(eaten);
+}
+
 QList<Changed> changes(const meta::LaunchParameters &recorded, const meta::LaunchParameters &declared)
 {
     QList<Changed> changed;
@@ -56,7 +64,7 @@ QList<Changed> changes(const meta::LaunchParameters &recorded, const meta::Launc
     compare(recorded.image == declared.image, u"image"_s, u"image"_s);
     compare(mountsAllowed(recorded.mounts, declared.mounts), u"mounts"_s, u"storages"_s);
     compare(recorded.session == declared.session, u"session"_s, u"name"_s);
-    compare(recorded.userdata == declared.userdata, u"userdata"_s, u"userdata"_s);
+    compare(sameUserdata(recorded.userdata, declared.userdata), u"userdata"_s, u"userdata"_s);
     return changed;
 }
 

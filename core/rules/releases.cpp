@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
 // With config.require_released_builds, instances stand on released builds.
+#include "core/aws/stockimage.h"
 #include "core/rules/areas.h"
 #include "core/rules/findings.h"
 
@@ -22,12 +23,12 @@ bool isReleased(const meta::MetaState &meta, const QString &image, const QString
 QString noGrace(const Subject &subject, const model::Instance &instance, const QString &pin)
 {
     const meta::MetaState &meta = subject.meta;
-    const auto build = std::ranges::find(meta.lineage, pin, &meta::BuildRecord::buildId);
+    const auto build = aws::findBuild(meta, pin, instance.image, instance.runtime);
     if (build == meta.lineage.cend())
         return u"lineage does not record the build"_s;
     if (meta::seriesHead(meta, instance.image, instance.runtime) != pin)
         return u"the build is not the head of series '%1' on its runtime"_s.arg(instance.image);
-    if (!build->raw[u"tests"_s][u"in_bake"_s].boolean())
+    if (aws::originOf(*build).isEmpty() && !build->raw[u"tests"_s][u"in_bake"_s].boolean())
         return u"the build carries no in-bake verification record"_s;
     const yaml::Record tests = meta.files.value(meta::file::imageTests);
     const yaml::Record &tested = tests[u"builds"_s][pin];

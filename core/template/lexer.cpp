@@ -12,6 +12,12 @@ using namespace Qt::StringLiterals;
 namespace csis::templates {
 namespace {
 
+// `${#` is the shell's length operator.
+bool opensComment(QStringView text, qsizetype brace)
+{
+    return text.sliced(brace).startsWith(u"{#") && (brace == 0 || text[brace - 1] != u'$');
+}
+
 bool startsName(QChar c)
 {
     return c.isLetter() || c == u'_' || c.isSurrogate();
@@ -47,7 +53,7 @@ private:
     {
         for (qsizetype at = m_view.indexOf(u'{', from); at >= 0; at = m_view.indexOf(u'{', at + 1)) {
             const QChar next = at + 1 < m_view.size() ? m_view[at + 1] : QChar();
-            if (next == u'{' || next == u'%' || next == u'#')
+            if (next == u'{' || next == u'%' || opensComment(m_view, at))
                 return at;
         }
         return m_view.size();
@@ -346,7 +352,7 @@ bool isTemplate(QStringView text)
         const QChar next = text[at + 1];
         if (next == u'{' || next == u'%')
             return true;
-        if (next != u'#')
+        if (!opensComment(text, at))
             continue;
         if (closing == -2)
             closing = text.lastIndexOf(u"#}");

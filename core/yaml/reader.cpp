@@ -7,6 +7,7 @@
 
 #include <QCoreApplication>
 
+#include <QRegularExpression>
 #include <algorithm>
 
 using namespace Qt::StringLiterals;
@@ -36,6 +37,42 @@ bool blankWords(CheckedText &text, const SourceRange &words)
     return true;
 }
 
+/// A non-breaking space after a key's colon hides the key, and the parser fails on that line or a later one. If the text
+/// parses with plain spaces there, reports them as the cause and returns true.
+bool readPastOddSpaces(const Source &source, CheckedText &text, const Budget &budget, Document &document)
+{
+    if (text.oddSpaces.empty())
+        return false;
+    static const QRegularExpression key(uR"(^\x{FEFF}?[ -]*[\w."'-]+:$)"_s);
+    const QByteArray nbsp = "\xC2\xA0";
+    const QByteArray original = text.scanned;
+    QList<Diagnostic> causes;
+    constexpr qsizetype longestKey = 200;
+    const qsizetype shift = text.bytes.size() - original.size();
+    for (const qsizetype offset : text.oddSpaces) {
+        const QByteArray before = text.bytes.mid(std::max<qsizetype>(0, offset - longestKey), std::min(offset, longestKey));
+        if (offset < shift || original.mid(offset - shift, 2) != nbsp || !key.match(QString::fromUtf8(before.sliced(before.lastIndexOf('\n') + 1))).hasMatch())
+            continue;
+        causes.append(oddSpaceFinding(source, text, offset, true));
+    }
+    const auto parses = [&] {
+        Builder builder(source, text, budget);
+        document.root = builder.build();
+        return !hasErrors(builder.diagnostics());
+    };
+    if (causes.isEmpty() || parses())
+        return false;
+    for (const Diagnostic &cause : std::as_const(causes))
+        text.scanned.replace(cause.where.range.begin.offset - shift, 2, "\x01\x01");
+    text.scanned.replace("\x01\x01", " "); // one character for one, as the parser counts characters
+    if (!parses()) {
+        text.scanned = original;
+        return false;
+    }
+    document.diagnostics += causes;
+    return true;
+}
+
 } // namespace
 
 Document read(const Source &source, const Budget &budget)
@@ -50,7 +87,7 @@ Document read(const Source &source, const Budget &budget)
         return document;
     }
     CheckedText text = checkBytes(source, document.diagnostics);
-    if (!text.isText)
+    if (!text.isText || readPastOddSpaces(source, text, budget, document))
         return document;
     constexpr int mostStray = 3; // each costs another reading
     for (int stray = 0;; ++stray) {

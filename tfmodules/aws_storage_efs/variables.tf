@@ -103,6 +103,20 @@ variable "public_read" {
   nullable    = false
 }
 
+variable "require_access_points" {
+  description = "Whether to set a file system policy that allows only TLS mounts through this module's access points."
+  type        = bool
+  default     = false
+  nullable    = false
+}
+
+variable "access_point_roles" {
+  description = "IAM role names, keyed by group. With require_access_points, only that role can use the group's access point."
+  type        = map(string)
+  default     = {}
+  nullable    = false
+}
+
 variable "vpc_id" {
   description = "VPC of the mount targets' security group. Null: the VPC of the first subnet."
   type        = string

@@ -36,7 +36,7 @@ Result<QString> keptFile(const model::AwsRuntime &runtime, const QProcessEnviron
         user = std::move(*read);
     }
     const AwsClient client({}, runtime.region, environment, user.settings.value(profile, u"endpoint_url"_s));
-    const QString whose = QStringList{runtime.region, profile, keyId, user.digest, client.endpointOf(u"ec2"_s)}.join(u'\n');
+    const QString whose = QStringList{runtime.region, profile, keyId + environment.value(u"AWS_ROLE_ARN"_s), user.digest, client.endpointOf(u"ec2"_s)}.join(u'\n');
     const QString base =
         folder.isEmpty() ? QStandardPaths::writableLocation(QStandardPaths::GenericCacheLocation) + u"/csis-studio/accounts"_s : folder;
     return base + u'/' + sha256Hex(whose.toUtf8()) + u".json"_s;
@@ -102,7 +102,10 @@ Result<AwsClient> clientOf(const model::AwsRuntime &runtime, const QProcessEnvir
         return std::unexpected(access.error());
     if (access->keys.isEmpty())
         return failure(u"aws.session"_s, tr("there are no credentials"));
-    return AwsClient(access->keys, runtime.region, environment, access->endpoint, patience);
+    QProcessEnvironment settings = environment;
+    if (access->fips && !settings.contains(u"AWS_USE_FIPS_ENDPOINT"_s))
+        settings.insert(u"AWS_USE_FIPS_ENDPOINT"_s, u"true"_s);
+    return AwsClient(access->keys, runtime.region, settings, access->endpoint, patience);
 }
 
 live::AccountFacts askAccount(const model::AwsRuntime &runtime, const QProcessEnvironment &environment, const LookOptions &options,

@@ -67,7 +67,7 @@ QString AwsClient::endpointOf(const QString &service) const
     if (own.isEmpty())
         own = m_endpoint;
     if (own.isEmpty())
-        own = live::serviceEndpoint(service, m_region);
+        own = live::serviceEndpoint(service, m_region, m_environment.value(u"AWS_USE_FIPS_ENDPOINT"_s).toLower() == "true"_L1);
     return own.endsWith(u'/') ? own : own + u'/';
 }
 
@@ -86,7 +86,7 @@ HttpRequest AwsClient::signedFor(const QString &service) const
     http.url = endpointOf(service);
     http.keys = m_keys;
     http.service = service;
-    http.region = m_region;
+    http.region = live::signingRegion(service, m_region);
     http.connectMs = m_patience.connectMs;
     http.timeoutMs = m_patience.timeoutMs;
     return http;
@@ -280,7 +280,7 @@ QStringList AwsClient::deleteSnapshots(const QStringList &ids, const std::stop_t
 
 Result<QList<live::OwnImage>> AwsClient::ownImages(const std::stop_token &stop) const
 {
-    return pages<live::OwnImage>({u"ec2"_s, u"DescribeImages"_s, {{u"Owner.1"_s, u"self"_s}}}, live::readOwnImages, stop);
+    return pages<live::OwnImage>({u"ec2"_s, u"DescribeImages"_s, {{u"Owner.1"_s, u"self"_s}, {u"IncludeDisabled"_s, u"true"_s}}}, live::readOwnImages, stop);
 }
 
 } // namespace csis::cloud

@@ -4,6 +4,7 @@
 
 #include "core/base/text.h"
 #include "core/secrets/markers.h"
+#include "workers/cloud/awscli.h"
 #include "workers/cloud/say.h"
 #include "workers/process/command.h"
 
@@ -12,7 +13,6 @@
 #include <QFile>
 #include <QJsonDocument>
 #include <QJsonObject>
-#include <QProcess>
 #include <QUrl>
 
 #include <cerrno>
@@ -64,6 +64,14 @@ live::AwsKeys environmentKeys(const QProcessEnvironment &environment)
 QString ssoFile(const AwsHome &home, const live::SignIn &way)
 {
     return home.ssoCache + u'/' + live::ssoCacheFile(way.ssoName);
+}
+
+/// True when nothing in the AWS files provides credentials, so they can only come from a web identity, container or instance role.
+bool usesAmbientRole(const live::AwsSettings &settings, const QString &profile)
+{
+    const auto ways = live::signInsOf(settings, profile);
+    return !ways && ways.error().id == "aws.profile"_L1 && (profile == "default"_L1 || settings.hasProfile(profile))
+        && settings.value(profile, u"source_profile"_s).isEmpty();
 }
 
 /// Follows a profile to its keys.
@@ -126,7 +134,7 @@ private:
         const auto refuse = [&](const QString &why) {
             return failure(u"aws.session"_s, tr("profile '%1': its credential_process gave no keys (%2)").arg(way.profile, why));
         };
-        QStringList words = QProcess::splitCommand(way.command);
+        QStringList words = live::splitShellWords(way.command);
         if (words.isEmpty())
             return refuse(tr("it names no program"));
         process::Command command;
@@ -157,7 +165,10 @@ private:
         const live::SsoSession session = live::readSsoSession(cached->value_or(QByteArray()));
         if (session.token.isEmpty())
             return renew(tr("has not begun"));
-        if (session.expires && *session.expires <= QDateTime::currentSecsSinceEpoch())
+        const bool expired = session.expires && *session.expires <= QDateTime::currentSecsSinceEpoch();
+        if (expired && session.renewsItself)
+            return failure(u"aws.sign-in"_s, tr("the SSO token of profile '%1' must be refreshed, which requires the AWS CLI 2.9 or later").arg(way.profile));
+        if (expired)
             return renew(tr("has ended"));
         QString address = m_environment.value(u"AWS_ENDPOINT_URL_SSO"_s);
         if (address.isEmpty())
@@ -256,10 +267,17 @@ Result<Access> accessOf(const model::AwsRuntime &runtime, const QProcessEnvironm
     if (!user)
         return std::unexpected(user.error());
     const Path path(user->settings, home, runtime.region, environment, patience, stop);
-    const Result<live::AwsKeys> keys = path.keys(profile);
+    const QString &declared = runtime.credentials.profileName;
+    const bool webIdentity = declared.isEmpty() && !environment.value(u"AWS_WEB_IDENTITY_TOKEN_FILE"_s).isEmpty();
+    Result<live::AwsKeys> keys = webIdentity ? failure(u"aws.sign-in"_s, tr("signing in with a web identity requires the AWS CLI 2.9 or later")) : path.keys(profile);
+    const bool ambient = usesAmbientRole(user->settings, profile);
+    if (!keys && (ambient || keys.error().id == "aws.sign-in"_L1) && hasAwsCli(environment))
+        keys = exportCredentials(declared, runtime.region, environment, stop);
+    else if (!keys && ambient && !webIdentity)
+        keys.error().message += tr("; container and instance roles require the AWS CLI 2.9 or later");
     if (!keys)
         return std::unexpected(keys.error());
-    return Access{*keys, user->settings.value(profile, u"endpoint_url"_s)};
+    return Access{*keys, user->settings.value(profile, u"endpoint_url"_s), user->settings.value(profile, u"use_fips_endpoint"_s).toLower() == "true"_L1};
 }
 
 live::SessionState sessionOf(const QString &profile, const QProcessEnvironment &environment, qint64 now)
@@ -280,6 +298,12 @@ live::SessionState sessionOf(const QString &profile, const QProcessEnvironment &
     const Result<UserSettings> user = readSettings(home);
     if (!user)
         return untold(user.error());
+    if (usesAmbientRole(user->settings, profile) && hasAwsCli(environment)) {
+        live::SessionState state;
+        state.profile = profile;
+        state.why = tr("the AWS CLI looks for a web identity, container or instance role (no expiry readable)");
+        return state;
+    }
     // The session may be that of the profile whose keys open a role.
     const Result<QList<live::SignIn>> ways = live::signInsOf(user->settings, profile);
     std::optional<QByteArray> cached;

@@ -34,6 +34,7 @@ QString profileOf(const model::AwsRuntime &runtime, const QProcessEnvironment &e
 struct Access {
     live::AwsKeys keys;
     QString endpoint;
+    bool fips = false; ///< the profile's use_fips_endpoint
 };
 
 /// The keys of a runtime: its own, its profile's, those of the environment. A role is opened, a program asked, the

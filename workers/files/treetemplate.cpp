@@ -3,6 +3,7 @@
 #include "workers/files/treetemplate.h"
 
 #include "core/config/modulebase.h"
+#include "workers/files/atomic.h"
 #include "workers/files/say.h"
 
 #include <QCoreApplication>
@@ -47,6 +48,24 @@ std::unexpected<Error> notWritten(const QString &path, const QString &why)
     return failure(u"template.unwritable"_s, tr("%1 cannot be written: %2").arg(path, why));
 }
 
+/// Keeps what an existing file contains.
+Result<void> extendGitignore(const QString &path)
+{
+    QFile file(path);
+    if (file.exists() && !file.open(QIODevice::ReadOnly))
+        return failure(u"template.unwritable"_s, file.errorString());
+    QByteArray text = file.isOpen() ? file.readAll() : QByteArray();
+    if (!text.isEmpty() && !text.endsWith('\n'))
+        text += '\n';
+    const QByteArrayList present = text.split('\n');
+    for (const char *line : {"# Local state, decrypted files and run logs can contain secrets.", "/state/", "*.tfstate", "*.tfstate.*", "tfplan*",
+                             ".terraform/", "/_private/", "/_bootstrap/", "/.csis/"}) {
+        if (!present.contains(line))
+            text += QByteArray(line) + '\n';
+    }
+    return replaceFile(path, text);
+}
+
 } // namespace
 
 Result<QString> dataFolder()
@@ -75,7 +94,8 @@ QStringList templateNames(const QString &dataFolder)
     return names;
 }
 
-Result<QStringList> copyTemplate(const QString &dataFolder, const QString &name, const QString &destination, bool force)
+Result<QStringList> copyTemplate(const QString &dataFolder, const QString &name, const QString &destination, bool force,
+                                 const TemplateFilter &filter)
 {
     const QStringList known = templateNames(dataFolder);
     if (!known.contains(name))
@@ -97,7 +117,9 @@ Result<QStringList> copyTemplate(const QString &dataFolder, const QString &name,
         if (!QDir().mkpath(QFileInfo(path).path()))
             return notWritten(QFileInfo(path).path(), tr("the folder cannot be made"));
         QSaveFile file(path);
-        const Result<QByteArray> written = copy.key().startsWith("cfg/"_L1) ? config::withModuleBase(copy.key(), bytes, u"tfmodules"_s) : bytes;
+        Result<QByteArray> written = copy.key().startsWith("cfg/"_L1) ? config::withModuleBase(copy.key(), bytes, u"tfmodules"_s) : bytes;
+        if (written && filter)
+            written = filter(copy.key(), *written);
         if (!written)
             return notWritten(path, written.error().message);
         if (!file.open(QIODevice::WriteOnly) || file.write(*written) != written->size() || !file.commit())
@@ -105,7 +127,9 @@ Result<QStringList> copyTemplate(const QString &dataFolder, const QString &name,
         if (source.permissions() & QFile::ExeOwner)
             QFile::setPermissions(path, QFile::permissions(path) | QFile::ExeOwner | QFile::ExeGroup | QFile::ExeOther);
     }
-    return copies.keys();
+    if (const Result<void> ignored = extendGitignore(target.absoluteFilePath(u".gitignore"_s)); !ignored)
+        return notWritten(target.filePath(u".gitignore"_s), ignored.error().message);
+    return QStringList{u".gitignore"_s} + copies.keys();
 }
 
 } // namespace csis::files

@@ -6,6 +6,8 @@
 
 #include <QStringList>
 
+#include <functional>
+
 namespace csis::files {
 
 /// The folder that holds examples/ and tfmodules/: CSIS_DATA_DIR, what is installed beside the program, or the source
@@ -15,9 +17,13 @@ Result<QString> dataFolder();
 /// The names of the trees that a new one can begin as.
 QStringList templateNames(const QString &dataFolder);
 
+/// Changes a template's file before it is written.
+using TemplateFilter = std::function<Result<QByteArray>(const QString &path, const QByteArray &bytes)>;
+
 /// Copies a template and the modules to `destination`/tfmodules, and makes the copy use them. Without `force` nothing
 /// is written when a file is there already. Returns the files written, relative to `destination`.
 /// Errors: "template.unknown", "template.exists" (names the file), "template.unwritable".
-Result<QStringList> copyTemplate(const QString &dataFolder, const QString &name, const QString &destination, bool force);
+Result<QStringList> copyTemplate(const QString &dataFolder, const QString &name, const QString &destination, bool force,
+                                 const TemplateFilter &filter = {});
 
 } // namespace csis::files

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/sandbox/seed.h"
 
+#include "core/aws/place.h"
+#include "core/aws/stockimage.h"
 #include "core/base/names.h"
 #include "core/config/runtimes.h"
 
@@ -48,6 +50,20 @@ public:
             entry.insert(u"id"_s, id);
         add(u"images"_s, id.isEmpty() ? region + u'/' + name : id, entry);
     }
+
+    void stockImage(const aws::StockImage &stock, const QString &region)
+    {
+        QJsonObject entry{{u"name"_s, stock.name.isEmpty() ? stock.description() : stock.name}, {u"region"_s, region}};
+        if (stock.owner != "self"_L1)
+            entry.insert(u"owner"_s, stock.owner.isEmpty() ? u"amazon"_s : stock.owner);
+        if (!stock.amiId.isEmpty())
+            entry.insert(u"id"_s, stock.amiId);
+        if (!stock.ssmParameter.isEmpty())
+            entry.insert(u"parameter"_s, stock.ssmParameter);
+        add(u"images"_s, region + u'/' + stock.description(), entry);
+    }
+
+    void fileSystem(const QString &id, const QString &region) { add(u"file_systems"_s, id, {{u"id"_s, id}, {u"region"_s, region}}); }
 
     void bucket(const QString &name)
     {
@@ -101,9 +117,18 @@ QByteArray seedFor(const config::Configuration &configuration, const meta::MetaS
     for (const model::AwsRuntime *runtime : all) {
         seed.network(*runtime);
         for (const model::Image &image : configuration.images) {
+            if (const auto stock = aws::stockImageOf(configuration, image, runtime->name)) {
+                seed.stockImage(*stock, runtime->region);
+                continue;
+            }
             for (const QString &baker : bakers(image))
                 seed.image(image.displayName + u'-' + baker + u'*', runtime->region);
         }
+    }
+    for (const model::Storage &storage : configuration.storages) {
+        const auto *builder = configuration.builderAs<model::EfsBuilder>(BuilderClass::Storage, storage.type);
+        if (const model::AwsRuntime *runtime = builder ? aws::runtimeOf(configuration, *builder) : nullptr)
+            seed.fileSystem(storage.fileSystemId, runtime->region);
     }
     for (auto pin = meta.pins.instances.cbegin(); pin != meta.pins.instances.cend(); ++pin) {
         const model::Instance *instance = configuration.instance(pin.key());

@@ -1,0 +1,127 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "core/aws/bootstraproot.h"
+
+#include "core/aws/instanceroot.h"
+#include "core/base/names.h"
+#include "core/terraform/backends.h"
+
+#include <QCoreApplication>
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QJsonObject>
+
+using namespace Qt::StringLiterals;
+
+namespace csis::aws {
+namespace {
+
+void addStateBuckets(BootstrapInputs &needs, const config::Configuration &configuration, const model::AwsRuntime &runtime)
+{
+    using enum config::BuilderClass;
+    for (const config::BuilderPtr &builder : configuration.builders.value(Storage) + configuration.builders.value(Instance)) {
+        if (!configuration.settings.config.useStateBackends || runtimeOf(configuration, *builder) != &runtime)
+            continue;
+        const auto *backend = dynamic_cast<const model::S3Backend *>(terraform::bindWorkspace(configuration, *builder, &runtime).backend);
+        if (!backend)
+            continue;
+        if (backend->region == runtime.region && backend->profile == runtime.credentials.profileName && !backend->endpoints.isMapping() && !backend->assumeRole.isMapping()
+            && !backend->assumeRoleWithWebIdentity.isMapping())
+            needs.stateBuckets.append(backend->bucket);
+        else
+            needs.notes.append(QCoreApplication::translate("csis::aws", "The bucket of state backend '%1' was not checked: its region, profile, role or endpoint differs from the runtime's.").arg(backend->name));
+    }
+    needs.stateBuckets.removeDuplicates();
+    needs.notes.removeDuplicates();
+}
+
+void addInstanceProfiles(BootstrapInputs &needs, const config::Configuration &configuration, const model::AwsRuntime &runtime)
+{
+    const QString shared = viewOf(runtime).sessionProfile;
+    needs.instanceProfiles.insert(shared, {});
+    for (const model::Group &group : configuration.groups) {
+        if (const auto identity = identity::identityOf(configuration, group.name))
+            needs.instanceProfiles.insert(identity->iamRole, {});
+    }
+    const meta::MetaState none;
+    const Scope scope{.configuration = configuration, .meta = none};
+    InstanceViews views(scope, runtime);
+    for (const InstanceOwner &owner : instanceOwners(configuration)) {
+        if (runtimeOf(configuration, *owner.builder) != &runtime)
+            continue;
+        for (const model::Instance *instance : owner.instances) {
+            const InstanceView view = views.of(*instance);
+            QStringList &locations = needs.instanceProfiles[view.identity && !view.identity->iamRole.isEmpty() ? view.identity->iamRole : shared];
+            for (const MountView &mount : view.mounts) {
+                const auto *builder = configuration.builderAs<model::S3Builder>(config::BuilderClass::Storage, mount.builder);
+                const QString own = configuration.storage(mount.storage)->bucketName;
+                if (builder && mount.groupAllowed)
+                    locations.append((own.isEmpty() ? builder->bucketName : own) + u'/' + view.group);
+            }
+            locations.removeDuplicates();
+        }
+    }
+    needs.instanceProfiles.remove({});
+}
+
+} // namespace
+
+BootstrapInputs bootstrapNeeds(const config::Configuration &configuration, const model::AwsRuntime &runtime)
+{
+    const RuntimeView view = viewOf(runtime);
+    BootstrapInputs needs;
+    needs.name = u"csis-"_s + superSafeName(configuration.settings.id).replace(u'_', u'-');
+    needs.subnet = view.subnet;
+    needs.clientGroup = view.additionalGroups.isEmpty();
+    if (!view.session.isEmpty())
+        needs.interfaceEndpoints = {u"ssm"_s, u"ssmmessages"_s};
+    addStateBuckets(needs, configuration, runtime);
+    addInstanceProfiles(needs, configuration, runtime);
+    return needs;
+}
+
+void keepManaged(BootstrapInputs &missing, const BootstrapInputs &needs, const QByteArray &state)
+{
+    const QMap<QString, QStringList *> lists{{u"state"_s, &missing.stateBuckets}, {u"interface"_s, &missing.interfaceEndpoints}, {u"s3"_s, &missing.s3RouteTables}};
+    const QJsonArray resources = QJsonDocument::fromJson(state)["resources"_L1].toArray();
+    for (const QJsonValue &resource : resources) {
+        const QString name = resource["name"_L1].toString();
+        const QJsonArray instances = resource["mode"_L1] == "managed"_L1 ? resource["instances"_L1].toArray() : QJsonArray();
+        for (const QJsonValue &instance : instances) {
+            const QString key = instance["index_key"_L1].toString();
+            if (QStringList *list = lists.value(name); list && !list->contains(key))
+                list->append(key);
+            else if (name == "instance"_L1)
+                missing.instanceProfiles.insert(key, needs.instanceProfiles.value(key));
+            else if (name == "clients"_L1)
+                missing.clientGroup = true;
+        }
+    }
+}
+
+QByteArray bootstrapRoot(const BootstrapInputs &inputs, const model::AwsRuntime &runtime, const QString &moduleSource)
+{
+    hcl::Body file;
+    file.comment(u"Generated by `cs-image-system bootstrap`. Edits are overwritten."_s);
+    hcl::Body &provider = file.block("provider", {u"aws"_s});
+    provider.attribute("region", runtime.region);
+    if (!runtime.credentials.profileName.isEmpty())
+        provider.attribute("profile", runtime.credentials.profileName);
+    provider.attribute("allowed_account_ids", hcl::Value::texts({inputs.account}));
+    QList<hcl::MapEntry> profiles;
+    for (const auto &[name, locations] : inputs.instanceProfiles.asKeyValueRange())
+        profiles.append({name, hcl::Value::texts(locations)});
+    hcl::Body &call = file.block("module", {u"bootstrap"_s});
+    call.attribute("source", moduleSource);
+    call.attribute("name", inputs.name);
+    call.attribute("region", runtime.region);
+    call.attribute("subnet_id", inputs.subnet);
+    call.attribute("state_buckets", hcl::Value::texts(inputs.stateBuckets));
+    call.attribute("client_security_group", inputs.clientGroup);
+    call.attribute("interface_endpoints", hcl::Value::texts(inputs.interfaceEndpoints));
+    call.attribute("s3_route_table_ids", hcl::Value::texts(inputs.s3RouteTables));
+    call.attribute("instance_profiles", hcl::Value::map(std::move(profiles), hcl::Layout::Lines));
+    return hcl::write(file).text;
+}
+
+} // namespace csis::aws

@@ -1,0 +1,12 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/aws/instanceroot.h"
+
+namespace csis::aws {
+
+/// Adds instances.auto.tfvars, with the AMI of every instance that has a recorded build. Dry runs do not write it.
+void addImageVariables(const Scope &scope, InstanceRoot &root);
+
+} // namespace csis::aws

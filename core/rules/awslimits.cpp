@@ -1,0 +1,222 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+// Values that AWS or OpenTofu would reject partway through a run.
+#include "core/aws/instanceroot.h"
+#include "core/aws/userdata.h"
+#include "core/config/runtimes.h"
+#include "core/rules/areas.h"
+#include "core/rules/facts.h"
+#include "core/rules/findings.h"
+#include "core/secrets/markers.h"
+#include "core/terraform/backends.h"
+
+#include <QRegularExpression>
+
+using namespace Qt::StringLiterals;
+
+namespace csis::rules {
+namespace {
+
+QString bucketNameProblem(const QString &name)
+{
+    static const QRegularExpression form(uR"(^[a-z0-9][a-z0-9.-]*[a-z0-9]\z)"_s);
+    static const QRegularExpression address(uR"(^\d+(\.\d+){3}$)"_s);
+    static const QRegularExpression reserved(uR"(^(xn--|sthree-|amzn-s3-demo-)|(-s3alias|--ol-s3|\.mrap|--x-s3|--table-s3)$)"_s);
+    if (name.size() < 3 || name.size() > 63)
+        return u"must have 3 to 63 characters"_s;
+    if (!form.match(name).hasMatch())
+        return u"must consist of lowercase letters, digits, periods and hyphens, and begin and end with a letter or digit"_s;
+    if (name.contains(".."_L1))
+        return u"must not contain two adjacent periods"_s;
+    if (address.match(name).hasMatch())
+        return u"must not look like an IP address"_s;
+    return reserved.match(name).hasMatch() ? u"must not use a prefix or suffix that AWS reserves"_s : QString();
+}
+
+void checkBucketNames(const Subject &subject, Findings &findings)
+{
+    for (const Facts::Owner &owner : subject.facts->owners()) {
+        const auto *builder = dynamic_cast<const model::S3Builder *>(owner.builder);
+        if (!builder)
+            continue;
+        for (const model::Storage *storage : owner.storages) {
+            const bool own = !storage->bucketName.isEmpty();
+            const QString &name = own ? storage->bucketName : builder->bucketName;
+            if (const QString problem = bucketNameProblem(name); !problem.isEmpty() && !name.isEmpty() && !secrets::isMarker(name))
+                findings.add(own ? storage->ref() : builder->ref(), u"bucket_name"_s, u"storage '%1': bucket name '%2' %3"_s.arg(storage->name, name, problem));
+        }
+    }
+}
+
+// EC2 accepts any character in tags. S3 and EFS do not.
+QString tagProblem(const QString &key, const QString &value, bool ec2)
+{
+    static const QRegularExpression forbidden(uR"([^\p{L}\p{Z}\p{N}_.:/=+@-])"_s);
+    const auto exceeds = [](const QString &text, qsizetype limit) { return text.size() > limit && text.toUcs4().size() > limit; };
+    if (key.isEmpty() || exceeds(key, 128))
+        return u"the key must have 1 to 128 characters"_s;
+    if (key.startsWith("aws:"_L1, Qt::CaseInsensitive))
+        return u"the prefix aws: is reserved"_s;
+    if (secrets::isMarker(value))
+        return {};
+    if (exceeds(value, 256))
+        return u"the value must have at most 256 characters"_s;
+    return !ec2 && forbidden.match(key + value).hasMatch() ? u"S3 and EFS allow only letters, digits, spaces and _ . : / = + - @"_s : QString();
+}
+
+void checkTags(const Subject &subject, Findings &findings)
+{
+    constexpr qsizetype maxTags = 50;
+    const auto checkEach = [&](const model::Item &item, const model::Tags &tags, const yaml::Node &parent, bool ec2) {
+        for (const auto &[key, value] : tags.asKeyValueRange()) {
+            if (const QString problem = tagProblem(key, value, ec2); !problem.isEmpty())
+                findings.add(item, parent.find(u"tags").find(key), u"'%1': tag '%2': %3"_s.arg(item.name, key.left(40), problem));
+        }
+    };
+    const auto checkItem = [&](const model::Item &item, const QStringList &added, bool ec2) {
+        checkEach(item, item.tags, item.node, ec2);
+        if (item.tags.size() + added.size() <= maxTags)
+            return;
+        QStringList keys = item.tags.keys() + added;
+        keys.removeDuplicates();
+        if (keys.size() > maxTags)
+            findings.add(item.ref(), u"tags"_s, u"'%1' would have %2 tags, including generated and inherited ones; AWS allows 50"_s.arg(item.name).arg(keys.size()));
+    };
+    const QStringList common = subject.configuration.settings.config.csisConfigTag ? QStringList{u"csis_config"_s} : QStringList();
+    const QStringList named = common + QStringList{u"Name"_s};
+    for (const aws::InstanceOwner &owner : aws::instanceOwners(subject.configuration)) {
+        for (const model::Instance *instance : owner.instances)
+            checkItem(*instance, named, true);
+    }
+    for (const Facts::Owner &owner : subject.facts->owners()) {
+        const auto *builder = dynamic_cast<const model::AwsStorageBuilder *>(owner.builder);
+        if (!builder)
+            continue;
+        const QString type = builder->traits().capability;
+        QStringList added = (type == "s3"_L1 ? common : named) + builder->variableTags.keys();
+        if (type == "efs"_L1)
+            added.append(u"csis:group"_s); // on access points
+        checkEach(*builder, builder->variableTags, builder->node.find(u"variables"), type == "ebs"_L1);
+        for (const model::Storage *storage : owner.storages)
+            checkItem(*storage, added, type == "ebs"_L1);
+    }
+}
+
+void checkVolumeSizes(const Subject &subject, Findings &findings)
+{
+    static const QMap<QString, std::pair<int, int>> limits{{u"gp2"_s, {1, 16384}}, {u"gp3"_s, {1, 65536}}, {u"io1"_s, {4, 16384}}, {u"io2"_s, {4, 65536}},
+                                                           {u"st1"_s, {125, 16384}}, {u"sc1"_s, {125, 16384}}, {u"standard"_s, {1, 1024}}};
+    for (const Facts::Owner &owner : subject.facts->owners()) {
+        const auto *builder = dynamic_cast<const model::EbsBuilder *>(owner.builder);
+        if (!builder || builder->size < 1 || secrets::isMarker(builder->volumeType))
+            continue;
+        const auto limit = limits.constFind(builder->volumeType.isEmpty() ? u"gp3"_s : builder->volumeType);
+        if (limit == limits.cend())
+            findings.add(builder->ref(), u"variables.volume_type"_s, u"storage builder '%1': volume_type must be one of %2"_s.arg(builder->name, listText(limits.keys())));
+        else if (builder->size < limit->first || builder->size > limit->second)
+            findings.add(builder->ref(), u"size"_s,
+                         u"storage builder '%1': %2 volumes must have %3 to %4 GiB, but `size` is %5"_s.arg(builder->name, limit.key()).arg(limit->first).arg(limit->second).arg(builder->size));
+    }
+}
+
+void checkGroupQuota(const Subject &subject, Findings &findings)
+{
+    for (const model::AwsRuntime *runtime : config::awsRuntimes(subject.configuration)) {
+        if (runtime->networking && runtime->networking->additionalSecurityGroups.size() == 5)
+            findings.add(runtime->ref(), u"networking.addl_security_groups"_s,
+                         u"runtime '%1': five security groups and the generated one exceed AWS's default quota of five; remove one or raise the quota"_s.arg(runtime->name));
+    }
+}
+
+void checkUserDataSize(const Subject &subject, Findings &findings)
+{
+    // Generating every script would be slow, so only those that could be too large are generated.
+    constexpr qsizetype fixedText = 6500;
+    constexpr qsizetype perItem = 500;
+    const config::Configuration &configuration = subject.configuration;
+    const aws::Scope scope{.configuration = configuration, .meta = subject.meta};
+    for (const aws::InstanceOwner &owner : aws::instanceOwners(configuration)) {
+        const model::AwsRuntime *runtime = aws::runtimeOf(configuration, *owner.builder);
+        if (!runtime)
+            continue;
+        aws::InstanceViews views(scope, *runtime);
+        for (const model::Instance *instance : owner.instances) {
+            qsizetype bound = fixedText + 3 * instance->userdata.size();
+            for (const model::StorageMapping &mapping : instance->storages)
+                bound += perItem + 30 * mapping.mountPoint.size() + 9 * mapping.storage.size();
+            if (bound + views.accountScriptSize(instance->image) <= aws::maxUserDataSize)
+                continue;
+            const aws::InstanceView view = views.of(*instance);
+            const qsizetype size = aws::renderedSize(aws::userDataFile({}, view).bytes);
+            if (size <= aws::maxUserDataSize)
+                continue;
+            Diagnostic &problem = findings.add(instance->ref(), u"userdata"_s,
+                                               u"instance '%1': the launch script has %2 bytes and EC2 allows 16384; shorten `userdata` or use fewer or shorter SSH keys"_s.arg(instance->name).arg(size));
+            if (view.launched && !view.replaced)
+                problem.severity = Severity::Warning;
+        }
+    }
+}
+
+void checkUserDataFormat(const Subject &subject, Findings &findings)
+{
+    static const QRegularExpression header(uR"(\A\s*(#cloud-|#include\b|## *template:|Content-Type:|<powershell>|#!(?!.*\b(ba|da)?sh\b)))"_s);
+    for (const model::Instance &instance : subject.configuration.instances) {
+        if (!instance.userdata.isEmpty() && header.match(instance.userdata).hasMatch())
+            findings.add(instance.ref(), u"userdata"_s, u"instance '%1': `userdata` is appended to a bash script, so only shell commands work here, not cloud-config or other languages"_s.arg(instance.name));
+    }
+}
+
+void checkLockfileSupport(const Subject &subject, Findings &findings)
+{
+    const config::Configuration &configuration = subject.configuration;
+    if (!subject.executables || !configuration.settings.config.useStateBackends)
+        return;
+    QSet<const model::S3Backend *> reported;
+    for (const config::BuilderPtr &builder : configuration.builders.value(config::BuilderClass::Storage) + configuration.builders.value(config::BuilderClass::Instance)) {
+        const live::ExecutableAnswer tool = subject.executables->value(builder->executable.isEmpty() ? u"tofu"_s : builder->executable);
+        if (tool.version.isEmpty() || !live::meetsVersion(tool.version, u"<1.10"_s))
+            continue;
+        const auto *backend = dynamic_cast<const model::S3Backend *>(terraform::bindWorkspace(configuration, *builder, aws::runtimeOf(configuration, *builder)).backend);
+        if (!backend || !backend->useLockfile || reported.contains(backend))
+            continue;
+        reported.insert(backend);
+        findings.add(backend->ref(), u"use_lockfile"_s,
+                     u"state backend '%1': use_lockfile requires version 1.10, but %2 is %3; upgrade it, or set `use_lockfile: false` and `dynamodb_table`"_s.arg(backend->name, tool.binary, tool.version));
+    }
+}
+
+} // namespace
+
+QList<Rule> awsLimitRules()
+{
+    // clang-format off
+    return {
+        {u"limits.bucket-name"_s, u"Bucket names follow the S3 rules"_s, Severity::Error, checkBucketNames,
+         u"S3 rejects any other name when the bucket is created."_s,
+         u"Use 3 to 63 lowercase letters, digits and hyphens."_s, u"bucket_name: Lab_Data"_s, u"bucket_name: lab-data"_s},
+        {u"limits.tags"_s, u"Tags are within AWS's limits"_s, Severity::Error, checkTags,
+         u"A resource can have 50 tags, with keys of up to 128 characters and values of up to 256. The prefix `aws:` is "
+         "reserved. S3 and EFS also restrict punctuation."_s,
+         u"Shorten, rename or remove the tag."_s, u"tags: {Note: \"raw (old), cold\"}"_s, u"tags: {Note: raw - old - cold}"_s},
+        {u"limits.volume-size"_s, u"A volume's size suits its type"_s, Severity::Error, checkVolumeSizes,
+         u"Each EBS volume type has a size range. st1 and sc1 start at 125 GiB, which is more than the default size."_s,
+         u"Change the builder's `size` or `volume_type`."_s, u"variables: {volume_type: st1}"_s, u"size: 125\nvariables: {volume_type: st1}"_s},
+        {u"limits.security-groups"_s, u"Security groups exceed the default quota"_s, Severity::Warning, checkGroupQuota,
+         u"By default a network interface can have five security groups, and one is generated."_s,
+         u"List at most four under `addl_security_groups`, or have AWS raise the quota."_s},
+        {u"limits.userdata-size"_s, u"The launch script fits in 16 KB"_s, Severity::Error, checkUserDataSize,
+         u"EC2 limits user data to 16,384 bytes, including the generated accounts, keys and mounts. For a running "
+         "instance this is a warning until the instance is replaced."_s,
+         u"Download long scripts at boot. Prefer Ed25519 keys, which are much shorter than RSA keys."_s, {}, {}, true},
+        {u"instance.userdata-format"_s, u"User data is not a shell script"_s, Severity::Warning, checkUserDataFormat,
+         u"`userdata` becomes the end of a bash script, so cloud-init never sees its header."_s,
+         u"Write shell commands."_s, u"userdata: |\n  #cloud-config\n  packages: [git]"_s, u"userdata: |\n  dnf install -y git"_s},
+        {u"backend.lockfile-version"_s, u"S3 lock files require OpenTofu or Terraform 1.10"_s, Severity::Error, checkLockfileSupport,
+         u"`use_lockfile` is on by default, and older versions reject it during `init`."_s,
+         u"Upgrade, or set `use_lockfile: false` and lock with `dynamodb_table`."_s},
+    };
+    // clang-format on
+}
+
+} // namespace csis::rules

@@ -1,0 +1,114 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+// Keys that are valid but have no effect where they are written.
+#include "core/aws/efsoptions.h"
+#include "core/config/runtimes.h"
+#include "core/model/registry.h"
+#include "core/rules/areas.h"
+#include "core/rules/facts.h"
+#include "core/rules/findings.h"
+
+using namespace Qt::StringLiterals;
+
+namespace csis::rules {
+namespace {
+
+void warnIfSet(Findings &findings, const model::Item &item, const yaml::Node &mapping, QStringView key, QStringView reason)
+{
+    if (const yaml::Entry *entry = mapping.entry(key); entry && !entry->value.isNull())
+        findings.add(item, entry->key, u"'%1': `%2` has no effect: %3"_s.arg(item.name, key, reason));
+}
+
+void checkBakeKeys(Findings &findings, const model::Item &item, const schema::Kind &kind, const yaml::Node &mapping)
+{
+    for (const yaml::Entry &entry : mapping.entries()) {
+        const schema::Field *field = kind.field(entry.key.text());
+        if (!field || field->name == "post_bake"_L1) // `verify` runs those tests
+            continue;
+        if (field->effect == schema::Effect::Build && !field->required) {
+            warnIfSet(findings, item, mapping, field->name, u"CSIS Studio does not bake images");
+        } else if (field->object) {
+            for (const yaml::Node &nested : entry.value.isSequence() ? entry.value.items() : QList{entry.value})
+                checkBakeKeys(findings, item, *field->object(), nested);
+        }
+    }
+}
+
+void checkStorageKeys(const Subject &subject, Findings &findings, const model::Storage &storage, const QString &type)
+{
+    const auto warn = [&](QStringView key, QStringView reason) { warnIfSet(findings, storage, storage.node, key, reason); };
+    if (type != "ebs"_L1) {
+        warn(u"availability_zone", u"it applies to EBS only");
+        warn(u"final_snapshot", u"it applies to EBS only; use `protect` or `on_remove: retain`");
+    }
+    if (type == "s3"_L1)
+        warn(u"share_mode", u"a bucket has no file modes");
+    else
+        warn(u"bucket_name", u"it applies to S3 only");
+    if (type != "efs"_L1) {
+        warn(u"mount_targets", u"it applies to EFS only");
+        warn(u"mount_policy", u"it applies to EFS only");
+        warnIfSet(findings, storage, storage.config, u"file_system_id", u"it applies to EFS only");
+    } else if (!aws::adoptedFileSystem(storage, subject.meta).isEmpty()) {
+        warn(u"lifecycle", u"an adopted file system keeps its own lifecycle policy");
+    } else if (!storage.fileSystemId.isEmpty()) {
+        warnIfSet(findings, storage, storage.config, u"file_system_id", u"this storage already has its own file system; adopt the other one under a new storage name");
+    }
+}
+
+void checkBuilderKeys(Findings &findings, config::BuilderClass builderClass, const model::Builder &builder)
+{
+    using enum config::BuilderClass;
+    const model::BuilderModel *known = model::builderModel(config::builderKey(builderClass), builder.type);
+    if (!known)
+        return;
+    const auto warn = [&](QStringView key, QStringView reason) { warnIfSet(findings, builder, builder.node, key, reason); };
+    checkBakeKeys(findings, builder, known->kind(), builder.node);
+    if (builderClass != Storage && builderClass != Instance)
+        warn(u"executable", u"only storage and instance builders run a program");
+    if (builderClass == User)
+        warn(u"email_as_username", u"a POSIX account is named by the user's `name`");
+    if (const auto *runtime = dynamic_cast<const model::AwsRuntime *>(&builder); runtime && runtime->sessionMechanism.isEmpty())
+        warn(u"session_instance_profile", u"it requires `session_mechanism: ssm`");
+}
+
+void checkUnusedKeys(const Subject &subject, Findings &findings)
+{
+    const config::Configuration &configuration = subject.configuration;
+    for (const auto &[builderClass, builders] : configuration.builders.asKeyValueRange()) {
+        for (const config::BuilderPtr &builder : builders)
+            checkBuilderKeys(findings, builderClass, *builder);
+    }
+    for (const model::Image &image : configuration.images)
+        checkBakeKeys(findings, image, model::imageKind(), image.node);
+    for (const model::Storage &storage : configuration.storages) {
+        if (const model::StorageTraits *traits = subject.facts->of(storage).traits)
+            checkStorageKeys(subject, findings, storage, traits->capability);
+    }
+    for (const model::Instance &instance : configuration.instances) {
+        if (instance.ephemeral || (instance.onFailure.isEmpty() && instance.teardownAfter.isEmpty()))
+            continue;
+        for (const QStringView key : {u"on_failure", u"teardown_after"})
+            warnIfSet(findings, instance, instance.node, key, u"it applies to ephemeral instances only");
+    }
+    for (const model::Group &group : configuration.groups)
+        warnIfSet(findings, group, group.node, u"tags", u"a group is not an AWS resource");
+    for (const model::User &user : configuration.users)
+        warnIfSet(findings, user, user.node, u"tags", u"a user is not an AWS resource");
+}
+
+} // namespace
+
+QList<Rule> unusedKeyRules()
+{
+    // clang-format off
+    return {
+        {u"config.no-effect"_s, u"A key has no effect here"_s, Severity::Warning, checkUnusedKeys,
+         u"The key applies to another kind of item, or only to baking images, which CSIS Studio does not do."_s,
+         u"Remove the key, or suppress the warning if another program reads it."_s,
+         u"storages:\n  - {name: share, type: aws-efs, final_snapshot: true}"_s, u"storages:\n  - {name: share, type: aws-efs, protect: true}"_s},
+    };
+    // clang-format on
+}
+
+} // namespace csis::rules

@@ -1,0 +1,53 @@
+#!/usr/bin/env bash
+# SPDX-FileCopyrightText: CSIS Studio contributors
+# SPDX-License-Identifier: Apache-2.0
+#
+# usage: make-guest.sh DIR   (as root)
+# Builds the Debian 13 guest for test_qemu.py: DIR/root.img, DIR/vmlinuz and DIR/initrd.
+# xfsprogs, psmisc and sudo are not installed. They are in an apt repository inside the guest, so the launch script
+# has to install them and needs no network. A small unit stands in for cloud-init and runs the user data once.
+set -euo pipefail
+out=$(realpath -m "${1:?usage: make-guest.sh DIR}")
+mkdir -p "$out"
+root=$(mktemp -d "$out/root.XXXXXX")
+trap 'rm -rf --one-file-system "$root"' EXIT
+chmod 755 "$root"
+
+# shellcheck disable=SC2016 # mmdebstrap passes the guest's directory to each hook as $1
+mmdebstrap --variant=apt \
+    --include=linux-image-cloud-amd64,tiny-initramfs,systemd-sysv,udev,dbus,openssh-server,python3 \
+    --customize-hook='APT_CONFIG=$MMDEBSTRAP_APT_CONFIG apt-get clean' \
+    --customize-hook='APT_CONFIG=$MMDEBSTRAP_APT_CONFIG apt-get -y --download-only install xfsprogs psmisc sudo' \
+    --customize-hook='mkdir "$1/srv/apt" && mv "$1"/var/cache/apt/archives/*.deb "$1/srv/apt"' \
+    trixie "$root" "${@:2}"
+(cd "$root/srv/apt" && dpkg-scanpackages . >Packages)
+rm -f "$root"/etc/apt/sources.list.d/*
+echo 'deb [trusted=yes] file:/srv/apt ./' >"$root/etc/apt/sources.list"
+echo '/dev/root / ext4 defaults 0 0' >"$root/etc/fstab"
+echo guest >"$root/etc/hostname"
+echo '127.0.0.1 localhost' >"$root/etc/hosts"
+: >"$root/etc/resolv.conf"
+printf '[Match]\nType=ether\n[Network]\nAddress=10.0.2.15/24\nLinkLocalAddressing=no\n' >"$root/etc/systemd/network/guest.network"
+
+# The kernel names an NVMe disk after its model, which QEMU cannot set. This rule adds the name that EBS volumes have.
+cat >"$root/etc/udev/rules.d/70-ebs.rules" <<'RULE'
+KERNEL=="nvme*n1", ENV{ID_SERIAL_SHORT}=="vol*", SYMLINK+="disk/by-id/nvme-Amazon_Elastic_Block_Store_$env{ID_SERIAL_SHORT}"
+RULE
+cat >"$root/etc/systemd/system/user-data.service" <<'UNIT'
+[Unit]
+After=ssh.service dbus.service
+ConditionPathExists=!/var/lib/user-data-ran
+[Service]
+Type=oneshot
+ExecStartPre=touch /var/lib/user-data-ran
+ExecStart=bash /user-data
+ExecStopPost=echo user-data-exit=${EXIT_STATUS}
+StandardOutput=journal+console
+[Install]
+WantedBy=multi-user.target
+UNIT
+chroot "$root" systemctl enable user-data.service systemd-networkd.service
+chroot "$root" systemctl mask serial-getty@ttyS0.service getty.target systemd-networkd-wait-online.service apt-daily.timer apt-daily-upgrade.timer
+cp "$root"/boot/vmlinuz-* "$out/vmlinuz"
+cp "$root"/boot/initrd.img-* "$out/initrd"
+mke2fs -q -F -t ext4 -U 0c515000-0000-4000-8000-000000000001 -d "$root" "$out/root.img" 900M

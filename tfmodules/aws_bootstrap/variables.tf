@@ -1,0 +1,54 @@
+# SPDX-FileCopyrightText: CSIS Studio contributors
+# SPDX-License-Identifier: Apache-2.0
+variable "name" {
+  description = "Prefix of the names of security groups and endpoints."
+  type        = string
+  nullable    = false
+}
+
+variable "region" {
+  description = "The provider's region."
+  type        = string
+  nullable    = false
+}
+
+variable "subnet_id" {
+  description = "Subnet of the instances. Interface endpoints are created in it."
+  type        = string
+  nullable    = false
+}
+
+variable "state_buckets" {
+  description = "Names of the state buckets to create."
+  type        = set(string)
+  default     = []
+  nullable    = false
+}
+
+variable "instance_profiles" {
+  description = "Roles and instance profiles to create, each with the bucket/prefix locations that it can read and write."
+  type        = map(list(string))
+  default     = {}
+  nullable    = false
+}
+
+variable "client_security_group" {
+  description = "Whether to create a security group without rules that identifies the instances to EFS."
+  type        = bool
+  default     = false
+  nullable    = false
+}
+
+variable "interface_endpoints" {
+  description = "Services that get an interface endpoint, such as ssm."
+  type        = set(string)
+  default     = []
+  nullable    = false
+}
+
+variable "s3_route_table_ids" {
+  description = "Route tables that get an S3 gateway endpoint."
+  type        = set(string)
+  default     = []
+  nullable    = false
+}

@@ -1,0 +1,16 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/aws/bootstraproot.h"
+#include "workers/cloud/awsclient.h"
+
+namespace csis::cloud {
+
+/// Reduces `needs` to what the account lacks. A request that fails is an error, never an absence.
+Result<aws::BootstrapInputs> findMissing(const AwsClient &client, aws::BootstrapInputs needs);
+
+/// The ID of the security group that bootstrap creates, or an empty string if it does not exist.
+Result<QString> findClientGroup(const AwsClient &client, const aws::BootstrapInputs &inputs);
+
+} // namespace csis::cloud

@@ -1,0 +1,39 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/aws/stockimage.h"
+#include "core/live/awselement.h"
+#include "workers/cloud/awsclient.h"
+
+namespace csis::cloud {
+
+using QueryParameters = QList<std::pair<QString, QString>>;
+
+/// `Filter.N` parameters, from pairs of filter name and value.
+QueryParameters ec2Filters(const QueryParameters &filters);
+
+/// The entries of the list `set` on all pages of an EC2 Describe call.
+Result<QList<live::Element>> describe(const AwsClient &client, const QString &action, QLatin1StringView set, const QueryParameters &parameters);
+
+struct Ami {
+    QString id;
+    QString name;
+    QString owner;
+};
+
+/// The newest available AMI that matches. Errors: "image.not-found" and those of AwsClient.
+Result<Ami> findAmi(const AwsClient &client, const aws::StockImage &stock);
+
+/// Where a subnet's default route leads. An instance without a public address cannot use an internet gateway.
+enum class Egress { None, InternetGateway, Nat };
+
+struct SubnetRoutes {
+    QString table;
+    Egress egress = Egress::None;
+};
+
+/// Selects the subnet's route table, or the main one, from the VPC's DescribeRouteTables entries.
+SubnetRoutes routesOf(const QList<live::Element> &tables, const QString &subnet);
+
+} // namespace csis::cloud
