@@ -359,10 +359,6 @@ std::expected<Arguments, EarlyExit> parseArguments(int argc, char **argv)
     CLI::App *preflight = add("preflight", "look whether this computer and its sessions are ready for a run", Verb::Preflight);
     preflight->add_flag("--strict", a.strict, "exit 1 when a session is shorter than a run is expected to take");
     preflight->add_flag("--account", a.account, "ask each account who its credentials are");
-    CLI::App *init = add("init-config", "begin a new tree from an example", Verb::InitConfig);
-    bind.text(init, "dest", a.destination, "the new tree's folder")->required();
-    bind.text(init, "--from", a.from, "the example: quickstart, standard-aws, standard-aws-posix or complete");
-    init->add_flag("--force", a.force, "overwrite files");
     addMachines(add, a, bind);
     addRecords(add, a, bind);
     addStateMigration(add("state-migration", "move a root's state to the place the tree names now, in steps", Verb::StateMigration), a, bind);

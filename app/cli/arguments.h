@@ -25,7 +25,6 @@ enum class Verb {
     Reencrypt,
     Mask,
     PublicSafe,
-    InitConfig,
     Sandbox,
     StateMigration,
     Stateless,
@@ -97,11 +96,9 @@ struct Arguments {
     QString root;
     QStringList rootAliases;
 
-    // materialize SOURCE DEST, init-config DEST
+    // materialize SOURCE DEST
     QString source;
     QString destination;
-    QString from = QStringLiteral("quickstart");
-    bool force = false;
 
     // encrypt, decrypt, reencrypt, mask
     QString value;

@@ -47,7 +47,6 @@ int dispatch(const csis::cli::Arguments &arguments)
     case Verb::Reencrypt: return reencrypt(arguments);
     case Verb::Mask: return mask(arguments);
     case Verb::PublicSafe: return publicSafe(arguments);
-    case Verb::InitConfig: return initConfig(arguments);
     case Verb::Sandbox: return sandbox(arguments);
     case Verb::StateMigration: return stateMigration(arguments);
     case Verb::Stateless: return stateless(arguments);

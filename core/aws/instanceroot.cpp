@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/aws/instanceroot.h"
 
+#include "core/aws/imagevariables.h"
 #include "core/aws/securitygroup.h"
 #include "core/base/names.h"
 
@@ -25,7 +26,9 @@ QString runtimeOfBuild(const Scope &scope, const QString &instance)
     if (build.isEmpty())
         build = scope.meta.launchParams.value(instance).build;
     const auto found = std::ranges::find(scope.meta.lineage, build, &meta::BuildRecord::buildId);
-    return found == scope.meta.lineage.end() ? QString() : found->runtime;
+    // Runtimes in one region can share a stock image.
+    const auto elsewhere = [&](const meta::BuildRecord &other) { return other.buildId == build && other.runtime != found->runtime; };
+    return found == scope.meta.lineage.end() || std::ranges::any_of(scope.meta.lineage, elsewhere) ? QString() : found->runtime;
 }
 
 QList<terraform::Variable> variablesOf(const QList<MadeInstancePtr> &instances)
@@ -265,6 +268,7 @@ std::optional<InstanceRoot> instanceRoot(const Scope &scope, const InstanceOwner
     if (root.instances.isEmpty()) {
         gated.sanctions.append(Sanction{u"aws_security_group.csis_instances"_s, u"no instance is left on this root"_s, {}});
     }
+    addImageVariables(scope, root);
     result.files.append(makeRootFile(root, [&] {
         for (terraform::Variable &variable : variablesOf(root.instances))
             root.result.head.declareVariable(std::move(variable));

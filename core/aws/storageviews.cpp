@@ -60,7 +60,8 @@ StorageView viewOf(const Scope &scope, const model::Storage &storage, const QStr
     view.bucket = storage.bucketName;
     for (const yaml::Entry &entry : storage.lifecycle.entries())
         view.lifecycle.insert(entry.key.text(), entry.value.text());
-    view.fileSystemId = storage.fileSystemId;
+    view.fileSystemId = adoptedFileSystem(storage, scope.meta);
+    view.efs = efsOptionsOf(storage, !view.fileSystemId.isEmpty());
     view.tags = storage.tags;
     view.attachments = attachments;
     if (const auto record = scope.meta.storageState.constFind(storage.name);

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/aws/efsoptions.h"
 #include "core/aws/place.h"
 
 namespace csis::aws {
@@ -47,6 +48,7 @@ struct StorageView {
     QString bucket; ///< own or recorded name, empty when none
     QMap<QString, QString> lifecycle;
     QString fileSystemId;
+    EfsOptions efs;
     model::Tags tags;
     QStringList attachments; ///< instances that mount it
 

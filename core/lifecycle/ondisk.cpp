@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/lifecycle/ondisk.h"
 
+#include "core/aws/imagevariables.h"
 #include "core/lifecycle/runnerscript.h"
 #include "core/terraform/gated.h"
 
@@ -76,7 +77,7 @@ QList<ComparedFile> compare(const Emission &emission, const QMap<QString, QByteA
         for (const QString &owned : emission.ownedFolders) {
             const QString prefix = owned.endsWith(u'/') ? owned : owned + u'/';
             for (auto it = onDisk.lowerBound(prefix); it != onDisk.cend() && it.key().startsWith(prefix); ++it) {
-                if (!emitted.contains(it.key()) && !outlivesEmission(it.key()))
+                if (!emitted.contains(it.key()) && !outlivesEmission(it.key()) && !aws::isImageVariablesFile(it.key()))
                     files.append({it.key(), FileState::Gone, {}, it.value(), {}, {}});
             }
         }

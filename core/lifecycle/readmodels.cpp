@@ -95,7 +95,7 @@ QList<RecordField> launchFields(const aws::InstanceRootView &root, const aws::In
     fields.append({u"session"_s, textOrNull(params.session), runtime(u"session_mechanism"_s)});
     // The digest is of the launch script, so whatever changes that changes it.
     fields.append({u"user_data_sha256"_s, params.userDataSha256,
-                   mounts + group + SourceList{instance.key(u"name"_s), instance.key(u"userdata"_s)}});
+                   mounts + group + aws::firstBootSources(instance) + SourceList{instance.key(u"name"_s), instance.key(u"userdata"_s)}});
     if (!params.userdata.isEmpty())
         fields.append({u"userdata"_s, params.userdata, {instance.key(u"userdata"_s)}});
     for (const auto &[key, value] : params.raw.map()) { // keys of other programs stay

@@ -289,6 +289,8 @@ QMap<QString, QString> storageFacts(const config::Configuration &configuration, 
         if (!bucket.isEmpty())
             known.insert(u"bucket_name"_s, bucket);
     }
+    if (!storage.fileSystemId.isEmpty() && builder->traits().capability == "efs"_L1)
+        known.insert(u"adopted"_s, storage.fileSystemId);
     if (builder->traits().archives)
         known.insert(u"archive"_s, archiveName(storage.name));
     return known;

@@ -67,6 +67,8 @@ Result<DisposalPlan> named(const meta::MetaState &meta, const QStringList &build
         const auto build = std::ranges::find(meta.lineage, id, &meta::BuildRecord::buildId);
         if (build == meta.lineage.end())
             return notDisposed(u"build '%1' is not recorded in lineage"_s.arg(id));
+        if (build->raw[u"external"_s].boolean())
+            return notDisposed(tr("'%1' is a stock or shared image, which this project does not own").arg(id));
         if (isReleasedBuild(meta, *build))
             return notDisposed(tr("build '%1' is released; release another build of '%2' first").arg(id, build->series));
         const QStringList own = usersOf(meta, id);
@@ -92,7 +94,7 @@ Result<DisposalPlan> planDisposal(const config::Configuration &configuration, co
     DisposalPlan plan;
     QMap<QString, int> seen; // builds of a series on a runtime, the newest first
     for (auto build = meta.lineage.rbegin(); build != meta.lineage.rend(); ++build) {
-        if (!disposal.runtime.isEmpty() && build->runtime != disposal.runtime)
+        if (build->raw[u"external"_s].boolean() || (!disposal.runtime.isEmpty() && build->runtime != disposal.runtime))
             continue;
         const int place = seen[build->series + u'@' + build->runtime]++;
         const std::optional<int> kept = keptOf(configuration, *build);

@@ -107,7 +107,7 @@ private:
             }
             told.insert(runtime, list);
             for (const meta::BuildRecord &recorded : m_meta.lineage) {
-                if (recorded.runtime == runtime && std::ranges::find(*answer, recorded.buildId, &live::OwnImage::id) == answer->end())
+                if (recorded.runtime == runtime && !recorded.raw[u"external"_s].boolean() && std::ranges::find(*answer, recorded.buildId, &live::OwnImage::id) == answer->end())
                     missingImage(runtime, recorded);
             }
         }

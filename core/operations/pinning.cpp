@@ -3,6 +3,7 @@
 #include "core/operations/pinning.h"
 
 #include "core/aws/place.h"
+#include "core/aws/stockimage.h"
 #include "core/lifecycle/bakeplan.h"
 #include "core/operations/say.h"
 #include "core/rules/findings.h"
@@ -33,7 +34,7 @@ Result<QString> target(const meta::MetaState &meta, const Series &series, const 
             return refused(u"no build of series '%1' is recorded in lineage; build it first or pass --to <build id>"_s.arg(series.name));
         return head;
     }
-    const auto build = std::ranges::find(meta.lineage, wanted, &meta::BuildRecord::buildId);
+    const auto build = aws::findBuild(meta, wanted, series.name, series.runtime);
     if (build == meta.lineage.end())
         return refused(u"build '%1' is not recorded in lineage"_s.arg(wanted));
     if (build->series != series.name)

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/operations/release.h"
 
+#include "core/aws/stockimage.h"
 #include "core/lifecycle/bakeplan.h"
 #include "core/operations/verification.h"
 #include "core/rules/findings.h"
@@ -22,7 +23,7 @@ std::unexpected<Error> notReleased(const QString &why)
 QString testFault(const config::Configuration &configuration, const meta::MetaState &meta, const model::Image &image, const meta::BuildRecord &build)
 {
     const QString named = u"build '%1' "_s.arg(build.buildId);
-    if (!build.raw[u"tests"_s][u"in_bake"_s].boolean())
+    if (aws::originOf(build).isEmpty() && !build.raw[u"tests"_s][u"in_bake"_s].boolean())
         return named + u"carries no in-bake verification record; rebuild it with the verify provisioner before releasing"_s;
     const yaml::Record mods = meta.files.value(QString(meta::file::modTests));
     for (const yaml::Record &mod : build.raw[u"mods"_s].list()) {
@@ -62,7 +63,7 @@ Result<RecordChange> release(const config::Configuration &configuration, const m
     const QString id = release.build.isEmpty() ? meta::seriesHead(meta, image->name, runtime) : release.build;
     if (id.isEmpty())
         return notReleased(u"no build of '%1' is recorded in lineage"_s.arg(image->name));
-    const auto build = std::ranges::find(meta.lineage, id, &meta::BuildRecord::buildId);
+    const auto build = aws::findBuild(meta, id, image->name, runtime);
     if (build == meta.lineage.end())
         return notReleased(u"build '%1' is not recorded in lineage; only baked builds can be released"_s.arg(id));
     if (build->series != image->name)

@@ -21,6 +21,7 @@ SHAPES = {
     "subnets": {"id", "vpc"},
     "security_groups": {"id"},
     "images": {"name"},
+    "file_systems": {"id"},
     "buckets": set(),
     "instance_profiles": set(),
 }
@@ -93,6 +94,7 @@ class Seeder:
         try:
             self._networks()
             self._images()
+            self._file_systems()
             self._profiles()
             self._buckets()
         finally:
@@ -202,6 +204,8 @@ class Seeder:
             ec2 = self._ec2(entry)
             name = concrete_name(entry["name"])
             identifier = entry.get("id") or image_id(entry.get("region", self.seed["region"]), name)
+            if "parameter" in entry:
+                self._parameter(ec2.region_name, entry["parameter"], identifier)
             if identifier in ec2.amis:
                 continue
             self._begin(identifier)
@@ -218,6 +222,24 @@ class Seeder:
                 image_location=f"{self.account}/{name}",
                 region_name=entry.get("region", self.seed["region"]) + "a",
             )
+
+    def _parameter(self, region: str, name: str, value: str) -> None:
+        """Stores the parameter directly, because PutParameter rejects the names of public parameters."""
+        from moto.core.utils import utcnow
+        from moto.ssm.models import Parameter, ssm_backends
+
+        versions = ssm_backends[self.account][region]._parameters[name]
+        versions[:] = [Parameter(self.account, name, value, "String", None, None, None, utcnow(), 1, "text")]
+
+    def _file_systems(self) -> None:
+        from moto.efs.models import efs_backends
+        from moto.moto_api._internal import mock_random
+
+        for entry in self.seed["file_systems"]:
+            efs = efs_backends[self.account][self._ec2(entry).region_name]
+            if entry["id"] not in efs.creation_tokens and entry["id"] not in efs.file_systems_by_id:
+                with fixed(mock_random, "get_random_hex", entry["id"].removeprefix("fs-")):
+                    efs.create_file_system(entry["id"], "generalPurpose", True, None, "bursting", None, None, False, [])
 
     def _profiles(self):
         from moto.iam.models import iam_backends

@@ -61,7 +61,7 @@ def test(root, _endpoint):
     policies = {(policy["transition_to_ia"], policy["transition_to_archive"]) for policy in made[FILES]["lifecycle_policy"]}
     check_equal(policies, {("AFTER_30_DAYS", ""), ("", "AFTER_90_DAYS")}, "the lifecycle policies")
     point = made[f'{MODULE}.aws_efs_access_point.this["devs"]']
-    check_equal((point["posix_user"][0]["uid"], point["posix_user"][0]["gid"]), (0, 5002), "who acts behind a group's access point")
+    check_equal(point["posix_user"], [], "a group's access point forces no identity")
     check_equal(point["root_directory"][0]["path"], "/devs", "the root of the access point")
     check_equal(point["root_directory"][0]["creation_info"], [{"owner_gid": 5002, "owner_uid": 0, "permissions": "2775"}], "its directory")
     check_equal(point["tags"], {"Name": "share-devs", "Project": "demo", "csis:group": "devs"}, "its tags")

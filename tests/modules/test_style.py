@@ -10,7 +10,7 @@ import tempfile
 
 from harness import MODULES, Root, check, check_equal, find_mirror, find_tool, main
 
-NAMES = ["aws_instance", "aws_storage_ebs", "aws_storage_efs", "aws_storage_s3"]
+NAMES = ["aws_bootstrap", "aws_instance", "aws_storage_ebs", "aws_storage_efs", "aws_storage_s3"]
 NEEDED = {
     "aws_instance": {"name": '"web"', "instance_type": '"t3.medium"', "ami_id": '"ami-0aaa0001"'},
     "aws_storage_ebs": {"name": '"data"', "availability_zone": '"us-east-2a"'},

@@ -12,6 +12,7 @@
 #include "workers/files/materialize.h"
 #include "workers/files/publicfiles.h"
 #include "workers/runs/commit.h"
+#include "workers/runs/images.h"
 #include "workers/runs/verification.h"
 #include "workers/tools/providers.h"
 
@@ -124,7 +125,11 @@ bool Engine::sequence()
         if (const auto possible = canCommit(m_request.root, QProcessEnvironment::systemEnvironment()); !possible)
             return fail(possible.error().message);
     }
-    return validate() && prepare() && generate() && applyAll();
+    if (!validate())
+        return false;
+    if (const auto resolved = resolveStockImages(m_request, m_tree, m_console.say); !resolved)
+        return fail(resolved.error().message);
+    return prepare() && generate() && applyAll();
 }
 
 bool Engine::fail(const QString &error)

@@ -106,11 +106,10 @@ Result<const model::AwsRuntime *> selectImageRuntime(const config::Configuration
 
 } // namespace
 
-CommandAnswer resolveStockImages(const RunRequest &request, LoadedTree &tree)
+Result<void> resolveStockImages(const RunRequest &request, LoadedTree &tree, const std::function<void(const QString &)> &report)
 {
-    CommandAnswer answer;
     if (request.dryRun || !request.lifecycles.contains(lifecycle::Lifecycle::InstanceImage))
-        return answer;
+        return {};
     const config::Configuration &configuration = *tree.configuration;
     const QString scope = request.onlyRuntime.isEmpty() ? request.applyRuntime : request.onlyRuntime;
     ImageRecorder recorder(tree, request.root, request.target);
@@ -124,13 +123,13 @@ CommandAnswer resolveStockImages(const RunRequest &request, LoadedTree &tree)
         for (const auto &[image, follow] : followed.asKeyValueRange()) {
             if (!image || recorder.hasOwnBuild(*image, *runtime))
                 continue;
-            CommandAnswer resolved = recorder.resolve(*image, *runtime, follow || image->parentPolicy == "follow"_L1);
+            const CommandAnswer resolved = recorder.resolve(*image, *runtime, follow || image->parentPolicy == "follow"_L1);
             if (resolved.exit != 0)
-                return resolved;
-            answer.out += resolved.out;
+                return failure(u"image.unresolved"_s, resolved.err.join(u'\n'));
+            std::ranges::for_each(resolved.out, report);
         }
     }
-    return answer;
+    return {};
 }
 
 CommandAnswer upgradeWithLookup(const TreeOptions &options, const operations::Upgrade &upgrade)

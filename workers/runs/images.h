@@ -8,8 +8,8 @@
 namespace csis::runs {
 
 /// Before a real run: records the AMI of each stock image that has none yet, whose lookup changed, or that an instance
-/// follows. `out` has one line per newly recorded AMI.
-CommandAnswer resolveStockImages(const RunRequest &request, LoadedTree &tree);
+/// follows. Reports one line per newly recorded AMI.
+Result<void> resolveStockImages(const RunRequest &request, LoadedTree &tree, const std::function<void(const QString &)> &report);
 
 /// `upgrade`: looks a stock image up again, then moves an instance's pin. Other images go straight to upgradePin.
 CommandAnswer upgradeWithLookup(const TreeOptions &options, const operations::Upgrade &upgrade);

@@ -5,6 +5,7 @@
 #include "core/base/names.h"
 #include "core/operations/verification.h"
 #include "workers/files/system.h"
+#include "workers/runs/images.h"
 #include "workers/runs/recordstore.h"
 #include "workers/runs/say.h"
 
@@ -89,7 +90,9 @@ CommandAnswer verifyInstance(const VerifyRequest &request, const QProcessEnviron
     if (machine->state.startsWith("stop"_L1))
         return {0, {}, {tr("verify %1: SKIPPED -- the machine is stopped; nothing is recorded").arg(instance.name)}};
 
-    const operations::Expectation expectation = operations::expectationOf(configuration, tree->meta, instance, request.expectBuild);
+    operations::Expectation expectation = operations::expectationOf(configuration, tree->meta, instance, request.expectBuild);
+    if (expectation.build.isEmpty())
+        expectation.build = expectedImage(*access, *tree, machine->image);
     const Result<Heard> heard = hear(access->client, *machine, expectation, request);
     if (!heard)
         return refusal(u"verify %1: %2"_s.arg(instance.name, heard.error().message));

@@ -18,7 +18,6 @@ int decrypt(const Arguments &arguments);
 int reencrypt(const Arguments &arguments);
 int mask(const Arguments &arguments);
 int publicSafe(const Arguments &arguments);
-int initConfig(const Arguments &arguments);
 int sandbox(const Arguments &arguments);
 int stateMigration(const Arguments &arguments);
 int stateless(const Arguments &arguments);

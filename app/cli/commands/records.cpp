@@ -3,7 +3,7 @@
 #include "app/cli/commands/answers.h"
 #include "app/cli/commands/commands.h"
 #include "app/cli/console.h"
-#include "workers/runs/recordchanges.h"
+#include "workers/runs/images.h"
 #include "workers/runs/statequery.h"
 
 using namespace Qt::StringLiterals;
@@ -28,7 +28,7 @@ int forget(const Arguments &arguments)
 
 int upgrade(const Arguments &arguments)
 {
-    return tell(arguments, runs::upgradePin(treeOptions(arguments), {arguments.what, arguments.name, arguments.to, arguments.runtime}));
+    return tell(arguments, runs::upgradeWithLookup(treeOptions(arguments), {arguments.what, arguments.name, arguments.to, arguments.runtime}));
 }
 
 int release(const Arguments &arguments)
