@@ -16,26 +16,35 @@ using namespace Qt::StringLiterals;
 namespace csis::aws {
 namespace {
 
-void addStateBuckets(BootstrapInputs &needs, const config::Configuration &configuration, const model::AwsRuntime &runtime)
+void addStateBuckets(BootstrapInputs &needs, const config::Configuration &configuration,
+                     const model::AwsRuntime &runtime)
 {
     using enum config::BuilderClass;
-    for (const config::BuilderPtr &builder : configuration.builders.value(Storage) + configuration.builders.value(Instance)) {
+    for (const config::BuilderPtr &builder :
+         configuration.builders.value(Storage) + configuration.builders.value(Instance)) {
         if (!configuration.settings.config.useStateBackends || runtimeOf(configuration, *builder) != &runtime)
             continue;
-        const auto *backend = dynamic_cast<const model::S3Backend *>(terraform::bindWorkspace(configuration, *builder, &runtime).backend);
+        const auto *backend = dynamic_cast<const model::S3Backend *>(
+            terraform::bindWorkspace(configuration, *builder, &runtime).backend);
         if (!backend)
             continue;
-        if (backend->region == runtime.region && backend->profile == runtime.credentials.profileName && !backend->endpoints.isMapping() && !backend->assumeRole.isMapping()
-            && !backend->assumeRoleWithWebIdentity.isMapping())
+        if (backend->region == runtime.region && backend->profile == runtime.credentials.profileName &&
+            !backend->endpoints.isMapping() && !backend->assumeRole.isMapping() &&
+            !backend->assumeRoleWithWebIdentity.isMapping())
             needs.stateBuckets.append(backend->bucket);
         else
-            needs.notes.append(QCoreApplication::translate("csis::aws", "The bucket of state backend '%1' was not checked: its region, profile, role or endpoint differs from the runtime's.").arg(backend->name));
+            needs.notes.append(
+                QCoreApplication::translate("csis::aws",
+                                            "The bucket of state backend '%1' was not checked: its region, "
+                                            "profile, role or endpoint differs from the runtime's.")
+                    .arg(backend->name));
     }
     needs.stateBuckets.removeDuplicates();
     needs.notes.removeDuplicates();
 }
 
-void addInstanceProfiles(BootstrapInputs &needs, const config::Configuration &configuration, const model::AwsRuntime &runtime)
+void addInstanceProfiles(BootstrapInputs &needs, const config::Configuration &configuration,
+                         const model::AwsRuntime &runtime)
 {
     const QString shared = viewOf(runtime).sessionProfile;
     needs.instanceProfiles.insert(shared, {});
@@ -51,9 +60,12 @@ void addInstanceProfiles(BootstrapInputs &needs, const config::Configuration &co
             continue;
         for (const model::Instance *instance : owner.instances) {
             const InstanceView view = views.of(*instance);
-            QStringList &locations = needs.instanceProfiles[view.identity && !view.identity->iamRole.isEmpty() ? view.identity->iamRole : shared];
+            QStringList &locations = needs.instanceProfiles[view.identity && !view.identity->iamRole.isEmpty()
+                                                                ? view.identity->iamRole
+                                                                : shared];
             for (const MountView &mount : view.mounts) {
-                const auto *builder = configuration.builderAs<model::S3Builder>(config::BuilderClass::Storage, mount.builder);
+                const auto *builder =
+                    configuration.builderAs<model::S3Builder>(config::BuilderClass::Storage, mount.builder);
                 const QString own = configuration.storage(mount.storage)->bucketName;
                 if (builder && mount.groupAllowed)
                     locations.append((own.isEmpty() ? builder->bucketName : own) + u'/' + view.group);
@@ -82,11 +94,14 @@ BootstrapInputs bootstrapNeeds(const config::Configuration &configuration, const
 
 void keepManaged(BootstrapInputs &missing, const BootstrapInputs &needs, const QByteArray &state)
 {
-    const QMap<QString, QStringList *> lists{{u"state"_s, &missing.stateBuckets}, {u"interface"_s, &missing.interfaceEndpoints}, {u"s3"_s, &missing.s3RouteTables}};
+    const QMap<QString, QStringList *> lists{{u"state"_s, &missing.stateBuckets},
+                                             {u"interface"_s, &missing.interfaceEndpoints},
+                                             {u"s3"_s, &missing.s3RouteTables}};
     const QJsonArray resources = QJsonDocument::fromJson(state)["resources"_L1].toArray();
     for (const QJsonValue &resource : resources) {
         const QString name = resource["name"_L1].toString();
-        const QJsonArray instances = resource["mode"_L1] == "managed"_L1 ? resource["instances"_L1].toArray() : QJsonArray();
+        const QJsonArray instances =
+            resource["mode"_L1] == "managed"_L1 ? resource["instances"_L1].toArray() : QJsonArray();
         for (const QJsonValue &instance : instances) {
             const QString key = instance["index_key"_L1].toString();
             if (QStringList *list = lists.value(name); list && !list->contains(key))
@@ -99,7 +114,8 @@ void keepManaged(BootstrapInputs &missing, const BootstrapInputs &needs, const Q
     }
 }
 
-QByteArray bootstrapRoot(const BootstrapInputs &inputs, const model::AwsRuntime &runtime, const QString &moduleSource)
+QByteArray bootstrapRoot(const BootstrapInputs &inputs, const model::AwsRuntime &runtime,
+                         const QString &moduleSource)
 {
     hcl::Body file;
     file.comment(u"Generated by `cs-image-system bootstrap`. Edits are overwritten."_s);

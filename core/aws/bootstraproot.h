@@ -7,18 +7,24 @@
 namespace csis::aws {
 
 /// The inputs of tfmodules/aws_bootstrap for one runtime.
-struct BootstrapInputs {
+struct BootstrapInputs
+{
     QString name;
     QString account;
     QString subnet;
     QStringList stateBuckets;
-    QMap<QString, QStringList> instanceProfiles; ///< each with the `bucket/prefix` locations that its instances use
+    QMap<QString, QStringList>
+        instanceProfiles; ///< each with the `bucket/prefix` locations that its instances use
     bool clientGroup = false;
     QStringList interfaceEndpoints;
     QStringList s3RouteTables;
     QStringList notes; ///< what the user should know before approving
 
-    bool isEmpty() const { return stateBuckets.isEmpty() && instanceProfiles.isEmpty() && !clientGroup && interfaceEndpoints.isEmpty() && s3RouteTables.isEmpty(); }
+    bool isEmpty() const
+    {
+        return stateBuckets.isEmpty() && instanceProfiles.isEmpty() && !clientGroup &&
+               interfaceEndpoints.isEmpty() && s3RouteTables.isEmpty();
+    }
 };
 
 /// Everything that the runtime's root modules rely on, whether or not it exists.
@@ -27,6 +33,7 @@ BootstrapInputs bootstrapNeeds(const config::Configuration &configuration, const
 /// Adds what an earlier bootstrap created, according to its state file, so that the plan does not destroy it.
 void keepManaged(BootstrapInputs &missing, const BootstrapInputs &needs, const QByteArray &state);
 
-QByteArray bootstrapRoot(const BootstrapInputs &inputs, const model::AwsRuntime &runtime, const QString &moduleSource);
+QByteArray bootstrapRoot(const BootstrapInputs &inputs, const model::AwsRuntime &runtime,
+                         const QString &moduleSource);
 
 } // namespace csis::aws

@@ -11,13 +11,15 @@ QString adoptedFileSystem(const model::Storage &storage, const meta::MetaState &
     if (storage.fileSystemId.isEmpty())
         return {};
     const meta::StorageRecord record = meta.storageState.value(storage.name);
-    return record.state == "active"_L1 && !record.facts.contains(u"adopted"_s) ? QString() : storage.fileSystemId;
+    return record.state == "active"_L1 && !record.facts.contains(u"adopted"_s) ? QString()
+                                                                               : storage.fileSystemId;
 }
 
 EfsOptions efsOptionsOf(const model::Storage &storage, bool adopted)
 {
     const QString targets = storage.node.find(u"mount_targets").text();
-    return {adopted ? targets == "create"_L1 : targets != "existing"_L1, storage.node.find(u"mount_policy").text() == "access-points"_L1};
+    return {adopted ? targets == "create"_L1 : targets != "existing"_L1,
+            storage.node.find(u"mount_policy").text() == "access-points"_L1};
 }
 
 } // namespace csis::aws

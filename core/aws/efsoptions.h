@@ -8,14 +8,16 @@
 namespace csis::aws {
 
 /// How an EFS storage is reached.
-struct EfsOptions {
+struct EfsOptions
+{
     bool createsMountTargets = true;
     bool requiresAccessPoints = false;
 
     friend bool operator==(const EfsOptions &, const EfsOptions &) = default;
 };
 
-/// `config.file_system_id`, unless the storage already has a file system of its own: adopting another would destroy that one.
+/// `config.file_system_id`, unless the storage already has a file system of its own: adopting another would
+/// destroy that one.
 QString adoptedFileSystem(const model::Storage &storage, const meta::MetaState &meta);
 
 EfsOptions efsOptionsOf(const model::Storage &storage, bool adopted);

@@ -7,7 +7,8 @@
 namespace csis::aws {
 
 /// Lines of a shell script, not yet escaped for `templatefile`, and the keys they come from.
-struct ScriptPart {
+struct ScriptPart
+{
     QString text;
     terraform::SourceList sources;
 
@@ -15,7 +16,8 @@ struct ScriptPart {
 };
 
 /// What the launch script does on a stock image in place of a bake.
-struct FirstBoot {
+struct FirstBoot
+{
     StockImage image;
     QString osType;
     QList<ScriptPart> accounts;
@@ -26,10 +28,12 @@ struct FirstBoot {
 };
 
 /// Nothing unless the image has a stock image on this runtime.
-std::optional<FirstBoot> firstBootOf(const config::Configuration &configuration, const model::Image &image, const model::AwsRuntime &runtime);
+std::optional<FirstBoot> firstBootOf(const config::Configuration &configuration, const model::Image &image,
+                                     const model::AwsRuntime &runtime);
 
-/// Shell lines that define `need`, then install and check the programs for the storage types ("ebs", "efs", "s3").
-/// They call a function `fail MESSAGE` that the surrounding script defines. `first` runs before any storage type.
+/// Shell lines that define `need`, then install and check the programs for the storage types ("ebs", "efs",
+/// "s3"). They call a function `fail MESSAGE` that the surrounding script defines. `first` runs before any
+/// storage type.
 QString prerequisiteScript(const QString &osType, const QStringList &storageTypes, const QString &first = {});
 
 /// Whether the distribution's own repositories have the EFS mount helper, which access points require.

@@ -19,13 +19,16 @@ void addImageVariables(const Scope &scope, InstanceRoot &root)
     }
     if (file.isEmpty())
         return;
-    root.result.files.append({root.view.place.folder + u"/.gitignore"_s, "/.gitignore\n/instances.auto.tfvars\n", 0644, {}});
-    root.result.files.append(terraform::emittedFile(root.view.place.folder + u"/instances.auto.tfvars"_s, hcl::write(file), sources));
+    root.result.files.append(
+        {root.view.place.folder + u"/.gitignore"_s, "/.gitignore\n/instances.auto.tfvars\n", 0644, {}});
+    root.result.files.append(terraform::emittedFile(root.view.place.folder + u"/instances.auto.tfvars"_s,
+                                                    hcl::write(file), sources));
 }
 
 bool isImageVariablesFile(const QString &path)
 {
-    return path.endsWith("/instance-generation/instances.auto.tfvars"_L1) || path.endsWith("/instance-generation/.gitignore"_L1);
+    return path.endsWith("/instance-generation/instances.auto.tfvars"_L1) ||
+           path.endsWith("/instance-generation/.gitignore"_L1);
 }
 
 } // namespace csis::aws

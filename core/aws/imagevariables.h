@@ -6,7 +6,8 @@
 
 namespace csis::aws {
 
-/// Adds instances.auto.tfvars, with the AMI of every instance that has a recorded build. Dry runs do not write it.
+/// Adds instances.auto.tfvars, with the AMI of every instance that has a recorded build. Dry runs do not
+/// write it.
 void addImageVariables(const Scope &scope, InstanceRoot &root);
 
 /// Whether addImageVariables writes this path. Such files are not committed.

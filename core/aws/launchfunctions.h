@@ -7,8 +7,8 @@
 // Shell functions of the launch script. They are terse because EC2 limits user data to 16 KB.
 namespace csis::aws::shell {
 
-/// `fail MESSAGE` reports an error, exits, and leaves a unit that repeats the script until it gets past its mounts.
-/// It is never called after the instance's own `userdata` has started, so those lines run once.
+/// `fail MESSAGE` reports an error, exits, and leaves a unit that repeats the script until it gets past its
+/// mounts. It is never called after the instance's own `userdata` has started, so those lines run once.
 inline constexpr QLatin1StringView fail(R"sh(fail() {
   mkdir -p /var/lib/csis
   echo "csis-launch: FAILED: $1" | tee /var/lib/csis/launch-failed >&2
@@ -21,7 +21,8 @@ inline constexpr QLatin1StringView fail(R"sh(fail() {
   exit 75
 })sh");
 
-/// `seal DIR` makes the empty mount point immutable, so that nothing is written to the root volume while the mount is absent.
+/// `seal DIR` makes the empty mount point immutable, so that nothing is written to the root volume while the
+/// mount is absent.
 inline constexpr QLatin1StringView mounting(R"sh(retry() {
   local end=$((SECONDS + ${CSIS_MOUNT_WAIT:-300}))
   until "$@"; do [ $SECONDS -lt $end ] || return 1; sleep 3; done

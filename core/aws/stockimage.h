@@ -9,7 +9,8 @@
 namespace csis::aws {
 
 /// The value of a `stock_image:` key: an existing AMI that instances boot without a bake.
-struct StockImage {
+struct StockImage
+{
     QString amiId;
     QString ssmParameter;
     QString owner;
@@ -25,18 +26,21 @@ struct StockImage {
 
 StockImage readStockImage(const yaml::Node &node);
 
-/// The nearest `stock_image:` on the way from an image through its parents to its OS builder. At each step, the
-/// `runtimes:` entry for `runtime` takes precedence.
-std::optional<StockImage> stockImageOf(const config::Configuration &configuration, const model::Image &image, const QString &runtime);
+/// The nearest `stock_image:` on the way from an image through its parents to its OS builder. At each step,
+/// the `runtimes:` entry for `runtime` takes precedence.
+std::optional<StockImage> stockImageOf(const config::Configuration &configuration, const model::Image &image,
+                                       const QString &runtime);
 
 /// The OS builder at the end of the `source_image` chain, or null.
 const model::OsBuilder *osBuilderOf(const config::Configuration &configuration, const model::Image &image);
 
 /// The newest recorded build of an image on a runtime, or null.
-const meta::BuildRecord *newestBuild(const meta::MetaState &meta, const QString &image, const QString &runtime);
+const meta::BuildRecord *newestBuild(const meta::MetaState &meta, const QString &image,
+                                     const QString &runtime);
 
 /// Several images can use one AMI. Prefers the record of `image` on `runtime`, then any record of `image`.
-QList<meta::BuildRecord>::const_iterator findBuild(const meta::MetaState &meta, const QString &id, const QString &image, const QString &runtime);
+QList<meta::BuildRecord>::const_iterator findBuild(const meta::MetaState &meta, const QString &id,
+                                                   const QString &image, const QString &runtime);
 
 /// "stock" or "registered"; empty for a build that a bake recorded.
 QString originOf(const meta::BuildRecord &build);

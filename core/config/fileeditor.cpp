@@ -20,7 +20,10 @@ yaml::Path parseDottedPath(const QString &text)
 
 } // namespace
 
-FileEditor::FileEditor(const QString &name, const QByteArray &bytes) : m_source{name, bytes}, m_root(yaml::read(m_source).root) {}
+FileEditor::FileEditor(const QString &name, const QByteArray &bytes)
+    : m_source{name, bytes}, m_root(yaml::read(m_source).root)
+{
+}
 
 yaml::Node FileEditor::at(const QString &path) const
 {

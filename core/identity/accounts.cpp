@@ -6,7 +6,8 @@ namespace csis::identity {
 
 QList<Account> accountsOf(const config::Configuration &configuration, const model::Group &group)
 {
-    if (group.unmanaged || !configuration.builderAs<model::PosixGroupBuilder>(config::BuilderClass::Group, group.type))
+    if (group.unmanaged ||
+        !configuration.builderAs<model::PosixGroupBuilder>(config::BuilderClass::Group, group.type))
         return {};
     QStringList admins = group.admins;
     for (const model::Group &other : configuration.groups) {

@@ -22,7 +22,9 @@ void fillAccount(const StarterValues &values, config::FileEditor &file)
 {
     const QString id = projectId(values.project);
     // Bucket names are global, so they include the account and the region.
-    const auto bucket = [&](const QString &suffix) { return QStringList{id, values.account, values.region, suffix}.join(u'-'); };
+    const auto bucket = [&](const QString &suffix) {
+        return QStringList{id, values.account, values.region, suffix}.join(u'-');
+    };
     if (file.at(u"id"_s).isScalar())
         file.set(u"id"_s, id);
     if (const QString runtime = u"runtime_builders.0"_s; file.at(runtime).isMapping()) {
@@ -34,7 +36,8 @@ void fillAccount(const StarterValues &values, config::FileEditor &file)
         file.remove(runtime + u".networking.addl_security_groups"_s);
         QStringList entries;
         for (const Subnet &subnet : values.subnets)
-            entries.append(u"subnet_id: %1\navailability_zone: %2"_s.arg(yaml::writeScalar(subnet.id), yaml::writeScalar(subnet.zone)));
+            entries.append(u"subnet_id: %1\navailability_zone: %2"_s.arg(yaml::writeScalar(subnet.id),
+                                                                         yaml::writeScalar(subnet.zone)));
         entries.first() += u"\nis_default: true"_s;
         file.setList(runtime + u".networking.subnets"_s, entries);
     }

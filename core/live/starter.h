@@ -7,8 +7,10 @@
 
 namespace csis::live {
 
-/// The values that `init-config` writes into a standard template. Empty ones keep the template's placeholders.
-struct StarterValues {
+/// The values that `init-config` writes into a standard template. Empty ones keep the template's
+/// placeholders.
+struct StarterValues
+{
     QString project; ///< any name; it is reduced to what bucket names allow
     QString profile;
     QString account;

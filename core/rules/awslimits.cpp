@@ -21,7 +21,8 @@ QString bucketNameProblem(const QString &name)
 {
     static const QRegularExpression form(uR"(^[a-z0-9][a-z0-9.-]*[a-z0-9]\z)"_s);
     static const QRegularExpression address(uR"(^\d+(\.\d+){3}$)"_s);
-    static const QRegularExpression reserved(uR"(^(xn--|sthree-|amzn-s3-demo-)|(-s3alias|--ol-s3|\.mrap|--x-s3|--table-s3)$)"_s);
+    static const QRegularExpression reserved(
+        uR"(^(xn--|sthree-|amzn-s3-demo-)|(-s3alias|--ol-s3|\.mrap|--x-s3|--table-s3)$)"_s);
     if (name.size() < 3 || name.size() > 63)
         return u"must have 3 to 63 characters"_s;
     if (!form.match(name).hasMatch())
@@ -30,7 +31,8 @@ QString bucketNameProblem(const QString &name)
         return u"must not contain two adjacent periods"_s;
     if (address.match(name).hasMatch())
         return u"must not look like an IP address"_s;
-    return reserved.match(name).hasMatch() ? u"must not use a prefix or suffix that AWS reserves"_s : QString();
+    return reserved.match(name).hasMatch() ? u"must not use a prefix or suffix that AWS reserves"_s
+                                           : QString();
 }
 
 void checkBucketNames(const Subject &subject, Findings &findings)
@@ -42,8 +44,10 @@ void checkBucketNames(const Subject &subject, Findings &findings)
         for (const model::Storage *storage : owner.storages) {
             const bool own = !storage->bucketName.isEmpty();
             const QString &name = own ? storage->bucketName : builder->bucketName;
-            if (const QString problem = bucketNameProblem(name); !problem.isEmpty() && !name.isEmpty() && !secrets::isMarker(name))
-                findings.add(own ? storage->ref() : builder->ref(), u"bucket_name"_s, u"storage '%1': bucket name '%2' %3"_s.arg(storage->name, name, problem));
+            if (const QString problem = bucketNameProblem(name);
+                !problem.isEmpty() && !name.isEmpty() && !secrets::isMarker(name))
+                findings.add(own ? storage->ref() : builder->ref(), u"bucket_name"_s,
+                             u"storage '%1': bucket name '%2' %3"_s.arg(storage->name, name, problem));
         }
     }
 }
@@ -52,7 +56,9 @@ void checkBucketNames(const Subject &subject, Findings &findings)
 QString tagProblem(const QString &key, const QString &value, bool ec2)
 {
     static const QRegularExpression forbidden(uR"([^\p{L}\p{Z}\p{N}_.:/=+@-])"_s);
-    const auto exceeds = [](const QString &text, qsizetype limit) { return text.size() > limit && text.toUcs4().size() > limit; };
+    const auto exceeds = [](const QString &text, qsizetype limit) {
+        return text.size() > limit && text.toUcs4().size() > limit;
+    };
     if (key.isEmpty() || exceeds(key, 128))
         return u"the key must have 1 to 128 characters"_s;
     if (key.startsWith("aws:"_L1, Qt::CaseInsensitive))
@@ -61,16 +67,20 @@ QString tagProblem(const QString &key, const QString &value, bool ec2)
         return {};
     if (exceeds(value, 256))
         return u"the value must have at most 256 characters"_s;
-    return !ec2 && forbidden.match(key + value).hasMatch() ? u"S3 and EFS allow only letters, digits, spaces and _ . : / = + - @"_s : QString();
+    return !ec2 && forbidden.match(key + value).hasMatch()
+               ? u"S3 and EFS allow only letters, digits, spaces and _ . : / = + - @"_s
+               : QString();
 }
 
 void checkTags(const Subject &subject, Findings &findings)
 {
     constexpr qsizetype maxTags = 50;
-    const auto checkEach = [&](const model::Item &item, const model::Tags &tags, const yaml::Node &parent, bool ec2) {
+    const auto checkEach = [&](const model::Item &item, const model::Tags &tags, const yaml::Node &parent,
+                               bool ec2) {
         for (const auto &[key, value] : tags.asKeyValueRange()) {
             if (const QString problem = tagProblem(key, value, ec2); !problem.isEmpty())
-                findings.add(item, parent.find(u"tags").find(key), u"'%1': tag '%2': %3"_s.arg(item.name, key.left(40), problem));
+                findings.add(item, parent.find(u"tags").find(key),
+                             u"'%1': tag '%2': %3"_s.arg(item.name, key.left(40), problem));
         }
     };
     const auto checkItem = [&](const model::Item &item, const QStringList &added, bool ec2) {
@@ -80,9 +90,13 @@ void checkTags(const Subject &subject, Findings &findings)
         QStringList keys = item.tags.keys() + added;
         keys.removeDuplicates();
         if (keys.size() > maxTags)
-            findings.add(item.ref(), u"tags"_s, u"'%1' would have %2 tags, including generated and inherited ones; AWS allows 50"_s.arg(item.name).arg(keys.size()));
+            findings.add(item.ref(), u"tags"_s,
+                         u"'%1' would have %2 tags, including generated and inherited ones; AWS allows 50"_s
+                             .arg(item.name)
+                             .arg(keys.size()));
     };
-    const QStringList common = subject.configuration.settings.config.csisConfigTag ? QStringList{u"csis_config"_s} : QStringList();
+    const QStringList common =
+        subject.configuration.settings.config.csisConfigTag ? QStringList{u"csis_config"_s} : QStringList();
     const QStringList named = common + QStringList{u"Name"_s};
     for (const aws::InstanceOwner &owner : aws::instanceOwners(subject.configuration)) {
         for (const model::Instance *instance : owner.instances)
@@ -104,18 +118,25 @@ void checkTags(const Subject &subject, Findings &findings)
 
 void checkVolumeSizes(const Subject &subject, Findings &findings)
 {
-    static const QMap<QString, std::pair<int, int>> limits{{u"gp2"_s, {1, 16384}}, {u"gp3"_s, {1, 65536}}, {u"io1"_s, {4, 16384}}, {u"io2"_s, {4, 65536}},
-                                                           {u"st1"_s, {125, 16384}}, {u"sc1"_s, {125, 16384}}, {u"standard"_s, {1, 1024}}};
+    static const QMap<QString, std::pair<int, int>> limits{
+        {u"gp2"_s, {1, 16384}},   {u"gp3"_s, {1, 65536}},   {u"io1"_s, {4, 16384}},    {u"io2"_s, {4, 65536}},
+        {u"st1"_s, {125, 16384}}, {u"sc1"_s, {125, 16384}}, {u"standard"_s, {1, 1024}}};
     for (const Facts::Owner &owner : subject.facts->owners()) {
         const auto *builder = dynamic_cast<const model::EbsBuilder *>(owner.builder);
         if (!builder || builder->size < 1 || secrets::isMarker(builder->volumeType))
             continue;
         const auto limit = limits.constFind(builder->volumeType.isEmpty() ? u"gp3"_s : builder->volumeType);
         if (limit == limits.cend())
-            findings.add(builder->ref(), u"variables.volume_type"_s, u"storage builder '%1': volume_type must be one of %2"_s.arg(builder->name, listText(limits.keys())));
+            findings.add(builder->ref(), u"variables.volume_type"_s,
+                         u"storage builder '%1': volume_type must be one of %2"_s.arg(
+                             builder->name, listText(limits.keys())));
         else if (builder->size < limit->first || builder->size > limit->second)
             findings.add(builder->ref(), u"size"_s,
-                         u"storage builder '%1': %2 volumes must have %3 to %4 GiB, but `size` is %5"_s.arg(builder->name, limit.key()).arg(limit->first).arg(limit->second).arg(builder->size));
+                         u"storage builder '%1': %2 volumes must have %3 to %4 GiB, but `size` is %5"_s
+                             .arg(builder->name, limit.key())
+                             .arg(limit->first)
+                             .arg(limit->second)
+                             .arg(builder->size));
     }
 }
 
@@ -123,8 +144,10 @@ void checkGroupQuota(const Subject &subject, Findings &findings)
 {
     for (const model::AwsRuntime *runtime : config::awsRuntimes(subject.configuration)) {
         if (runtime->networking && runtime->networking->additionalSecurityGroups.size() == 5)
-            findings.add(runtime->ref(), u"networking.addl_security_groups"_s,
-                         u"runtime '%1': five security groups and the generated one exceed AWS's default quota of five; remove one or raise the quota"_s.arg(runtime->name));
+            findings.add(
+                runtime->ref(), u"networking.addl_security_groups"_s,
+                u"runtime '%1': five security groups and the generated one exceed AWS's default quota of five; remove one or raise the quota"_s
+                    .arg(runtime->name));
     }
 }
 
@@ -150,8 +173,11 @@ void checkUserDataSize(const Subject &subject, Findings &findings)
             const qsizetype size = aws::renderedSize(aws::userDataFile({}, view).bytes);
             if (size <= aws::maxUserDataSize)
                 continue;
-            Diagnostic &problem = findings.add(instance->ref(), u"userdata"_s,
-                                               u"instance '%1': the launch script has %2 bytes and EC2 allows 16384; shorten `userdata` or use fewer or shorter SSH keys"_s.arg(instance->name).arg(size));
+            Diagnostic &problem = findings.add(
+                instance->ref(), u"userdata"_s,
+                u"instance '%1': the launch script has %2 bytes and EC2 allows 16384; shorten `userdata` or use fewer or shorter SSH keys"_s
+                    .arg(instance->name)
+                    .arg(size));
             if (view.launched && !view.replaced)
                 problem.severity = Severity::Warning;
         }
@@ -160,10 +186,14 @@ void checkUserDataSize(const Subject &subject, Findings &findings)
 
 void checkUserDataFormat(const Subject &subject, Findings &findings)
 {
-    static const QRegularExpression header(uR"(\A\s*(#cloud-|#include\b|## *template:|Content-Type:|<powershell>|#!(?!.*\b(ba|da)?sh\b)))"_s);
+    static const QRegularExpression header(
+        uR"(\A\s*(#cloud-|#include\b|## *template:|Content-Type:|<powershell>|#!(?!.*\b(ba|da)?sh\b)))"_s);
     for (const model::Instance &instance : subject.configuration.instances) {
         if (!instance.userdata.isEmpty() && header.match(instance.userdata).hasMatch())
-            findings.add(instance.ref(), u"userdata"_s, u"instance '%1': `userdata` is appended to a bash script, so only shell commands work here, not cloud-config or other languages"_s.arg(instance.name));
+            findings.add(
+                instance.ref(), u"userdata"_s,
+                u"instance '%1': `userdata` is appended to a bash script, so only shell commands work here, not cloud-config or other languages"_s
+                    .arg(instance.name));
     }
 }
 
@@ -173,16 +203,23 @@ void checkLockfileSupport(const Subject &subject, Findings &findings)
     if (!subject.executables || !configuration.settings.config.useStateBackends)
         return;
     QSet<const model::S3Backend *> reported;
-    for (const config::BuilderPtr &builder : configuration.builders.value(config::BuilderClass::Storage) + configuration.builders.value(config::BuilderClass::Instance)) {
-        const live::ExecutableAnswer tool = subject.executables->value(builder->executable.isEmpty() ? u"tofu"_s : builder->executable);
+    for (const config::BuilderPtr &builder :
+         configuration.builders.value(config::BuilderClass::Storage) +
+             configuration.builders.value(config::BuilderClass::Instance)) {
+        const live::ExecutableAnswer tool =
+            subject.executables->value(builder->executable.isEmpty() ? u"tofu"_s : builder->executable);
         if (tool.version.isEmpty() || !live::meetsVersion(tool.version, u"<1.10"_s))
             continue;
-        const auto *backend = dynamic_cast<const model::S3Backend *>(terraform::bindWorkspace(configuration, *builder, aws::runtimeOf(configuration, *builder)).backend);
+        const auto *backend = dynamic_cast<const model::S3Backend *>(
+            terraform::bindWorkspace(configuration, *builder, aws::runtimeOf(configuration, *builder))
+                .backend);
         if (!backend || !backend->useLockfile || reported.contains(backend))
             continue;
         reported.insert(backend);
-        findings.add(backend->ref(), u"use_lockfile"_s,
-                     u"state backend '%1': use_lockfile requires version 1.10, but %2 is %3; upgrade it, or set `use_lockfile: false` and `dynamodb_table`"_s.arg(backend->name, tool.binary, tool.version));
+        findings.add(
+            backend->ref(), u"use_lockfile"_s,
+            u"state backend '%1': use_lockfile requires version 1.10, but %2 is %3; upgrade it, or set `use_lockfile: false` and `dynamodb_table`"_s
+                .arg(backend->name, tool.binary, tool.version));
     }
 }
 

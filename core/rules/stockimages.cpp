@@ -26,11 +26,14 @@ void checkImageSources(const Subject &subject, Findings &findings)
         if (!subject.facts->baseOf(image))
             continue;
         for (const QString &runtime : lifecycle::bakedRuntimes(subject.configuration, image)) {
-            if (!subject.configuration.builderAs<model::AwsRuntime>(config::BuilderClass::Runtime, runtime)
-                || aws::newestBuild(subject.meta, image.name, runtime) || aws::stockImageOf(subject.configuration, image, runtime))
+            if (!subject.configuration.builderAs<model::AwsRuntime>(config::BuilderClass::Runtime, runtime) ||
+                aws::newestBuild(subject.meta, image.name, runtime) ||
+                aws::stockImageOf(subject.configuration, image, runtime))
                 continue;
-            findings.add(image.ref(), u"name"_s,
-                         u"image '%1' has no AMI on runtime '%2', and CSIS Studio does not bake images; add `stock_image:` or run `image register`"_s.arg(image.name, runtime));
+            findings.add(
+                image.ref(), u"name"_s,
+                u"image '%1' has no AMI on runtime '%2', and CSIS Studio does not bake images; add `stock_image:` or run `image register`"_s
+                    .arg(image.name, runtime));
         }
     }
 }
@@ -42,11 +45,17 @@ void checkStockKeys(const Subject &subject, Findings &findings)
             return;
         static const QRegularExpression id(u"^ami-[0-9a-f]{8}([0-9a-f]{9})?\\z"_s);
         const aws::StockImage stock = aws::readStockImage(node);
-        const int lookups = int(!stock.amiId.isEmpty()) + int(!stock.ssmParameter.isEmpty()) + int(!stock.name.isEmpty());
+        const int lookups =
+            int(!stock.amiId.isEmpty()) + int(!stock.ssmParameter.isEmpty()) + int(!stock.name.isEmpty());
         if (lookups != 1 || stock.owner.isEmpty() != stock.name.isEmpty())
-            findings.add(item, node, u"'%1': stock_image needs exactly one of `ami_id`, `ssm_parameter`, or `owner` with `name`"_s.arg(item.name));
+            findings.add(
+                item, node,
+                u"'%1': stock_image needs exactly one of `ami_id`, `ssm_parameter`, or `owner` with `name`"_s
+                    .arg(item.name));
         else if (!stock.amiId.isEmpty() && !id.match(stock.amiId).hasMatch())
-            findings.add(item, node.find(u"ami_id"), u"'%1': '%2' is not an AMI ID such as ami-0123456789abcdef0"_s.arg(item.name, stock.amiId));
+            findings.add(
+                item, node.find(u"ami_id"),
+                u"'%1': '%2' is not an AMI ID such as ami-0123456789abcdef0"_s.arg(item.name, stock.amiId));
     };
     const auto checkItem = [&](const auto &item) {
         checkNode(item, item.node.find(u"stock_image"));
@@ -66,7 +75,8 @@ class FirstBootCheck
 public:
     FirstBootCheck(const Subject &subject, Findings &findings) : m_subject(subject), m_findings(findings) {}
 
-    void check(const model::Image &image, const model::AwsRuntime &runtime, const QList<const model::Instance *> &instances)
+    void check(const model::Image &image, const model::AwsRuntime &runtime,
+               const QList<const model::Instance *> &instances)
     {
         const config::Configuration &configuration = m_subject.configuration;
         const model::OsBuilder *os = m_subject.facts->baseOf(image);
@@ -74,20 +84,27 @@ public:
         if (!os || !stock)
             return;
         if (os->type == "alpine"_L1)
-            report(image.ref(), u"source_image"_s, u"image '%1': the launch script needs bash and systemd, which stock Alpine lacks; use another OS"_s.arg(image.name));
+            report(
+                image.ref(), u"source_image"_s,
+                u"image '%1': the launch script needs bash and systemd, which stock Alpine lacks; use another OS"_s
+                    .arg(image.name));
         if (!aws::packagesEfsHelper(os->type) && !stock->preinstalled.contains("efs"_L1)) {
             for (const model::Instance *instance : instances)
                 rejectShares(*instance, *os);
         }
         m_exampleAccount = runtime.accountId == "123456789012"_L1;
-        rejectExampleKeys(terraform::settingsRef(), u"admin_public_keys"_s, configuration.settings.config.adminPublicKeys);
+        rejectExampleKeys(terraform::settingsRef(), u"admin_public_keys"_s,
+                          configuration.settings.config.adminPublicKeys);
         const auto identity = identity::identityOf(configuration, image.group);
         if (!identity)
             return;
         if (identity->type == "posix"_L1)
             checkAccounts(*configuration.group(image.group), *os);
         else if (!stock->preinstalled.contains(identity->type))
-            report(image.ref(), u"group"_s, u"image '%1': first boot cannot install the %2 agent; use a posix group, or an AMI that has it and `preinstalled: [%2]`"_s.arg(image.name, identity->type));
+            report(
+                image.ref(), u"group"_s,
+                u"image '%1': first boot cannot install the %2 agent; use a posix group, or an AMI that has it and `preinstalled: [%2]`"_s
+                    .arg(image.name, identity->type));
     }
 
 private:
@@ -104,39 +121,53 @@ private:
         for (const model::StorageMapping &mapping : instance.storages) {
             const model::Storage *storage = m_subject.configuration.storage(mapping.storage);
             if (storage && dynamic_cast<const model::EfsBuilder *>(m_subject.facts->of(*storage).builder))
-                m_findings.add(instance, mapping.node,
-                               u"instance '%1' cannot mount EFS storage '%2': %3 has no amazon-efs-utils package; use Amazon Linux, or an AMI that has it and `preinstalled: [efs]`"_s
-                                   .arg(instance.name, storage->name, os.type));
+                m_findings.add(
+                    instance, mapping.node,
+                    u"instance '%1' cannot mount EFS storage '%2': %3 has no amazon-efs-utils package; use Amazon Linux, or an AMI that has it and `preinstalled: [efs]`"_s
+                        .arg(instance.name, storage->name, os.type));
         }
     }
 
     // Projects copied from the examples contain these keys. They must not open a real instance.
     void rejectExampleKeys(const model::ItemRef &item, const QString &key, const QStringList &keys)
     {
-        static const QRegularExpression example(u"IEz5j7pF8Dx5H3Y0ILQG|ICrQrVOb0ZfQf2QKe|IOJEDNPbbg.ABJfW0Cmj"_s);
+        static const QRegularExpression example(
+            u"IEz5j7pF8Dx5H3Y0ILQG|ICrQrVOb0ZfQf2QKe|IOJEDNPbbg.ABJfW0Cmj"_s);
         if (!m_exampleAccount && !keys.filter(example).isEmpty())
-            report(item, key, u"`%1` contains a key from the examples, which first boot would authorize; replace it with your own"_s.arg(key));
+            report(
+                item, key,
+                u"`%1` contains a key from the examples, which first boot would authorize; replace it with your own"_s
+                    .arg(key));
     }
 
     void checkAccounts(const model::Group &group, const model::OsBuilder &os)
     {
-        static const QStringList systemGroups = u"root bin daemon sys adm tty disk mail games users nobody"_s.split(u' ');
-        static const QStringList systemUsers = u"root bin daemon sync mail games nobody sshd ssm-user"_s.split(u' ');
+        static const QStringList systemGroups =
+            u"root bin daemon sys adm tty disk mail games users nobody"_s.split(u' ');
+        static const QStringList systemUsers =
+            u"root bin daemon sync mail games nobody sshd ssm-user"_s.split(u' ');
         const bool debian = os.type == "debian"_L1 || os.type == "ubuntu"_L1;
-        const QString vendorUser = os.type == "debian"_L1 ? u"admin"_s : os.type == "ubuntu"_L1 || os.type == "fedora"_L1 ? os.type : u"ec2-user"_s;
-        const QStringList groups = (debian ? u"admin staff sudo operator backup www-data"_s : u"wheel"_s).split(u' ');
+        const QString vendorUser = os.type == "debian"_L1                             ? u"admin"_s
+                                   : os.type == "ubuntu"_L1 || os.type == "fedora"_L1 ? os.type
+                                                                                      : u"ec2-user"_s;
+        const QStringList groups =
+            (debian ? u"admin staff sudo operator backup www-data"_s : u"wheel"_s).split(u' ');
         const QStringList users = (debian ? u"backup www-data"_s : u"adm operator"_s).split(u' ');
-        const QString taken = u"%1 '%2' already exists on %3 instances with another ID; choose another name"_s;
-        if (!group.unmanaged && (systemGroups.contains(group.name) || groups.contains(group.name) || group.name == vendorUser))
+        const QString taken =
+            u"%1 '%2' already exists on %3 instances with another ID; choose another name"_s;
+        if (!group.unmanaged &&
+            (systemGroups.contains(group.name) || groups.contains(group.name) || group.name == vendorUser))
             report(group.ref(), u"name"_s, taken.arg(u"group"_s, group.name, os.type));
         for (const identity::Account &account : identity::accountsOf(m_subject.configuration, group)) {
             const model::User &user = *account.user;
-            if (systemUsers.contains(user.name) || users.contains(user.name) || user.name == vendorUser || user.name == os.adminUser)
+            if (systemUsers.contains(user.name) || users.contains(user.name) || user.name == vendorUser ||
+                user.name == os.adminUser)
                 report(user.ref(), u"name"_s, taken.arg(u"user"_s, user.name, os.type));
             rejectExampleKeys(user.ref(), u"public_keys"_s, user.publicKeys);
             for (const QString &key : user.publicKeys) {
                 if (const QString fault = publicKeyFault(key); !fault.isEmpty() && !secrets::isMarker(key))
-                    report(user.ref(), u"public_keys"_s, u"user '%1': public key rejected: %2"_s.arg(user.name, fault));
+                    report(user.ref(), u"public_keys"_s,
+                           u"user '%1': public key rejected: %2"_s.arg(user.name, fault));
             }
         }
     }
@@ -150,11 +181,13 @@ private:
 void checkFirstBoot(const Subject &subject, Findings &findings)
 {
     FirstBootCheck check(subject, findings);
-    for (const config::BuilderPtr &builder : subject.configuration.builders.value(config::BuilderClass::Instance)) {
+    for (const config::BuilderPtr &builder :
+         subject.configuration.builders.value(config::BuilderClass::Instance)) {
         const model::AwsRuntime *runtime = aws::runtimeOf(subject.configuration, *builder);
         QMap<const model::Image *, QList<const model::Instance *>> byImage;
         for (const model::Instance &instance : subject.configuration.instances) {
-            if (const model::Image *image = subject.facts->imageOf(instance); image && runtime && instance.type == builder->name)
+            if (const model::Image *image = subject.facts->imageOf(instance);
+                image && runtime && instance.type == builder->name)
                 byImage[image].append(&instance);
         }
         for (const auto &[image, instances] : byImage.asKeyValueRange())

@@ -13,13 +13,15 @@ using namespace Qt::StringLiterals;
 namespace csis::rules {
 namespace {
 
-void warnIfSet(Findings &findings, const model::Item &item, const yaml::Node &mapping, QStringView key, QStringView reason)
+void warnIfSet(Findings &findings, const model::Item &item, const yaml::Node &mapping, QStringView key,
+               QStringView reason)
 {
     if (const yaml::Entry *entry = mapping.entry(key); entry && !entry->value.isNull())
         findings.add(item, entry->key, u"'%1': `%2` has no effect: %3"_s.arg(item.name, key, reason));
 }
 
-void checkBakeKeys(Findings &findings, const model::Item &item, const schema::Kind &kind, const yaml::Node &mapping)
+void checkBakeKeys(Findings &findings, const model::Item &item, const schema::Kind &kind,
+                   const yaml::Node &mapping)
 {
     for (const yaml::Entry &entry : mapping.entries()) {
         const schema::Field *field = kind.field(entry.key.text());
@@ -28,15 +30,19 @@ void checkBakeKeys(Findings &findings, const model::Item &item, const schema::Ki
         if (field->effect == schema::Effect::Build && !field->required) {
             warnIfSet(findings, item, mapping, field->name, u"CSIS Studio does not bake images");
         } else if (field->object) {
-            for (const yaml::Node &nested : entry.value.isSequence() ? entry.value.items() : QList{entry.value})
+            for (const yaml::Node &nested :
+                 entry.value.isSequence() ? entry.value.items() : QList{entry.value})
                 checkBakeKeys(findings, item, *field->object(), nested);
         }
     }
 }
 
-void checkStorageKeys(const Subject &subject, Findings &findings, const model::Storage &storage, const QString &type)
+void checkStorageKeys(const Subject &subject, Findings &findings, const model::Storage &storage,
+                      const QString &type)
 {
-    const auto warn = [&](QStringView key, QStringView reason) { warnIfSet(findings, storage, storage.node, key, reason); };
+    const auto warn = [&](QStringView key, QStringView reason) {
+        warnIfSet(findings, storage, storage.node, key, reason);
+    };
     if (type != "ebs"_L1) {
         warn(u"availability_zone", u"it applies to EBS only");
         warn(u"final_snapshot", u"it applies to EBS only; use `protect` or `on_remove: retain`");
@@ -52,7 +58,9 @@ void checkStorageKeys(const Subject &subject, Findings &findings, const model::S
     } else if (!aws::adoptedFileSystem(storage, subject.meta).isEmpty()) {
         warn(u"lifecycle", u"an adopted file system keeps its own lifecycle policy");
     } else if (!storage.fileSystemId.isEmpty()) {
-        warnIfSet(findings, storage, storage.config, u"file_system_id", u"this storage already has its own file system; adopt the other one under a new storage name");
+        warnIfSet(
+            findings, storage, storage.config, u"file_system_id",
+            u"this storage already has its own file system; adopt the other one under a new storage name");
     }
 }
 
@@ -62,13 +70,16 @@ void checkBuilderKeys(Findings &findings, config::BuilderClass builderClass, con
     const model::BuilderModel *known = model::builderModel(config::builderKey(builderClass), builder.type);
     if (!known)
         return;
-    const auto warn = [&](QStringView key, QStringView reason) { warnIfSet(findings, builder, builder.node, key, reason); };
+    const auto warn = [&](QStringView key, QStringView reason) {
+        warnIfSet(findings, builder, builder.node, key, reason);
+    };
     checkBakeKeys(findings, builder, known->kind(), builder.node);
     if (builderClass != Storage && builderClass != Instance)
         warn(u"executable", u"only storage and instance builders run a program");
     if (builderClass == User)
         warn(u"email_as_username", u"a POSIX account is named by the user's `name`");
-    if (const auto *runtime = dynamic_cast<const model::AwsRuntime *>(&builder); runtime && runtime->sessionMechanism.isEmpty())
+    if (const auto *runtime = dynamic_cast<const model::AwsRuntime *>(&builder);
+        runtime && runtime->sessionMechanism.isEmpty())
         warn(u"session_instance_profile", u"it requires `session_mechanism: ssm`");
 }
 

@@ -7,8 +7,10 @@
 
 #include <QDir>
 #include <QFile>
+#include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
+#include <QRegularExpression>
 #include <QTest>
 
 using namespace Qt::StringLiterals;
@@ -44,6 +46,28 @@ bool isDecided(const QString &tree, const QString &difference)
     return std::ranges::any_of(deviations(), [&](const Deviation &deviation) {
         return deviation.tree == tree && difference.startsWith(deviation.start);
     });
+}
+
+// Our launch script mounts through shell functions that retry and then fail; tests/boot runs them. The reference's inline
+// mount commands correspond to one call each. All other lines must match.
+QJsonArray withMountCalls(const QJsonArray &script)
+{
+    static const QRegularExpression inlined(uR"(^(for i in \$\(seq 1 60\)|if ! blkid |grep -q ' .* >> /etc/fstab$))"_s);
+    static const QRegularExpression mount(uR"(^mount ('.*') \|\| (true|mount .*)$)"_s);
+    QJsonArray lines;
+    for (const QJsonValue &line : script) {
+        if (const auto match = mount.match(line.toString()); match.hasMatch())
+            lines.append(u"mount_%1 %2"_s.arg(match.captured(2) == "true"_L1 ? u"efs"_s : u"ebs"_s, match.captured(1)));
+        else if (!inlined.match(line.toString()).hasMatch())
+            lines.append(line);
+    }
+    return lines;
+}
+
+void removeMountFunctions(QByteArray &script)
+{
+    if (const qsizetype begin = script.indexOf("# functions\n"); begin >= 0)
+        script.remove(begin, script.indexOf("# end of functions\n") - begin).replace("rm -f /var/lib/csis/launch-failed\n", "");
 }
 
 } // namespace
@@ -84,7 +108,9 @@ private Q_SLOTS:
         const QJsonObject expected = QJsonDocument::fromJson(file.readAll()).object();
         QJsonObject want;
         for (auto it = expected.begin(); it != expected.end(); ++it)
-            want.insert(it.key(), it.key().startsWith("meta-state/"_L1) ? test::recordFromJson(*it) : *it);
+            want.insert(it.key(), it.key().startsWith("meta-state/"_L1) ? test::recordFromJson(*it)
+                                  : it.key().endsWith(".tftpl"_L1)      ? QJsonValue(withMountCalls(it->toArray()))
+                                                                        : QJsonValue(*it));
         QJsonObject have;
         QString error;
         for (auto it = tree->files.begin(); it != tree->files.end(); ++it) { // records that stay as they are
@@ -95,6 +121,7 @@ private Q_SLOTS:
             // Guards are ours alone; without them the lines are the reference's.
             lifecycle::EmittedFile plain = emitted;
             plain.bytes.replace(" --guards guards.json", "");
+            removeMountFunctions(plain.bytes);
             const QJsonValue meaning = test::meaningOf(plain, &error);
             QVERIFY2(error.isEmpty(), qPrintable(emitted.path + u": "_s + error));
             if (!meaning.isUndefined())

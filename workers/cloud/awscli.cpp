@@ -29,11 +29,12 @@ QProcessEnvironment environmentFor(const model::AwsRuntime &runtime, QProcessEnv
     if (declared.profileName.isEmpty() && declared.accessKeyId.isEmpty())
         return environment;
     const bool byProfile = !declared.profileName.isEmpty();
-    const QMap<QString, QString> variables{{u"AWS_PROFILE"_s, declared.profileName},
-                                           {u"AWS_ACCESS_KEY_ID"_s, byProfile ? QString() : declared.accessKeyId},
-                                           {u"AWS_SECRET_ACCESS_KEY"_s, byProfile ? QString() : declared.secretAccessKey},
-                                           {u"AWS_SESSION_TOKEN"_s, byProfile ? QString() : declared.sessionToken},
-                                           {u"AWS_WEB_IDENTITY_TOKEN_FILE"_s, {}}};
+    const QMap<QString, QString> variables{
+        {u"AWS_PROFILE"_s, declared.profileName},
+        {u"AWS_ACCESS_KEY_ID"_s, byProfile ? QString() : declared.accessKeyId},
+        {u"AWS_SECRET_ACCESS_KEY"_s, byProfile ? QString() : declared.secretAccessKey},
+        {u"AWS_SESSION_TOKEN"_s, byProfile ? QString() : declared.sessionToken},
+        {u"AWS_WEB_IDENTITY_TOKEN_FILE"_s, {}}};
     for (const auto &[name, value] : variables.asKeyValueRange()) {
         if (value.isEmpty())
             environment.remove(name);
@@ -43,20 +44,26 @@ QProcessEnvironment environmentFor(const model::AwsRuntime &runtime, QProcessEnv
     return environment;
 }
 
-Result<live::AwsKeys> exportCredentials(const QString &profile, const QString &region, const QProcessEnvironment &environment, const std::stop_token &stop)
+Result<live::AwsKeys> exportCredentials(const QString &profile, const QString &region,
+                                        const QProcessEnvironment &environment, const std::stop_token &stop)
 {
     constexpr int timeoutMs = 60000;
     model::AwsRuntime runtime;
     runtime.region = region;
-    process::Command command{u"aws"_s, {u"configure"_s, u"export-credentials"_s, u"--format"_s, u"process"_s}, QDir::rootPath(), environmentFor(runtime, environment)};
+    process::Command command{u"aws"_s,
+                             {u"configure"_s, u"export-credentials"_s, u"--format"_s, u"process"_s},
+                             QDir::rootPath(),
+                             environmentFor(runtime, environment)};
     if (!profile.isEmpty())
         command.arguments.append(u"--profile="_s + profile);
     const Result<process::Captured> printed = process::capture(command, timeoutMs, stop);
     const QJsonObject object = printed ? QJsonDocument::fromJson(printed->out).object() : QJsonObject();
-    live::AwsKeys keys{object["AccessKeyId"_L1].toString(), object["SecretAccessKey"_L1].toString(), object["SessionToken"_L1].toString()};
+    live::AwsKeys keys{object["AccessKeyId"_L1].toString(), object["SecretAccessKey"_L1].toString(),
+                       object["SessionToken"_L1].toString()};
     if (!keys.isEmpty())
         return keys;
-    const QString reason = printed ? QString::fromUtf8(printed->err).simplified().left(300) : printed.error().message;
+    const QString reason =
+        printed ? QString::fromUtf8(printed->err).simplified().left(300) : printed.error().message;
     return failure(u"aws.session"_s, tr("the AWS CLI returned no credentials: %1").arg(reason));
 }
 

@@ -13,9 +13,10 @@ namespace csis::cloud {
 
 bool hasAwsCli(const QProcessEnvironment &environment);
 
-/// Runs `aws configure export-credentials`, which supports every sign-in method and refreshes SSO tokens. An empty
-/// profile uses the CLI's default credential chain. Error: "aws.session".
-Result<live::AwsKeys> exportCredentials(const QString &profile, const QString &region, const QProcessEnvironment &environment, const std::stop_token &stop);
+/// Runs `aws configure export-credentials`, which supports every sign-in method and refreshes SSO tokens. An
+/// empty profile uses the CLI's default credential chain. Error: "aws.session".
+Result<live::AwsKeys> exportCredentials(const QString &profile, const QString &region,
+                                        const QProcessEnvironment &environment, const std::stop_token &stop);
 
 /// An environment in which the AWS CLI and OpenTofu sign in as the runtime does.
 QProcessEnvironment environmentFor(const model::AwsRuntime &runtime, QProcessEnvironment environment);

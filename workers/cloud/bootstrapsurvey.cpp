@@ -16,18 +16,22 @@ namespace {
 
 Result<QString> vpcOfSubnet(const AwsClient &client, const QString &subnet)
 {
-    return describe(client, u"DescribeSubnets"_s, "subnetSet"_L1, {{u"SubnetId.1"_s, subnet}}).transform([](const QList<live::Element> &found) { return found.value(0)["vpcId"_L1].text; });
+    return describe(client, u"DescribeSubnets"_s, "subnetSet"_L1, {{u"SubnetId.1"_s, subnet}})
+        .transform([](const QList<live::Element> &found) { return found.value(0)["vpcId"_L1].text; });
 }
 
 Result<void> dropExistingBuckets(const AwsClient &client, aws::BootstrapInputs &needs)
 {
     for (const QString &bucket : std::exchange(needs.stateBuckets, {})) {
         live::AwsFault fault;
-        const auto found = client.get(u"s3"_s, QString::fromLatin1(QUrl::toPercentEncoding(bucket)) + u"?location="_s, &fault);
+        const auto found = client.get(
+            u"s3"_s, QString::fromLatin1(QUrl::toPercentEncoding(bucket)) + u"?location="_s, &fault);
         if (fault.code == "NoSuchBucket"_L1)
             needs.stateBuckets.append(bucket);
         else if (!found)
-            return failure(found.error().id, tr("Cannot access the state bucket (%1). If another account owns that name, choose a different one.").arg(found.error().message));
+            return failure(found.error().id, tr("Cannot access the state bucket (%1). If another account "
+                                                "owns that name, choose a different one.")
+                                                 .arg(found.error().message));
     }
     return {};
 }
@@ -35,7 +39,8 @@ Result<void> dropExistingBuckets(const AwsClient &client, aws::BootstrapInputs &
 Result<void> dropExistingProfiles(const AwsClient &client, aws::BootstrapInputs &needs)
 {
     for (const QString &name : needs.instanceProfiles.keys()) {
-        const auto found = client.ask({u"iam"_s, u"GetInstanceProfile"_s, {{u"InstanceProfileName"_s, name}}});
+        const auto found =
+            client.ask({u"iam"_s, u"GetInstanceProfile"_s, {{u"InstanceProfileName"_s, name}}});
         if (found)
             needs.instanceProfiles.remove(name);
         else if (!found.error().message.contains("NoSuchEntity"_L1))
@@ -68,12 +73,16 @@ Result<void> dropExistingRoutes(const AwsClient &client, aws::BootstrapInputs &n
             continue;
         const QString service = endpoint["serviceName"_L1].text.section(u'.', -1);
         needs.interfaceEndpoints.removeAll(service);
-        if (service == "s3"_L1 && std::ranges::contains(endpoint["routeTableIdSet"_L1].children, routes.table, &live::Element::text))
+        if (service == "s3"_L1 && std::ranges::contains(endpoint["routeTableIdSet"_L1].children, routes.table,
+                                                        &live::Element::text))
             needs.s3RouteTables.clear();
     }
-    needs.notes.append(tr("Instances in %1 have no internet access. Amazon Linux installs packages through the S3 endpoint; other distributions need a NAT gateway.").arg(needs.subnet));
+    needs.notes.append(tr("Instances in %1 have no internet access. Amazon Linux installs packages through "
+                          "the S3 endpoint; other distributions need a NAT gateway.")
+                           .arg(needs.subnet));
     if (!needs.interfaceEndpoints.isEmpty())
-        needs.notes.append(tr("AWS bills interface endpoints by the hour, and they carry the SSM traffic of the whole VPC. Use --no-endpoints to skip them."));
+        needs.notes.append(tr("AWS bills interface endpoints by the hour, and they carry the SSM traffic of "
+                              "the whole VPC. Use --no-endpoints to skip them."));
     return {};
 }
 
@@ -83,7 +92,8 @@ Result<QString> findClientGroup(const AwsClient &client, const aws::BootstrapInp
 {
     return vpcOfSubnet(client, inputs.subnet)
         .and_then([&](const QString &vpc) {
-            return describe(client, u"DescribeSecurityGroups"_s, "securityGroupInfo"_L1, ec2Filters({{u"vpc-id"_s, vpc}, {u"group-name"_s, inputs.name + u"-clients"_s}}));
+            return describe(client, u"DescribeSecurityGroups"_s, "securityGroupInfo"_L1,
+                            ec2Filters({{u"vpc-id"_s, vpc}, {u"group-name"_s, inputs.name + u"-clients"_s}}));
         })
         .transform([](const QList<live::Element> &found) { return found.value(0)["groupId"_L1].text; });
 }

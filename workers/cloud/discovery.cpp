@@ -24,8 +24,11 @@ Result<QString> selectVpc(const AwsClient &client, const QString &requested)
             return vpc.id;
         ids.append(vpc.id);
     }
-    return failure(u"setup.vpc"_s, ids.isEmpty() ? tr("%1 has no VPC. Create one with `aws ec2 create-default-vpc`.").arg(client.region())
-                                                 : tr("Select a VPC of %1 with --vpc: %2").arg(client.region(), ids.join(u", "_s)));
+    return failure(
+        u"setup.vpc"_s,
+        ids.isEmpty()
+            ? tr("%1 has no VPC. Create one with `aws ec2 create-default-vpc`.").arg(client.region())
+            : tr("Select a VPC of %1 with --vpc: %2").arg(client.region(), ids.join(u", "_s)));
 }
 
 Result<QList<live::Subnet>> selectSubnets(const AwsClient &client, const QString &vpc)
@@ -33,7 +36,8 @@ Result<QList<live::Subnet>> selectSubnets(const AwsClient &client, const QString
     auto subnets = client.subnets();
     if (!subnets)
         return subnets;
-    const auto tables = describe(client, u"DescribeRouteTables"_s, "routeTableSet"_L1, ec2Filters({{u"vpc-id"_s, vpc}}));
+    const auto tables =
+        describe(client, u"DescribeRouteTables"_s, "routeTableSet"_L1, ec2Filters({{u"vpc-id"_s, vpc}}));
     if (!tables)
         return std::unexpected(tables.error());
     std::ranges::sort(*subnets, {}, [&](const live::Subnet &subnet) {
@@ -42,28 +46,36 @@ Result<QList<live::Subnet>> selectSubnets(const AwsClient &client, const QString
     });
     QList<live::Subnet> selected;
     for (const live::Subnet &subnet : std::as_const(*subnets)) {
-        const bool localZone = subnet.zone.size() > client.region().size() + 1; // has neither EFS nor endpoints
-        if (subnet.vpc == vpc && !localZone && !std::ranges::contains(selected, subnet.zone, &live::Subnet::zone))
+        const bool localZone =
+            subnet.zone.size() > client.region().size() + 1; // has neither EFS nor endpoints
+        if (subnet.vpc == vpc && !localZone &&
+            !std::ranges::contains(selected, subnet.zone, &live::Subnet::zone))
             selected.append(subnet);
     }
     if (selected.isEmpty())
-        return failure(u"setup.vpc"_s, tr("%1 has no subnets. Create one, or select another VPC with --vpc.").arg(vpc));
+        return failure(u"setup.vpc"_s,
+                       tr("%1 has no subnets. Create one, or select another VPC with --vpc.").arg(vpc));
     return selected;
 }
 
 } // namespace
 
-Result<live::StarterValues> discoverAccount(const QString &profile, const QString &region, const QString &vpc, const QProcessEnvironment &environment)
+Result<live::StarterValues> discoverAccount(const QString &profile, const QString &region, const QString &vpc,
+                                            const QProcessEnvironment &environment)
 {
     const Result<UserSettings> user = readSettings(awsHome(environment));
     if (!user)
         return std::unexpected(user.error());
     if (!user->settings.hasProfile(profile))
-        return failure(u"aws.profile"_s, tr("Profile '%1' does not exist. Create it with `aws configure sso --profile %1`.").arg(profile));
-    QStringList regions{region, user->settings.value(profile, u"region"_s), environment.value(u"AWS_REGION"_s), environment.value(u"AWS_DEFAULT_REGION"_s)};
+        return failure(
+            u"aws.profile"_s,
+            tr("Profile '%1' does not exist. Create it with `aws configure sso --profile %1`.").arg(profile));
+    QStringList regions{region, user->settings.value(profile, u"region"_s),
+                        environment.value(u"AWS_REGION"_s), environment.value(u"AWS_DEFAULT_REGION"_s)};
     regions.removeAll(QString());
     if (regions.isEmpty())
-        return failure(u"setup.region"_s, tr("Profile '%1' has no region. Specify one with --region.").arg(profile));
+        return failure(u"setup.region"_s,
+                       tr("Profile '%1' has no region. Specify one with --region.").arg(profile));
     model::AwsRuntime runtime;
     runtime.credentials.profileName = profile;
     runtime.region = regions.first();
@@ -71,10 +83,12 @@ Result<live::StarterValues> discoverAccount(const QString &profile, const QStrin
     const auto caller = client.and_then([](const AwsClient &aws) { return aws.callerIdentity(); });
     if (!caller)
         return std::unexpected(caller.error());
-    const auto subnets = selectVpc(*client, vpc).and_then([&](const QString &id) { return selectSubnets(*client, id); });
+    const auto subnets =
+        selectVpc(*client, vpc).and_then([&](const QString &id) { return selectSubnets(*client, id); });
     if (!subnets)
         return std::unexpected(subnets.error());
-    return live::StarterValues{.profile = profile, .account = caller->account, .region = runtime.region, .subnets = *subnets};
+    return live::StarterValues{
+        .profile = profile, .account = caller->account, .region = runtime.region, .subnets = *subnets};
 }
 
 } // namespace csis::cloud

@@ -23,13 +23,17 @@ QueryParameters ec2Filters(const QueryParameters &filters)
     return parameters;
 }
 
-Result<QList<live::Element>> describe(const AwsClient &client, const QString &action, QLatin1StringView set, const QueryParameters &parameters)
+Result<QList<live::Element>> describe(const AwsClient &client, const QString &action, QLatin1StringView set,
+                                      const QueryParameters &parameters)
 {
     constexpr int maxPages = 500;
     QList<live::Element> items;
     QueryParameters next;
     for (int page = 0; page < maxPages; ++page) {
-        const auto response = client.ask({u"ec2"_s, action, parameters + next}).and_then([](const QByteArray &body) { return live::parse(body, {}); });
+        const auto response =
+            client.ask({u"ec2"_s, action, parameters + next}).and_then([](const QByteArray &body) {
+                return live::parse(body, {});
+            });
         if (!response)
             return std::unexpected(response.error());
         if ((*response)[set].isMissing())
@@ -48,7 +52,8 @@ Result<Ami> findAmi(const AwsClient &client, const aws::StockImage &stock)
 {
     QString id = stock.amiId;
     if (!stock.ssmParameter.isEmpty()) {
-        const auto body = client.call(u"ssm"_s, u"AmazonSSM.GetParameter"_s, QJsonDocument(QJsonObject{{u"Name"_s, stock.ssmParameter}}).toJson());
+        const auto body = client.call(u"ssm"_s, u"AmazonSSM.GetParameter"_s,
+                                      QJsonDocument(QJsonObject{{u"Name"_s, stock.ssmParameter}}).toJson());
         if (!body)
             return std::unexpected(body.error());
         id = QJsonDocument::fromJson(*body)["Parameter"_L1]["Value"_L1].toString();
@@ -56,13 +61,18 @@ Result<Ami> findAmi(const AwsClient &client, const aws::StockImage &stock)
             return failure(u"image.not-found"_s, tr("the parameter's value is not an AMI ID"));
     }
     auto images = describe(client, u"DescribeImages"_s, "imagesSet"_L1,
-                           id.isEmpty() ? ec2Filters({{u"name"_s, stock.name}}) + QueryParameters{{u"Owner.1"_s, stock.owner}} : QueryParameters{{u"ImageId.1"_s, id}});
+                           id.isEmpty() ? ec2Filters({{u"name"_s, stock.name}}) +
+                                              QueryParameters{{u"Owner.1"_s, stock.owner}}
+                                        : QueryParameters{{u"ImageId.1"_s, id}});
     if (!images)
         return std::unexpected(images.error());
-    images->removeIf([](const live::Element &image) { return image["imageState"_L1].text != "available"_L1; });
+    images->removeIf(
+        [](const live::Element &image) { return image["imageState"_L1].text != "available"_L1; });
     if (images->isEmpty())
         return failure(u"image.not-found"_s, tr("no available AMI matches in %1").arg(client.region()));
-    const live::Element newest = std::ranges::max(*images, {}, [](const live::Element &image) { return std::pair(image["creationDate"_L1].text, image["name"_L1].text); });
+    const live::Element newest = std::ranges::max(*images, {}, [](const live::Element &image) {
+        return std::pair(image["creationDate"_L1].text, image["name"_L1].text);
+    });
     return Ami{newest["imageId"_L1].text, newest["name"_L1].text, newest["imageOwnerId"_L1].text};
 }
 
@@ -71,7 +81,8 @@ SubnetRoutes routesOf(const QList<live::Element> &tables, const QString &subnet)
     const live::Element *selected = nullptr;
     for (const live::Element &table : tables) {
         for (const live::Element &association : table["associationSet"_L1].children) {
-            if (association["subnetId"_L1].text == subnet || (!selected && association["main"_L1].text == "true"_L1))
+            if (association["subnetId"_L1].text == subnet ||
+                (!selected && association["main"_L1].text == "true"_L1))
                 selected = &table;
         }
     }
@@ -80,8 +91,10 @@ SubnetRoutes routesOf(const QList<live::Element> &tables, const QString &subnet)
         return routes;
     routes.table = (*selected)["routeTableId"_L1].text;
     for (const live::Element &route : (*selected)["routeSet"_L1].children) {
-        if (route["destinationCidrBlock"_L1].text == "0.0.0.0/0"_L1 && route["state"_L1].text != "blackhole"_L1)
-            routes.egress = route["gatewayId"_L1].text.startsWith("igw-"_L1) ? Egress::InternetGateway : Egress::Nat;
+        if (route["destinationCidrBlock"_L1].text == "0.0.0.0/0"_L1 &&
+            route["state"_L1].text != "blackhole"_L1)
+            routes.egress =
+                route["gatewayId"_L1].text.startsWith("igw-"_L1) ? Egress::InternetGateway : Egress::Nat;
     }
     return routes;
 }

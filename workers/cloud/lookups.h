@@ -14,9 +14,11 @@ using QueryParameters = QList<std::pair<QString, QString>>;
 QueryParameters ec2Filters(const QueryParameters &filters);
 
 /// The entries of the list `set` on all pages of an EC2 Describe call.
-Result<QList<live::Element>> describe(const AwsClient &client, const QString &action, QLatin1StringView set, const QueryParameters &parameters);
+Result<QList<live::Element>> describe(const AwsClient &client, const QString &action, QLatin1StringView set,
+                                      const QueryParameters &parameters);
 
-struct Ami {
+struct Ami
+{
     QString id;
     QString name;
     QString owner;
@@ -28,7 +30,8 @@ Result<Ami> findAmi(const AwsClient &client, const aws::StockImage &stock);
 /// Where a subnet's default route leads. An instance without a public address cannot use an internet gateway.
 enum class Egress { None, InternetGateway, Nat };
 
-struct SubnetRoutes {
+struct SubnetRoutes
+{
     QString table;
     Egress egress = Egress::None;
 };

@@ -18,9 +18,12 @@ namespace csis::files {
 QString ModuleChange::diff() const
 {
     const auto lines = [](const QByteArray &bytes) {
-        return bytes.isEmpty() ? QStringList() : QString::fromUtf8(bytes.endsWith('\n') ? bytes.chopped(1) : bytes).split(u'\n');
+        return bytes.isEmpty()
+                   ? QStringList()
+                   : QString::fromUtf8(bytes.endsWith('\n') ? bytes.chopped(1) : bytes).split(u'\n');
     };
-    return u"--- %1\n+++ b/%2\n"_s.arg(current ? u"a/"_s + path : u"/dev/null"_s, path) + unifiedDiff(lines(current.value_or(QByteArray())), lines(shipped));
+    return u"--- %1\n+++ b/%2\n"_s.arg(current ? u"a/"_s + path : u"/dev/null"_s, path) +
+           unifiedDiff(lines(current.value_or(QByteArray())), lines(shipped));
 }
 
 Result<QList<ModuleChange>> compareModules(const QString &shipped, const QString &copy)

@@ -11,7 +11,8 @@
 namespace csis::files {
 
 /// A module file that differs from the one shipped with this program.
-struct ModuleChange {
+struct ModuleChange
+{
     QString path; ///< relative to the module directory
     std::optional<QByteArray> current;
     QByteArray shipped;

@@ -11,7 +11,8 @@ enum class Terminal {
     Log,         ///< it gets no input, and all its output goes to standard error
 };
 
-/// Runs a program in this process group and returns its exit code. Ctrl+C is left to the program, so that it can finish cleanly.
+/// Runs a program in this process group and returns its exit code. Ctrl+C is left to the program, so that it
+/// can finish cleanly.
 Result<int> runInForeground(const Command &command, Terminal terminal);
 
 } // namespace csis::process

@@ -8,7 +8,8 @@
 
 namespace csis::runs {
 
-struct BootstrapRequest {
+struct BootstrapRequest
+{
     TreeOptions tree;
     QString runtime; ///< empty: the default runtime
     bool planOnly = false;
@@ -17,8 +18,8 @@ struct BootstrapRequest {
     std::function<bool(const QString &question)> approve;
 };
 
-/// Creates what a runtime needs and its account lacks, through a root module in _bootstrap/<runtime>: plan, gate,
-/// approval, apply. Exits with 3 if the gate blocks the plan.
+/// Creates what a runtime needs and its account lacks, through a root module in _bootstrap/<runtime>: plan,
+/// gate, approval, apply. Exits with 3 if the gate blocks the plan.
 CommandAnswer bootstrapAccount(const BootstrapRequest &request);
 
 } // namespace csis::runs

@@ -6,7 +6,8 @@
 
 namespace csis::runs {
 
-struct ConnectRequest {
+struct ConnectRequest
+{
     TreeOptions tree;
     QString instance; ///< a name, host name or alias
     QString user;     ///< log in as this user over SSH; empty: a Session Manager shell

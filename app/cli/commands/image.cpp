@@ -16,45 +16,54 @@ class ImageCommand : public Command
 public:
     CommandInfo info() const override
     {
-        return {"image", "Register an AMI baked elsewhere, or print what its bake must install (CSIS Studio does not bake)", CommandGroup::Resources, "cs-image-system image prerequisites server > prerequisites.sh\ncs-image-system image register server --ami ami-0123456789abcdef0"};
+        return {"image",
+                "Register an AMI baked elsewhere, or print what its bake must install (CSIS Studio does not "
+                "bake)",
+                CommandGroup::Resources,
+                "cs-image-system image prerequisites server > prerequisites.sh\ncs-image-system image "
+                "register server --ami ami-0123456789abcdef0"};
     }
 
     void declare(OptionSet &options) override
     {
-options.text("action", m_action, "What to do", OptionSet::Presence::Required, {u"register"_s, u"prerequisites"_s});
-options.text("name", m_image, "The image's name", OptionSet::Presence::Required);
-options.text("--ami", m_ami, "The AMI to register");
-options.text("--runtime", m_runtime, "The runtime, if the image has several");
+        options.text("action", m_action, "What to do", OptionSet::Presence::Required,
+                     {u"register"_s, u"prerequisites"_s});
+        options.text("name", m_image, "The image's name", OptionSet::Presence::Required);
+        options.text("--ami", m_ami, "The AMI to register");
+        options.text("--runtime", m_runtime, "The runtime, if the image has several");
     }
 
     int execute(const Arguments &global) override
     {
-if (m_action == "prerequisites"_L1)
-    return tell(global, prerequisites(global));
-if (m_ami.isEmpty())
-    return tell(global, {2, {}, {tr("image register: --ami is required")}});
-return tell(global, runs::registerImage(treeOptions(global), m_image, m_ami, m_runtime));
+        if (m_action == "prerequisites"_L1)
+            return tell(global, prerequisites(global));
+        if (m_ami.isEmpty())
+            return tell(global, {2, {}, {tr("image register: --ami is required")}});
+        return tell(global, runs::registerImage(treeOptions(global), m_image, m_ami, m_runtime));
     }
 
 private:
-runs::CommandAnswer prerequisites(const Arguments &global) const
-{
-    const auto tree = runs::loadTree(treeOptions(global), files::SystemClock().now());
-    if (const auto failed = runs::loadFailure(tree))
-        return *failed;
-    const model::Image *image = tree->configuration->image(m_image);
-    const model::OsBuilder *os = image ? aws::osBuilderOf(*tree->configuration, *image) : nullptr;
-    if (!os)
-        return runs::refusal(tr("Image '%1' is not declared, or has no OS builder.").arg(m_image));
-    if (os->type == "alpine"_L1)
-        return runs::refusal(tr("There is no prerequisite script for Alpine."));
-    return {0, {u"#!/usr/bin/env bash\nset -euo pipefail\nfail() { echo \"$1\" >&2; exit 1; }"_s, aws::prerequisiteScript(os->type, os->storageTypes)}, {}};
-}
+    runs::CommandAnswer prerequisites(const Arguments &global) const
+    {
+        const auto tree = runs::loadTree(treeOptions(global), files::SystemClock().now());
+        if (const auto failed = runs::loadFailure(tree))
+            return *failed;
+        const model::Image *image = tree->configuration->image(m_image);
+        const model::OsBuilder *os = image ? aws::osBuilderOf(*tree->configuration, *image) : nullptr;
+        if (!os)
+            return runs::refusal(tr("Image '%1' is not declared, or has no OS builder.").arg(m_image));
+        if (os->type == "alpine"_L1)
+            return runs::refusal(tr("There is no prerequisite script for Alpine."));
+        return {0,
+                {u"#!/usr/bin/env bash\nset -euo pipefail\nfail() { echo \"$1\" >&2; exit 1; }"_s,
+                 aws::prerequisiteScript(os->type, os->storageTypes)},
+                {}};
+    }
 
-QString m_action;
-QString m_image;
-QString m_ami;
-QString m_runtime;
+    QString m_action;
+    QString m_image;
+    QString m_ami;
+    QString m_runtime;
 };
 
 const RegisterCommand<ImageCommand> registerImage;

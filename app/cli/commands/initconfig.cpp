@@ -18,85 +18,100 @@ class InitConfigCommand : public Command
 public:
     CommandInfo info() const override
     {
-        return {"init-config", "Create a project from a template", CommandGroup::Main, "cs-image-system init-config demo\ncs-image-system init-config lab --profile PROFILE --user NAME --ssh-key ~/.ssh/id_ed25519.pub"};
+        return {"init-config", "Create a project from a template", CommandGroup::Main,
+                "cs-image-system init-config demo\ncs-image-system init-config lab --profile PROFILE --user "
+                "NAME --ssh-key ~/.ssh/id_ed25519.pub"};
     }
 
     void declare(OptionSet &options) override
     {
-options.text("dest", m_destination, "The new project's directory", OptionSet::Presence::Required);
-options.text("--from", m_template, "The template: quickstart (default), standard-aws (default with --profile), standard-aws-posix or complete");
-options.flag("--force", m_force, "Overwrite existing files");
-options.text("--profile", m_profile, "Fill in the account, region, VPC and subnets of this AWS profile");
-options.text("--region", m_region, "The region (default: the profile's)");
-options.text("--vpc", m_vpc, "The VPC (default: the region's default VPC)");
-options.text("--user", m_user, "The login name of the first user");
-options.text("--ssh-key", m_keyFile, "The first user's SSH public key file");
+        options.text("dest", m_destination, "The new project's directory", OptionSet::Presence::Required);
+        options.text("--from", m_template,
+                     "The template: quickstart (default), standard-aws (default with --profile), "
+                     "standard-aws-posix or complete");
+        options.flag("--force", m_force, "Overwrite existing files");
+        options.text("--profile", m_profile,
+                     "Fill in the account, region, VPC and subnets of this AWS profile");
+        options.text("--region", m_region, "The region (default: the profile's)");
+        options.text("--vpc", m_vpc, "The VPC (default: the region's default VPC)");
+        options.text("--user", m_user, "The login name of the first user");
+        options.text("--ssh-key", m_keyFile, "The first user's SSH public key file");
     }
 
     int execute(const Arguments &global) override
     {
-const auto reject = [](const QString &message, int code) {
-    complain(u"init-config: "_s + message);
-    return code;
-};
-const bool fills = !(m_profile + m_user + m_keyFile).isEmpty();
-if (m_template.isEmpty())
-    m_template = fills ? u"standard-aws"_s : u"quickstart"_s;
-if (fills && !m_template.startsWith("standard-"_L1))
-    return reject(tr("--profile, --user and --ssh-key require the template standard-aws or standard-aws-posix"), 2);
-if (m_profile.isEmpty() && !(m_region + m_vpc).isEmpty())
-    return reject(tr("--region and --vpc require --profile"), 2);
-const QString destination = absolutePath(m_destination);
-const Result<live::StarterValues> values = readValues(destination);
-if (!values)
-    return reject(values.error().message, 1);
-const Result<QStringList> copied = files::dataFolder().and_then([&](const QString &data) {
-    return files::copyTemplate(data, m_template, destination, m_force, std::bind_front(live::fillStarter, *values));
-});
-if (!copied)
-    return reject(copied.error().message, copied.error().id == "template.unknown"_L1 ? 2 : 1);
-if (global.json) {
-    printJson(QJsonObject{{u"tree"_s, destination}, {u"template"_s, m_template}, {u"files"_s, QJsonArray::fromStringList(*copied)}});
-    return 0;
-}
-complain(tr("%1 file(s) of %2 copied to %3").arg(copied->size()).arg(m_template, destination));
-if (!m_profile.isEmpty())
-    complain(tr("Using account %1, region %2, %3. Next, run `cs-image-system bootstrap` in that directory.").arg(values->account, values->region, values->subnets.first().vpc));
-printLine(destination);
-return 0;
+        const auto reject = [](const QString &message, int code) {
+            complain(u"init-config: "_s + message);
+            return code;
+        };
+        const bool fills = !(m_profile + m_user + m_keyFile).isEmpty();
+        if (m_template.isEmpty())
+            m_template = fills ? u"standard-aws"_s : u"quickstart"_s;
+        if (fills && !m_template.startsWith("standard-"_L1))
+            return reject(
+                tr("--profile, --user and --ssh-key require the template standard-aws or standard-aws-posix"),
+                2);
+        if (m_profile.isEmpty() && !(m_region + m_vpc).isEmpty())
+            return reject(tr("--region and --vpc require --profile"), 2);
+        const QString destination = absolutePath(m_destination);
+        const Result<live::StarterValues> values = readValues(destination);
+        if (!values)
+            return reject(values.error().message, 1);
+        const Result<QStringList> copied = files::dataFolder().and_then([&](const QString &data) {
+            return files::copyTemplate(data, m_template, destination, m_force,
+                                       std::bind_front(live::fillStarter, *values));
+        });
+        if (!copied)
+            return reject(copied.error().message, copied.error().id == "template.unknown"_L1 ? 2 : 1);
+        if (global.json) {
+            printJson(QJsonObject{{u"tree"_s, destination},
+                                  {u"template"_s, m_template},
+                                  {u"files"_s, QJsonArray::fromStringList(*copied)}});
+            return 0;
+        }
+        complain(tr("%1 file(s) of %2 copied to %3").arg(copied->size()).arg(m_template, destination));
+        if (!m_profile.isEmpty())
+            complain(tr("Using account %1, region %2, %3. Next, run `cs-image-system bootstrap` in that "
+                        "directory.")
+                         .arg(values->account, values->region, values->subnets.first().vpc));
+        printLine(destination);
+        return 0;
     }
 
 private:
-Result<live::StarterValues> readValues(const QString &destination) const
-{
-    QString key;
-    if (!m_keyFile.isEmpty()) {
-        const Result<QByteArray> bytes = files::DiskFiles().read(absolutePath(m_keyFile));
-        if (!bytes)
-            return std::unexpected(bytes.error());
-        key = QString::fromUtf8(*bytes).trimmed();
-        if (!rules::publicKeyFault(key).isEmpty())
-            return failure(u"setup.key"_s, tr("%1 is not an OpenSSH public key. Specify the file that ends in .pub.").arg(m_keyFile));
+    Result<live::StarterValues> readValues(const QString &destination) const
+    {
+        QString key;
+        if (!m_keyFile.isEmpty()) {
+            const Result<QByteArray> bytes = files::DiskFiles().read(absolutePath(m_keyFile));
+            if (!bytes)
+                return std::unexpected(bytes.error());
+            key = QString::fromUtf8(*bytes).trimmed();
+            if (!rules::publicKeyFault(key).isEmpty())
+                return failure(u"setup.key"_s,
+                               tr("%1 is not an OpenSSH public key. Specify the file that ends in .pub.")
+                                   .arg(m_keyFile));
+        }
+        Result<live::StarterValues> values;
+        if (!m_profile.isEmpty())
+            values =
+                cloud::discoverAccount(m_profile, m_region, m_vpc, QProcessEnvironment::systemEnvironment());
+        if (values) {
+            values->project = destination.section(u'/', -1);
+            values->user = m_user;
+            values->publicKey = key.section(u' ', 0, 1); // the comment is usually an email address
+        }
+        return values;
     }
-    Result<live::StarterValues> values;
-    if (!m_profile.isEmpty())
-        values = cloud::discoverAccount(m_profile, m_region, m_vpc, QProcessEnvironment::systemEnvironment());
-    if (values) {
-        values->project = destination.section(u'/', -1);
-        values->user = m_user;
-        values->publicKey = key.section(u' ', 0, 1); // the comment is usually an email address
-    }
-    return values;
-}
 
-QString m_destination;
-QString m_template;
-QString m_profile;
-QString m_region;
-QString m_vpc;
-QString m_user;
-QString m_keyFile;
-bool m_force = false;
+    QString m_destination;
+    QString m_template;
+    QString m_profile;
+    QString m_region;
+    QString m_vpc;
+    QString m_user;
+    QString m_keyFile;
+    bool m_force = false;
 };
 
 const RegisterCommand<InitConfigCommand> registerInitConfig;

@@ -1,10 +1,10 @@
 # SPDX-FileCopyrightText: CSIS Studio contributors
 # SPDX-License-Identifier: Apache-2.0
-# The tree as a whole.
+# Project settings. All files in cfg/ are read, in alphabetical order.
 
 id: complete
 
-# Where generated files go, relative to this tree.
+# The directory for generated files, relative to the project.
 generation_directory: generated
 # The form of `execution.timestamp` in templates.
 dateformat: "%Y%m%d_%H%M%S"
@@ -13,18 +13,18 @@ gitignore:
   - "*.log"
   - "*.tmp"
 
-# Who can read the encrypted values of this tree.
+# Who can decrypt the project's encrypted values.
 encryption:
   recipients:
     - age17rxgruwuwh59qsn4ghlt8jkgau4eftkhtlsqgg7p2dfhtkjs4qfsjmfe5n
 
-# Findings of the public-safe scan that are known and fine.
+# Matches that the public-safe scan should ignore.
 public_safe:
   allow:
     - "path:docs/*"
 
 config:
-  # Only the roots of the Ohio runtime may apply; the builders and runtimes of a list are named, `true` means all.
+  # `true` allows every root module to apply. A list allows only those builders and runtimes.
   apply_identity: false
   apply_storage: [aws-ohio]
   apply_instances: [aws-ohio]
@@ -34,14 +34,14 @@ config:
   csis_config_tag: true
   admin_public_keys:
     - ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIEz5j7pF8Dx5H3Y0ILQGtxDJHRPDui7bWMs6y1zeIJpG admin@example.org
-  # What a release must show before a build counts as released.
+  # Requirements for releasing a build.
   require_mod_tests: false
   require_image_tests: true
   require_released_builds: false
   preflight:
     # Minutes that a session must still last when a run starts.
     expected_run_minutes: 45
-  # Builder types that are declared here and realised by another system.
+  # Builder types that another system manages.
   known_types: [warehouse]
-  # Keys of your own may stand here too; templates read them as `config.team`.
+  # You can add your own keys. Templates read this one as `config.team`.
   team: platform

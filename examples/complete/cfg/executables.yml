@@ -1,14 +1,14 @@
 # SPDX-FileCopyrightText: CSIS Studio contributors
 # SPDX-License-Identifier: Apache-2.0
-# The programs that runs start.
+# External programs. `binary` is a name on PATH or an absolute path.
 
 executables:
   - name: tofu
     type: tofu
     description: plans and applies every root
     binary: tofu
-    version: ">=1.6,<2"
-    # Around every command of this program.
+    version: ">=1.10,<2"
+    # Added to every command line of this program.
     prepended_arguments: []
     appended_arguments: []
 

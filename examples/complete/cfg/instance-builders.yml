@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: CSIS Studio contributors
 # SPDX-License-Identifier: Apache-2.0
-# Instance builders: one root each.
+# Instance builders: one root module each.
 
 instance_builders:
   - name: machines

@@ -13,11 +13,11 @@ runtime_builders:
     default_machine_type: t3.medium
     credentials:
       profile_name: complete
-    # Roots of this runtime keep their state here unless they say otherwise.
+    # The default state backend of this runtime's root modules.
     state_configuration: team-bucket
     session_mechanism: ssm
     session_instance_profile: CompleteSession
-    # Worn by build machines only.
+    # Used only by a program that bakes images.
     iam_instance_profile: CompleteBake
     ephemeral: false
     retention_keep: 3

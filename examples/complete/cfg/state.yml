@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: CSIS Studio contributors
 # SPDX-License-Identifier: Apache-2.0
-# Where roots keep their state.
+# State backends.
 
 state_backends:
   - name: here

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: CSIS Studio contributors
 # SPDX-License-Identifier: Apache-2.0
-# Storage builders: one root each.
+# Storage builders: one root module each.
 
 storage_builders:
   - name: disks
@@ -34,7 +34,7 @@ storage_builders:
     type: tf-aws-s3
     executable: tofu
     bucket_name: complete-example-default
-    # State beside the tree instead of the runtime's bucket.
+    # Local state instead of the runtime's bucket.
     state_configuration: here
     variables:
       force_destroy: false

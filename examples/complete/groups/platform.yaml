@@ -13,7 +13,7 @@ groups:
     gid: 5002
     members: [frank, dana]
     admins: [dana]
-    # Admins stand among the members too.
+    # Admins are also members.
     in_both: true
     tags:
       Team: research
@@ -22,7 +22,7 @@ users:
   - name: dana
     first_name: Dana
     last_name: Dune
-    # Encrypted: generated files and records carry the marker.
+    # The value stays encrypted in generated files and meta-state.
     email: ENC[age:YWdlLWVuY3J5cHRpb24ub3JnL3YxCi0+IFgyNTUxOSBMZzh5aWR3OFE5Qzl3eUpPejNkcVhscmhWUmltYllGYkNMWXk2ckJBMHdNCjVlY0NDVjlFTE9BWVdnejhVb0pZVDZ1d2JwT2s5b2pkSEd0SnFBeXJNdEUKLS0tIGw0cGlaSk5aMi9ydjRoVDEzbldqSEYxWjNxVE9BRmoxbnM5Y09uK2x3ZmMKWIvKSsTMo4W0soZUc9/+BOrbkIuG9u0MiKICkgFeNhrWFivWgakkxKK3/sm3VkCetXT3H64=]
     uid: 6001
     public_keys:

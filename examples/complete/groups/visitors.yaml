@@ -7,7 +7,7 @@ groups:
     type: guests
     gid: 5003
     members: [grace]
-    # The root group's admins have no say here.
+    # The root group's admins are not admins of this group.
     include_root_group_in_admins: false
 
 users:
@@ -17,7 +17,7 @@ users:
     email: grace@example.org
     uid: 6004
 
-  # Signs in to prove that sign-in works.
+  # An account for automation.
   - name: probe
     first_name: Login
     last_name: Probe

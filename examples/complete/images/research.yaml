@@ -16,7 +16,7 @@ images:
     tests:
       packages: [python3]
 
-  # Built on the other image: chains end at a base image.
+  # Derived from another image.
   - name: workbench-gpu
     source_image: workbench
     group: research

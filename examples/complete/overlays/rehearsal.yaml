@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: CSIS Studio contributors
 # SPDX-License-Identifier: Apache-2.0
-# A rehearsal: bigger machines for one run, and one machine less. Nothing of this is written back.
+# Resizes and removes instances for one run, without changing the project files.
 
 config:
   team: rehearsal

@@ -1,19 +1,19 @@
 # SPDX-FileCopyrightText: CSIS Studio contributors
 # SPDX-License-Identifier: Apache-2.0
-# Disks and file systems of the research group.
+# Volumes and file systems of the research group.
 
 storages:
   - name: results
     groups: [research]
-    # Read-shared: others may look, the group may write.
+    # The group can write and others can read.
     share_mode: "2775"
     availability_zone: us-east-2a
     tags:
       Tier: fast
-      # Encrypted like any other text.
+      # Any value can be encrypted.
       CostCenter: ENC[age:YWdlLWVuY3J5cHRpb24ub3JnL3YxCi0+IFgyNTUxOSAvb0pnRmZ3MXZUNlNWcmgvbTNoM2Q2bGl3OXNjL0I2S2pHOHFpMEZNa21NCjVLa1FsNk1kVXpmY1pjNXBFNXI4SDM3V1c4UEVJZlc5M2hmTWlmSDJ5bXMKLS0tIFhHNjdia2IzUjVPSUM4S1QwVGk0V29KNTc3UVRDejQ5bWRzd3ZiakxrYVkK72qZOoGpFL14/gkxRuE0OuuNw4NqaL6XUZ+mRCXHBIM446NhwpyW4YSM1tovPXfn]
 
-  # Archived: a snapshot stands for it, and no machine may mount it.
+  # Only a snapshot is kept, and no instance can mount it.
   - name: old-results
     groups: [research]
     state: archived
@@ -25,7 +25,7 @@ storages:
       ia_days: 30
       archive_days: 90
 
-  # Somebody else made this file system; it is used, not owned.
+  # Adopts an existing file system, which the project never deletes.
   - name: reference
     type: shares
     public_read: true

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: CSIS Studio contributors
 # SPDX-License-Identifier: Apache-2.0
-# Where machines and storage live, and where each root keeps its state.
+# The AWS account and network, and the state backend.
 
 runtime_builders:
   - name: aws-ohio
@@ -9,14 +9,14 @@ runtime_builders:
     region: us-east-2
     account_id: "123456789012"
     default_machine_type: t3.medium
-    # Machines are reached through the session manager; no port is open to the world.
+    # Instances are reached through AWS Systems Manager and have no public address.
     session_mechanism: ssm
     session_instance_profile: QuickstartSession
     credentials:
       profile_name: quickstart
     networking:
       network: vpc-0a1b2c3d4e5f60001
-      # Worn by every machine beside the generated group. The file system lets these groups in.
+      # Attached to every instance. EFS accepts connections from these groups.
       addl_security_groups:
         - sg-0a1b2c3d4e5f60011
       ssh_ingress_security_group_ids:
@@ -35,7 +35,7 @@ runtime_builders:
           public: true
 
 state_backends:
-  # One file a root, in the folder state/ of this tree. A team would use an S3 backend or the state server.
+  # One state file per root module, in state/. For a team, use S3 or the state server.
   - name: local-state
     type: local
     is_default: true

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: CSIS Studio contributors
 # SPDX-License-Identifier: Apache-2.0
-# The builders. Each storage or instance builder owns one root: one plan, one gate, one apply.
+# Builders. Each storage or instance builder generates one OpenTofu root module.
 
 group_builders:
   - name: people
@@ -18,7 +18,7 @@ os_builders:
     is_default: true
     family: debian
     family_version: "13"
-    # What a machine of this system can be told about: an image may only use what its base declares.
+    stock_image: {ami_id: ami-0a1b2c3d4e5f60031, preinstalled: [efs]} # an example ID that the sandbox provides
     identity_types: [posix]
     storage_types: [ebs, efs, s3]
     runtimes:
@@ -46,7 +46,7 @@ storage_builders:
     is_default: true
     executable: tofu
     required_plugins: *aws
-    # GB, for every disk of this builder.
+    # Size in GiB of every volume of this builder.
     size: 20
     variables:
       volume_type: gp3

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: CSIS Studio contributors
 # SPDX-License-Identifier: Apache-2.0
-# The programs that runs start. `binary` is a name on PATH or an absolute path.
+# External programs. `binary` is a name on PATH or an absolute path.
 
 executables:
   - name: tofu

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: CSIS Studio contributors
 # SPDX-License-Identifier: Apache-2.0
-# Who owns and uses the machines. A group's id goes into launch scripts and access points as it stands here.
+# Groups and users. Their IDs are the same on every instance and storage.
 
 groups:
   # The root group: its admins are admins of every group.

@@ -1,24 +1,24 @@
 # SPDX-FileCopyrightText: CSIS Studio contributors
 # SPDX-License-Identifier: Apache-2.0
-# A disk for one machine, a file system for many, a bucket for objects.
+# EBS volumes for one instance, an EFS file system for many, and an S3 bucket.
 
 storages:
-  # One machine at a time: a second one that mounts it is refused.
+  # An EBS volume can be attached to only one instance.
   - name: results
     groups: [research]
 
-  # Not mounted by anybody yet.
+  # Not mounted by any instance.
   - name: scratch
     groups: [research]
     tags:
       Keep: "no"
 
-  # Mounted by as many machines as there are; each group sees its own folder.
+  # Any number of instances can mount EFS. Each group has its own directory.
   - name: homes
     type: shares
     groups: [research, operators]
     lifecycle:
-      # Files nobody opened for a month move to the cheaper class.
+      # Files not accessed for 30 days move to Infrequent Access.
       ia_days: 30
 
   - name: archive

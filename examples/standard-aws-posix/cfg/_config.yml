@@ -1,26 +1,24 @@
 # SPDX-FileCopyrightText: CSIS Studio contributors
 # SPDX-License-Identifier: Apache-2.0
-# The tree as a whole. Every file of cfg/ is read, in the order of its name; how many there are is a matter of taste.
+# Project settings. All files in cfg/ are read, in alphabetical order.
 
-# Names the tree: every resource it makes carries it as a tag. Change it first.
+# Identifies the project in tags and resource names.
 id: standard-aws-posix
 
 config:
-  # Nothing may apply until you say so: `true`, or a list of builders and runtimes that may. Try in the sandbox, let
-  # `--until gate` judge against the account, then open one after the other.
+  # Allow applies: true, false, or a list of builders and runtimes.
   apply_storage: true
   apply_instances: true
-  # Each root keeps its state in the bucket of cfg/state.yml, and roots read each other's outputs from there.
+  # Root modules store their state in the declared backend and read each other's outputs from it.
   use_state_backends: true
   module_source_base: ../../tfmodules
   csis_config_tag: true
-  # The administrator that every base image carries, so that no machine is ever without a way in. Put your own key here.
-  admin_public_keys:
-    - ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIEz5j7pF8Dx5H3Y0ILQGtxDJHRPDui7bWMs6y1zeIJpG admin@example.org
+  # SSH public keys of csisadmin, an emergency account with sudo on every instance.
+  admin_public_keys: []
   preflight:
-    # `preflight --strict` wants a session that lasts at least as long as your runs take.
+    # `preflight --strict` fails if your AWS session expires sooner than this.
     expected_run_minutes: 30
 
-# Below generated/ everything is committed except what a run leaves behind.
+# Extra patterns for the .gitignore files in generated/.
 gitignore:
   - "*.log"

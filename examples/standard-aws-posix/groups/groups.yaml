@@ -1,20 +1,19 @@
 # SPDX-FileCopyrightText: CSIS Studio contributors
 # SPDX-License-Identifier: Apache-2.0
-# Groups. Every member and admin is a user of groups/users.yaml. A gid is that of the group on every machine, share and
-# disk: give it once and keep it. Ids begin at 1024, since what is below belongs to the system.
+# Groups. Members and admins are declared in users.yaml. Files are owned by ID, so never change or reuse a gid.
 
 groups:
-  # Exactly one group of a tree is the root group; its admins are admins of every group.
+  # Exactly one group is the root group. Its admins are admins of every group.
   - name: operators
     is_root: true
     gid: 5001
-    admins: [avery]
+    admins: [owner]
 
   - name: engineering
     gid: 5002
     members: [blake, casey]
     admins: [blake]
-    # Admins stand among the members too.
+    # Admins are also members.
     in_both: true
 
   - name: analysts
@@ -22,7 +21,7 @@ groups:
     members: [casey, drew]
     admins: [casey]
 
-  # People from outside: no sudo, and the root group's admins have no say here.
+  # External users: no sudo, and the root group's admins get no accounts on their instances.
   - name: partners
     type: guests
     gid: 5004

@@ -1,24 +1,22 @@
 # SPDX-FileCopyrightText: CSIS Studio contributors
 # SPDX-License-Identifier: Apache-2.0
-# Accounts. A uid is that of the account on every machine. Without a public key somebody has an account and cannot sign in.
-# What is personal may be encrypted where it stands: cs-image-system encrypt --file groups/users.yaml --field email
+# Users. A user needs an entry under public_keys to log in.
+# To encrypt a value: cs-image-system encrypt --file groups/users.yaml --field email
 
 users:
-  - name: avery
-    first_name: Avery
-    last_name: Alder
-    email: avery@example.org
+  - name: owner
+    first_name: Project
+    last_name: Owner
+    email: owner@example.org
     uid: 6001
-    public_keys:
-      - ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAICrQrVOb0ZfQf2QKe+cuQ+SD9d7BeCx1iZyVNSv8x5EO avery@example.org
+    public_keys: []
 
   - name: blake
     first_name: Blake
     last_name: Birch
     email: blake@example.org
     uid: 6002
-    public_keys:
-      - ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIOJEDNPbbg+ABJfW0CmjuMpqECul+dpu7ceEUPkakqtV blake@example.org
+    public_keys: []
 
   - name: casey
     first_name: Casey
@@ -38,12 +36,11 @@ users:
     email: emery@example.org
     uid: 6005
 
-  # Signs in after a launch to prove that people can.
+  # An account for automation.
   - name: probe
     first_name: Login
     last_name: Probe
     email: probe@example.org
     uid: 6090
     is_service_account: true
-    public_keys:
-      - ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIEz5j7pF8Dx5H3Y0ILQGtxDJHRPDui7bWMs6y1zeIJpG probe@example.org
+    public_keys: []

@@ -1,16 +1,16 @@
 # SPDX-FileCopyrightText: CSIS Studio contributors
 # SPDX-License-Identifier: Apache-2.0
-# What the machines boot. The group that owns an image owns every machine made from it: its members get accounts there.
+# Images. The group that owns an image owns its instances, and its members get accounts on them.
 
 images:
   - name: server
-    source_image: debian-13
+    source_image: amazon-linux
     group: engineering
     runtimes:
       - image_builder: bake
 
   - name: desk
-    source_image: debian-13
+    source_image: amazon-linux
     group: analysts
     runtimes:
       - image_builder: bake

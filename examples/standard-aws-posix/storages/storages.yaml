@@ -1,31 +1,35 @@
 # SPDX-FileCopyrightText: CSIS Studio contributors
 # SPDX-License-Identifier: Apache-2.0
-# What outlives a machine. `groups` say whose machines may mount it; each group gets a folder of its own, with its gid.
+# Storages outlive instances. `groups` lists the groups whose instances can use one.
 
 storages:
-  # A disk: one machine at a time.
+  # An EBS volume. Removing this entry takes a snapshot before the volume is deleted.
   - name: database
+    final_snapshot: true
     groups: [engineering]
     tags:
       Backup: daily
 
-  # A share. 2770: nobody but the group looks into its folder.
+  # An EFS file system. `protect` blocks any run that would delete it.
   - name: homes
     type: shares
+    protect: true
     groups: [engineering, analysts]
     lifecycle:
-      # Files that nobody opened for a month move to the cheaper class.
+      # Files not accessed for 30 days move to Infrequent Access.
       ia_days: 30
 
-  # A share that others may read: 2775.
+  # Mode 2775 lets users outside the group read.
   - name: datasets
     type: shares
+    protect: true
     groups: [analysts]
     share_mode: "2775"
 
-  # A bucket. Old objects move to cheaper storage and go after a year.
+  # An S3 bucket. Objects move to a cheaper class after 30 days and are DELETED after a year.
   - name: exports
     type: buckets
+    protect: true
     bucket_name: standard-posix-example-exports
     groups: [engineering, analysts]
     lifecycle:

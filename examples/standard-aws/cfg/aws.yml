@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: CSIS Studio contributors
 # SPDX-License-Identifier: Apache-2.0
-# The account. Replace account, region, profile and every id by your own, then ask the account whether they are right:
-#   cs-image-system validate --account
+# The AWS account and network. `init-config --profile` fills in these values.
+# Check them with `cs-image-system validate --account`.
 
 runtime_builders:
   - name: aws
@@ -9,20 +9,19 @@ runtime_builders:
     is_default: true
     region: us-east-1
     account_id: "123456789012"
-    # A machine that names no type of its own gets this one.
+    # Used by instances that have no machine_type.
     default_machine_type: t3.small
     credentials:
-      # A profile of ~/.aws/config, best one of `aws sso login`. Keys do not belong in a tree.
+      # A profile in 
+      # /.aws/config. Do not store access keys in the project.
       profile_name: standard
-    # Machines are reached through the session manager, so no port is open to the world. The instance profile lets them
-    # register there; it must exist in the account.
+    # Instances are reached through AWS Systems Manager and have no public address.
     session_mechanism: ssm
     session_instance_profile: StandardSession
     networking:
-      # `default` would be the account's default VPC.
+      # The VPC. Instances and EBS volumes are created in the default subnet.
       network: vpc-0d1d1d1d1d1d00001
       subnets:
-        # Machines and disks go to the default subnet: a disk and the machine that mounts it share a zone.
         - name: private-a
           subnet_id: subnet-0d1d1d1d1d1d00021
           availability_zone: us-east-1a
@@ -30,6 +29,6 @@ runtime_builders:
         - name: private-b
           subnet_id: subnet-0d1d1d1d1d1d00022
           availability_zone: us-east-1b
-      # Worn by every machine beside the group that is made for them.
+      # Attached to every instance. EFS accepts connections from these groups.
       addl_security_groups:
         - sg-0d1d1d1d1d1d00011

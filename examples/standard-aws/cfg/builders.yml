@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: CSIS Studio contributors
 # SPDX-License-Identifier: Apache-2.0
-# The builders: how each kind of thing is made. A storage or instance builder owns one root: one plan, one gate, one apply.
+# Builders. Each storage or instance builder generates one OpenTofu root module.
 
 group_builders:
   - name: people
@@ -13,19 +13,23 @@ user_builders:
     is_default: true
 
 os_builders:
-  - name: debian-13
-    type: debian
+  - name: amazon-linux
+    type: amazon
     is_default: true
-    family: debian
-    family_version: "13"
-    # An image may only use what its base can be told about.
+    family: amazon
+    family_version: "2023"
+    # Looked up at the first plan and then pinned. `upgrade instance` moves an instance to a newer AMI.
+    stock_image:
+      ssm_parameter: /aws/service/ami-amazon-linux-latest/al2023-ami-kernel-default-x86_64
+    # The identity and storage types that images of this OS support.
     identity_types: [posix]
     storage_types: [ebs, s3]
     runtimes:
-      - name: aws-debian-13
+      - name: aws-amazon-linux
         image_builder: bake
 
 image_builders:
+  # Links images to a runtime. CSIS Studio does not bake images.
   - name: bake
     type: packer-ebs
     is_default: true
@@ -35,14 +39,14 @@ instance_builders:
     type: tofu
     is_default: true
     executable: tofu
-    # One version for every root: named once, used by all of this file.
+    # The anchor shares this provider version with the builders below.
     required_plugins: &providers
       - name: aws
         source: hashicorp/aws
         version: ">= 5.0, < 7.0"
 
 storage_builders:
-  # All disks of one builder have one size and type; another size is another builder.
+  # All volumes of a builder have the same size and type. For another size, add a builder.
   - name: disks
     type: tf-aws-ebs
     is_default: true
@@ -57,5 +61,5 @@ storage_builders:
     type: tf-aws-s3
     executable: tofu
     required_plugins: *providers
-    # For storages that name no bucket of their own. Bucket names are unique in the whole world.
+    # Used by a storage that has no bucket_name. Bucket names are global.
     bucket_name: standard-aws-example-data

@@ -1,7 +1,6 @@
 # SPDX-FileCopyrightText: CSIS Studio contributors
 # SPDX-License-Identifier: Apache-2.0
-# Where roots keep their state. The bucket is made once, by hand, with versions switched on; two people who run at the
-# same time are kept apart by a lock object beside the state.
+# OpenTofu state is stored and locked in S3. `bootstrap` creates the bucket.
 
 state_backends:
   - name: team-state

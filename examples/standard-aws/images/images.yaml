@@ -1,10 +1,10 @@
 # SPDX-FileCopyrightText: CSIS Studio contributors
 # SPDX-License-Identifier: Apache-2.0
-# What the machines boot. The group that owns an image owns every machine made from it.
+# Images. The group that owns an image owns its instances, and its members get accounts on them.
 
 images:
   - name: server
-    source_image: debian-13
+    source_image: amazon-linux
     group: operators
     runtimes:
       - image_builder: bake

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: CSIS Studio contributors
 # SPDX-License-Identifier: Apache-2.0
-# The machines. Names become host names: letters, digits and hyphens; `app` is app-001, its replacement app-002.
+# EC2 instances. A name becomes part of the host name, so use letters, digits and hyphens.
 
 instances:
   - name: app

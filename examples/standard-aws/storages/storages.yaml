@@ -1,18 +1,19 @@
 # SPDX-FileCopyrightText: CSIS Studio contributors
 # SPDX-License-Identifier: Apache-2.0
-# What outlives a machine. Taking an entry out of this file plans its end, and only that entry's: the gate refuses
-# every other loss.
+# Storages outlive instances. `groups` lists the groups whose instances can use one.
 
 storages:
-  # A disk: one machine at a time.
+  # An EBS volume. Removing this entry takes a snapshot before the volume is deleted.
   - name: database
+    final_snapshot: true
     groups: [operators]
     tags:
       Backup: daily
 
-  # A bucket. Old objects move to cheaper storage and go after a year.
+  # An S3 bucket. Objects move to a cheaper class after 30 days and are DELETED after a year.
   - name: exports
     type: buckets
+    protect: true
     bucket_name: standard-aws-example-exports
     groups: [operators]
     lifecycle:

@@ -1,0 +1,137 @@
+# SPDX-FileCopyrightText: CSIS Studio contributors
+# SPDX-License-Identifier: Apache-2.0
+"""From an edit of the quickstart to the diagnostic or generated text that it must cause."""
+
+import json
+
+from support import BUILDERS, INSTANCES, KEY, PEOPLE, SOURCE, STOCK, STORAGES, ProjectTest, main
+
+BUCKET = "bucket_name: quickstart-example-archive"
+MOTD = 'echo "welcome to $(hostname)" > /etc/motd'
+BAD_BUCKETS = ["lab_data", "LabData", "ab", "a" * 64, "10.1.2.3", "a..b", "xn--abc"]
+BAD_TAGS = [{"Note": "raw (old), cold"}, {"aws:team": "x"}, {"k": "v" * 257}, {"k" * 129: "v"}, {f"k{i}": "v" for i in range(50)}]
+# file, old text, new text, severity, rule, text of the reported line
+CASES = [
+    *[(STORAGES, BUCKET, f"bucket_name: {name}", "error", "limits.bucket-name", name) for name in BAD_BUCKETS],
+    *[(STORAGES, BUCKET, f"{BUCKET}\n    tags: {json.dumps(tags)}", "error", "limits.tags", "tags:") for tags in BAD_TAGS],
+    (STORAGES, "ia_days: 30", "ia_days: 90\n      archive_days: 90", "error", "storage.data-lifecycle", "archive_days"),
+    (STORAGES, BUCKET, BUCKET + "\n    lifecycle: {transition_days: 60, expire_days: 30}", "error", "storage.data-lifecycle", "expire_days"),
+    (STORAGES, BUCKET, BUCKET + "\n    final_snapshot: true", "warning", "config.no-effect", "final_snapshot"),
+    (STORAGES, "type: shares", "type:\u00a0shares", "error", "yaml.non-breaking-space", "shares"),
+    (STORAGES, "name: homes", "name:\u00a0homes", "error", "yaml.non-breaking-space", "homes"),
+    (STORAGES, "lifecycle:", "lifecycle:\u00a0", "error", "yaml.non-breaking-space", "lifecycle"),
+    (BUILDERS, "gp3", "st1", "error", "limits.volume-size", "size: 20"),
+    (BUILDERS, "tf-aws-s3", "tf-aws", "error", "builder.type", "tf-aws"),
+    (BUILDERS, STOCK, "", "warning", "image.no-source", "workbench"),
+    (BUILDERS, "ami_id:", "name:", "error", "image.stock", "stock_image"),
+    (BUILDERS, "ami-0a1b", "ami-zz", "error", "image.stock", "stock_image"),
+    (BUILDERS, ", preinstalled: [efs]", "", "error", "image.first-boot", "homes"),
+    (BUILDERS, "type: debian", "type: alpine", "error", "image.first-boot", "source_image"),
+    (BUILDERS, "type: debian", "type: debian\n    admin_user: bob", "error", "image.first-boot", "name: bob"),
+    (PEOPLE, "uid: 6002", "uid: 6002\n    public_keys: [nonsense]", "error", "image.first-boot", "nonsense"),
+    ("cfg/aws.yml", "123456789012", "210987654321", "error", "image.first-boot", "public_keys"),
+    ("cfg/aws.yml", "- sg-0a1b2c3d4e5f60011", "[sg-1, sg-2, sg-3, sg-4, sg-5]", "warning", "limits.security-groups", "addl_"),
+    (INSTANCES, MOTD, "echo " + "x" * 14000, "error", "limits.userdata-size", "userdata"),
+    (INSTANCES, MOTD, "#cloud-config", "warning", "instance.userdata-format", "userdata"),
+]
+
+
+class Validation(ProjectTest):
+    def diagnostic(self, rule, code):
+        found = json.loads(self.cli("--json", "validate", code=code).stdout)
+        self.assertIn(rule, [one["id"] for one in found], found)
+        return next(one for one in found if one["id"] == rule)
+
+    def test_problems_are_reported_at_their_line(self):
+        for file, old, new, severity, rule, line in CASES:
+            original = self.read(file)
+            with self.subTest(rule=rule, new=new[-60:]):
+                self.edit(file, old, new)
+                found = self.diagnostic(rule, int(severity == "error"))
+                self.assertEqual(found["severity"], severity)
+                self.assertIn(line, self.read(found["file"]).split("\n")[found["line"] - 1])
+            self.write(file, original)
+
+    def test_valid_values_reach_the_generated_files(self):
+        shell = 'echo "${#arr[@]} ${line%%#}"'
+        self.edit(INSTANCES, MOTD, shell + " {{ 1 + 1 }}{# comment #}")
+        self.edit(INSTANCES, "Role: analysis", "Role: raw (old), cold")
+        self.edit(STORAGES, "ia_days: 30", 'ia_days: "30"')
+        text = self.generate("*.tf*")
+        for expected in [shell.replace("${", "$${") + " 2 mkdir", "raw (old), cold", "AFTER_30_DAYS"]:
+            self.assertIn(expected, text)
+
+    def test_launched_instances_survive_the_new_checks(self):
+        self.edit(INSTANCES, MOTD, 'echo "$" PADDING')
+        self.generate()
+        self.mark_launched()
+        self.edit("meta-state/launch-params.yaml", "PADDING", "x" * 14000)
+        self.edit(INSTANCES, '"$" PADDING', '"${#a} ${b%#}" ' + "x" * 14000)
+        self.diagnostic("limits.userdata-size", 0)
+        self.assertLess(len(self.generate("user-data-notebook*")), 16384)
+
+    def test_lock_files_need_a_recent_tool(self):
+        self.cli("init-config", "../standard", "--from", "standard-aws")
+        self.tool_version("1.9.1")
+        self.assertIn("use_lockfile requires version 1.10", self.cli("--root-dir", "../standard", "validate", code=1).text)
+
+    def test_default_network_keeps_security_groups_and_mount_targets(self):
+        self.edit("cfg/aws.yml", "vpc-0a1b2c3d4e5f60001", "default")
+        text = self.generate()
+        for expected in ["data.aws_subnet.csis_instances.vpc_id", "vpc_security_group_ids", "mount_target_subnet_ids", "sg-0a1b2c3d4e5f60012"]:
+            self.assertIn(expected, text)
+        self.assertNotIn('"default"', text)
+
+    def test_adoption(self):
+        self.edit(STORAGES, "type: shares", "type: shares\n    config: {file_system_id: fs-12345678}")
+        self.assertIn('existing_file_system_id = "fs-12345678"', self.generate())
+        self.assertNotIn("mount_target_subnet_ids", self.generate())
+        self.edit(STORAGES, "type: shares", "type: shares\n    mount_targets: create")
+        self.assertIn("mount_target_subnet_ids", self.generate())
+        self.write("meta-state/storage-state.yaml", "storages: {homes: {state: active, facts: {builder: shares, type: efs}}}")
+        self.assertNotIn("existing_file_system_id", self.generate())
+        self.assertIn("already has its own file system", self.cli("validate").text)
+
+    def test_a_listed_group_can_write_to_a_public_share(self):
+        self.edit(STORAGES, "type: shares", "type: shares\n    public_read: true")
+        self.assertIn('access_point_ids["research"]', self.generate("*notebook.tf"))
+        self.edit(STORAGES, "[research, operators]", "[operators]")
+        self.assertIn("public_read_access_point_id", self.generate("*notebook.tf"))
+
+    def test_encrypted_user_data_is_sensitive(self):
+        self.env["CSIS_CONFIG_IDENTITY"] = str(SOURCE / "tests/data/complete.age-identity")
+        secret = self.cli("--root-dir", str(SOURCE / "examples/complete"), "encrypt", "echo topsecret").stdout.strip()
+        self.edit(INSTANCES, "|\n      " + MOTD, secret)
+        self.assertIn("sensitive(templatefile(", self.generate("*notebook.tf"))
+
+    def test_alias_is_given_to_the_instance(self):
+        self.generate()
+        self.mark_launched()
+        self.edit("meta-state/launch-params.yaml", "hostname: analysis-001", "hostname: analysis-001\n    alias: otter")
+        self.assertIn("'127.0.1.1 analysis-001 otter' >> /etc/hosts", self.generate("user-data-analysis*"))
+
+    def test_upgrade_modules(self):
+        name = "tfmodules/aws_instance/main.tf"
+        shipped = self.read(name)
+        self.write(name, shipped + "# my edit\n")
+        self.assertIn("\n-# my edit\n", self.cli("upgrade-modules").stdout)
+        self.assertIn("my edit", self.read(name))
+        self.cli("upgrade-modules", "--write")
+        self.assertEqual(self.read(name), shipped)
+        self.assertIn("my edit", self.read(".csis/module-backups/*/aws_instance/main.tf"))
+        self.assertEqual(self.cli("upgrade-modules").stdout, "")
+
+    def test_init_config(self):
+        self.write("key", "not a public key")
+        for flags, code in [(["--ssh-key", "key"], 1), (["--profile", "unknown"], 1), (["--profile", "quickstart"], 1), (["--vpc", "vpc-1"], 2)]:
+            self.cli("init-config", "new", *flags, code=code)
+            self.assertFalse((self.project / "new").exists())
+        self.write("key", KEY + " comment\n")
+        self.write("new/.gitignore", "mine")
+        self.cli("init-config", "new", "--from", "standard-aws-posix", "--user", "first", "--ssh-key", "key")
+        self.project /= "new"
+        self.assertLess({"mine", "/state/", "/_private/", "/.csis/"}, set(self.read(".gitignore").split("\n")))
+        self.assertIn(f"add_keys first <<'END' {KEY} END", self.generate("user-data-db*"))
+
+
+main()
