@@ -20,8 +20,8 @@ namespace {
 void reportReplaced(LoadState &state, const QString &key, const Location &before, const Location &now)
 {
     const QString message = key == "config"_L1
-        ? Say::tr("`config:` stands in two files: the one in %1 replaces this one whole, key by key merging does not happen").arg(now.file)
-        : Say::tr("`%1` stands in two files: the one in %2 replaces this one").arg(key, now.file);
+        ? Say::tr("`config:` appears in two files: the one in %1 replaces this one; their keys are not merged").arg(now.file)
+        : Say::tr("`%1` appears in two files: the one in %2 replaces this one").arg(key, now.file);
     state.report(u"cfg.replaced"_s, Severity::Warning, message, before, {{now, Say::tr("this one counts")}});
 }
 
@@ -236,7 +236,7 @@ void readSettings(LoadState &state)
         binder.bind(one, &settings, yaml::withEntries(yaml::Node(), {entry}));
     }
     if (!places.contains(u"id"_s) && !state.cfgFiles.isEmpty())
-        state.error(u"schema.missing-key"_s, Say::tr("`id` is missing: the identifier of the configuration, a text of your choice"), home);
+        state.error(u"schema.missing-key"_s, Say::tr("`id` is missing: set it to a name for the project"), home);
 }
 
 void readBuilders(LoadState &state)

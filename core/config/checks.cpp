@@ -118,7 +118,7 @@ void checkNetworking(LoadState &state, const model::AwsRuntime &runtime)
         state.error(u"runtime.no-default-subnet"_s, u"No default subnet defined for network %1."_s.arg(net.network), placeOf(u"subnets"));
     if (net.additionalSecurityGroups.size() > 5)
         state.error(u"runtime.security-groups"_s,
-                    Say::tr("runtime '%1' names %2 additional security groups; AWS takes five at most")
+                    Say::tr("runtime '%1' names %2 additional security groups; at most five are allowed")
                         .arg(runtime.name)
                         .arg(net.additionalSecurityGroups.size()),
                     placeOf(u"addl_security_groups"));
@@ -141,7 +141,7 @@ void checkImageChains(LoadState &state)
         if (chain.size() > 1 && chain.last() == image.name) {
             state.error(u"image.cycle"_s,
                         u"image '%1' does not chain to a base image (source_image='%2')"_s.arg(image.name, image.sourceImage)
-                            + Say::tr(": the images stand in a circle, %1").arg(chain.join(u" → "_s)),
+                            + Say::tr(": the images form a cycle, %1").arg(chain.join(u" → "_s)),
                         image.placeOf(image.node.find(u"source_image")));
         }
         if (c.builder(BuilderClass::Os, image.name))

@@ -57,7 +57,7 @@ void readOverlay(LoadState &state, const QString &overlay)
             }
         } else if (key == "base_images"_L1) {
             state.report(u"items.stray-key"_s, Severity::Warning,
-                         Say::tr("`base_images` of an overlay is read by nobody; a base image is an entry of `os_builders` in cfg/"),
+                         Say::tr("`base_images` in an overlay is ignored; a base image is an entry of `os_builders` in cfg/"),
                          {overlay, entry.key.range()});
         } else if (!overlayKeys().contains(key)) {
             unknown.append(key);

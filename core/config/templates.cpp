@@ -219,7 +219,7 @@ void Templates::record(const yaml::Node &node, const At &at, const templates::Re
         for (const templates::Origin &origin : part.origins) {
             if (origin.kind == templates::Origin::Kind::Environment)
                 say({u"template.environment"_s, Severity::Info,
-                     Say::tr("this value comes from the environment of this machine (%1); on another one it may be another").arg(origin.name),
+                     Say::tr("this value comes from the environment (%1) and may differ on another computer").arg(origin.name),
                      {at.file, range}, {}, {}});
         }
     }

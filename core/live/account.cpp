@@ -83,7 +83,7 @@ Result<AccountFacts> decodeFacts(const QByteArray &bytes)
                                    [](const QJsonArray &row) { return SecurityGroup{row[0].toString(), row[1].toString()}; })
         && takeRows<Zone>(facts.zones, object["zones"_L1], [](const QJsonArray &row) { return Zone{row[0].toString(), row[1].toBool()}; });
     if (!whole)
-        return failure(u"account.kept"_s, tr("the kept account facts cannot be read"));
+        return failure(u"account.kept"_s, tr("the cached account data cannot be read"));
     return facts;
 }
 

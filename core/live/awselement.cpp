@@ -65,20 +65,20 @@ Result<Element> parse(const QByteArray &xml, QLatin1StringView root)
     QXmlStreamReader reader(xml);
     Element document;
     if (!readChildren(reader, document, 0) || document.children.size() != 1)
-        return failure(u"aws.answer"_s, tr("the answer is no whole XML"));
+        return failure(u"aws.answer"_s, tr("the response is not valid XML"));
     if (!root.isEmpty() && document.children.front().name != root)
-        return failure(u"aws.answer"_s, tr("the answer is of something else: <%1> in place of <%2>").arg(document.children.front().name, root));
+        return failure(u"aws.answer"_s, tr("unexpected response: <%1> instead of <%2>").arg(document.children.front().name, root));
     return std::move(document.children.front());
 }
 
 std::unexpected<Error> noList(QLatin1StringView set)
 {
-    return failure(u"aws.answer"_s, tr("the answer has no <%1>").arg(set));
+    return failure(u"aws.answer"_s, tr("the response has no <%1>").arg(set));
 }
 
 std::unexpected<Error> noId(QLatin1StringView id)
 {
-    return failure(u"aws.answer"_s, tr("the answer has an entry without <%1>").arg(id));
+    return failure(u"aws.answer"_s, tr("the response has an entry without <%1>").arg(id));
 }
 
 } // namespace csis::live

@@ -44,7 +44,7 @@ Result<CallerIdentity> readCallerIdentity(const QByteArray &xml)
         return std::unexpected(answer.error());
     const Element &result = (*answer)["GetCallerIdentityResult"_L1];
     if (result["Account"_L1].text.isEmpty())
-        return failure(u"aws.answer"_s, tr("the answer names no account"));
+        return failure(u"aws.answer"_s, tr("the response has no account ID"));
     return CallerIdentity{result["Account"_L1].text, result["Arn"_L1].text};
 }
 
@@ -56,7 +56,7 @@ Result<AwsKeys> readAssumedRole(const QByteArray &xml)
     const Element &keys = (*answer)["AssumeRoleResult"_L1]["Credentials"_L1];
     AwsKeys made{keys["AccessKeyId"_L1].text, keys["SecretAccessKey"_L1].text, keys["SessionToken"_L1].text};
     if (made.id.isEmpty() || made.secret.isEmpty())
-        return failure(u"aws.answer"_s, tr("the answer holds no keys"));
+        return failure(u"aws.answer"_s, tr("the response has no credentials"));
     return made;
 }
 

@@ -74,7 +74,7 @@ Result<SignIn> signInOf(const AwsSettings &settings, const QString &profile)
     way.profile = profile;
     if (const QString role = value("role_arn"_L1); !role.isEmpty()) {
         if (!value("mfa_serial"_L1).isEmpty())
-            return unsupported(profile, tr("wants a second factor"));
+            return unsupported(profile, tr("uses MFA"));
         if (!value("web_identity_token_file"_L1).isEmpty())
             return unsupported(profile, tr("signs in with a token file"));
         way.way = SignIn::Way::Role;
@@ -85,7 +85,7 @@ Result<SignIn> signInOf(const AwsSettings &settings, const QString &profile)
         if (const int seconds = value("duration_seconds"_L1).toInt(); seconds > 0)
             way.seconds = seconds;
         if (way.source.isEmpty() && value("credential_source"_L1) != "Environment"_L1)
-            return unsupported(profile, tr("takes its keys from the machine it runs on"));
+            return unsupported(profile, tr("uses a container or instance role"));
         return way;
     }
     way.keys = {value("aws_access_key_id"_L1), value("aws_secret_access_key"_L1), value("aws_session_token"_L1)};
@@ -144,7 +144,7 @@ Result<QList<SignIn>> signInsOf(const AwsSettings &settings, const QString &prof
         if (way->source == next && !settings.value(next, u"aws_access_key_id"_s).isEmpty())
             return ways;
         if (seen.contains(way->source))
-            return failure(u"aws.profile"_s, tr("profile '%1': its source_profile leads in a circle (%2)").arg(profile, seen.join(u" -> "_s)));
+            return failure(u"aws.profile"_s, tr("profile '%1': its source_profile forms a cycle (%2)").arg(profile, seen.join(u" -> "_s)));
     }
 }
 

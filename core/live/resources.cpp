@@ -18,7 +18,7 @@ Result<QJsonObject> objectOf(const QByteArray &json)
 {
     const QJsonDocument document = QJsonDocument::fromJson(json);
     if (!document.isObject())
-        return failure(u"aws.answer"_s, tr("the answer is no whole JSON"));
+        return failure(u"aws.answer"_s, tr("the response is not valid JSON"));
     return document.object();
 }
 

@@ -38,7 +38,7 @@ SessionState judgeSession(const AwsSettings &settings, const QString &profile, c
     const SsoSession session = readSsoSession(cached.value_or(QByteArray()));
     if (session.token.isEmpty()) {
         state.kind = SessionState::Kind::Absent;
-        state.why = tr("nobody signed in (aws sso login --profile %1)").arg(signsIn);
+        state.why = tr("not signed in (aws sso login --profile %1)").arg(signsIn);
     } else if (session.renewsItself) {
         state.why = tr("the session of profile '%1' renews itself (no expiry readable)").arg(signsIn);
     } else if (!session.expires) {

@@ -36,7 +36,7 @@ Result<QString> readCommandId(const QByteArray &json)
 {
     const QString id = QJsonDocument::fromJson(json)["Command"_L1]["CommandId"_L1].toString();
     if (id.isEmpty())
-        return failure(u"aws.answer"_s, tr("the answer names no command"));
+        return failure(u"aws.answer"_s, tr("the response has no command ID"));
     return id;
 }
 
@@ -50,7 +50,7 @@ Result<Invocation> readInvocation(const QByteArray &json)
     const QJsonObject answer = QJsonDocument::fromJson(json).object();
     const QString status = answer["Status"_L1].toString();
     if (status.isEmpty())
-        return failure(u"aws.answer"_s, tr("the answer says nothing of the command"));
+        return failure(u"aws.answer"_s, tr("the response has no command status"));
     return Invocation{status, answer["ResponseCode"_L1].toInt(-1), answer["StandardOutputContent"_L1].toString(),
                       answer["StandardErrorContent"_L1].toString()};
 }

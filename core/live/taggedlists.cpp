@@ -42,7 +42,7 @@ Result<QJsonArray> listIn(const QByteArray &json, QLatin1StringView name, QJsonO
     document = QJsonDocument::fromJson(json).object();
     const QJsonValue list = document.value(name);
     if (!list.isArray())
-        return failure(u"aws.answer"_s, tr("the answer has no list '%1'").arg(name));
+        return failure(u"aws.answer"_s, tr("the response has no list '%1'").arg(name));
     return list.toArray();
 }
 
@@ -101,7 +101,7 @@ Result<Page<TaggedObject>> readTagged(const QByteArray &xml, const TaggedList &l
         return std::unexpected(answer.error());
     std::vector<const Element *> items;
     if (answer->name != QString(list.action) + u"Response"_s || !collect(*answer, QString(list.set), items))
-        return failure(u"aws.answer"_s, tr("the answer has no <%1>").arg(list.set));
+        return failure(u"aws.answer"_s, tr("the response has no <%1>").arg(list.set));
     const QString only = list.only;
     Page<TaggedObject> page;
     for (const Element *item : items) {
@@ -109,7 +109,7 @@ Result<Page<TaggedObject>> readTagged(const QByteArray &xml, const TaggedList &l
             continue;
         TaggedObject object{(*item)[list.id].text, {}};
         if (object.id.isEmpty())
-            return failure(u"aws.answer"_s, tr("the answer has an entry without <%1>").arg(list.id));
+            return failure(u"aws.answer"_s, tr("the response has an entry without <%1>").arg(list.id));
         for (const Element &tag : (*item)["tagSet"_L1].children)
             object.tags.insert(tag["key"_L1].text, tag["value"_L1].text);
         for (const Element &attachment : (*item)["attachmentSet"_L1].children)
@@ -155,7 +155,7 @@ Result<Page<VolumeAttachment>> readAttachments(const QByteArray &xml)
     if (!answer)
         return std::unexpected(answer.error());
     if ((*answer)["volumeSet"_L1].isMissing())
-        return failure(u"aws.answer"_s, tr("the answer has no <%1>").arg("volumeSet"_L1));
+        return failure(u"aws.answer"_s, tr("the response has no <%1>").arg("volumeSet"_L1));
     Page<VolumeAttachment> page;
     for (const Element &volume : (*answer)["volumeSet"_L1].children) {
         for (const Element &one : volume["attachmentSet"_L1].children) {
@@ -201,7 +201,7 @@ Result<QString> readRouteAssociation(const QByteArray &xml, const QString &table
     if (!answer)
         return std::unexpected(answer.error());
     if ((*answer)["routeTableSet"_L1].isMissing())
-        return failure(u"aws.answer"_s, tr("the answer has no <%1>").arg("routeTableSet"_L1));
+        return failure(u"aws.answer"_s, tr("the response has no <%1>").arg("routeTableSet"_L1));
     for (const Element &item : (*answer)["routeTableSet"_L1].children) {
         for (const Element &tie : item["associationSet"_L1].children) {
             if (item["routeTableId"_L1].text == table && (tie["subnetId"_L1].text == other || tie["gatewayId"_L1].text == other))

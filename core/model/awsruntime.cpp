@@ -53,7 +53,7 @@ const Kind &awsCredentialsKind()
 {
     static const Kind kind =
         Describe<AwsCredentials>({.key = u"credentials"_s, .singular = Say::tr("AWS credentials"),
-                                  .doc = Say::tr("How the provider signs in. Name a profile; keys do not belong in a tree.")})
+                                  .doc = Say::tr("How to sign in to AWS. Prefer a profile to storing keys in the project.")})
             .add(&AwsCredentials::profileName,
                  {.name = u"profile_name"_s, .mayBeEncrypted = false, .doc = Say::tr("Profile of the AWS configuration.")})
             .add(&AwsCredentials::accessKeyId, {.name = u"aws_access_key_id"_s, .secret = true, .doc = Say::tr("Static access key.")})
@@ -69,16 +69,16 @@ const Kind &awsSubnetKind()
 {
     static const Kind kind =
         Describe<AwsSubnet>({.key = u"subnets"_s, .singular = Say::tr("subnet"), .doc = Say::tr("A subnet of the network.")})
-            .add(&AwsSubnet::name, {.name = u"name"_s, .doc = Say::tr("Name for people; the subnet's id by default.")})
-            .add(&AwsSubnet::subnetId, {.name = u"subnet_id"_s, .required = true, .doc = Say::tr("Id of the subnet.")})
+            .add(&AwsSubnet::name, {.name = u"name"_s, .doc = Say::tr("Display name. Defaults to the subnet ID.")})
+            .add(&AwsSubnet::subnetId, {.name = u"subnet_id"_s, .required = true, .doc = Say::tr("ID of the subnet.")})
             .add(&AwsSubnet::isDefault, {.name = u"is_default"_s, .type = FieldType::Boolean, .defaultText = u"false"_s,
-                                         .doc = Say::tr("Instances and volumes go here. The first one so marked counts.")})
+                                         .doc = Say::tr("Instances and volumes are created in the first subnet that has this set.")})
             .add(&AwsSubnet::isPublic, {.name = u"public"_s, .type = FieldType::Boolean, .defaultText = u"false"_s,
                                         .doc = Say::tr("Keeps mount targets of file systems out of this subnet.")})
-            .add(&AwsSubnet::cidr, {.name = u"cidr"_s, .effect = Effect::Documentation, .doc = Say::tr("Address range, for people.")})
+            .add(&AwsSubnet::cidr, {.name = u"cidr"_s, .effect = Effect::Documentation, .doc = Say::tr("Address range, for documentation only.")})
             .add(&AwsSubnet::availabilityZone, {.name = u"availability_zone"_s,
                                                 .doc = Say::tr("Zone of the subnet; checked against zones named elsewhere.")})
-            .checked({.name = u"config"_s, .type = FieldType::Object, .effect = Effect::None, .doc = Say::tr("Read by nothing.")})
+            .checked({.name = u"config"_s, .type = FieldType::Object, .effect = Effect::None, .doc = Say::tr("Ignored.")})
             .done();
     return kind;
 }
@@ -100,9 +100,9 @@ const Kind &awsNetworkingKind()
     static const Kind kind =
         Describe<AwsNetworking>({.key = u"networking"_s, .singular = Say::tr("network"),
                                  .doc = Say::tr("The network that instances and mount targets join.")})
-            .add(&AwsNetworking::name, {.name = u"name"_s, .doc = Say::tr("Name for people; the network's id by default.")})
+            .add(&AwsNetworking::name, {.name = u"name"_s, .doc = Say::tr("Display name. Defaults to the VPC ID.")})
             .add(&AwsNetworking::network, {.name = u"network"_s, .defaultText = u"default"_s,
-                                           .doc = Say::tr("Id of the VPC; `default` is the account's default VPC.")})
+                                           .doc = Say::tr("ID of the VPC. With `default`, the VPC of the default subnet is used.")})
             .object(&AwsNetworking::subnets,
                     {.name = u"subnets"_s, .type = FieldType::ObjectList,
                      .doc = Say::tr("At least one subnet, one of them the default.")},
@@ -112,7 +112,7 @@ const Kind &awsNetworkingKind()
                     awsAvailabilityZoneKind)
             .add(&AwsNetworking::additionalSecurityGroups,
                  {.name = u"addl_security_groups"_s, .type = FieldType::TextList,
-                  .doc = Say::tr("Security groups that every instance wears besides its own, at most five. File systems admit them.")})
+                  .doc = Say::tr("Security groups attached to every instance in addition to the generated one. EFS accepts connections from them.")})
             .add(&AwsNetworking::sshIngressSecurityGroupIds,
                  {.name = u"ssh_ingress_security_group_ids"_s, .type = FieldType::TextList,
                   .doc = Say::tr("Security groups whose members may connect on port 22.")})
@@ -124,17 +124,17 @@ const Kind &awsRuntimeKind()
 {
     static const Kind kind = [] {
         Describe<AwsRuntime> d({.key = u"runtime_builders"_s, .singular = Say::tr("runtime"), .type = u"aws"_s, .where = u"cfg"_s,
-                                .doc = Say::tr("An AWS account and region in which instances and storages stand.")});
+                                .doc = Say::tr("An AWS account and region for instances and storages.")});
         describeBuilder(d, BuilderKeys::Plain, {u"aws"_s}, {}, Effect::Build);
         d.add(&AwsRuntime::defaultMachineType,
               {.name = u"default_machine_type"_s, .required = true,
-               .doc = Say::tr("Instance type where an instance names none."),
+               .doc = Say::tr("Default EC2 instance type."),
                .check = [](const QString &name, const QString &value) {
                    return value.trimmed().isEmpty() ? Say::tr("runtime '%1': default_machine_type must not be empty").arg(name) : QString();
                }})
             .add(&AwsRuntime::region, {.name = u"region"_s, .required = true, .doc = Say::tr("AWS region.")})
             .add(&AwsRuntime::accountId, {.name = u"account_id"_s, .effect = Effect::Gate,
-                                          .doc = Say::tr("Account number, for people and templates.")})
+                                          .doc = Say::tr("AWS account ID. Credentials for any other account are rejected.")})
             .object(&AwsRuntime::credentials,
                     {.name = u"credentials"_s, .type = FieldType::Object, .doc = Say::tr("How the provider signs in.")},
                     awsCredentialsKind)
@@ -144,15 +144,15 @@ const Kind &awsRuntimeKind()
             .add(&AwsRuntime::stateConfiguration,
                  {.name = u"state_configuration"_s, .type = FieldType::Reference, .defaultText = u"default"_s,
                   .refersTo = u"state_backends"_s,
-                  .doc = Say::tr("State backend of the roots on this runtime that name none themselves.")})
+                  .doc = Say::tr("Default state backend of this runtime's root modules.")})
             .custom({.name = u"session_mechanism"_s, .choices = {u"ssm"_s},
-                     .doc = Say::tr("How people and runs reach a machine: `ssm`, or nothing."), .check = sessionFault},
+                     .doc = Say::tr("Set to `ssm` to reach instances through AWS Systems Manager."), .check = sessionFault},
                     readSession)
             .add(&AwsRuntime::sessionInstanceProfile,
                  {.name = u"session_instance_profile"_s,
-                  .doc = Say::tr("IAM instance profile of launched instances, worn when the mechanism is ssm.")})
+                  .doc = Say::tr("IAM instance profile of launched instances. Requires session_mechanism: ssm.")})
             .add(&AwsRuntime::iamInstanceProfile, {.name = u"iam_instance_profile"_s, .effect = Effect::Build,
-                                                   .doc = Say::tr("IAM instance profile of machines that bake images.")})
+                                                   .doc = Say::tr("IAM instance profile of instances that bake images.")})
             .add(&AwsRuntime::ephemeral, {.name = u"ephemeral"_s, .type = FieldType::Boolean, .defaultText = u"false"_s,
                                           .effect = Effect::Gate,
                                           .doc = Say::tr("Retention disposes of every image baked here. Storages are untouched.")})
@@ -163,21 +163,21 @@ const Kind &awsRuntimeKind()
                                           .effect = Effect::Gate,
                                           .doc = Say::tr("What happens to an ephemeral instance that fails its check.")})
             .add(&AwsRuntime::teardownAfter, {.name = u"teardown_after"_s, .effect = Effect::Gate,
-                                              .doc = Say::tr("Age after which a failed ephemeral instance goes, such as 2h or 1d."),
+                                              .doc = Say::tr("Time after which a failed ephemeral instance is destroyed, such as 2h or 1d."),
                                               .check = duration(u"runtime"_s)})
             .add(&AwsRuntime::defaultOwners, {.name = u"default_owners"_s, .type = FieldType::TextList, .effect = Effect::Build,
                                               .doc = Say::tr("Accounts whose images a bake may start from.")})
             .add(&AwsRuntime::defaultImageBuilder,
                  {.name = u"default_image_builder"_s, .type = FieldType::Reference, .refersTo = u"image_builders"_s,
-                  .effect = Effect::Build, .doc = Say::tr("Image builder where a runtime entry names none.")})
+                  .effect = Effect::Build, .doc = Say::tr("Default image builder of runtime entries.")})
             .add(&AwsRuntime::defaultConfigUsername, {.name = u"default_config_username"_s, .effect = Effect::Build,
-                                                      .doc = Say::tr("Account under which a bake configures the machine.")})
+                                                      .doc = Say::tr("User that configures the instance during a bake.")})
             .add(&AwsRuntime::sshUsername,
-                 {.name = u"ssh_username"_s, .effect = Effect::Build, .doc = Say::tr("Account with which a bake connects.")})
+                 {.name = u"ssh_username"_s, .effect = Effect::Build, .doc = Say::tr("SSH user for a bake.")})
             .add(&AwsRuntime::enaSupport, {.name = u"ena_support"_s, .type = FieldType::Boolean, .effect = Effect::Build,
                                            .doc = Say::tr("Enhanced networking of baked images.")})
             .add(&AwsRuntime::sriovSupport, {.name = u"sriov_support"_s, .type = FieldType::Boolean, .effect = Effect::Build,
-                                             .doc = Say::tr("Virtual functions of baked images.")});
+                                             .doc = Say::tr("SR-IOV support of baked images.")});
         return d.done();
     }();
     return kind;

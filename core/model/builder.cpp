@@ -29,7 +29,7 @@ const Kind &elsewhereBuilderKind()
 {
     static const Kind kind = [] {
         Describe<ElsewhereBuilder> d({.key = {}, .singular = Say::tr("builder"), .where = u"cfg"_s,
-                                      .doc = Say::tr("A builder that is declared here and realised elsewhere. Every key is kept."),
+                                      .doc = Say::tr("An externally managed builder. Any key is accepted."),
                                       .unknown = UnknownKeys::Keep});
         describeBuilder(d, BuilderKeys::WithRuntimeAndState, {}, {}, Effect::Build);
         return d.done();
@@ -41,13 +41,13 @@ const Kind &requiredPluginKind()
 {
     static const Kind kind =
         Describe<RequiredPlugin>({.key = u"required_plugins"_s, .singular = Say::tr("provider"),
-                                  .doc = Say::tr("A provider that the root requires.")})
+                                  .doc = Say::tr("A provider that the root module requires.")})
             .add(&RequiredPlugin::name, {.name = u"name"_s, .required = true, .doc = Say::tr("Local name of the provider.")})
             .add(&RequiredPlugin::version,
                  {.name = u"version"_s, .required = true, .doc = Say::tr("Version constraint, such as `>= 5.0`.")})
             .add(&RequiredPlugin::source, {.name = u"source"_s, .doc = Say::tr("Registry address, such as `hashicorp/aws`.")})
             .checked({.name = u"config"_s, .type = FieldType::Object, .effect = Effect::None,
-                      .doc = Say::tr("Accepted and read by nothing on storage and instance roots.")})
+                      .doc = Say::tr("Ignored.")})
             .done();
     return kind;
 }

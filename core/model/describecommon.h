@@ -35,13 +35,13 @@ template<class T> void describeItem(Describe<T> &d, bool mayHaveAliases = true, 
              [](T &item, const yaml::Node &node, const Field &field, schema::Binder &binder) {
                  binder.read(item.displayName, node, field);
              });
-    d.add(&T::description, {.name = u"description"_s, .effect = Effect::Documentation, .doc = Say::tr("Free text for people.")});
+    d.add(&T::description, {.name = u"description"_s, .effect = Effect::Documentation, .doc = Say::tr("Free-form description.")});
     if (mayHaveAliases)
         d.add(&T::aliases, {.name = u"aliases"_s, .type = FieldType::TextList, .effect = Effect::Load,
-                            .doc = Say::tr("Further names under which others may refer to this.")});
+                            .doc = Say::tr("Alternative names for use in references.")});
     d.add(&T::tags, {.name = u"tags"_s, .type = FieldType::TextMap, .effect = tags,
-                     .doc = tags == Effect::None ? Say::tr("Tags; accepted here and read by nothing.")
-                                                 : Say::tr("Tags put on what is made of this, each a text.")});
+                     .doc = tags == Effect::None ? Say::tr("Ignored.")
+                                                 : Say::tr("Tags of the created resources.")});
     d.add(&T::config, {.name = u"config"_s, .type = FieldType::Object, .effect = Effect::Load,
                        .doc = Say::tr("Values of your own, for templates.")});
 }
@@ -56,12 +56,12 @@ void describeBuilder(Describe<T> &d, BuilderKeys keys, const QStringList &types,
     using namespace Qt::StringLiterals;
     describeItem(d, true, tags);
     d.add(&T::type, {.name = u"type"_s, .required = true, .choices = types, .effect = Effect::Load,
-                     .doc = Say::tr("Selects the plugin that realises this entry.")});
+                     .doc = Say::tr("Selects the builder's implementation.")});
     d.add(&T::executable, {.name = u"executable"_s, .type = FieldType::Reference, .defaultText = executable,
                            .refersTo = u"executables"_s,
                            .doc = Say::tr("The entry of `executables` that is run for this builder.")});
     d.add(&T::isDefault, {.name = u"is_default"_s, .type = FieldType::Boolean, .defaultText = u"false"_s, .effect = Effect::Load,
-                          .doc = Say::tr("What `default`, or no reference at all, means. One entry of each list has it.")});
+                          .doc = Say::tr("Used when a reference is omitted or is `default`. Set it on one entry of each list.")});
     d.add(&T::gitignore, {.name = u"gitignore"_s, .type = FieldType::TextList, .effect = Effect::None,
                           .doc = Say::tr("Ignore patterns; the AWS builders do not read them.")});
     if (keys != BuilderKeys::Plain)
@@ -71,7 +71,7 @@ void describeBuilder(Describe<T> &d, BuilderKeys keys, const QStringList &types,
         d.add(&T::stateConfiguration,
               {.name = u"state_configuration"_s, .type = FieldType::Reference, .defaultText = u"default"_s,
                .refersTo = u"state_backends"_s,
-               .doc = Say::tr("Where this root keeps its state. By default the runtime's choice, else the default backend.")});
+               .doc = Say::tr("State backend of this root module. Defaults to the runtime's, then to the default backend.")});
     d.checked({.name = u"parameters"_s,
                .retired = u"%1: `parameters` was retired (stage 26). Inputs to a storage module call are `variables:` (typed per "
                           "provider; see the module's variables.tf); a wrapped executable's command line is the plugin's own -- "
@@ -84,7 +84,7 @@ template<class T> void describeRequiredPlugins(Describe<T> &d)
     using namespace Qt::StringLiterals;
     d.object(&T::requiredPlugins,
              {.name = u"required_plugins"_s, .type = FieldType::ObjectList,
-              .doc = Say::tr("Providers of the root. Without an entry: aws from hashicorp/aws, any version.")},
+              .doc = Say::tr("Providers of the root module. Defaults to any version of hashicorp/aws.")},
              requiredPluginKind);
 }
 

@@ -31,16 +31,16 @@ Field stockImageField()
 Describe<ImageRuntime> imageRuntime(bool ofBase)
 {
     Describe<ImageRuntime> d({.key = u"runtimes"_s, .singular = ofBase ? Say::tr("runtime of a base image") : Say::tr("runtime of an image"),
-                              .doc = Say::tr("Where it is baked, and from what."), .unknown = UnknownKeys::Keep});
+                              .doc = Say::tr("A runtime on which the image is available."), .unknown = UnknownKeys::Keep});
     d.add(&ImageRuntime::name, {.name = u"name"_s, .required = ofBase, .effect = Effect::Build,
                                 .doc = Say::tr("Name of this runtime's image.")})
         .add(&ImageRuntime::imageBuilder,
              {.name = u"image_builder"_s, .type = FieldType::Reference, .defaultText = u"default"_s,
-              .refersTo = u"image_builders"_s, .doc = Say::tr("The image builder, and so the runtime, it is baked with.")})
+              .refersTo = u"image_builders"_s, .doc = Say::tr("The image builder, which determines the runtime.")})
         .checked(stockImageField())
         .add(&ImageRuntime::owners, bakeTexts(u"owners"_s, Say::tr("Accounts that may own the image to start from.")))
         .add(&ImageRuntime::query, {.name = u"query"_s, .type = FieldType::Object, .effect = Effect::Build,
-                                    .doc = Say::tr("How the vendor's image is found; the newest match is taken.")});
+                                    .doc = Say::tr("How a bake finds its source AMI. To boot an existing AMI, use stock_image.")});
     return d;
 }
 
@@ -88,7 +88,7 @@ Field mounts()
 
 Field testsField(Effect effect)
 {
-    return {.name = u"tests"_s, .type = FieldType::Object, .effect = effect, .doc = Say::tr("What must hold of the finished image."),
+    return {.name = u"tests"_s, .type = FieldType::Object, .effect = effect, .doc = Say::tr("Tests of the image. `verify instance` runs those under post_bake."),
             .object = [] { return &imageTestsKind(); }};
 }
 
@@ -100,9 +100,9 @@ const Kind &imageTestsKind()
 {
     static const Kind kind = [] {
         static const Kind postBake{.key = u"post_bake"_s, .singular = Say::tr("test after launch"),
-                                   .doc = Say::tr("What must hold on a launched instance."),
+                                   .doc = Say::tr("Tests to run on a launched instance."),
                                    .fields = testFields() << mounts()};
-        return Kind{.key = u"tests"_s, .singular = Say::tr("image tests"), .doc = Say::tr("What must hold of the finished image."),
+        return Kind{.key = u"tests"_s, .singular = Say::tr("image tests"), .doc = Say::tr("Tests of the image. `verify instance` runs those under post_bake."),
                     .fields = testFields() << Field{.name = u"post_bake"_s, .type = FieldType::Object, .effect = Effect::Gate,
                                                     .doc = postBake.doc, .object = [] { return &postBake; }}};
     }();
@@ -126,25 +126,25 @@ const Kind &osBuilderKind()
 {
     static const Kind kind = [] {
         Describe<OsBuilder> d({.key = u"os_builders"_s, .singular = Say::tr("OS builder"), .where = u"cfg"_s,
-                               .doc = Say::tr("A base image: the vendor's image to start from and what it can do."),
+                               .doc = Say::tr("A base image: its operating system, stock image and supported features."),
                                .unknown = UnknownKeys::Warn});
         describeBuilder(d, BuilderKeys::Plain, osTypes, {}, Effect::Build);
         d.add(&OsBuilder::family, {.name = u"family"_s, .required = true, .effect = Effect::Build, .doc = Say::tr("Family, such as rhel.")})
             .add(&OsBuilder::familyVersion,
                  {.name = u"family_version"_s, .required = true, .effect = Effect::Build, .doc = Say::tr("Version of the family.")})
             .add(&OsBuilder::identityTypes, {.name = u"identity_types"_s, .type = FieldType::TextList, .choices = {u"posix"_s},
-                                             .effect = Effect::Gate, .doc = Say::tr("Identity types that its machines can carry.")})
+                                             .effect = Effect::Gate, .doc = Say::tr("Identity types that its instances support.")})
             .add(&OsBuilder::storageTypes,
                  {.name = u"storage_types"_s, .type = FieldType::TextList, .choices = {u"ebs"_s, u"efs"_s, u"s3"_s},
-                  .effect = Effect::Gate, .doc = Say::tr("Storage types that its machines can mount.")})
+                  .effect = Effect::Gate, .doc = Say::tr("Storage types that its instances can mount.")})
             .add(&OsBuilder::adminUser, {.name = u"admin_user"_s, .defaultText = u"csisadmin"_s,
-                                         .doc = Say::tr("The local administrator that every image has.")})
+                                         .doc = Say::tr("Name of the administrator account. It is created on a stock image if admin keys are declared.")})
             .add(&OsBuilder::adminPublicKeys,
                  {.name = u"admin_public_keys"_s, .type = FieldType::TextList, .oneTextForList = true,
                   .doc = Say::tr("Public keys of the local administrator, besides those of `config`.")})
             .object(&OsBuilder::runtimes,
                     {.name = u"runtimes"_s, .type = FieldType::ObjectList, .required = true,
-                     .doc = Say::tr("Where it is baked: at least one, each with another image builder.")},
+                     .doc = Say::tr("The runtimes on which it is available: at least one, each with a different image builder.")},
                     baseRuntimeKind)
             .checked(stockImageField())
             .checked(testsField(Effect::Build))
@@ -168,7 +168,7 @@ const Kind &packerPluginKind()
             .add(&RequiredPlugin::source,
                  {.name = u"source"_s, .doc = Say::tr("Address of the plugin, such as `github.com/hashicorp/amazon`.")})
             .checked({.name = u"config"_s, .type = FieldType::Object, .effect = Effect::None,
-                      .doc = Say::tr("Accepted and read by nothing.")})
+                      .doc = Say::tr("Ignored.")})
             .done();
     return kind;
 }
@@ -179,7 +179,7 @@ const Kind &imageBuilderKind()
 {
     static const Kind kind = [] {
         Describe<ImageBuilder> d({.key = u"image_builders"_s, .singular = Say::tr("image builder"), .where = u"cfg"_s,
-                                  .doc = Say::tr("Bakes images on a runtime. Here it gives a name and a runtime; every key is kept."),
+                                  .doc = Say::tr("Links images to a runtime. CSIS Studio does not bake images. Any key is accepted."),
                                   .unknown = UnknownKeys::Keep});
         describeBuilder(d, BuilderKeys::WithRuntime, {u"packer-ebs"_s}, {}, Effect::Build);
         d.object(&ImageBuilder::requiredPlugins,
@@ -196,7 +196,7 @@ const Kind &modBuilderKind()
 {
     static const Kind kind = [] {
         Describe<ModBuilder> d({.key = u"mod_builders"_s, .singular = Say::tr("modification builder"), .where = u"cfg"_s,
-                                .doc = Say::tr("How modifications of images are made. Every key is kept."),
+                                .doc = Say::tr("How another program modifies images during a bake. Any key is accepted."),
                                 .unknown = UnknownKeys::Keep});
         describeBuilder(d, BuilderKeys::Plain, {u"bash-remote"_s, u"ansible"_s}, {}, Effect::Build);
         return d.done();
@@ -219,14 +219,14 @@ const Kind &imageKind()
                                  .doc = Say::tr("The group that owns its instances.")})
             .object(&Image::runtimes,
                     {.name = u"runtimes"_s, .type = FieldType::ObjectList, .required = true,
-                     .doc = Say::tr("Where it is baked: at least one, each with another image builder.")},
+                     .doc = Say::tr("The runtimes on which it is available: at least one, each with a different image builder.")},
                     imageRuntimeKind)
             .checked(stockImageField())
             .add(&Image::parentPolicy, {.name = u"parent_policy"_s, .type = FieldType::Choice, .defaultText = u"pinned"_s,
                                         .choices = {u"pinned"_s, u"follow"_s}, .effect = Effect::Gate,
-                                        .doc = Say::tr("pinned bakes from the same parent until told otherwise; follow takes the newest.")})
+                                        .doc = Say::tr("With follow, every run looks up the stock image again. Pinned instances still keep their AMI.")})
             .add(&Image::modifications, {.name = u"modifications"_s, .type = FieldType::Any, .effect = Effect::Build,
-                                         .doc = Say::tr("What is done to the parent, in order.")})
+                                         .doc = Say::tr("Changes that a bake applies to the parent image, in order.")})
             .add(&Image::tests, testsField(Effect::Gate))
             .add(&Image::variables,
                  {.name = u"variables"_s, .type = FieldType::Object, .effect = Effect::Build, .doc = Say::tr("Inputs of the bake.")})

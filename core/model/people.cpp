@@ -47,10 +47,10 @@ const Kind &posixGroupBuilderKind()
 {
     static const Kind kind = [] {
         Describe<PosixGroupBuilder> d({.key = u"group_builders"_s, .singular = Say::tr("group builder"), .type = u"posix"_s,
-                                       .where = u"cfg"_s, .doc = Say::tr("Groups as POSIX groups on the machines themselves.")});
+                                       .where = u"cfg"_s, .doc = Say::tr("Creates POSIX groups on the instances.")});
         describeBuilder(d, BuilderKeys::Plain, {u"posix"_s});
         d.add(&PosixGroupBuilder::shell, {.name = u"shell"_s, .defaultText = u"/bin/bash"_s, .effect = Effect::Identity,
-                                          .doc = Say::tr("Login shell of the accounts it makes.")})
+                                          .doc = Say::tr("Login shell of the group's users.")})
             .add(&PosixGroupBuilder::adminSudo, {.name = u"admin_sudo"_s, .type = FieldType::Boolean, .defaultText = u"true"_s,
                                                  .effect = Effect::Identity, .doc = Say::tr("Admins of a group may use sudo.")});
         return d.done();
@@ -62,14 +62,14 @@ const Kind &posixUserBuilderKind()
 {
     static const Kind kind = [] {
         Describe<PosixUserBuilder> d({.key = u"user_builders"_s, .singular = Say::tr("user builder"), .type = u"posix"_s,
-                                      .where = u"cfg"_s, .doc = Say::tr("Users as POSIX accounts on the machines themselves.")});
+                                      .where = u"cfg"_s, .doc = Say::tr("Creates POSIX accounts on the instances.")});
         describeBuilder(d, BuilderKeys::Plain, {u"posix"_s});
         d.add(&PosixUserBuilder::defaultUserEmailTemplate,
               {.name = u"default_user_email_template"_s, .defaultText = u"{{ user.name }}"_s, .effect = Effect::Identity,
-               .doc = Say::tr("E-mail of a user that has none.")})
+               .doc = Say::tr("Template for a user's default email address.")})
             .add(&PosixUserBuilder::defaultUserDescriptionTemplate,
                  {.name = u"default_user_description_template"_s, .defaultText = u"User {{ user.name }} / {{ user.email }}"_s,
-                  .effect = Effect::Identity, .doc = Say::tr("Description of a user that has none.")})
+                  .effect = Effect::Identity, .doc = Say::tr("Template for a user's default description.")})
             .add(&PosixUserBuilder::emailAsUsername,
                  {.name = u"email_as_username"_s, .type = FieldType::Boolean, .defaultText = u"true"_s, .effect = Effect::Identity,
                   .doc = Say::tr("The e-mail is the user's name at the identity system.")});
@@ -88,23 +88,23 @@ const Kind &groupKind()
                              .refersTo = u"group_builders"_s, .effect = Effect::Identity, .doc = Say::tr("The group builder.")})
             .add(&Group::isRoot, {.name = u"is_root"_s, .type = FieldType::Boolean, .defaultText = u"false"_s,
                                   .effect = Effect::Identity,
-                                  .doc = Say::tr("The one group of administrators. Exactly one group of a tree has it.")})
+                                  .doc = Say::tr("Marks the administrators' group. Exactly one group must have it.")})
             .add(&Group::isDefault, {.name = u"is_default"_s, .type = FieldType::Boolean, .defaultText = u"false"_s,
                                      .effect = Effect::Load, .doc = Say::tr("What a reference to the default group means.")})
             .add(&Group::members, {.name = u"members"_s, .type = FieldType::ReferenceList, .refersTo = u"users"_s,
                                    .effect = Effect::Identity, .doc = Say::tr("Users that belong to it.")})
             .add(&Group::admins, {.name = u"admins"_s, .type = FieldType::ReferenceList, .refersTo = u"users"_s,
-                                  .effect = Effect::Identity, .doc = Say::tr("Users that administer its machines.")})
+                                  .effect = Effect::Identity, .doc = Say::tr("Users who administer its instances.")})
             .add(&Group::inBoth, {.name = u"in_both"_s, .type = FieldType::Boolean, .effect = Effect::Identity,
-                                  .doc = Say::tr("true: admins are members too. false: who is both is admin only. Unset: as written.")})
+                                  .doc = Say::tr("true: admins are also members. false: admins are not members, and are not in the group on instances.")})
             .custom({.name = u"gid"_s, .type = FieldType::Integer, .effect = Effect::Identity,
-                     .doc = Say::tr("Number of the group on every machine, at least 1024; `default` or 0 puts it off.")},
+                     .doc = Say::tr("Group ID on every instance, at least 1024. `default` or 0 lets an identity system assign it.")},
                     readGid)
             .add(&Group::includeRootGroupInAdmins,
                  {.name = u"include_root_group_in_admins"_s, .type = FieldType::Boolean, .defaultText = u"true"_s,
                   .effect = Effect::Identity, .doc = Say::tr("Admins of the root group are admins here too.")})
             .add(&Group::unmanaged, {.name = u"unmanaged"_s, .type = FieldType::Boolean, .defaultText = u"false"_s,
-                                     .effect = Effect::Identity, .doc = Say::tr("Leaves management; the entry stays.")})
+                                     .effect = Effect::Identity, .doc = Say::tr("Stops managing the group. Neither it nor its users are created on new instances.")})
             .checked({.name = u"iam_role"_s,
                       .doc = Say::tr("Name of an IAM role and its instance profile. The group's instances use it instead of session_instance_profile.")})
             .add(&Group::attributes, {.name = u"attributes"_s, .type = FieldType::Object, .effect = Effect::Identity,
@@ -121,7 +121,7 @@ const Kind &userKind()
                           .unknown = UnknownKeys::Warn});
         describeItem(d, false, Effect::Identity);
         d.custom({.name = u"aliases"_s, .type = FieldType::TextList, .effect = Effect::Load,
-                  .doc = Say::tr("Refused: a user has one name.")},
+                  .doc = Say::tr("Not allowed: a user has one name.")},
                  [](User &, const yaml::Node &node, const Field &field, schema::Binder &binder) {
                      QStringList aliases;
                      binder.read(aliases, node, field);
@@ -142,16 +142,16 @@ const Kind &userKind()
             .add(&User::email, {.name = u"email"_s, .effect = Effect::Identity,
                                 .doc = Say::tr("E-mail; by default made from the user builder's template.")})
             .custom({.name = u"uid"_s, .type = FieldType::Integer, .effect = Effect::Identity,
-                     .doc = Say::tr("Number of the account on every machine, at least 1024; a posix user needs one.")},
+                     .doc = Say::tr("User ID on every instance, at least 1024. Required for a posix user.")},
                     readUid)
             .add(&User::publicKeys, {.name = u"public_keys"_s, .type = FieldType::TextList, .effect = Effect::Identity,
-                                     .doc = Say::tr("OpenSSH public keys: the way in.")})
+                                     .doc = Say::tr("OpenSSH public keys, installed at the first boot of a stock image.")})
             .add(&User::isServiceAccount, {.name = u"is_service_account"_s, .type = FieldType::Boolean, .defaultText = u"false"_s,
-                                           .effect = Effect::Identity, .doc = Say::tr("No person. A posix one with a key proves logins.")})
+                                           .effect = Effect::Identity, .doc = Say::tr("Marks an account that is used for automation.")})
             .add(&User::isEnabled, {.name = u"is_enabled"_s, .type = FieldType::Boolean, .defaultText = u"true"_s,
-                                    .effect = Effect::Identity, .doc = Say::tr("Whether the account may be used.")})
+                                    .effect = Effect::Identity, .doc = Say::tr("A disabled user gets no account on new instances.")})
             .add(&User::managed, {.name = u"managed"_s, .type = FieldType::Boolean, .effect = Effect::Identity,
-                                  .doc = Say::tr("Whether the account is made here.")});
+                                  .doc = Say::tr("Set to false if another system creates the account.")});
         return d.done();
     }();
     return kind;

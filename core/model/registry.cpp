@@ -47,9 +47,9 @@ Kind cfgDocument()
     Kind kind = globalSettingsKind();
     kind.fields.append(listField(u"executables"_s, executableKind().doc));
     for (const QString &key : builderClassKeys())
-        kind.fields.append(listField(key, Say::tr("The %1s of the tree.").arg(className(key).replace(u'_', u' '))));
+        kind.fields.append(listField(key, Say::tr("The project's %1s.").arg(className(key).replace(u'_', u' '))));
     kind.fields.append({.name = u"base_plugins"_s, .type = FieldType::Any, .effect = Effect::Load,
-                        .doc = Say::tr("Plugins of the reference; kept.")});
+                        .doc = Say::tr("Accepted for compatibility with the Python cs-image-system.")});
     return kind;
 }
 

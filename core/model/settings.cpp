@@ -60,7 +60,7 @@ void addApply(Describe<ConfigMap> &d, const QString &name, ApplyFlag ConfigMap::
 const Kind &preflightKind()
 {
     static const Kind kind = Describe<ConfigMap>({.key = u"preflight"_s, .singular = Say::tr("preflight"),
-                                                  .doc = Say::tr("What is asked before a run.")})
+                                                  .doc = Say::tr("Checks before a run.")})
                                  .add(&ConfigMap::expectedRunMinutes,
                                       {.name = u"expected_run_minutes"_s, .type = FieldType::Integer, .defaultText = u"30"_s,
                                        .mayBeEncrypted = false, .effect = Effect::Gate,
@@ -72,7 +72,7 @@ const Kind &preflightKind()
 const Kind &encryptionKind()
 {
     static const Kind kind = Describe<GlobalSettings>({.key = u"encryption"_s, .singular = Say::tr("encryption"),
-                                                       .doc = Say::tr("Who can open encrypted values.")})
+                                                       .doc = Say::tr("Who can decrypt encrypted values.")})
                                  .add(&GlobalSettings::recipients,
                                       {.name = u"recipients"_s, .type = FieldType::TextList, .mayBeEncrypted = false,
                                        .effect = Effect::Load, .doc = Say::tr("age public keys, `age1…`.")})
@@ -84,10 +84,10 @@ const Kind &publicSafeKind()
 {
     static const Kind kind =
         Describe<GlobalSettings>({.key = u"public_safe"_s, .singular = Say::tr("public-safe check"),
-                                  .doc = Say::tr("What the search for secrets lets pass.")})
+                                  .doc = Say::tr("Exceptions for the secret scan.")})
             .add(&GlobalSettings::publicSafeAllow,
                  {.name = u"allow"_s, .type = FieldType::TextList, .mayBeEncrypted = false, .effect = Effect::Gate,
-                  .doc = Say::tr("Part of a finding, any case; `path:<pattern>` accepts a whole file.")})
+                  .doc = Say::tr("Text to ignore in matches, in any case. `path:<pattern>` skips a whole file.")})
             .done();
     return kind;
 }
@@ -107,17 +107,17 @@ const Kind &configMapKind()
 {
     static const Kind kind = [] {
         Describe<ConfigMap> d({.key = u"config"_s, .singular = Say::tr("settings"),
-                               .doc = Say::tr("Switches that the system reads, and any keys of your own for templates."),
+                               .doc = Say::tr("Project settings, and any keys of your own for templates."),
                                .unknown = UnknownKeys::Keep});
-        addApply(d, u"apply_identity"_s, &ConfigMap::applyIdentity, Say::tr("Which identity roots may apply:"));
-        addApply(d, u"apply_storage"_s, &ConfigMap::applyStorage, Say::tr("Which storage roots may apply:"));
-        addApply(d, u"apply_instances"_s, &ConfigMap::applyInstances, Say::tr("Which instance roots may apply:"));
+        addApply(d, u"apply_identity"_s, &ConfigMap::applyIdentity, Say::tr("Which identity root modules may apply:"));
+        addApply(d, u"apply_storage"_s, &ConfigMap::applyStorage, Say::tr("Which storage root modules may apply:"));
+        addApply(d, u"apply_instances"_s, &ConfigMap::applyInstances, Say::tr("Which instance root modules may apply:"));
         addApply(d, u"apply_release"_s, &ConfigMap::applyRelease, Say::tr("Which releases may apply:"));
         d.add(&ConfigMap::useStateBackends, {.name = u"use_state_backends"_s, .type = FieldType::Boolean, .defaultText = u"false"_s,
-                                             .doc = Say::tr("Roots keep their state in the declared backends and read each other's.")})
+                                             .doc = Say::tr("Root modules store their state in the declared backends and can read each other's outputs.")})
             .add(&ConfigMap::moduleSourceBase,
                  {.name = u"module_source_base"_s, .defaultText = u"../tfmodules"_s,
-                  .doc = Say::tr("Where the modules are: relative to the tree, absolute, or a remote address.")})
+                  .doc = Say::tr("Location of the modules: relative to the project, absolute, or a remote source.")})
             .add(&ConfigMap::adminPublicKeys,
                  {.name = u"admin_public_keys"_s, .type = FieldType::TextList, .oneTextForList = true,
                   .doc = Say::tr("Public keys of the local administrator of every base image.")})
@@ -128,18 +128,18 @@ const Kind &configMapKind()
                   .doc = Say::tr("A release needs tests of its image.")})
             .add(&ConfigMap::requireReleasedBuilds,
                  {.name = u"require_released_builds"_s, .type = FieldType::Boolean, .defaultText = u"false"_s, .effect = Effect::Gate,
-                  .doc = Say::tr("Durable instances stand on released builds only.")})
+                  .doc = Say::tr("Instances that are not ephemeral must use released builds.")})
             .add(&ConfigMap::csisConfigTag,
                  {.name = u"csis_config_tag"_s, .type = FieldType::Boolean, .defaultText = u"false"_s,
                   .doc = Say::tr("Every AWS resource carries a tag with the configuration's id.")})
             .add(&ConfigMap::gateGuards,
                  {.name = u"gate_guards"_s, .type = FieldType::Boolean, .defaultText = u"true"_s, .effect = Effect::Gate,
-                  .doc = Say::tr("The gate also judges losses that are no destroys, parts it does not know and a lost state.")})
+                  .doc = Say::tr("The gate also blocks data loss other than destroys, unknown plan content and a lost state.")})
             .add(&ConfigMap::knownTypes,
                  {.name = u"known_types"_s, .type = FieldType::TextList, .oneTextForList = true, .effect = Effect::Load,
-                  .doc = Say::tr("Builder types of other plugins, which are kept and realised elsewhere.")})
+                  .doc = Say::tr("Builder types to accept as externally managed.")})
             .checked({.name = u"okta_gateway_selector"_s, .effect = Effect::None, .doc = Say::tr("Used with Okta only.")});
-        addNested(d, u"preflight"_s, Say::tr("What is asked before a run."), Effect::Gate, preflightKind);
+        addNested(d, u"preflight"_s, Say::tr("Checks before a run."), Effect::Gate, preflightKind);
         return d.done();
     }();
     return kind;
@@ -149,22 +149,22 @@ const Kind &globalSettingsKind()
 {
     static const Kind kind = [] {
         Describe<GlobalSettings> d({.key = u"config"_s, .singular = Say::tr("configuration"), .where = u"cfg"_s,
-                                    .doc = Say::tr("Settings of the whole tree.")});
+                                    .doc = Say::tr("Project settings.")});
         d.add(&GlobalSettings::id, {.name = u"id"_s, .required = true, .doc = Say::tr("Identifier of the configuration.")})
             .add(&GlobalSettings::generationDirectory, {.name = u"generation_directory"_s, .defaultText = u"generated"_s,
-                                                        .doc = Say::tr("Folder of the generated files, below the tree.")})
+                                                        .doc = Say::tr("Directory of the generated files, relative to the project.")})
             .add(&GlobalSettings::dateFormat, {.name = u"dateformat"_s, .defaultText = u"%Y%m%d_%H%M%S"_s,
-                                               .effect = Effect::Load, .doc = Say::tr("Form of `execution.timestamp`.")})
+                                               .effect = Effect::Load, .doc = Say::tr("Format of `execution.timestamp`.")})
             .add(&GlobalSettings::gitignore, {.name = u"gitignore"_s, .type = FieldType::TextList,
                                               .doc = Say::tr("Further lines of the generated .gitignore files.")})
             .add(&GlobalSettings::sleepBeforeFinalization,
                  {.name = u"sleep_before_finalization"_s, .type = FieldType::Integer, .defaultText = u"1"_s, .effect = Effect::None,
-                  .doc = Say::tr("Accepted and ignored: the gate took its place.")})
+                  .doc = Say::tr("Ignored.")})
             .checked({.name = u"working_directory"_s, .defaultText = u"./workdir"_s, .effect = Effect::None, .doc = Say::tr("Accepted and ignored.")});
-        addNested(d, u"encryption"_s, Say::tr("Who can open encrypted values."), Effect::Load, encryptionKind);
-        addNested(d, u"public_safe"_s, Say::tr("What the search for secrets lets pass."), Effect::Gate, publicSafeKind);
+        addNested(d, u"encryption"_s, Say::tr("Who can decrypt encrypted values."), Effect::Load, encryptionKind);
+        addNested(d, u"public_safe"_s, Say::tr("Exceptions for the secret scan."), Effect::Gate, publicSafeKind);
         d.custom({.name = u"config"_s, .type = FieldType::Object,
-                  .doc = Say::tr("Switches that the system reads, and any keys of your own for templates."),
+                  .doc = Say::tr("Project settings, and any keys of your own for templates."),
                   .object = [] { return &configMapKind(); }},
                  [](GlobalSettings &settings, const yaml::Node &node, const Field &field, schema::Binder &binder) {
                      if (binder.isMapping(node, field))
@@ -183,9 +183,9 @@ const Kind &executableKind()
         describeItem(d, true, Effect::None);
         d.add(&Executable::type, {.name = u"type"_s, .defaultText = u"executable"_s,
                                   .choices = {u"executable"_s, u"tofu"_s, u"terraform"_s, u"packer"_s, u"aws-cli"_s, u"ansible-playbook"_s, u"bash"_s, u"gcloud"_s},
-                                  .effect = Effect::Gate, .doc = Say::tr("How its version is read, where the name does not say so.")})
+                                  .effect = Effect::Gate, .doc = Say::tr("Determines how the version is queried, if the name does not.")})
             .add(&Executable::version,
-                 {.name = u"version"_s, .effect = Effect::Gate, .doc = Say::tr("Versions that will do, such as `>=1.6,<2`.")})
+                 {.name = u"version"_s, .effect = Effect::Gate, .doc = Say::tr("Allowed versions, such as `>=1.10,<2`.")})
             .add(&Executable::binary, {.name = u"binary"_s, .doc = Say::tr("Absolute path, or a name on PATH; the entry's name by default.")})
             .add(&Executable::prependedArguments, {.name = u"prepended_arguments"_s, .type = FieldType::TextList,
                                                    .doc = Say::tr("Arguments before those of a command.")})

@@ -24,7 +24,7 @@ template<class T> Describe<T> awsStorage(const QString &type, const QString &doc
 template<class T> Describe<T> variables()
 {
     Describe<T> d({.key = u"variables"_s, .singular = Say::tr("module input"),
-                   .doc = Say::tr("Inputs of the storage module. What is not written here is left to the module.")});
+                   .doc = Say::tr("Inputs of the storage module. Omitted ones use the module's defaults.")});
     d.add(&T::variableTags, {.name = u"tags"_s, .type = FieldType::TextMap,
                              .doc = Say::tr("Tags of every storage of this builder; a storage's own tags win.")});
     return d;
@@ -146,7 +146,7 @@ const Kind &s3BuilderKind()
     static const Kind kind = [] {
         auto d = awsStorage<S3Builder>(u"tf-aws-s3"_s, Say::tr("Buckets, with a prefix for each group."));
         d.add(&S3Builder::bucketName, {.name = u"bucket_name"_s, .required = true,
-                                       .doc = Say::tr("Bucket of storages that name none themselves.")});
+                                       .doc = Say::tr("Bucket of a storage that has no bucket_name.")});
         addVariables(d, s3VariablesKind);
         return d.done();
     }();
@@ -177,15 +177,14 @@ const Kind &storageKind()
             .add(&Storage::state, {.name = u"state"_s, .type = FieldType::Choice, .defaultText = u"active"_s,
                                    .choices = {u"active"_s, u"archived"_s, u"destroyed"_s}, .foldCase = true,
                                    .effect = Effect::Gate,
-                                   .doc = Say::tr("What is asked for. Archived and destroyed storages may not be attached."),
+                                   .doc = Say::tr("The desired state. Archived and destroyed storages cannot be attached."),
                                    .refusal = u"Storage '%1' has unknown state '%2'; expected one of %3"_s})
             .add(&Storage::availabilityZone, {.name = u"availability_zone"_s,
                                               .doc = Say::tr("Zone of a volume; by default the runtime's.")})
             .add(&Storage::bucketName, {.name = u"bucket_name"_s,
                                         .doc = Say::tr("Bucket; by default the builder's, else the storage's name.")})
             .add(&Storage::lifecycle, {.name = u"lifecycle"_s, .type = FieldType::Any,
-                                       .doc = Say::tr("When data moves or goes. EFS: ia_days, archive_days. S3: transition_days, "
-                                                      "storage_class, expire_days, prefix.")})
+                                       .doc = Say::tr("When data changes storage class or expires. EFS: ia_days, archive_days. S3: transition_days, storage_class, expire_days, prefix.")})
             .checked({.name = u"mount_targets"_s, .type = FieldType::Choice, .choices = {u"create"_s, u"existing"_s},
                       .doc = Say::tr("EFS only. Whether to create mount targets. The default is existing with config.file_system_id, otherwise create.")})
             .checked({.name = u"mount_policy"_s, .type = FieldType::Choice, .defaultText = u"open"_s, .choices = {u"open"_s, u"access-points"_s},

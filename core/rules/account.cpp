@@ -199,7 +199,8 @@ void judgeAnswers(const Subject &subject, Findings &findings)
         const bool network = runtime.networking.has_value();
         if (!answered) {
             findings.add(runtime.ref(), u"name"_s,
-                         u"runtime '%1': not judged -- it is new, or its region or profile is another than the account was asked with; ask again"_s.arg(
+                         u"runtime '%1': not checked -- it is new, or its region or profile changed since the account was queried; check "
+                         "again"_s.arg(
                              runtime.name));
             return;
         }
@@ -226,7 +227,7 @@ void judgeAnswers(const Subject &subject, Findings &findings)
         }
         for (const auto &[reason, what] : std::as_const(reasons))
             findings.add(runtime.ref(), network ? u"networking"_s : u"name"_s,
-                         u"runtime '%1': %2 not judged -- the account could not be asked: %3"_s.arg(runtime.name, what.join(u", "_s), reason));
+                         u"runtime '%1': %2 not checked -- the account could not be queried: %3"_s.arg(runtime.name, what.join(u", "_s), reason));
     });
 }
 
@@ -245,36 +246,34 @@ void tellAge(const Subject &subject, Findings &findings)
 QList<Rule> accountRules()
 {
     return {
-        {u"account.identity"_s, u"Credentials are of the account that the runtime declares"_s, Severity::Error, judgeIdentity,
-         u"Judged when the account was asked. A profile that signs in to another account would build everything there."_s,
+        {u"account.identity"_s, u"Credentials belong to the declared account"_s, Severity::Error, judgeIdentity,
+         u"With other credentials, resources would be created in the wrong account."_s,
          u"Sign in with the profile of the declared account, or correct `account_id:` of the runtime."_s},
-        {u"account.vpc"_s, u"The network is in the account"_s, Severity::Error, judgeVpc,
-         u"Judged when the account was asked. Security groups, machines and mount targets are made in this network."_s,
+        {u"account.vpc"_s, u"The VPC exists"_s, Severity::Error, judgeVpc,
+         u"Security groups, instances and mount targets are created in it. Checked by `validate --account`."_s,
          u"Write the id of a VPC in the runtime's region that its credentials can see."_s},
-        {u"account.default-vpc"_s, u"An account that is asked for its default network has one"_s, Severity::Error, judgeDefaultVpc,
-         u"Judged when the account was asked. Many accounts have had their default network removed."_s,
+        {u"account.default-vpc"_s, u"The account has a default VPC"_s, Severity::Error, judgeDefaultVpc,
+         u"`network: default` requires one, and many accounts have none. Checked by `validate --account`."_s,
          u"Name a VPC as `network:`."_s},
-        {u"account.subnet"_s, u"Subnets are in the network"_s, Severity::Error, judgeSubnets,
-         u"Judged when the account was asked. Machines, volumes and mount targets go to these subnets, so they lie in the runtime's VPC."_s,
+        {u"account.subnet"_s, u"Subnets belong to the VPC"_s, Severity::Error, judgeSubnets,
+         u"Instances and mount targets must be in the runtime's VPC. Checked by `validate --account`."_s,
          u"Write the ids of subnets of the runtime's VPC."_s},
-        {u"account.security-group"_s, u"Security groups are in the account, and those that machines wear in their network"_s, Severity::Error,
+        {u"account.security-group"_s, u"Security groups exist in the right VPC"_s, Severity::Error,
          judgeGroups,
-         u"Judged when the account was asked, for the groups that machines wear and those that may connect. A machine can only wear groups "
-         "of the VPC it is in."_s,
+         u"An instance can use only security groups of its own VPC. Checked by `validate --account`."_s,
          u"Write the ids of groups of the runtime's VPC, or remove those that are gone."_s},
-        {u"account.zone"_s, u"Zones are where the account has them"_s, Severity::Error, judgeZonesOfAccount,
-         u"Judged when the account was asked. A subnet's zone is the one it was made in; a zone is one of the runtime's region."_s,
-         u"Write the zone that the account tells, or name another subnet."_s},
+        {u"account.zone"_s, u"Declared zones match the account"_s, Severity::Error, judgeZonesOfAccount,
+         u"A subnet's zone is fixed and must be in the runtime's region. Checked by `validate --account`."_s,
+         u"Use the zone that the message reports, or another subnet."_s},
         {u"account.zone-state"_s, u"Zones are available"_s, Severity::Warning, judgeZoneStates,
-         u"Judged when the account was asked, for the zones that the runtime names and those of its subnets. What is made in a zone that AWS has "
-         "closed fails."_s,
-         u"Wait until AWS opens the zone again and ask anew with `--refresh`, or use another zone and its subnets."_s},
-        {u"account.unavailable"_s, u"The account answers what it is asked"_s, Severity::Warning, judgeAnswers,
-         u"What could not be asked is not judged, and never taken for absent."_s,
-         u"Mend what the reason names - a session that ended, a permission that lacks, the network - and ask again."_s},
-        {u"account.age"_s, u"How old the account's answers are"_s, Severity::Info, tellAge,
-         u"`validate --account` keeps what an account answered, and says its age."_s,
-         u"Ask again with `--refresh` when the account has changed since."_s},
+         u"Resources cannot be created in an unavailable zone. Checked by `validate --account`."_s,
+         u"Use another zone, or wait and check again with `--refresh`."_s},
+        {u"account.unavailable"_s, u"The account could not be queried"_s, Severity::Warning, judgeAnswers,
+         u"The affected checks were skipped. This does not mean that a resource is missing."_s,
+         u"Renew the session, add the permission or restore the connection, then try again."_s},
+        {u"account.age"_s, u"Account data is cached"_s, Severity::Info, tellAge,
+         u"`validate --account` caches responses and reports their age."_s,
+         u"Use `--refresh` if the account has changed."_s},
     };
 }
 

@@ -62,10 +62,9 @@ void judgePool(const Subject &subject, Findings &findings)
 QList<Rule> aliasRules()
 {
     return {
-        {u"alias.pool"_s, u"The alias pool holds names that a machine may get"_s, Severity::Error, judgePool,
-         u"A machine is given the next free line as its host name, so each line must be a host name label, stand "
-         "once, and belong to no instance yet."_s,
-         u"Correct or remove the line. A line with '#' in front is spent."_s,
+        {u"alias.pool"_s, u"The alias pool contains valid, unused names"_s, Severity::Error, judgePool,
+         u"A new instance gets the next free line as an alias, so each line must be a unique host name label."_s,
+         u"Correct or remove the line. Lines that begin with '#' are already used."_s,
          u"bad_name"_s,
          u"good-name"_s},
     };

@@ -99,7 +99,7 @@ FixAll fixAllOf(const Verdict &verdict, const QString &rule)
         std::ranges::sort(*file, {}, [](const TextEdit &edit) { return edit.range.begin.offset; });
         all.fix.edits.append({file.key(), *file});
     }
-    all.fix.title = FixWords::tr("Mend all %n of this kind", nullptr, all.mended);
+    all.fix.title = FixWords::tr("Fix all %n of this kind", nullptr, all.mended);
     return all;
 }
 

@@ -193,7 +193,7 @@ void judgeMountsElsewhere(const Subject &subject, Findings &findings)
             const model::Builder *builder = storage ? configuration.builder(config::BuilderClass::Storage, storage->type) : nullptr;
             if (builder && !subject.facts->of(*storage).builder && !isMisspelt(*builder))
                 findings.add(instance, instance.storages[i].node,
-                             u"instance '%1' mounts storage '%2' of '%3' (%4), which is realised elsewhere; the machine does not get it"_s
+                             u"instance '%1' mounts storage '%2' of '%3' (%4), which is externally managed; it will not be mounted"_s
                                  .arg(instance.name, storage->name, builder->name, builder->type));
         }
     }
@@ -267,9 +267,9 @@ void judgeClaims(const Subject &subject, Findings &findings)
 QList<Rule> instanceRules()
 {
     return {
-        {u"instance.hostname"_s, u"An instance's name makes a host name"_s, Severity::Error, judgeHostnames,
-         u"The machine is called `<name>-<generation>`, which must be a label that DNS accepts: at most 63 "
-         "letters, digits and hyphens, no hyphen at its ends."_s,
+        {u"instance.hostname"_s, u"An instance's name is a valid host name"_s, Severity::Error, judgeHostnames,
+         u"The host name is `<name>-<generation>`. It can have up to 63 letters, digits and hyphens, and cannot begin or "
+         "end with a hyphen."_s,
          u"Rename the instance: hyphens instead of spaces, dots and underscores."_s,
          u"instances:\n  - name: my web"_s,
          u"instances:\n  - name: my-web"_s},
@@ -280,37 +280,34 @@ QList<Rule> instanceRules()
          u"storages:\n  - {name: a-b, groups: [devs]}\n  - {name: a_b, groups: [devs]}"_s,
          u"storages:\n  - {name: a-b, groups: [devs]}\n  - {name: a-c, groups: [devs]}"_s},
         {u"instance.image"_s, u"An instance has an image"_s, Severity::Error, judgeImages,
-         u"The image says what boots and which group owns the machine."_s,
+         u"The image determines the AMI and the group that owns the instance."_s,
          u"Name an image under `image:`."_s,
          u"instances:\n  - name: web"_s,
          u"instances:\n  - name: web\n    image: webimg"_s},
-        {u"instance.machine-type"_s, u"An empty machine type falls back"_s, Severity::Warning, judgeMachineTypes,
-         u"`machine_type:` is written without a value. The machine gets the runtime's default size, which its "
-         "author may not have meant."_s,
+        {u"instance.machine-type"_s, u"The instance type is empty"_s, Severity::Warning, judgeMachineTypes,
+         u"`machine_type:` has no value, so the runtime's default is used, which may be unintended."_s,
          u"Name a type, or leave the key out for the runtime's default."_s,
          u"instances:\n  - name: web\n    machine_type: ''"_s,
          u"instances:\n  - name: web\n    machine_type: t3.large"_s},
-        {u"instance.default-size"_s, u"A machine of the runtime's default size"_s, Severity::Info, judgeDefaultSizes,
-         u"The instance names no `machine_type:`, so the runtime's `default_machine_type:` decides, and a change "
-         "there resizes every such machine."_s,
+        {u"instance.default-size"_s, u"An instance uses the default type"_s, Severity::Info, judgeDefaultSizes,
+         u"Changing the runtime's `default_machine_type:` resizes every instance that has no `machine_type:`."_s,
          u"Write the type on the instance when its size matters."_s,
          u"instances:\n  - name: web\n    image: webimg"_s,
          u"instances:\n  - name: web\n    image: webimg\n    machine_type: t3.medium"_s},
-        {u"instance.mount-elsewhere"_s, u"A mount that the machine does not get"_s, Severity::Warning, judgeMountsElsewhere,
-         u"The storage belongs to a builder of another cloud, which is realised elsewhere. The machine starts "
-         "without it, and nothing says so there."_s,
-         u"Take the mount out, or give the storage a builder of this cloud."_s,
+        {u"instance.mount-elsewhere"_s, u"An externally managed storage is not mounted"_s, Severity::Warning, judgeMountsElsewhere,
+         u"The storage's builder belongs to another cloud, so the instance starts without it."_s,
+         u"Remove the mount, or use an AWS storage builder."_s,
          u"storages:\n  - {name: data, type: gcp-disks}   # mounted by an AWS instance"_s,
          u"storages:\n  - {name: data, type: aws-ebs}"_s},
-        {u"instance.image-elsewhere"_s, u"An image that is not baked where it is launched"_s, Severity::Warning, judgeImagesElsewhere,
+        {u"instance.image-elsewhere"_s, u"An image is not declared for the instance's runtime"_s, Severity::Warning, judgeImagesElsewhere,
          u"The instance's runtime has no build of the image, so there is nothing to boot."_s,
          u"Add an entry to the image's `runtimes:` whose image builder works on the instance's runtime."_s,
          u"images:\n  - {name: webimg, runtimes: [{image_builder: west}]}   # launched in the east"_s,
          u"images:\n  - {name: webimg, runtimes: [{image_builder: west}, {image_builder: east}]}"_s},
-        {u"instance.claimed-hostname"_s, u"A host name that may be claimed is not judged"_s, Severity::Info, judgeClaims,
-         u"The identity system of the instance's group keeps a registry of machines. It is realised elsewhere "
-         "and not asked here, so a second machine of the same name would not be noticed."_s,
-         u"Ask that system before the launch."_s},
+        {u"instance.claimed-hostname"_s, u"A host name was not checked for conflicts"_s, Severity::Info, judgeClaims,
+         u"The group's identity system has a server registry that CSIS Studio does not query, so a duplicate name would "
+         "go unnoticed."_s,
+         u"Check that registry before you launch the instance."_s},
     };
 }
 

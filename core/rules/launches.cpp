@@ -106,9 +106,9 @@ QList<Rule> launchRules()
 {
     return {
         {u"launch.immutable"_s, u"Launch parameters do not change after launch"_s, Severity::Error, judgeLaunched,
-         u"The machine read them when it started and never again. A mount may go (it is unmounted first) and the "
-         "machine type may change; anything else needs a new machine."_s,
-         u"Undo the change, or replace the instance: `upgrade instance`, or take it out and declare it again."_s},
+         u"An instance reads them only at first boot. You can remove a mount or change the instance type; any other "
+         "change requires a new instance."_s,
+         u"Undo the change, or run `replace INSTANCE` or `upgrade instance INSTANCE`."_s},
     };
 }
 

@@ -55,7 +55,7 @@ void mendWayIn(Mending &m)
     static const QRegularExpression form(u"on runtime '([^']+)' has NO debug path"_s);
     const QString name = form.match(m.finding.message).captured(1);
     if (const model::Builder *runtime = m.configuration.builder(BuilderClass::Runtime, name))
-        m.setKey(FixWords::tr("Reach machines on '%1' through ssm").arg(name), m.pathOf(*runtime), u"session_mechanism"_s, u"ssm"_s,
+        m.setKey(FixWords::tr("Reach instances on '%1' through ssm").arg(name), m.pathOf(*runtime), u"session_mechanism"_s, u"ssm"_s,
                  yaml::Writing::Keep, runtime->file);
 }
 

@@ -70,7 +70,7 @@ void mendReference(Mending &m)
         m.removeKey(FixWords::tr("Remove `%1`, for the default").arg(key), m.itemPath(), key);
     const bool listed = m.path().last().index >= 0 || (list == "instances"_L1 && key == "storages"_L1);
     if (listed)
-        m.removeItem(FixWords::tr("Take it out"), m.entryPath());
+        m.removeItem(FixWords::tr("Remove it"), m.entryPath());
 }
 
 void mendGroupRule(Mending &m)
@@ -267,7 +267,7 @@ void mendAccount(Mending &m)
         if (safeName(entries[i].text()) == name) {
             yaml::Path entry = list;
             entry.append({{}, i});
-            m.removeItem(FixWords::tr("Take '%1' out of group '%2'").arg(name, group->name), entry);
+            m.removeItem(FixWords::tr("Remove '%1' from group '%2'").arg(name, group->name), entry);
         }
     }
 }
@@ -371,7 +371,7 @@ void mendRetention(Mending &m)
 
 void mendZone(Mending &m)
 {
-    m.removeKey(FixWords::tr("Let the runtime place it"), m.itemPath(), u"availability_zone"_s);
+    m.removeKey(FixWords::tr("Use the runtime's zone"), m.itemPath(), u"availability_zone"_s);
 }
 
 } // namespace

@@ -12,7 +12,7 @@ namespace {
 QString severityWords(const Rule &rule)
 {
     const QString word = rule.severity == Severity::Info ? u"note"_s : severityName(rule.severity);
-    return rule.varies ? word + u", in some cases less"_s : word;
+    return rule.varies ? word + u", sometimes less severe"_s : word;
 }
 
 QString indented(const QString &text)
@@ -25,15 +25,14 @@ QString silencing(const Rule &rule)
     const bool own = rule.id.startsWith("silence."_L1);
     if (own || (rule.severity == Severity::Error && !rule.varies))
         return {};
-    return u"Where it does not apply, a comment before, within or at the end of the line of the entry silences it: "
-           "`# csis: ignore %1 <reason>`."_s.arg(rule.id);
+    return u"To suppress it, add a comment before or inside the entry: `# csis: ignore %1 <reason>`."_s.arg(rule.id);
 }
 
 } // namespace
 
 QString markdownPage(const Rule &rule)
 {
-    QString text = u"# %1\n\n**%2** · %3\n\n## Why\n\n%4\n\n## How to mend it\n\n%5\n"_s
+    QString text = u"# %1\n\n**%2** · %3\n\n## Why\n\n%4\n\n## How to fix it\n\n%5\n"_s
                        .arg(rule.id, rule.title, severityWords(rule), rule.why, rule.mend);
     if (!rule.before.isEmpty())
         text += u"\n## Example\n\nBefore:\n\n```yaml\n%1\n```\n"_s.arg(rule.before);
@@ -46,7 +45,7 @@ QString markdownPage(const Rule &rule)
 
 QString plainPage(const Rule &rule)
 {
-    QString text = u"%1 (%2): %3\n\nWhy: %4\n\nHow to mend it: %5\n"_s.arg(rule.id, severityWords(rule), rule.title, rule.why, rule.mend);
+    QString text = u"%1 (%2): %3\n\nWhy: %4\n\nHow to fix it: %5\n"_s.arg(rule.id, severityWords(rule), rule.title, rule.why, rule.mend);
     if (!rule.before.isEmpty())
         text += u"\nBefore:\n\n%1\n"_s.arg(indented(rule.before));
     if (!rule.before.isEmpty() && !rule.after.isEmpty())
@@ -58,8 +57,8 @@ QString plainPage(const Rule &rule)
 
 QString markdownIndex()
 {
-    QString text = u"# Rules of validation\n\nMade from the rules' own texts. `validate` names the rule of each finding; "
-                   "`cs-image-system rules RULE` prints its page.\n"_s;
+    QString text = u"# Validation rules\n\n`validate --json` reports the rule of each problem, and `cs-image-system rules RULE` "
+                   "prints its page.\n"_s;
     QList<Rule> sorted = allRules();
     std::ranges::stable_sort(sorted, {}, &Rule::id);
     QString area;

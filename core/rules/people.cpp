@@ -146,35 +146,31 @@ QList<Rule> peopleRules()
 {
     return {
         {u"groups.posix-account"_s, u"Members and admins of a posix group have an account"_s, Severity::Error, judgeAccounts,
-         u"Accounts on machines come from users of a posix user builder that have a `uid:`. A name without one "
-         "could neither sign in nor own a file."_s,
-         u"Declare the user with a `uid:`, or take the name out of the group."_s,
+         u"An account is created only for a user of a posix user builder who has a `uid:`."_s,
+         u"Declare the user with a `uid:`, or remove the name from the group."_s,
          u"groups:\n  - {name: devs, gid: 5002, members: [bob]}\nusers:\n  - {name: bob, first_name: Bob, "
          "last_name: Birch}"_s,
          u"groups:\n  - {name: devs, gid: 5002, members: [bob]}\nusers:\n  - {name: bob, first_name: Bob, "
          "last_name: Birch, uid: 6002}"_s},
-        {u"groups.posix-name"_s, u"Names that a machine accepts"_s, Severity::Error, judgeNames,
-         u"Group and account names are given to `groupadd` and `useradd`, which take lower case, a letter or "
-         "underscore first, and at most 32 characters."_s,
+        {u"groups.posix-name"_s, u"User and group names are valid on Linux"_s, Severity::Error, judgeNames,
+         u"`groupadd` and `useradd` require lowercase names of at most 32 characters that begin with a letter or "
+         "underscore."_s,
          u"Choose a name of lower-case letters, digits, `.`, `_` and `-` that begins with a letter or underscore."_s,
          u"groups:\n  - {name: 9lives, gid: 5003}"_s,
          u"groups:\n  - {name: nine-lives, gid: 5003}"_s},
-        {u"groups.posix-id"_s, u"Every posix group and account has its own number"_s, Severity::Error, judgeIds,
-         u"Files belong to numbers, not to names. Two names with one number are one owner, and a name without a "
-         "number cannot be made."_s,
+        {u"groups.posix-id"_s, u"Every posix group and user has a unique ID"_s, Severity::Error, judgeIds,
+         u"Files are owned by ID, so two names with the same ID are the same owner."_s,
          u"Give each group a `gid:` and each user a `uid:` of its own, at least 1024."_s,
          u"groups:\n  - {name: devs, gid: 5002}\n  - {name: ops, gid: 5002}"_s,
          u"groups:\n  - {name: devs, gid: 5002}\n  - {name: ops, gid: 5003}"_s},
         {u"groups.attributes"_s, u"Posix groups have no attributes"_s, Severity::Error, judgeAttributes,
-         u"Attributes belong to identity systems that keep them. A posix group has a number only, and that is "
-         "its `gid:`."_s,
+         u"Attributes apply to external identity systems. A posix group has only a `gid:`."_s,
          u"Remove `attributes:` and write the number under `gid:`."_s,
          u"groups:\n  - name: devs\n    gid: 5002\n    attributes: {unixGid: 5002}"_s,
          u"groups:\n  - name: devs\n    gid: 5002"_s},
-        {u"groups.left"_s, u"Managed groups stay"_s, Severity::Error, judgeLeavers,
-         u"A group that was managed keeps its entry, since files and accounts on machines still name it."_s,
-         u"Put the entry back, with `unmanaged: true` when it is no longer to be managed. To rename, add a new "
-         "group beside it."_s,
+        {u"groups.left"_s, u"Managed groups cannot be removed"_s, Severity::Error, judgeLeavers,
+         u"Files and accounts on instances may still belong to the group."_s,
+         u"Restore the entry, with `unmanaged: true` to stop managing it. To rename a group, add a new one."_s,
          u"groups:\n  - {name: ops, is_root: true, gid: 5001}"_s,
          u"groups:\n  - {name: ops, is_root: true, gid: 5001}\n  - {name: devs, gid: 5002, unmanaged: true}"_s},
     };

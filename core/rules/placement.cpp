@@ -102,9 +102,9 @@ void judgeZones(const Subject &subject, Findings &findings)
 QList<Rule> placementRules()
 {
     return {
-        {u"placement.zones"_s, u"A machine and its disks are in one zone"_s, Severity::Error, judgeZones,
-         u"A disk can only be attached in its own availability zone, and moving it to another replaces it."_s,
-         u"Name the runtime's zone, or leave the zone out and let the runtime place machine and disks."_s,
+        {u"placement.zones"_s, u"An instance and its volumes are in the same zone"_s, Severity::Error, judgeZones,
+         u"An EBS volume can be attached only in its own Availability Zone, and changing the zone replaces it."_s,
+         u"Specify the runtime's zone, or omit the zone."_s,
          u"instances:\n  - name: web\n    availability_zone: us-east-2b   # the default subnet is in us-east-2a"_s,
          u"instances:\n  - name: web\n    availability_zone: us-east-2a"_s},
     };

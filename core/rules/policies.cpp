@@ -49,8 +49,7 @@ QList<Rule> policyRules()
 {
     return {
         {u"policy.values"_s, u"Policies have known values"_s, Severity::Error, judgePolicies,
-         u"How many builds are kept and which model a release belongs to take just the values that their "
-         "documentation lists."_s,
+         u"`retention` and `release` accept only their documented keys and values."_s,
          u"Write `retention: {keep: <number>}` and `release: {model: <name>}`."_s,
          u"images:\n  - name: webimg\n    retention: 5"_s,
          u"images:\n  - name: webimg\n    retention: {keep: 5}"_s},

@@ -67,8 +67,8 @@ void judgeGrace(const Subject &subject, Findings &findings)
     eachUnreleased(subject, [&](const model::Instance &instance, const QString &pin, const QString &why) {
         if (why.isEmpty())
             findings.add(instance.ref(), u"image"_s,
-                         u"instance '%1' is pinned to build %2 of '%3', which is not released yet; it may stand because it is the "
-                         "newest verified build: release it or move on"_s.arg(instance.name, pin, instance.image));
+                         u"instance '%1' is pinned to build %2 of '%3', which is not released yet; it is allowed while it is the newest "
+                         "verified build"_s.arg(instance.name, pin, instance.image));
     });
 }
 
@@ -77,12 +77,12 @@ void judgeGrace(const Subject &subject, Findings &findings)
 QList<Rule> releaseRules()
 {
     return {
-        {u"release.required"_s, u"Instances stand on released builds"_s, Severity::Error, judgeReleased,
-         u"With `config.require_released_builds` a build must be released before a machine stands on it. The "
-         "newest verified build has grace while an instance stands on it or is about to."_s,
+        {u"release.required"_s, u"Instances use released builds"_s, Severity::Error, judgeReleased,
+         u"With `config.require_released_builds`, a build must be released. The newest verified build is exempt while an "
+         "instance is testing it."_s,
          u"Release the build with `release <image>`, or move the instance to a released one."_s},
         {u"release.grace"_s, u"A build that is not released yet"_s, Severity::Warning, judgeGrace,
-         u"It may stand for the time being, because it is the newest verified build."_s,
+         u"The build is allowed for now because it is the newest verified one."_s,
          u"Release it with `release <image>`."_s},
     };
 }

@@ -119,7 +119,7 @@ public:
         }
         if (directive.reason.isEmpty()) {
             say(u"silence.no-reason"_s, Severity::Warning, file, directive.comment.range,
-                SilenceWords::tr("this comment gives no reason, so '%1' is not silenced; write `# csis: ignore %1 <reason>`").arg(directive.rule));
+                SilenceWords::tr("this comment gives no reason, so '%1' is not suppressed; write `# csis: ignore %1 <reason>`").arg(directive.rule));
             return;
         }
         bool silencedOne = false;
@@ -141,10 +141,10 @@ public:
             return;
         if (isError)
             say(u"silence.error-rule"_s, Severity::Warning, file, directive.comment.range,
-                SilenceWords::tr("'%1' is an error, and errors are not silenced; mend it and remove this comment").arg(directive.rule), {remove});
+                SilenceWords::tr("'%1' is an error and cannot be suppressed; fix it and remove this comment").arg(directive.rule), {remove});
         else if (wasLookedFor(directive.rule, m_looked))
             say(u"silence.unused"_s, Severity::Info, file, directive.comment.range,
-                SilenceWords::tr("this comment silences nothing: '%1' finds nothing here; remove it").arg(directive.rule), {remove});
+                SilenceWords::tr("this comment suppresses nothing: '%1' reports no problem here; remove it").arg(directive.rule), {remove});
     }
 
     QList<Diagnostic> said;

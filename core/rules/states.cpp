@@ -221,7 +221,7 @@ void judgeFreeMoves(const Subject &subject, Findings &findings)
     for (const Move &move : movesOf(subject)) {
         if (!move.to.isEmpty() && move.standing.isEmpty())
             findings.add(move.builder, u"state_configuration"_s,
-                         u"workspace '%1' moves its state from %2 to %3; nothing stands in it, so the move is free"_s
+                         u"workspace '%1' moves its state from %2 to %3; it has no resources, so no migration is needed"_s
                              .arg(move.workspace, move.from, move.to));
     }
 }
@@ -247,8 +247,8 @@ void judgeSecrets(const Subject &subject, Findings &findings)
                                          std::pair{u"client_private_key_pem"_s, http->clientPrivateKeyPem}}) {
             if (!value.isEmpty() && !secrets::isMarker(value))
                 findings.add(http->ref(), key,
-                             u"state backend '%1': `%2` must not stand in clear, because what is generated from it is committed; "
-                             "encrypt the value, or leave the key out and set TF_HTTP_%3 where the tool runs"_s
+                             u"state backend '%1': `%2` must not be in plaintext, because generated files are committed; encrypt the value, "
+                             "or omit the key and set TF_HTTP_%3"_s
                                  .arg(http->name, key, key.toUpper()));
         }
     }
@@ -262,7 +262,7 @@ void judgePlainHttp(const Subject &subject, Findings &findings)
         static const QStringList own{u"localhost"_s, u"127.0.0.1"_s, u"::1"_s};
         if (http && url.scheme() == "http"_L1 && !http->username.isEmpty() && !own.contains(url.host()))
             findings.add(http->ref(), u"address"_s,
-                         u"state backend '%1': the password and every state travel in clear to %2; use an https:// address"_s
+                         u"state backend '%1': the password and every state are sent in plaintext to %2; use an https:// address"_s
                              .arg(http->name, url.host()));
     }
 }
@@ -336,22 +336,21 @@ void judgeBackendsOff(const Subject &subject, Findings &findings)
 QList<Rule> stateRules()
 {
     return {
-        {u"state.collision"_s, u"Each root has a state of its own"_s, Severity::Error, judgeCollisions,
-         u"Two roots on one state object overwrite each other's memory. Names that differ only in case, hyphens "
-         "or dots become one there."_s,
+        {u"state.collision"_s, u"Each root module has its own state"_s, Severity::Error, judgeCollisions,
+         u"Two root modules would overwrite each other's state. Names that differ only in case, hyphens or dots share a "
+         "state key."_s,
          u"Change the name of one builder, or give it another state backend."_s,
          u"storage_builders:\n  - {name: aws-ebs, type: tf-aws-ebs}\n  - {name: aws_ebs, type: tf-aws-ebs}"_s,
          u"storage_builders:\n  - {name: aws-ebs, type: tf-aws-ebs}\n  - {name: big-disks, type: tf-aws-ebs}"_s},
-        {u"state.key"_s, u"A state's key stays where it is put"_s, Severity::Error, judgeKeys,
-         u"`.` and `..` in the key of a backend mean other places to different tools."_s,
+        {u"state.key"_s, u"A state key has no relative segments"_s, Severity::Error, judgeKeys,
+         u"Tools interpret `.` and `..` in a key differently."_s,
          u"Write the key without them."_s,
          u"state_backends:\n  - {name: s3, type: s3, bucket: b, key: a/../c}"_s,
          u"state_backends:\n  - {name: s3, type: s3, bucket: b, key: c}"_s},
-        {u"state.no-kind"_s, u"A root's backend is there, and of a type that is realised here"_s, Severity::Error, judgeKinds,
-         u"Roots that are written here, and those they read, need a backend whose settings are known here: s3, "
-         "local, gcs or http."_s,
+        {u"state.no-kind"_s, u"A root module uses a supported backend"_s, Severity::Error, judgeKinds,
+         u"Generated root modules, and those they read, require an s3, local, gcs or http backend."_s,
          u"Name another backend under `state_configuration:`, or change the backend's `type:`."_s},
-        {u"provider.requirements"_s, u"The roots agree on their providers"_s, Severity::Error, judgeProviders,
+        {u"provider.requirements"_s, u"Root modules agree on their providers"_s, Severity::Error, judgeProviders,
          u"One provider comes from one source, and one version must meet every constraint on it."_s,
          u"Make `source:` and `version:` under `required_plugins:` of the builders agree."_s,
          u"required_plugins:\n  - {name: aws, version: '>= 6'}\n  - {name: aws, version: '< 5'}"_s,
@@ -361,27 +360,27 @@ QList<Rule> stateRules()
          u"Make `source:` and `version:` under `required_plugins:` of the image builders agree."_s},
         {u"backend.secret-in-clear"_s, u"Secrets of a backend are encrypted"_s, Severity::Error, judgeSecrets,
          u"The backend's settings are part of what is generated and committed."_s,
-         u"Encrypt the value, or leave the key out and give it by the environment."_s,
+         u"Encrypt the value, or omit the key and use an environment variable."_s,
          u"state_backends:\n  - {name: server, type: http, address: https://state.example.org, password: hunter2}"_s,
          u"state_backends:\n  - {name: server, type: http, address: https://state.example.org}"_s},
-        {u"backend.plain-http"_s, u"Passwords do not travel in clear"_s, Severity::Warning, judgePlainHttp,
-         u"Whoever is on the way reads the password and every state."_s,
-         u"Reach a server on another machine by https."_s,
+        {u"backend.plain-http"_s, u"Passwords are not sent in plaintext"_s, Severity::Warning, judgePlainHttp,
+         u"Anyone on the network path could read the password and the state."_s,
+         u"Use https for a remote server."_s,
          u"address: http://state.example.org"_s,
          u"address: https://state.example.org"_s},
-        {u"state.moved"_s, u"A state with resources in it does not move by an edit"_s, Severity::Error, judgeMoves,
-         u"The new place is empty: what stands would be made again beside the old."_s,
+        {u"state.moved"_s, u"A state that has resources must be migrated"_s, Severity::Error, judgeMoves,
+         u"The new location is empty, so every resource would be created a second time."_s,
          u"Undo the edit, or move the state with `run --no-dry-run … --migrate-state <root>`."_s},
-        {u"state.free-move"_s, u"A state without resources moves freely"_s, Severity::Info, judgeFreeMoves,
-         u"Nothing is recorded as standing in the old state."_s,
-         u"Nothing is to be done."_s},
-        {u"state.stranded"_s, u"Backends are not turned off while states are kept there"_s, Severity::Warning, judgeStranded,
-         u"The root would start from an empty state, and the next plan would create everything again."_s,
-         u"Keep `use_state_backends: true` as long as something stands in a recorded state."_s,
+        {u"state.free-move"_s, u"An empty state needs no migration"_s, Severity::Info, judgeFreeMoves,
+         u"Meta-state records no resources in the old state."_s,
+         u"No action is needed."_s},
+        {u"state.stranded"_s, u"Backends stay enabled while they hold state"_s, Severity::Warning, judgeStranded,
+         u"The root module would start with an empty state and create everything again."_s,
+         u"Keep `use_state_backends: true` while any recorded state has resources."_s,
          u"config:\n  use_state_backends: false"_s,
          u"config:\n  use_state_backends: true"_s},
-        {u"state.backends-off"_s, u"What is read through remote state needs backends"_s, Severity::Error, judgeBackendsOff,
-         u"Without backends no root can read another's outputs: volumes, file systems, numbers of groups."_s,
+        {u"state.backends-off"_s, u"Remote state requires backends"_s, Severity::Error, judgeBackendsOff,
+         u"Without backends, a root module cannot read volume, file system or group IDs from another."_s,
          u"Set `use_state_backends: true` with a declared state backend, or remove what is read."_s,
          u"config:\n  use_state_backends: false"_s,
          u"config:\n  use_state_backends: true"_s},

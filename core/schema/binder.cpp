@@ -175,19 +175,19 @@ std::optional<QString> Binder::textOf(const yaml::Node &node, const Field &field
             QList<Fix> fixes{replaceFix(Say::tr("Quote it"), fileOf(node), node.range(), quoted(node.text()))};
             if (look == Look::Boolean) {
                 report(u"schema.boolean-for-text"_s, Severity::Error,
-                       Say::tr("%1: `%2` is a text, but %3 without quotes is a truth value; quote it")
+                       Say::tr("%1: `%2` must be a string, but %3 without quotes is a boolean; quote it")
                            .arg(subject(), pathTo(field), node.text()),
                        node, std::move(fixes));
                 return std::nullopt;
             }
             report(u"schema.boolean-word"_s, Severity::Warning,
-                   Say::tr("%1: `%2` is read as the text '%3'; other readers of YAML take it for a truth value, so quote it")
+                   Say::tr("%1: `%2` is read as the string '%3'; other YAML parsers read it as a boolean, so quote it")
                        .arg(subject(), pathTo(field), node.text()),
                    node, std::move(fixes));
         }
         if (look == Look::OddInteger) {
             report(u"schema.odd-text"_s, Severity::Warning,
-                   Say::tr("%1: `%2` is read as the text '%3'; other readers of YAML take it for a number, and not all for the same one, so quote it")
+                   Say::tr("%1: `%2` is read as the string '%3'; other YAML parsers read it as a number, so quote it")
                        .arg(subject(), pathTo(field), node.text()),
                    node, {replaceFix(Say::tr("Quote it"), fileOf(node), node.range(), quoted(node.text()))});
         }
@@ -215,7 +215,7 @@ std::optional<bool> Binder::booleanOf(const yaml::Node &node, const Field &field
     if (!computed && (!plain || lookOf(node.text()) != Look::Boolean)) {
         const QString word = *value ? u"true"_s : u"false"_s;
         report(u"schema.boolean-word"_s, Severity::Warning,
-               Say::tr("%1: `%2` is a truth value; write %3 instead of %4")
+               Say::tr("%1: `%2` is a boolean; write %3 instead of %4")
                    .arg(subject(), pathTo(field), word, plain ? node.text() : quoted(node.text())),
                node, {replaceFix(Say::tr("Write %1").arg(word), fileOf(node), node.range(), word)});
     }
@@ -235,7 +235,7 @@ std::optional<int> Binder::integerOf(const yaml::Node &node, const Field &field)
     if (const auto value = clearInteger(node.text())) {
         const QString way = QString::number(*value);
         report(u"schema.number-form"_s, Severity::Warning,
-               Say::tr("%1: `%2` is %3, which not every reader of YAML takes for %4; write that").arg(subject(), pathTo(field), node.text(), way), node,
+               Say::tr("%1: `%2` is %3, which not every YAML parser reads as %4; write it in decimal").arg(subject(), pathTo(field), node.text(), way), node,
                {replaceFix(Say::tr("Write %1").arg(way), fileOf(node), node.range(), way)});
         return value;
     }
@@ -363,7 +363,7 @@ void Binder::read(QMap<QString, QString> &value, const yaml::Node &node, const F
         named.name = entry.key.text();
         if (entry.value.isNull())
             report(u"schema.type"_s, Severity::Error,
-                   Say::tr("%1: `%2` has no value; write a text, or '' for an empty one").arg(subject(), pathTo(named)), entry.key,
+                   Say::tr("%1: `%2` has no value; write a string, or '' for an empty one").arg(subject(), pathTo(named)), entry.key,
                    {replaceFix(Say::tr("Make it an empty text"), fileOf(entry.value), entry.value.range(),
                                entry.value.range().isEmpty() ? u" ''"_s : u"''"_s)});
         else if (const auto text = textOf(entry.value, named))

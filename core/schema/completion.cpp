@@ -84,8 +84,8 @@ QString typeText(const Field &field)
     case FieldType::Text: return Say::tr("text");
     case FieldType::Integer: return Say::tr("integer");
     case FieldType::Boolean: return Say::tr("true or false");
-    case FieldType::TextList: return Say::tr("list of texts");
-    case FieldType::TextMap: return Say::tr("map of texts");
+    case FieldType::TextList: return Say::tr("list of strings");
+    case FieldType::TextMap: return Say::tr("map of strings");
     case FieldType::Reference: return Say::tr("one of %1").arg(target);
     case FieldType::ReferenceList: return Say::tr("list of %1").arg(target);
     case FieldType::Choice: return field.choices.join(u" | "_s);
@@ -101,11 +101,11 @@ QString effectText(Effect effect)
     switch (effect) {
     case Effect::None: return Say::tr("Nothing reads it");
     case Effect::Emission: return Say::tr("Changes generated files");
-    case Effect::Gate: return Say::tr("Changes what is checked, sanctioned or applied");
+    case Effect::Gate: return Say::tr("Changes what is checked, allowed or applied");
     case Effect::Identity: return Say::tr("Changes groups, users and accounts");
-    case Effect::Build: return Say::tr("Read when images are built");
-    case Effect::Documentation: return Say::tr("For people");
-    case Effect::Load: return Say::tr("Changes how the tree is read");
+    case Effect::Build: return Say::tr("Used for baking, which CSIS Studio does not do");
+    case Effect::Documentation: return Say::tr("Informational");
+    case Effect::Load: return Say::tr("Changes how the configuration is read");
     }
     return {};
 }
@@ -114,7 +114,7 @@ Hover describe(const Field &field)
 {
     Hover hover;
     hover.title = field.name + u" · "_s + typeText(field);
-    hover.doc = field.retired.isEmpty() ? field.doc : Say::tr("Retired; it is refused.");
+    hover.doc = field.retired.isEmpty() ? field.doc : Say::tr("Retired; no longer accepted.");
     QStringList facts;
     if (field.required)
         facts.append(Say::tr("Required"));

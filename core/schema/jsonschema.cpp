@@ -59,7 +59,7 @@ QJsonObject scalarDefinitions()
     return {
         {u"late"_s,
          // no description: editors would show it in the place of the field's own
-         QJsonObject{{u"$comment"_s, Say::tr("A template, or an encrypted value: known only when the tree is read.")},
+         QJsonObject{{u"$comment"_s, Say::tr("A template or an encrypted value, evaluated when the project is loaded.")},
                      {u"type"_s, u"string"_s},
                      {u"pattern"_s, uR"(\{\{|\{%|^ENC\[)"_s}}},
         {u"text"_s, QJsonObject{{u"type"_s, QJsonArray{u"string"_s, u"number"_s}}}},

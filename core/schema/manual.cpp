@@ -39,7 +39,7 @@ public:
             m_text += u"\n%1\n"_s.arg(kind.doc);
         table(kind);
         switch (kind.unknown) {
-        case UnknownKeys::Refuse: m_text += u"\n"_s + Say::tr("Other keys are refused.") + u'\n'; break;
+        case UnknownKeys::Refuse: m_text += u"\n"_s + Say::tr("Other keys are rejected.") + u'\n'; break;
         case UnknownKeys::Warn:
         case UnknownKeys::Keep: m_text += u"\n"_s + Say::tr("Other keys are kept as written.") + u'\n'; break;
         }
@@ -56,7 +56,7 @@ private:
                                                                               Say::tr("what it is"));
         for (const Field &field : kind.fields) {
             if (!field.retired.isEmpty()) {
-                m_text += u"| `%1` | – | – | %2 |\n"_s.arg(field.name, Say::tr("Retired; it is refused."));
+                m_text += u"| `%1` | – | – | %2 |\n"_s.arg(field.name, Say::tr("Retired; no longer accepted."));
                 continue;
             }
             QStringList doc{cell(field.doc)};
@@ -98,7 +98,7 @@ QString manualPage(const Kind &document, const QString &title, const TypesOf &ty
 {
     Page page(typesOf);
     page.section(document, title, 1);
-    return u"# %1\n\n%2\n%3"_s.arg(title, Say::tr("Made from the program's own description of each key. A key with * must be written."),
+    return u"# %1\n\n%2\n%3"_s.arg(title, Say::tr("Generated from the schema. Keys marked * are required."),
                                    page.text());
 }
 

@@ -42,7 +42,7 @@ bool Evaluator::spend(const Node &at, qsizetype characters)
     m_budget.characters -= characters;
     if (--m_budget.steps > 0 && m_budget.characters > 0)
         return true;
-    fail({u"template.too-large"_s, Say::tr("this template makes too much, or takes too many steps; make it shorter")},
+    fail({u"template.too-large"_s, Say::tr("this template exceeds the output or step limit; make it shorter")},
         at);
     return false;
 }
@@ -233,7 +233,7 @@ Value Evaluator::subscript(const Node &node)
     if (stopped())
         return {};
     if (which.encrypted) {
-        fail({u"template.encrypted"_s, Say::tr("an encrypted value cannot say which part is meant")},
+        fail({u"template.encrypted"_s, Say::tr("an encrypted value cannot be used as an index")},
             m_tree.node(node.children.last()));
         return {};
     }
@@ -246,7 +246,7 @@ Value Evaluator::subscript(const Node &node)
     if (!index || (!of.list() && !text))
         return partOf(of, Missing{Absence::Key, print(which, 1000).text, {}});
     if (text && of.encrypted) {
-        fail({u"template.encrypted"_s, Say::tr("no part of an encrypted value can be taken")}, node);
+        fail({u"template.encrypted"_s, Say::tr("an encrypted value cannot be indexed or sliced")}, node);
         return {};
     }
     const QStringList parts = text ? characters(*text) : QStringList();

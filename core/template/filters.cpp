@@ -53,7 +53,7 @@ std::unexpected<Error> wrongType(const QString &filter, const QString &wanted, c
 
 std::unexpected<Error> tooLarge()
 {
-    return failure(u"template.too-large"_s, Say::tr("this makes a text that is too large"));
+    return failure(u"template.too-large"_s, Say::tr("the resulting string is too large"));
 }
 
 /// The text that a value prints as, for filters that work on texts.

@@ -99,7 +99,7 @@ private:
     void unclosed(qsizetype begin, const QString &opens, const QString &closes)
     {
         problem(u"template.unclosed"_s,
-            Say::tr("`%1` has no `%2`; a text that is no template writes it as {{ '%1' }}").arg(opens, closes), begin,
+            Say::tr("`%1` has no `%2`; for literal braces, write {{ '%1' }}").arg(opens, closes), begin,
                 begin + 2);
         m_at = m_view.size();
     }

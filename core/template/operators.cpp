@@ -79,7 +79,7 @@ Result<Value> combineReals(Operator sign, double a, double b)
             return byZero();
         result = std::pow(a, b);
         if (std::isnan(result) && !std::isnan(a) && !std::isnan(b))
-            return failure(u"template.number"_s, Say::tr("this power is no real number"));
+            return failure(u"template.number"_s, Say::tr("the result of this power is not a real number"));
         break;
     default:
         if (b == 0)
@@ -100,7 +100,7 @@ Result<Value> join(const Value &a, const Value &b, qsizetype limit)
     const Printed left = print(a, limit);
     const Printed right = print(b, limit);
     if (!left.whole || !right.whole || left.text.size() + right.text.size() > limit)
-        return failure(u"template.too-large"_s, Say::tr("this makes a text that is too large"));
+        return failure(u"template.too-large"_s, Say::tr("the resulting string is too large"));
     Value result(left.text + right.text);
     result.encrypted = left.encrypted || right.encrypted;
     return result;
@@ -159,8 +159,7 @@ Result<bool> isOrdered(Operator sign, const Value &a, const Value &b)
 std::unexpected<Error> encryptedFault()
 {
     return failure(u"template.encrypted"_s,
-                   Say::tr("this value is encrypted, and stands as its marker in generated files: it can be written out, or "
-                           "joined with other texts, and nothing else can be made of it"));
+                   Say::tr("this value is encrypted: a template can only output or concatenate it"));
 }
 
 QString signText(Operator sign)

@@ -22,7 +22,7 @@ NodeId NodeMaker::add(Node node)
     }
     if (height > maxHeight) {
         if (!m_broken)
-            problem(u"template.too-deep"_s, Say::tr("this expression is too deep; cut it into several texts"),
+            problem(u"template.too-deep"_s, Say::tr("this expression is too deep; split it"),
                 node.begin, node.end);
         return noNode;
     }
@@ -70,7 +70,7 @@ bool ExpressionParser::enter()
 {
     if (m_depth < maxHeight)
         return true;
-    m_maker.problem(u"template.too-deep"_s, Say::tr("this expression is too deep; cut it into several texts"),
+    m_maker.problem(u"template.too-deep"_s, Say::tr("this expression is too deep; split it"),
         m_tokens.now().begin,
                     m_tokens.now().end);
     return false;

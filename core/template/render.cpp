@@ -130,7 +130,7 @@ private:
         m_evaluator.noteParts(value);
         const Printed printed = templates::print(value, m_budget.characters);
         if (!printed.whole) {
-            m_evaluator.fail({u"template.too-large"_s, Say::tr("this makes a text that is too large")}, node);
+            m_evaluator.fail({u"template.too-large"_s, Say::tr("the resulting string is too large")}, node);
             return;
         }
         m_rendering.encrypted = m_rendering.encrypted || printed.encrypted;
@@ -187,7 +187,7 @@ private:
             return;
         const Node &at = m_tree.node(source);
         if (list.text() && list.encrypted) {
-            m_evaluator.fail({u"template.encrypted"_s, Say::tr("no part of an encrypted value can be taken")}, at);
+            m_evaluator.fail({u"template.encrypted"_s, Say::tr("an encrypted value cannot be indexed or sliced")}, at);
             return;
         }
         const Thing *thing = list.thing();

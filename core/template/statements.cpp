@@ -98,7 +98,7 @@ private:
         NodeId value = noNode;
         if (m_tokens.now().kind == TokenKind::OutputEnd)
             m_maker.problem(u"template.syntax"_s,
-                Say::tr("`{{ }}` holds nothing; write a name in it, or take it out"), begin.end - begin.text.size(),
+                Say::tr("`{{ }}` is empty; add an expression or remove it"), begin.end - begin.text.size(),
                             m_tokens.now().begin + m_tokens.now().text.size());
         else
             value = m_expressions.condition();
@@ -167,7 +167,7 @@ private:
     {
         if (m_depth < maxDepth)
             return true;
-        m_maker.problem(u"template.too-deep"_s, Say::tr("statements stand too deep inside of each other"), open.begin,
+        m_maker.problem(u"template.too-deep"_s, Say::tr("statements are nested too deeply"), open.begin,
             open.end);
         m_isCut = false;
         endTag(TokenKind::BlockEnd);
@@ -224,7 +224,7 @@ private:
             sound = sound && node.children.last() != noNode;
             while (takeWord(u"elif") || takeWord(u"else")) {
                 m_maker.problem(u"template.syntax"_s,
-                    Say::tr("nothing but `{% endif %}` comes behind the part of `{% else %}`"), m_tokens.now().begin,
+                    Say::tr("only `{% endif %}` can follow the `{% else %}` branch"), m_tokens.now().begin,
                                 m_tokens.now().end);
                 endTag(TokenKind::BlockEnd);
                 body({u"endif"_s, u"elif"_s, u"else"_s});

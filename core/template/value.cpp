@@ -315,7 +315,7 @@ QString describe(const Value &value)
     if (value.isNone())
         return Say::tr("none");
     if (value.boolean())
-        return Say::tr("a truth value");
+        return Say::tr("a boolean");
     if (value.isNumber())
         return Say::tr("a number");
     if (value.text())

@@ -269,15 +269,15 @@ Builder::Step Builder::takeAlias(const yaml_event_t &event)
     if (target == m_anchors.constEnd()) {
         const bool inside = std::ranges::any_of(m_stack, [&](const Frame &frame) { return frame.anchor == name; });
         report(u"yaml.syntax"_s,
-            inside ? Building::tr("'*%1' stands inside the value it names").arg(name)
-                   : Building::tr("no anchor '&%1' stands before this alias: a value that begins with '*' needs quotes").arg(name),
+            inside ? Building::tr("'*%1' is inside the value it refers to").arg(name)
+                   : Building::tr("no anchor '&%1' is defined before this alias: a value that begins with '*' needs quotes").arg(name),
             range);
         data->kind = NodeKind::Scalar;
     } else {
         *data = *static_cast<const Node::Data *>(target->identity());
         m_aliased += data->weight;
         if (++m_aliases > m_budget.aliases || m_aliased > 100 * m_budget.aliases) {
-            report(u"yaml.budget"_s, Building::tr("the aliases of this file stand for too many values: write them out"), range);
+            report(u"yaml.budget"_s, Building::tr("the aliases of this file expand to too many values: write them out"), range);
             return Step::Stop;
         }
         if (int(m_stack.size()) + data->height >= depthLimit()) {

@@ -39,7 +39,7 @@ void Builder::checkKeys(const Node::Data &mapping)
         if (!key.isScalar()) {
             const bool braces = QByteArrayView(m_text.bytes).sliced(mapping.range.begin.offset).startsWith("{{");
             Diagnostic &diagnostic = report(u"yaml.syntax"_s,
-                braces ? Keys::tr("a value that begins with '{{' must stand in quotes")
+                braces ? Keys::tr("a value that begins with '{{' must be in quotes")
                        : Keys::tr("a key must be one word or text, not a list or mapping"),
                 braces ? mapping.range : key.range());
             if (auto fix = quoteValueFix(m_source, m_text, mapping.range.begin.line); fix && braces)
@@ -69,7 +69,7 @@ void Builder::reportDuplicate(const Node::Data &mapping, const Outline &outline,
     const Node &key = mapping.entries[second].key;
     const Node &earlier = mapping.entries[first].key;
     Diagnostic &diagnostic = report(u"yaml.duplicate-key"_s,
-        Keys::tr("the key '%1' stands twice in one mapping (first in line %2): keep one of them")
+        Keys::tr("the key '%1' appears twice in one mapping (first in line %2): keep one of them")
             .arg(key.text()).arg(earlier.range().begin.line + 1),
         key.range());
     diagnostic.related.append({{m_source.file, earlier.range()}, Keys::tr("first written here")});

@@ -168,7 +168,7 @@ void reportCharacters(const Source &source, const CheckedText &text, const Finds
     for (qsizetype i = 0; i < firstOf(finds.marks); ++i) {
         const qsizetype at = finds.marks[i];
         Diagnostic diagnostic = finding(source, text, u"yaml.bom"_s,
-            Checks::tr("an invisible byte order mark stands inside the text; it becomes part of the word it touches: remove it"),
+            Checks::tr("an invisible byte order mark is inside the text; it becomes part of the word it touches: remove it"),
             at, at + 3);
         diagnostic.fixes.append(fixOf(source, Checks::tr("Remove the byte order mark"), {{text.map->range(at, at + 3), {}}}));
         diagnostics.append(diagnostic);
@@ -239,7 +239,7 @@ Diagnostic oddSpaceFinding(const Source &source, const CheckedText &text, qsizet
     const auto [point, length] = decode(text.bytes, offset);
     const QString code = u"U+%1"_s.arg(uint(point), 4, 16, QChar(u'0')).toUpper();
     const QString message = isInvisible(point)
-        ? Checks::tr("an invisible character (%1) stands here and is part of the text: remove it").arg(code)
+        ? Checks::tr("an invisible character (%1) is part of the text here: remove it").arg(code)
         : point == 0xA0 ? Checks::tr("this non-breaking space looks like a space but is part of the text: use a plain space")
                         : Checks::tr("this character (%1) looks like a space but is part of the text: use a plain space").arg(code);
     Diagnostic diagnostic = finding(source, text, u"yaml.non-breaking-space"_s, message, offset, offset + length,
@@ -302,7 +302,7 @@ Diagnostic tabFinding(const Source &source, const CheckedText &text, qsizetype o
     const bool indents = offset < at.text;
     Diagnostic diagnostic = finding(source, text, u"yaml.tab"_s,
         indents ? Checks::tr("tab used for indentation: YAML indents with spaces only")
-                : Checks::tr("a tab stands where YAML takes spaces only"),
+                : Checks::tr("YAML allows only spaces here, not a tab"),
         offset, indents ? at.text : offset + 1);
     const qsizetype unit = indentUnit(text);
     QList<TextEdit> edits;

@@ -193,7 +193,7 @@ Result<QList<TextEdit>> Editor::finish(const QList<TextEdit> &edits, const Path 
     for (qsizetype depth = 0;; ++depth) {
         if (!anchorAt(node).isEmpty())
             return failure(u"edit.unsupported"_s,
-                Editing::tr("'%1' is used again where '*%2' stands: only the text editor can change it").arg(formatPath(path), anchorAt(node)));
+                Editing::tr("'%1' is reused through '*%2': only the text editor can change it").arg(formatPath(path), anchorAt(node)));
         if (depth == path.size())
             return std::unexpected(unsupportedPlace(path));
         node = at(node, {path[depth]});

@@ -99,7 +99,7 @@ public:
                 const auto [known, isNew] = map.try_emplace(textOf(key), convert(entry.second, depth + 1));
                 // One of the two would be lost with the next writing.
                 if (!isNew)
-                    throw YAML::ParserException(entry.first.Mark(), "the key '" + key + "' stands twice");
+                    throw YAML::ParserException(entry.first.Mark(), "the key '" + key + "' appears twice");
             }
             return map;
         }

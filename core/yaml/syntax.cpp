@@ -29,7 +29,7 @@ constexpr std::array wordings{
     Wording{"could not find expected ':'"_L1,
             QT_TRANSLATE_NOOP("YamlSyntax", "this line has no ':' although its neighbours are 'key: value' lines: add the ':' and a space, or indent the line to continue the one above")},
     Wording{"found unexpected document indicator"_L1,
-            QT_TRANSLATE_NOOP("YamlSyntax", "'---' or '...' stands inside a quoted text: close the quote first")},
+            QT_TRANSLATE_NOOP("YamlSyntax", "'---' or '...' is inside a quoted string: close the quote first")},
     Wording{"did not find expected comment or line break"_L1,
             QT_TRANSLATE_NOOP("YamlSyntax", "after '|' or '>' the text must begin on the next line: a value that begins with one of them needs quotes")},
     Wording{"found unknown escape character"_L1,
@@ -45,7 +45,7 @@ constexpr std::array wordings{
     Wording{"did not find expected key"_L1,
             QT_TRANSLATE_NOOP("YamlSyntax", "this does not belong to the mapping above: check the indentation and the quotes of the value before")},
     Wording{"did not find expected <document start>"_L1,
-            QT_TRANSLATE_NOOP("YamlSyntax", "this stands outside the document's one value: check the indentation")},
+            QT_TRANSLATE_NOOP("YamlSyntax", "this is outside the document's top-level value: check the indentation")},
     Wording{"did not find expected node content"_L1,
             QT_TRANSLATE_NOOP("YamlSyntax", "a value is missing here")},
     Wording{"did not find expected alphabetic or numeric character"_L1,
@@ -53,7 +53,7 @@ constexpr std::array wordings{
     Wording{"found undefined tag handle"_L1,
             QT_TRANSLATE_NOOP("YamlSyntax", "'!' at the beginning of a value means a tag, and this one is not known: put the value in quotes")},
     Wording{"found unexpected ':'"_L1,
-            QT_TRANSLATE_NOOP("YamlSyntax", "a ':' cannot stand here: put the value in quotes")},
+            QT_TRANSLATE_NOOP("YamlSyntax", "a ':' is not allowed here: put the value in quotes")},
     Wording{"found incompatible YAML document"_L1,
             QT_TRANSLATE_NOOP("YamlSyntax", "this version of YAML is not known: remove the %YAML line")},
 };
@@ -191,7 +191,7 @@ Diagnostic explain(const Source &source, const CheckedText &text, const Complain
 
     const qsizetype value = map.lineBegin(line) + valueBegin(bytes.sliced(map.lineBegin(line), map.lineEnd(line) - map.lineBegin(line)));
     if (bytes.sliced(value).startsWith("{{")) {
-        diagnostic.message = Syntax::tr("a value that begins with '{{' must stand in quotes");
+        diagnostic.message = Syntax::tr("a value that begins with '{{' must be in quotes");
         place(value, map.lineEnd(line));
         offerQuotes(line);
         return diagnostic;
@@ -212,7 +212,7 @@ Diagnostic explain(const Source &source, const CheckedText &text, const Complain
         return diagnostic;
     }
     if (isAt("mapping values are not allowed in this context"_L1)) {
-        diagnostic.message = Syntax::tr("a ': ' cannot stand here: put a value that contains ': ' in quotes, or check the indentation of this line");
+        diagnostic.message = Syntax::tr("a ': ' is not allowed here: put a value that contains ': ' in quotes, or check the indentation of this line");
         if (value < at)
             offerQuotes(line);
         return diagnostic;

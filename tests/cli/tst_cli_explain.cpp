@@ -164,7 +164,7 @@ private Q_SLOTS:
         for (const QJsonValue &form : definitions["boolean"_L1]["anyOf"_L1].toArray())
             QVERIFY(form["enum"_L1].isUndefined());
         const QJsonValue state = definitions["storages"_L1]["properties"_L1]["state"_L1];
-        QVERIFY(state["description"_L1].toString().startsWith("What is asked for."_L1));
+        QVERIFY(state["description"_L1].toString().startsWith("The desired state."_L1));
         QCOMPARE(state["anyOf"_L1][0]["anyOf"_L1][0]["enum"_L1].toArray(), (QJsonArray{u"active"_s, u"archived"_s, u"destroyed"_s}));
     }
 
@@ -182,7 +182,7 @@ private Q_SLOTS:
         QVERIFY(ids.contains(u"storage.single-attach"_s));
         const Printed one = call({u"rules"_s, u"storage.single-attach"_s});
         QVERIFY(one.out.startsWith("storage.single-attach (error): "_L1));
-        QVERIFY2(one.out.contains("\nWhy: "_L1) && one.out.contains("\nHow to mend it: "_L1) && one.out.contains("\nBefore:\n"_L1), qPrintable(one.out));
+        QVERIFY2(one.out.contains("\nWhy: "_L1) && one.out.contains("\nHow to fix it: "_L1) && one.out.contains("\nBefore:\n"_L1), qPrintable(one.out));
         const Printed page = call({u"rules"_s, u"storage.single-attach"_s, u"--format"_s, u"markdown"_s});
         QVERIFY2(page.out.startsWith("# storage.single-attach\n"_L1), qPrintable(page.out));
         QVERIFY(fileBytes(sourceDir() + u"/docs/rules/storage.single-attach.md"_s).endsWith(page.out.toUtf8()));

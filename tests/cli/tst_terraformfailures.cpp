@@ -130,8 +130,8 @@ private Q_SLOTS:
                        {builders, "    size: 20\n", "    size: 20\n    state_configuration: far\n"}}
             << aws << u"State backend 'far' (type 'azurerm') was registered without a kind"_s;
         QTest::newRow("no backend to read from")
-            << Changes{{aws, "state_backends:\n  # One file a root, in the folder state/ of this tree. A team would use an S3 backend or the state server.\n"
-                             "  - name: local-state\n    type: local\n    is_default: true\n    path: state\n", ""}}
+            << Changes{{aws, "state_backends:\n  # One state file per root module, in state/. For a team, use S3 or the state server.\n  - name: "
+                        "local-state\n    type: local\n    is_default: true\n    path: state\n", ""}}
             << builders << u"Workspace 'machines' references remote state of 'disks' but no backend is registered for it"_s;
         QTest::newRow("machines whose names are one label")
             << Changes{{u"instances/instances.yaml"_s, "- name: analysis", "- name: note-book"}, {u"instances/instances.yaml"_s, "- name: notebook", "- name: note_book"}}

@@ -176,7 +176,7 @@ private Q_SLOTS:
         const QList<Diagnostic> found = rules::judgeAccount(configuration, look);
         QCOMPARE(texts(found, Severity::Error), QStringList());
         QCOMPARE(texts(found, Severity::Warning),
-                 QStringList{u"account.unavailable: runtime 'aws-main': %1 not judged -- the account could not be asked: %2: UnauthorizedOperation: not allowed"_s.arg(
+                 QStringList{u"account.unavailable: runtime 'aws-main': %1 not checked -- the account could not be queried: %2: UnauthorizedOperation: not allowed"_s.arg(
                      what, QString::fromLatin1(action))});
         QVERIFY2(QDir(folder.path()).isEmpty(), "an answer that is not whole was kept");
     }
@@ -205,8 +205,8 @@ private Q_SLOTS:
         environment.insert(u"CSIS_AWS_DIR"_s, folder.path());
         const live::AccountLook look = cloud::lookAtAccounts(configuration, environment, options(folder.path()));
         QCOMPARE(texts(rules::judgeAccount(configuration, look), Severity::Warning),
-                 QStringList{u"account.unavailable: runtime 'aws-main': identity, VPC, subnets, security groups, availability zones not judged -- the account "
-                             "could not be asked: profile 'nobody' is not in the AWS configuration"_s});
+                 QStringList{u"account.unavailable: runtime 'aws-main': identity, VPC, subnets, security groups, availability zones not checked -- the "
+                        "account could not be queried: profile 'nobody' is not in the AWS configuration"_s});
         QVERIFY(service.requests().isEmpty());
     }
 
@@ -265,8 +265,8 @@ private Q_SLOTS:
         // Edited since: what was answered is of something else.
         one->region = u"eu-west-1"_s;
         const QStringList warnings = texts(rules::judgeAccount(configuration, look), Severity::Warning);
-        QCOMPARE(warnings, QStringList{u"account.unavailable: runtime 'aws-main': not judged -- it is new, or its region or profile is another than the "
-                                       "account was asked with; ask again"_s});
+        QCOMPARE(warnings, QStringList{u"account.unavailable: runtime 'aws-main': not checked -- it is new, or its region or profile changed since the account "
+                        "was queried; check again"_s});
     }
 
     // It may be open again tomorrow: the tree is not wrong.
@@ -335,8 +335,8 @@ private Q_SLOTS:
         const config::Configuration configuration = tree(sealed);
         const live::AccountLook look = cloud::lookAtAccounts(configuration, at(service.url()), options(folder.path()));
         QCOMPARE(texts(rules::judgeAccount(configuration, look), Severity::Warning),
-                 QStringList{u"account.unavailable: runtime 'aws-main': identity, VPC, subnets, security groups, availability zones not judged -- the account "
-                             "could not be asked: its `access_key_id` is encrypted, and no identity opens it (CSIS_CONFIG_IDENTITY)"_s});
+                 QStringList{u"account.unavailable: runtime 'aws-main': identity, VPC, subnets, security groups, availability zones not checked -- the "
+                        "account could not be queried: cannot decrypt `access_key_id`; set CSIS_CONFIG_IDENTITY to a matching age identity"_s});
         QVERIFY(service.requests().isEmpty());
         QVERIFY(QDir(folder.path()).isEmpty());
     }

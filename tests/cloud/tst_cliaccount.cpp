@@ -93,7 +93,7 @@ private Q_SLOTS:
         printed = call({u"validate"_s}, there);
         QCOMPARE(printed.exit, 0);
         QCOMPARE(service.requests().size(), 2 * asked);
-        QVERIFY(!printed.all().contains(u"account facts"_s) && !printed.all().contains(u"not judged"_s));
+        QVERIFY(!printed.all().contains(u"account facts"_s) && !printed.all().contains(u"not checked"_s));
     }
 
     void arefutedFactIsAnErrorAtItsLine()
@@ -127,7 +127,7 @@ private Q_SLOTS:
         aws(config);
         const Printed printed = call({u"validate"_s, u"--account"_s});
         QVERIFY2(printed.exit == 0, qPrintable(printed.all()));
-        QVERIFY2(printed.err.contains(u"runtime 'aws-ohio': identity, VPC, subnets, security groups, availability zones not judged -- the account could not be asked: "_s),
+        QVERIFY2(printed.err.contains(u"runtime 'aws-ohio': identity, VPC, subnets, security groups, availability zones not checked -- the account could not be queried: "_s),
                  qPrintable(printed.err));
         QVERIFY2(printed.err.contains(reason), qPrintable(printed.err));
         QVERIFY(!printed.all().contains(u"not found in AWS account"_s) && !printed.all().contains(u"quick-secret"_s));
@@ -174,7 +174,7 @@ private Q_SLOTS:
         row("short, strict", sso, 630, true, 1, "expires in 10 min -- SHORTER than the expected run (30 min) at ", "");
         row("ended", sso, -60, false, 2, "EXPIRED at ",
             "preflight: a session has EXPIRED; renew it (aws sso login --profile quickstart) before the configuration can even load");
-        row("nobody signed in", sso, 0, false, 2, "ABSENT -- nobody signed in (aws sso login --profile quickstart)", "");
+        row("nobody signed in", sso, 0, false, 2, "ABSENT -- not signed in (aws sso login --profile quickstart)", "");
         row("no profile", "[profile other]\n", 0, false, 2, "ABSENT -- profile 'quickstart' is not in the AWS configuration", "");
     }
 
@@ -214,7 +214,7 @@ private Q_SLOTS:
         QCOMPARE(looked.exit, 2);
         QVERIFY2(looked.out.contains(u"session: aws-ohio (aws, profile quickstart): UNREADABLE -- "_s + why), qPrintable(looked.out));
         const Printed judged = call({u"validate"_s, u"--account"_s});
-        QVERIFY2(judged.err.contains(u" not judged -- the account could not be asked: "_s + why), qPrintable(judged.err));
+        QVERIFY2(judged.err.contains(u" not checked -- the account could not be queried: "_s + why), qPrintable(judged.err));
         const Printed refused = call({u"run"_s, u"storage"_s, u"--no-dry-run"_s});
         QCOMPARE(refused.exit, 1);
         QVERIFY2(!QFile::exists(m_tree + u"/generated"_s), "the run began");

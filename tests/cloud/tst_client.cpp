@@ -98,7 +98,7 @@ private Q_SLOTS:
         const StandIn service([](const QByteArray &) { return page("vpc-1", "same"); });
         const auto vpcs = client(service).vpcs();
         QVERIFY(!vpcs);
-        QCOMPARE(vpcs.error().message, u"DescribeVpcs: the pages of the answer do not end"_s);
+        QCOMPARE(vpcs.error().message, u"DescribeVpcs: the response has too many pages"_s);
     }
 
     void whatPassesIsAskedAgain_data()
@@ -159,9 +159,9 @@ private Q_SLOTS:
         row("words that are none", {403, "<html>forbidden</html>"}, "aws.fault", "DescribeVpcs: status 403", 1);
         row("always 500", test::ec2Fault(500, "InternalError", "x"), "aws.fault", "DescribeVpcs: InternalError: x", 4);
         row("always throttled", test::ec2Fault(503, "RequestLimitExceeded", "x"), "aws.fault", "DescribeVpcs: RequestLimitExceeded: x", 4);
-        row("garbage", {200, "no XML at all"}, "aws.answer", "DescribeVpcs: the answer is no whole XML", 1);
-        row("cut XML", {200, "<DescribeVpcsResponse><vpcSet>"}, "aws.answer", "DescribeVpcs: the answer is no whole XML", 1);
-        row("always cut off", {200, "<DescribeVpcsResponse><vpcSet/></DescribeVpcsResponse>", Reply::Mode::CutOff}, "cloud.cut-off", "broke its answer off", 4);
+        row("garbage", {200, "no XML at all"}, "aws.answer", "DescribeVpcs: the response is not valid XML", 1);
+        row("cut XML", {200, "<DescribeVpcsResponse><vpcSet>"}, "aws.answer", "DescribeVpcs: the response is not valid XML", 1);
+        row("always cut off", {200, "<DescribeVpcsResponse><vpcSet/></DescribeVpcsResponse>", Reply::Mode::CutOff}, "cloud.cut-off", "closed the connection before the response was complete", 4);
         row("never answers", {200, {}, Reply::Mode::Hang}, "cloud.timeout", "did not answer in time", 4);
         row("redirect", {302, {}}, "aws.fault", "DescribeVpcs: status 302", 1);
     }
@@ -242,6 +242,7 @@ private Q_SLOTS:
         QProcessEnvironment environment;
         environment.insert(u"CSIS_AWS_DIR"_s, folder.path());
         environment.insert(u"PATH"_s, u"/usr/bin:/bin"_s);
+        environment.insert(u"AWS_EC2_METADATA_DISABLED"_s, u"true"_s);
         model::AwsRuntime runtime;
         runtime.credentials.profileName = u"p"_s;
         const auto access = cloud::accessOf(runtime, environment, quick());
@@ -279,7 +280,7 @@ private Q_SLOTS:
         deny = true;
         const auto refused = cloud::accessOf(runtime, environment, quick());
         QVERIFY(!refused);
-        QCOMPARE(refused.error().message, u"profile 'role' cannot open its role: AssumeRole: AccessDenied: not authorized to perform sts:AssumeRole"_s);
+        QCOMPARE(refused.error().message, u"profile 'role' cannot assume its role: AssumeRole: AccessDenied: not authorized to perform sts:AssumeRole"_s);
     }
 
     void keysOfASession()
@@ -390,7 +391,7 @@ private Q_SLOTS:
         const auto access = cloud::accessOf(runtime, at(service.url()), quick());
         QVERIFY(!access);
         QCOMPARE(access.error().id, u"aws.encrypted"_s);
-        QCOMPARE(access.error().message, u"its `secret_access_key` is encrypted, and no identity opens it (CSIS_CONFIG_IDENTITY)"_s);
+        QCOMPARE(access.error().message, u"cannot decrypt `secret_access_key`; set CSIS_CONFIG_IDENTITY to a matching age identity"_s);
     }
 
     void aProgramThatPrintsNoKeysIsStopped()
@@ -400,6 +401,7 @@ private Q_SLOTS:
         QProcessEnvironment environment;
         environment.insert(u"CSIS_AWS_DIR"_s, folder.path());
         environment.insert(u"PATH"_s, u"/usr/bin:/bin"_s);
+        environment.insert(u"AWS_EC2_METADATA_DISABLED"_s, u"true"_s);
         model::AwsRuntime runtime;
         runtime.credentials.profileName = u"p"_s;
         std::stop_source stop;

@@ -231,8 +231,8 @@ private Q_SLOTS:
         QTest::addColumn<QString>("text");
         QTest::newRow("nobody") << u"aws.profile"_s << u"profile 'nobody' is not in the AWS configuration"_s;
         QTest::newRow("empty") << u"aws.profile"_s << u"profile 'empty' has neither keys nor a way to get some"_s;
-        QTest::newRow("round") << u"aws.profile"_s << u"profile 'round': its source_profile leads in a circle (round -> about)"_s;
-        for (const auto &[profile, what] : {std::pair("factor", "wants a second factor"), std::pair("machine", "takes its keys from the machine it runs on"),
+        QTest::newRow("round") << u"aws.profile"_s << u"profile 'round': its source_profile forms a cycle (round -> about)"_s;
+        for (const auto &[profile, what] : {std::pair("factor", "uses MFA"), std::pair("machine", "uses a container or instance role"),
                                             std::pair("web", "signs in with a token file")}) {
             QTest::newRow(profile) << u"aws.sign-in"_s
                                    << u"profile '%1' %2; export keys of a session for it (aws configure export-credentials --profile %1) or name another profile"_s
@@ -267,7 +267,7 @@ private Q_SLOTS:
         row("just enough", "company", cached("2026-11-30T12:30:00Z"), "expires in 30 min at 2026-11-30T12:30:00+00:00");
         row("ended", "company", cached("2026-11-30T11:59:00Z"), "EXPIRED at 2026-11-30T11:59:00+00:00");
         row("renews", "company", cached("2026-11-30T11:59:00Z", true), "NOT JUDGED -- the session of profile 'company' renews itself (no expiry readable)");
-        row("nobody signed in", "company", {}, "ABSENT -- nobody signed in (aws sso login --profile company)");
+        row("nobody signed in", "company", {}, "ABSENT -- not signed in (aws sso login --profile company)");
         row("no profile", "nobody", {}, "ABSENT -- profile 'nobody' is not in the AWS configuration");
     }
 

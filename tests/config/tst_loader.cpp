@@ -89,7 +89,7 @@ private Q_SLOTS:
             u"`storage` is not read in storages/; did you mean 'storages'?"_s, 0);
         row("unknown global", u"cfg/more.yml"_s, "colour: red\n", u"schema.unknown-key"_s, u"cfg/more.yml: unknown key 'colour'"_s, 0);
         row("two configs", u"cfg/more.yml"_s, "config: {use_state_backends: true}\n", u"cfg.replaced"_s,
-            u"`config:` stands in two files: the one in cfg/more.yml replaces this one whole"_s, 1);
+            u"`config:` appears in two files: the one in cfg/more.yml replaces this one; their keys are not merged"_s, 1);
         row("reserved config key", u"cfg/more.yml"_s, "config: {Self: 1}\n", u"config.key"_s, u"config: the key 'Self' is reserved"_s, 0);
         row("unknown builder type", u"cfg/more.yml"_s, "storage_builders:\n  - {name: x, type: tf-aws-eb}\n", u"builder.type"_s,
             u"Unrecognized type/alias 'tf-aws-eb' for storage_builder_model; did you mean 'tf-aws-ebs'?"_s, 1);
@@ -118,7 +118,7 @@ private Q_SLOTS:
         row("circle", u"images/more.yaml"_s,
             "images:\n  - {name: a, source_image: b, runtimes: [{image_builder: pckr}]}\n"
             "  - {name: b, source_image: a, runtimes: [{image_builder: pckr}]}\n",
-            u"image.cycle"_s, u"image 'a' does not chain to a base image (source_image='b'): the images stand in a circle, a → b → a"_s, 1);
+            u"image.cycle"_s, u"image 'a' does not chain to a base image (source_image='b'): the images form a cycle, a → b → a"_s, 1);
         row("gid too low", u"groups/more.yaml"_s, "groups:\n  - {name: g, gid: 100}\n", u"group.gid"_s,
             u"Group g has gid 100; gid must be at least 1024 (or 'default'/0/None to defer it)."_s, 1);
         row("unresolved template", u"storages/data.yaml"_s, "storages:\n  - name: data_vol\n    tags: {a: 'x {{ nothing.here }}'}\n",

@@ -86,12 +86,12 @@ private Q_SLOTS:
             u"`loop.revindex` is not understood; there are loop.index, loop.index0, loop.first, loop.last, loop.length"_s, "revindex");
         row(true, "{{ 'a %s' % 1 }}", "template.unsupported", u"filling in a text with `%` is not understood; join texts with `~`"_s, "''a %s'' % 1");
         // not written right
-        row(true, "a {{ config.team", "template.unclosed", u"`{{` has no `}}`; a text that is no template writes it as {{ '{{' }}"_s, "{{");
-        row(true, "a {% if config.flag", "template.unclosed", u"`{%` has no `%}`; a text that is no template writes it as {{ '{%' }}"_s, "{%");
+        row(true, "a {{ config.team", "template.unclosed", u"`{{` has no `}}`; for literal braces, write {{ '{{' }}"_s, "{{");
+        row(true, "a {% if config.flag", "template.unclosed", u"`{%` has no `%}`; for literal braces, write {{ '{%' }}"_s, "{%");
         row(true, "{% if config.flag %}a", "template.unclosed", u"`{% if %}` has no `{% endif %}`"_s, "{% if");
         row(true, "{% for x in config.hosts %}a", "template.unclosed", u"`{% for %}` has no `{% endfor %}`"_s, "{% for");
         row(true, "a {% endif %}", "template.syntax", u"`{% endif %}` belongs to nothing that is open"_s, "endif");
-        row(true, "{{ }}", "template.syntax", u"`{{ }}` holds nothing; write a name in it, or take it out"_s, "{{ }}");
+        row(true, "{{ }}", "template.syntax", u"`{{ }}` is empty; add an expression or remove it"_s, "{{ }}");
         row(true, "{{ config.team + }}", "template.syntax", u"something is missing before `}}`"_s, "}}");
         row(true, "{{ config team }}", "template.syntax", u"`team` is not expected here"_s, "team");
         row(true, "{{ config.team ? 1 }}", "template.syntax", u"'?' means nothing in a template"_s, "?");
@@ -112,10 +112,10 @@ private Q_SLOTS:
         row(true, "{{ 9 ** 99 }}", "template.number", u"this number is too large"_s, "9 ** 99");
         row(true, "{{ 99999999999999999999 }}", "template.number", u"this number is too large"_s, "99999999999999999999");
         row(true, "{{ " + QByteArrayLiteral("[").repeated(150) + QByteArrayLiteral("]").repeated(150) + " }}", "template.too-deep",
-            u"this expression is too deep; cut it into several texts"_s, "[");
+            u"this expression is too deep; split it"_s, "[");
         row(true, "{% for a in config.hosts %}{% for b in '" + QByteArrayLiteral("x").repeated(500) + "' %}{% for c in '" + QByteArrayLiteral("y").repeated(500)
                 + "' %}{{ a }}{% endfor %}{% endfor %}{% endfor %}",
-            "template.too-large", u"this template makes too much, or takes too many steps; make it shorter"_s, {});
+            "template.too-large", u"this template exceeds the output or step limit; make it shorter"_s, {});
         // a value that is written as a word
         row(true, "{{ config.nothing_yet }}", "template.none", u"`config.nothing_yet` has no value here, and is written as None; `config.nothing_yet or ''` writes nothing"_s,
             "{{ config.nothing_yet }}");

@@ -31,7 +31,7 @@ private Q_SLOTS:
         }
         QCOMPARE(notes.size(), 1);
         QCOMPARE(notes.first().severity, Severity::Info);
-        QCOMPARE(notes.first().message, u"this value comes from the environment of this machine (USER); on another one it may be another"_s);
+        QCOMPARE(notes.first().message, u"this value comes from the environment (USER) and may differ on another computer"_s);
         QCOMPARE(covered(files, notes.first()), QByteArray("{{ config.who }}"));
         const QList<config::EnvironmentUse> web = loaded.environment.value({u"instances"_s, u"my_web"_s});
         QCOMPARE(web.size(), 1);

@@ -72,7 +72,7 @@ private Q_SLOTS:
         QVERIFY(writeBytes(path(u"meta-state/pins.yaml"_s), "instances: {analysis: ami-0aaa0002, notebook: ami-0aaa0001, probe: ami-0aaa0002}\n"));
         QVERIFY(writeBytes(path(u"instances/instances.yaml"_s), fileBytes(path(u"instances/instances.yaml"_s)) + probe));
         // What no machine mounts would only cost time.
-        QVERIFY(cut(u"storages/storages.yaml"_s, "  # Not mounted by anybody", "  # Mounted by as many"));
+        QVERIFY(cut(u"storages/storages.yaml"_s, "  # Not mounted by any", "  # Any number of instances"));
         QVERIFY(cut(u"storages/storages.yaml"_s, "  - name: archive", {}));
     }
 

@@ -135,7 +135,7 @@ private Q_SLOTS:
         };
         const auto found = judge("    password: hunter2\n");
         QCOMPARE(found.messages(Severity::Error),
-                 QStringList{u"state backend 'local-state': `password` must not stand in clear, because what is generated from it is committed; encrypt the value, or leave the key out and set TF_HTTP_PASSWORD where the tool runs"_s});
+                 QStringList{u"state backend 'local-state': `password` must not be in plaintext, because generated files are committed; encrypt the value, or omit the key and set TF_HTTP_PASSWORD"_s});
         QCOMPARE(lineOf(fixture, found, u"backend.secret-in-clear"_s), "password: hunter2"_ba);
         QCOMPARE(judge({}).messages(Severity::Error), QStringList{});
         QCOMPARE(judge("    username: me\n").of(u"backend.plain-http"_s), QStringList{});
@@ -145,7 +145,7 @@ private Q_SLOTS:
         QCOMPARE(fixture.judge().of(u"backend.plain-http"_s), QStringList{});
         QVERIFY(judge("    password: ENC[age:YWdl]\n").of(u"backend.secret-in-clear"_s).isEmpty());
         const QStringList keys = judge("    client_private_key_pem: |\n      -----BEGIN\n").messages(Severity::Error);
-        QVERIFY2(keys.size() == 1 && keys.first().contains("`client_private_key_pem` must not stand in clear"_L1), qPrintable(keys.join(u'\n')));
+        QVERIFY2(keys.size() == 1 && keys.first().contains("`client_private_key_pem` must not be in plaintext"_L1), qPrintable(keys.join(u'\n')));
     }
 
     // Nothing says where the roots keep their states, and one reads the others.

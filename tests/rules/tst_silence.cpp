@@ -114,7 +114,7 @@ private Q_SLOTS:
         QCOMPARE(suppression[u"justification"_s].toString(), u"kept"_s);
         const QJsonObject rule = run[u"tool"_s][u"driver"_s][u"rules"_s][0].toObject();
         QCOMPARE(rule[u"id"_s].toString(), u"storage.nobody"_s);
-        QVERIFY(rule[u"help"_s][u"markdown"_s].toString().contains("## How to mend it"_L1));
+        QVERIFY(rule[u"help"_s][u"markdown"_s].toString().contains("## How to fix it"_L1));
     }
 
     void aUselessCommentIsTakenOut_data()

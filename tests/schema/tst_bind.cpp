@@ -139,11 +139,11 @@ private Q_SLOTS:
             u"thing 'a': `parts[0].id` is missing (every part needs it)"_s, "name: a\nparts:\n  - id: \n    open: true\n");
         row("no number", "name: a\ncount: big\n", u"schema.type"_s, u"thing 'a': `count` must be a whole number, not 'big'"_s);
         row("hexadecimal", "name: a\ncount: 0x1F\n", u"schema.number-form"_s,
-            u"thing 'a': `count` is 0x1F, which not every reader of YAML takes for 31; write that"_s, "name: a\ncount: 31\n");
+            u"thing 'a': `count` is 0x1F, which not every YAML parser reads as 31; write it in decimal"_s, "name: a\ncount: 31\n");
         row("grouped", "name: a\ncount: 1_000\n", u"schema.number-form"_s,
-            u"thing 'a': `count` is 1_000, which not every reader of YAML takes for 1000; write that"_s, "name: a\ncount: 1000\n");
+            u"thing 'a': `count` is 1_000, which not every YAML parser reads as 1000; write it in decimal"_s, "name: a\ncount: 1000\n");
         row("a fraction of nothing", "name: a\ncount: 20.0\n", u"schema.number-form"_s,
-            u"thing 'a': `count` is 20.0, which not every reader of YAML takes for 20; write that"_s, "name: a\ncount: 20\n");
+            u"thing 'a': `count` is 20.0, which not every YAML parser reads as 20; write it in decimal"_s, "name: a\ncount: 20\n");
         row("a real fraction", "name: a\ncount: 20.5\n", u"schema.type"_s, u"thing 'a': `count` must be a whole number, not '20.5'"_s);
         row("octal", "name: a\ncount: 0100\n", u"schema.odd-number"_s,
             u"thing 'a': `count` is 0100, a form of number that readers of YAML understand differently; write it in decimal"_s,
@@ -151,19 +151,19 @@ private Q_SLOTS:
         row("sexagesimal", "name: a\ncount: 1:30\n", u"schema.odd-number"_s,
             u"thing 'a': `count` is 1:30, a form of number that readers of YAML understand differently; write it in decimal"_s,
             "name: a\ncount: 90\n");
-        row("old boolean", "name: a\nflag: yes\n", u"schema.boolean-word"_s, u"thing 'a': `flag` is a truth value; write true instead of yes"_s,
+        row("old boolean", "name: a\nflag: yes\n", u"schema.boolean-word"_s, u"thing 'a': `flag` is a boolean; write true instead of yes"_s,
             "name: a\nflag: true\n");
         row("quoted boolean", "name: a\nflag: 'off'\n", u"schema.boolean-word"_s,
-            u"thing 'a': `flag` is a truth value; write false instead of 'off'"_s, "name: a\nflag: false\n");
+            u"thing 'a': `flag` is a boolean; write false instead of 'off'"_s, "name: a\nflag: false\n");
         row("octal text", "name: 0123\n", u"schema.odd-text"_s,
-            u"thing '0123': `name` is read as the text '0123'; other readers of YAML take it for a number, and not all for the same one, so quote it"_s,
+            u"thing '0123': `name` is read as the string '0123'; other YAML parsers read it as a number, so quote it"_s,
             "name: '0123'\n");
         row("norway", "name: NO\n", u"schema.boolean-word"_s,
-            u"thing 'no': `name` is read as the text 'NO'; other readers of YAML take it for a truth value, so quote it"_s, "name: 'NO'\n");
+            u"thing 'no': `name` is read as the string 'NO'; other YAML parsers read it as a boolean, so quote it"_s, "name: 'NO'\n");
         row("boolean for text", "name: a\ntags: {b: true}\n", u"schema.boolean-for-text"_s,
-            u"thing 'a': `tags.b` is a text, but true without quotes is a truth value; quote it"_s, "name: a\ntags: {b: 'true'}\n");
+            u"thing 'a': `tags.b` must be a string, but true without quotes is a boolean; quote it"_s, "name: a\ntags: {b: 'true'}\n");
         row("tag without value", "name: a\ntags: {b: null}\n", u"schema.type"_s,
-            u"thing 'a': `tags.b` has no value; write a text, or '' for an empty one"_s, "name: a\ntags: {b: ''}\n");
+            u"thing 'a': `tags.b` has no value; write a string, or '' for an empty one"_s, "name: a\ntags: {b: ''}\n");
         row("text for a list", "name: a\nwords: one\n", u"schema.type"_s, u"thing 'a': `words` must be a list, not 'one'"_s,
             "name: a\nwords: [one]\n");
         row("list for a text", "name: [a]\n", u"schema.type"_s, u"thing: `name` must be a text, not a list"_s);

@@ -88,8 +88,8 @@ private Q_SLOTS:
         // The sandbox is the target: it answers or nobody does.
         check->trigger();
         QTRY_COMPARE_WITH_TIMEOUT(messages(studio.session(), u"account"_s),
-                                  QStringList{u"warning: runtime 'aws-ohio': identity, VPC, subnets, security groups, availability zones not judged -- the "
-                                              "account could not be asked: the sandbox does not run; start it first"_s},
+                                  QStringList{u"warning: runtime 'aws-ohio': identity, VPC, subnets, security groups, availability zones not checked -- the account "
+                        "could not be queried: the sandbox does not run; start it first"_s},
                                   20'000);
         QVERIFY(service.requests().isEmpty());
 

@@ -101,7 +101,7 @@ private Q_SLOTS:
         QVERIFY(!back->isVisible());
         help.showRule(u"storage.nobody"_s);
         QVERIFY2(help.text().startsWith(u"storage.nobody"_s), qPrintable(help.text()));
-        for (const QString &part : {u"A storage that nobody may attach"_s, u"How to mend it"_s, u"# csis: ignore storage.nobody <reason>"_s})
+        for (const QString &part : {u"No instance can attach a storage"_s, u"How to fix it"_s, u"# csis: ignore storage.nobody <reason>"_s})
             QVERIFY2(help.text().contains(part), qPrintable(help.text()));
         help.showRule(u"undeclare.form"_s);
         QVERIFY2(help.text().contains(u"--undeclare takes <kind>:<name>"_s), qPrintable(help.text()));

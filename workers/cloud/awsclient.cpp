@@ -197,7 +197,7 @@ Result<QList<T>> AwsClient::pages(const live::AwsRequest &question, Result<live:
             break;
         token = answer->next;
     }
-    return failure(u"aws.answer"_s, tr("%1: the pages of the answer do not end").arg(action));
+    return failure(u"aws.answer"_s, tr("%1: the response has too many pages").arg(action));
 }
 
 Result<live::CallerIdentity> AwsClient::callerIdentity(const std::stop_token &stop) const

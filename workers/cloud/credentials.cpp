@@ -44,7 +44,7 @@ Result<std::optional<QByteArray>> fileText(const QString &path)
     if (S_ISDIR(kind.st_mode))
         return unreadable(path, tr("it is a folder"));
     if (!S_ISREG(kind.st_mode) && !S_ISCHR(kind.st_mode))
-        return unreadable(path, tr("it is no ordinary file"));
+        return unreadable(path, tr("it is not a regular file"));
     QFile file(path);
     if (!file.open(QIODevice::ReadOnly))
         return unreadable(path, file.errorString());
@@ -115,8 +115,8 @@ private:
         if (!keys.isEmpty())
             return keys;
         return failure(u"aws.session"_s, way.source.isEmpty()
-                                             ? tr("profile '%1' opens its role with the environment's keys, and there are none").arg(way.profile)
-                                             : tr("profile '%1' opens its role with its own keys, and they lack their secret").arg(way.profile));
+                                             ? tr("profile '%1' assumes its role with keys from the environment, but none are set").arg(way.profile)
+                                             : tr("profile '%1' assumes its role with its own keys, but the secret key is missing").arg(way.profile));
     }
 
     Result<live::AwsKeys> roleKeys(const live::SignIn &way, const live::AwsKeys &own) const
@@ -124,7 +124,7 @@ private:
         const AwsClient client(own, m_region, m_environment, m_settings.value(way.profile, u"endpoint_url"_s), m_patience);
         Result<live::AwsKeys> opened = client.assumeRole(way, m_stop);
         if (!opened)
-            return failure(opened.error().id, tr("profile '%1' cannot open its role: %2").arg(way.profile, opened.error().message));
+            return failure(opened.error().id, tr("profile '%1' cannot assume its role: %2").arg(way.profile, opened.error().message));
         return opened;
     }
 
@@ -237,7 +237,7 @@ Result<void> isOpened(const model::AwsRuntime &runtime)
                                             std::tuple(own.secretAccessKey, "secret_access_key", keysCount),
                                             std::tuple(own.sessionToken, "session_token", keysCount), std::tuple(runtime.region, "region", true)}) {
         if (counts && secrets::isMarker(text))
-            return failure(u"aws.encrypted"_s, tr("its `%1` is encrypted, and no identity opens it (CSIS_CONFIG_IDENTITY)").arg(QLatin1StringView(key)));
+            return failure(u"aws.encrypted"_s, tr("cannot decrypt `%1`; set CSIS_CONFIG_IDENTITY to a matching age identity").arg(QLatin1StringView(key)));
     }
     return {};
 }

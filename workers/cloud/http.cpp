@@ -45,13 +45,13 @@ using Headers = std::unique_ptr<curl_slist, decltype(&curl_slist_free_all)>;
 Error faultOf(CURLcode code, const Transfer &transfer, const QString &host, const char *detail)
 {
     if (transfer.tooLarge)
-        return {u"cloud.too-large"_s, tr("%1 answers with more than is taken").arg(host)};
+        return {u"cloud.too-large"_s, tr("the response from %1 is too large").arg(host)};
     switch (code) {
     case CURLE_ABORTED_BY_CALLBACK: return {u"cloud.cancelled"_s, tr("cancelled")};
     case CURLE_OPERATION_TIMEDOUT: return {u"cloud.timeout"_s, tr("%1 did not answer in time").arg(host)};
     case CURLE_PARTIAL_FILE:
     case CURLE_RECV_ERROR:
-    case CURLE_GOT_NOTHING: return {u"cloud.cut-off"_s, tr("%1 broke its answer off").arg(host)};
+    case CURLE_GOT_NOTHING: return {u"cloud.cut-off"_s, tr("%1 closed the connection before the response was complete").arg(host)};
     default: break;
     }
     const QString text = QString::fromUtf8(detail && *detail ? detail : curl_easy_strerror(code));
