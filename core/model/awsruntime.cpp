@@ -69,7 +69,7 @@ const Kind &awsSubnetKind()
 {
     static const Kind kind =
         Describe<AwsSubnet>({.key = u"subnets"_s, .singular = Say::tr("subnet"), .doc = Say::tr("A subnet of the network.")})
-            .add(&AwsSubnet::name, {.name = u"name"_s, .doc = Say::tr("Display name. Defaults to the subnet ID.")})
+            .add(&AwsSubnet::name, {.name = u"name"_s, .effect = Effect::Documentation, .doc = Say::tr("Display name. Defaults to the subnet ID.")})
             .add(&AwsSubnet::subnetId, {.name = u"subnet_id"_s, .required = true, .doc = Say::tr("ID of the subnet.")})
             .add(&AwsSubnet::isDefault, {.name = u"is_default"_s, .type = FieldType::Boolean, .defaultText = u"false"_s,
                                          .doc = Say::tr("Instances and volumes are created in the first subnet that has this set.")})
@@ -100,7 +100,7 @@ const Kind &awsNetworkingKind()
     static const Kind kind =
         Describe<AwsNetworking>({.key = u"networking"_s, .singular = Say::tr("network"),
                                  .doc = Say::tr("The network that instances and mount targets join.")})
-            .add(&AwsNetworking::name, {.name = u"name"_s, .doc = Say::tr("Display name. Defaults to the VPC ID.")})
+            .add(&AwsNetworking::name, {.name = u"name"_s, .effect = Effect::Documentation, .doc = Say::tr("Display name. Defaults to the VPC ID.")})
             .add(&AwsNetworking::network, {.name = u"network"_s, .defaultText = u"default"_s,
                                            .doc = Say::tr("ID of the VPC. With `default`, the VPC of the default subnet is used.")})
             .object(&AwsNetworking::subnets,

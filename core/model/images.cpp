@@ -32,7 +32,7 @@ Describe<ImageRuntime> imageRuntime(bool ofBase)
 {
     Describe<ImageRuntime> d({.key = u"runtimes"_s, .singular = ofBase ? Say::tr("runtime of a base image") : Say::tr("runtime of an image"),
                               .doc = Say::tr("A runtime on which the image is available."), .unknown = UnknownKeys::Keep});
-    d.add(&ImageRuntime::name, {.name = u"name"_s, .required = ofBase, .effect = Effect::Build,
+    d.add(&ImageRuntime::name, {.name = u"name"_s, .required = ofBase, .effect = Effect::Documentation,
                                 .doc = Say::tr("Name of this runtime's image.")})
         .add(&ImageRuntime::imageBuilder,
              {.name = u"image_builder"_s, .type = FieldType::Reference, .defaultText = u"default"_s,
@@ -129,9 +129,9 @@ const Kind &osBuilderKind()
                                .doc = Say::tr("A base image: its operating system, stock image and supported features."),
                                .unknown = UnknownKeys::Warn});
         describeBuilder(d, BuilderKeys::Plain, osTypes, {}, Effect::Build);
-        d.add(&OsBuilder::family, {.name = u"family"_s, .required = true, .effect = Effect::Build, .doc = Say::tr("Family, such as rhel.")})
+        d.add(&OsBuilder::family, {.name = u"family"_s, .required = true, .effect = Effect::Documentation, .doc = Say::tr("Family, such as rhel.")})
             .add(&OsBuilder::familyVersion,
-                 {.name = u"family_version"_s, .required = true, .effect = Effect::Build, .doc = Say::tr("Version of the family.")})
+                 {.name = u"family_version"_s, .required = true, .effect = Effect::Documentation, .doc = Say::tr("Version of the family.")})
             .add(&OsBuilder::identityTypes, {.name = u"identity_types"_s, .type = FieldType::TextList, .choices = {u"posix"_s},
                                              .effect = Effect::Gate, .doc = Say::tr("Identity types that its instances support.")})
             .add(&OsBuilder::storageTypes,

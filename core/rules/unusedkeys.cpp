@@ -27,7 +27,7 @@ void checkBakeKeys(Findings &findings, const model::Item &item, const schema::Ki
         const schema::Field *field = kind.field(entry.key.text());
         if (!field || field->name == "post_bake"_L1) // `verify` runs those tests
             continue;
-        if (field->effect == schema::Effect::Build && !field->required) {
+        if (field->effect == schema::Effect::Build) {
             warnIfSet(findings, item, mapping, field->name, u"CSIS Studio does not bake images");
         } else if (field->object) {
             for (const yaml::Node &nested :

@@ -97,7 +97,7 @@ class ProjectTest(unittest.TestCase):
         template = next(self.project.glob(f"generated/*/*/*/user-data-{instance}.sh.tftpl"))
         values = {"group_gid": 5002, "ebs": {"results": {"volume_id": volume}}, "efs": {"homes": {"file_system_id": "fs-1", "access_point_id": "fsap-1"}}}
         expression = f'base64encode(templatefile("{template}", {json.dumps(values)}))'
-        printed = subprocess.check_output([TOFU, "console"], input=expression, cwd=self.home, env=self.env, text=True)
+        printed = subprocess.check_output([TOFU, "console"], input=expression, cwd=self.home, env={"CHECKPOINT_DISABLE": "1", "HOME": str(self.home)}, text=True)
         return base64.b64decode(json.loads(printed)).decode()
 
     def serve(self, respond):

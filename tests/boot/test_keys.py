@@ -20,7 +20,7 @@ ELSEWHERE = {
     r"config\.preflight\..*|executables\.type": "preflight",
     r"config\.require_.*|images\.release": "release",
     r"config\.apply_(identity|release)": "apply-check",
-    r"config\.known_types": "builders of other types",
+    r"config\.known_types|other_builders": "builders of other types",
     r".*\.credentials\.aws_.*": "sign-in",
     r"runtime_builders\.(ephemeral|retention_keep)|images\.retention": "dispose",
     r".*\.(protect|on_remove|moved_from|final_snapshot|image_policy|parent_policy|teardown_after)": "runs with meta-state",
@@ -77,6 +77,7 @@ class Keys(ProjectTest):
         for key, change in {"runtime_builders": {"region": "us-west-2"}, "state_backends": {"path": "else"}, "storage_builders": {}, "instance_builders": {},
                             "group_builders": {}, "user_builders": {}, "image_builders": {"runtime": "other"}}.items():  # fmt: skip
             base[key].append(copy.deepcopy(base[key][0]) | other | change)
+        base["instance_builders"][1] |= {"name": "second", "aliases": ["other"]}
         base["executables"].append({"name": "other", "binary": "true"})
         base["images"].append(base["images"][0] | {"name": "other", "stock_image": {"ami_id": "ami-87654321"}})
         base["storages"].append({"name": "other", "groups": ["research"]})
@@ -86,7 +87,9 @@ class Keys(ProjectTest):
             base["state_backends"].append(backend | {"name": backend["type"]})
         self.base = json.loads(json.dumps(base))
         self.baseline = self.observe(self.base)
-        self.assertTrue(self.baseline[1], self.baseline[0])
+        self.cli("validate")
+        self.assertEqual(self.observe(self.base), self.baseline)
+        self.assertGreater(len(self.baseline[1]), 20)
         self.checked, self.silent = 0, []
 
     def observe(self, project):
@@ -117,7 +120,7 @@ class Keys(ProjectTest):
     def walk(self, schema, definitions, path, mapping, before):
         for key, field in schema["properties"].items():
             name = ".".join(step for step in (*path, key) if isinstance(step, str))
-            if field is False or re.search("For people|Informational", field["description"]) or re.fullmatch("|".join(ELSEWHERE), name):
+            if field is False or "Informational" in field["description"] or re.fullmatch("|".join(ELSEWHERE), name):
                 continue
             forms = list(alternatives(field, definitions))
             nested = next((form for form in forms if "properties" in form), None)

@@ -19,6 +19,10 @@ from support import IDENTITY, INSTANCES, PEOPLE, TOFU, ProjectTest, main
 GUEST = pathlib.Path(os.environ.get("CSIS_QEMU_GUEST", ""))
 MOUNT = "/mnt/results"
 FILE = MOUNT + "/research/note"
+# Without KVM the guest is slow, so it skips what the test does not need.
+UNUSED = "systemd-logind systemd-modules-load systemd-binfmt systemd-journal-flush systemd-journal-catalog-update systemd-random-seed ldconfig modprobe@"
+FASTER = " cryptomgr.notests systemd.ssh_auto=no systemd.default_device_timeout_sec=900 modprobe.blacklist=ata_piix,ata_generic,powernow_k8,acpi_cpufreq"
+FASTER += "".join(f" systemd.mask={unit}.service" for unit in UNUSED.split())
 NVME = "nvme,drive=data,serial=vol0123456789abcdef0"
 INSTANCE = """<DescribeInstancesResponse><reservationSet><item><instancesSet><item><instanceId>i-1</instanceId>
 <imageId>ami-0a1b2c3d4e5f60031</imageId><instanceState><name>running</name></instanceState>
@@ -47,7 +51,7 @@ class Qemu(ProjectTest):
         return 200, IDENTITY if "GetCallerIdentity" in body else INSTANCE
 
     def ssh(self, user, command, script=""):
-        options = ["BatchMode=yes", "StrictHostKeyChecking=no", "UserKnownHostsFile=/dev/null", "IdentityAgent=none", "ConnectTimeout=30", "KexAlgorithms=curve25519-sha256"]
+        options = ["BatchMode=yes", "StrictHostKeyChecking=no", "UserKnownHostsFile=/dev/null", "IdentityAgent=none", "ConnectTimeout=120", "KexAlgorithms=curve25519-sha256"]
         arguments = ["ssh", "-F/dev/null", *[f"-o{one}" for one in options], "-i", self.project / "key", f"-p{self.port}", f"{user}@127.0.0.1", command]
         return subprocess.run(arguments, input=script, capture_output=True, text=True, check=False)
 
@@ -68,13 +72,13 @@ class Qemu(ProjectTest):
             self.port = probe.getsockname()[1]
         self.write("console", "")
         kernel = "root=UUID=0c515000-0000-4000-8000-000000000001 rw console=ttyS0 mitigations=off systemd.setenv=CSIS_MOUNT_WAIT=3"
-        options = f"""-m 512 -nodefaults -display none -serial file:console -monitor unix:monitor,server,nowait
+        options = f"""-m 512 -cpu qemu64,+rdrand,-svm -nodefaults -display none -serial file:console -monitor unix:monitor,server,nowait
             -drive file=root.img,format=raw,if=none,id=root -device nvme,drive=root,serial=root -drive file=data.img,format=raw,if=none,id=data
             -nic user,model=virtio-net-pci,restrict=on,hostfwd=tcp:127.0.0.1:{self.port}-:22""".split()
         options += ["-device", NVME] if attached else []
-        self.guest = self.start(["qemu-system-x86_64", "-kernel", GUEST / "vmlinuz", "-initrd", GUEST / "initrd", "-append", kernel, *options], cwd=self.project)
+        self.guest = self.start(["qemu-system-x86_64", "-kernel", GUEST / "vmlinuz", "-initrd", GUEST / "initrd", "-append", kernel + FASTER, *options], cwd=self.project)
         try:
-            self.wait_for(lambda: re.search(until + "|Kernel panic", self.console()) or self.guest.poll() is not None, 400)
+            self.wait_for(lambda: re.search(until + "|Kernel panic", self.console()) or self.guest.poll() is not None, 900)
         finally:
             print(self.console()[-1500:], flush=True)
 
@@ -82,8 +86,8 @@ class Qemu(ProjectTest):
         return (self.project / "console").read_text(errors="replace")
 
     def power_off(self):
-        self.ssh("csisadmin", "sudo poweroff")
-        self.guest.wait(120)
+        self.ssh("csisadmin", "sudo systemctl poweroff --force")
+        self.guest.wait(400)
 
     def verify(self, code):
         return self.cli("verify", "instance", "analysis", "--timeout", "1", code=code).text
@@ -120,7 +124,7 @@ class Qemu(ProjectTest):
         with socket.socket(socket.AF_UNIX) as monitor:
             monitor.connect(str(self.project / "monitor"))
             monitor.sendall(f"device_add {NVME}\n".encode())
-            self.output("bob", "timeout 180 sh -c 'until [ -e /var/lib/csis/launch-applied ]; do sleep 3; done'")
+            self.output("bob", "timeout 600 sh -c 'until [ -e /var/lib/csis/launch-applied ]; do sleep 3; done'")
         self.assertEqual(self.output("bob", f"cat {FILE}; hostname; cat /ran"), "kept\nanalysis-002\n2 x")
         self.verify(0)
 

@@ -200,7 +200,7 @@ private Q_SLOTS:
                                     ++asked;
                                     then(FixSource::Cures(found.size(), QList<Fix>{fix(u"Write x"_s)}));
                                 },
-                                [](const Diagnostic &) { return 3; }, [&](const Diagnostic &, const FixSource::Then &then) { then(fix(u"Fix all 2"_s)); }});
+                                [](const Diagnostic &) { return 3; }, [&](const Diagnostic &, const FixSource::Then &then) { then(fix(u"Mend all 2"_s)); }});
         f.editor->setDiagnostics({finding(Severity::Error, 18, 4, 14, u"unknown key"_s)});
         f.caret(18, 6);
         QCOMPARE(asked, 0);
@@ -213,7 +213,7 @@ private Q_SLOTS:
         QCOMPARE(menu->actions().at(1)->text(), u"Fix all 3 of this kind"_s);
         menu->actions().at(1)->trigger();
         QCOMPARE(chosen.size(), 1);
-        QCOMPARE(chosen.first().first().value<Fix>().title, u"Fix all 2"_s);
+        QCOMPARE(chosen.first().first().value<Fix>().title, u"Mend all 2"_s);
         menu->close();
     }
     void keysAsk()

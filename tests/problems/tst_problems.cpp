@@ -146,7 +146,7 @@ private Q_SLOTS:
                            [](const Diagnostic &one) { return one.id == "ref.unknown"_L1 ? 2 : 1; },
                            [&](const Diagnostic &, const FixSource::Then &then) {
                                asked.append(u"all"_s);
-                               then(fix(u"Fix all"_s));
+                               then(fix(u"Mend all"_s));
                            }});
         view.setDiagnostics(three());
         view.show();
@@ -163,7 +163,7 @@ private Q_SLOTS:
         view.fixButton()->click();
         QCOMPARE(chosen.takeLast().first().value<Fix>().title, u"Write devs"_s);
         view.fixAllButton()->click();
-        QCOMPARE(chosen.takeLast().first().value<Fix>().title, u"Fix all"_s);
+        QCOMPARE(chosen.takeLast().first().value<Fix>().title, u"Mend all"_s);
         QCOMPARE(asked.last(), u"all"_s);
         // Of another finding: nothing of the first one's, and nothing that comes for it late.
         const FixSource::ThenCures ofTheFirst = late;
