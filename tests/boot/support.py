@@ -39,7 +39,11 @@ class ProjectTest(unittest.TestCase):
 
     def setUp(self):
         self.home = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
-        self.env = {key: value for key, value in os.environ.items() if not key.upper().startswith(("AWS_", "XDG_", "CSIS_TARGET", "HTTP", "NO_PROXY"))}
+        self.env = {
+            key: value
+            for key, value in os.environ.items()
+            if not key.upper().startswith(("AWS_", "XDG_", "CSIS_TARGET", "HTTP", "NO_PROXY"))
+        }
         self.env |= {"HOME": str(self.home), "AWS_EC2_METADATA_DISABLED": "true", "NO_PROXY": "127.0.0.1", "CHECKPOINT_DISABLE": "1"}
         self.env["AWS_ENDPOINT_URL"] = self.serve(lambda *_: (400, "unexpected request"))
         self.project = self.home
@@ -49,7 +53,9 @@ class ProjectTest(unittest.TestCase):
         self.project = self.home / "project"
 
     def cli(self, *arguments, code=0, answers=""):
-        result = subprocess.run([PROGRAM, *arguments], cwd=self.project, env=self.env, input=answers, capture_output=True, text=True, check=False)
+        result = subprocess.run(
+            [PROGRAM, *arguments], cwd=self.project, env=self.env, input=answers, capture_output=True, text=True, check=False
+        )
         result.text = result.stdout + result.stderr
         if code is not None:
             self.assertEqual(result.returncode, code, result.text[-5000:])
@@ -95,9 +101,15 @@ class ProjectTest(unittest.TestCase):
         """The launch script, rendered by OpenTofu."""
         self.generate()
         template = next(self.project.glob(f"generated/*/*/*/user-data-{instance}.sh.tftpl"))
-        values = {"group_gid": 5002, "ebs": {"results": {"volume_id": volume}}, "efs": {"homes": {"file_system_id": "fs-1", "access_point_id": "fsap-1"}}}
+        values = {
+            "group_gid": 5002,
+            "ebs": {"results": {"volume_id": volume}},
+            "efs": {"homes": {"file_system_id": "fs-1", "access_point_id": "fsap-1"}},
+        }
         expression = f'base64encode(templatefile("{template}", {json.dumps(values)}))'
-        printed = subprocess.check_output([TOFU, "console"], input=expression, cwd=self.home, env={"CHECKPOINT_DISABLE": "1", "HOME": str(self.home)}, text=True)
+        printed = subprocess.check_output(
+            [TOFU, "console"], input=expression, cwd=self.home, env={"CHECKPOINT_DISABLE": "1", "HOME": str(self.home)}, text=True
+        )
         return base64.b64decode(json.loads(printed)).decode()
 
     def serve(self, respond):
@@ -139,7 +151,9 @@ class ProjectTest(unittest.TestCase):
         seed, ready = self.home / "seed.json", self.home / "ready.json"
         seed.write_text('{"instance_profiles": []}')
         launcher = SOURCE / "packaging/sandbox/launcher.py"
-        self.start([EMULATOR, "-B", launcher, "--seed", seed, "--ready", ready, "--log", self.home / "emulator.log"], env=self.env | variables)
+        self.start(
+            [EMULATOR, "-B", launcher, "--seed", seed, "--ready", ready, "--log", self.home / "emulator.log"], env=self.env | variables
+        )
         self.wait_for(ready.exists)
         url = json.loads(ready.read_text())["endpoint"]
         self.env |= {"AWS_ENDPOINT_URL": url, "HTTP_PROXY": url, "AWS_ENDPOINT_URL_S3_CONTROL": "http://s3-control.sandbox.invalid"}

@@ -42,7 +42,9 @@ class FirstAccount(ProjectTest):
             self.assertRegex(ec2.describe_images(ImageIds=[one["ImageId"]])["Images"][0]["Name"], "^al2023-ami-")
             script = ec2.describe_instance_attribute(InstanceId=one["InstanceId"], Attribute="userData")["UserData"]["Value"]
             self.assertIn(KEY, base64.b64decode(script).decode())
-        self.assertEqual({one["ServiceName"].split(".")[-1] for one in ec2.describe_vpc_endpoints()["VpcEndpoints"]}, {"s3", "ssm", "ssmmessages"})
+        self.assertEqual(
+            {one["ServiceName"].split(".")[-1] for one in ec2.describe_vpc_endpoints()["VpcEndpoints"]}, {"s3", "ssm", "ssmmessages"}
+        )
         self.assertIn("AWS-StartSSHSession", self.cli(*shlex.split(login)[1:], "--print").stdout)
         self.cli("state", "query", "--strict")
         self.assertIn("Nothing is missing", self.cli("bootstrap").stdout)

@@ -60,7 +60,10 @@ class Images(ProjectTest):
 
         for name in ["aws", "session-manager-plugin"]:
             self.program(name, 'echo "$@"; exit 7')
-        self.assertEqual(self.cli("connect", "analysis-001", code=7).stdout, f"ssm start-session --target {instance} --region us-east-2 --profile quickstart\n")
+        self.assertEqual(
+            self.cli("connect", "analysis-001", code=7).stdout,
+            f"ssm start-session --target {instance} --region us-east-2 --profile quickstart\n",
+        )
         self.aws("ec2").stop_instances(InstanceIds=[instance])
         self.assertIn("not running", self.cli("connect", "analysis", code=1).text)
 

@@ -31,7 +31,10 @@ EXTRA = [
     (("storages", 2, "config", "file_system_id"), "fs-12345678"),
     (("storages", 0, "config", "file_system_id"), "fs-12345678"),
     *[(("storages", 2, "lifecycle", key), 90) for key in ["ia_days", "archive_days"]],
-    *[(("storages", 3, "lifecycle", key), value) for key, value in {"transition_days": 60, "expire_days": 90, "prefix": "a", "storage_class": "GLACIER"}.items()],
+    *[
+        (("storages", 3, "lifecycle", key), value)
+        for key, value in {"transition_days": 60, "expire_days": 90, "prefix": "a", "storage_class": "GLACIER"}.items()
+    ],
 ]
 VALUES = {
     "public_keys": [KEY], "admin_public_keys": [KEY], "members": ["alice"], "admins": ["bob"], "groups": ["operators"], "group": "operators",
@@ -81,8 +84,12 @@ class Keys(ProjectTest):
         base["executables"].append({"name": "other", "binary": "true"})
         base["images"].append(base["images"][0] | {"name": "other", "stock_image": {"ami_id": "ami-87654321"}})
         base["storages"].append({"name": "other", "groups": ["research"]})
-        backends = [{"type": "s3", "bucket": "abc", "key": "k"}, {"type": "gcs", "bucket": "abc"}, {"type": "http", "address": "https://localhost/a"}]
-        for builder, backend in zip(base["storage_builders"], backends):
+        backends = [
+            {"type": "s3", "bucket": "abc", "key": "k"},
+            {"type": "gcs", "bucket": "abc"},
+            {"type": "http", "address": "https://localhost/a"},
+        ]
+        for builder, backend in zip(base["storage_builders"], backends, strict=False):
             builder["state_configuration"] = backend["type"]
             base["state_backends"].append(backend | {"name": backend["type"]})
         self.base = json.loads(json.dumps(base))
@@ -137,7 +144,10 @@ class Keys(ProjectTest):
         added = key not in mapping
         if added:
             entry = {name: VALUES.get(name, "first").replace("5.1", "5") for name in schema.get("required", [])}
-            entry |= {"stock_image": {"ami_id": "ami-11111111", "preinstalled": ["efs"]}, "availability_zones": {"name": "us-east-2a", "is_default": True}}.get(key, {})
+            entry |= {
+                "stock_image": {"ami_id": "ami-11111111", "preinstalled": ["efs"]},
+                "availability_zones": {"name": "us-east-2a", "is_default": True},
+            }.get(key, {})
             entry |= {"role_arn": "first"} if key.startswith("assume_role") else {}
             mapping[key] = [entry] if is_list else entry
             before = self.observe(self.base)

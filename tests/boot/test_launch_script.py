@@ -19,7 +19,9 @@ class LaunchScript(ProjectTest):
         for name in ["hostnamectl", "systemctl", "chattr", "mount.efs", "sleep"]:
             self.program(name, ":")
         self.program("mount", mount)
-        return subprocess.run(["bash", "launch.sh"], cwd=self.project, env=self.env | {"CSIS_MOUNT_WAIT": wait}, capture_output=True, text=True, check=False)
+        return subprocess.run(
+            ["bash", "launch.sh"], cwd=self.project, env=self.env | {"CSIS_MOUNT_WAIT": wait}, capture_output=True, text=True, check=False
+        )
 
     def test_a_mount_is_retried(self):
         result = self.launch('echo >>tries; [ "$(wc -l <tries)" = 3 ]', "60")

@@ -36,7 +36,9 @@ class Qemu(ProjectTest):
         key = self.read("key.pub").strip()
         self.edit(PEOPLE, "uid: 6002", f"uid: 6002\n    public_keys:\n      - {key}")
         self.edit("cfg/_config.yml", "admin_public_keys:", f"admin_public_keys:\n    - {key}")
-        self.edit(INSTANCES, "      - name: homes\n        mount_point: /mnt/homes\n", "    userdata: a=(x y); echo ${#a[@]} ${a%#} >>/ran\n")
+        self.edit(
+            INSTANCES, "      - name: homes\n        mount_point: /mnt/homes\n", "    userdata: a=(x y); echo ${#a[@]} ${a%#} >>/ran\n"
+        )
         self.env["AWS_ENDPOINT_URL"] = self.serve(self.respond)
         self.write("data.img", "")
         os.truncate(self.project / "data.img", 400 << 20)
@@ -44,15 +46,35 @@ class Qemu(ProjectTest):
     def respond(self, _path, headers, body):
         if headers["X-Amz-Target"] == "AmazonSSM.SendCommand":
             result = self.ssh("csisadmin", "sudo sh", "\n".join(json.loads(body)["Parameters"]["commands"]))
-            self.invocation = {"Status": "Failed" if result.returncode else "Success", "ResponseCode": result.returncode, "StandardOutputContent": result.stdout}
+            self.invocation = {
+                "Status": "Failed" if result.returncode else "Success",
+                "ResponseCode": result.returncode,
+                "StandardOutputContent": result.stdout,
+            }
             return 200, {"Command": {"CommandId": "c"}}
         if headers["X-Amz-Target"]:
             return 200, self.invocation
         return 200, IDENTITY if "GetCallerIdentity" in body else INSTANCE
 
     def ssh(self, user, command, script=""):
-        options = ["BatchMode=yes", "StrictHostKeyChecking=no", "UserKnownHostsFile=/dev/null", "IdentityAgent=none", "ConnectTimeout=120", "KexAlgorithms=curve25519-sha256"]
-        arguments = ["ssh", "-F/dev/null", *[f"-o{one}" for one in options], "-i", self.project / "key", f"-p{self.port}", f"{user}@127.0.0.1", command]
+        options = [
+            "BatchMode=yes",
+            "StrictHostKeyChecking=no",
+            "UserKnownHostsFile=/dev/null",
+            "IdentityAgent=none",
+            "ConnectTimeout=120",
+            "KexAlgorithms=curve25519-sha256",
+        ]
+        arguments = [
+            "ssh",
+            "-F/dev/null",
+            *[f"-o{one}" for one in options],
+            "-i",
+            self.project / "key",
+            f"-p{self.port}",
+            f"{user}@127.0.0.1",
+            command,
+        ]
         return subprocess.run(arguments, input=script, capture_output=True, text=True, check=False)
 
     def output(self, user, command):
@@ -76,7 +98,10 @@ class Qemu(ProjectTest):
             -drive file=root.img,format=raw,if=none,id=root -device nvme,drive=root,serial=root -drive file=data.img,format=raw,if=none,id=data
             -nic user,model=virtio-net-pci,restrict=on,hostfwd=tcp:127.0.0.1:{self.port}-:22""".split()
         options += ["-device", NVME] if attached else []
-        self.guest = self.start(["qemu-system-x86_64", "-kernel", GUEST / "vmlinuz", "-initrd", GUEST / "initrd", "-append", kernel + FASTER, *options], cwd=self.project)
+        self.guest = self.start(
+            ["qemu-system-x86_64", "-kernel", GUEST / "vmlinuz", "-initrd", GUEST / "initrd", "-append", kernel + FASTER, *options],
+            cwd=self.project,
+        )
         try:
             self.wait_for(lambda: re.search(until + "|Kernel panic", self.console()) or self.guest.poll() is not None, 900)
         finally:
@@ -93,7 +118,20 @@ class Qemu(ProjectTest):
         return self.cli("verify", "instance", "analysis", "--timeout", "1", code=code).text
 
     def unmount(self, code):
-        return self.cli("unmount", "storage", "--instance", "analysis", "--storage", "results", "--mount-point", MOUNT, "--workdir", ".", "--no-dry-run", code=code).text
+        return self.cli(
+            "unmount",
+            "storage",
+            "--instance",
+            "analysis",
+            "--storage",
+            "results",
+            "--mount-point",
+            MOUNT,
+            "--workdir",
+            ".",
+            "--no-dry-run",
+            code=code,
+        ).text
 
     def test_life_of_an_instance(self):
         self.generate("*.tf", "--no-dry-run")
@@ -131,10 +169,16 @@ class Qemu(ProjectTest):
         # A nested mount blocks the unmount. A process that uses the mount does not.
         self.output("csisadmin", f"sudo mount -m -t tmpfs none {MOUNT}/nested")
         self.assertIn("still mounted", self.unmount(1))
-        self.output("csisadmin", f"grep {MOUNT} /etc/fstab && sudo umount {MOUNT}/nested && sudo systemd-run --working-directory={MOUNT} sleep 600")
+        self.output(
+            "csisadmin", f"grep {MOUNT} /etc/fstab && sudo umount {MOUNT}/nested && sudo systemd-run --working-directory={MOUNT} sleep 600"
+        )
         self.unmount(0)
         self.assertNotIn(MOUNT, self.output("bob", "cat /etc/fstab /proc/mounts"))
         self.assertIn("data disks mounted: FAILED", self.verify(1))
 
 
-main(CSIS_QEMU_GUEST=(GUEST / "root.img").exists(), tofu=TOFU, **{name: shutil.which(name) for name in ["qemu-system-x86_64", "debugfs", "ssh"]})
+main(
+    CSIS_QEMU_GUEST=(GUEST / "root.img").exists(),
+    tofu=TOFU,
+    **{name: shutil.which(name) for name in ["qemu-system-x86_64", "debugfs", "ssh"]},
+)

@@ -21,7 +21,9 @@ class SignIn(ProjectTest):
         super().setUp()
         self.signers = set()
         self.url = self.serve(self.respond)
-        self.env |= dict.fromkeys(["AWS_ENDPOINT_URL", "AWS_ENDPOINT_URL_SSO", "AWS_EC2_METADATA_SERVICE_ENDPOINT", "HTTPS_PROXY"], self.url)
+        self.env |= dict.fromkeys(
+            ["AWS_ENDPOINT_URL", "AWS_ENDPOINT_URL_SSO", "AWS_EC2_METADATA_SERVICE_ENDPOINT", "HTTPS_PROXY"], self.url
+        )
 
     def respond(self, path, headers, body):
         if "GetCallerIdentity" in body:
@@ -31,7 +33,14 @@ class SignIn(ProjectTest):
             fields = "".join(f"<{key}>{value}</{key}>" for key, value in keys("WEB").items())
             return 200, f"<R><AssumeRoleWithWebIdentityResult><Credentials>{fields}</Credentials></AssumeRoleWithWebIdentityResult></R>"
         if headers["x-amz-sso_bearer_token"] == "fresh":
-            return 200, {"roleCredentials": {"accessKeyId": "SSO", "secretAccessKey": "mocksecret", "sessionToken": "mocktoken", "expiration": 4 * 10**12}}
+            return 200, {
+                "roleCredentials": {
+                    "accessKeyId": "SSO",
+                    "secretAccessKey": "mocksecret",
+                    "sessionToken": "mocktoken",
+                    "expiration": 4 * 10**12,
+                }
+            }
         answers = {
             "/token": {"accessToken": "fresh", "expiresIn": 3600},
             "/container": keys("CONTAINER"),
@@ -56,7 +65,14 @@ class SignIn(ProjectTest):
     def test_expired_sso_token_is_refreshed(self):
         session = f"[sso-session team]\nsso_region=us-east-2\nsso_start_url={self.url}\n"
         self.profile("sso_session=team\nsso_account_id=123456789012\nsso_role_name=admin\n" + session)
-        token = {"accessToken": "stale", "expiresAt": "2020-01-01T00:00:00Z", "refreshToken": "r", "clientId": "c", "clientSecret": "s", "registrationExpiresAt": LATER}
+        token = {
+            "accessToken": "stale",
+            "expiresAt": "2020-01-01T00:00:00Z",
+            "refreshToken": "r",
+            "clientId": "c",
+            "clientSecret": "s",
+            "registrationExpiresAt": LATER,
+        }
         self.write(self.home / f".aws/sso/cache/{hashlib.sha1(b'team').hexdigest()}.json", json.dumps(token))
         self.check("SSO")
 

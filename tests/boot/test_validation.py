@@ -15,7 +15,14 @@ CASES = [
     *[(STORAGES, BUCKET, f"bucket_name: {name}", "error", "limits.bucket-name", name) for name in BAD_BUCKETS],
     *[(STORAGES, BUCKET, f"{BUCKET}\n    tags: {json.dumps(tags)}", "error", "limits.tags", "tags:") for tags in BAD_TAGS],
     (STORAGES, "ia_days: 30", "ia_days: 90\n      archive_days: 90", "error", "storage.data-lifecycle", "archive_days"),
-    (STORAGES, BUCKET, BUCKET + "\n    lifecycle: {transition_days: 60, expire_days: 30}", "error", "storage.data-lifecycle", "expire_days"),
+    (
+        STORAGES,
+        BUCKET,
+        BUCKET + "\n    lifecycle: {transition_days: 60, expire_days: 30}",
+        "error",
+        "storage.data-lifecycle",
+        "expire_days",
+    ),
     (STORAGES, BUCKET, BUCKET + "\n    final_snapshot: true", "warning", "config.no-effect", "final_snapshot"),
     (STORAGES, "type: shares", "type:\u00a0shares", "error", "yaml.non-breaking-space", "shares"),
     (STORAGES, "name: homes", "name:\u00a0homes", "error", "yaml.non-breaking-space", "homes"),
@@ -78,7 +85,12 @@ class Validation(ProjectTest):
     def test_default_network_keeps_security_groups_and_mount_targets(self):
         self.edit("cfg/aws.yml", "vpc-0a1b2c3d4e5f60001", "default")
         text = self.generate()
-        for expected in ["data.aws_subnet.csis_instances.vpc_id", "vpc_security_group_ids", "mount_target_subnet_ids", "sg-0a1b2c3d4e5f60012"]:
+        for expected in [
+            "data.aws_subnet.csis_instances.vpc_id",
+            "vpc_security_group_ids",
+            "mount_target_subnet_ids",
+            "sg-0a1b2c3d4e5f60012",
+        ]:
             self.assertIn(expected, text)
         self.assertNotIn('"default"', text)
 
@@ -123,7 +135,12 @@ class Validation(ProjectTest):
 
     def test_init_config(self):
         self.write("key", "not a public key")
-        for flags, code in [(["--ssh-key", "key"], 1), (["--profile", "unknown"], 1), (["--profile", "quickstart"], 1), (["--vpc", "vpc-1"], 2)]:
+        for flags, code in [
+            (["--ssh-key", "key"], 1),
+            (["--profile", "unknown"], 1),
+            (["--profile", "quickstart"], 1),
+            (["--vpc", "vpc-1"], 2),
+        ]:
             self.cli("init-config", "new", *flags, code=code)
             self.assertFalse((self.project / "new").exists())
         self.write("key", KEY + " comment\n")

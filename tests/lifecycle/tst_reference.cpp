@@ -33,7 +33,7 @@ const QList<Deviation> &deviations()
          u"account ids are texts in the remote state too"_s},
         {u"case-s3-backend"_s, u"extra in generated/instance-image/machines/instance-generation/machines-instance-generation.tf/data"_s,
          u"account ids are texts in the remote state too"_s},
-        {u"case-names"_s, u"generated/instance-image/machines/instance-generation/user-data-web_1.sh.tftpl[15]: want \"echo \\\"hello ${HOME}"_s,
+        {u"case-names"_s, u"generated/instance-image/machines/instance-generation/user-data-web_1.sh.tftpl[12]: want \"echo \\\"hello ${HOME}"_s,
          u"user data is escaped for the template"_s},
         {u"standard-aws-posix"_s, u"missing in generated/instance-image/run-instance-image.sh: \"( cd packer-ebs"_s,
          u"images are not baked yet"_s},

@@ -231,6 +231,16 @@ QString changedLater(World &world, const config::SourceTree &tree, const test::E
     return firstDifference(want, have);
 }
 
+/// An example whose stock images are recorded, as they are before any launch.
+Result<config::SourceTree> exampleWithImages(const QString &name)
+{
+    auto tree = test::treeFrom(test::treeFolder(name));
+    if (tree && tree->files.value(u"cfg/builders.yml"_s).contains("stock_image"))
+        tree->files.insert(u"meta-state/lineage.yaml"_s,
+                           "builds: [{build_id: ami-a, series: workbench}, {build_id: ami-a, series: server}, {build_id: ami-a, series: desk}]\n");
+    return tree;
+}
+
 /// Where a line that the key made shows the value.
 QString shown(const Emission &emission, const Place &place, const QString &plain)
 {
@@ -294,7 +304,7 @@ private Q_SLOTS:
         QFETCH(QString, file);
         QFETCH(QByteArray, line);
         World world;
-        auto tree = test::treeFrom(test::treeFolder(u"quickstart"_s));
+        auto tree = exampleWithImages(u"quickstart"_s);
         QVERIFY(tree.has_value());
         const QByteArray marker = world.marker(plain).toLatin1();
         bool found = false;
@@ -317,7 +327,7 @@ private Q_SLOTS:
     void memoryNeverShows()
     {
         World world;
-        auto tree = test::treeFrom(test::treeFolder(u"quickstart"_s));
+        auto tree = exampleWithImages(u"quickstart"_s);
         QVERIFY(tree.has_value());
         lifecycle::Emitter emitter;
         const QByteArray first = world.marker(u"21"_s).toLatin1();
@@ -346,7 +356,7 @@ private Q_SLOTS:
         QSet<QString> done;
         QStringList faults;
         for (const QString &example : {u"quickstart"_s, u"backends"_s, u"standard-aws-posix"_s, u"standard-aws"_s, u"complete"_s}) {
-            const auto tree = test::treeFrom(test::treeFolder(example));
+            const auto tree = exampleWithImages(example);
             QVERIFY(tree.has_value());
             const test::EmittedTree base = world.emitted(*tree);
             for (const Place &place : placesOf(base.loaded)) {

@@ -145,7 +145,10 @@ private:
     Result<int> tool(const QStringList &arguments) const
     {
         Result<int> code = process::runInForeground(
-            {m_tool.tool, m_tool.prepended + arguments.first(1) + QStringList{u"-no-color"_s} + arguments.sliced(1), m_folder, m_environment}, process::Terminal::Log);
+            {m_tool.tool,
+             m_tool.prepended + arguments.first(1) + QStringList{u"-no-color"_s} + arguments.sliced(1),
+             m_folder, m_environment},
+            process::Terminal::Log);
         if (code && *code != 0 && (*code != 2 || arguments.first() != "plan"_L1))
             return failure(u"bootstrap.tool"_s,
                            tr("`%1 %2` failed. Fix the error above and run bootstrap again.")

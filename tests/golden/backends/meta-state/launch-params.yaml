@@ -27,4 +27,4 @@ instances:
       type: efs
     run: 2026_01_05t10_00_00_000009
     session: ssm
-    user_data_sha256: 2e48888a737baaccb9499ac50fa5291d2276bc84fcda6bf913795d22ca2bf573
+    user_data_sha256: d77ca8b17c946c47ac42b03432a35219d54cbbef3d94c9300669d6e71e4e0b33

@@ -41,7 +41,7 @@ instances:
       type: s3
     run: 2026_01_05t10_00_00_000009
     session: ssm
-    user_data_sha256: 0ccdfed8c96e8f9f1b5124e1c0c994fd76bd33d14cf26267bfbc154ba032aec1
+    user_data_sha256: 621bb3cb749800284073c694269fb67769b42efebca48c7b5f173811bb24790d
     userdata: '# Shell variables are written as in any script.
 
       echo "results at ${HOSTNAME:-here}" > /etc/motd'
@@ -66,7 +66,7 @@ instances:
       type: ebs
     run: 2026_01_05t10_00_00_000009
     session: null
-    user_data_sha256: 33e63abf7f5f7dff84be1f306c2b9ab6b5526d4d80c177b9ea3a68f7f5efb3cc
+    user_data_sha256: d2db3683562cb82d52fbdd5e2f096b626dd7c5e4d77e9c44eca84713bb522c99
   kiosk-trial:
     build: unbound
     enrollment: {}
@@ -80,7 +80,7 @@ instances:
     mounts: []
     run: 2026_01_05t10_00_00_000009
     session: ssm
-    user_data_sha256: 44b218d839b4fc9f2a84f6a74f5a818a60b2f710b8f0c5066a38f11947b2f60d
+    user_data_sha256: 961032f2f4ed3c108aca203f3380603d51550cd09bac726dee166d376034448d
   training:
     build: unbound
     enrollment: {}
@@ -101,4 +101,4 @@ instances:
       type: efs
     run: 2026_01_05t10_00_00_000009
     session: ssm
-    user_data_sha256: fb763f77e8bde5094ef31fd093beed0f648e9deb3d44cfcd1eb3479e29121348
+    user_data_sha256: 2a6bd8c9af259b1dddce351153eb8493149a03bc3e5adf979705f3a694637bbe

@@ -27,7 +27,7 @@ instances:
       type: efs
     run: 2026_01_05t10_00_00_000009
     session: ssm
-    user_data_sha256: 2f8594e0a724faa0ceafc52aa4fb6519c2918900c9c3cf95adb824e479252968
+    user_data_sha256: b47b764025ddc71c3714ab1182e0d3a143dec9e0930b78254b47fec74b6baea3
   notebook:
     build: unbound
     enrollment: {}
@@ -48,5 +48,5 @@ instances:
       type: efs
     run: 2026_01_05t10_00_00_000009
     session: ssm
-    user_data_sha256: 72d516fbf2a9e930babf86f1ab0a5f81f3e3e6620bef493342f17366034c5e87
+    user_data_sha256: 36e945c899b6b6f5aed77042653715a64918b5975782078991977b0400bb6c57
     userdata: echo "welcome to $(hostname)" > /etc/motd

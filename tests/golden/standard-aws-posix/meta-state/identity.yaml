@@ -23,7 +23,7 @@ groups:
     - casey
   operators:
     admins:
-    - avery
+    - owner
     builder: people
     gid_policy: config-time
     identity_type: posix
@@ -44,9 +44,9 @@ run: 2026_01_05t10_00_00_000009
 user_builders:
   accounts: posix
 users:
-- avery
 - blake
 - casey
 - drew
 - emery
+- owner
 - probe

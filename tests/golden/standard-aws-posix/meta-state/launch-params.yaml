@@ -26,7 +26,7 @@ instances:
       type: efs
     run: 2026_01_05t10_00_00_000009
     session: ssm
-    user_data_sha256: 4cc1dbae4c6e07f14b22927993b0bfc82f55e31876a2995c5d43b133035202bf
+    user_data_sha256: 00aa640cea5ef18cef315b6196811b7af8f9dfd5638a0c7673b625ff0e769697
     userdata: echo "welcome to $(hostname)" > /etc/motd
   app:
     build: unbound
@@ -55,7 +55,7 @@ instances:
       type: s3
     run: 2026_01_05t10_00_00_000009
     session: ssm
-    user_data_sha256: d2d3f9c64f6f246bd0bf0a246e1a4806df24d9c1f53aa78ce98387d782823e1d
+    user_data_sha256: 393477ecc4d0831d0c6d89b380af1811aee8b5f55db2c317733f8bec3ad77b21
   db:
     build: unbound
     enrollment: {}
@@ -84,4 +84,4 @@ instances:
       type: efs
     run: 2026_01_05t10_00_00_000009
     session: ssm
-    user_data_sha256: 329b3d1447dd6de56560f1f63efe568deb3aae1f8e5a1665b109111fee4bb983
+    user_data_sha256: 699e126ccf0cdf9540a28d02229f7eba5f7bd3b79673de604fa0ccefc3521378

@@ -1,7 +1,7 @@
 groups:
   operators:
     admins:
-    - avery
+    - owner
     builder: people
     gid_policy: config-time
     identity_type: posix
@@ -13,4 +13,4 @@ run: 2026_01_05t10_00_00_000009
 user_builders:
   accounts: posix
 users:
-- avery
+- owner

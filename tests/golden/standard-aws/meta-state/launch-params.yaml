@@ -19,7 +19,7 @@ instances:
       type: s3
     run: 2026_01_05t10_00_00_000009
     session: ssm
-    user_data_sha256: 6693dc865c3b709323e6947d87ba453e8e0585369d40f4c741130b07ed252ce2
+    user_data_sha256: 1eb2fda3cd8e04034c526976029f51c1b91ff988e1f4d9c01c3cf4a199b8a90c
   db:
     build: unbound
     enrollment: {}
@@ -41,4 +41,4 @@ instances:
       type: ebs
     run: 2026_01_05t10_00_00_000009
     session: ssm
-    user_data_sha256: a6752da5f99c3e72146b20bb343ae5adff73710aa7c28a15ce425a5079bd6389
+    user_data_sha256: 89ce14ae14fcb992c3749363990cc597af4e08f9d7d00530b9f5e1aed04826ab

@@ -4,8 +4,7 @@ module "instance_notebook" {
   source                      = "../../../../../../tfmodules/aws_instance"
   providers                   = { aws = aws.machines }
   name                        = "notebook"
-  ami_id                      = var.notebook_ami_id
-  ami_name_pattern            = "workbench-bake*"
+  ami_id                      = "ami-0a1b2c3d4e5f60031"
   instance_type               = "t3.medium"
   associate_public_ip_address = false
   vpc_security_group_ids      = [aws_security_group.csis_instances.id, "sg-0a1b2c3d4e5f60011"]

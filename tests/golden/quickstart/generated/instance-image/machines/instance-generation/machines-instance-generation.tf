@@ -71,8 +71,8 @@ resource "aws_security_group" "csis_instances" {
     cidr_blocks = ["0.0.0.0/0"]
   }
   tags = { Name = "csis-instances", csis_config = "quickstart" }
-  # A group that machines wear cannot go before its successor stands,
-  # so a change makes the new one first and moves the machines over
+  # A security group cannot be deleted while it is attached,
+  # so a replacement is created and attached to the instances
   # before the old one is deleted.
   lifecycle {
     create_before_destroy = true

@@ -4,8 +4,7 @@ module "instance_analysis" {
   source                      = "../../../../../../tfmodules/aws_instance"
   providers                   = { aws = aws.machines }
   name                        = "analysis"
-  ami_id                      = var.analysis_ami_id
-  ami_name_pattern            = "desk-bake*"
+  ami_id                      = data.aws_ssm_parameter.ami_analysis.insecure_value
   instance_type               = "m6i.large"
   associate_public_ip_address = false
   vpc_security_group_ids      = [aws_security_group.csis_instances.id, "sg-0e2e2e2e2e2e00011"]
@@ -27,4 +26,8 @@ module "instance_analysis" {
     "group_gid"            = 5003
     "sft_enrollment_token" = ""
   })
+}
+data "aws_ssm_parameter" "ami_analysis" {
+  provider = aws.machines
+  name     = "/aws/service/ami-amazon-linux-latest/al2023-ami-kernel-default-x86_64"
 }

@@ -4,8 +4,7 @@ module "instance_app" {
   source                      = "../../../../../../tfmodules/aws_instance"
   providers                   = { aws = aws.machines }
   name                        = "app"
-  ami_id                      = var.app_ami_id
-  ami_name_pattern            = "server-bake*"
+  ami_id                      = data.aws_ssm_parameter.ami_app.insecure_value
   instance_type               = "t3.small"
   associate_public_ip_address = false
   vpc_security_group_ids      = [aws_security_group.csis_instances.id, "sg-0e2e2e2e2e2e00011"]
@@ -23,4 +22,8 @@ module "instance_app" {
     "group_gid"            = 5002
     "sft_enrollment_token" = ""
   })
+}
+data "aws_ssm_parameter" "ami_app" {
+  provider = aws.machines
+  name     = "/aws/service/ami-amazon-linux-latest/al2023-ami-kernel-default-x86_64"
 }

@@ -4,8 +4,7 @@ module "instance_db" {
   source                      = "../../../../../../tfmodules/aws_instance"
   providers                   = { aws = aws.machines }
   name                        = "db"
-  ami_id                      = var.db_ami_id
-  ami_name_pattern            = "server-bake*"
+  ami_id                      = data.aws_ssm_parameter.ami_db.insecure_value
   instance_type               = "t3.large"
   associate_public_ip_address = false
   vpc_security_group_ids      = [aws_security_group.csis_instances.id, "sg-0e2e2e2e2e2e00011"]
@@ -34,4 +33,8 @@ module "instance_db" {
       "volume_id"   = data.terraform_remote_state.disks.outputs.storage_database.volume_id
     }
   }
+}
+data "aws_ssm_parameter" "ami_db" {
+  provider = aws.machines
+  name     = "/aws/service/ami-amazon-linux-latest/al2023-ami-kernel-default-x86_64"
 }
