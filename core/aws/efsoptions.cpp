@@ -11,8 +11,8 @@ QString adoptedFileSystem(const model::Storage &storage, const meta::MetaState &
     if (storage.fileSystemId.isEmpty())
         return {};
     const meta::StorageRecord record = meta.storageState.value(storage.name);
-    return record.state == "active"_L1 && !record.facts.contains(u"adopted"_s) ? QString()
-                                                                               : storage.fileSystemId;
+    const bool exists = record.state == "active"_L1 || record.state == "retained"_L1;
+    return exists && !record.facts.contains(u"adopted"_s) ? QString() : storage.fileSystemId;
 }
 
 EfsOptions efsOptionsOf(const model::Storage &storage, bool adopted)

@@ -32,7 +32,7 @@ class FirstAccount(ProjectTest):
             output = self.cli(*arguments, answers="yes\n" * 5).text
             print("$", *arguments, "\n", output[-1500:], flush=True)
 
-        plans = [json.loads(path.read_text()) for path in max(self.project.glob(".csis/runs/2*")).rglob("*plan*.json")]
+        plans = [json.loads(path.read_text()) for path in max(self.project.glob(".csis/runs/2*")).rglob("*.plan.json")]
         self.assertEqual(len(plans), 3)
         self.assertEqual({action for plan in plans for one in plan["resource_changes"] for action in one["change"]["actions"]}, {"no-op"})
         ec2 = self.aws("ec2")

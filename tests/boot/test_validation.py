@@ -122,6 +122,10 @@ class Validation(ProjectTest):
         self.edit("meta-state/launch-params.yaml", "hostname: analysis-001", "hostname: analysis-001\n    alias: otter")
         self.assertIn("'127.0.1.1 analysis-001 otter' >> /etc/hosts", self.generate("user-data-analysis*"))
 
+    def test_sandbox_target_never_reaches_the_account(self):
+        for command in [["bootstrap", "--yes"], ["connect", "analysis"]]:
+            self.assertIn("the sandbox", self.cli(*command, "--target", "sandbox", code=1).text)
+
     def test_upgrade_modules(self):
         name = "tfmodules/aws_instance/main.tf"
         shipped = self.read(name)

@@ -197,6 +197,9 @@ private:
 
 CommandAnswer bootstrapAccount(const BootstrapRequest &request)
 {
+    if (request.tree.target == Target::Sandbox)
+        return refusal(
+            tr("bootstrap: the sandbox already provides what the project needs; use --target cloud"));
     const Result<LoadedTree> tree = loadTree(request.tree, files::SystemClock().now());
     if (const auto failed = loadFailure(tree))
         return *failed;

@@ -50,6 +50,9 @@ process::Command sessionCommand(const ConnectRequest &request, const model::AwsR
 
 CommandAnswer connectToInstance(const ConnectRequest &request)
 {
+    if (request.tree.target == Target::Sandbox)
+        return refusal(
+            tr("connect: instances in the sandbox are simulated, so there is nothing to log in to"));
     const Result<LoadedTree> tree = loadTree(request.tree, files::SystemClock().now());
     if (const auto failed = loadFailure(tree))
         return *failed;

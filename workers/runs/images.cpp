@@ -175,7 +175,7 @@ CommandAnswer upgradeWithLookup(const TreeOptions &options, const operations::Up
         runtime = aws::runtimeOf(configuration, *builder);
     else if (image)
         runtime = selectImageRuntime(configuration, *image, upgrade.runtime).value_or(nullptr);
-    ImageRecorder recorder(*tree, options.root, Target::Cloud);
+    ImageRecorder recorder(*tree, options.root, options.target);
     if (!image || !runtime || !upgrade.to.isEmpty() ||
         !aws::stockImageOf(configuration, *image, runtime->name) ||
         (instance && recorder.hasOwnBuild(*image, *runtime)))
@@ -203,7 +203,7 @@ CommandAnswer registerImage(const TreeOptions &options, const QString &name, con
     if (!image)
         return refusal(tr("Image '%1' is not declared.").arg(name));
     const auto runtime = selectImageRuntime(*tree->configuration, *image, runtimeName);
-    return runtime ? ImageRecorder(*tree, options.root, Target::Cloud).add(*image, **runtime, ami)
+    return runtime ? ImageRecorder(*tree, options.root, options.target).add(*image, **runtime, ami)
                    : refusal(runtime.error().message);
 }
 
