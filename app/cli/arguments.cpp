@@ -428,8 +428,9 @@ std::expected<Arguments, EarlyExit> parseArguments(int argc, char **argv)
             a.verb = verb;
     }
     bind.carry();
+    a.dryRunRequested = a.dryRun && app.count("--dry-run") > 0;
     if (a.verb == Verb::Plan || a.verb == Verb::Apply) {
-        a.dryRun = a.dryRun && app.count("--dry-run") > 0;
+        a.dryRun = a.dryRunRequested;
         a.ask = a.verb == Verb::Apply && !a.yes && !a.dryRun;
         if (a.verb == Verb::Plan && !a.dryRun)
             a.until = u"gate"_s;

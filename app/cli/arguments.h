@@ -55,6 +55,7 @@ struct Arguments {
     QString rootDir;
     bool verbose = false;
     bool dryRun = true;
+    bool dryRunRequested = false; ///< --dry-run was given, and is not just the default
     bool json = false;
     QStringList overlays;
     QStringList undeclare;

@@ -65,11 +65,11 @@ const Kind &posixUserBuilderKind()
                                       .where = u"cfg"_s, .doc = Say::tr("Creates POSIX accounts on the instances.")});
         describeBuilder(d, BuilderKeys::Plain, {u"posix"_s});
         d.add(&PosixUserBuilder::defaultUserEmailTemplate,
-              {.name = u"default_user_email_template"_s, .defaultText = u"{{ user.name }}"_s, .effect = Effect::Identity,
+              {.name = u"default_user_email_template"_s, .defaultText = u"{{ user.name }}"_s, .effect = Effect::Documentation,
                .doc = Say::tr("Template for a user's default email address.")})
             .add(&PosixUserBuilder::defaultUserDescriptionTemplate,
                  {.name = u"default_user_description_template"_s, .defaultText = u"User {{ user.name }} / {{ user.email }}"_s,
-                  .effect = Effect::Identity, .doc = Say::tr("Template for a user's default description.")})
+                  .effect = Effect::Documentation, .doc = Say::tr("Template for a user's default description.")})
             .add(&PosixUserBuilder::emailAsUsername,
                  {.name = u"email_as_username"_s, .type = FieldType::Boolean, .defaultText = u"true"_s, .effect = Effect::Identity,
                   .doc = Say::tr("The e-mail is the user's name at the identity system.")});
@@ -135,11 +135,11 @@ const Kind &userKind()
                  })
             .add(&User::type, {.name = u"type"_s, .type = FieldType::Reference, .defaultText = u"default"_s,
                                .refersTo = u"user_builders"_s, .effect = Effect::Identity, .doc = Say::tr("The user builder.")})
-            .add(&User::firstName, {.name = u"first_name"_s, .required = true, .effect = Effect::Identity,
+            .add(&User::firstName, {.name = u"first_name"_s, .required = true, .effect = Effect::Documentation,
                                     .doc = Say::tr("First name."), .check = notBlank})
-            .add(&User::lastName, {.name = u"last_name"_s, .required = true, .effect = Effect::Identity, .doc = Say::tr("Last name."),
+            .add(&User::lastName, {.name = u"last_name"_s, .required = true, .effect = Effect::Documentation, .doc = Say::tr("Last name."),
                                    .check = notBlank})
-            .add(&User::email, {.name = u"email"_s, .effect = Effect::Identity,
+            .add(&User::email, {.name = u"email"_s, .effect = Effect::Documentation,
                                 .doc = Say::tr("E-mail; by default made from the user builder's template.")})
             .custom({.name = u"uid"_s, .type = FieldType::Integer, .effect = Effect::Identity,
                      .doc = Say::tr("User ID on every instance, at least 1024. Required for a posix user.")},
@@ -147,7 +147,7 @@ const Kind &userKind()
             .add(&User::publicKeys, {.name = u"public_keys"_s, .type = FieldType::TextList, .effect = Effect::Identity,
                                      .doc = Say::tr("OpenSSH public keys, installed at the first boot of a stock image.")})
             .add(&User::isServiceAccount, {.name = u"is_service_account"_s, .type = FieldType::Boolean, .defaultText = u"false"_s,
-                                           .effect = Effect::Identity, .doc = Say::tr("Marks an account that is used for automation.")})
+                                           .effect = Effect::Documentation, .doc = Say::tr("Marks an account that is used for automation.")})
             .add(&User::isEnabled, {.name = u"is_enabled"_s, .type = FieldType::Boolean, .defaultText = u"true"_s,
                                     .effect = Effect::Identity, .doc = Say::tr("A disabled user gets no account on new instances.")})
             .add(&User::managed, {.name = u"managed"_s, .type = FieldType::Boolean, .effect = Effect::Identity,

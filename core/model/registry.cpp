@@ -48,7 +48,7 @@ Kind cfgDocument()
     kind.fields.append(listField(u"executables"_s, executableKind().doc));
     for (const QString &key : builderClassKeys())
         kind.fields.append(listField(key, Say::tr("The project's %1s.").arg(className(key).replace(u'_', u' '))));
-    kind.fields.append({.name = u"base_plugins"_s, .type = FieldType::Any, .effect = Effect::None,
+    kind.fields.append({.name = u"base_plugins"_s, .type = FieldType::Any, .effect = Effect::Documentation,
                         .doc = Say::tr("Accepted for compatibility with the Python cs-image-system.")});
     return kind;
 }

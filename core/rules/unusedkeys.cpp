@@ -97,6 +97,8 @@ void checkUnusedKeys(const Subject &subject, Findings &findings)
             checkStorageKeys(subject, findings, storage, traits->capability);
     }
     for (const model::Instance &instance : configuration.instances) {
+        for (const model::StorageMapping &mapping : instance.storages)
+            warnIfSet(findings, instance, mapping.node, u"type", u"the storage's own builder is used");
         if (instance.ephemeral || (instance.onFailure.isEmpty() && instance.teardownAfter.isEmpty()))
             continue;
         for (const QStringView key : {u"on_failure", u"teardown_after"})

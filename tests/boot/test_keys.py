@@ -13,7 +13,7 @@ from support import KEY, ProjectTest, main
 
 # Keys that only a command other than generation reads, or that other keys refer to.
 ELSEWHERE = {
-    r".*\.aliases|[a-z_]+\.name": "references",
+    r".*\.aliases|[a-z_]+\.name|groups\.is_default": "references",
     r".+\.config|dateformat": "templates",
     r"encryption\..*": "encrypt",
     r"public_safe\..*": "public-safe",
@@ -24,6 +24,7 @@ ELSEWHERE = {
     r".*\.credentials\.aws_.*": "sign-in",
     r"runtime_builders\.(ephemeral|retention_keep)|images\.retention": "dispose",
     r".*\.(protect|on_remove|moved_from|final_snapshot|image_policy|parent_policy|teardown_after)": "runs with meta-state",
+    r"images\.type|os_builders\.runtimes\.image_builder": "images baked elsewhere, or with an AMI per runtime",
     r"images\.tests\.post_bake": "verify",
 }
 # Keys inside free-form mappings, which the schema does not list.
@@ -41,6 +42,7 @@ VALUES = {
     "address": "https://localhost/b", "lock_address": "https://localhost/b", "unlock_address": "https://localhost/b", "version": ">= 5.1",
     "ami_id": "ami-12345678", "update_method": "PUT", "lock_method": "PUT", "unlock_method": "PUT", "lifecycle": {"ia_days": 7},
     "session_mechanism": "", "account_id": "210987654321", "mount_point": "/other", "gid": 7001, "uid": 7001,
+    "availability_zone": "us-east-2b",
 }  # fmt: skip
 REJECTED = re.compile(r"schema\.(?!no-effect)|reference\.|yaml\.")
 
@@ -78,10 +80,10 @@ class Keys(ProjectTest):
         # Every reference can be changed to "other", and every type of backend is in use.
         other = {"name": "other", "is_default": False}
         for key, change in {"runtime_builders": {"region": "us-west-2"}, "state_backends": {"path": "else"}, "storage_builders": {}, "instance_builders": {},
-                            "group_builders": {}, "user_builders": {}, "image_builders": {"runtime": "other"}}.items():  # fmt: skip
+                            "group_builders": {}, "user_builders": {"type": "okta-users"}, "image_builders": {"runtime": "other"}}.items():  # fmt: skip
             base[key].append(copy.deepcopy(base[key][0]) | other | change)
         base["instance_builders"][1] |= {"name": "second", "aliases": ["other"]}
-        base["executables"].append({"name": "other", "binary": "true"})
+        base["executables"].append({"name": "other", "type": "tofu", "binary": "true"})
         base["images"].append(base["images"][0] | {"name": "other", "stock_image": {"ami_id": "ami-87654321"}})
         base["storages"].append({"name": "other", "groups": ["research"]})
         backends = [
@@ -122,7 +124,8 @@ class Keys(ProjectTest):
             return False
         mapping[path[-1]] = value
         after = self.observe(changed)
-        return after != before and not any(REJECTED.match(rule) for rule, _ in after[0])
+        rejected = path[-1] != "is_default" and any(REJECTED.match(rule) for rule, _ in after[0])
+        return after != before and not rejected
 
     def walk(self, schema, definitions, path, mapping, before):
         for key, field in schema["properties"].items():
@@ -154,7 +157,7 @@ class Keys(ProjectTest):
         seen = set()
         warned = any(rule.endswith("no-effect") for rule, _ in before[0])
         for index, entry in enumerate([] if warned else mapping[key] if is_list else [mapping[key]]):
-            if entry.get("type") in seen:
+            if entry.get("type") in seen or entry.get("name") == "other":
                 continue
             seen.add(entry.get("type"))
             variants = [one["then"] for one in schema.get("allOf", []) if f'"{entry.get("type")}"' in json.dumps(one["if"])]

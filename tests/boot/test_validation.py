@@ -131,6 +131,7 @@ class Validation(ProjectTest):
         shipped = self.read(name)
         self.write(name, shipped + "# my edit\n")
         self.assertIn("\n-# my edit\n", self.cli("upgrade-modules").stdout)
+        self.cli("--dry-run", "upgrade-modules", "--write")
         self.assertIn("my edit", self.read(name))
         self.cli("upgrade-modules", "--write")
         self.assertEqual(self.read(name), shipped)

@@ -25,7 +25,7 @@ public:
     void declare(OptionSet &options) override
     {
         options.text("--runtime", m_request.runtime, "The runtime to prepare (default: the default runtime)");
-        options.flag("--plan,--dry-run", m_request.planOnly,
+        options.flag("--plan", m_request.planOnly,
                      "Show the plan and the gate result without applying");
         options.flag("--yes", m_yes, "Apply without prompting");
         options.flag("--no-endpoints", m_request.noEndpoints, "Do not create VPC endpoints");
@@ -34,6 +34,7 @@ public:
     int execute(const Arguments &global) override
     {
         m_request.tree = treeOptions(global);
+        m_request.planOnly = m_request.planOnly || global.dryRunRequested;
         m_request.report = complain;
         m_request.approve = [this](const QString &question) {
             if (m_yes)
