@@ -186,6 +186,9 @@ private Q_SLOTS:
         QCOMPARE(live::formBody({u"sts"_s, u"GetCallerIdentity"_s, {}}), QByteArray("Action=GetCallerIdentity&Version=2011-06-15"));
         QCOMPARE(live::serviceEndpoint(u"ec2"_s, u"eu-west-1"_s), u"https://ec2.eu-west-1.amazonaws.com"_s);
         QCOMPARE(live::serviceEndpoint(u"sts"_s, u"cn-north-1"_s), u"https://sts.cn-north-1.amazonaws.com.cn"_s);
+        QCOMPARE(live::serviceEndpoint(u"ec2"_s, u"eusc-de-east-1"_s), u"https://ec2.eusc-de-east-1.amazonaws.eu"_s);
+        QCOMPARE(live::serviceEndpoint(u"sts"_s, u"us-east-2"_s, true), u"https://sts-fips.us-east-2.amazonaws.com"_s);
+        QCOMPARE(live::serviceEndpoint(u"iam"_s, u"eu-west-1"_s), u"https://iam.amazonaws.com"_s);
     }
 
     void profilesAsWritten()
@@ -235,7 +238,7 @@ private Q_SLOTS:
         for (const auto &[profile, what] : {std::pair("factor", "uses MFA"), std::pair("machine", "uses a container or instance role"),
                                             std::pair("web", "signs in with a token file")}) {
             QTest::newRow(profile) << u"aws.sign-in"_s
-                                   << u"profile '%1' %2; export keys of a session for it (aws configure export-credentials --profile %1) or name another profile"_s
+                                   << u"profile '%1' %2, which requires the AWS CLI 2.9 or later on PATH (aws configure export-credentials)"_s
                                           .arg(QString::fromLatin1(profile), QString::fromLatin1(what));
         }
     }
