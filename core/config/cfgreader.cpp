@@ -20,8 +20,8 @@ namespace {
 void reportReplaced(LoadState &state, const QString &key, const Location &before, const Location &now)
 {
     const QString message = key == "config"_L1
-        ? Say::tr("`config:` stands in two files: the one in %1 replaces this one whole, key by key merging does not happen").arg(now.file)
-        : Say::tr("`%1` stands in two files: the one in %2 replaces this one").arg(key, now.file);
+        ? Say::tr("`config:` appears in two files: the one in %1 replaces this one; their keys are not merged").arg(now.file)
+        : Say::tr("`%1` appears in two files: the one in %2 replaces this one").arg(key, now.file);
     state.report(u"cfg.replaced"_s, Severity::Warning, message, before, {{now, Say::tr("this one counts")}});
 }
 
@@ -98,6 +98,9 @@ const model::BuilderModel &modelOf(LoadState &state, const QString &file, const 
         state.error(u"names.template"_s, u"Type '%1' in list for key '%2' contains template markers."_s.arg(type, key), where);
     } else if (const model::BuilderModel *known = model::builderModel(key, type)) {
         return *known;
+    } else if (key == "storage_builders"_L1 && type == "tf-aws"_L1) {
+        state.error(u"builder.type"_s,
+                    u"TofuStorageBuilder must name its terraform module: "_s + Say::tr("tf-aws is only a base type. Use tf-aws-ebs, tf-aws-efs or tf-aws-s3."), where);
     } else if (key == "image_builders"_L1 && model::isElsewhereType(type)) {
         return *model::builderModel(key, u"packer-ebs"_s);
     } else if (key == "mod_builders"_L1 && model::isElsewhereType(type)) {
@@ -233,7 +236,7 @@ void readSettings(LoadState &state)
         binder.bind(one, &settings, yaml::withEntries(yaml::Node(), {entry}));
     }
     if (!places.contains(u"id"_s) && !state.cfgFiles.isEmpty())
-        state.error(u"schema.missing-key"_s, Say::tr("`id` is missing: the identifier of the configuration, a text of your choice"), home);
+        state.error(u"schema.missing-key"_s, Say::tr("`id` is missing: set it to a name for the project"), home);
 }
 
 void readBuilders(LoadState &state)

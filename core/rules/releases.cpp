@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
 // With config.require_released_builds, instances stand on released builds.
+#include "core/aws/stockimage.h"
 #include "core/rules/areas.h"
 #include "core/rules/findings.h"
 
@@ -22,12 +23,12 @@ bool isReleased(const meta::MetaState &meta, const QString &image, const QString
 QString noGrace(const Subject &subject, const model::Instance &instance, const QString &pin)
 {
     const meta::MetaState &meta = subject.meta;
-    const auto build = std::ranges::find(meta.lineage, pin, &meta::BuildRecord::buildId);
+    const auto build = aws::findBuild(meta, pin, instance.image, instance.runtime);
     if (build == meta.lineage.cend())
         return u"lineage does not record the build"_s;
     if (meta::seriesHead(meta, instance.image, instance.runtime) != pin)
         return u"the build is not the head of series '%1' on its runtime"_s.arg(instance.image);
-    if (!build->raw[u"tests"_s][u"in_bake"_s].boolean())
+    if (aws::originOf(*build).isEmpty() && !build->raw[u"tests"_s][u"in_bake"_s].boolean())
         return u"the build carries no in-bake verification record"_s;
     const yaml::Record tests = meta.files.value(meta::file::imageTests);
     const yaml::Record &tested = tests[u"builds"_s][pin];
@@ -66,8 +67,8 @@ void judgeGrace(const Subject &subject, Findings &findings)
     eachUnreleased(subject, [&](const model::Instance &instance, const QString &pin, const QString &why) {
         if (why.isEmpty())
             findings.add(instance.ref(), u"image"_s,
-                         u"instance '%1' is pinned to build %2 of '%3', which is not released yet; it may stand because it is the "
-                         "newest verified build: release it or move on"_s.arg(instance.name, pin, instance.image));
+                         u"instance '%1' is pinned to build %2 of '%3', which is not released yet; it is allowed while it is the newest "
+                         "verified build"_s.arg(instance.name, pin, instance.image));
     });
 }
 
@@ -76,12 +77,12 @@ void judgeGrace(const Subject &subject, Findings &findings)
 QList<Rule> releaseRules()
 {
     return {
-        {u"release.required"_s, u"Instances stand on released builds"_s, Severity::Error, judgeReleased,
-         u"With `config.require_released_builds` a build must be released before a machine stands on it. The "
-         "newest verified build has grace while an instance stands on it or is about to."_s,
+        {u"release.required"_s, u"Instances use released builds"_s, Severity::Error, judgeReleased,
+         u"With `config.require_released_builds`, a build must be released. The newest verified build is exempt while an "
+         "instance is testing it."_s,
          u"Release the build with `release <image>`, or move the instance to a released one."_s},
         {u"release.grace"_s, u"A build that is not released yet"_s, Severity::Warning, judgeGrace,
-         u"It may stand for the time being, because it is the newest verified build."_s,
+         u"The build is allowed for now because it is the newest verified one."_s,
          u"Release it with `release <image>`."_s},
     };
 }
