@@ -40,6 +40,23 @@ class Sample(EstateTest):
         self.assertEqual(self.aws(policies), [[]])
 
 
+class Upgrade(EstateTest):
+    def prepare(self):
+        """Creates resources with the tags of the first release, and a configuration that adds one more."""
+        self.estate = "upgrade"
+        for more in ({"tofu-address": "aws_ebs_volume.keyed:a@db"}, {"tofu-address": "aws_ebs_volume.pool:0", "tofu-slot": "4"}):
+            tags = [{"Key": key, "Value": value} for key, value in (more | {"tofu-estate": "upgrade"}).items()]
+            tagging = [{"ResourceType": "volume", "Tags": tags}]
+            self.aws(f"client('ec2').create_volume(AvailabilityZone='us-east-2a', Size=1, TagSpecifications={tagging})")
+        volume = 'resource "aws_ebs_volume" "%s" {\n%s\navailability_zone = "us-east-2a"\nsize = 1\n}\n'
+        self.write(PROVIDER + volume % ("keyed", 'for_each = toset(["a.b"])') + volume % ("pool", "count = 2"))
+
+    def test_tags_and_approval_of_the_first_release(self):
+        self.prepare()
+        changes = self.changes("apply", f"--approved={DATA}/first-release.approval")
+        self.assertEqual(changes, {"aws_ebs_volume.pool[1]": "create"})
+
+
 class Types(EstateTest):
     def test_create_plan_update_remove(self):
         fixtures = "".join(path.read_text() for path in sorted(DATA.glob("*.tf")))

@@ -174,9 +174,11 @@ public:
     {
         if (const auto same = stillStands(); !same)
             return same;
+        const QByteArray projection = m_workspace->state();
         const Tool::Ended ended = m_tool->run({u"apply"_s, u"-input=false"_s, u"-no-color"_s, u"-lock=false"_s,
                                                u"-parallelism=%1"_s.arg(m_request.parallelism), planFile}, m_voice.output);
-        if (const auto saved = saveRecords(); !saved)
+        const bool hasRun = ended.ok() || m_workspace->state() != projection;
+        if (const auto saved = hasRun ? saveRecords() : Result<void>(); !saved)
             return saved;
         if (ended.ok())
             return aside([this] { return awaitListed(); });
@@ -269,7 +271,7 @@ private:
     // Does nothing while the provider configuration that gives access to the store is not known.
     Result<void> openStore(const QList<ProviderPlace> &places)
     {
-        const ProviderPlace &provider = *std::ranges::min_element(places, {}, &ProviderPlace::alias);
+        const ProviderPlace provider = *std::ranges::min_element(places, {}, &ProviderPlace::alias);
         if (m_store || m_request.records.isEmpty() || !provider.isKnown)
             return {};
         const auto store = aside([&] { return RecordStore::open(m_request.records, provider, m_request.environment, m_request.attempts); });
@@ -426,6 +428,10 @@ private:
         Result<Records> records = recordsInState(m_workspace->state());
         if (!records)
             return std::unexpected(records.error());
+        for (const QString &address : records->keys()) { // a failed destroy must not record an undeclared resource
+            if (!m_workspace->inspection().blocks.contains(parseAddress(address).value_or(Address()).declaration()) && !m_records.contains(address))
+                records->remove(address);
+        }
         for (const QString &address : std::as_const(m_planned.kept)) {
             if (m_records.contains(address))
                 records->insert(address, m_records.value(address));
