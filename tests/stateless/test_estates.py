@@ -72,7 +72,8 @@ class Types(EstateTest):
         with self.subTest("empty plan"):
             self.assert_converged()
         with self.subTest("update"):
-            updated = self.changes("apply", "--yes", "--parallelism=50", "--var=revision=2")
+            policy = "--allow-change=aws_efs_file_system_policy.b=policy"
+            updated = self.changes("apply", "--yes", "--parallelism=50", "--var=revision=2", policy)
             self.assertEqual({address for address, action in updated.items() if action != "update"}, set())
             self.assertEqual(tagged - set(updated), set())
         self.write(provider)
