@@ -64,6 +64,7 @@ class EstateTest(RootTest):
         seed = self.folder / "seed.json"
         seed.write_text(json.dumps(SEED))
         launch = [self.python, "-B", SOURCE / "packaging/sandbox/launcher.py", "--seed", seed, "--parent-pid", str(os.getpid())]
+        launch += ["--data", self.folder / "emulator"]
         emulator = self.enterContext(subprocess.Popen(launch, stdout=subprocess.PIPE, env=self.environment))
         self.addCleanup(emulator.terminate)
         self.endpoint = json.loads(emulator.stdout.readline())["endpoint"]

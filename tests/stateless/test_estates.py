@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Whole estates, with OpenTofu and the AWS provider against the emulator."""
 
+import base64
 import json
 import os
 import re
@@ -96,7 +97,7 @@ class Providers(EstateTest):
               alias  = "far"
               region = lower("EU-WEST-1")
               dynamic "assume_role" {{
-                for_each = ["210987654321"]
+                for_each = ["123456789012"]
                 content {{ role_arn = "arn:aws:iam::${{assume_role.value}}:role/deploy" }}
               }}
             }}
@@ -110,8 +111,12 @@ class Providers(EstateTest):
         vpc = self.aws("client('ec2').create_vpc(CidrBlock='10.7.0.0/16')['Vpc']['VpcId']")
         applied = self.stateless("apply", "--yes", f"--adopt=aws_vpc.old={vpc}")
         self.assertIn(f"~ aws_vpc.old ({vpc})", applied.stdout)
-        self.assertIn("arn:aws:sns:eu-west-1:210987654321:far-", applied.stderr)
+        self.assertIn("arn:aws:sns:eu-west-1:123456789012:far-", applied.stderr)
         self.assert_converged()
+        # The emulator has one account, so the session name is what shows that discovery assumed the role.
+        journal = (self.folder / "emulator/journal.jsonl").read_text().splitlines()
+        requests = b"\n".join(base64.b64decode(json.loads(line)["body"]) for line in journal)
+        self.assertIn(b"role%2Fdeploy&RoleSessionName=csis-studio", requests)
         self.assertEqual(self.execute(*git, "status", "--porcelain").stdout, "")
 
 
