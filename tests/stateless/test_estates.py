@@ -65,6 +65,9 @@ class Types(EstateTest):
         self.write(provider + fixtures)
         with zipfile.ZipFile(self.root / "function.zip", "w") as archive:
             archive.writestr("main.py", "def handle(event, context): pass\n")
+        location = {"LocationConstraint": "us-east-2"}
+        self.aws(f"client('s3').create_bucket(Bucket='access-logs', CreateBucketConfiguration={location})")
+        self.aws("client('s3').put_bucket_acl(Bucket='access-logs', ACL='log-delivery-write')")
         catalog = json.loads((SOURCE / "core/stateless/catalog/catalog.json").read_text())["types"]
         created = self.changes("apply", "--yes", "--parallelism=50")
         types = {address.split(".")[0] for address in created}

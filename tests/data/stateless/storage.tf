@@ -12,7 +12,7 @@ resource "aws_s3_bucket_acl" "b" {
 
 resource "aws_s3_bucket_logging" "b" {
   bucket        = aws_s3_bucket_acl.b.bucket
-  target_bucket = aws_s3_bucket.b.id
+  target_bucket = "access-logs"
   target_prefix = "logs/"
 }
 
