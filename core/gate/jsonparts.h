@@ -9,7 +9,6 @@
 #include <QByteArray>
 
 #include <expected>
-#include <memory>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -24,21 +23,16 @@ public:
     /// twice in one object is wrong too.
     std::expected<dom::element, QString> parse(std::string_view part);
 
-    /// The list or object of `size` bytes between two marks of a document whose marks are known already.
-    std::expected<dom::element, QString> parse(simdjson::internal::dom_parser_implementation &marked, std::size_t mark, std::size_t end, std::size_t size);
-
 private:
     dom::parser m_parser;
-    dom::document m_tree;
     TwinSearch m_twins;
 };
 
 /// One member of a document's root. The value is not parsed yet, and may be wrong in itself.
 struct PartMember {
     std::string key;
-    std::size_t begin = 0;            ///< the mark at which the value begins
-    std::vector<std::uint32_t> items; ///< where the elements of the list that was asked for begin, among the marks
-    std::size_t end = 0;              ///< the mark behind it
+    std::string_view text;               ///< the value; empty for the list that was asked for
+    std::vector<std::string_view> items; ///< the elements of that list
     bool isList = false;
 };
 
@@ -47,7 +41,7 @@ class Parts
 {
 public:
     /// `bytes` has 64 more behind `size`. Of the member `list` the elements are found too. Error: what is wrong, in words.
-    static std::expected<Parts, QString> cut(const QByteArray &bytes, qsizetype size, std::string_view list, PartParser &parser);
+    static std::expected<Parts, QString> cut(const QByteArray &bytes, qsizetype size, std::string_view list);
 
     const std::vector<PartMember> &members() const { return m_members; }
     /// A member's value, and an element of the list that was asked for; each until the next. Error: what is wrong, in words.
@@ -56,17 +50,7 @@ public:
 
 private:
     Parts() = default;
-    char at(std::size_t mark) const { return mark < m_count ? m_text[m_marks[mark]] : '\0'; }
-    std::string_view between(std::size_t mark, std::size_t next) const;
-    std::expected<dom::element, QString> parse(std::size_t mark, std::size_t next, PartParser &parser) const;
-    /// The mark behind the value that begins at one.
-    std::size_t behind(std::size_t mark, std::vector<std::uint32_t> *items) const;
-    QString read(std::string_view list, PartParser &parser);
 
-    std::unique_ptr<simdjson::internal::dom_parser_implementation> m_index;
-    const std::uint32_t *m_marks = nullptr; ///< places of brackets, commas, colons, and of each beginning of another value
-    std::size_t m_count = 0;
-    std::string_view m_text;
     std::vector<PartMember> m_members;
 };
 

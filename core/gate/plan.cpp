@@ -390,7 +390,7 @@ Result<Plan> readPlan(QByteArray json, ReadOptions options)
     const qsizetype size = json.size();
     json.reserve(size + qsizetype(simdjson::SIMDJSON_PADDING));
     json::PartParser parser;
-    const auto parts = json::Parts::cut(json, size, changesKey, parser);
+    const auto parts = json::Parts::cut(json, size, changesKey);
     if (!parts)
         return std::unexpected(unreadable(parts.error()));
     if (const auto key = twinAmong(parts->members()))

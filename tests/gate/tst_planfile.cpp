@@ -44,11 +44,11 @@ QByteArray archive(const QList<Member> &members, const QByteArray &comment = {})
         put<quint32>(directory, quint32(packed.size()));
         put<quint32>(directory, quint32(member.content.size()));
         put<quint16>(directory, quint16(member.name.size()));
-        put<quint16>(directory, 3);
+        put<quint16>(directory, 7);
         put<quint16>(directory, 2);
         directory.append(8, '\0');
         put<quint32>(directory, quint32(out.size()));
-        directory += member.name + "xyz" + "cc";
+        directory += member.name + QByteArray("XX\3\0xyz", 7) + "cc";
         put<quint32>(out, 0x04034b50);
         put<quint16>(out, 20);
         put<quint16>(out, 8);
@@ -56,7 +56,7 @@ QByteArray archive(const QList<Member> &members, const QByteArray &comment = {})
         out.append(16, '\0');
         put<quint16>(out, quint16(member.name.size()));
         put<quint16>(out, 5);
-        out += member.name + "extra" + packed;
+        out += member.name + QByteArray("XX\1\0x", 5) + packed;
     }
     const qsizetype start = out.size();
     out += directory;
@@ -101,17 +101,17 @@ private Q_SLOTS:
         QCOMPARE(gate::readPlanState(archive({{"tfstate", sound}}, QByteArray(0xffff, 'c')))->serial, 12);
         // What looks like another end within a comment is none.
         QCOMPARE(gate::readPlanState(archive({{"tfstate", sound}}, QByteArray("PK\x05\x06", 4) + QByteArray(40, 'c')))->serial, 12);
-        // A member that ends with the last byte, in what looks like a comment.
+        // A member hidden in the comment is rejected.
         QByteArray last = archive({{"e", {}, false}}, QByteArray(31, 'c'));
         const qsizetype local = last.size() - 31;
         last.replace(local, 31, last.first(26) + QByteArray("\1\0\0\0e", 5));
         const quint32 place = qToLittleEndian(quint32(local));
         last.replace(last.indexOf("PK\x01\x02") + 42, 4, QByteArray(reinterpret_cast<const char *>(&place), sizeof place));
-        QVERIFY(gate::planMember(last, "e").has_value());
-        // A directory has as many members as the archive's end says.
+        QVERIFY(!gate::planMember(last, "e"));
+        // So is a directory with more members than the end record counts.
         QByteArray fewer = archive({{"tfplan", "plan"}, {"tfstate", sound}});
         fewer[fewer.size() - 12] = 1;
-        QVERIFY(gate::planMember(fewer, "tfplan").has_value());
+        QVERIFY(!gate::planMember(fewer, "tfplan"));
         QVERIFY(!gate::planMember(fewer, "tfstate"));
         QVERIFY(gate::readPlanState(archive({{"tfstate", state(R"("serial":0,"lineage":"",)")}}))->isAbsent());
     }
@@ -120,14 +120,14 @@ private Q_SLOTS:
         QTest::addColumn<QByteArray>("bytes");
         QTest::addColumn<QString>("text");
         const auto row = [](const char *name, const QByteArray &bytes, const char *text) { QTest::newRow(name) << bytes << QString::fromLatin1(text); };
-        row("nothing", {}, "no archive");
-        row("short", "PK", "no archive");
-        row("encrypted", R"({"meta":{},"encrypted_data":"x"})", "no archive");
+        row("nothing", {}, "not a ZIP archive");
+        row("short", "PK", "not a ZIP archive");
+        row("encrypted", R"({"meta":{},"encrypted_data":"x"})", "not a ZIP archive");
         row("no members", archive({}), "no member tfstate");
         row("no state", archive({{"tfplan", "x"}}), "no member tfstate");
-        row("no JSON", archive({{"tfstate", "x"}}), "is no state");
-        row("a list", archive({{"tfstate", "[]"}}), "is no state");
-        row("a key twice", archive({{"tfstate", state(R"("serial":1,"serial":2,"lineage":"x",)")}}), "is no state");
+        row("no JSON", archive({{"tfstate", "x"}}), "is not a valid state");
+        row("a list", archive({{"tfstate", "[]"}}), "is not a valid state");
+        row("a key twice", archive({{"tfstate", state(R"("serial":1,"serial":2,"lineage":"x",)")}}), "is not a valid state");
         row("no serial", archive({{"tfstate", state(R"("lineage":"x",)")}}), "no lineage or no serial");
         row("no lineage", archive({{"tfstate", state(R"("serial":1,)")}}), "no lineage or no serial");
         row("serial text", archive({{"tfstate", state(R"("serial":"1","lineage":"x",)")}}), "no lineage or no serial");
@@ -149,7 +149,7 @@ private Q_SLOTS:
         row("a huge size", huge, "too large");
         QByteArray packed = archive({{"tfstate", sound}});
         packed[packed.indexOf("PK\x01\x02") + 23] = 0x7f;
-        row("a huge packed size", packed, "too large");
+        row("a huge packed size", packed, "damaged");
         // As large as it may be at most, and not so large.
         QByteArray most = archive({{"tfstate", {}, false}});
         most[most.indexOf("PK\x01\x02") + 27] = 0x40;
@@ -167,7 +167,7 @@ private Q_SLOTS:
         far[far.indexOf("PK\x01\x02") + 44] = 1;
         row("a header outside", far, "damaged");
         // Readers would take different members of these.
-        row("a member twice", archive({{"tfstate", sound}, {"tfstate", state(R"("serial":99,"lineage":"l-1",)")}}), "no member tfstate");
+        row("a member twice", archive({{"tfstate", sound}, {"tfstate", state(R"("serial":99,"lineage":"l-1",)")}}), "two members with the same name");
         QByteArray renamed = archive({{"tfstate", sound}});
         renamed.replace(renamed.indexOf("tfstate"), 7, "tfother");
         row("another name before the member", renamed, "damaged");
@@ -175,11 +175,11 @@ private Q_SLOTS:
         sealed[sealed.indexOf("PK\x01\x02") + 8] = 9;
         row("a sealed member", sealed, "damaged");
         const QByteArray end = archive({{"tfstate", sound}});
-        row("something behind the end", end + "x", "no archive");
-        row("a comment that is cut", archive({{"tfstate", sound}}, "comment").chopped(1), "no archive");
+        row("something behind the end", end + "x", "damaged");
+        row("a comment that is cut", archive({{"tfstate", sound}}, "comment").chopped(1), "damaged");
         QByteArray directory = archive({{"tfstate", sound}});
         directory[directory.indexOf("PK\x01\x02")] = 'x';
-        row("no directory", directory, "no member tfstate");
+        row("no directory", directory, "damaged");
     }
     void noPlan()
     {

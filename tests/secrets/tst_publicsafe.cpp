@@ -137,6 +137,8 @@ private Q_SLOTS:
                                              "z.write('a.txt')\n"
                                              "z.writestr('stored/b.tfstate','{}',zipfile.ZIP_STORED)\n"
                                              "z.write('a.gz')\n"
+                                             "z.writestr('twice','x')\n"
+                                             "z.writestr('twice',data)\n"
                                              "z.close()\n"_s});
         if (!python.waitForFinished() || python.exitCode() != 0)
             QSKIP("python3 is not installed");
@@ -149,6 +151,8 @@ private Q_SLOTS:
         QVERIFY2(found.contains(u"a.zip!a.txt: aws-access-key (AKIAIO...)"_s), qPrintable(found.join(u'\n')));
         QVERIFY2(found.contains(u"a.zip!stored/b.tfstate: file-name (b.tfst...)"_s), qPrintable(found.join(u'\n')));
         QVERIFY2(found.contains(u"a.zip!a.gz!: aws-access-key (AKIAIO...)"_s), qPrintable(found.join(u'\n')));
+        QVERIFY2(found.contains(u"a.zip!twice: aws-access-key (AKIAIO...)"_s), qPrintable(found.join(u'\n')));
+        QCOMPARE(membersOf(gzip + gzip).first().bytes, inside.first().bytes.repeated(2));
         // Damage ends the reading, never the program.
         for (qsizetype size = 0; size < gzip.size(); ++size)
             membersOf(QByteArrayView(gzip).first(size));
