@@ -57,6 +57,8 @@ QByteArray archive(const QList<Member> &members, const QByteArray &comment = {})
         put<quint16>(out, quint16(member.name.size()));
         put<quint16>(out, 5);
         out += member.name + QByteArray("XX\1\0x", 5) + packed;
+        for (const quint32 field : {0x08074b50u, crc, quint32(packed.size()), quint32(member.content.size())})
+            put<quint32>(out, field); // the data descriptor
     }
     const qsizetype start = out.size();
     out += directory;
@@ -144,8 +146,10 @@ private Q_SLOTS:
         QByteArray crc = archive({{"tfstate", sound}});
         crc[crc.indexOf("PK\x01\x02") + 16] = char(crc[crc.indexOf("PK\x01\x02") + 16] ^ 1);
         row("another sum", crc, "damaged");
+        row("changed content", archive({{"tfstate", sound, false}}).replace("l-1", "l-2"), "member tfstate is damaged");
         QByteArray huge = archive({{"tfstate", sound}});
         huge[huge.indexOf("PK\x01\x02") + 27] = 0x7f;
+        huge[huge.indexOf("PK\x07\x08") + 15] = 0x7f;
         row("a huge size", huge, "too large");
         QByteArray packed = archive({{"tfstate", sound}});
         packed[packed.indexOf("PK\x01\x02") + 23] = 0x7f;
