@@ -11,6 +11,7 @@ set(CMAKE_POSITION_INDEPENDENT_CODE ON)
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 
 option(CSIS_TESTS "Build the tests" ON)
+option(CSIS_GROUP_TESTS "Link the tests of a directory into one program" OFF)
 option(CSIS_FUZZ "Build the fuzz targets against libFuzzer (clang)" OFF)
 option(CSIS_HARDENING "Hardening flags for released binaries" OFF)
 set(CSIS_SANITIZE "" CACHE STRING "Sanitizers, comma separated, e.g. address,undefined")
@@ -25,7 +26,7 @@ target_compile_definitions(csis_flags INTERFACE
   CSIS_VERSION="${PROJECT_VERSION}")
 if(CSIS_HARDENING)
   target_compile_options(csis_flags INTERFACE -fstack-protector-strong -fstack-clash-protection -fcf-protection
-    -U_FORTIFY_SOURCE -D_FORTIFY_SOURCE=3 -D_GLIBCXX_ASSERTIONS)
+    -U_FORTIFY_SOURCE $<$<NOT:$<BOOL:$<TARGET_PROPERTY:CSIS_UNOPTIMIZED>>>:-D_FORTIFY_SOURCE=3> -D_GLIBCXX_ASSERTIONS)
   target_link_options(csis_flags INTERFACE -Wl,-z,relro,-z,now)
 endif()
 if(CSIS_SANITIZE)
@@ -35,6 +36,11 @@ endif()
 if(CSIS_COVERAGE)
   target_compile_options(csis_flags INTERFACE --coverage)
   target_link_options(csis_flags INTERFACE --coverage)
+endif()
+
+find_program(CSIS_MOLD mold)
+if(CSIS_MOLD AND NOT CMAKE_LINKER_TYPE)
+  set(CMAKE_LINKER_TYPE MOLD)
 endif()
 
 find_program(CSIS_CCACHE ccache)

@@ -3,9 +3,21 @@
 add_library(csis_test_support STATIC testmain.cpp testmain.h program.h wholerun.h)
 target_link_libraries(csis_test_support PUBLIC csis_flags csis_core_base Qt6::Test)
 
-# What most tests include is compiled once; that is a third of the time they take to build.
-add_executable(csis_test_headers EXCLUDE_FROM_ALL headers.cpp)
-target_link_libraries(csis_test_headers PRIVATE csis_flags Qt6::Core)
-target_precompile_headers(csis_test_headers PRIVATE <QByteArray> <QCoreApplication> <QDateTime> <QDir> <QElapsedTimer> <QFile>
-  <QFileInfo> <QHash> <QJsonArray> <QJsonDocument> <QJsonObject> <QList> <QMap> <QProcess> <QRegularExpression> <QString>
-  <QTemporaryDir> <algorithm> <expected> <functional> <memory> <optional> <vector>)
+add_library(csis_test_group STATIC EXCLUDE_FROM_ALL testgroup.cpp testgroup.h)
+target_link_libraries(csis_test_group PRIVATE csis_flags)
+target_compile_definitions(csis_test_group INTERFACE CSIS_TEST_GROUP)
+
+# The headers that most tests include are compiled once for each flavor.
+foreach(flavor core widgets core_optimized widgets_optimized)
+  set(target csis_test_headers_${flavor})
+  add_executable(${target} EXCLUDE_FROM_ALL headers.cpp)
+  set_target_properties(${target} PROPERTIES AUTOMOC OFF)
+  csis_test_flags(${target} ${flavor})
+  target_precompile_headers(${target} PRIVATE <QByteArray> <QCoreApplication> <QDateTime> <QDir> <QElapsedTimer> <QFile>
+    <QFileInfo> <QHash> <QJsonArray> <QJsonDocument> <QJsonObject> <QList> <QMap> <QProcess> <QRegularExpression> <QString>
+    <QTemporaryDir> <QTest> <algorithm> <expected> <functional> <memory> <optional> <vector>)
+  if(flavor MATCHES "widgets")
+    target_precompile_headers(${target} PRIVATE <QAction> <QApplication> <QComboBox> <QLabel> <QLineEdit> <QMainWindow>
+      <QPlainTextEdit> <QPushButton> <QSignalSpy> <QTreeView>)
+  endif()
+endforeach()

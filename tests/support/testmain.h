@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "tests/support/testgroup.h"
+
 #include <QObject>
 #include <QString>
 
@@ -28,7 +30,7 @@ QString tool();
 
 /// main() of a test that needs no window.
 #define CSIS_TEST_MAIN(Class)                                                                                \
-    int main(int argc, char **argv)                                                                          \
+    CSIS_TEST_ENTRY                                                                                          \
     {                                                                                                        \
         QCoreApplication app(argc, argv);                                                                    \
         Class test;                                                                                          \
@@ -36,7 +38,7 @@ QString tool();
     }
 /// main() of a test that shows widgets (include QApplication).
 #define CSIS_WIDGET_TEST_MAIN(Class)                                                                         \
-    int main(int argc, char **argv)                                                                          \
+    CSIS_TEST_ENTRY                                                                                          \
     {                                                                                                        \
         QApplication app(argc, argv);                                                                        \
         Class test;                                                                                          \
