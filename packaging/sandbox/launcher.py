@@ -60,11 +60,15 @@ class Journal:
             if not line.endswith(b"\n"):
                 break  # cut short when the last sandbox was killed: its request was never answered
             whole += len(line)
-            yield json.loads(line)
+            try:
+                yield json.loads(line)
+            except ValueError as error:
+                raise SeedError(f"{self._file.name} is damaged. Run `cs-image-system sandbox reset` to start over.") from error
         self._file.truncate(whole)
 
-    def add(self, seed, environ, body):
+    def add(self, seed, environ, body, seed_files):
         entry = {
+            "seed_files": seed_files,
             "seed": seed,
             "environ": {k: v for k, v in environ.items() if isinstance(v, str) and not k.startswith(("wsgi.", "werkzeug."))},
             "body": base64.b64encode(body).decode("ascii"),
@@ -118,10 +122,11 @@ class Sandbox:
         self._account = str(read_seed(seed_path)["account_id"])
         self._started = datetime.datetime.now(datetime.timezone.utc).isoformat(timespec="seconds")
         self._requests = 0
-        self.seed()
+        self._seed_files = []  # applied since the last journal entry
         replayed = sum(self._replay(entry) for entry in journal.entries()) if journal else 0
+        self.seed()
         if replayed:
-            say(f"{replayed} requests of the last time answered again")
+            say(f"replayed {replayed} requests from the journal")
 
     @property
     def started(self):
@@ -130,7 +135,10 @@ class Sandbox:
     def seed(self):
         """Adds what the seed file names now and what is not there yet."""
         with self._one_at_a_time:
-            Seeder(self._account, read_seed(self._seed_path)).run()
+            contents = read_seed(self._seed_path)
+            Seeder(self._account, contents).run()
+            if contents not in self._seed_files:
+                self._seed_files.append(contents)
 
     def reset(self):
         """Forgets everything, then seeds again. A seed file with a mistake leaves all as it is."""
@@ -139,6 +147,7 @@ class Sandbox:
         with self._one_at_a_time:
             read_seed(self._seed_path)
             moto_api_backend.reset()
+            self._seed_files.clear()
             if self._journal:
                 self._journal.clear()
             self.seed()
@@ -173,7 +182,8 @@ class Sandbox:
             answer = self._ask_moto(environ, body, seed)
             if answer[0][:1] in "23":
                 try:
-                    self._journal.add(seed, kept, body)
+                    self._journal.add(seed, kept, body, self._seed_files)
+                    self._seed_files.clear()
                 except OSError as error:  # it was done: a fault would have it done once more
                     self._say(f"not journalled: {error}")
             return answer
@@ -213,6 +223,11 @@ class Sandbox:
             return fault(environ, text)
 
     def _replay(self, entry):
+        # The request may use a subnet or an image that the project no longer names.
+        if "seed_files" not in entry and not self._seed_files:  # written by an older version
+            self.seed()
+        for contents in entry.get("seed_files", []):
+            Seeder(self._account, contents).run()
         body = base64.b64decode(entry["body"])
         environ = dict(entry["environ"])
         environ |= {
@@ -226,7 +241,7 @@ class Sandbox:
         }
         status, _, _ = self._ask_moto(environ, body, entry["seed"])
         if status[:1] not in "23":
-            self._say(f"answered otherwise than last time: {environ['REQUEST_METHOD']} {environ['PATH_INFO']} {status}")
+            self._say(f"replay failed: {environ['REQUEST_METHOD']} {environ['PATH_INFO']} {status}")
         return 1
 
 
@@ -283,7 +298,7 @@ def serve(options, say):
 
         import moto.server  # noqa: F401
     except ImportError as error:
-        say(f"moto is not installed for {sys.executable}: {error}")
+        say(f"moto is not installed for {sys.executable} ({error}). Use ./run, or set CSIS_SANDBOX_PYTHON to a Python that has it.")
         return EXIT_NO_MOTO
 
     class Quiet(WSGIRequestHandler):

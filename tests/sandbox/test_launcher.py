@@ -107,6 +107,17 @@ def seeded(python, folder):
     check_equal((data / "journal.jsonl").read_bytes(), b"", "the journal after a reset")
 
 
+def survives_a_crash_and_a_changed_project(python, folder):
+    keep = ("--data", str(folder / "data"))
+    with sandbox(python, folder, SEED, keep) as ready:
+        launched = ec2(ready["endpoint"], "RunInstances", ImageId="ami-0aaa0001", SubnetId="subnet-22222222", MinCount=1, MaxCount=1)
+        os.kill(ready["pid"], signal.SIGKILL)
+    with sandbox(python, folder, {"region": "us-east-2"}, keep) as ready:
+        restored = ec2(ready["endpoint"], "DescribeInstances")
+        for tag in ("instanceId", "privateIpAddress"):
+            check_equal(found(restored, tag), found(launched, tag), f"{tag} after a restart without the subnet")
+
+
 def ends(python, folder):
     parent = subprocess.Popen([sys.executable, "-c", "import sys; sys.stdin.read()"], stdin=subprocess.PIPE)
     ready = folder / "ready.json"
@@ -142,7 +153,7 @@ def refuses(python, folder):
 
 def test():
     python = find_python()
-    for part in (seeded, ends, refuses):
+    for part in (seeded, survives_a_crash_and_a_changed_project, ends, refuses):
         with tempfile.TemporaryDirectory(prefix="csis-sandbox-") as folder:
             part(python, pathlib.Path(folder))
             print(f"  {part.__name__}: as it should be", flush=True)
