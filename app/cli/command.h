@@ -24,14 +24,15 @@ public:
     virtual void number(const char *name, int &value, const char *help, int minimum, int maximum) = 0;
     virtual void list(const char *name, QStringList &values, const char *help) = 0;
     /// With `choices`, any other value is a usage error.
-    virtual void text(const char *name, QString &value, const char *help, Presence presence = Presence::Optional,
-                      const QStringList &choices = {}) = 0;
+    virtual void text(const char *name, QString &value, const char *help,
+                      Presence presence = Presence::Optional, const QStringList &choices = {}) = 0;
 };
 
 /// The heading under which `--help` lists a command.
 enum class CommandGroup { Main, Resources, Secrets, Reference, Scripts };
 
-struct CommandInfo {
+struct CommandInfo
+{
     const char *name = "";
     const char *summary = "";
     CommandGroup group = CommandGroup::Main;
@@ -58,8 +59,8 @@ inline std::vector<CommandFactory> &commandFactories()
 }
 
 /// A constant of this type at namespace scope adds a command to the program.
-template<typename T>
-struct RegisterCommand {
+template<typename T> struct RegisterCommand
+{
     RegisterCommand() noexcept
     {
         commandFactories().emplace_back([] { return std::make_shared<T>(); });

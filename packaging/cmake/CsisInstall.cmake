@@ -1,20 +1,32 @@
 # SPDX-FileCopyrightText: CSIS Studio contributors
 # SPDX-License-Identifier: Apache-2.0
 # Data that installs beside the programs.
+# Each program is a component, named after it; packaging/assemble makes a package of each.
+set(CMAKE_INSTALL_DEFAULT_COMPONENT_NAME cs-image-system)
 foreach(folder examples tfmodules)
   if(EXISTS ${CMAKE_SOURCE_DIR}/${folder})
-    install(DIRECTORY ${folder} DESTINATION ${CMAKE_INSTALL_DATADIR}/csis-studio)
+    install(DIRECTORY ${folder} DESTINATION ${CMAKE_INSTALL_DATADIR}/csis-studio
+      REGEX "/(\\.csis|\\.terraform|_private|generated)$|\\.tfstate" EXCLUDE)
   endif()
 endforeach()
 if(EXISTS ${CMAKE_SOURCE_DIR}/packaging/sandbox)
-  install(DIRECTORY packaging/sandbox DESTINATION ${CMAKE_INSTALL_DATADIR}/csis-studio)
+  install(DIRECTORY packaging/sandbox DESTINATION ${CMAKE_INSTALL_DATADIR}/csis-studio PATTERN __pycache__ EXCLUDE)
 endif()
+install(PROGRAMS packaging/install-tool DESTINATION ${CMAKE_INSTALL_DATADIR}/csis-studio)
+install(FILES packaging/lib/common.sh packaging/lib/opentofu.sh packaging/lib/sandbox.sh DESTINATION ${CMAKE_INSTALL_DATADIR}/csis-studio/lib)
+install(FILES docs/man/cs-image-system.1 DESTINATION ${CMAKE_INSTALL_MANDIR}/man1)
+install(DIRECTORY docs DESTINATION ${CMAKE_INSTALL_DOCDIR} PATTERN man EXCLUDE)
+install(FILES README.md CHANGELOG.md DESTINATION ${CMAKE_INSTALL_DOCDIR})
+
+set(CMAKE_INSTALL_DEFAULT_COMPONENT_NAME cs-image-studio)
 # What a desktop knows the window by.
 set(id io.github.csis_studio.CsisStudio)
 install(FILES packaging/${id}.desktop DESTINATION ${CMAKE_INSTALL_DATADIR}/applications)
 install(FILES packaging/${id}.metainfo.xml DESTINATION ${CMAKE_INSTALL_DATADIR}/metainfo)
 install(FILES packaging/${id}.svg DESTINATION ${CMAKE_INSTALL_DATADIR}/icons/hicolor/scalable/apps)
-install(FILES docs/man/cs-image-studio.1 docs/man/cs-image-system.1 DESTINATION ${CMAKE_INSTALL_MANDIR}/man1)
+install(FILES docs/man/cs-image-studio.1 DESTINATION ${CMAKE_INSTALL_MANDIR}/man1)
+
+set(CMAKE_INSTALL_DEFAULT_COMPONENT_NAME csis-state-server)
 # The state server as a service.
 install(FILES docs/man/csis-state-server.1 DESTINATION ${CMAKE_INSTALL_MANDIR}/man1)
 configure_file(packaging/state-server/csis-state-server.service.in ${CMAKE_BINARY_DIR}/csis-state-server.service @ONLY)

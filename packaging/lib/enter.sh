@@ -70,7 +70,7 @@ csis_plan_mounts() {
     csis_mount ro /usr/local/share/ca-certificates
     # test data, the provider mirror and other files that variables name
     for name in CSIS_REFERENCE_TREES CSIS_REFERENCE_ERRORS CSIS_HCL_SPECSUITE CSIS_AGE_VECTORS CSIS_PROVIDER_MIRROR \
-        CSIS_VAULT PIP_FIND_LINKS TF_CLI_CONFIG_FILE; do
+        CSIS_QEMU_GUEST CSIS_VAULT PIP_FIND_LINKS TF_CLI_CONFIG_FILE; do
         case ${!name:-} in
         /*) csis_mount ro "${!name}" ;;
         esac

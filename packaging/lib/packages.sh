@@ -5,7 +5,7 @@
 # Reads the list of packages and installs what is missing with apt.
 
 CSIS_PACKAGE_LIST=${CSIS_PACKAGE_LIST:-$CSIS_TOP/packaging/debian-packages.txt}
-CSIS_DEFAULT_GROUPS=(build tests lint sandbox run)
+CSIS_DEFAULT_GROUPS=(build tests package lint sandbox run)
 
 # csis_packages GROUP…: the names in these groups, one a line, in the order of the list.
 csis_packages() {

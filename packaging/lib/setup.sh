@@ -17,7 +17,7 @@ source "$CSIS_LIB/toolchain.sh"
 source "$CSIS_LIB/build.sh"
 
 # csis_setup [--with GROUP] [FOLDER…]: after this csis_in runs commands in the environment, with these folders seen.
-# CSIS_PURPOSE (studio, headless or test) selects the tools to install: see toolchain.sh.
+# CSIS_PURPOSE (studio, headless, package or test) selects the tools to install: see toolchain.sh.
 csis_setup() {
     local groups=("${CSIS_DEFAULT_GROUPS[@]}") platform
     if [ "${1:-}" = --with ]; then
@@ -30,7 +30,10 @@ csis_setup() {
     case $platform in
     native)
         # A private root always has every group, so that ./test does not have to make it again.
-        [ "${CSIS_PURPOSE:-test}" = test ] || groups=(build sandbox run)
+        case ${CSIS_PURPOSE:-} in
+        studio | headless) groups=(build sandbox run) ;;
+        package) groups=(build sandbox package) ;;
+        esac
         csis_ensure_native "${groups[@]}"
         ;;
     root)
@@ -51,7 +54,7 @@ csis_setup() {
     if [ "$platform" = root ]; then
         csis_plan_mounts "$@"
     fi
-    csis_ensure_sandbox
+    [ "${CSIS_PURPOSE:-}" = package ] || csis_ensure_sandbox
 }
 
 csis_ensure_native() {

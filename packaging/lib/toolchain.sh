@@ -15,7 +15,7 @@ CSIS_OLDEST_TOOLS=(terraform=1.11.2 terraform-provider-aws=5.100.0)
 #   test      everything, in the pinned versions
 csis_ensure_toolchain() {
     local purpose=$1 project=$2
-    [ -n "$purpose" ] || return 0
+    case $purpose in '' | package) return 0 ;; esac
     if [ "$purpose" = test ] || ! csis_tool_runs tofu "$project"; then
         if ! csis_has_micromamba && ! command -v curl >/dev/null; then csis_apt_install curl ca-certificates; fi
         if ! csis_ensure_opentofu; then

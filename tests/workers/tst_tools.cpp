@@ -52,6 +52,21 @@ private Q_SLOTS:
         QCOMPARE(environment.value(u"TF_INPUT"_s), u"0"_s);
     }
 
+    void shimsRunInTheProject()
+    {
+        QTemporaryDir project;
+        script(project.filePath(u"tofu"_s), "exec ./selected\n");
+        script(project.filePath(u"selected"_s), R"(echo '{"terraform_version": "1.9.1"}')");
+        config::Configuration configuration;
+        configuration.root = project.path();
+        model::Executable tofu;
+        tofu.name = u"tofu"_s;
+        tofu.version = u">=1.6"_s;
+        configuration.executables.append(tofu);
+        const auto found = tools::askExecutables(configuration, onlyPath(project.path()), project.filePath(u"cache"_s));
+        QCOMPARE(found.value(u"tofu"_s).version, u"1.9.1"_s);
+    }
+
     void versionsMeetTheirSpecifiers_data()
     {
         QTest::addColumn<QString>("version");

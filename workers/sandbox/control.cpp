@@ -22,7 +22,7 @@ Result<void> post(const QUrl &endpoint, const QString &path, const std::stop_tok
 {
     const auto failed = [&](const QString &why) {
         return failure(u"sandbox.control"_s,
-                       QCoreApplication::translate("csis::sandbox", "the sandbox at %1 did not answer: %2").arg(endpoint.toString(), why));
+                       QCoreApplication::translate("csis::sandbox", "the sandbox at %1 did not respond: %2").arg(endpoint.toString(), why));
     };
     // One request on a blocking socket: no proxy, no event loop, nothing of the network stack to set up.
     QTcpSocket socket;

@@ -7,6 +7,7 @@
 #include "workers/sandbox/control.h"
 #include "workers/process/processid.h"
 #include "workers/sandbox/seed.h"
+#include "workers/tools/installer.h"
 
 #include <QCoreApplication>
 #include <QDir>
@@ -43,12 +44,12 @@ QJsonObject readObject(const QString &path)
     return file.open(QIODevice::ReadOnly) ? QJsonDocument::fromJson(file.readAll()).object() : QJsonObject();
 }
 
-QString tail(const QString &path)
+QString tail(const QString &path, qint64 start = 0)
 {
     QFile file(path);
     if (!file.open(QIODevice::ReadOnly))
         return {};
-    file.seek(qMax<qint64>(0, file.size() - 1000));
+    file.seek(qMax<qint64>(start, file.size() - 1000));
     return QString::fromUtf8(file.readAll()).trimmed().section(u'\n', -4);
 }
 
@@ -84,14 +85,14 @@ Result<Launcher> findLauncher()
         launcher.script = share + u"/launcher.py"_s;
     if (!QFileInfo(launcher.script).isFile()) {
         return failure(u"sandbox.no-launcher"_s,
-                       tr("the sandbox's launcher is not at %1; set CSIS_SANDBOX_LAUNCHER").arg(launcher.script));
+                       tr("Cannot find the sandbox launcher at %1. Set CSIS_SANDBOX_LAUNCHER to its path.").arg(launcher.script));
     }
     if (launcher.python.isEmpty())
         launcher.python = QFileInfo(share + u"/venv/bin/python"_s).isExecutable() ? share + u"/venv/bin/python"_s : u"python3"_s;
     const Result<QString> python = process::resolveProgram(launcher.python, QProcessEnvironment::systemEnvironment());
     if (!python) {
         return failure(u"sandbox.no-python"_s,
-                       tr("no Python for the sandbox: %1; set CSIS_SANDBOX_PYTHON").arg(python.error().message));
+                       tr("The sandbox needs Python: %1. Install Python 3 or set CSIS_SANDBOX_PYTHON.").arg(python.error().message));
     }
     launcher.python = *python;
     launcher.script = QFileInfo(launcher.script).absoluteFilePath();
@@ -124,15 +125,16 @@ Result<Running> Sandbox::start(const config::Configuration &configuration, const
                                const std::stop_token &stop)
 {
     if (!QDir().mkpath(m_folder))
-        return failure(u"sandbox.unwritable"_s, tr("%1 cannot be made").arg(m_folder));
+        return failure(u"sandbox.unwritable"_s, tr("Cannot create %1").arg(m_folder));
     QLockFile lock(m_folder + u"/start.lock"_s);
+    lock.setStaleLockTime(0); // installing the emulator can take minutes
     QElapsedTimer clock;
     clock.start();
     while (!lock.tryLock(int(std::clamp<qint64>(timeoutMs - clock.elapsed(), 0, 100)))) {
         if (stop.stop_requested())
             return failure(u"sandbox.cancelled"_s, tr("cancelled"));
         if (clock.hasExpired(timeoutMs) || lock.error() != QLockFile::LockFailedError)
-            return failure(u"sandbox.busy"_s, tr("another start of this sandbox is under way (%1)").arg(m_folder + u"/start.lock"_s));
+            return failure(u"sandbox.busy"_s, tr("Another process is starting this sandbox (%1). Try again when it has finished.").arg(m_folder + u"/start.lock"_s));
     }
     const QString seedFile = m_folder + u"/seed.json"_s;
     if (const auto written = writeFile(seedFile, seedFor(configuration, meta)); !written)
@@ -142,9 +144,16 @@ Result<Running> Sandbox::start(const config::Configuration &configuration, const
             return std::unexpected(seeded.error());
         return *running;
     }
-    const Result<Launcher> launcher = findLauncher();
+    Result<Launcher> launcher = findLauncher();
     if (!launcher)
         return std::unexpected(launcher.error());
+    if (qEnvironmentVariableIsEmpty("CSIS_SANDBOX_PYTHON") && !launcher->python.endsWith("/sandbox/venv/bin/python"_L1) && tools::canInstall()) {
+        const Result<QString> python = tools::install(tools::Download::Emulator, stop);
+        if (!python)
+            return failure(stop.stop_requested() ? u"sandbox.cancelled"_s : u"sandbox.no-python"_s, python.error().message);
+        launcher->python = *python;
+    }
+    const qint64 logStart = QFileInfo(logFile()).size();
 
     const QString readyFile = m_folder + u"/ready.json"_s;
     QFile::remove(readyFile);
@@ -186,7 +195,8 @@ Result<Running> Sandbox::start(const config::Configuration &configuration, const
         }
         if (process::processStart(pid) != begun || begun == 0) {
             return failure(u"sandbox.start"_s,
-                           tr("the sandbox ended at once: %1").arg(tail(m_folder + u"/launcher.err"_s)));
+                           tr("The sandbox failed to start: %1 (log: %2)")
+                               .arg(tail(m_folder + u"/launcher.err"_s) + tail(logFile(), logStart), logFile()));
         }
         const bool cancelled = stop.stop_requested();
         if (cancelled || clock.elapsed() > timeoutMs) {
@@ -213,7 +223,7 @@ Result<bool> Sandbox::stop(int timeoutMs, const std::stop_token &stop)
             return true; // its record is cleared away by whoever looks next
         ::kill(static_cast<pid_t>(running->pid), SIGKILL);
         if (!waitForEnd(running->pid, begun, 5000))
-            return failure(u"sandbox.stop"_s, tr("the sandbox (process %1) does not end").arg(running->pid));
+            return failure(u"sandbox.stop"_s, tr("Cannot stop the sandbox (process %1)").arg(running->pid));
     }
     QFile::remove(m_folder + u"/sandbox.json"_s);
     QFile::remove(m_folder + u"/ready.json"_s);
@@ -264,6 +274,7 @@ Result<QProcessEnvironment> Sandbox::environment(QProcessEnvironment base, const
             base.remove(name);
     }
     QMap<QString, QString> set = variables(configuration, running);
+    set.insert(u"GOGC"_s, base.value(u"GOGC"_s, u"400"_s)); // fewer garbage collections in the provider
     // Keep the user's proxy exceptions for provider downloads. "*" would also exclude S3 Control.
     QStringList direct = base.value(u"NO_PROXY"_s, base.value(u"no_proxy"_s)).remove(u' ').split(u',', Qt::SkipEmptyParts);
     if (direct.removeAll(u"*"_s) > 0) {

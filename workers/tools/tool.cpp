@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/tools/tool.h"
+#include "workers/tools/installer.h"
 #include "workers/tools/say.h"
 #include "workers/tools/versioncache.h"
 
@@ -13,12 +14,13 @@ namespace {
 
 constexpr int versionTimeout = 20000;
 
-process::Command versionCommand(const QString &binary, const QStringList &arguments, const QProcessEnvironment &environment)
+process::Command versionCommand(const QString &binary, const QStringList &arguments, const QProcessEnvironment &environment, const QString &project)
 {
     process::Command command;
     command.program = binary;
     command.arguments = arguments;
-    command.folder = QDir::rootPath();
+    // A version manager's shim selects the version by the working directory.
+    command.folder = QFileInfo(project).isDir() ? project : QDir::rootPath();
     command.environment = environment;
     command.environment.insert(u"CHECKPOINT_DISABLE"_s, u"1"_s);
     command.environment.remove(u"TF_CLI_ARGS"_s);
@@ -56,24 +58,27 @@ model::Executable asTool()
 
 } // namespace
 
-Result<Tool> findTool(const QString &binary, const QProcessEnvironment &environment, const std::stop_token &stop)
+Result<Tool> findTool(const QString &binary, const QProcessEnvironment &environment, const std::stop_token &stop, const QString &project)
 {
     const Result<QString> path = process::resolveProgram(binary, environment);
+    if (!path && binary == "tofu"_L1 && canInstall())
+        return failure(path.error().id, tr("OpenTofu is not installed yet. The first run downloads it."));
     if (!path)
         return std::unexpected(path.error());
     const model::Executable asked = asTool();
-    const Result<QString> version = versionFrom(asked, versionCommand(*path, live::versionChecker(asked).arguments, environment), stop);
+    const Result<QString> version = versionFrom(asked, versionCommand(*path, live::versionChecker(asked).arguments, environment, project), stop);
     if (!version)
         return std::unexpected(version.error());
     // Only the plain text names the product; both print the same JSON.
-    const Result<process::Captured> plain = process::capture(versionCommand(*path, {u"--version"_s}, environment), versionTimeout, stop);
+    const Result<process::Captured> plain = process::capture(versionCommand(*path, {u"--version"_s}, environment, project), versionTimeout, stop);
     const bool tofu = plain && textOf(*plain).startsWith("OpenTofu");
     return Tool{binary, *path, tofu ? u"tofu"_s : u"terraform"_s, *version};
 }
 
-Result<QString> executableVersion(const model::Executable &executable, const QProcessEnvironment &environment, const std::stop_token &stop)
+Result<QString> executableVersion(const model::Executable &executable, const QProcessEnvironment &environment, const std::stop_token &stop,
+                                  const QString &project)
 {
-    return versionFrom(executable, versionCommand(live::binaryOf(executable), live::versionChecker(executable).arguments, environment), stop);
+    return versionFrom(executable, versionCommand(live::binaryOf(executable), live::versionChecker(executable).arguments, environment, project), stop);
 }
 
 live::ExecutableLook askExecutables(const config::Configuration &configuration, const QProcessEnvironment &environment, const QString &cacheFile,
@@ -88,8 +93,8 @@ live::ExecutableLook askExecutables(const config::Configuration &configuration, 
         answer.binary = live::binaryOf(executable);
         answer.type = executable.type;
         const Result<QString> path = process::resolveProgram(answer.binary, environment);
-        answer.found = path.has_value();
-        if (answer.found && !executable.version.isEmpty()) {
+        answer.found = path.has_value() || (answer.binary == "tofu"_L1 && canInstall()); // a run installs it first
+        if (path && !executable.version.isEmpty()) {
             answer.asked = true;
             const live::VersionChecker checker = live::versionChecker(executable);
             // The tool told its version in the same way.
@@ -99,7 +104,7 @@ live::ExecutableLook askExecutables(const config::Configuration &configuration, 
             if (answer.version.isEmpty() && !key.isEmpty())
                 answer.version = cache.version(key);
             if (answer.version.isEmpty()) {
-                if (const Result<QString> version = executableVersion(executable, environment, stop))
+                if (const Result<QString> version = executableVersion(executable, environment, stop, configuration.root))
                     answer.version = *version;
                 else
                     answer.trouble = version.error().message;

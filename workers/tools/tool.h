@@ -18,11 +18,13 @@ struct Tool {
 
 /// Finds the tool of a tree and asks it for its version. Errors: those of process::resolveProgram and capture,
 /// "tool.version".
-Result<Tool> findTool(const QString &binary, const QProcessEnvironment &environment, const std::stop_token &stop = {});
+Result<Tool> findTool(const QString &binary, const QProcessEnvironment &environment, const std::stop_token &stop = {},
+                      const QString &project = {});
 
 /// The version that an executable prints, by the way its entry's name or type says. Errors: "tool.version", with what was
 /// started and why that gave none.
-Result<QString> executableVersion(const model::Executable &executable, const QProcessEnvironment &environment, const std::stop_token &stop = {});
+Result<QString> executableVersion(const model::Executable &executable, const QProcessEnvironment &environment, const std::stop_token &stop = {},
+                      const QString &project = {});
 
 /// Looks for the declared executables and asks those of which the tree requires a version. A program is asked once for
 /// each state of its file (place, name, time, size), across calls too, with `cacheFile` (empty: the user's own); a script is

@@ -50,6 +50,9 @@ QString VersionCache::keyOf(const QString &program, const QStringList &question)
     QFile file(info.filePath());
     if (!file.open(QIODevice::ReadOnly) || file.read(2) == "#!")
         return {};
+    // Compiled shims start different versions without changing themselves.
+    if (QStringList{u"mise"_s, u"aqua-proxy"_s, u"snap"_s}.contains(info.fileName()) || program.contains("/shims/"_L1) || info.dir().exists(u"tenv"_s))
+        return {};
     // One file may be several programs, and be told by its name which.
     return QStringList{info.filePath(), QFileInfo(program).fileName(), QString::number(info.lastModified().toMSecsSinceEpoch()), QString::number(info.size()),
                        question.join(u' ')}

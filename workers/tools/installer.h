@@ -1,0 +1,29 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/base/result.h"
+#include "core/config/configuration.h"
+
+#include <stop_token>
+
+namespace csis::tools {
+
+/// What an installed program can download into the user's cache.
+enum class Download { OpenTofu, Emulator };
+
+/// False in a build directory, where ./run provides the tools, and when CSIS_NO_DOWNLOAD is set.
+bool canInstall();
+
+/// Installs the tool unless it is cached, and returns its path (for the emulator, that of its Python).
+/// Progress goes to standard error. Errors: "install.failed", "install.cancelled".
+Result<QString> install(Download tool, const std::stop_token &stop = {});
+
+/// Appends the directory of downloaded tools to this process's PATH. Call it before any thread starts.
+void addInstalledToolsToPath();
+
+/// Installs OpenTofu if the project uses it, it is not on PATH, and this program can install it.
+Result<void> installOpenTofuIfNeeded(const config::Configuration &configuration,
+                                     const std::stop_token &stop = {});
+
+} // namespace csis::tools
