@@ -5,6 +5,7 @@
 #include "app/cli/console.h"
 #include "workers/runs/targetkind.h"
 #include "workers/tools/cachelock.h"
+#include "workers/tools/installer.h"
 
 #include <QCoreApplication>
 
@@ -80,6 +81,7 @@ int main(int argc, char **argv)
     std::signal(SIGPIPE, SIG_IGN);
     useUtf8();
     QCoreApplication app(argc, argv);
+    csis::tools::addInstalledToolsToPath();
     QCoreApplication::setApplicationName(QStringLiteral("cs-image-system"));
     QCoreApplication::setApplicationVersion(QStringLiteral(CSIS_VERSION));
     const auto arguments = csis::cli::parseArguments(argc, argv);

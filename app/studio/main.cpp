@@ -5,6 +5,7 @@
 
 #include "widgets/look/icons.h"
 #include "widgets/look/look.h"
+#include "workers/tools/installer.h"
 
 #include <QApplication>
 #include <QCommandLineParser>
@@ -14,6 +15,7 @@ using namespace Qt::StringLiterals;
 int main(int argc, char **argv)
 {
     QApplication app(argc, argv);
+    csis::tools::addInstalledToolsToPath();
     QApplication::setApplicationName(u"cs-image-studio"_s);
     QApplication::setApplicationDisplayName(u"CSIS Studio"_s);
     QApplication::setApplicationVersion(QStringLiteral(CSIS_VERSION));

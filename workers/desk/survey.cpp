@@ -112,11 +112,11 @@ std::pair<Fact, std::optional<tools::Tool>> lookForTool(const QString &path, con
                                                        const std::stop_token &stop)
 {
     const QString wanted = path.isEmpty() ? declaredTool(tree) : path;
-    const auto tool = tools::findTool(wanted, environment, stop);
+    const auto tool = tools::findTool(wanted, environment, stop, tree ? tree->root : QString());
     if (tool)
         return {factOf(*tool, path.isEmpty() ? u"path"_s : u"settings"_s), *tool};
     if (path.isEmpty() && wanted == "tofu"_L1) {
-        if (const auto other = tools::findTool(u"terraform"_s, environment, stop))
+        if (const auto other = tools::findTool(u"terraform"_s, environment, stop, tree ? tree->root : QString()))
             return {factOf(*other, u"stand-in"_s), *other};
     }
     return {{Thing::Tool, false, wanted, {}, {}, tool.error().message}, std::nullopt};

@@ -16,6 +16,7 @@
 #include "workers/runs/runchecks.h"
 #include "workers/runs/sandboxrecords.h"
 #include "workers/runs/verification.h"
+#include "workers/tools/installer.h"
 #include "workers/tools/providers.h"
 
 #include <QCoreApplication>
@@ -143,6 +144,10 @@ bool Engine::sequence()
 
 bool Engine::connectTarget()
 {
+    if (!m_run.request.noTool) {
+        if (const auto installed = tools::installOpenTofuIfNeeded(*m_run.tree.configuration); !installed)
+            return fail(installed.error().message);
+    }
     Result<TargetEnvironment> target = prepareTarget(m_run.request.root, m_run.request.target, m_run.tree, m_run.plans());
     if (!target)
         return fail(target.error().message);

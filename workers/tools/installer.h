@@ -19,7 +19,7 @@ bool canInstall();
 /// Progress goes to standard error. Errors: "install.failed", "install.cancelled".
 Result<QString> install(Download tool, const std::stop_token &stop = {});
 
-/// Appends the directory of downloaded tools to this process's PATH. Call it before any thread starts.
+/// Appends the directory of downloaded tools to this process's PATH. Call it at start-up.
 void addInstalledToolsToPath();
 
 /// Installs OpenTofu if the project uses it, it is not on PATH, and this program can install it.
