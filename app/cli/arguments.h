@@ -27,7 +27,6 @@ enum class Verb {
     Reencrypt,
     Mask,
     PublicSafe,
-    InitConfig,
     Sandbox,
     StateMigration,
     Stateless,
@@ -56,6 +55,7 @@ struct Arguments {
     QString rootDir;
     bool verbose = false;
     bool dryRun = true;
+    bool dryRunRequested = false; ///< --dry-run was given, and is not just the default
     bool json = false;
     QStringList overlays;
     QStringList undeclare;
@@ -103,11 +103,9 @@ struct Arguments {
     QString root;
     QStringList rootAliases;
 
-    // materialize SOURCE DEST, init-config DEST
+    // materialize SOURCE DEST
     QString source;
     QString destination;
-    QString from = QStringLiteral("quickstart");
-    bool force = false;
 
     // encrypt, decrypt, reencrypt, mask
     QString value;

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/aws/efsoptions.h"
 #include "core/aws/place.h"
 #include "core/meta/resources.h"
 
@@ -50,6 +51,7 @@ struct StorageView {
     QString bucket; ///< own or recorded name, empty when none
     QMap<QString, QString> lifecycle;
     QString fileSystemId;
+    EfsOptions efs;
     model::Tags tags;
     QStringList attachments; ///< instances that mount it
 
