@@ -262,6 +262,25 @@ private Q_SLOTS:
         QVERIFY(!parsed(R"({"b":{"c":1},"b":2})"));
         QVERIFY(parsed("1"));
     }
+    // The plan is split without being validated, so compare with a parser that reads all of it.
+    void invalidJsonNeverPasses()
+    {
+        const QByteArray whole = R"({"format_version":"1.2","terraform_version":"1.11.5","planned_values":{"a":["b"]},"resource_changes":[],"errored":false})";
+        QVERIFY(gate::readPlan(whole).has_value());
+        const QList<QByteArray> pieces{"", "{", "}", "[", "]", ",", ":", "1", "\"a\"", ":1}", ":1]", "{}"};
+        simdjson::dom::parser parser;
+        for (qsizetype at = 0; at <= whole.size(); ++at) {
+            for (const QByteArray &first : pieces) {
+                for (const QByteArray &second : pieces) {
+                    for (const int removed : {0, 1}) {
+                        const QByteArray text = whole.left(at) + first + second + whole.mid(at + removed);
+                        if (parser.parse(text.constData(), std::size_t(text.size())).error())
+                            QVERIFY2(!gate::readPlan(text), text.constData());
+                    }
+                }
+            }
+        }
+    }
     void aCutNeverPasses()
     {
         const QByteArray whole = planOf(changeOf("a.a", R"(["delete"])") + ',' + changeOf("b.b", R"(["create"])"));
