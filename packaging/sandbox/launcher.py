@@ -26,7 +26,7 @@ import traceback
 sys.dont_write_bytecode = True  # what is installed, or checked out, stays as it is
 
 from mending import mend_moto, profiles_on_demand, steady_backends  # noqa: E402
-from s3_control import foreign_host, keep_creation_tags  # noqa: E402
+from s3_control import foreign_host, keep_creation_tags, use_path_style  # noqa: E402
 from seeding import SeedError, Seeder, read_seed  # noqa: E402
 
 EXIT_OK, EXIT_USAGE, EXIT_NO_MOTO, EXIT_NO_PORT, EXIT_BUSY = 0, 2, 3, 4, 5
@@ -168,6 +168,7 @@ class Sandbox:
         return stream.read(int(environ.get("CONTENT_LENGTH") or 0))
 
     def _answer(self, environ, body):
+        use_path_style(environ)
         if host := foreign_host(environ):
             return fault(environ, f"The sandbox does not forward requests to {host}. Use HTTPS, or add the host to NO_PROXY.")
         path = environ["PATH_INFO"]

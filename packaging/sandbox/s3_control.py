@@ -14,6 +14,17 @@ from xml.etree import ElementTree
 HOST = "s3-control.sandbox.invalid"
 
 
+def use_path_style(environ: dict[str, Any]) -> None:
+    """Moves a bucket name from the host to the path. Clients put names with dots in front of even an IP address."""
+    target = urlsplit(environ.get("RAW_URI", "/"))
+    own = f"{environ['SERVER_NAME']}:{environ['SERVER_PORT']}"
+    if not target.netloc.endswith(f".{own}"):
+        return
+    prefix = "/" + target.netloc.removesuffix(f".{own}")
+    uri = prefix + target.path + (f"?{target.query}" if target.query else "")
+    environ.update(HTTP_HOST=own, PATH_INFO=prefix + environ["PATH_INFO"], RAW_URI=uri, REQUEST_URI=uri)
+
+
 def foreign_host(environ: Mapping[str, Any]) -> str | None:
     """Returns the host of a proxy request that is not meant for the emulator."""
     target = str(environ.get("RAW_URI", "/"))

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """The launcher: what the seed names is there under its ids, survives a stop, goes with a reset; ends as it should."""
 
+import http.client
 import json
 import os
 import pathlib
@@ -118,6 +119,24 @@ def survives_a_crash_and_a_changed_project(python, folder):
             check_equal(found(restored, tag), found(launched, tag), f"{tag} after a restart without the subnet")
 
 
+def serves_as_proxy(python, folder):
+    with sandbox(python, folder) as ready:
+
+        def send(method, url, body=None):
+            connection = http.client.HTTPConnection("127.0.0.1", ready["port"], timeout=60)
+            scope = "AWS4-HMAC-SHA256 Credential=x/20260101/us-east-1/s3/aws4_request, SignedHeaders=host, Signature=0"
+            connection.request(method, url, body, {"Authorization": scope, "x-amz-account-id": "123456789012"})
+            return connection.getresponse().read().decode()
+
+        bucket = f"http://dotted.name.127.0.0.1:{ready['port']}/"
+        send("PUT", bucket, "<CreateBucketConfiguration><Tags><Tag><Key>k</Key><Value>v</Value></Tag></Tags></CreateBucketConfiguration>")
+        send("PUT", bucket + "a%20b/", "")
+        check_equal(found(send("GET", bucket + "?list-type=2"), "Key"), {"a b/"}, "the objects of a bucket with a dot in its name")
+        tags = send("GET", "http://123456789012.s3-control.sandbox.invalid/v20180820/tags/arn%3Aaws%3As3%3A%3A%3Adotted.name")
+        check_equal(found(tags, "Value"), {"v"}, "its tags through S3 Control")
+        check("does not forward" in send("GET", "http://other.invalid/"), "a request for another host is not rejected")
+
+
 def ends(python, folder):
     parent = subprocess.Popen([sys.executable, "-c", "import sys; sys.stdin.read()"], stdin=subprocess.PIPE)
     ready = folder / "ready.json"
@@ -153,7 +172,7 @@ def refuses(python, folder):
 
 def test():
     python = find_python()
-    for part in (seeded, survives_a_crash_and_a_changed_project, ends, refuses):
+    for part in (serves_as_proxy, seeded, survives_a_crash_and_a_changed_project, ends, refuses):
         with tempfile.TemporaryDirectory(prefix="csis-sandbox-") as folder:
             part(python, pathlib.Path(folder))
             print(f"  {part.__name__}: as it should be", flush=True)
