@@ -70,7 +70,7 @@ void take(PastRun &run, const QJsonObject &event)
     } else if (name == "gate"_L1) {
         run.gates.insert(event["root"_L1].toString(), event["verdict"_L1].toString());
     } else if (name == "run-finished"_L1) {
-        run.verdict = event["verdict"_L1].toString();
+        run.verdict = event["cancelled"_L1].toBool() && event["verdict"_L1] != "refused"_L1 ? u"cancelled"_s : event["verdict"_L1].toString();
         run.seconds = event["duration"_L1].toDouble() / 1000;
     }
 }

@@ -18,7 +18,7 @@ Result<QRegularExpression> patternOf(const SearchQuestion &question)
     QRegularExpression expression(pattern, question.caseSensitive ? QRegularExpression::NoPatternOption
                                                                   : QRegularExpression::CaseInsensitiveOption);
     if (!expression.isValid()) {
-        return failure(u"search.pattern"_s, QCoreApplication::translate("csis::desk", "This is no regular expression: %1 (at %2)")
+        return failure(u"search.pattern"_s, QCoreApplication::translate("csis::desk", "Invalid regular expression: %1 (at %2)")
                                                 .arg(expression.errorString())
                                                 .arg(expression.patternErrorOffset()));
     }

@@ -1,0 +1,57 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "app/cli/arguments.h"
+#include "app/cli/command.h"
+#include "app/cli/console.h"
+#include "core/base/result.h"
+#include "core/desk/reviewtext.h"
+#include "workers/desk/reviewfiles.h"
+#include "workers/files/system.h"
+#include "workers/runs/machines.h"
+
+#include <QDir>
+
+namespace csis::cli {
+
+namespace {
+
+class ReviewCommand : public Command
+{
+public:
+    CommandInfo info() const override
+    {
+        return {"review", "Print the review of a run as Markdown", CommandGroup::Main,
+                "cs-image-system review > plan.md\ncs-image-system review 2026_11_30t08_13_18_847966"};
+    }
+
+    void declare(OptionSet &options) override
+    {
+        options.text("RUN", m_run, "ID of a run in .csis/runs (default: the latest run)");
+    }
+
+    int execute(const Arguments &global) override
+    {
+        runs::TreeOptions options;
+        options.root = QDir(global.rootDir).absolutePath();
+        Result<desk::ReviewBuilder> run = desk::readRun(options.root, m_run);
+        if (!run) {
+            complain(run.error().message);
+            return 1;
+        }
+        // The configuration only supplies item names, so a broken one does not prevent the review.
+        if (const auto project = runs::loadTree(options, files::SystemClock().now());
+            project && project->configuration)
+            run->addNames(*project->configuration, project->meta);
+        print(desk::ReviewText::markdown(run->build()));
+        return 0;
+    }
+
+private:
+    QString m_run;
+};
+
+const RegisterCommand<ReviewCommand> reviewCommand;
+
+} // namespace
+
+} // namespace csis::cli

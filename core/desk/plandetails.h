@@ -1,0 +1,22 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/gate/attributes.h"
+
+#include <QHash>
+
+namespace csis::desk {
+
+/// The parts of a saved plan that a run's events do not carry. Sensitive values are left out.
+struct PlanDetails
+{
+    QHash<QString, QList<gate::Attribute>> changes; ///< by resource address
+    QHash<QString, QList<gate::Attribute>> drift;   ///< by resource address; empty for provider normalisation
+    QString error;                                  ///< why the plan could not be read
+};
+
+/// Reads the output of `show -json`.
+PlanDetails parsePlanDetails(const QByteArray &json);
+
+} // namespace csis::desk

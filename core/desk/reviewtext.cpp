@@ -1,0 +1,250 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "core/desk/reviewtext.h"
+
+#include <QRegularExpression>
+
+#include <algorithm>
+
+using namespace Qt::StringLiterals;
+
+namespace csis::desk {
+
+namespace {
+
+QString markdownText(QString text)
+{
+    static const QRegularExpression special(uR"(([\\`*_\[\]<>|#~&@$]))"_s);
+    return text.replace(special, uR"(\\1)"_s).simplified();
+}
+
+QString markdownBlock(const QString &text, const QString &language)
+{
+    QString fence = u"```"_s;
+    while (text.contains(fence))
+        fence += fence;
+    return fence + language + u'\n' + text + u'\n' + fence;
+}
+
+QString markdownList(const QStringList &entries)
+{
+    QStringList lines;
+    for (const QString &entry : entries)
+        lines.append(u"- "_s + markdownText(entry));
+    return lines.join(u'\n');
+}
+
+QString markdownDiff(const QString &heading, const QList<gate::Attribute> &attributes)
+{
+    QStringList lines{u"# "_s + heading};
+    for (const gate::Attribute &attribute : attributes) {
+        const auto add = [&](const QString &sign, QString value) {
+            lines.append(sign + attribute.path + u" = "_s + value.replace(u'\n', u'\n' + sign));
+        };
+        if (attribute.kind != gate::Attribute::Kind::Added)
+            add(u"- "_s, ReviewText::before(attribute));
+        if (attribute.kind != gate::Attribute::Kind::Removed)
+            add(u"+ "_s, ReviewText::after(attribute));
+        if (attribute.replaces)
+            lines.last() += u"  # "_s + ReviewText::tr("forces replacement");
+    }
+    return markdownBlock(lines.join(u'\n'), u"diff"_s);
+}
+
+QStringList markdownItem(const ItemChanges &item)
+{
+    QStringList parts{
+        u"### %1: %2"_s.arg(ReviewText::action(item.action), markdownText(ReviewText::item(item.item)))};
+    if (item.blocked)
+        parts.append(u"**%1**"_s.arg(ReviewText::tr("Blocked by the gate.")));
+    if (item.destroysData)
+        parts.append(u"**%1**"_s.arg(ReviewText::tr("This change destroys data.")));
+    parts.append(markdownList(item.notes));
+    if (item.resources.isEmpty())
+        return parts;
+    parts.append(u"<details%1><summary>%2</summary>"_s.arg(
+        item.action == ReviewAction::Create ? QString() : u" open"_s, ReviewText::tr("Attributes")));
+    for (const ResourceChange &change : item.resources)
+        parts.append(markdownDiff(ReviewText::action(change.action) + u' ' + change.address,
+                                  ReviewText::relevantAttributes(change)));
+    return parts << u"</details>"_s;
+}
+
+} // namespace
+
+QString ReviewText::headline(Review::Status status)
+{
+    using enum Review::Status;
+    switch (status) {
+    case None:
+        return tr("Starting…");
+    case Running:
+        return tr("Running…");
+    case AwaitingApproval:
+        return tr("Ready to apply");
+    case Applying:
+        return tr("Applying…");
+    case DryRunPassed:
+        return tr("Dry run passed");
+    case NoChanges:
+        return tr("No changes");
+    case Planned:
+        return tr("Planned");
+    case Applied:
+        return tr("Applied");
+    case Blocked:
+        return tr("Blocked");
+    case Cancelled:
+        return tr("Cancelled");
+    case Stopped:
+        return tr("Stopped");
+    case Failed:
+        return tr("Failed");
+    }
+    return {};
+}
+
+QString ReviewText::explanation(const Review &review)
+{
+    using enum Review::Status;
+    const bool partly = std::ranges::any_of(review.items, &ItemChanges::applied);
+    switch (review.status) {
+    case DryRunPassed:
+        return tr("The files were generated and validated. Nothing was planned or applied.");
+    case NoChanges:
+        return tr("The deployed resources match the configuration.");
+    case Planned:
+        return tr("Nothing was applied.");
+    case Applied:
+        return std::ranges::all_of(review.items, &ItemChanges::applied)
+                   ? QString()
+                   : tr("Only some of the changes were applied.");
+    case Blocked:
+    case Cancelled:
+        return partly ? tr("Only some of the changes were applied.") : QString();
+    case Stopped:
+    case Failed:
+        return review.items.isEmpty() ? QString() : tr("Plan again to see which changes remain.");
+    default:
+        return {};
+    }
+}
+
+QString ReviewText::action(ReviewAction action)
+{
+    using enum ReviewAction;
+    switch (action) {
+    case Destroy:
+        return tr("Destroy");
+    case Replace:
+        return tr("Replace");
+    case Forget:
+        return tr("Stop managing");
+    case Update:
+        return tr("Update");
+    case Create:
+        return tr("Create");
+    case Import:
+        return tr("Import");
+    case Move:
+        return tr("Move");
+    }
+    return {};
+}
+
+QString ReviewText::total(ReviewAction action, int count)
+{
+    return u"%1 %2"_s.arg(ReviewText::action(action)).arg(count);
+}
+
+QString ReviewText::item(const model::ItemRef &item)
+{
+    if (item.kind.isEmpty())
+        return tr("Shared resources of %1").arg(item.name);
+    return (item.kind == "storages"_L1 ? tr("Storage %1") : tr("Instance %1")).arg(item.name);
+}
+
+QString ReviewText::account(const Review &review)
+{
+    if (review.accounts.isEmpty())
+        return review.sandbox ? tr("emulated AWS") : tr("account not checked");
+    return (review.sandbox ? tr("emulated account %1") : tr("account %1")).arg(review.accounts.join(u", "_s));
+}
+
+QString ReviewText::before(const gate::Attribute &attribute)
+{
+    return attribute.sensitive && attribute.kind != gate::Attribute::Kind::Added ? tr("(sensitive)")
+                                                                                 : attribute.before;
+}
+
+QString ReviewText::after(const gate::Attribute &attribute)
+{
+    if (attribute.unknown)
+        return tr("(known after apply)");
+    return attribute.sensitive && attribute.kind != gate::Attribute::Kind::Removed ? tr("(sensitive)")
+                                                                                   : attribute.after;
+}
+
+QList<gate::Attribute> ReviewText::relevantAttributes(const ResourceChange &change)
+{
+    QList<gate::Attribute> attributes = change.attributes;
+    if (change.action != ReviewAction::Update) {
+        attributes.removeIf([](const gate::Attribute &one) {
+            return !one.replaces && !one.sensitive && one.after.isEmpty() &&
+                   (one.before.isEmpty() || (one.unknown && one.path != "id"_L1));
+        });
+    }
+    std::ranges::stable_partition(attributes, &gate::Attribute::replaces);
+    return attributes;
+}
+
+QString ReviewText::connectCommand(const DeployedResource &resource)
+{
+    return resource.item.kind == "instances"_L1 ? u"cs-image-system connect "_s + resource.item.name
+                                                : QString();
+}
+
+QString ReviewText::markdown(const Review &review)
+{
+    QStringList totals;
+    for (const auto &[kind, count] : review.totals.asKeyValueRange())
+        totals.append(u"**%1**"_s.arg(total(kind, count)));
+    const QStringList facts{
+        tr("Target: %1, %2").arg(review.sandbox ? tr("Sandbox") : tr("Cloud"), account(review)),
+        tr("Run: %1, started %2 UTC")
+            .arg(review.run, review.started.toUTC().toString(u"yyyy-MM-dd HH:mm"_s))};
+    QStringList parts{u"# "_s + tr("Run review: %1").arg(headline(review.status)), explanation(review),
+                      totals.join(u" · "_s), markdownList(facts + review.notes)};
+    for (const RunBlock &block : review.blocks) {
+        QStringList advice = block.advice;
+        for (const Remedy &remedy : block.remedies) {
+            if (!remedy.arguments.isEmpty())
+                advice.append(tr("%1: run again with %2").arg(remedy.title, remedy.arguments.join(u' ')));
+        }
+        parts << u"## "_s + markdownText(block.title) << markdownBlock(block.reasons.join(u'\n'), u"text"_s)
+              << markdownList(advice);
+    }
+    if (!review.items.isEmpty())
+        parts.append(u"## "_s + tr("Changes"));
+    for (const ItemChanges &changes : review.items)
+        parts += markdownItem(changes);
+    if (!review.drift.isEmpty())
+        parts.append(u"## "_s + tr("Drift"));
+    for (const ResourceDrift &drift : review.drift)
+        parts.append(markdownDiff(drift.deleted ? tr("%1 was deleted").arg(drift.address) : drift.address,
+                                  drift.attributes));
+    if (!review.resources.isEmpty()) {
+        QStringList rows{
+            u"| %1 | %2 | %3 | %4 |"_s.arg(tr("Item"), tr("ID"), tr("Private address"), tr("Connect")),
+            u"| --- | --- | --- | --- |"_s};
+        for (const DeployedResource &one : review.resources)
+            rows.append(u"| %1 | %2 | %3 | %4 |"_s.arg(markdownText(item(one.item)), markdownText(one.id),
+                                                       markdownText(one.address),
+                                                       markdownText(connectCommand(one))));
+        parts << u"## "_s + tr("Deployed resources") << rows.join(u'\n');
+    }
+    parts.removeAll(QString());
+    return parts.join(u"\n\n"_s) + u'\n';
+}
+
+} // namespace csis::desk

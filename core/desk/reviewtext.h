@@ -1,0 +1,35 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/desk/review.h"
+
+#include <QCoreApplication>
+
+namespace csis::desk {
+
+/// The wording of a review, shared by Studio and the Markdown export.
+class ReviewText
+{
+    Q_DECLARE_TR_FUNCTIONS(csis::desk::ReviewText)
+public:
+    static QString headline(Review::Status status);
+    static QString explanation(const Review &review);
+    static QString action(ReviewAction action);
+    /// For example "Destroy 1".
+    static QString total(ReviewAction action, int count);
+    /// For example "Storage results".
+    static QString item(const model::ItemRef &item);
+    static QString account(const Review &review);
+    static QString before(const gate::Attribute &attribute);
+    static QString after(const gate::Attribute &attribute);
+    /// The attributes worth reading: those that force a replacement first, without the computed ones of a new
+    /// resource.
+    static QList<gate::Attribute> relevantAttributes(const ResourceChange &change);
+    /// The command that opens a shell on an instance. Empty for a storage.
+    static QString connectCommand(const DeployedResource &resource);
+    /// GitHub-flavoured Markdown. Names and values cannot inject markup.
+    static QString markdown(const Review &review);
+};
+
+} // namespace csis::desk

@@ -1,0 +1,16 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/base/result.h"
+#include "core/desk/reviewbuilder.h"
+
+namespace csis::desk {
+
+/// Reads a plan's JSON file. A failure is reported in PlanDetails::error.
+PlanDetails readPlanDetails(const QString &path);
+
+/// Reads a run from `.csis/runs`. An empty `id` selects the latest run.
+Result<ReviewBuilder> readRun(const QString &project, const QString &id);
+
+} // namespace csis::desk
