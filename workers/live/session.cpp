@@ -3,12 +3,30 @@
 #include "workers/live/session.h"
 
 #include "core/base/text.h"
+#include "core/base/threeway.h"
 #include "workers/files/systemrandom.h"
 #include "workers/live/sessionjob.h"
 
 using namespace Qt::StringLiterals;
 
 namespace csis::live {
+
+namespace {
+
+// Latin-1 maps bytes to characters one to one, so the merge preserves any encoding.
+std::optional<QByteArray> mergeWithoutConflict(const QByteArray &base, const QByteArray &mine, const QByteArray &disk)
+{
+    const auto lines = [](const QByteArray &bytes) { return QString::fromLatin1(bytes).split(u'\n'); };
+    QStringList merged;
+    for (const ThreeWayBlock &block : threeWay(lines(base), lines(mine), lines(disk))) {
+        if (block.kind == ThreeWayBlock::Kind::Conflict)
+            return std::nullopt;
+        merged += block.kind == ThreeWayBlock::Kind::Theirs ? block.theirs : block.mine;
+    }
+    return merged.join(u'\n').toLatin1();
+}
+
+} // namespace
 
 Session::Session(QObject *parent) : QObject(parent), m_treeDisk(new TreeDisk)
 {
@@ -161,8 +179,10 @@ void Session::setBuffer(const QString &file, const QByteArray &bytes)
         m_buffers.remove(file);
         m_known.remove(file);
     } else {
-        if (!was)
+        if (!was) {
+            setBase(file, diskBytes(file));
             m_known.insert(file, digestOnDisk(file));
+        }
         m_buffers.insert(file, bytes);
     }
     if (was == clean)
@@ -191,7 +211,26 @@ void Session::acceptDisk(const QString &file, const QByteArray &onDisk)
     if (!m_buffers.contains(file))
         return;
     m_disk.files.insert(file, onDisk);
-    m_known.insert(file, sha256Hex(onDisk));
+    setBase(file, onDisk);
+}
+
+void Session::setBase(const QString &file, const QByteArray &base)
+{
+    m_known.insert(file, sha256Hex(base));
+    QMetaObject::invokeMethod(m_treeDisk, &TreeDisk::setBase, Qt::QueuedConnection, file, base);
+}
+
+void Session::setSources(bool sandbox, const QStringList &overlays)
+{
+    if (sandbox == m_sandbox && overlays == m_overlays)
+        return;
+    m_sandbox = sandbox;
+    m_overlays = overlays;
+    m_outside.account.reset();
+    m_stored.reset(); // the next read is validated even if no file differs
+    ++m_wanted;
+    QMetaObject::invokeMethod(m_treeDisk, &TreeDisk::setSources, Qt::QueuedConnection, sandbox, overlays);
+    QMetaObject::invokeMethod(m_treeDisk, &TreeDisk::rescan, Qt::QueuedConnection);
 }
 
 void Session::buffersChanged()
@@ -231,7 +270,7 @@ void Session::takeSaved(const QString &file, const QByteArray &bytes, const Save
                 m_journalTimer.start();
             Q_EMIT modifiedChanged(file, false);
         } else {
-            m_known.insert(file, sha256Hex(bytes)); // typed on while it was written
+            setBase(file, bytes); // typed on while it was written
         }
         Q_EMIT saved(file);
         return;
@@ -285,6 +324,8 @@ void Session::take(const config::SourceTree &tree, const StoredFiles &stored, bo
         listed = true;
         if (m_buffers.contains(it.key()))
             Q_EMIT changedOnDisk(it.key());
+        else if (!isConfiguration(it.key()))
+            Q_EMIT reloaded(it.key()); // for example, a record of the other target
     }
     if (listed)
         Q_EMIT filesChanged();
@@ -333,8 +374,15 @@ void Session::restoreRecovered()
 {
     const QList<Recovered> found = std::exchange(m_recovered, {});
     for (const Recovered &one : found) {
-        setBuffer(one.file, one.bytes);
+        const QByteArray base = one.base.value_or(QByteArray());
+        const bool unchanged = !hasFile(one.file) || base == bytes(one.file);
+        const std::optional<QByteArray> merged = unchanged ? one.bytes : mergeWithoutConflict(base, one.bytes, bytes(one.file));
+        setBuffer(one.file, merged.value_or(one.bytes));
         Q_EMIT reloaded(one.file);
+        if (!merged) {
+            setBase(one.file, base);
+            Q_EMIT recoveryConflict(one.file, base);
+        }
     }
     QMetaObject::invokeMethod(m_treeDisk, &TreeDisk::restoreRecovered, Qt::QueuedConnection, m_buffers);
 }

@@ -77,6 +77,8 @@ public:
     void save(const QString &file, bool force = false);
     void saveAll();
 
+    /// Selects the meta-state (the sandbox's or the real one) and the overlays that validation and the preview use.
+    void setSources(bool sandbox, const QStringList &overlays);
     /// Lifecycles of the preview.
     void setLifecycles(const QList<lifecycle::Lifecycle> &lifecycles);
     /// Judges again, even when nothing changed.
@@ -118,6 +120,8 @@ Q_SIGNALS:
     void reloaded(const QString &file);
     /// A file with unsaved text changed on disk.
     void changedOnDisk(const QString &file);
+    /// Recovered text, edited from `base`, conflicts with later changes on disk. Saving it reports a conflict.
+    void recoveryConflict(const QString &file, const QByteArray &base);
     void saved(const QString &file);
     void conflict(const QString &file, const QByteArray &onDisk);
     void saveFailed(const QString &file, const QString &message);
@@ -143,6 +147,7 @@ private:
     void takeOutcome(const Outcome &outcome);
     void deliver(const Outcome &outcome);
     void buffersChanged();
+    void setBase(const QString &file, const QByteArray &base);
     void inquire(bool again);
     void stopInquiry();
     void takeExecutables(const ExecutableLook &look, quint64 generation, bool stopped);
@@ -163,6 +168,7 @@ private:
     std::shared_ptr<rules::Judge> m_judge;
     std::shared_ptr<Keys> m_keys;
     QStringList m_overlays;
+    bool m_sandbox = false;
     Clock::Instant m_started; ///< when the tree was opened; what a template says of the time
     QThreadPool m_pool;
     ExecutableInquiry m_inquiry;

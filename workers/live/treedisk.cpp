@@ -36,9 +36,9 @@ QString journalRoot(const QString &root)
 }
 
 // The journal of one file: its name and digest in one line, then the text as it is.
-QByteArray encodeJournal(const QString &file, const QByteArray &bytes)
+QByteArray encodeJournal(const QString &file, const QByteArray &bytes, const QByteArray &base)
 {
-    const QJsonObject head{{u"v"_s, 1}, {u"file"_s, file}, {u"sha256"_s, sha256Hex(bytes)}};
+    const QJsonObject head{{u"v"_s, 1}, {u"file"_s, file}, {u"sha256"_s, sha256Hex(bytes)}, {u"base"_s, QString::fromLatin1(base.toBase64())}};
     return QJsonDocument(head).toJson(QJsonDocument::Compact) + '\n' + bytes;
 }
 
@@ -56,7 +56,10 @@ std::optional<Recovered> decodeJournal(const QString &path)
     if (end < 0 || file.isEmpty() || QDir::isAbsolutePath(file) || QDir::cleanPath(file).startsWith(".."_L1)
         || head.value("sha256"_L1).toString() != sha256Hex(bytes))
         return std::nullopt;
-    return Recovered{file, bytes, path};
+    Recovered recovered{file, bytes, path};
+    if (head.contains("base"_L1))
+        recovered.base = QByteArray::fromBase64(head.value("base"_L1).toString().toLatin1());
+    return recovered;
 }
 
 QString journalPath(const QString &folder, const QString &file)
@@ -65,7 +68,7 @@ QString journalPath(const QString &folder, const QString &file)
 }
 
 // What is `kept` is not written again; what could not be written is tried again.
-void keepText(const QString &folder, QMap<QString, QByteArray> &kept, const QString &file, const QByteArray &bytes)
+void keepText(const QString &folder, QMap<QString, QByteArray> &kept, const QString &file, const QByteArray &bytes, const QByteArray &base)
 {
     const auto known = kept.constFind(file);
     if (known != kept.cend() && *known == bytes)
@@ -74,7 +77,7 @@ void keepText(const QString &folder, QMap<QString, QByteArray> &kept, const QStr
     if (!journal.open(QIODevice::WriteOnly))
         return;
     journal.setPermissions(QFile::ReadOwner | QFile::WriteOwner);
-    journal.write(encodeJournal(file, bytes));
+    journal.write(encodeJournal(file, bytes, base));
     if (journal.commit())
         kept.insert(file, bytes);
 }
@@ -83,6 +86,23 @@ void forgetText(const QString &folder, QMap<QString, QByteArray> &kept, const QS
 {
     if (kept.remove(file) > 0)
         QFile::remove(journalPath(folder, file));
+}
+
+constexpr auto sandboxFolder = ".csis/sandbox"_L1;
+
+bool belongsToTarget(const QString &file)
+{
+    return file.section(u'/', 0, 0) == "meta-state"_L1 || file == config::stateReportFile;
+}
+
+template<class Value>
+void replaceTargetFiles(QMap<QString, Value> &files, const QMap<QString, Value> &replacements)
+{
+    files.removeIf([](const typename QMap<QString, Value>::iterator &file) { return belongsToTarget(file.key()); });
+    for (const auto &[file, value] : replacements.asKeyValueRange()) {
+        if (belongsToTarget(file))
+            files.insert(file, value);
+    }
 }
 
 } // namespace
@@ -114,16 +134,39 @@ void TreeDisk::rescan()
         read(false);
 }
 
+void TreeDisk::setSources(bool sandbox, const QStringList &overlays)
+{
+    m_sandbox = sandbox;
+    m_overlays = overlays;
+}
+
+void TreeDisk::setBase(const QString &file, const QByteArray &base)
+{
+    m_bases.insert(file, base);
+    if (m_kept.contains(file))
+        m_kept.insert(file, {}); // the journal is written again, with the new base
+}
+
+QString TreeDisk::pathOf(const QString &file) const
+{
+    return QDir(m_sandbox && belongsToTarget(file) ? m_root + u'/' + sandboxFolder : m_root).filePath(file);
+}
+
 void TreeDisk::read(bool first)
 {
     const files::DiskFiles disk;
-    const Result<config::SourceTree> tree = config::readTree(disk, m_root, m_overlays);
+    Result<config::SourceTree> tree = config::readTree(disk, m_root, m_overlays);
     if (!tree) {
         if (first) {
             m_root.clear();
             Q_EMIT openFailed(tree.error().message);
         }
         return;
+    }
+    if (m_sandbox) {
+        const config::SourceTree sandbox = config::readTree(disk, m_root + u'/' + sandboxFolder).value_or(config::SourceTree());
+        replaceTargetFiles(tree->files, sandbox.files);
+        replaceTargetFiles(tree->unreadable, sandbox.unreadable);
     }
     Q_EMIT treeRead(*tree, readStored(), first);
     watch();
@@ -137,14 +180,20 @@ void TreeDisk::read(bool first)
 
 StoredFiles TreeDisk::readStored() const
 {
-    return std::make_shared<const lifecycle::OnDisk>(files::storedFiles(m_root, {u"generated"_s, u"meta-state"_s}, largestStored));
+    lifecycle::OnDisk stored = files::storedFiles(m_root, {u"generated"_s, u"meta-state"_s}, largestStored);
+    if (m_sandbox) {
+        const lifecycle::OnDisk sandbox = files::storedFiles(m_root + u'/' + sandboxFolder, {u"meta-state"_s}, largestStored);
+        replaceTargetFiles(stored.files, sandbox.files);
+        replaceTargetFiles(stored.unreadable, sandbox.unreadable);
+    }
+    return std::make_shared<const lifecycle::OnDisk>(std::move(stored));
 }
 
 void TreeDisk::watch()
 {
     QStringList wanted{m_root};
     for (const QString &folder : watchedFolders) {
-        const QString path = m_root + u'/' + folder;
+        const QString path = pathOf(folder);
         if (!QFileInfo(path).isDir())
             continue;
         wanted.append(path);
@@ -169,11 +218,11 @@ void TreeDisk::watch()
 
 void TreeDisk::save(const QString &file, const QByteArray &bytes, const QString &known, bool force)
 {
-    const QString path = m_root + u'/' + file;
+    const QString path = pathOf(file);
     SaveResult result;
     // An older text in the journal must not be offered against the one that is saved here, wherever this ends.
     if (openJournal())
-        keepText(m_journal, m_kept, file, bytes);
+        keepText(m_journal, m_kept, file, bytes, m_bases.value(file));
     std::optional<Error> error;
     if (force) {
         if (const Result<void> written = files::replaceFile(path, bytes); !written)
@@ -238,7 +287,7 @@ void TreeDisk::keep(const QMap<QString, QByteArray> &buffers)
             forgetText(m_journal, m_kept, file);
     }
     for (auto it = buffers.cbegin(); it != buffers.cend(); ++it)
-        keepText(m_journal, m_kept, it.key(), *it);
+        keepText(m_journal, m_kept, it.key(), *it, m_bases.value(it.key()));
     if (buffers.isEmpty()) { // nothing is unsaved: leave nothing behind
         m_lock.reset();
         QDir(m_journal).removeRecursively();
@@ -274,9 +323,13 @@ void TreeDisk::findRecovered()
     }
     QList<Recovered> found;
     for (const auto &[when, one] : std::as_const(newest)) {
-        const Result<QByteArray> now = disk.read(m_root + u'/' + one.file);
-        if (!now || *now != one.bytes)
-            found.append(one);
+        const Result<QByteArray> now = disk.read(pathOf(one.file));
+        if (now && *now == one.bytes)
+            continue;
+        found.append(one);
+        // Without a recorded base, only a file that is older than the journal counts as unchanged.
+        if (!one.base && now && QFileInfo(pathOf(one.file)).lastModified() <= when)
+            found.last().base = *now;
     }
     if (found.isEmpty())
         discardRecovered();
@@ -345,6 +398,7 @@ void TreeDisk::shut()
     // Closing was answered by the user: what is unsaved now was given up.
     if (!m_journal.isEmpty() || !m_restored.isEmpty())
         keepJournal({});
+    m_bases.clear();
     m_recovered.clear();
     m_root.clear();
 }

@@ -23,6 +23,8 @@ struct Recovered {
     QString file;
     QByteArray bytes;
     QString journal; ///< where it lies, for discarding it
+    /// The file contents that the edits started from. Older journals do not have them.
+    std::optional<QByteArray> base = {};
 };
 
 /// How a save ended.
@@ -45,6 +47,10 @@ public Q_SLOTS:
     /// Reads a tree, removes what killed saves left in it and looks for what a killed session left.
     void open(const QString &root, const QStringList &overlays);
     void rescan();
+    /// Selects whose meta-state appears as meta-state/, and the overlays. Takes effect with the next read.
+    void setSources(bool sandbox, const QStringList &overlays);
+    /// Sets the file contents that a file's unsaved text started from, for the journal.
+    void setBase(const QString &file, const QByteArray &base);
     /// Writes `bytes` when the file is still the one with the digest `known` (empty: it did not exist), or whatever it
     /// is when `force`. Until it is on disk it is in the journal.
     void save(const QString &file, const QByteArray &bytes, const QString &known, bool force);
@@ -71,10 +77,13 @@ private:
     void keep(const QMap<QString, QByteArray> &buffers);
     void settle(const QMap<QString, QByteArray> &buffers);
     bool openJournal();
+    QString pathOf(const QString &file) const;
     StoredFiles readStored() const;
 
     QString m_root;
     QStringList m_overlays;
+    bool m_sandbox = false;
+    QMap<QString, QByteArray> m_bases;
     QFileSystemWatcher *m_watcher = nullptr;
     QTimer *m_settle = nullptr;
     QString m_journal;
