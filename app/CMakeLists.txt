@@ -13,7 +13,9 @@ endfunction()
 
 csis_program(cs-image-system cli csis_workers_stateless csis_workers_runs csis_workers_live csis_workers_desk csis_workers_cloud CLI11::CLI11)
 # What ties window and workers together is a library, so that tests drive the whole window.
-add_library(csis_app_studio STATIC studio/controller.cpp studio/controller.h studio/deskwork.cpp studio/languages.cpp studio/languages.h)
+file(GLOB studio_sources CONFIGURE_DEPENDS studio/*.cpp studio/*.h)
+list(FILTER studio_sources EXCLUDE REGEX "/main\\.cpp$")
+add_library(csis_app_studio STATIC ${studio_sources})
 target_link_libraries(csis_app_studio PUBLIC csis_flags csis_workers_desk csis_workers_live csis_widgets_shell)
 add_executable(cs-image-studio studio/main.cpp)
 target_link_libraries(cs-image-studio PRIVATE csis_app_studio)

@@ -2,9 +2,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/studio/controller.h"
 
+#include "app/studio/commandcontroller.h"
 #include "widgets/preview/previewview.h"
 #include "widgets/run/runfollower.h"
 #include "widgets/shell/editortabs.h"
+#include "workers/desk/reviewfiles.h"
 #include "workers/desk/survey.h"
 #include "workers/live/examples.h"
 #include "workers/live/windowstate.h"
@@ -13,6 +15,7 @@
 #include <QFileDialog>
 #include <QSaveFile>
 #include <QStandardPaths>
+#include <QtConcurrentRun>
 
 using namespace Qt::StringLiterals;
 
@@ -22,14 +25,15 @@ Controller::Controller(const QString &tree, const QStringList &overlays, const Q
     : QObject(parent), m_overlays(overlays), m_store(settings.isEmpty() ? QString() : settings + "/settings.ini"_L1),
       m_stateFile(settings.isEmpty() ? QString() : settings + "/window.ini"_L1), m_openedEarly(openEarly(tree))
 {
-    m_window.setSources([this](const QString &file) { return m_session.bytes(file); },
+    m_window.workspace()->setSources([this](const QString &file) { return m_session.bytes(file); },
                         [this](const QString &file) { return m_session.diskBytes(file); });
-    m_window.setSecrets([this](const QString &marker) { return m_session.openSecret(marker); },
+    m_window.editPage()->secrets()->setSecrets([this](const QString &marker) { return m_session.openSecret(marker); },
                         [this](const QString &plain) { return m_session.sealSecret(plain); });
     connectSession();
     connectWindow();
     connectRunner();
     connectDesk();
+    connectRunsPage();
     m_window.setRecent(windowState().recentTrees());
     m_window.setTemplates(live::exampleNames(examples()));
 }
@@ -41,6 +45,7 @@ bool Controller::openEarly(const QString &tree)
     m_session.setPreparation([](const rules::Verdict &verdict, const QStringList &files, const std::shared_ptr<const void> &before) {
         return std::shared_ptr<const void>(shell::viewsOf(verdict, files, std::static_pointer_cast<const shell::Views>(before)));
     });
+    m_session.setSources(true, m_overlays);
     if (tree.isEmpty())
         return false;
     m_session.open(QDir(tree).absolutePath(), m_overlays);
@@ -61,6 +66,7 @@ void Controller::open(const QString &path)
 {
     if (m_session.isOpen())
         keepLayout();
+    m_window.runsPage()->setTarget(run::Target::Sandbox);
     m_session.open(QDir(path).absolutePath(), m_overlays);
 }
 
@@ -68,9 +74,9 @@ void Controller::connectSession()
 {
     using live::Session;
     connect(&m_session, &Session::opened, this, [this](const QString &root) {
-        m_window.treeOpened(root, m_session.files());
+        m_window.workspace()->setProject(root, m_session.files());
         live::WindowState state = windowState();
-        if (m_window.preferences().rememberTrees)
+        if (m_window.preferencesUi()->preferences().rememberTrees)
             state.addRecentTree(root);
         m_window.setRecent(state.recentTrees());
         m_window.restoreLayout(state.layout(root));
@@ -78,57 +84,68 @@ void Controller::connectSession()
         treeIsOpen();
     });
     connect(&m_session, &Session::openFailed, this,
-            [this](const QString &message) { m_window.showMessage(look::MessageBar::Kind::Error, message); });
+            [this](const QString &message) { m_window.workspace()->showMessage(look::MessageBar::Kind::Error, message); });
     connect(&m_session, &Session::closed, this, [this] {
-        m_window.treeClosed();
+        m_window.workspace()->setProject({}, {});
         treeIsClosed(std::exchange(m_treeRoot, {}));
     });
-    connect(&m_session, &Session::filesChanged, this, [this] { m_window.setFiles(m_session.files()); });
-    connect(&m_session, &Session::busyChanged, &m_window, &shell::MainWindow::setBusy);
+    connect(&m_session, &Session::filesChanged, this, [this] { m_window.workspace()->setFiles(m_session.files()); });
+    connect(&m_session, &Session::busyChanged, m_window.statusLine(), &shell::StatusLine::setBusy);
     connect(&m_session, &Session::verdictReady, this, [this](const rules::VerdictPtr &verdict) {
-        m_window.setVerdict(verdict, verdict->number == m_session.wanted(),
+        m_window.workspace()->setVerdict(verdict, verdict->number == m_session.wanted(),
                             std::static_pointer_cast<const shell::Views>(m_session.prepared()));
         // Once the tree is known: what it needs of this computer.
         if (!std::exchange(m_surveyed, true))
             survey();
     });
-    connect(&m_session, &Session::modifiedChanged, &m_window, &shell::MainWindow::setModified);
-    connect(&m_session, &Session::reloaded, &m_window, &shell::MainWindow::fileReloaded);
-    connect(&m_session, &Session::changedOnDisk, &m_window, &shell::MainWindow::fileChangedOnDisk);
+    connect(&m_session, &Session::modifiedChanged, m_window.workspace(), &shell::Workspace::setModified);
+    connect(&m_session, &Session::reloaded, m_window.workspace(), &shell::Workspace::fileReloaded);
+    connect(&m_session, &Session::changedOnDisk, m_window.editPage()->prompts(), &shell::FilePrompts::fileChangedOnDisk);
+    connect(&m_session, &Session::recoveryConflict, m_window.editPage()->prompts(), &shell::FilePrompts::recoveryConflict);
     connect(&m_session, &Session::conflict, this, [this](const QString &file, const QByteArray &onDisk) {
         m_pending.reset();
         m_closing = false;
-        m_window.fileConflict(file, onDisk);
+        m_afterSaving = nullptr;
+        m_window.editPage()->prompts()->fileConflict(file, onDisk);
     });
     connect(&m_session, &Session::saveFailed, this, [this](const QString &file, const QString &message) {
         m_pending.reset();
         m_closing = false;
-        m_window.fileNotSaved(file, message);
+        m_afterSaving = nullptr;
+        m_window.editPage()->prompts()->fileNotSaved(file, message);
     });
     connect(&m_session, &Session::saved, this, [this](const QString &file) {
-        m_window.fileSaved(file, m_session.diskBytes(file));
+        m_window.editPage()->prompts()->fileSaved(file, m_session.diskBytes(file));
         startPending();
         finishClosing();
+        if (m_afterSaving && m_session.modifiedFiles().isEmpty())
+            std::exchange(m_afterSaving, nullptr)();
     });
     connect(&m_session, &Session::recoveredFound, this, [this](const QList<live::Recovered> &found) {
         QStringList files;
         for (const live::Recovered &one : found)
             files.append(one.file);
-        m_window.offerRecovered(files);
+        m_window.editPage()->prompts()->offerRecovered(files);
     });
 }
 
 void Controller::connectWindow()
 {
     using shell::MainWindow;
-    connect(&m_window, &MainWindow::openAsked, this, &Controller::open);
-    connect(&m_window, &MainWindow::closeTreeAsked, this, [this] {
-        keepLayout();
-        m_session.close();
+    connect(&m_window, &MainWindow::openAsked, this, [this](const QString &path) { leaveProject([this, path] { open(path); }); });
+    connect(m_window.actions()->action(u"file.close-tree"_s), &QAction::triggered, this, [this] {
+        leaveProject([this] {
+            keepLayout();
+            m_session.close();
+        });
     });
     connect(&m_window, &MainWindow::templateAsked, this, [this](const QString &destination, const QString &name) { startFromTemplate(name, destination, true); });
-    connect(&m_window, &MainWindow::sandboxTrialAsked, this, [this] {
-        startFromTemplate(u"quickstart"_s, QStandardPaths::writableLocation(QStandardPaths::DocumentsLocation) + "/csis-quickstart"_L1, true);
+    connect(m_window.actions()->action(u"file.sandbox"_s), &QAction::triggered, this, [this] {
+        const QString trial = QStandardPaths::writableLocation(QStandardPaths::DocumentsLocation) + "/csis-quickstart"_L1;
+        if (QDir(trial).exists(u"cfg"_s))
+            Q_EMIT m_window.openAsked(trial);
+        else
+            startFromTemplate(u"quickstart"_s, trial, true);
     });
     constexpr int layoutPauseMs = 1000;
     m_layoutTimer.setSingleShot(true);
@@ -138,49 +155,52 @@ void Controller::connectWindow()
         if (m_session.isOpen() && m_session.root() == m_treeRoot)
             keepLayout();
     });
-    connect(&m_window, &MainWindow::edited, &m_session, &live::Session::setBuffer);
-    connect(&m_window, &MainWindow::saveAsked, &m_session, &live::Session::save);
-    connect(&m_window, &MainWindow::saveAllAsked, &m_session, &live::Session::saveAll);
-    connect(&m_window, &MainWindow::reloadAsked, &m_session, &live::Session::reload);
-    connect(&m_window, &MainWindow::recoverAsked, this, [this](bool restore) {
+    connect(m_window.tabs(), &shell::EditorTabs::edited, &m_session, &live::Session::setBuffer);
+    connect(m_window.workspace(), &shell::Workspace::saveAsked, &m_session, &live::Session::save);
+    connect(m_window.workspace(), &shell::Workspace::saveAllAsked, &m_session, &live::Session::saveAll);
+    connect(m_window.workspace(), &shell::Workspace::reloadAsked, &m_session, &live::Session::reload);
+    connect(m_window.editPage()->prompts(), &shell::FilePrompts::recoverAsked, this, [this](bool restore) {
         if (restore)
             m_session.restoreRecovered();
         else
             m_session.discardRecovered();
     });
-    connect(&m_window, &MainWindow::diskAccepted, &m_session, &live::Session::acceptDisk);
-    connect(&m_window, &MainWindow::judgeAsked, &m_session, &live::Session::judge);
-    connect(&m_window, &MainWindow::rescanAsked, &m_session, &live::Session::rescan);
-    connect(&m_window, &MainWindow::lifecyclesChosen, this, [this](const QStringList &names) {
+    connect(m_window.workspace(), &shell::Workspace::diskAccepted, &m_session, &live::Session::acceptDisk);
+    connect(m_window.actions()->action(u"tools.validate"_s), &QAction::triggered, &m_session, &live::Session::judge);
+    connect(m_window.workspace(), &shell::Workspace::rescanAsked, &m_session, &live::Session::rescan);
+    connect(m_window.runsPage()->view(), &run::RunView::choiceChanged, this, [this](const run::RunChoice &choice) {
         QList<lifecycle::Lifecycle> lifecycles;
-        for (const QString &name : names) {
+        for (const QString &name : choice.lifecycles) {
             if (const auto one = lifecycle::lifecycleByName(name))
                 lifecycles.append(*one);
         }
         if (!lifecycles.isEmpty())
             m_session.setLifecycles(lifecycles);
     });
-    connect(&m_window, &MainWindow::runAsked, this, &Controller::run);
-    connect(&m_window, &MainWindow::stopAsked, this, [this] {
+    connect(m_window.runsPage(), &shell::RunsPage::runAsked, this, &Controller::run);
+    connect(m_window.runsPage(), &shell::RunsPage::stopAsked, this, [this] {
         if (m_runner.isRunning())
             m_runner.stop();
         else if (std::exchange(m_starting, nullptr))
-            m_window.runs()->childEnded(-1, true);
+            m_window.runsPage()->current()->childEnded(-1, true);
         else if (!m_attached.isEmpty())
             m_desk.interruptRun(m_session.root(), m_attached);
     });
-    connect(&m_window, &MainWindow::answerGiven, this, [this](const run::Asked &asked, bool yes) {
+    connect(m_window.runsPage(), &shell::RunsPage::answerGiven, this, [this](const run::Asked &asked, bool yes) {
         m_runner.answer(run::answerLine(asked, yes));
-        m_window.runs()->answered();
+        m_window.runsPage()->current()->answered(yes);
     });
-    connect(&m_window, &MainWindow::saveBytesAsked, this, &Controller::saveBytes);
-    connect(&m_window, &MainWindow::moduleAsked, &m_session, &live::Session::readModule);
-    connect(&m_session, &live::Session::moduleRead, m_window.preview(), &preview::PreviewView::setModule);
-    connect(&m_window, &MainWindow::saveAndCloseAsked, this, [this] {
+    connect(m_window.workspace(), &shell::Workspace::saveBytesAsked, this, &Controller::saveBytes);
+    connect(m_window.editPage()->preview(), &preview::PreviewView::moduleAsked, &m_session, &live::Session::readModule);
+    connect(&m_session, &live::Session::moduleRead, m_window.editPage()->preview(), &preview::PreviewView::setModule);
+    connect(&m_window, &MainWindow::finishAndCloseAsked, this, [this](bool save) {
         m_closing = true;
+        m_discardOnClose = !save;
         m_starting = nullptr;
-        m_runner.stop();
-        m_session.saveAll();
+        if (!m_runner.isStopping())
+            m_runner.stop();
+        if (save)
+            m_session.saveAll();
         finishClosing();
     });
     connect(&m_window, &MainWindow::closing, this, [this] {
@@ -193,7 +213,7 @@ void Controller::connectWindow()
 void Controller::connectRunner()
 {
     using live::RunClient;
-    run::RunFollower *follower = m_window.runs();
+    run::RunFollower *follower = m_window.runsPage()->current();
     connect(&m_runner, &RunClient::output, follower, &run::RunFollower::feed);
     connect(&m_runner, &RunClient::errorOutput, follower, &run::RunFollower::feedError);
     connect(&m_runner, &RunClient::stopping, follower, &run::RunFollower::stopStage);
@@ -202,9 +222,89 @@ void Controller::connectRunner()
         finishClosing();
     });
     connect(&m_runner, &RunClient::failedToStart, this, [this, follower](const QString &message) {
-        m_window.showMessage(look::MessageBar::Kind::Error, tr("The run could not start: %1").arg(message));
+        m_window.workspace()->showMessage(look::MessageBar::Kind::Error, tr("The run could not start: %1").arg(message));
         follower->childEnded(-1, false);
     });
+}
+
+void Controller::connectRunsPage()
+{
+    using shell::RunOptionsButton;
+    RunOptionsButton *options = m_window.runsPage()->options();
+    options->setOverlays(m_overlays);
+    const auto selectSources = [this, options] {
+        m_overlays = options->overlays();
+        m_session.setSources(isSandbox(), m_overlays);
+    };
+    connect(options, &RunOptionsButton::overlaysChanged, this, selectSources);
+    connect(m_window.workspace(), &shell::Workspace::targetChanged, this, selectSources);
+    connect(options, &RunOptionsButton::overlayFileAsked, this, [this, options] {
+        const QString path = QFileDialog::getOpenFileName(&m_window, tr("Add overlay"), m_session.root(), tr("YAML files (*.yaml *.yml)"));
+        if (!path.isEmpty())
+            options->setOverlays(m_overlays + QStringList{QDir(m_session.root()).relativeFilePath(path)});
+    });
+    connect(m_window.workspace(), &shell::Workspace::commandAsked, this, &Controller::runCommand);
+    for (run::RunFollower *follower : {m_window.runsPage()->current(), m_window.runsPage()->past()}) {
+        connect(follower, &run::RunFollower::planMade, this, [follower](const run::PlanMade &plan) {
+            if (plan.path.isEmpty())
+                return;
+            QtConcurrent::run(desk::readPlanDetails, plan.path).then(follower, [follower, plan](const desk::PlanDetails &details) {
+                const run::PlanMade shown = follower->state().plans.value(plan.root);
+                if (shown.path == plan.path && shown.digest == plan.digest)
+                    follower->setPlanDetails(plan.root, details);
+            });
+        });
+    }
+}
+
+bool Controller::isSandbox() const
+{
+    return m_window.workspace()->target() == run::Target::Sandbox;
+}
+
+QString Controller::commandLine() const
+{
+    return m_commandLine.isEmpty() ? live::findCommandLine() : m_commandLine;
+}
+
+QStringList Controller::projectArguments() const
+{
+    QStringList arguments{u"--root-dir"_s, m_session.root()};
+    for (const QString &overlay : m_overlays)
+        arguments << u"--overlay"_s << overlay;
+    return arguments;
+}
+
+void Controller::runCommand(const shell::CommandRequest &request)
+{
+    const bool managesSandbox = request.arguments.first() == "sandbox"_L1;
+    const run::Target target = managesSandbox ? run::Target::Sandbox : m_window.workspace()->target();
+    QStringList arguments = projectArguments() + request.arguments;
+    if (!managesSandbox)
+        arguments << u"--target"_s << run::targetName(target);
+    auto *dialog = new shell::CommandDialog(request, target, &m_window);
+    auto *command = new CommandController(dialog, {commandLine(), arguments, m_session.root(), m_window.preferencesUi()->preferences()});
+    connect(command, &CommandController::finished, &m_session, &live::Session::rescan);
+    if (request.confirmation.isEmpty())
+        command->start();
+    dialog->open();
+}
+
+void Controller::leaveProject(const std::function<void()> &leave)
+{
+    if (m_runner.isRunning() || m_starting) {
+        m_window.workspace()->showMessage(look::MessageBar::Kind::Warning, tr("A run is active. Stop it, or wait for it to finish, before you leave this project."));
+        return;
+    }
+    m_window.workspace()->commitEdits();
+    const QStringList unsaved = m_session.modifiedFiles();
+    const shell::CloseAnswer answer = unsaved.isEmpty() ? shell::CloseAnswer::Discard : m_window.askClose({unsaved, false});
+    if (answer == shell::CloseAnswer::Discard) {
+        leave();
+    } else if (answer == shell::CloseAnswer::SaveAndClose) {
+        m_afterSaving = leave;
+        m_session.saveAll();
+    }
 }
 
 void Controller::run(const run::RunChoice &choice)
@@ -218,17 +318,17 @@ void Controller::startPending()
     if (!m_pending || m_starting || !m_session.modifiedFiles().isEmpty() || m_runner.isRunning())
         return;
     const run::RunChoice choice = *std::exchange(m_pending, std::nullopt);
-    const QString program = m_commandLine.isEmpty() ? live::findCommandLine() : m_commandLine;
+    const QString program = commandLine();
     if (program.isEmpty()) {
-        m_window.showMessage(look::MessageBar::Kind::Error,
-                             tr("cs-image-system was found neither beside this program nor on PATH, so nothing can run."));
+        m_window.workspace()->showMessage(look::MessageBar::Kind::Error,
+                             tr("Cannot find cs-image-system. Install it next to Studio or on PATH."));
         return;
     }
-    m_window.runs()->begin(choice);
-    m_starting = [this, program, arguments = run::runArguments(choice), root = m_session.root()](const QProcessEnvironment &environment) {
-        m_runner.start(program, QStringList{u"--root-dir"_s, root} + arguments, root, environment);
+    m_window.runsPage()->current()->begin(choice);
+    m_starting = [this, program, arguments = projectArguments() + run::runArguments(choice), root = m_session.root()](const QProcessEnvironment &environment) {
+        m_runner.start(program, arguments, root, environment);
     };
-    m_desk.prepareEnvironment(m_window.preferences());
+    m_desk.prepareEnvironment(m_window.preferencesUi()->preferences());
 }
 
 QString Controller::examples() const
@@ -240,9 +340,9 @@ void Controller::startFromTemplate(const QString &name, const QString &destinati
 {
     const Result<QString> made = live::copyExample(examples(), name, destination);
     if (!made)
-        m_window.showMessage(look::MessageBar::Kind::Error, made.error().message);
+        m_window.workspace()->showMessage(look::MessageBar::Kind::Error, made.error().message);
     else if (openAfter)
-        open(*made);
+        leaveProject([this, path = *made] { open(path); });
 }
 
 void Controller::saveBytes(const QString &name, const QByteArray &bytes)
@@ -252,18 +352,18 @@ void Controller::saveBytes(const QString &name, const QByteArray &bytes)
         return;
     QSaveFile file(path);
     if (!file.open(QIODevice::WriteOnly) || file.write(bytes) != bytes.size() || !file.commit())
-        m_window.showMessage(look::MessageBar::Kind::Error, tr("%1 was not saved: %2").arg(path, file.errorString()));
+        m_window.workspace()->showMessage(look::MessageBar::Kind::Error, tr("%1 was not saved: %2").arg(path, file.errorString()));
 }
 
 void Controller::keepLayout()
 {
-    if (m_window.preferences().rememberLayout)
+    if (m_window.preferencesUi()->preferences().rememberLayout)
         windowState().setLayout(m_session.root(), m_window.layoutState());
 }
 
 void Controller::finishClosing()
 {
-    if (m_closing && m_session.modifiedFiles().isEmpty() && !m_runner.isRunning())
+    if (m_closing && (m_discardOnClose || m_session.modifiedFiles().isEmpty()) && !m_runner.isRunning())
         m_window.closeNow();
 }
 

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "app/studio/mapcontroller.h"
 #include "widgets/shell/mainwindow.h"
 #include "workers/desk/desk.h"
 #include "workers/desk/preferencestore.h"
@@ -57,6 +58,14 @@ private:
     void connectWindow();
     void connectRunner();
     void connectDesk();
+    void connectRunsPage();
+    void runCommand(const shell::CommandRequest &request);
+    /// Calls `leave` once the user has saved or discarded the project's unsaved files.
+    void leaveProject(const std::function<void()> &leave);
+    bool isSandbox() const;
+    QString commandLine() const;
+    /// The options that select the project and its overlays.
+    QStringList projectArguments() const;
     void connectHistory();
     void survey();
     void inquireExecutables();
@@ -84,6 +93,8 @@ private:
     bool m_openedEarly; ///< before m_window, which takes its time to be made
     live::RunClient m_runner;
     shell::MainWindow m_window;
+    MapController m_map{m_window.mapPage()};
+    std::function<void()> m_afterSaving;
     QString m_commandLine;
     QString m_examples;
     std::optional<run::RunChoice> m_pending; ///< a run that waits for files to be saved
@@ -97,6 +108,7 @@ private:
     bool m_surveying = true;
     bool m_surveyed = false;
     bool m_closing = false;
+    bool m_discardOnClose = false;
 };
 
 } // namespace csis::studio

@@ -22,11 +22,11 @@ int main(int argc, char **argv)
     csis::studio::installLanguages(QLocale());
 
     QCommandLineParser parser;
-    parser.setApplicationDescription(QApplication::translate("main", "Edits a CSIS tree, shows what it generates, and runs it."));
+    parser.setApplicationDescription(QApplication::translate("main", "Edits a CSIS project, shows what it generates, and runs it."));
     parser.addHelpOption();
     parser.addVersionOption();
-    parser.addPositionalArgument(u"tree"_s, QApplication::translate("main", "Root folder of the tree to open"), u"[tree]"_s);
-    const QCommandLineOption overlay(u"overlay"_s, QApplication::translate("main", "A file laid over the tree; may be given again"), u"file"_s);
+    parser.addPositionalArgument(u"tree"_s, QApplication::translate("main", "Project directory to open"), u"[tree]"_s);
+    const QCommandLineOption overlay(u"overlay"_s, QApplication::translate("main", "Overlay file to apply to the project (repeatable)"), u"file"_s);
     parser.addOption(overlay);
     parser.process(app);
 

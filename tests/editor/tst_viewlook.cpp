@@ -88,7 +88,7 @@ private Q_SLOTS:
         QTest::keyClick(edits.at(1), Qt::Key_Return);
         QCOMPARE(f.line(2), u"  - name: data"_s);
         edits.at(0)->setText(u"("_s);
-        QTRY_VERIFY(bar->status().startsWith(u"Not an expression"_s));
+        QTRY_VERIFY(bar->status().startsWith(u"Invalid expression"_s));
         QTest::keyClick(edits.at(0), Qt::Key_Escape);
         QVERIFY(bar->isHidden());
         QVERIFY(f.editor->hasFocus());

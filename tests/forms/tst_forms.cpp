@@ -414,7 +414,7 @@ private Q_SLOTS:
     {
         Fixture f;
         QSignalSpy shown(&f.form, &ItemForm::showInText);
-        f.press(u"Show extra in the text"_s);
+        f.press(u"Show extra in YAML"_s);
         QCOMPARE(shown.first().first().toString(), u"extra"_s);
         f.type(u"size"_s, u"7"_s);
         QVERIFY(f.source.bytes.contains("    extra: {a: 1}\n"));
@@ -498,7 +498,7 @@ private Q_SLOTS:
     {
         Fixture f;
         QSignalSpy followed(&f.form, &ItemForm::referenceFollowed);
-        f.press(u"Go to what type names"_s);
+        f.press(u"Go to the definition of type"_s);
         QCOMPARE(followed.first(), (QVariantList{u"storage_builders"_s, u"aws-ebs"_s}));
         QSignalSpy help(&f.form, &ItemForm::helpAsked);
         f.form.focusField(u"size"_s);

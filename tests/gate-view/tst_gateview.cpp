@@ -111,7 +111,7 @@ private Q_SLOTS:
         GateView view;
         const Results passed{{u"aws-ebs"_s, {RootResult::Kind::Passed, {}, {change(u"aws_ebs_volume.a"_s, {u"create"_s}, Sanction::None)}}}};
         view.setResults(passed);
-        QCOMPARE(view.headline(), u"Passes"_s);
+        QCOMPARE(view.headline(), u"Passed"_s);
         QVERIFY(view.mayApply());
         view.setResults(passed, u"The configuration changed."_s);
         QCOMPARE(view.headline(), u"Out of date"_s);
@@ -128,12 +128,12 @@ private Q_SLOTS:
         replaced.replacePaths = {u"encrypted"_s};
         view.setResults({{u"aws-ebs"_s, {RootResult::Kind::Refused, {}, {change(u"x.new"_s, {u"create"_s}, Sanction::None), replaced}}},
                          {u"aws-s3"_s, {RootResult::Kind::Passed, {}, {sanctioned}}}});
-        QCOMPARE(view.headline(), u"Refused"_s);
+        QCOMPARE(view.headline(), u"Blocked"_s);
         const GateModel *model = view.model();
         QCOMPARE(model->rowCount(), 3);
         QCOMPARE(model->index(0, GateModel::ActionColumn).data().toString(), u"replace"_s);
         QCOMPARE(model->index(0, GateModel::Why).data().toString(),
-                 u"Refused: would replace aws_ebs_volume.data, nothing sanctions it (because of encrypted)"_s);
+                 u"Blocked: replacing aws_ebs_volume.data was not requested (because of encrypted)"_s);
         QCOMPARE(model->index(1, GateModel::SanctionedBy).data().toString(), u"storage old is decommissioned"_s);
         QCOMPARE(model->index(2, GateModel::ActionColumn).data().toString(), u"create"_s);
         QCOMPARE(actionWord(actionOf(change({}, {u"update"_s}, Sanction::None))), u"change"_s);
@@ -159,8 +159,8 @@ private Q_SLOTS:
         // Moved and imported alone change nothing; what is imported and changed is both.
         QCOMPARE(view.model()->rowCount(), 4);
         QCOMPARE(view.model()->index(0, GateModel::ActionColumn).data().toString(), u"replace"_s);
-        QCOMPARE(view.model()->index(1, GateModel::Why).data().toString(), u"Refused: what is overwritten or deleted would be gone"_s);
-        QCOMPARE(headings(*view.beside()), (QStringList{u"Imported: 2"_s, u"Moved: 1"_s, u"Changed outside: 2"_s, u"Gone outside: 1"_s, u"Checks that do not hold: 1"_s}));
+        QCOMPARE(view.model()->index(1, GateModel::Why).data().toString(), u"Blocked: what is overwritten or deleted would be gone"_s);
+        QCOMPARE(headings(*view.beside()), (QStringList{u"Imported: 2"_s, u"Moved: 1"_s, u"Changed outside: 2"_s, u"Deleted outside: 1"_s, u"Failed checks: 1"_s}));
         QTreeWidgetItem *moved = view.beside()->topLevelItem(1)->child(0);
         QCOMPARE(moved->text(0), u"module.storage_homes.aws_ebs_volume.this"_s);
         QCOMPARE(moved->text(2), u"moved from aws_ebs_volume.homes"_s);
@@ -201,7 +201,7 @@ private Q_SLOTS:
         view.setResults(everything());
         QCOMPARE(view.sides()->currentWidget(), view.record());
         const QString text = view.record()->asText();
-        for (const QString &part : {u"disks: Refused\n"_s, u"  Tool: tofu, version 1.11.4\n"_s, u"  Digest of the plan: "_s + QString(64, u'a'), u"  Fingerprint: "_s + QString(64, u'b'),
+        for (const QString &part : {u"disks: Blocked\n"_s, u"  Tool: tofu, version 1.11.4\n"_s, u"  Plan digest: "_s + QString(64, u'a'), u"  Fingerprint: "_s + QString(64, u'b'),
                                     u"  Guards: guards.json, digest "_s + QString(64, u'c'), u"  May be destroyed: 2\n    module.storage_gone\n    module.instance_left\n"_s,
                                     u"  Unmounted before: web:data\n"_s, u"  Changes: 0 to create, 2 to change, 1 to replace, 0 to destroy, 7 unchanged\n"_s,
                                     u"shares: Passes\n"_s, u"  Guards: none: destroys alone were judged\n"_s, u"  May be destroyed: nothing\n"_s,
@@ -230,17 +230,17 @@ private Q_SLOTS:
         QTest::addColumn<QString>("line");
         QTest::addColumn<QString>("words");
         const auto row = [](const char *line, const char *words) { QTest::newRow(line) << QString::fromUtf8(line) << QString::fromUtf8(words); };
-        row("DESTROY NOT WHITELISTED: a.b", "Choose the change in the table");
-        row("LOSS NOT SANCTIONED: a.b: x (rule forget)", "Choose the change in the table");
-        row("EXPOSURE NOT SANCTIONED: a.b: x (rule ingress)", "Choose the change in the table");
+        row("DESTROY NOT WHITELISTED: a.b", "Select a change");
+        row("LOSS NOT SANCTIONED: a.b: x (rule forget)", "Select a change");
+        row("EXPOSURE NOT SANCTIONED: a.b: x (rule ingress)", "Select a change");
         row("CHECK DOES NOT HOLD: check.c (error; rule check)", "--allow-change 'check.c=check'");
         row("STATE LOST: a.b[0] would be made anew, and the records hold it as standing; if it is gone for good, allow it (rule recreate)", "--allow-change 'a.b[0]=recreate'");
         row("STATE LOST: a.b vanished outside and would be made anew, empty; bring back what it held first, or allow it (rule recreate)", "--allow-change 'a.b=recreate'");
-        row("STATE LOST: the plan was made without a state", "No sanction lets this pass");
-        row("NOT EVALUATED: the section x is not known to this gate", "No sanction lets this pass");
+        row("STATE LOST: the plan was made without a state", "cannot be overridden");
+        row("NOT EVALUATED: the section x is not known to this gate", "cannot be overridden");
         row("DETACH NOT UNMOUNTED: web:data has no successful unmount receipt", "`unmount storage --confirm`");
         row("STALE PLANFILE: tfplan does not exist", "Run again");
-        row("gate-plan: PLAN NOT EVALUATED: the tool marked this plan as errored", "Mend what the tool said");
+        row("gate-plan: PLAN NOT EVALUATED: the tool marked this plan as errored", "Fix the reported error");
     }
     void everyRefusalTellsWhatToDo()
     {
@@ -257,16 +257,16 @@ private Q_SLOTS:
         GateView view;
         const auto accessible = [&view] {
             for (const QWidget *widget : view.findChildren<QWidget *>()) {
-                if (widget->accessibleName().startsWith(u"Verdict of the gate: "_s))
+                if (widget->accessibleName().startsWith(u"Gate result: "_s))
                     return widget->accessibleName();
             }
             return QString();
         };
         view.setResults(everything());
-        QCOMPARE(accessible(), u"Verdict of the gate: Refused. 1 change(s) would destroy what nothing sanctions. 2 change(s) would lose or expose something, and nothing sanctions that."_s);
+        QCOMPARE(accessible(), u"Gate result: Blocked. 1 change(s) would destroy resources without your request. 2 change(s) would lose or expose data without an allow rule."_s);
         const QString lost = u"STATE LOST: the plan was made without a state"_s;
         view.setResults({{u"disks"_s, {RootResult::Kind::Refused, lost, {}, {lost}}}});
-        QCOMPARE(accessible(), u"Verdict of the gate: Refused. "_s + lost);
+        QCOMPARE(accessible(), u"Gate result: Blocked. "_s + lost);
     }
 
     void aChangeIsTold()
@@ -282,11 +282,11 @@ private Q_SLOTS:
         };
         QVERIFY(explanationOf(u"module.storage_results.aws_ebs_volume.this"_s).contains(u"To keep it: put encrypted back"_s));
         QCOMPARE(explanationOf(u"module.storage_archive.aws_s3_bucket_versioning.this"_s),
-                 u"Loss: what is overwritten or deleted would be gone.\nTo keep it: take that change back. To mean it: run with "
+                 u"Loss: what is overwritten or deleted would be gone.\nTo avoid this, revert the change. To allow it, run with "
                  "--allow-change 'module.storage_archive.aws_s3_bucket_versioning.this=versioning-off'"_s);
         QCOMPARE(explanationOf(u"module.storage_new.aws_ebs_volume.this"_s),
-                 u"Sanctioned: takes an object that stands outside into this root (it was made by hand)\nOutage: it would be slower.\n"
-                 "Imported: an object that stands outside comes into this root."_s);
+                 u"Allowed: takes an object that stands outside into this root (it was made by hand)\nOutage: it would be slower.\n"
+                 "Imported: this root module takes over an existing resource."_s);
         view.details()->setAttributes({{u"size"_s, Attribute::Kind::Changed, u"1"_s, u"2"_s}}, {});
         const QList<QPushButton *> buttons = view.details()->findChildren<QPushButton *>();
         for (QPushButton *button : buttons) {

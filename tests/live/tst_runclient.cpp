@@ -5,6 +5,7 @@
 
 #include <QCoreApplication>
 #include <QSignalSpy>
+#include <QTemporaryDir>
 #include <QTest>
 
 #include <cerrno>
@@ -77,7 +78,6 @@ private Q_SLOTS:
     void aDeafChildAndItsChildrenAreKilled()
     {
         RunClient client;
-        client.setPatience(150, 150);
         QSignalSpy out(&client, &RunClient::output);
         QSignalSpy stages(&client, &RunClient::stopping);
         QSignalSpy finished(&client, &RunClient::finished);
@@ -85,12 +85,31 @@ private Q_SLOTS:
         QTRY_VERIFY(all(out).contains('\n'));
         const pid_t grandchild = all(out).trimmed().toInt();
         QVERIFY(grandchild > 1);
+        for (const int stage : {1, 2}) {
+            client.stop();
+            QTest::qWait(200);
+            QVERIFY(client.isRunning());
+            QCOMPARE(stages.size(), stage);
+        }
         client.stop();
         QTRY_COMPARE_WITH_TIMEOUT(finished.size(), 1, 10'000);
         QCOMPARE(stages.size(), 3);
         QCOMPARE(stages.at(1).first().toString(), u"terminate"_s);
         QCOMPARE(stages.at(2).first().toString(), u"kill"_s);
         QTRY_VERIFY(::kill(grandchild, 0) == -1 && errno == ESRCH);
+    }
+
+    void aRunOutlivesItsClientUntilItHasFinished()
+    {
+        const QTemporaryDir folder;
+        {
+            RunClient client;
+            QSignalSpy out(&client, &RunClient::output);
+            client.start(u"/bin/sh"_s, {u"-c"_s, u"trap '' INT; echo up; sleep 3; touch state"_s}, folder.path());
+            QTRY_COMPARE(all(out), "up\n");
+            client.stop();
+        }
+        QTRY_VERIFY(QFile::exists(folder.filePath(u"state"_s)));
     }
 
     void aMissingProgramIsSaid()

@@ -144,9 +144,9 @@ private Q_SLOTS:
     void emptyStateOffersTheFirstStep()
     {
         look::EmptyState empty;
-        QAction open(u"Open a tree"_s);
+        QAction open(u"Open project"_s);
         QSignalSpy triggered(&open, &QAction::triggered);
-        empty.setContent(u"folder"_s, u"No tree is open"_s, u"A tree describes machines and storage."_s, {&open});
+        empty.setContent(u"folder"_s, u"No project is open"_s, u"A tree describes machines and storage."_s, {&open});
         auto *button = empty.findChild<QPushButton *>();
         QVERIFY(button);
         button->setFocus();
@@ -202,7 +202,7 @@ private Q_SLOTS:
         box->addWidget(new QPushButton(u"Dry run"_s, &window));
         auto *empty = new look::EmptyState(&window);
         QAction open(u"Open a tree…"_s);
-        empty->setContent(u"folder"_s, u"No tree is open"_s,
+        empty->setContent(u"folder"_s, u"No project is open"_s,
                           u"A tree describes machines and storage in YAML. Open one, or start from a template."_s,
                           {&open});
         box->addWidget(empty, 1);

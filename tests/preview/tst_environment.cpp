@@ -71,9 +71,9 @@ private Q_SLOTS:
     {
         QCOMPARE(environmentText({}), QString());
         QCOMPARE(environmentText({{3}, {u"USER"_s}}),
-                 u"Line 4 comes from this machine's environment (USER); another machine would write something else."_s);
+                 u"Line 4 depends on your environment (USER) and may differ on another computer."_s);
         QCOMPARE(environmentText({{3, 8}, {u"HOME"_s, u"USER"_s}}),
-                 u"Lines 4, 9 come from this machine's environment (HOME, USER); another machine would write something else."_s);
+                 u"Lines 4, 9 depend on your environment (HOME, USER) and may differ on another computer."_s);
     }
 
     void noteAboveTheFile()
@@ -87,7 +87,7 @@ private Q_SLOTS:
         view.setEnvironment({{{u"storages"_s, u"x"_s}, {{u"tags.Owner"_s, u"alice"_s, {u"USER"_s}}}}});
         view.showFile(u"generated/storage/ebs/main.tf"_s);
         QVERIFY(!view.environmentNote()->isHidden());
-        QCOMPARE(view.environmentNote()->text(), u"Line 2 comes from this machine's environment (USER); another machine would write something else."_s);
+        QCOMPARE(view.environmentNote()->text(), u"Line 2 depends on your environment (USER) and may differ on another computer."_s);
         view.showFile(u"generated/storage/ebs/other.tf"_s);
         QVERIFY(view.environmentNote()->isHidden());
         view.showFile(u"generated/storage/ebs/main.tf"_s);

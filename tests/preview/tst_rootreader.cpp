@@ -74,7 +74,7 @@ private Q_SLOTS:
         QTest::newRow("meta argument") << "source"_ba << QString() << QString();
         QTest::newRow("output") << "module.web.id"_ba << u"module web\nsource = \"../../../../tfmodules/aws_instance\"\noutput id: Its id.\nweb.tf, line 1"_s
                                 << folder + u"/outputs.tf:0-3"_s;
-        QTest::newRow("nothing of this root") << "data.aws"_ba << u"\"aws_vpc.x\" is not defined in this root."_s << QString();
+        QTest::newRow("nothing of this root") << "data.aws"_ba << u"\"aws_vpc.x\" is not defined in this root module."_s << QString();
         QTest::newRow("no name") << "\"o\""_ba << QString() << QString();
     }
     void namesAreExplained()

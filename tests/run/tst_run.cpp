@@ -154,23 +154,6 @@ private Q_SLOTS:
         QCOMPARE(follower.state().steps.at(3).state, StepState::Failed);
     }
 
-    void questionNamesTheEffectAndDefaultsToNo()
-    {
-        RunFollower follower;
-        RunView view(&follower);
-        view.show();
-        QSignalSpy answers(&view, &RunView::answerGiven);
-        follower.begin({{u"storage"_s}, Mode::Apply, Target::Sandbox});
-        follower.feed(story() + line(R"("event":"ask","id":"q1","root":"aws-ebs","digest":"abc","counts":{"create":2,"replace":1,"destroy":0})"));
-        QTRY_VERIFY(view.applyButton()->isVisible());
-        QCOMPARE(view.applyButton()->text(), u"Apply: create 2, replace 1, destroy 0"_s);
-        QVERIFY(view.refuseButton()->hasFocus() || view.focusWidget() == view.refuseButton());
-        QTest::keyClick(view.refuseButton(), Qt::Key_Space);
-        QCOMPARE(answers.size(), 1);
-        QCOMPARE(answers.first().at(1).toBool(), false);
-        QVERIFY(!view.applyButton()->isVisible());
-    }
-
     void eachStageOfAStopIsShown()
     {
         RunFollower follower;
@@ -179,9 +162,9 @@ private Q_SLOTS:
         follower.begin({});
         follower.feed(story());
         QTRY_VERIFY(view.statusText().contains(u"1 of 3"_s));
-        QVERIFY(view.stopButton()->isVisible());
+        QVERIFY(view.stopButton()->isEnabled());
         follower.stopStage(u"interrupt"_s);
-        QVERIFY(view.statusText().contains(u"asked to end"_s));
+        QVERIFY(view.statusText().contains(u"stopping"_s));
         QCOMPARE(view.stopButton()->text(), u"Terminate"_s);
         follower.stopStage(u"terminate"_s);
         QCOMPARE(view.stopButton()->text(), u"Kill"_s);

@@ -29,7 +29,7 @@ inline QModelIndex rowOf(const outline::OutlineView *view, const model::ItemRef 
 /// Chooses the row of an item, as a click does.
 inline void choose(Studio &studio, const model::ItemRef &item)
 {
-    outline::OutlineView *view = studio.window().outline();
+    outline::OutlineView *view = studio.window().editPage()->outline();
     const QModelIndex row = rowOf(view, item);
     QVERIFY2(row.isValid(), qPrintable(item.name));
     view->tree()->scrollTo(row);

@@ -29,17 +29,18 @@ QString Studio::settings()
     return folder.path();
 }
 
-bool Studio::open()
+bool Studio::open(run::Target target)
 {
     m_controller->show();
     m_controller->open(m_tree);
+    window().runsPage()->setTarget(target);
     return QTest::qWaitFor([this] { return session().isOpen(); }, 20'000) && settle();
 }
 
 bool Studio::settle(int timeout)
 {
     QCoreApplication::processEvents(); // edits are told with the next turn of the loop
-    return QTest::qWaitFor([this] { return session().verdict() && session().isCurrent() && window().isSettled(); }, timeout);
+    return QTest::qWaitFor([this] { return session().verdict() && session().isCurrent() && window().workspace()->refresher()->isDone(); }, timeout);
 }
 
 void Studio::playScript(const QByteArray &script)

@@ -26,7 +26,7 @@ public:
     live::Session &session() { return *m_controller->session(); }
     studio::Controller &controller() { return *m_controller; }
     /// Opens the tree and waits for its first verdict.
-    bool open();
+    bool open(run::Target target = run::Target::Sandbox);
     /// Waits until the verdict is of the newest text.
     bool settle(int timeout = 20'000);
     /// The worker from now on: a shell script that writes events.

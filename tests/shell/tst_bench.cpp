@@ -36,6 +36,12 @@ using csis::test::WatchedApplication;
 
 namespace {
 
+bool isShown(studio::Controller &controller)
+{
+    const shell::Workspace *workspace = controller.window()->workspace();
+    return workspace->verdict() == controller.session()->verdict() && workspace->refresher()->isShownDone();
+}
+
 // What design and acceptance ask for, in milliseconds.
 constexpr double startLimit = 700;
 constexpr double keyLimit = 50;
@@ -64,7 +70,7 @@ int beStarted(double asked, const QString &tree)
         static_cast<WatchedApplication *>(qApp)->forget();
         watch = std::make_unique<LoopWatch>();
     });
-    const auto usable = [&] { return controller.session()->verdict() && controller.window()->isShown(*controller.session()->verdict()); };
+    const auto usable = [&] { return controller.session()->verdict() && isShown(controller); };
     QObject::connect(controller.window(), &shell::MainWindow::verdictShown, controller.window(), [&] {
         if (!usable())
             return;
@@ -117,7 +123,7 @@ private:
         const auto settled = [&] {
             const live::Session &session = *controller.session();
             return session.verdict() && session.isCurrent() && !controller.window()->tabs()->isUntold()
-                && controller.window()->isShown(*session.verdict());
+                && isShown(controller);
         };
         // A key is told with the next turn of the loop; what tells of the verdict comes after that.
         QEventLoop loop;
@@ -294,7 +300,7 @@ private Q_SLOTS:
         controller.open(tree(shape));
         QVERIFY(settle(controller));
         shell::MainWindow &window = *controller.window();
-        outline::OutlineView *outline = window.outline();
+        outline::OutlineView *outline = window.editPage()->outline();
         auto &application = *static_cast<WatchedApplication *>(qApp);
         double bestAway = 1e9;
         for (int round = 0; round < rounds && bestAway > loopLimit; ++round) {

@@ -107,8 +107,10 @@ void keepRun(const Studio &studio, const QString &run, int planMilliseconds)
 
 bool isRaised(shell::MainWindow &window, const QString &dock)
 {
-    const auto *found = window.findChild<QDockWidget *>(dock);
-    return found && found->isVisible() && window.rect().intersects(found->geometry());
+    const QWidget *found = window.findChild<QDockWidget *>(dock);
+    if (!found)
+        found = window.findChild<QStackedWidget *>(u"pages"_s)->findChild<QWidget *>(dock, Qt::FindDirectChildrenOnly);
+    return found && shell::isInView(found);
 }
 
 } // namespace
@@ -125,14 +127,14 @@ private Q_SLOTS:
     {
         Studio studio;
         QVERIFY(studio.open());
-        look::MessageBar *bar = studio.window().foundBar();
+        look::MessageBar *bar = studio.window().preferencesUi()->foundBar();
         QTRY_VERIFY_WITH_TIMEOUT(bar->isVisible(), 30'000);
         QVERIFY2(bar->text().contains(studio.path(u"tfmodules"_s)), qPrintable(bar->text()));
         const QString text = bar->text();
         // Its settings lead to the tools.
         QTest::mouseClick(barButton(bar, u"Settings…"_s), Qt::LeftButton);
-        QVERIFY(studio.window().settings() && studio.window().settings()->isVisible());
-        studio.window().settings()->close();
+        QVERIFY(studio.window().preferencesUi()->settings() && studio.window().preferencesUi()->settings()->isVisible());
+        studio.window().preferencesUi()->settings()->close();
         QTest::mouseClick(barButton(bar, u"Dismiss this message"_s), Qt::LeftButton);
         QVERIFY(!bar->isVisible());
         // The same tree once more: it was read.
@@ -168,7 +170,7 @@ private Q_SLOTS:
         window.tabs()->openFile(u"cfg/aws.yml"_s);
         editor::YamlEditor *editor = window.tabs()->currentView()->editor();
         QTest::keyClick(&window, Qt::Key_Comma, Qt::ControlModifier);
-        settings::SettingsWindow *page = window.settings();
+        settings::SettingsWindow *page = window.preferencesUi()->settings();
         QVERIFY(page && page->isVisible() && !page->isModal());
         // Search leads to the page.
         QTest::keyClicks(page->searchField(), u"wrap"_s);
@@ -186,7 +188,7 @@ private Q_SLOTS:
         auto *size = static_cast<QSpinBox *>(page->editorOf(u"editor/size"_s));
         size->setValue(21);
         QCOMPARE(editor->font().pointSize(), 21);
-        QCOMPARE(window.preview()->code()->font().pointSize(), 21);
+        QCOMPARE(window.editPage()->preview()->code()->font().pointSize(), 21);
         page->showPage(desk::Page::Appearance);
         auto *scheme = static_cast<QComboBox *>(page->editorOf(u"appearance/scheme"_s));
         QTest::keyClick(scheme, Qt::Key_End);
@@ -200,7 +202,7 @@ private Q_SLOTS:
         page->showPage(desk::Page::Appearance);
         QTest::mouseClick(page->resetButton(), Qt::LeftButton);
         QCOMPARE(desk::PreferenceStore(Studio::preferencesFile()).read(), desk::Preferences());
-        window.setThemePreference(look::Preference::Light);
+        window.preferencesUi()->setThemePreference(look::Preference::Light);
     }
 
     void aToolIsTested()
@@ -212,7 +214,7 @@ private Q_SLOTS:
         const QString tool = QDir::cleanPath(studio.path(u"../tofu-here"_s));
         QFile::setPermissions(tool, QFile::ReadOwner | QFile::WriteOwner | QFile::ExeOwner);
         QTest::keyClick(&window, Qt::Key_Comma, Qt::ControlModifier);
-        settings::SettingsWindow *page = window.settings();
+        settings::SettingsWindow *page = window.preferencesUi()->settings();
         auto *field = static_cast<QLineEdit *>(page->editorOf(u"tools/tool"_s));
         QTest::keyClicks(field, tool);
         QTest::keyClick(field, Qt::Key_Return);
@@ -230,7 +232,7 @@ private Q_SLOTS:
         shell::MainWindow &window = studio.window();
         QVERIFY(window.actions()->conflicts().isEmpty());
         window.actions()->action(u"tools.keys"_s)->trigger();
-        settings::SettingsWindow *page = window.settings();
+        settings::SettingsWindow *page = window.preferencesUi()->settings();
         settings::KeyboardPage *keys = page->keyboard();
         QVERIFY(keys->isVisible());
         const auto choose = [&](const QString &text) {
@@ -266,7 +268,7 @@ private Q_SLOTS:
         shell::MainWindow &window = studio.window();
         QTest::keyClick(&window, Qt::Key_F, Qt::ControlModifier | Qt::ShiftModifier);
         QTRY_VERIFY(isRaised(window, u"search"_s));
-        shell::FindView *find = window.find();
+        shell::FindView *find = window.editPage()->find();
         QVERIFY(find->input()->hasFocus());
         QTest::keyClicks(find->input(), u"research"_s);
         QTRY_VERIFY_WITH_TIMEOUT(find->list()->topLevelItemCount() >= 2, 10'000);
@@ -291,7 +293,7 @@ private Q_SLOTS:
         QVERIFY(studio.session().modifiedFiles().isEmpty());
         QTest::mouseClick(find->regex(), Qt::LeftButton, {}, QPoint(8, find->regex()->height() / 2));
         find->input()->setText(u"("_s);
-        QTRY_VERIFY(find->countText().contains(u"no regular expression"_s));
+        QTRY_VERIFY(find->countText().contains(u"Invalid regular expression"_s));
     }
 
     void pastRunsAreShownComparedAndRunAgain()
@@ -301,36 +303,36 @@ private Q_SLOTS:
         keepRun(studio, u"run-2"_s, 9000);
         QVERIFY(studio.open());
         shell::MainWindow &window = studio.window();
-        run::HistoryView *history = window.runView()->history();
+        run::HistoryView *history = window.runsPage()->view()->history();
         QTRY_COMPARE(history->list()->topLevelItemCount(), 2);
         QVERIFY(history->list()->topLevelItem(0)->text(1).contains(u"Sandbox"_s));
-        QTest::keyClick(&window, Qt::Key_6, Qt::ControlModifier);
+        QTest::keyClick(&window, Qt::Key_3, Qt::ControlModifier);
         QTRY_VERIFY(isRaised(window, u"runs"_s));
 
         history->list()->setFocus();
         QTest::keyClick(history->list(), Qt::Key_Down);
-        QTRY_COMPARE(window.pastRun()->state().phase, run::RunState::Phase::Finished);
-        QCOMPARE(window.runView()->follower(), window.pastRun());
-        QVERIFY(window.runView()->statusText().contains(u"refused by the gate"_s));
+        QTRY_COMPARE(window.runsPage()->past()->state().phase, run::RunState::Phase::Finished);
+        QCOMPARE(window.runsPage()->view()->follower(), window.runsPage()->past());
+        QVERIFY(window.runsPage()->view()->statusText().contains(u"blocked by the gate"_s));
         const QString shown = history->list()->currentItem()->data(0, Qt::UserRole).toString();
-        QCOMPARE(window.pastRun()->log(u"storage.disks.plan"_s)->plainText(), u"Plan of %1\n"_s.arg(shown));
+        QCOMPARE(window.runsPage()->past()->log(u"storage.disks.plan"_s)->plainText(), u"Plan of %1\n"_s.arg(shown));
         // Its gate is shown, and cannot be taken for one of now.
-        QTRY_COMPARE(window.gate()->model()->rowCount(), 1);
-        QCOMPARE(window.gate()->headline(), u"Out of date"_s);
+        QTRY_COMPARE(window.runsPage()->gate()->model()->rowCount(), 1);
+        QCOMPARE(window.runsPage()->gate()->headline(), u"Out of date"_s);
 
         // The change in full: what forces it, no secret, what to do.
-        QTest::keyClick(&window, Qt::Key_7, Qt::ControlModifier);
-        window.gate()->table()->setFocus();
-        QTest::keyClick(window.gate()->table(), Qt::Key_Down);
-        if (!window.gate()->table()->currentIndex().isValid())
-            QTest::keyClick(window.gate()->table(), Qt::Key_Down);
-        gate::ChangeDetails *details = window.gate()->details();
+        window.actions()->action(u"view.gate"_s)->trigger();
+        window.runsPage()->gate()->table()->setFocus();
+        QTest::keyClick(window.runsPage()->gate()->table(), Qt::Key_Down);
+        if (!window.runsPage()->gate()->table()->currentIndex().isValid())
+            QTest::keyClick(window.runsPage()->gate()->table(), Qt::Key_Down);
+        gate::ChangeDetails *details = window.runsPage()->gate()->details();
         QTRY_COMPARE(details->attributes()->topLevelItemCount(), 3);
         QVERIFY(details->explanation().contains(u"To keep it: put encrypted back"_s));
         QVERIFY(details->explanation().contains(u"--allow-destroy 'module.storage_results.aws_ebs_volume.this'"_s));
         QVERIFY(!details->asText().contains(u"secret"_s) || details->asText().contains(u"(secret)"_s));
         QVERIFY2(!details->asText().contains(u"topsecret"_s) && !details->asText().contains(u"newsecret"_s), qPrintable(details->asText()));
-        QTest::mouseClick(barButton(details, u"Show in the text"_s), Qt::LeftButton);
+        QTest::mouseClick(barButton(details, u"Show in YAML"_s), Qt::LeftButton);
         QCOMPARE(window.tabs()->currentFile(), u"storages/storages.yaml"_s);
 
         // Both, side by side.
@@ -354,9 +356,9 @@ private Q_SLOTS:
                           + Studio::event("\"event\":\"plan-of-run\",\"steps\":[{\"id\":\"storage.disks.plan\",\"root\":\"disks\",\"title\":\"plan\"}]")
                           + "sleep 1\n" + Studio::event("\"event\":\"run-finished\",\"verdict\":\"ok\",\"exit\":0"));
         QTest::mouseClick(history->againButton(), Qt::LeftButton);
-        QCOMPARE(window.runView()->follower(), window.runs());
-        QTRY_VERIFY2(window.runView()->statusText().contains(u"about 0:09 left"_s), qPrintable(window.runView()->statusText()));
-        QTRY_COMPARE_WITH_TIMEOUT(window.runs()->state().phase, run::RunState::Phase::Finished, 10'000);
+        QCOMPARE(window.runsPage()->view()->follower(), window.runsPage()->current());
+        QTRY_VERIFY2(window.runsPage()->view()->statusText().contains(u"about 0:09 left"_s), qPrintable(window.runsPage()->view()->statusText()));
+        QTRY_COMPARE_WITH_TIMEOUT(window.runsPage()->current()->state().phase, run::RunState::Phase::Finished, 10'000);
         QVERIFY(studio.read(u"arguments.txt"_s).contains("run storage --no-dry-run --until gate --target sandbox"));
     }
 
@@ -373,17 +375,17 @@ private Q_SLOTS:
         put(studio, events, refusedRun(studio, u"run-3"_s, 10, process.processId()));
         QVERIFY(studio.open());
         shell::MainWindow &window = studio.window();
-        QTRY_COMPARE_WITH_TIMEOUT(window.runs()->state().gates.size(), 1, 10'000);
-        QVERIFY(window.runs()->state().isActive());
+        QTRY_COMPARE_WITH_TIMEOUT(window.runsPage()->current()->state().gates.size(), 1, 10'000);
+        QVERIFY(window.runsPage()->current()->state().isActive());
         QVERIFY(!window.actions()->action(u"run.dry"_s)->isEnabled()); // one at a time
-        QVERIFY(window.messages()->text().contains(u"started elsewhere"_s));
+        QVERIFY(window.workspace()->messages()->text().contains(u"started outside this window"_s));
         QTest::keyClick(&window, Qt::Key_F5, Qt::ShiftModifier);
         QVERIFY(process.waitForFinished(10'000));
         QFile file(studio.path(events));
         QVERIFY(file.open(QIODevice::Append));
         file.write(said(u"run-3"_s, "\"event\":\"run-finished\",\"verdict\":\"stopped\",\"exit\":1,\"duration\":9000"));
         file.close();
-        QTRY_COMPARE_WITH_TIMEOUT(window.runs()->state().phase, run::RunState::Phase::Finished, 10'000);
+        QTRY_COMPARE_WITH_TIMEOUT(window.runsPage()->current()->state().phase, run::RunState::Phase::Finished, 10'000);
         QVERIFY(window.actions()->action(u"run.dry"_s)->isEnabled());
     }
 
@@ -394,7 +396,7 @@ private Q_SLOTS:
         Studio studio;
         QVERIFY(studio.open());
         shell::MainWindow &window = studio.window();
-        preview::PreviewView *preview = window.preview();
+        preview::PreviewView *preview = window.editPage()->preview();
         window.actions()->action(u"view.preview"_s)->trigger();
         // No repository: said, and back to the disk.
         preview->baseBox()->setFocus();
@@ -446,24 +448,24 @@ private Q_SLOTS:
     void recordedStateIsToldInFull()
     {
         Studio studio;
-        put(studio, u"meta-state/storage-state.yaml"_s,
+        put(studio, u".csis/sandbox/meta-state/storage-state.yaml"_s,
             "storages:\n  results:\n    state: archived\n    generation: 2\n    facts: {builder: disks, type: ebs}\n    history:\n"
             "    - {from: null, to: active, run: r1, generation: 1, action: create}\n    - {from: active, to: archived, run: r2, generation: 2, action: archive}\n");
-        put(studio, u"meta-state/pins.yaml"_s, "instances: {analysis: ami-0aaa}\npending_replacements: {analysis: ami-0bbb}\n"
+        put(studio, u".csis/sandbox/meta-state/pins.yaml"_s, "instances: {analysis: ami-0aaa}\npending_replacements: {analysis: ami-0bbb}\n"
                                                "upgrades:\n- {kind: instance, name: analysis, from: ami-0aaa, to: ami-0bbb, run: r3, op: upgrade}\n");
-        put(studio, u"meta-state/runs.yaml"_s, "runs:\n- {run: r1, requested: [storage, instance-image], dry_run: false, ok: true, error: null}\n");
-        put(studio, u"meta-state/state-locations.yaml"_s, "workspaces:\n  disks: {backend: local-state, type: local, location: 'local://state/disks.tfstate', run: r1}\n");
+        put(studio, u".csis/sandbox/meta-state/runs.yaml"_s, "runs:\n- {run: r1, requested: [storage, instance-image], dry_run: false, ok: true, error: null}\n");
+        put(studio, u".csis/sandbox/meta-state/state-locations.yaml"_s, "workspaces:\n  disks: {backend: local-state, type: local, location: 'local://state/disks.tfstate', run: r1}\n");
         QVERIFY(studio.open());
         shell::MainWindow &window = studio.window();
-        QTest::keyClick(&window, Qt::Key_8, Qt::ControlModifier);
-        shell::StateView *state = window.stateView();
+        QTest::keyClick(&window, Qt::Key_4, Qt::ControlModifier);
+        shell::StateView *state = window.statePage()->view();
         QTRY_COMPARE(state->storages()->rowCount(), 1);
         QCOMPARE(state->storages()->item(0, 1)->text(), u"archived"_s);
         QCOMPARE(state->storages()->item(0, 2)->text(), u"active"_s);
         QTest::mouseClick(state->storages()->viewport(), Qt::LeftButton, {}, state->storages()->visualItemRect(state->storages()->item(0, 0)).center());
         QVERIFY2(state->detailsText().contains(u"r2: active → archived, generation 2"_s), qPrintable(state->detailsText()));
         QTest::qWait(100); // the details are laid out
-        QTest::mouseClick(barButton(state, u"Show in the text"_s), Qt::LeftButton);
+        QTest::mouseClick(barButton(state, u"Show in YAML"_s), Qt::LeftButton);
         QCOMPARE(window.tabs()->currentFile(), u"storages/storages.yaml"_s);
         QCOMPARE(state->table(u"pins"_s)->item(0, 3)->text(), u"ami-0bbb"_s);
         QCOMPARE(state->runs()->item(0, 1)->text(), u"storage, instance-image"_s);
@@ -486,8 +488,8 @@ private Q_SLOTS:
         QTest::keyClick(studio.window().palette()->input(), Qt::Key_Escape);
         // What is remembered can be forgotten.
         QTest::keyClick(&studio.window(), Qt::Key_Comma, Qt::ControlModifier);
-        studio.window().settings()->showPage(desk::Page::Privacy);
-        QTest::mouseClick(studio.window().settings()->findChild<QPushButton *>(u"forget"_s), Qt::LeftButton);
+        studio.window().preferencesUi()->settings()->showPage(desk::Page::Privacy);
+        QTest::mouseClick(studio.window().preferencesUi()->settings()->findChild<QPushButton *>(u"forget"_s), Qt::LeftButton);
         QVERIFY(studio.window().palette()->recent().isEmpty());
     }
 };

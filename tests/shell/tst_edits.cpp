@@ -48,7 +48,7 @@ private Q_SLOTS:
         const QString before = textOf(studio, storages);
         const QString user = textOf(studio, instances);
         choose(studio, {u"storages"_s, u"results"_s});
-        QTest::keyClick(studio.window().outline()->tree(), Qt::Key_F2);
+        QTest::keyClick(studio.window().editPage()->outline()->tree(), Qt::Key_F2);
         shell::EditSheet *sheet = sheetOf(studio);
         QVERIFY(sheet);
         retype(sheet->findChild<QLineEdit *>(), u"findings"_s);
@@ -74,7 +74,7 @@ private Q_SLOTS:
         Studio studio;
         QVERIFY(studio.open());
         choose(studio, {u"storages"_s, u"results"_s});
-        QTest::keyClick(studio.window().outline()->tree(), Qt::Key_F2);
+        QTest::keyClick(studio.window().editPage()->outline()->tree(), Qt::Key_F2);
         shell::EditSheet *sheet = sheetOf(studio);
         QVERIFY(sheet);
         auto *name = sheet->findChild<QLineEdit *>();
@@ -125,7 +125,7 @@ private Q_SLOTS:
         const qsizetype slip = text.indexOf("groups: [research]");
         studio.write(storages, text.replace(slip, 18, "groups: [reserch]"));
         QVERIFY(studio.open());
-        problems::ProblemView *view = studio.window().problems();
+        problems::ProblemView *view = studio.window().editPage()->problems();
         const auto fix = [&]() -> Fix {
             const QStringList lines = textOf(studio, storages).split(u'\n');
             const int line = int(lines.indexOf(u"    groups: [reserch]"_s));
@@ -139,7 +139,7 @@ private Q_SLOTS:
         const QString now = textOf(studio, storages);
         Q_EMIT view->fixChosen(old);
         QCOMPARE(textOf(studio, storages), now);
-        QVERIFY(studio.window().messages()->text().contains(u"has changed since this was proposed"_s));
+        QVERIFY(studio.window().workspace()->messages()->text().contains(u"has changed since this fix was offered"_s));
         QVERIFY(studio.settle());
         Q_EMIT view->fixChosen(fix());
         QVERIFY(textOf(studio, storages).contains(u"research"_s));
@@ -164,19 +164,19 @@ private Q_SLOTS:
         QVERIFY(studio.open());
         shell::MainWindow &window = studio.window();
         const auto tree = studio.session().verdict()->loaded.configuration;
-        window.jump(tree->locate(tree->storage(u"archive"_s)->ref()));
+        window.workspace()->jump(tree->locate(tree->storage(u"archive"_s)->ref()));
         QVERIFY(studio.settle());
-        QTRY_COMPARE(window.form()->content().title, u"archive"_s);
+        QTRY_COMPARE(window.editPage()->form()->content().title, u"archive"_s);
         const QByteArray disk = studio.read(storages).replace(was, is);
         studio.write(storages, disk);
         // The file was read again, and the form still shows the item of the older text.
-        connect(&studio.session(), &live::Session::reloaded, window.form(), [&] {
+        connect(&studio.session(), &live::Session::reloaded, window.editPage()->form(), [&] {
             forms::Intent intent;
-            intent.path = window.form()->content().path;
+            intent.path = window.editPage()->form()->content().path;
             intent.key = u"description"_s;
             intent.value = u"mine"_s;
             intent.undoText = u"set description of archive"_s;
-            Q_EMIT window.form()->intent(intent);
+            Q_EMIT window.editPage()->form()->intent(intent);
         }, Qt::SingleShotConnection);
         studio.session().rescan();
         QTRY_VERIFY_WITH_TIMEOUT(textOf(studio, storages).toUtf8().contains(is), 10'000);
@@ -184,7 +184,7 @@ private Q_SLOTS:
         const auto now = studio.session().verdict()->loaded.configuration;
         for (const model::Storage &storage : now->storages)
             QCOMPARE(storage.description, done && storage.name == u"archive"_s ? u"mine"_s : QString());
-        QCOMPARE(window.messages()->text().contains(u"has changed meanwhile"_s), !done);
+        QCOMPARE(window.workspace()->messages()->text().contains(u"Nothing was edited"_s), !done);
         if (!done)
             QCOMPARE(textOf(studio, storages).toUtf8(), disk);
     }
@@ -198,7 +198,7 @@ private Q_SLOTS:
         QVERIFY(before.contains(u"type: shares\n"_s));
         const auto open = [&] {
             choose(studio, {u"storage_builders"_s, u"shares"_s});
-            QTest::keyClick(studio.window().outline()->tree(), Qt::Key_Delete);
+            QTest::keyClick(studio.window().editPage()->outline()->tree(), Qt::Key_Delete);
             return sheetOf(studio);
         };
         shell::EditSheet *sheet = open();
@@ -207,7 +207,7 @@ private Q_SLOTS:
         QCOMPARE(ticks.size(), 2);
         QVERIFY(!ticks.at(1)->isVisible());
         press(ticks.at(0));
-        QVERIFY2(sheet->notesText().contains(u"would take the default without it. They stay as they are and become errors."_s), qPrintable(sheet->notesText()));
+        QVERIFY2(sheet->notesText().contains(u"are kept and become errors, because removing them would select the default."_s), qPrintable(sheet->notesText()));
         QVERIFY(!QString::fromUtf8(sheet->changes()->code()).contains(storages));
         apply(sheet);
         QVERIFY(studio.settle());
@@ -255,9 +255,9 @@ private Q_SLOTS:
         Studio studio;
         QVERIFY(studio.open());
         QCOMPARE(studio.session().verdict()->count(Severity::Error), 0);
-        Q_EMIT studio.window().outline()->addAsked(kind);
+        Q_EMIT studio.window().editPage()->outline()->addAsked(kind);
         shell::EditSheet *sheet = sheetOf(studio);
-        QVERIFY2(sheet, qPrintable(studio.window().messages()->text()));
+        QVERIFY2(sheet, qPrintable(studio.window().workspace()->messages()->text()));
         if (!type.isEmpty()) {
             auto *box = qobject_cast<QComboBox *>(inputOf(sheet, u"type (required)"_s));
             if (box) {
@@ -289,7 +289,7 @@ private Q_SLOTS:
             test::keepPictures(sheet, u"sheet-add-"_s + (type.isEmpty() ? kind : type));
         apply(sheet);
         QVERIFY(studio.settle());
-        QVERIFY2(studio.session().verdict()->count(Severity::Error) == 0, qPrintable(studio.window().problems()->asText()));
+        QVERIFY2(studio.session().verdict()->count(Severity::Error) == 0, qPrintable(studio.window().editPage()->problems()->asText()));
         QVERIFY(studio.session().verdict()->loaded.configuration->item({kind, name}));
     }
 };

@@ -70,7 +70,7 @@ private:
     // Chooses the row of a recorded thing, and gives the buttons beside it.
     static QStringList chosen(Studio &studio, const QString &table, const QString &name)
     {
-        shell::StateView *view = studio.window().stateView();
+        shell::StateView *view = studio.window().statePage()->view();
         studio.window().actions()->action(u"view.state"_s)->trigger();
         view->showTable(table);
         QTableWidget *rows = view->table(table);
@@ -88,7 +88,7 @@ private:
 
     static void begin(Studio &studio, const QString &word, bool byKey = true)
     {
-        for (QPushButton *button : studio.window().stateView()->findChildren<QPushButton *>()) {
+        for (QPushButton *button : studio.window().statePage()->view()->findChildren<QPushButton *>()) {
             if (button->text() != word || !button->isVisible())
                 continue;
             if (!byKey) {
@@ -108,10 +108,10 @@ private Q_SLOTS:
     {
         Studio studio;
         record(studio);
-        QVERIFY(studio.open());
+        QVERIFY(studio.open(run::Target::Cloud));
         QCOMPARE(chosen(studio, u"storages"_s, u"scratch"_s), QStringList{u"Archive…"_s});
         QCOMPARE(chosen(studio, u"storages"_s, u"homes"_s), QStringList()); // file systems cannot be archived
-        QCOMPARE(chosen(studio, u"instances"_s, u"analysis"_s), (QStringList{u"Detach a storage…"_s, u"Replace by another build…"_s}));
+        QCOMPARE(chosen(studio, u"instances"_s, u"analysis"_s), (QStringList{u"Detach a storage…"_s, u"Upgrade to another build…"_s, u"Attach a storage…"_s, u"Replace the instance…"_s}));
         QCOMPARE(chosen(studio, u"instances"_s, u"gone"_s), QStringList{u"Forget…"_s});
         keepPictures(&studio.window(), u"state-operations"_s);
     }
@@ -120,20 +120,20 @@ private Q_SLOTS:
     {
         Studio studio;
         record(studio);
-        QVERIFY(studio.open());
+        QVERIFY(studio.open(run::Target::Cloud));
         chosen(studio, u"instances"_s, u"analysis"_s);
         begin(studio, u"Detach a storage…"_s, false);
         shell::EditSheet *sheet = sheetOf(studio);
         QVERIFY(sheet);
-        QVERIFY2(sheet->notesText().contains(u"The gate lets go of module.instance_analysis.aws_volume_attachment.this["_s),
+        QVERIFY2(sheet->notesText().contains(u"The gate will allow destroying module.instance_analysis.aws_volume_attachment.this["_s),
                  qPrintable(sheet->notesText()));
         keepPictures(sheet, u"sheet-detach"_s);
         apply(sheet);
         QVERIFY(!textOf(studio, instances).contains(u"name: results"_s));
         QVERIFY(textOf(studio, instances).contains(u"      - name: homes\n        mount_point: /mnt/homes\n"_s));
         // The next step is one press away.
-        const look::MessageBar *bar = studio.window().messages();
-        QVERIFY2(bar->text().endsWith(u"A dry run shows what the next run would do."_s), qPrintable(bar->text()));
+        const look::MessageBar *bar = studio.window().workspace()->messages();
+        QVERIFY2(bar->text().endsWith(u"The next apply detaches the storage from analysis."_s), qPrintable(bar->text()));
         QVERIFY(bar->findChild<QToolButton *>());
         QVERIFY(studio.settle());
         QCOMPARE(studio.session().verdict()->count(Severity::Error), 0);
@@ -143,7 +143,7 @@ private Q_SLOTS:
     {
         Studio studio;
         record(studio);
-        QVERIFY(studio.open());
+        QVERIFY(studio.open(run::Target::Cloud));
         chosen(studio, u"storages"_s, u"results"_s);
         begin(studio, u"Archive…"_s);
         shell::EditSheet *sheet = sheetOf(studio);
@@ -168,7 +168,7 @@ private Q_SLOTS:
         record(studio);
         studio.write(u"meta-state/storage-state.yaml"_s, QByteArray(states).replace("scratch: {state: active", "scratch: {state: archived"));
         studio.write(storages, studio.read(storages).replace("  - name: scratch\n", "  - name: scratch\n    state: archived\n"));
-        QVERIFY(studio.open());
+        QVERIFY(studio.open(run::Target::Cloud));
         chosen(studio, u"storages"_s, u"scratch"_s);
         begin(studio, u"Restore…"_s);
         shell::EditSheet *sheet = sheetOf(studio);
@@ -182,16 +182,16 @@ private Q_SLOTS:
     {
         Studio studio;
         record(studio);
-        QVERIFY(studio.open());
+        QVERIFY(studio.open(run::Target::Cloud));
         chosen(studio, u"instances"_s, u"analysis"_s);
-        begin(studio, u"Replace by another build…"_s);
+        begin(studio, u"Upgrade to another build…"_s);
         shell::EditSheet *sheet = sheetOf(studio);
         QVERIFY(sheet);
         QVERIFY2(QString::fromUtf8(sheet->changes()->code()).contains(u"analysis: ami-2"_s), sheet->changes()->code().constData());
         QVERIFY2(sheet->notesText().contains(u"module.instance_analysis.aws_instance.this"_s), qPrintable(sheet->notesText()));
         apply(sheet);
         QTRY_VERIFY(studio.read(u"meta-state/pins.yaml"_s).contains("pending_replacements:\n  analysis: ami-2"));
-        QTRY_VERIFY(studio.window().messages()->text().startsWith(u"instance analysis: pin moved ami-1 -> ami-2."_s));
+        QTRY_VERIFY(studio.window().workspace()->messages()->text().startsWith(u"instance analysis: pin moved ami-1 -> ami-2."_s));
         QTRY_VERIFY(studio.session().verdict()->meta.pins.pendingReplacements.contains(u"analysis"_s));
 
         chosen(studio, u"instances"_s, u"gone"_s);

@@ -60,7 +60,7 @@ private Q_SLOTS:
         Studio studio;
         QVERIFY(studio.open());
         choose(studio, {u"storages"_s, u"results"_s});
-        QTest::keyClick(studio.window().outline()->tree(), Qt::Key_F2);
+        QTest::keyClick(studio.window().editPage()->outline()->tree(), Qt::Key_F2);
         shell::EditSheet *sheet = sheetOf(studio);
         QVERIFY(sheet);
         QVERIFY(!sheet->applyButton()->isEnabled()); // nothing would change
@@ -97,7 +97,7 @@ private Q_SLOTS:
         QTest::keyClick(other, Qt::Key_Z, Qt::ControlModifier);
         QVERIFY(textOf(studio, storages).contains(u"- name: findings\n"_s));
         QVERIFY(textOf(studio, instances).contains(u"- name: findings\n"_s));
-        QVERIFY(studio.window().messages()->text().contains(instances + u" has changed since"_s));
+        QVERIFY(studio.window().workspace()->messages()->text().contains(instances + u" first"_s));
         for (int i = 0; i < 7 && studio.window().tabs()->document(instances)->text().startsWith(u"# m"_s); ++i)
             QTest::keyClick(editor, Qt::Key_Z, Qt::ControlModifier);
         QTest::keyClick(other, Qt::Key_Z, Qt::ControlModifier);
@@ -114,10 +114,10 @@ private Q_SLOTS:
         QVERIFY(records.open(QIODevice::ReadOnly));
         studio.write(u"meta-state/storage-state.yaml"_s,
                      records.readAll() + "  results:\n    state: active\n    generation: 1\n    facts: {builder: disks, type: ebs}\n    history: []\n");
-        QVERIFY(studio.open());
+        QVERIFY(studio.open(run::Target::Cloud));
         const auto rename = [&](const model::ItemRef &item, const QString &to) {
             choose(studio, item);
-            QTest::keyClick(studio.window().outline()->tree(), Qt::Key_F2);
+            QTest::keyClick(studio.window().editPage()->outline()->tree(), Qt::Key_F2);
             shell::EditSheet *sheet = sheetOf(studio);
             QVERIFY(sheet);
             retype(sheet->findChild<QLineEdit *>(), to);
@@ -127,7 +127,7 @@ private Q_SLOTS:
             QVERIFY(studio.settle());
             // A storage that is recorded under its old name is one that is gone now: that is for the rules to say.
             if (item.kind != "storages"_L1)
-                QVERIFY2(!studio.session().verdict()->count(Severity::Error), qPrintable(studio.window().problems()->asText()));
+                QVERIFY2(!studio.session().verdict()->count(Severity::Error), qPrintable(studio.window().editPage()->problems()->asText()));
         };
         rename({u"runtime_builders"_s, u"aws-ohio"_s}, u"ohio-main"_s);
         const QString config = textOf(studio, settingsFile);
@@ -150,14 +150,14 @@ private Q_SLOTS:
         Studio studio;
         QVERIFY(studio.open());
         choose(studio, {u"storages"_s, u"homes"_s});
-        QTest::keyClick(studio.window().outline()->tree(), Qt::Key_Delete);
+        QTest::keyClick(studio.window().editPage()->outline()->tree(), Qt::Key_Delete);
         shell::EditSheet *sheet = sheetOf(studio);
         QVERIFY(sheet);
         bool told = false;
         for (const QLabel *label : sheet->findChildren<QLabel *>())
             told = told || (label->text().contains(u"2 place(s) refer to it"_s) && label->text().contains(u"instance notebook"_s));
         QVERIFY(told);
-        QVERIFY(sheet->notesText().contains(u"becomes an error"_s));
+        QVERIFY(sheet->notesText().contains(u"become errors"_s));
         QVERIFY(!QString::fromUtf8(sheet->changes()->code()).contains(instances));
         press(sheet->findChild<QCheckBox *>());
         QVERIFY(QString::fromUtf8(sheet->changes()->code()).contains(instances));
@@ -176,7 +176,7 @@ private Q_SLOTS:
         // What cannot be without it is not made broken on the quiet.
         QVERIFY(studio.settle());
         choose(studio, {u"images"_s, u"workbench"_s});
-        QTest::keyClick(studio.window().outline()->tree(), Qt::Key_Delete);
+        QTest::keyClick(studio.window().editPage()->outline()->tree(), Qt::Key_Delete);
         sheet = sheetOf(studio);
         QVERIFY(sheet);
         press(sheet->findChild<QCheckBox *>());
@@ -190,7 +190,7 @@ private Q_SLOTS:
         Studio studio;
         QVERIFY(studio.open());
         const auto action = [&] {
-            return studio.window().outline()->addButton()->menu()->findChild<QAction *>(u"add-storages"_s);
+            return studio.window().editPage()->outline()->addButton()->menu()->findChild<QAction *>(u"add-storages"_s);
         };
         QVERIFY(action());
         action()->trigger();
@@ -221,7 +221,7 @@ private Q_SLOTS:
         QVERIFY(studio.session().verdict()->loaded.configuration->storage(u"cache"_s));
 
         // Numbers that each have once: the next one is proposed.
-        Q_EMIT studio.window().outline()->addAsked(u"users"_s);
+        Q_EMIT studio.window().editPage()->outline()->addAsked(u"users"_s);
         sheet = sheetOf(studio);
         QVERIFY(sheet);
         QCOMPARE(sheet->value(u"uid"_s), u"6004"_s);
@@ -233,8 +233,8 @@ private Q_SLOTS:
         Studio studio;
         QVERIFY(studio.open());
         choose(studio, {u"storages"_s, u"archive"_s});
-        Q_EMIT studio.window().outline()->duplicateAsked(studio.window().outline()->model()->target(
-            studio.window().outline()->model()->find({u"storages"_s, u"archive"_s})));
+        Q_EMIT studio.window().editPage()->outline()->duplicateAsked(studio.window().editPage()->outline()->model()->target(
+            studio.window().editPage()->outline()->model()->find({u"storages"_s, u"archive"_s})));
         shell::EditSheet *sheet = sheetOf(studio);
         QVERIFY(sheet);
         QCOMPARE(sheet->findChild<QLineEdit *>()->text(), u"archive-copy"_s);
@@ -248,7 +248,7 @@ private Q_SLOTS:
         Studio studio;
         studio.write(u"storages/more.yaml"_s, "# More.\nstorages:\n  - name: spare\n    groups: [research]\n");
         QVERIFY(studio.open());
-        outline::OutlineModel *model = studio.window().outline()->model();
+        outline::OutlineModel *model = studio.window().editPage()->outline()->model();
         const QModelIndex item = model->find({u"storages"_s, u"scratch"_s});
         QVERIFY(item.flags().testFlag(Qt::ItemIsDragEnabled));
         QModelIndex file;
@@ -267,7 +267,7 @@ private Q_SLOTS:
         QVERIFY(!model->canDropMimeData(data.get(), Qt::MoveAction, -1, -1, item));
         // A file of another folder is refused in words.
         model->dropMimeData(data.get(), Qt::MoveAction, -1, -1, other);
-        QTRY_VERIFY(studio.window().messages()->text().contains(u"cannot stand in"_s));
+        QTRY_VERIFY(studio.window().workspace()->messages()->text().contains(u"Cannot move"_s));
         model->dropMimeData(data.get(), Qt::MoveAction, -1, -1, file);
         shell::EditSheet *sheet = sheetOf(studio);
         QVERIFY(sheet);
@@ -288,7 +288,7 @@ private Q_SLOTS:
         Studio studio;
         QVERIFY(studio.open());
         shell::MainWindow &window = studio.window();
-        window.jump({instances, {}});
+        window.workspace()->jump({instances, {}});
         editor::YamlEditor *editor = window.tabs()->currentView()->editor();
         const QStringList lines = textOf(studio, instances).split(u'\n');
         const int line = int(lines.indexOf(u"      - name: homes"_s));
@@ -296,12 +296,12 @@ private Q_SLOTS:
         QTest::keyClick(editor, Qt::Key_F12, Qt::ShiftModifier);
         auto *dock = window.findChild<QDockWidget *>(u"references"_s);
         QTRY_VERIFY(dock->isVisible());
-        QCOMPARE(window.references()->headText(), u"2 place(s) refer to storage homes"_s);
-        QCOMPARE(window.references()->list()->topLevelItemCount(), 2);
+        QCOMPARE(window.editPage()->references()->headText(), u"2 place(s) refer to storage homes"_s);
+        QCOMPARE(window.editPage()->references()->list()->topLevelItemCount(), 2);
         window.resize(1280, 800);
         test::keepPictures(&window, u"references"_s);
         // Enter goes to the second one.
-        shell::PlaceList *list = window.references()->list();
+        shell::PlaceList *list = window.editPage()->references()->list();
         QVERIFY(list->hasFocus() || window.focusWidget() == list);
         QTest::keyClick(list, Qt::Key_Down);
         QTest::keyClick(list, Qt::Key_Return);

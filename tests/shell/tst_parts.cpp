@@ -52,7 +52,7 @@ private Q_SLOTS:
         Palette palette(&window);
         window.show();
         int ran = 0;
-        palette.open({}, {{u"a"_s, u"Open a tree"_s, u"Ctrl+O"_s, {}, [&] { ran = 1; }}, {u"b"_s, u"Dry run"_s, u"F5"_s, {}, [&] { ran = 2; }}});
+        palette.open({}, {{u"a"_s, u"Open project"_s, u"Ctrl+O"_s, {}, [&] { ran = 1; }}, {u"b"_s, u"Dry run"_s, u"F5"_s, {}, [&] { ran = 2; }}});
         QTest::keyClicks(palette.input(), u"dry"_s);
         QCOMPARE(palette.list()->count(), 1);
         QTest::keyClick(palette.input(), Qt::Key_Return);
@@ -77,8 +77,8 @@ private Q_SLOTS:
             {u"go.previous-problem"_s, QKeySequence(u"Shift+F8"_s)}, {u"edit.fix"_s, QKeySequence(u"Ctrl+."_s)},
             {u"go.definition"_s, QKeySequence(u"F12"_s)},          {u"go.back"_s, QKeySequence(u"Alt+Left"_s)},
             {u"run.dry"_s, QKeySequence(u"F5"_s)},                 {u"run.stop"_s, QKeySequence(u"Shift+F5"_s)},
-            {u"run.set-up"_s, QKeySequence(u"Ctrl+F5"_s)},         {u"view.next"_s, QKeySequence(u"F6"_s)},
-            {u"view.outline"_s, QKeySequence(u"Ctrl+1"_s)},        {u"view.zoom-reset"_s, QKeySequence(u"Ctrl+Alt+0"_s)},
+            {u"run.apply"_s, QKeySequence(u"Ctrl+F5"_s)},         {u"view.next"_s, QKeySequence(u"F6"_s)},
+            {u"view.outline"_s, QKeySequence(u"Alt+1"_s)},        {u"view.zoom-reset"_s, QKeySequence(u"Ctrl+Alt+0"_s)},
                   {u"edit.comment"_s, QKeySequence(u"Ctrl+/"_s)}};
         for (auto it = table.cbegin(); it != table.cend(); ++it) {
             const QAction *action = window.actions()->action(it.key());
@@ -150,7 +150,7 @@ private Q_SLOTS:
     void theTargetIsNamed()
     {
         MainWindow window;
-        window.treeOpened(u"/some/quickstart"_s, {});
+        window.workspace()->setProject(u"/some/quickstart"_s, {});
         QVERIFY(window.windowTitle().contains(u"Sandbox"_s));
         window.actions()->action(u"run.cloud"_s)->trigger();
         QVERIFY(window.windowTitle().contains(u"Cloud"_s));
@@ -161,9 +161,9 @@ private Q_SLOTS:
     void comparisonsGoWithTheTree()
     {
         MainWindow window;
-        window.treeOpened(u"/some/quickstart"_s, {});
+        window.workspace()->setProject(u"/some/quickstart"_s, {});
         new MergeWindow(u"cfg/a.yml"_s, "a\n", u"b\n"_s, "c\n", &window);
-        window.treeClosed();
+        window.workspace()->setProject({}, {});
         QVERIFY(window.findChildren<MergeWindow *>().isEmpty());
     }
 
@@ -186,7 +186,7 @@ private Q_SLOTS:
         for (const EffectLine &line : effectsOf(verdict).lines)
             texts.append(line.text);
         QCOMPARE(texts, (QStringList{u"Storage fresh will be created."_s, u"Storage moving will move from active to archived."_s,
-                                     u"Storage lost is recorded but no longer declared: it would be destroyed, if the gate lets it."_s}));
+                                     u"Storage lost is no longer declared and will be removed if the gate allows it."_s}));
         // Each leads to its cause; what is declared no more, to its record.
         verdict.onDisk = std::make_shared<const QMap<QString, QByteArray>>(
             QMap<QString, QByteArray>{{u"meta-state/storage-state.yaml"_s, "storages:\n  lost:\n    state: active\n  moving:\n    state: active\n"}});
@@ -238,7 +238,7 @@ private Q_SLOTS:
         QTest::newRow("image") << 1 << u"image old → new"_s;
         QTest::newRow("group") << 2 << u"group a → b"_s;
         QTest::newRow("hostname") << 3 << u"hostname"_s;
-        QTest::newRow("start script") << 4 << u"start script"_s;
+        QTest::newRow("launch script") << 4 << u"launch script"_s;
         QTest::newRow("same") << 5 << QString();
     }
     void everyParameterCounts()
@@ -253,6 +253,7 @@ private Q_SLOTS:
         tree->buildIndex();
         meta::LaunchParameters recorded;
         recorded.machineType = u"t3.small"_s;
+        recorded.launched = true;
         recorded.image = u"old"_s;
         recorded.group = u"a"_s;
         recorded.hostname = u"one"_s;
@@ -269,7 +270,7 @@ private Q_SLOTS:
         const Effects effects = effectsOf(verdict);
         QCOMPARE(effects.lines.isEmpty(), words.isEmpty());
         if (!words.isEmpty())
-            QCOMPARE(effects.lines.first().text, u"Instance web differs from its record: %1."_s.arg(words));
+            QCOMPARE(effects.lines.first().text, (which == 0 ? u"Instance web will be stopped and resized: %1."_s : u"Instance web will change: %1."_s).arg(words));
         QCOMPARE(effects.pending.contains(u"instances:web"_s), !words.isEmpty());
     }
 
@@ -277,18 +278,18 @@ private Q_SLOTS:
     void driftIsWhatPlansSaw()
     {
         StateView state;
-        QVERIFY(state.driftText().contains(u"not asked"_s));
+        QVERIFY(state.driftText().contains(u"Check for drift"_s));
         gate::RootResult result;
         result.kind = gate::RootResult::Kind::Passed;
         state.setDrift({{u"disks"_s, result}});
-        QCOMPARE(state.driftText(), u"Drift: none, by the plans in Gate (disks)."_s);
+        QCOMPARE(state.driftText(), u"The latest plan found no drift in disks."_s);
         result.drifted = {u"a.x"_s, u"a.y"_s};
         result.vanished = {u"a.z"_s};
         state.setDrift({{u"disks"_s, result}});
-        QCOMPARE(state.driftText(), u"Drift, by the plans in Gate: changed outside: a.x, a.y; gone: a.z."_s);
+        QCOMPARE(state.driftText(), u"The latest plan found drift: changed outside: a.x, a.y; deleted: a.z."_s);
         result.kind = gate::RootResult::Kind::NotEvaluated; // what could not be read says nothing
         state.setDrift({{u"disks"_s, result}});
-        QVERIFY(state.driftText().contains(u"not asked"_s));
+        QVERIFY(state.driftText().contains(u"Check for drift"_s));
     }
 
     // What is in sight first, in its order; what is not when nothing was marked for a while, or when it comes to the front.
@@ -297,7 +298,7 @@ private Q_SLOTS:
         QDockWidget front;
         QDockWidget behind;
         const QDockWidget *inSight = &front;
-        shell::Refresher refresher([&](const QDockWidget *dock) { return dock == inSight; });
+        shell::Refresher refresher([&](const QWidget *dock) { return dock == inSight; });
         QStringList done;
         refresher.add(u"hidden"_s, &behind, [&] { done.append(u"hidden"_s); });
         refresher.add(u"marks"_s, nullptr, [&] { done.append(u"marks"_s); });

@@ -82,34 +82,6 @@ private:
         QVERIFY(image.save(folder() + u'/' + name + u".png"_s));
     }
 
-    // Two runs of the past, and what was recorded of them.
-    static void keepPast(const Studio &studio)
-    {
-        const auto put = [&](const QString &file, const QByteArray &bytes) {
-            QDir().mkpath(studio.path(file).section(u'/', 0, -2));
-            studio.write(file, bytes);
-        };
-        const auto run = [&](const QByteArray &id, const QByteArray &time, const QByteArray &options, const QByteArray &verdict, int milliseconds) {
-            const QByteArray head = "{\"v\":1,\"t\":\"" + time + "\",\"run\":\"" + id + "\",";
-            put(u".csis/runs/"_s + QString::fromLatin1(id) + u"/events.jsonl"_s,
-                head + "\"event\":\"run-started\",\"lifecycles\":[\"storage\",\"instance-image\"],\"target\":{\"kind\":\"sandbox\"},\"options\":{" + options + "},\"pid\":0}\n"
-                    + head + "\"event\":\"run-finished\",\"verdict\":\"" + verdict + "\",\"exit\":0,\"duration\":" + QByteArray::number(milliseconds) + "}\n");
-        };
-        run("2026_11_28t08_13_18_847966", "2026-11-28T08:13:18.000Z", "\"dryRun\":true", "ok", 12400);
-        run("2026_11_29t17_02_44_120034", "2026-11-29T17:02:44.000Z", "\"dryRun\":false,\"apply\":true", "ok", 184000);
-        put(u"meta-state/storage-state.yaml"_s,
-            "storages:\n"
-            "  results:\n    state: active\n    generation: 1\n    facts: {builder: disks, type: ebs}\n    history:\n"
-            "    - {from: null, to: active, run: 2026_11_29t17_02_44_120034, generation: 1, action: created}\n"
-            "  homes:\n    state: active\n    generation: 2\n    facts: {builder: shares, type: efs}\n    history:\n"
-            "    - {from: null, to: active, run: 2026_11_21t09_40_01_000412, generation: 1, action: created}\n"
-            "    - {from: active, to: destroyed, run: 2026_11_25t10_11_52_310077, generation: 1, action: destroyed}\n"
-            "    - {from: destroyed, to: active, run: 2026_11_29t17_02_44_120034, generation: 2, action: created}\n"
-            "  old:\n    state: active\n    generation: 1\n    facts: {builder: disks, type: ebs}\n    history:\n"
-            "    - {from: null, to: active, run: 2026_11_21t09_40_01_000412, generation: 1, action: created}\n");
-        put(u"meta-state/runs.yaml"_s, "runs:\n- {run: 2026_11_29t17_02_44_120034, requested: [storage, instance-image], dry_run: false, ok: true, error: null}\n");
-    }
-
     static desk::Surroundings surroundings()
     {
         return {{desk::Thing::Tool, true, u"tofu 1.11.2"_s, u"/usr/bin/tofu"_s, u"path"_s, {}},
@@ -117,34 +89,6 @@ private:
                 {desk::Thing::Modules, true, u"4"_s, u"tfmodules"_s, u"tree"_s, {}},
                 {desk::Thing::Sandbox, true, {}, u"/usr/bin/python3"_s, u"ready"_s, {}},
                 {desk::Thing::Session, false, u"quickstart"_s, u"~/.aws/config"_s, {}, {}}};
-    }
-
-    static QByteArray gateStory()
-    {
-        return Studio::event("\"event\":\"run-started\",\"lifecycles\":[\"storage\"],\"target\":{\"kind\":\"sandbox\"},\"options\":{\"dryRun\":false}")
-               + Studio::event("\"event\":\"plan-of-run\",\"steps\":["
-                               "{\"id\":\"1\",\"lifecycle\":\"storage\",\"root\":\"disks\",\"title\":\"init\",\"command\":\"tofu init\"},"
-                               "{\"id\":\"2\",\"lifecycle\":\"storage\",\"root\":\"disks\",\"title\":\"plan\",\"command\":\"tofu plan\"},"
-                               "{\"id\":\"3\",\"lifecycle\":\"storage\",\"root\":\"disks\",\"title\":\"gate\",\"command\":\"tofu gate\"},"
-                               "{\"id\":\"4\",\"lifecycle\":\"storage\",\"root\":\"shares\",\"title\":\"plan\",\"command\":\"tofu plan\"},"
-                               "{\"id\":\"5\",\"lifecycle\":\"storage\",\"root\":\"shares\",\"title\":\"gate\",\"command\":\"tofu gate\"}]")
-               + Studio::event("\"event\":\"step-started\",\"step\":\"1\"")
-               + Studio::event("\"event\":\"output\",\"step\":\"1\",\"stream\":\"out\",\"text\":\"\\\\u001b[1mInitializing the backend...\\\\u001b[0m\\\\n\"")
-               + Studio::event("\"event\":\"step-finished\",\"step\":\"1\",\"exit\":0,\"duration\":1300")
-               + Studio::event("\"event\":\"step-started\",\"step\":\"2\"")
-               + Studio::event("\"event\":\"output\",\"step\":\"2\",\"stream\":\"out\",\"text\":\"  \\\\u001b[32m+\\\\u001b[0m create module.scratch\\\\n  \\\\u001b[31m-\\\\u001b[0m/\\\\u001b[32m+\\\\u001b[0m replace module.results\\\\n\\\\u001b[1mPlan:\\\\u001b[0m 2 to add, 0 to change, 1 to destroy.\\\\n\"")
-               + Studio::event("\"event\":\"step-finished\",\"step\":\"2\",\"exit\":0,\"duration\":6800")
-               + Studio::event("\"event\":\"step-started\",\"step\":\"3\"")
-               + Studio::event("\"event\":\"gate\",\"root\":\"disks\",\"verdict\":\"refused\",\"rule\":\"destroy\",\"changes\":["
-                               "{\"address\":\"module.results.aws_ebs_volume.this\",\"actions\":[\"delete\",\"create\"],\"replacePaths\":[\"encrypted\"],\"sanction\":\"refused\",\"reason\":\"DESTROY NOT WHITELISTED\"},"
-                               "{\"address\":\"module.scratch.aws_ebs_volume.this\",\"actions\":[\"create\"],\"sanction\":\"none\"}]")
-               + Studio::event("\"event\":\"step-finished\",\"step\":\"3\",\"exit\":3,\"duration\":100")
-               + Studio::event("\"event\":\"step-started\",\"step\":\"4\"") + Studio::event("\"event\":\"step-finished\",\"step\":\"4\",\"exit\":0,\"duration\":5200")
-               + Studio::event("\"event\":\"gate\",\"root\":\"shares\",\"verdict\":\"passed\",\"changes\":["
-                               "{\"address\":\"module.homes.aws_efs_file_system.this[0]\",\"actions\":[\"update\"],\"sanction\":\"none\"},"
-                               "{\"address\":\"module.old.aws_efs_file_system.this[0]\",\"actions\":[\"delete\"],\"sanction\":\"sanctioned\",\"declaredBy\":\"no longer declared, not attached\"}]")
-               + Studio::event("\"event\":\"step-started\",\"step\":\"5\"") + Studio::event("\"event\":\"step-finished\",\"step\":\"5\",\"exit\":0,\"duration\":100")
-               + Studio::event("\"event\":\"run-finished\",\"verdict\":\"refused\",\"exit\":1,\"duration\":13500") + "exit 1\n";
     }
 
     // What a text needs and does not get: labels and buttons whose words are cut off.
@@ -238,29 +182,29 @@ private Q_SLOTS:
         studio.controller().setSurveying(false);
         shell::MainWindow &window = studio.window();
         window.resize(1280, 800);
-        window.setThemePreference(dark ? look::Preference::Dark : look::Preference::Light);
+        window.preferencesUi()->setThemePreference(dark ? look::Preference::Dark : look::Preference::Light);
         QVERIFY(studio.open());
-        window.setSurroundings(surroundings(), {});
-        window.foundBar()->dismiss();
+        window.preferencesUi()->setSurroundings(surroundings(), {});
+        window.preferencesUi()->foundBar()->dismiss();
         const auto tree = studio.session().verdict()->loaded.configuration;
-        window.jump(tree->locate(tree->instances.first().ref()));
+        window.workspace()->jump(tree->locate(tree->instances.first().ref()));
         QVERIFY(studio.settle());
-        for (const QString &dock : {u"outline"_s, u"item"_s, u"preview"_s, u"effect"_s, u"problems"_s, u"runs"_s, u"gate"_s, u"state"_s, u"log"_s, u"search"_s,
+        for (const QString &dock : {u"outline"_s, u"item"_s, u"preview"_s, u"effect"_s, u"problems"_s, u"map"_s, u"runs"_s, u"gate"_s, u"state"_s, u"log"_s, u"search"_s,
                                     u"references"_s, u"help"_s}) {
             window.actions()->action(u"view."_s + dock)->trigger();
             QVERIFY(studio.settle());
             walkPicture(window, u"dock-"_s + dock + suffix);
         }
         for (const QString &kind : {u"storages"_s, u"instances"_s, u"os_builders"_s, u"runtime_builders"_s}) {
-            Q_EMIT window.outline()->addAsked(kind);
+            Q_EMIT window.editPage()->outline()->addAsked(kind);
             shell::EditSheet *sheet = openedSheet(window);
             QVERIFY(sheet);
             walkPicture(*sheet, u"sheet-add-"_s + kind + suffix);
             sheet->reject();
         }
-        const auto targetOf = [&](const model::ItemRef &item) { return window.outline()->model()->target(window.outline()->model()->find(item)); };
+        const auto targetOf = [&](const model::ItemRef &item) { return window.editPage()->outline()->model()->target(window.editPage()->outline()->model()->find(item)); };
         const model::ItemRef builder = tree->builders.value(config::BuilderClass::Storage).last()->ref();
-        Q_EMIT window.outline()->deleteAsked(targetOf(builder));
+        Q_EMIT window.editPage()->outline()->deleteAsked(targetOf(builder));
         shell::EditSheet *sheet = openedSheet(window);
         QVERIFY(sheet);
         for (QCheckBox *tick : sheet->findChildren<QCheckBox *>())
@@ -268,7 +212,7 @@ private Q_SLOTS:
         QTRY_VERIFY(sheet->isSettled());
         walkPicture(*sheet, u"sheet-delete"_s + suffix);
         sheet->reject();
-        Q_EMIT window.outline()->renameAsked(targetOf(tree->users.first().ref()));
+        Q_EMIT window.editPage()->outline()->renameAsked(targetOf(tree->users.first().ref()));
         sheet = openedSheet(window);
         QVERIFY(sheet);
         sheet->findChild<QLineEdit *>()->setText(u"somebody"_s);
@@ -282,14 +226,14 @@ private Q_SLOTS:
         walkPicture(*merge, u"merge"_s + suffix);
         merge->close();
         window.actions()->action(u"run.set-up"_s)->trigger();
-        QTest::mouseClick(window.runView()->sequenceButton(), Qt::LeftButton);
+        QTest::mouseClick(window.runsPage()->view()->sequenceButton(), Qt::LeftButton);
         walkPicture(window, u"sequence"_s + suffix);
         window.actions()->action(u"tools.settings"_s)->trigger();
         for (int page = 0; page <= int(desk::Page::Keyboard); ++page) {
-            window.settings()->showPage(desk::Page(page));
-            walkPicture(*window.settings(), u"settings-%1"_s.arg(page) + suffix);
+            window.preferencesUi()->settings()->showPage(desk::Page(page));
+            walkPicture(*window.preferencesUi()->settings(), u"settings-%1"_s.arg(page) + suffix);
         }
-        window.settings()->close();
+        window.preferencesUi()->settings()->close();
         window.actions()->action(u"go.palette"_s)->trigger();
         walkPicture(window, u"palette"_s + suffix);
         QTest::keyClick(window.palette()->input(), Qt::Key_Escape);
@@ -321,10 +265,9 @@ private Q_SLOTS:
         const QString suffix = dark ? u"-dark"_s : u"-light"_s;
         Studio studio;
         studio.controller().setSurveying(false);
-        keepPast(studio);
         shell::MainWindow &window = studio.window();
         window.resize(1280, 800);
-        window.setThemePreference(dark ? look::Preference::Dark : look::Preference::Light);
+        window.preferencesUi()->setThemePreference(dark ? look::Preference::Dark : look::Preference::Light);
         studio.controller().show();
         shoot(window, u"welcome"_s + suffix);
         QVERIFY(studio.open());
@@ -333,45 +276,25 @@ private Q_SLOTS:
         const QString file = u"storages/storages.yaml"_s;
         window.tabs()->openFile(u"instances/instances.yaml"_s);
         const auto tree = studio.session().verdict()->loaded.configuration;
-        window.jump(tree->locate(tree->storage(u"archive"_s)->ref()));
+        window.workspace()->jump(tree->locate(tree->storage(u"archive"_s)->ref()));
         shoot(window, u"item"_s + suffix);
-        window.setSurroundings(surroundings(), {});
+        window.preferencesUi()->setSurroundings(surroundings(), {});
         shoot(window, u"found"_s + suffix);
-        window.foundBar()->dismiss();
+        window.preferencesUi()->foundBar()->dismiss();
         window.actions()->action(u"tools.settings"_s)->trigger();
-        window.setSurroundings(surroundings(), desk::missingMark(surroundings()));
-        shoot(*window.settings(), u"settings"_s + suffix, {640, 420});
-        window.settings()->showPage(desk::Page::Runs);
-        shoot(*window.settings(), u"settings-runs"_s + suffix, {640, 420});
-        window.settings()->showPage(desk::Page::Keyboard);
-        shoot(*window.settings(), u"settings-keyboard"_s + suffix, {640, 420});
-        window.settings()->close();
-        window.actions()->action(u"view.state"_s)->trigger();
-        QTRY_VERIFY(window.stateView()->storages()->rowCount() == 3);
-        window.stateView()->storages()->selectRow(0);
-        shoot(window, u"state"_s + suffix);
+        window.preferencesUi()->setSurroundings(surroundings(), desk::missingMark(surroundings()));
+        shoot(*window.preferencesUi()->settings(), u"settings"_s + suffix, {640, 420});
+        window.preferencesUi()->settings()->showPage(desk::Page::Runs);
+        shoot(*window.preferencesUi()->settings(), u"settings-runs"_s + suffix, {640, 420});
+        window.preferencesUi()->settings()->showPage(desk::Page::Keyboard);
+        shoot(*window.preferencesUi()->settings(), u"settings-keyboard"_s + suffix, {640, 420});
+        window.preferencesUi()->settings()->close();
         window.actions()->action(u"edit.find-tree"_s)->trigger();
-        QTest::keyClicks(window.find()->input(), u"research"_s);
-        QTRY_VERIFY(window.find()->list()->topLevelItemCount() > 0);
+        QTest::keyClicks(window.editPage()->find()->input(), u"research"_s);
+        QTRY_VERIFY(window.editPage()->find()->list()->topLevelItemCount() > 0);
         shoot(window, u"find"_s + suffix);
         window.actions()->action(u"view.preview"_s)->trigger();
-        studio.playScript(gateStory());
-        Q_EMIT window.runView()->startAsked({{u"storage"_s}, run::Mode::Judge, run::Target::Sandbox});
-        QTRY_COMPARE_WITH_TIMEOUT(window.runs()->state().phase, run::RunState::Phase::Finished, 20'000);
-        QTRY_VERIFY(window.preview()->code()->highlighter()->isComplete());
-        QVERIFY(!window.preview()->code()->toPlainText().isEmpty());
-        QCOMPARE(window.gate()->model()->rowCount(), 4);
-        window.gate()->table()->selectRow(0);
-        window.gate()->details()->setAttributes({{u"encrypted"_s, gate::Attribute::Kind::Changed, u"true"_s, u"false"_s, false, false, true},
-                                                 {u"id"_s, gate::Attribute::Kind::Changed, u"vol-0a1b2c3d4e5f60031"_s, {}, false, true, false},
-                                                 {u"tags.Keep"_s, gate::Attribute::Kind::Added, {}, u"no"_s, false, false, false}},
-                                                {});
-        window.tabs()->currentView()->editor()->setFocus();
-        shoot(window, u"gate"_s + suffix);
-        window.actions()->action(u"view.runs"_s)->trigger();
-        shoot(window, u"runs"_s + suffix);
         window.actions()->action(u"view.effect"_s)->trigger();
-        window.actions()->action(u"view.state"_s)->trigger();
         shoot(window, u"effect"_s + suffix);
 
         // A real mistake: a group that is nowhere.
@@ -380,7 +303,7 @@ private Q_SLOTS:
         QVERIFY(at >= 0);
         const int line = int(text.left(at).count(u'\n'));
         const int column = int(text.split(u'\n').at(line).indexOf(u']'));
-        window.jump({file, {{line, column, 0}, {line, column, 0}}});
+        window.workspace()->jump({file, {{line, column, 0}, {line, column, 0}}});
         editor::YamlEditor *editor = window.tabs()->currentView()->editor();
         QTest::keyClicks(editor, u"s"_s);
         QVERIFY(studio.settle());
@@ -394,7 +317,7 @@ private Q_SLOTS:
         QTest::keyClick(editor, Qt::Key_Backspace);
         QVERIFY(studio.settle());
         QString roots;
-        for (const preview::PreviewFile &one : window.preview()->model()->files()) {
+        for (const preview::PreviewFile &one : window.editPage()->preview()->model()->files()) {
             if (one.state == preview::FileState::Gone)
                 continue;
             QDir().mkpath(studio.path(one.path).section(u'/', 0, -2));
@@ -403,10 +326,10 @@ private Q_SLOTS:
                 roots = one.path;
         }
         studio.session().rescan();
-        QTRY_COMPARE(window.preview()->model()->count(preview::FileState::New), 0);
-        window.preview()->showFile(roots);
-        window.preview()->shapeBox()->setCurrentIndex(int(preview::Shape::Sides));
-        window.resizeDocks({window.findChild<QDockWidget *>(u"preview"_s)}, {760}, Qt::Horizontal);
+        QTRY_COMPARE(window.editPage()->preview()->model()->count(preview::FileState::New), 0);
+        window.editPage()->preview()->showFile(roots);
+        window.editPage()->preview()->shapeBox()->setCurrentIndex(int(preview::Shape::Sides));
+        window.editPage()->resizeDocks({window.findChild<QDockWidget *>(u"preview"_s)}, {760}, Qt::Horizontal);
         shoot(window, u"sides"_s + suffix);
         window.actions()->action(u"go.palette"_s)->trigger();
         shoot(window, u"palette"_s + suffix);

@@ -59,7 +59,7 @@ private Q_SLOTS:
         QVERIFY(at > 0);
         studio.write(m_file, QByteArray(text).insert(at, "    description: squirrels of the north\n"));
         QVERIFY(studio.open());
-        studio.window().jump({m_file, {}});
+        studio.window().workspace()->jump({m_file, {}});
         editor::EditorView *view = studio.window().tabs()->currentView();
         editor::YamlEditor *editor = view->editor();
         const int line = lineOf(editor, u"squirrels"_s);
@@ -69,10 +69,10 @@ private Q_SLOTS:
         QVERIFY2(sealed.startsWith(u"    description: ENC[age:"_s), qPrintable(sealed + barText(view)));
         // No undo brings back what was made unreadable, and it is said so.
         QVERIFY(!view->editorDocument()->canUndo());
-        QVERIFY2(barText(view).contains(u"cannot be undone any more"_s), qPrintable(barText(view)));
+        QVERIFY2(barText(view).contains(u"undo history of all open files was cleared"_s), qPrintable(barText(view)));
         QVERIFY(studio.settle());
         QVERIFY2(studio.session().verdict()->loaded.loads, "the tree is sound with it");
-        QVERIFY(!studio.window().preview()->code()->toPlainText().contains(u"squirrels"_s));
+        QVERIFY(!studio.window().editPage()->preview()->code()->toPlainText().contains(u"squirrels"_s));
 
         // Once more: it is encrypted already.
         studio.window().actions()->action(u"edit.encrypt"_s)->trigger();
@@ -102,7 +102,7 @@ private Q_SLOTS:
         Studio studio;
         studio.write(u"cfg/encryption.yml"_s, "encryption:\n  recipients:\n    - age17rxgruwuwh59qsn4ghlt8jkgau4eftkhtlsqgg7p2dfhtkjs4qfsjmfe5n\n");
         QVERIFY(studio.open());
-        studio.window().jump({m_file, {}});
+        studio.window().workspace()->jump({m_file, {}});
         editor::EditorView *view = studio.window().tabs()->currentView();
         editor::YamlEditor *editor = view->editor();
         const int line = lineOf(editor, u"    groups: [research]"_s);
@@ -144,8 +144,8 @@ private Q_SLOTS:
         studio.write(m_file, text + "  - name: nest\n    groups: [research]\n    description: acorns\n");
         QVERIFY(studio.open());
         shell::EditorTabs *tabs = studio.window().tabs();
-        Q_EMIT studio.window().outline()->moveAsked(studio.window().outline()->model()->target(
-                                                       studio.window().outline()->model()->find({u"storages"_s, u"nest"_s})), u"storages/more.yaml"_s);
+        Q_EMIT studio.window().editPage()->outline()->moveAsked(studio.window().editPage()->outline()->model()->target(
+                                                       studio.window().editPage()->outline()->model()->find({u"storages"_s, u"nest"_s})), u"storages/more.yaml"_s);
         QPointer<shell::EditSheet> sheet;
         QTRY_VERIFY((sheet = studio.window().findChild<shell::EditSheet *>()) && sheet->isVisible() && sheet->isSettled());
         sheet->applyButton()->click();
@@ -174,7 +174,7 @@ private Q_SLOTS:
         Studio studio;
         studio.write(m_file, studio.read(m_file) + "# ENC[age:YWJj]\n");
         QVERIFY(studio.open());
-        studio.window().jump({m_file, {}});
+        studio.window().workspace()->jump({m_file, {}});
         editor::EditorView *view = studio.window().tabs()->currentView();
         view->editor()->goTo(lineOf(view->editor(), u"# ENC"_s), 2);
         view->editor()->askReveal();
@@ -186,7 +186,7 @@ private Q_SLOTS:
     {
         Studio studio;
         QVERIFY(studio.open());
-        studio.window().jump({m_file, {}});
+        studio.window().workspace()->jump({m_file, {}});
         editor::EditorView *view = studio.window().tabs()->currentView();
         const QByteArray before = view->editorDocument()->bytes();
         view->editor()->goTo(lineOf(view->editor(), u"groups: [research]"_s), 6);

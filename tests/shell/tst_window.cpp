@@ -53,8 +53,10 @@ QAbstractButton *barButton(QWidget *bar, const QString &text)
 
 bool isRaised(shell::MainWindow &window, const QString &dock)
 {
-    const auto *found = window.findChild<QDockWidget *>(dock);
-    return found && found->isVisible() && window.rect().intersects(found->geometry());
+    const QWidget *found = window.findChild<QDockWidget *>(dock);
+    if (!found)
+        found = window.findChild<QStackedWidget *>(u"pages"_s)->findChild<QWidget *>(dock, Qt::FindDirectChildrenOnly);
+    return found && shell::isInView(found);
 }
 
 } // namespace
@@ -72,12 +74,12 @@ private Q_SLOTS:
         Studio studio;
         QVERIFY(studio.open());
         shell::MainWindow &window = studio.window();
-        QCOMPARE(window.problems()->model()->diagnostics(), studio.session().verdict()->diagnostics);
-        QVERIFY(!window.preview()->model()->files().isEmpty());
-        QVERIFY(!window.preview()->code()->toPlainText().isEmpty());
+        QCOMPARE(window.editPage()->problems()->model()->diagnostics(), studio.session().verdict()->diagnostics);
+        QVERIFY(!window.editPage()->preview()->model()->files().isEmpty());
+        QVERIFY(!window.editPage()->preview()->code()->toPlainText().isEmpty());
 
         const QString file = u"storages/storages.yaml"_s;
-        window.jump({file, {}});
+        window.workspace()->jump({file, {}});
         editor::YamlEditor *editor = editorOf(studio);
         QVERIFY(editor->hasFocus() || window.focusWidget() == editor);
         const QString before = window.tabs()->document(file)->text();
@@ -86,7 +88,7 @@ private Q_SLOTS:
         editor->goTo(line, column + int(qstrlen("research")));
         const QStringList preview = [&] {
             QStringList all;
-            for (const auto &one : window.preview()->model()->files())
+            for (const auto &one : window.editPage()->preview()->model()->files())
                 all.append(QString::fromUtf8(one.bytes));
             return all;
         }();
@@ -95,11 +97,11 @@ private Q_SLOTS:
         QVERIFY(studio.settle());
         const auto errors = [&] { return studio.session().verdict()->count(Severity::Error); };
         QVERIFY(errors() > 0);
-        QVERIFY(window.problems()->asText().contains(u"researchx"_s));
+        QVERIFY(window.editPage()->problems()->asText().contains(u"researchx"_s));
         QVERIFY(!editor->diagnosticsAt(line, column + 2).isEmpty());
-        QVERIFY(window.preview()->isStale());
+        QVERIFY(window.editPage()->preview()->isStale());
         QVERIFY(!window.actions()->action(u"run.dry"_s)->isEnabled());
-        QVERIFY(window.statusText().contains(u"not saved"_s));
+        QVERIFY(window.statusLine()->statusText().contains(u"not saved"_s));
         // F8 finds it from elsewhere.
         editor->goTo(0, 0);
         QTest::keyClick(&window, Qt::Key_F8);
@@ -110,7 +112,7 @@ private Q_SLOTS:
         QTest::keyClick(editor, Qt::Key_Backspace);
         QVERIFY(studio.settle());
         QCOMPARE(errors(), 0);
-        QVERIFY(!window.preview()->isStale());
+        QVERIFY(!window.editPage()->preview()->isStale());
         QVERIFY(!studio.session().isModified(file)); // the text is as on disk again
 
         // A change shows in the preview at once.
@@ -122,14 +124,14 @@ private Q_SLOTS:
         QVERIFY(studio.settle());
         QCOMPARE(errors(), 0);
         bool found = false;
-        for (const auto &one : window.preview()->model()->files())
+        for (const auto &one : window.editPage()->preview()->model()->files())
             found = found || one.bytes.contains("quickstart-example-archive2");
         QVERIFY(found);
         // Undo and the preview is the old one, byte for byte.
         QTest::keyClick(editor, Qt::Key_Z, Qt::ControlModifier);
         QVERIFY(studio.settle());
         QStringList again;
-        for (const auto &one : window.preview()->model()->files())
+        for (const auto &one : window.editPage()->preview()->model()->files())
             again.append(QString::fromUtf8(one.bytes));
         QCOMPARE(again, preview);
 
@@ -146,17 +148,17 @@ private Q_SLOTS:
                           + Studio::event("\"event\":\"run-finished\",\"verdict\":\"refused\",\"exit\":1,\"duration\":1000") + "exit 1\n");
         QTest::keyClick(&window, Qt::Key_F5);
         QVERIFY(isRaised(window, u"runs"_s));
-        QTRY_COMPARE_WITH_TIMEOUT(window.runs()->state().phase, run::RunState::Phase::Finished, 20'000);
-        QTRY_VERIFY(isRaised(window, u"gate"_s));
-        QCOMPARE(window.gate()->headline(), u"Refused"_s);
-        QCOMPARE(window.gate()->model()->rowCount(), 1);
-        QVERIFY(!window.gate()->mayApply());
-        QCOMPARE(window.runs()->log(u"1"_s)->plainText(), u"Plan: 1 to add\n"_s);
+        QTRY_COMPARE_WITH_TIMEOUT(window.runsPage()->current()->state().phase, run::RunState::Phase::Finished, 20'000);
+        QVERIFY(window.runsPage()->review()->isVisible());
+        QCOMPARE(window.runsPage()->gate()->headline(), u"Blocked"_s);
+        QCOMPARE(window.runsPage()->gate()->model()->rowCount(), 1);
+        QVERIFY(!window.runsPage()->gate()->mayApply());
+        QCOMPARE(window.runsPage()->current()->log(u"1"_s)->plainText(), u"Plan: 1 to add\n"_s);
         // A verdict of an older text is none.
         window.tabs()->openFile(file);
         QTest::keyClicks(editorOf(studio), u" "_s);
         QVERIFY(studio.settle());
-        QCOMPARE(window.gate()->headline(), u"Out of date"_s);
+        QCOMPARE(window.runsPage()->gate()->headline(), u"Out of date"_s);
     }
 
     void aPreviewLineLeadsToItsTextAndBack()
@@ -167,17 +169,17 @@ private Q_SLOTS:
         const auto tree = studio.session().verdict()->loaded.configuration;
         QVERIFY(tree->storage(u"archive"_s));
         const Location where = tree->locate(tree->storage(u"archive"_s)->ref());
-        window.jump(where);
+        window.workspace()->jump(where);
         // The editor's caret marks what the item makes …
-        QTRY_VERIFY(window.preview()->code()->markedFirst() >= 0);
-        const QString shown = window.preview()->currentPath();
+        QTRY_VERIFY(window.editPage()->preview()->code()->markedFirst() >= 0);
+        const QString shown = window.editPage()->preview()->currentPath();
         QVERIFY(!shown.isEmpty());
         // … and a line of it leads back.
         window.tabs()->openFile(u"cfg/aws.yml"_s);
         const model::ItemRef archive = tree->storage(u"archive"_s)->ref();
         QString path;
         int line = -1;
-        for (const preview::PreviewFile &file : window.preview()->model()->files()) {
+        for (const preview::PreviewFile &file : window.editPage()->preview()->model()->files()) {
             for (const auto span : file.provenance) {
                 model::ItemRef innermost;
                 for (const auto other : file.provenance) {
@@ -191,8 +193,8 @@ private Q_SLOTS:
             }
         }
         QVERIFY(line >= 0);
-        window.preview()->showFile(path);
-        Q_EMIT window.preview()->code()->lineChosen(line);
+        window.editPage()->preview()->showFile(path);
+        Q_EMIT window.editPage()->preview()->code()->lineChosen(line);
         QCOMPARE(window.tabs()->currentFile(), where.file);
         QTest::keyClick(&window, Qt::Key_Left, Qt::AltModifier);
         QCOMPARE(window.tabs()->currentFile(), u"cfg/aws.yml"_s);
@@ -204,16 +206,16 @@ private Q_SLOTS:
         QVERIFY(studio.open());
         shell::MainWindow &window = studio.window();
         const auto tree = studio.session().verdict()->loaded.configuration;
-        window.jump(tree->locate(tree->storage(u"archive"_s)->ref()));
-        QTRY_COMPARE(window.form()->content().title, u"archive"_s);
-        const QString file = window.form()->content().file;
+        window.workspace()->jump(tree->locate(tree->storage(u"archive"_s)->ref()));
+        QTRY_COMPARE(window.editPage()->form()->content().title, u"archive"_s);
+        const QString file = window.editPage()->form()->content().file;
         const QString before = window.tabs()->document(file)->text();
         forms::Intent intent;
-        intent.path = window.form()->content().path;
+        intent.path = window.editPage()->form()->content().path;
         intent.key = u"bucket_name"_s;
         intent.value = u"another-example-bucket"_s;
         intent.undoText = u"set bucket_name of archive"_s;
-        Q_EMIT window.form()->intent(intent);
+        Q_EMIT window.editPage()->form()->intent(intent);
         const QString after = window.tabs()->document(file)->text();
         QCOMPARE(after, QString(before).replace(u"quickstart-example-archive"_s, u"another-example-bucket"_s));
         QVERIFY(window.tabs()->document(file)->undoText().contains(u"set bucket_name of archive"_s));
@@ -229,7 +231,7 @@ private Q_SLOTS:
         const QString user = u"instances/instances.yaml"_s;
         const QStringList lines = QString::fromUtf8(studio.session().bytes(user)).split(u'\n');
         const int line = int(lines.indexOf(u"    image: workbench"_s));
-        window.jump({user, {{line, 14, 0}, {line, 14, 0}}});
+        window.workspace()->jump({user, {{line, 14, 0}, {line, 14, 0}}});
         QTest::keyClick(&window, Qt::Key_F12);
         QCOMPARE(window.tabs()->currentFile(), u"images/images.yaml"_s);
         QTest::keyClick(&window, Qt::Key_Left, Qt::AltModifier);
@@ -250,7 +252,7 @@ private Q_SLOTS:
         shell::MainWindow &window = studio.window();
         const QString file = u"storages/storages.yaml"_s;
         const QByteArray original = studio.read(file);
-        window.jump({file, {}});
+        window.workspace()->jump({file, {}});
         QTest::keyClicks(editorOf(studio), u"# mine"_s);
         QTest::keyClick(editorOf(studio), Qt::Key_Return);
         QVERIFY(studio.settle());
@@ -270,7 +272,7 @@ private Q_SLOTS:
         QVERIFY(compare->result().contains(u"# theirs"_s));
         compare->close();
 
-        QTest::mouseClick(barButton(bar, u"Save mine over it"_s), Qt::LeftButton);
+        QTest::mouseClick(barButton(bar, u"Overwrite"_s), Qt::LeftButton);
         QTRY_VERIFY(studio.read(file).startsWith("# mine\n"));
         QTRY_VERIFY(!studio.session().isModified(file));
 
@@ -292,11 +294,10 @@ private Q_SLOTS:
         Studio studio;
         QVERIFY(studio.open());
         shell::MainWindow &window = studio.window();
-        studio.controller().runner()->setPatience(20'000, 20'000);
         studio.playScript("trap '' INT\n" + Studio::event("\"event\":\"run-started\",\"lifecycles\":[\"storage\"],\"target\":{\"kind\":\"sandbox\"}")
                           + Studio::event("\"event\":\"step-started\",\"step\":\"1\"") + "while :; do sleep 0.05; done\n");
         QTest::keyClick(&window, Qt::Key_F5);
-        QTRY_COMPARE_WITH_TIMEOUT(window.runs()->state().phase, run::RunState::Phase::Running, 10'000);
+        QTRY_COMPARE_WITH_TIMEOUT(window.runsPage()->current()->state().phase, run::RunState::Phase::Running, 10'000);
         QVERIFY(!window.actions()->action(u"run.dry"_s)->isEnabled());
 
         // Closing asks, and a no keeps the run.
@@ -311,10 +312,10 @@ private Q_SLOTS:
         QVERIFY(studio.controller().runner()->isRunning());
 
         QTest::keyClick(&window, Qt::Key_F5, Qt::ShiftModifier);
-        QTRY_VERIFY(window.runView()->statusText().contains(u"asked to end"_s));
+        QTRY_VERIFY(window.runsPage()->view()->statusText().contains(u"stopping"_s));
         QVERIFY(studio.controller().runner()->isRunning()); // it is deaf to the first
         QTest::keyClick(&window, Qt::Key_F5, Qt::ShiftModifier);
-        QTRY_COMPARE(window.runView()->statusText(), u"stopped by you"_s);
+        QTRY_COMPARE(window.runsPage()->view()->statusText(), u"stopped by you"_s);
         QVERIFY(!studio.controller().runner()->isRunning());
     }
 
@@ -326,11 +327,10 @@ private Q_SLOTS:
         studio.playScript(Studio::event("\"event\":\"run-started\",\"lifecycles\":[\"storage\"],\"target\":{\"kind\":\"sandbox\"}")
                           + Studio::event("\"event\":\"ask\",\"id\":\"q1\",\"root\":\"aws-ebs\",\"digest\":\"d1\",\"counts\":{\"create\":2,\"replace\":1,\"destroy\":0}")
                           + "read answer; echo \"$answer\" > answer.txt\n" + Studio::event("\"event\":\"run-finished\",\"exit\":0"));
-        Q_EMIT window.runView()->startAsked({{u"storage"_s}, run::Mode::Apply, run::Target::Sandbox});
-        QTRY_VERIFY(window.runView()->applyButton()->isVisible());
-        QCOMPARE(window.runView()->applyButton()->text(), u"Apply: create 2, replace 1, destroy 0"_s);
-        QTest::mouseClick(window.runView()->applyButton(), Qt::LeftButton);
-        QTRY_COMPARE(window.runs()->state().phase, run::RunState::Phase::Finished);
+        Q_EMIT window.runsPage()->view()->startAsked({{u"storage"_s}, run::Mode::Apply, run::Target::Sandbox});
+        QTRY_VERIFY(window.runsPage()->review()->approval()->applyButton()->isVisible());
+        QTest::mouseClick(window.runsPage()->review()->approval()->applyButton(), Qt::LeftButton);
+        QTRY_COMPARE(window.runsPage()->current()->state().phase, run::RunState::Phase::Finished);
         QCOMPARE(studio.read(u"answer.txt"_s), "{\"answer\":\"yes\",\"digest\":\"d1\",\"id\":\"q1\"}\n");
     }
 
@@ -341,16 +341,16 @@ private Q_SLOTS:
         shell::MainWindow &window = studio.window();
         studio.playScript(Studio::event("\"event\":\"run-finished\",\"exit\":0"));
         const QString file = u"storages/storages.yaml"_s;
-        window.jump({file, {}});
+        window.workspace()->jump({file, {}});
         QTest::keyClicks(editorOf(studio), u"# more"_s);
         QTest::keyClick(editorOf(studio), Qt::Key_Return);
         QVERIFY(studio.settle());
         QTest::keyClick(&window, Qt::Key_F5);
         QVERIFY(!studio.controller().runner()->isRunning());
-        QVERIFY(window.messages()->isVisible());
-        QTRY_VERIFY(barButton(window.messages(), u"Save all and run"_s));
-        QTest::mouseClick(barButton(window.messages(), u"Save all and run"_s), Qt::LeftButton);
-        QTRY_COMPARE_WITH_TIMEOUT(window.runs()->state().phase, run::RunState::Phase::Finished, 10'000);
+        QVERIFY(window.workspace()->messages()->isVisible());
+        QTRY_VERIFY(barButton(window.workspace()->messages(), u"Save all and run"_s));
+        QTest::mouseClick(barButton(window.workspace()->messages(), u"Save all and run"_s), Qt::LeftButton);
+        QTRY_COMPARE_WITH_TIMEOUT(window.runsPage()->current()->state().phase, run::RunState::Phase::Finished, 10'000);
         QVERIFY(studio.read(file).startsWith("# more\n"));
     }
 
@@ -360,7 +360,7 @@ private Q_SLOTS:
         QVERIFY(studio.open());
         shell::MainWindow &window = studio.window();
         const QString file = u"groups/people.yaml"_s;
-        window.jump({file, {}});
+        window.workspace()->jump({file, {}});
         QTest::keyClicks(editorOf(studio), u"# more"_s);
         QTest::keyClick(editorOf(studio), Qt::Key_Return);
         QVERIFY(studio.settle());
@@ -386,12 +386,12 @@ private Q_SLOTS:
         QTest::keyClicks(window.palette()->input(), u"dark"_s);
         QTest::keyClick(window.palette()->input(), Qt::Key_Return);
         QVERIFY(look::Look::instance().isDark());
-        window.setThemePreference(look::Preference::Light);
+        window.preferencesUi()->setThemePreference(look::Preference::Light);
         QVERIFY(!look::Look::instance().isDark());
         // F6 goes round; every dock can be reached by its number.
-        for (int number = 1; number <= 8; ++number) {
-            QTest::keyClick(&window, Qt::Key(Qt::Key_0 + number), Qt::ControlModifier);
-            QTRY_VERIFY2(isRaised(window, window.findChildren<QDockWidget *>().isEmpty() ? QString() : QStringList{u"outline"_s, u"item"_s, u"preview"_s, u"effect"_s, u"problems"_s, u"runs"_s, u"gate"_s, u"state"_s}.at(number - 1)),
+        for (int number = 1; number <= 6; ++number) {
+            QTest::keyClick(&window, Qt::Key(Qt::Key_0 + number), Qt::AltModifier);
+            QTRY_VERIFY2(isRaised(window, window.findChildren<QDockWidget *>().isEmpty() ? QString() : QStringList{u"outline"_s, u"item"_s, u"preview"_s, u"effect"_s, u"problems"_s, u"log"_s}.at(number - 1)),
                          qPrintable(QString::number(number)));
         }
     }

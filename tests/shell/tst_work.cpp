@@ -60,8 +60,10 @@ QAbstractButton *barButton(QWidget *bar, const QString &text)
 
 bool isRaised(shell::MainWindow &window, const QString &dock)
 {
-    const auto *found = window.findChild<QDockWidget *>(dock);
-    return found && found->isVisible() && window.rect().intersects(found->geometry());
+    const QWidget *found = window.findChild<QDockWidget *>(dock);
+    if (!found)
+        found = window.findChild<QStackedWidget *>(u"pages"_s)->findChild<QWidget *>(dock, Qt::FindDirectChildrenOnly);
+    return found && shell::isInView(found);
 }
 
 int lineOf(Studio &studio, const QString &file, const QString &text)
@@ -93,38 +95,38 @@ private Q_SLOTS:
         Studio studio;
         QVERIFY(studio.open());
         shell::MainWindow &window = studio.window();
-        window.jump({storages, {}});
+        window.workspace()->jump({storages, {}});
         editorOf(studio)->goTo(lineOf(studio, storages, u"bucket_name"_s), 8);
         QTest::keyClick(editorOf(studio), Qt::Key_F1);
         QTRY_VERIFY(isRaised(window, u"help"_s));
-        QVERIFY2(window.help()->text().startsWith(u"bucket_name"_s), qPrintable(window.help()->text()));
-        QVERIFY(window.help()->text().contains(u"storage"_s));
+        QVERIFY2(window.editPage()->help()->text().startsWith(u"bucket_name"_s), qPrintable(window.editPage()->help()->text()));
+        QVERIFY(window.editPage()->help()->text().contains(u"storage"_s));
 
         // A field of the form.
-        QTRY_COMPARE(window.form()->content().title, u"archive"_s);
+        QTRY_COMPARE(window.editPage()->form()->content().title, u"archive"_s);
         window.findChild<QDockWidget *>(u"item"_s)->raise();
-        window.form()->focusField(u"groups"_s);
+        window.editPage()->form()->focusField(u"groups"_s);
         QTest::keyClick(window.focusWidget(), Qt::Key_F1);
-        QVERIFY2(window.help()->text().startsWith(u"groups"_s), qPrintable(window.help()->text()));
+        QVERIFY2(window.editPage()->help()->text().startsWith(u"groups"_s), qPrintable(window.editPage()->help()->text()));
 
         // A problem: what its rule means.
         editorOf(studio)->setFocus();
         editorOf(studio)->goTo(lineOf(studio, storages, u"    groups: [research]"_s), int(qstrlen("    groups: [research")));
         QTest::keyClicks(editorOf(studio), u"x"_s);
         QVERIFY(studio.settle());
-        QVERIFY(!window.problems()->model()->diagnostics().isEmpty());
+        QVERIFY(!window.editPage()->problems()->model()->diagnostics().isEmpty());
         window.actions()->action(u"view.problems"_s)->trigger();
-        QTreeView *tree = window.problems()->tree();
+        QTreeView *tree = window.editPage()->problems()->tree();
         tree->setCurrentIndex(tree->model()->index(0, 0, tree->model()->index(0, 0)));
-        const QString id = window.problems()->currentFinding()->id;
-        QVERIFY(window.problems()->ruleButton()->isEnabled());
-        QTest::mouseClick(window.problems()->ruleButton(), Qt::LeftButton);
-        QVERIFY2(window.help()->text().contains(id), qPrintable(window.help()->text()));
+        const QString id = window.editPage()->problems()->currentFinding()->id;
+        QVERIFY(window.editPage()->problems()->ruleButton()->isEnabled());
+        QTest::mouseClick(window.editPage()->problems()->ruleButton(), Qt::LeftButton);
+        QVERIFY2(window.editPage()->help()->text().contains(id), qPrintable(window.editPage()->help()->text()));
         test::keepPictures(&window, u"help"_s);
         // And elsewhere: the window and its keys.
         window.actions()->action(u"view.runs"_s)->trigger();
         QTest::keyClick(&window, Qt::Key_F1);
-        QVERIFY(window.help()->text().startsWith(u"This window"_s));
+        QVERIFY(window.editPage()->help()->text().startsWith(u"Studio"_s));
     }
 
     // The same slip three times is mended at once, from the text and from the list.
@@ -138,7 +140,7 @@ private Q_SLOTS:
         const int errors = studio.session().verdict()->count(Severity::Error);
         QVERIFY(errors >= 3);
         const int line = lineOf(studio, storages, u"reserch"_s);
-        window.jump({storages, {{line, 15, 0}, {line, 15, 0}}});
+        window.workspace()->jump({storages, {{line, 15, 0}, {line, 15, 0}}});
         QTest::keyClick(editorOf(studio), Qt::Key_Period, Qt::ControlModifier);
         QTRY_VERIFY(editorOf(studio)->findChild<QMenu *>(u"fixes"_s));
         auto *menu = editorOf(studio)->findChild<QMenu *>(u"fixes"_s);
@@ -161,16 +163,16 @@ private Q_SLOTS:
         QCOMPARE(studio.session().verdict()->count(Severity::Error), errors);
 
         window.actions()->action(u"view.problems"_s)->trigger();
-        QTreeView *tree = window.problems()->tree();
-        window.problems()->grouping()->setCurrentIndex(1);
+        QTreeView *tree = window.editPage()->problems()->tree();
+        window.editPage()->problems()->grouping()->setCurrentIndex(1);
         const auto isChosen = [&] {
-            const Diagnostic *finding = window.problems()->currentFinding();
+            const Diagnostic *finding = window.editPage()->problems()->currentFinding();
             return finding && finding->message.contains(u"reserch"_s);
         };
         for (int group = 0; group < tree->model()->rowCount() && !isChosen(); ++group)
             tree->setCurrentIndex(tree->model()->index(0, 0, tree->model()->index(group, 0)));
         QVERIFY(isChosen());
-        QTRY_VERIFY(window.problems()->fixAllButton()->isEnabled());
+        QTRY_VERIFY(window.editPage()->problems()->fixAllButton()->isEnabled());
         test::keepPictures(&window, u"problems"_s);
         // The key opens the menu of the problem that is chosen, not that of the text.
         window.activateWindow(); // a closed menu leaves no window active where there is no window manager
@@ -185,8 +187,8 @@ private Q_SLOTS:
             }
         });
         QTest::keyClick(tree, Qt::Key_Period, Qt::ControlModifier);
-        QVERIFY2(entries.contains(window.problems()->fixAllButton()->text()), qPrintable(entries.join(u'\n')));
-        QTest::mouseClick(window.problems()->fixAllButton(), Qt::LeftButton);
+        QVERIFY2(entries.contains(window.editPage()->problems()->fixAllButton()->text()), qPrintable(entries.join(u'\n')));
+        QTest::mouseClick(window.editPage()->problems()->fixAllButton(), Qt::LeftButton);
         QTRY_COMPARE(studio.session().bytes(storages), text);
     }
 
@@ -196,12 +198,12 @@ private Q_SLOTS:
         Studio studio;
         QVERIFY(studio.open());
         shell::MainWindow &window = studio.window();
-        desk::Preferences preferences = window.preferences();
+        desk::Preferences preferences = window.preferencesUi()->preferences();
         preferences.keys.insert(u"edit.comment"_s, {u"Ctrl+K"_s});
         preferences.keys.insert(u"edit.undo"_s, {u"Ctrl+U"_s});
         preferences.keys.insert(u"file.save"_s, {u"Ctrl+Z"_s});
-        window.setPreferences(preferences);
-        window.jump({storages, {}});
+        window.preferencesUi()->setPreferences(preferences);
+        window.workspace()->jump({storages, {}});
         editor::YamlEditor *editor = editorOf(studio);
         const QString before = editor->toPlainText();
         const int line = lineOf(studio, storages, u"storages:"_s);
@@ -214,7 +216,7 @@ private Q_SLOTS:
         QTRY_VERIFY(studio.read(storages).contains("\n# storages:"));
         QTest::keyClick(editor, Qt::Key_U, Qt::ControlModifier);
         QCOMPARE(editor->toPlainText(), before);
-        window.setPreferences({});
+        window.preferencesUi()->setPreferences({});
         QTest::keyClick(editor, Qt::Key_Slash, Qt::ControlModifier);
         QVERIFY(editor->toPlainText().contains(u"\n# storages:"_s));
         QTest::keyClick(editor, Qt::Key_Z, Qt::ControlModifier);
@@ -227,11 +229,11 @@ private Q_SLOTS:
         Studio studio;
         QVERIFY(studio.open());
         shell::MainWindow &window = studio.window();
-        window.jump({storages, {}});
+        window.workspace()->jump({storages, {}});
         editorOf(studio)->goTo(lineOf(studio, storages, u"- name: archive"_s), 6);
-        QTRY_COMPARE(window.form()->content().title, u"archive"_s);
+        QTRY_COMPARE(window.editPage()->form()->content().title, u"archive"_s);
         const QString before = editorOf(studio)->toPlainText();
-        window.form()->focusField(u"bucket_name"_s);
+        window.editPage()->form()->focusField(u"bucket_name"_s);
         QTest::keyClick(window.focusWidget(), Qt::Key_Up, Qt::AltModifier);
         QCOMPARE(editorOf(studio)->toPlainText(), before);
         editorOf(studio)->setFocus();
@@ -246,7 +248,7 @@ private Q_SLOTS:
         QVERIFY(studio.open());
         shell::MainWindow &window = studio.window();
         const QByteArray base = studio.read(storages);
-        window.jump({storages, {}});
+        window.workspace()->jump({storages, {}});
         editor::YamlEditor *editor = editorOf(studio);
         const auto retype = [&](const QString &line, const QString &to) {
             const int at = lineOf(studio, storages, line);
@@ -269,7 +271,7 @@ private Q_SLOTS:
         QCOMPARE(place(merge, 1)->text(1), u"changed on both sides"_s);
         QCOMPARE(place(merge, 2)->text(1), u"changed on disk"_s);
         QVERIFY(!merge->useButton()->isEnabled());
-        QVERIFY(merge->headText().contains(u"choose whose it is"_s));
+        QVERIFY(merge->headText().contains(u"choose a version"_s));
         test::keepPictures(merge, u"merge"_s);
         // One window a file, of the newest text; it goes with the tree.
         QTest::mouseClick(barButton(bar, u"Compare"_s), Qt::LeftButton);
@@ -299,7 +301,7 @@ private Q_SLOTS:
         Studio studio;
         QVERIFY(studio.open());
         studio.window().actions()->action(u"view.help"_s)->trigger();
-        QVERIFY(studio.window().help()->text().contains(u"The text is the truth"_s));
+        QVERIFY(studio.window().editPage()->help()->text().contains(u"all edit your YAML files"_s));
     }
 
     // Ctrl+0 goes to the editor: the size that the text had comes back with a key of its own.
@@ -307,7 +309,7 @@ private Q_SLOTS:
     {
         Studio studio;
         QVERIFY(studio.open());
-        studio.window().jump({storages, {}});
+        studio.window().workspace()->jump({storages, {}});
         editor::YamlEditor *editor = editorOf(studio);
         editor->setFocus();
         const qreal size = editor->font().pointSizeF();
@@ -344,9 +346,9 @@ private Q_SLOTS:
         Studio again;
         again.controller().show();
         again.controller().open(studio.tree());
-        QTRY_VERIFY_WITH_TIMEOUT(barButton(again.window().messages(), u"Restore"_s), 20'000);
-        QVERIFY(again.window().messages()->text().contains(storages));
-        QTest::mouseClick(barButton(again.window().messages(), u"Restore"_s), Qt::LeftButton);
+        QTRY_VERIFY_WITH_TIMEOUT(barButton(again.window().workspace()->messages(), u"Restore"_s), 20'000);
+        QVERIFY(again.window().workspace()->messages()->text().contains(storages));
+        QTest::mouseClick(barButton(again.window().workspace()->messages(), u"Restore"_s), Qt::LeftButton);
         QTRY_VERIFY(again.window().tabs()->currentFile() == storages);
         QCOMPARE(again.window().tabs()->document(storages)->bytes(), before + "# typed last\n");
         QVERIFY(again.session().isModified(storages));
@@ -364,7 +366,8 @@ private Q_SLOTS:
         shell::MainWindow &window = studio.window();
         window.resize(1280, 800);
         window.actions()->action(u"view.runs"_s)->trigger();
-        run::RunView *runs = window.runView();
+        run::RunView *runs = window.runsPage()->view();
+        runs->tabs()->setCurrentIndex(1);
         QTRY_VERIFY(runs->isSequenceShown() && runs->tree()->model()->rowCount() > 1);
         QStringList titles;
         const std::function<void(const QModelIndex &)> walk = [&](const QModelIndex &parent) {
@@ -410,7 +413,7 @@ private Q_SLOTS:
                           + Studio::event("\"event\":\"step-started\",\"step\":\"1\"") + Studio::event("\"event\":\"step-finished\",\"step\":\"1\",\"exit\":0")
                           + Studio::event("\"event\":\"run-finished\",\"exit\":0,\"verdict\":\"ok\""));
         QTest::keyClick(&window, Qt::Key_F5);
-        QTRY_COMPARE_WITH_TIMEOUT(window.runs()->state().phase, run::RunState::Phase::Finished, 20'000);
+        QTRY_COMPARE_WITH_TIMEOUT(window.runsPage()->current()->state().phase, run::RunState::Phase::Finished, 20'000);
         QVERIFY(!runs->isSequenceShown());
         QTRY_VERIFY2(runs->stepText().contains(u"Somebody has to."_s), qPrintable(runs->stepText()));
         QVERIFY(runs->sequenceButton()->isVisible());
@@ -422,20 +425,20 @@ private Q_SLOTS:
     void stateSaysWhatMayBeDone()
     {
         Studio studio;
-        QDir().mkpath(studio.path(u"meta-state"_s));
-        studio.write(u"meta-state/storage-state.yaml"_s,
+        QDir().mkpath(studio.path(u".csis/sandbox/meta-state"_s));
+        studio.write(u".csis/sandbox/meta-state/storage-state.yaml"_s,
                      "storages:\n"
                      "  results:\n    state: archived\n    generation: 1\n    facts: {builder: disks, type: ebs}\n    history: []\n"
                      "  old:\n    state: active\n    generation: 1\n    facts: {builder: disks, type: ebs}\n    history: []\n");
         QVERIFY(studio.open());
         shell::MainWindow &window = studio.window();
         window.actions()->action(u"view.state"_s)->trigger();
-        QTRY_COMPARE(window.stateView()->storages()->rowCount(), 2);
-        QVERIFY(window.stateView()->driftText().contains(u"not asked"_s));
-        QTableWidget *table = window.stateView()->storages();
+        QTRY_COMPARE(window.statePage()->view()->storages()->rowCount(), 2);
+        QVERIFY(window.statePage()->view()->driftText().contains(u"Check for drift"_s));
+        QTableWidget *table = window.statePage()->view()->storages();
         for (int row = 0; row < 2; ++row) {
             QTest::mouseClick(table->viewport(), Qt::LeftButton, {}, table->visualItemRect(table->item(row, 0)).center());
-            const QString may = window.stateView()->mayText();
+            const QString may = window.statePage()->view()->mayText();
             if (table->item(row, 0)->text() == u"old"_s)
                 QVERIFY2(may.contains(u"Declare it again"_s), qPrintable(may));
             else
@@ -444,7 +447,7 @@ private Q_SLOTS:
         test::keepPictures(&window, u"state"_s);
         // The outline marks what differs from its record.
         bool pending = false;
-        outline::OutlineModel *model = window.outline()->model();
+        outline::OutlineModel *model = window.editPage()->outline()->model();
         pending = outline::Badges::fromInt(model->find({u"storages"_s, u"results"_s}).data(outline::OutlineModel::BadgesRole).toInt())
                       .testFlag(outline::Pending);
         QVERIFY(pending);
@@ -459,11 +462,11 @@ private Q_SLOTS:
         shell::MainWindow &window = studio.window();
         window.resize(1280, 800);
         const QString file = u"instances/research.yaml"_s;
-        window.jump({file, {}});
+        window.workspace()->jump({file, {}});
         editorOf(studio)->goTo(lineOf(studio, file, u"- name: analysis"_s), 6);
-        QTRY_COMPARE(window.form()->content().title, u"analysis"_s);
+        QTRY_COMPARE(window.editPage()->form()->content().title, u"analysis"_s);
         const auto row = [&](const QString &name) -> QToolButton * {
-            for (QToolButton *button : window.form()->findChildren<QToolButton *>()) {
+            for (QToolButton *button : window.editPage()->form()->findChildren<QToolButton *>()) {
                 if (button->accessibleName() == name && button->isVisible())
                     return button;
             }
@@ -474,7 +477,7 @@ private Q_SLOTS:
         QTest::mouseClick(row(u"storages, entry 2: homes · /mnt/homes"_s), Qt::LeftButton, {}, QPoint(12, 8));
         test::keepPictures(&window, u"rows"_s);
         QLineEdit *point = nullptr;
-        QTRY_VERIFY(std::ranges::any_of(window.form()->findChildren<QLineEdit *>(), [&](QLineEdit *line) {
+        QTRY_VERIFY(std::ranges::any_of(window.editPage()->form()->findChildren<QLineEdit *>(), [&](QLineEdit *line) {
             point = line->accessibleName() == u"mount_point"_s && line->isVisible() ? line : nullptr;
             return point != nullptr;
         }));
@@ -496,12 +499,12 @@ private Q_SLOTS:
     {
         Studio studio;
         QVERIFY(studio.open());
-        studio.window().jump({storages, {}});
+        studio.window().workspace()->jump({storages, {}});
         QAction *action = studio.window().actions()->action(u"view.whitespace"_s);
         QVERIFY(!action->isChecked());
         action->trigger();
         QVERIFY(action->isChecked());
-        QVERIFY(studio.window().preferences().whitespace);
+        QVERIFY(studio.window().preferencesUi()->preferences().whitespace);
         QVERIFY(editorOf(studio)->document()->defaultTextOption().flags().testFlag(QTextOption::ShowTabsAndSpaces));
         action->trigger();
         QVERIFY(!editorOf(studio)->document()->defaultTextOption().flags().testFlag(QTextOption::ShowTabsAndSpaces));

@@ -168,7 +168,7 @@ void FindBar::search()
     if (!text.isEmpty()) {
         const QRegularExpression regex = expression(text, m_case->isChecked(), m_word->isChecked(), m_regex->isChecked());
         if (!regex.isValid()) {
-            m_error = tr("Not an expression: %1").arg(regex.errorString());
+            m_error = tr("Invalid expression: %1").arg(regex.errorString());
         } else {
             QString all = m_editor->document()->toRawText();
             all.replace(QChar::ParagraphSeparator, u'\n');

@@ -273,7 +273,7 @@ void YamlEditor::offerFixes(const QList<Diagnostic> &line, const QList<Diagnosti
         });
     }
     if (menu->isEmpty())
-        menu->addAction(found.isEmpty() ? tr("Nothing is wrong here") : tr("No fix is known for this"))
+        menu->addAction(found.isEmpty() ? tr("No problem at the cursor") : tr("No quick fix is available"))
             ->setEnabled(false);
     else
         menu->setActiveAction(menu->actions().constFirst());
@@ -471,7 +471,7 @@ void YamlEditor::contextMenuEvent(QContextMenuEvent *event)
     add(u"fix"_s, tr("Fixes…"), Qt::CTRL | Qt::Key_Period, writable, [this] { showFixes(); });
     add(u"more"_s, tr("Comment or uncomment"), Qt::CTRL | Qt::Key_Slash, writable, [this] { toggleComment(); });
     menu->addSeparator();
-    add(u"eye"_s, tr("Show the encrypted value"), {}, !markerAtCaret().isEmpty(), [this] { askReveal(); });
+    add(u"eye"_s, tr("Show the decrypted value"), {}, !markerAtCaret().isEmpty(), [this] { askReveal(); });
     add(u"lock"_s, tr("Encrypt this value"), {}, writable && markerAtCaret().isEmpty(), [this] { Q_EMIT encryptAsked(caretLine(), caretColumn()); });
     menu->popup(event->globalPos());
 }

@@ -35,8 +35,8 @@ public:
         m_button = new QToolButton(this);
         m_button->setIcon(look::icon(u"jump"_s));
         m_button->setAutoRaise(true);
-        m_button->setToolTip(tr("Show in the text"));
-        m_button->setAccessibleName(tr("Show %1 in the text").arg(field.name));
+        m_button->setToolTip(FieldEditor::tr("Show in YAML"));
+        m_button->setAccessibleName(FieldEditor::tr("Show %1 in YAML").arg(field.name));
         layout->addWidget(m_text, 1);
         layout->addWidget(m_button);
         connect(m_button, &QToolButton::clicked, this, [this] { Q_EMIT showInText(m_field.name); });
@@ -44,7 +44,7 @@ public:
     void show(const yaml::Node &value, const EditorContext &context) override
     {
         m_context = context;
-        m_text->setText(value.isMissing() ? tr("not set") : summaryOf(value));
+        m_text->setText(value.isMissing() ? FieldEditor::tr("not set") : summaryOf(value));
         m_button->setVisible(!value.isMissing());
     }
     QWidget *focusTarget() override { return m_button; }
@@ -184,7 +184,7 @@ void showLock(QLineEdit *line, const yaml::Node &value)
     if (encrypted && !lock) {
         lock = line->addAction(look::icon(u"lock"_s, look::Role::Muted), QLineEdit::LeadingPosition);
         lock->setObjectName(name);
-        lock->setToolTip(FieldEditor::tr("Encrypted: it is shown and changed in the text"));
+        lock->setToolTip(FieldEditor::tr("Encrypted. View or change it in the editor."));
     } else if (!encrypted) {
         delete lock;
     }

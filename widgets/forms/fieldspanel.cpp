@@ -194,7 +194,7 @@ void FieldsPanel::addRow(const Field &field, QGridLayout *grid, bool more)
     row.reset->setAutoRaise(true);
     row.reset->setIcon(look::icon(u"reset"_s, Role::Muted));
     row.reset->setToolTip(field.defaultText.isEmpty() ? tr("Remove this key")
-                                                      : tr("Back to the default: %1").arg(field.defaultText));
+                                                      : tr("Reset to the default: %1").arg(field.defaultText));
     row.reset->setAccessibleName(tr("Remove %1").arg(field.name));
     QSizePolicy keep = row.reset->sizePolicy();
     keep.setRetainSizeWhenHidden(true);
@@ -293,7 +293,7 @@ void FieldsPanel::showUnknown()
     }
     if (unknown.isEmpty())
         return;
-    auto *heading = new QLabel(tr("Keys this form does not know"), m_body);
+    auto *heading = new QLabel(tr("Unknown keys"), m_body);
     heading->setFont(Look::heading(heading->font()));
     m_unknown->addWidget(heading);
     for (const QString &key : std::as_const(unknown)) {
@@ -303,8 +303,8 @@ void FieldsPanel::showUnknown()
         link->setIcon(look::icon(u"jump"_s, Role::Muted));
         const QString value = summaryOf(m_content.item.find(key));
         link->setText(key + u": "_s + link->fontMetrics().elidedText(value, Qt::ElideRight, 200));
-        link->setToolTip(tr("Left as it is; show it in the text"));
-        link->setAccessibleName(tr("Show %1 in the text").arg(key));
+        link->setToolTip(tr("Show this key in YAML"));
+        link->setAccessibleName(tr("Show %1 in YAML").arg(key));
         connect(link, &QToolButton::clicked, this, [this, key] { Q_EMIT showInText(key); });
         m_unknown->addWidget(link, 0, Qt::AlignLeft);
     }

@@ -31,7 +31,7 @@ yaml::Path join(const yaml::Path &path, qsizetype index)
 std::unexpected<Error> missing(const QString &key)
 {
     return failure(u"edit.missing"_s,
-                   QCoreApplication::translate("csis::forms", "The text has no '%1' here any more.").arg(key));
+                   QCoreApplication::translate("csis::forms", "The file no longer has '%1' here.").arg(key));
 }
 
 yaml::Writing writing(const Intent &intent)

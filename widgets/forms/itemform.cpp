@@ -40,8 +40,7 @@ ItemForm::ItemForm(QWidget *parent) : QScrollArea(parent), d(std::make_unique<Pr
     d->stack = new QStackedWidget(this);
     d->empty = new look::EmptyState(d->stack);
     d->empty->setContent(u"builder"_s, tr("No item is selected"),
-                         tr("Put the caret into an item of the text, or choose one in the outline: "
-                            "its keys can be set here."));
+                         tr("Select an item in the outline, or put the cursor inside one, to edit its fields here."));
     d->page = new QWidget(d->stack);
     auto *layout = new QVBoxLayout(d->page);
     layout->setContentsMargins(look::space, look::space, look::space, look::space);

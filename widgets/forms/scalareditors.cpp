@@ -68,7 +68,7 @@ void LineEditor::show(const yaml::Node &value, const EditorContext &context)
     m_edit->setReadOnly(context.readOnly || !editable);
     m_edit->setToolTip(editable                    ? QString()
                        : !value.alias().isEmpty() ? tr("This value comes from *%1; change it there.").arg(value.alias())
-                                                  : tr("This value can be changed in the text only."));
+                                                  : tr("This value can only be changed in the editor."));
     m_shown = editable ? text : summaryOf(value);
     showLock(m_edit, value);
     // What is being typed right now wins over what the text said before.
@@ -218,8 +218,8 @@ ComboEditor::ComboEditor(const schema::Field &field, QWidget *parent) : FieldEdi
         m_follow = new QToolButton(this);
         m_follow->setIcon(look::icon(u"jump"_s, Role::Muted));
         m_follow->setAutoRaise(true);
-        m_follow->setToolTip(tr("Go to what this names"));
-        m_follow->setAccessibleName(tr("Go to what %1 names").arg(field.name));
+        m_follow->setToolTip(tr("Go to definition"));
+        m_follow->setAccessibleName(tr("Go to the definition of %1").arg(field.name));
         row->addWidget(m_follow);
         connect(m_follow, &QToolButton::clicked, this, [this] {
             const QString name = m_box->value().isEmpty() ? m_field.defaultText : m_box->value();

@@ -30,8 +30,8 @@ Heading headingOf(Beside section, int count)
     case Beside::Imported: return {BesideList::tr("Imported: %n", nullptr, count), u"add"_s, look::Role::Create};
     case Beside::Moved: return {BesideList::tr("Moved: %n", nullptr, count), u"chip-move"_s, look::Role::Muted};
     case Beside::Drifted: return {BesideList::tr("Changed outside: %n", nullptr, count), u"chip-change"_s, look::Role::Warning};
-    case Beside::Vanished: return {BesideList::tr("Gone outside: %n", nullptr, count), u"chip-destroy"_s, look::Role::Destroy};
-    case Beside::Check: return {BesideList::tr("Checks that do not hold: %n", nullptr, count), u"check"_s, look::Role::Error};
+    case Beside::Vanished: return {BesideList::tr("Deleted outside: %n", nullptr, count), u"chip-destroy"_s, look::Role::Destroy};
+    case Beside::Check: return {BesideList::tr("Failed checks: %n", nullptr, count), u"check"_s, look::Role::Error};
     }
     return {};
 }
@@ -51,7 +51,7 @@ BesideList::BesideList(QWidget *parent) : QTreeWidget(parent)
     setUniformRowHeights(true);
     setSelectionMode(QAbstractItemView::ExtendedSelection);
     setIndentation(look::space);
-    setAccessibleName(tr("Beside the changes"));
+    setAccessibleName(tr("Imports, moves, drift and checks"));
     header()->setStretchLastSection(true);
     header()->setSectionResizeMode(What, QHeaderView::ResizeToContents);
     header()->setSectionResizeMode(Where, QHeaderView::ResizeToContents);

@@ -41,7 +41,7 @@ QString beforeText(const Attribute &attribute)
 QString afterText(const Attribute &attribute)
 {
     if (attribute.unknown)
-        return ChangeDetails::tr("(known after the apply)");
+        return ChangeDetails::tr("(known after apply)");
     if (attribute.sensitive)
         return attribute.kind == Attribute::Kind::Removed ? QString() : ChangeDetails::tr("(secret)");
     return attribute.after;
@@ -67,7 +67,7 @@ QString howToMeanLosses(const Change &change)
         if (loss.lossClass < LossClass::Exposure || !loss.sanctionedBy.isEmpty())
             continue;
         lines.append((loss.lossClass == LossClass::Loss ? ChangeDetails::tr("Loss: %1.") : ChangeDetails::tr("Exposure: %1.")).arg(loss.text));
-        lines.append(ChangeDetails::tr("To keep it: take that change back. To mean it: run with --allow-change '%1=%2'").arg(change.address, loss.rule));
+        lines.append(ChangeDetails::tr("To avoid this, revert the change. To allow it, run with --allow-change '%1=%2'").arg(change.address, loss.rule));
     }
     return lines.join(u'\n');
 }
@@ -77,19 +77,19 @@ QString remarks(const Change &change)
 {
     QStringList lines;
     if (!change.sanctionedBy.isEmpty())
-        lines.append(ChangeDetails::tr("Sanctioned: %1").arg(change.sanctionedBy));
+        lines.append(ChangeDetails::tr("Allowed: %1").arg(change.sanctionedBy));
     for (const Loss &loss : change.losses) {
         if (loss.lossClass == LossClass::Outage)
             lines.append(ChangeDetails::tr("Outage: %1.").arg(loss.text));
         else if (!loss.sanctionedBy.isEmpty())
-            lines.append(ChangeDetails::tr("Sanctioned: %1 (%2)").arg(loss.text, loss.why));
+            lines.append(ChangeDetails::tr("Allowed: %1 (%2)").arg(loss.text, loss.why));
     }
     if (change.isImported)
-        lines.append(ChangeDetails::tr("Imported: an object that stands outside comes into this root."));
+        lines.append(ChangeDetails::tr("Imported: this root module takes over an existing resource."));
     if (!change.previousAddress.isEmpty())
         lines.append(ChangeDetails::tr("Moved from %1").arg(change.previousAddress));
     if (change.isDeposed)
-        lines.append(ChangeDetails::tr("It is what an earlier replacement left behind."));
+        lines.append(ChangeDetails::tr("This object is left over from an earlier replacement."));
     return lines.join(u'\n');
 }
 
@@ -103,28 +103,21 @@ QString howToSanction(const Change &change)
     const AddressedItem item = itemOf(change.address);
     QStringList lines;
     if (!change.replacePaths.isEmpty()) {
-        lines.append(ChangeDetails::tr("To keep it: put %1 back to what it was. The cloud cannot change that in place, "
-            "so it would be destroyed and made anew.")
+        lines.append(ChangeDetails::tr("To keep it: revert %1. AWS cannot change that in place, so the resource would be destroyed and re-created.")
                          .arg(change.replacePaths.join(u", "_s)));
     }
     if (item.kind == "storages"_L1) {
-        lines.append(ChangeDetails::tr("To mean it: detach the storage from every instance, then take it out of its file or give it "
-                                       "“state: destroyed”; “state: archived” keeps a snapshot where the builder archives. Then run again."));
+        lines.append(ChangeDetails::tr("To delete it: detach the storage from every instance, then remove its entry or set “state: destroyed”. For an EBS volume, “state: archived” keeps a snapshot. Then run again."));
         if (change.replaces())
-            lines.append(ChangeDetails::tr("A replacement that loses the data is never sanctioned by itself: destroy it "
-                "in one run, declare it anew in the next."));
+            lines.append(ChangeDetails::tr("The gate never allows a replacement that loses data. Destroy the storage in one run and declare it again in the next."));
     } else if (item.kind == "instances"_L1 && change.address.contains(".aws_volume_attachment."_L1)) {
-        lines.append(ChangeDetails::tr("To mean it: take the storage out of the instance's list of storages in a step "
-            "of its own (a detach), or take the instance out of its file."));
+        lines.append(ChangeDetails::tr("To delete it: remove the storage from the instance's storages in a separate run, or remove the instance."));
     } else if (item.kind == "instances"_L1) {
-        lines.append(ChangeDetails::tr("To mean it: take the instance out of its file; its storages stay. A new machine "
-            "in its place comes with an upgrade to a newer build of its image."));
+        lines.append(ChangeDetails::tr("To delete it: remove the instance's entry; its storages are kept. To replace it, choose Replace the instance."));
     } else {
-        lines.append(ChangeDetails::tr("To mean it: find what in the tree made this and take it out there. Nothing in "
-            "the tree stands for a destroy of this address."));
+        lines.append(ChangeDetails::tr("To delete it: remove the entry that generates this resource. Nothing in the project requests this deletion."));
     }
-    lines.append(ChangeDetails::tr("By hand, outside of a run: cs-image-system gate-plan --planfile tfplan "
-        "--allow-destroy '%1'").arg(change.address));
+    lines.append(ChangeDetails::tr("To allow it outside a run: cs-image-system gate-plan --planfile tfplan --allow-destroy '%1'").arg(change.address));
     if (!losses.isEmpty())
         lines.append(losses);
     return lines.join(u"\n"_s);
@@ -132,7 +125,7 @@ QString howToSanction(const Change &change)
 
 ChangeDetails::ChangeDetails(QWidget *parent)
     : QWidget(parent), m_title(new QLabel), m_text(new QLabel), m_scroll(new QScrollArea),
-        m_toItem(new QPushButton(look::icon(u"jump"_s), tr("Show in the text"))), m_copy(new QPushButton(look::icon(u"copy"_s), {})),
+        m_toItem(new QPushButton(look::icon(u"jump"_s), tr("Show in YAML"))), m_copy(new QPushButton(look::icon(u"copy"_s), {})),
       m_count(new QLabel), m_attributes(new QTreeWidget), m_value(new QPlainTextEdit)
 {
     m_title->setFont(look::Look::heading(font()));
@@ -142,10 +135,10 @@ ChangeDetails::ChangeDetails(QWidget *parent)
     m_text->setWordWrap(true);
     m_text->setTextFormat(Qt::PlainText);
     m_text->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
-    m_text->setAccessibleName(tr("Why, and what can be done"));
+    m_text->setAccessibleName(tr("Reason and advice"));
     m_toItem->setFlat(true);
     m_copy->setFlat(true);
-    m_copy->setToolTip(tr("Copy all of it: what can be done, and the attributes"));
+    m_copy->setToolTip(tr("Copy the advice and attributes"));
     m_copy->setAccessibleName(tr("Copy the change"));
     m_count->setForegroundRole(QPalette::PlaceholderText);
     m_attributes->setColumnCount(3);
@@ -161,7 +154,7 @@ ChangeDetails::ChangeDetails(QWidget *parent)
     m_value->setFont(look::Look::fixedFont());
     m_value->setFrameShape(QFrame::NoFrame);
     m_value->setLineWrapMode(QPlainTextEdit::NoWrap);
-    m_value->setAccessibleName(tr("The whole value"));
+    m_value->setAccessibleName(tr("Full value"));
     m_value->hide();
 
     auto *head = new QHBoxLayout;
@@ -237,7 +230,7 @@ void ChangeDetails::setAttributes(const QList<Attribute> &attributes, const QStr
         if (attribute.unknown || attribute.sensitive)
             item->setForeground(After, theme.colour(look::Role::Muted));
         if (attribute.replaces)
-            item->setToolTip(Path, tr("This is what forces the replacement"));
+            item->setToolTip(Path, tr("This attribute forces the replacement"));
     }
 }
 

@@ -54,12 +54,12 @@ QString reasonText(const Change &change)
 {
     const auto unsanctioned = std::ranges::find_if(change.losses, isUnsanctioned);
     if (change.sanction != Sanction::Refused && unsanctioned != change.losses.end())
-        return GateModel::tr("Refused: %1").arg(unsanctioned->text);
+        return GateModel::tr("Blocked: %1").arg(unsanctioned->text);
     if (change.sanction != Sanction::Refused)
         return change.reason;
     const bool replaces = actionOf(change) == ChangeKind::Replace;
-    const QString plain = replaces ? GateModel::tr("Refused: would replace %1, nothing sanctions it").arg(change.address)
-                                   : GateModel::tr("Refused: would destroy %1, nothing sanctions it").arg(change.address);
+    const QString plain = replaces ? GateModel::tr("Blocked: replacing %1 was not requested").arg(change.address)
+                                   : GateModel::tr("Blocked: destroying %1 was not requested").arg(change.address);
     return change.replacePaths.isEmpty() ? plain : plain + GateModel::tr(" (because of %1)").arg(change.replacePaths.join(u", "_s));
 }
 
@@ -115,9 +115,9 @@ QList<BesideEntry> besides(const Results &results)
                 found.append({Beside::Moved, it.key(), change.address, GateModel::tr("moved from %1").arg(change.previousAddress), change});
         }
         for (const QString &address : it->drifted)
-            found.append({Beside::Drifted, it.key(), address, GateModel::tr("is not as it was applied"), {}});
+            found.append({Beside::Drifted, it.key(), address, GateModel::tr("changed since the last apply"), {}});
         for (const QString &address : it->vanished)
-            found.append({Beside::Vanished, it.key(), address, GateModel::tr("is not there any more"), {}});
+            found.append({Beside::Vanished, it.key(), address, GateModel::tr("no longer exists"), {}});
         for (const FailedCheck &check : it->checks)
             found.append({Beside::Check, it.key(), check.address, check.status, {}});
     }
@@ -144,8 +144,8 @@ QString sanctionWord(Sanction sanction)
 {
     switch (sanction) {
     case Sanction::None: return GateModel::tr("destroys nothing");
-    case Sanction::Sanctioned: return GateModel::tr("sanctioned");
-    case Sanction::Refused: return GateModel::tr("refused");
+    case Sanction::Sanctioned: return GateModel::tr("allowed");
+    case Sanction::Refused: return GateModel::tr("blocked");
     }
     return {};
 }
@@ -244,8 +244,8 @@ QVariant GateModel::headerData(int section, Qt::Orientation orientation, int rol
     switch (section) {
     case ActionColumn: return tr("Action");
     case Address: return tr("Address");
-    case Root: return tr("Root");
-    case SanctionedBy: return tr("Sanctioned by");
+    case Root: return tr("Root module");
+    case SanctionedBy: return tr("Allowed by");
     default: return tr("Why");
     }
 }

@@ -72,9 +72,8 @@ GateView::GateView(QWidget *parent)
     row->addWidget(m_filter);
 
     auto *empty = new look::EmptyState;
-    empty->setContent(u"gate"_s, tr("Nothing was judged yet"),
-                      tr("The gate reads each plan and refuses what would destroy something that nothing sanctions. "
-                         "Start a run with “Plan and judge” to see its verdict."));
+    empty->setContent(u"gate"_s, tr("No plan has been evaluated yet"),
+                      tr("The gate blocks any plan that destroys a resource unless you requested that deletion. Choose Plan to see its result."));
     m_changesTitle->setFont(look::Look::heading(font()));
     m_changesTitle->setContentsMargins(look::space, look::spaceTiny, look::space, look::spaceTiny);
     auto *changes = new QWidget;
@@ -91,7 +90,7 @@ GateView::GateView(QWidget *parent)
     left->setChildrenCollapsible(false);
     m_sides->setDocumentMode(true);
     m_sides->addTab(m_details, tr("Change"));
-    m_sides->addTab(m_record, tr("Verdict"));
+    m_sides->addTab(m_record, tr("Gate result"));
     auto *split = new QSplitter;
     split->addWidget(left);
     split->addWidget(m_sides);
@@ -157,7 +156,7 @@ void GateView::refresh()
     look::Role role = look::Role::NotEvaluated;
     QString icon = u"not-evaluated"_s;
     QString headline = tr("Not evaluated");
-    QString detail = tr("Nothing may be applied until the gate has judged every root.");
+    QString detail = tr("Only plans that pass the gate can be applied.");
     const Results &results = m_model->results();
     for (const RootResult &result : results) {
         if (result.kind == RootResult::Kind::NotEvaluated && !result.rule.isEmpty())
@@ -166,13 +165,13 @@ void GateView::refresh()
     if (m_kind == RootResult::Kind::Refused) {
         role = look::Role::Error;
         icon = u"error"_s;
-        headline = tr("Refused");
+        headline = tr("Blocked");
         detail = refusedWords();
     } else if (m_kind == RootResult::Kind::Passed) {
         role = look::Role::Ok;
         icon = u"ok"_s;
-        headline = tr("Passes");
-        detail = tr("Judged: %n root(s).", nullptr, int(results.size()));
+        headline = tr("Passed");
+        detail = tr("Root modules evaluated: %n.", nullptr, int(results.size()));
     }
     if (!m_stale.isEmpty()) {
         role = look::Role::NotEvaluated;
@@ -190,7 +189,7 @@ void GateView::refresh()
     m_headline->setPalette(strong);
     m_headline->setText(headline);
     m_detail->setText(detail);
-    m_banner->setAccessibleName(tr("Verdict of the gate: %1. %2").arg(headline, detail));
+    m_banner->setAccessibleName(tr("Gate result: %1. %2").arg(headline, detail));
     const bool hasBeside = !besides(results).isEmpty();
     m_count->setText(tr("%n change(s)", nullptr, m_proxy->rowCount()));
     m_filter->setVisible(m_model->rowCount() > 0 || hasBeside);
@@ -216,9 +215,9 @@ QString GateView::refusedWords() const
     }
     QStringList words;
     if (destroys > 0)
-        words.append(tr("%n change(s) would destroy what nothing sanctions.", nullptr, int(destroys)));
+        words.append(tr("%n change(s) would destroy resources without your request.", nullptr, int(destroys)));
     if (losses > 0)
-        words.append(tr("%n change(s) would lose or expose something, and nothing sanctions that.", nullptr, int(losses)));
+        words.append(tr("%n change(s) would lose or expose data without an allow rule.", nullptr, int(losses)));
     return words.isEmpty() ? line : words.join(u' ');
 }
 

@@ -22,8 +22,8 @@ QString verdictWord(RootResult::Kind kind)
 {
     switch (kind) {
     case RootResult::Kind::NotEvaluated: return VerdictRecord::tr("Not evaluated");
-    case RootResult::Kind::Passed: return VerdictRecord::tr("Passes");
-    case RootResult::Kind::Refused: return VerdictRecord::tr("Refused");
+    case RootResult::Kind::Passed: return VerdictRecord::tr("Passed");
+    case RootResult::Kind::Refused: return VerdictRecord::tr("Blocked");
     }
     return {};
 }
@@ -70,14 +70,14 @@ void addList(QTreeWidgetItem *parent, const QString &name, const QStringList &va
 void addRecord(QTreeWidgetItem *root, const GateRecord &record)
 {
     add(root, VerdictRecord::tr("Tool"), record.toolVersion.isEmpty() ? record.tool : VerdictRecord::tr("%1, version %2").arg(record.tool, record.toolVersion));
-    add(root, VerdictRecord::tr("Digest of the plan"), record.sha256.isEmpty() ? VerdictRecord::tr("no saved plan") : record.sha256);
+    add(root, VerdictRecord::tr("Plan digest"), record.sha256.isEmpty() ? VerdictRecord::tr("no saved plan") : record.sha256);
     if (!record.fingerprint.isEmpty())
         add(root, VerdictRecord::tr("Fingerprint"), record.fingerprint);
-    add(root, VerdictRecord::tr("Guards"), record.guards.isEmpty() ? VerdictRecord::tr("none: destroys alone were judged")
+    add(root, VerdictRecord::tr("Guards"), record.guards.isEmpty() ? VerdictRecord::tr("none: only deletions were checked")
                                                : VerdictRecord::tr("%1, digest %2").arg(record.guards, record.guardsSha256));
     addList(root, VerdictRecord::tr("May be destroyed"), record.whitelist.allowed, VerdictRecord::tr("nothing"));
-    addList(root, VerdictRecord::tr("Declared as gone"), record.whitelist.declared, {});
-    addList(root, VerdictRecord::tr("Unmounted before"), record.unmounted, {});
+    addList(root, VerdictRecord::tr("Declared as removed"), record.whitelist.declared, {});
+    addList(root, VerdictRecord::tr("Unmounted"), record.unmounted, {});
     add(root, VerdictRecord::tr("Changes"), VerdictRecord::tr("%1 to create, %2 to change, %3 to replace, %4 to destroy, %5 unchanged")
                                     .arg(record.creates).arg(record.updates).arg(record.replaces).arg(record.destroys).arg(record.noops));
 }
@@ -100,25 +100,25 @@ QString howToMend(const QString &line)
 {
     const auto begins = [&](QLatin1StringView beginning) { return line.startsWith(beginning); };
     if (begins("DESTROY NOT WHITELISTED: "_L1) || begins("LOSS NOT SANCTIONED: "_L1) || begins("EXPOSURE NOT SANCTIONED: "_L1))
-        return VerdictRecord::tr("Choose the change in the table: beside it stands how to keep it and how to mean it.");
+        return VerdictRecord::tr("Select a change to see how to keep the resource or authorize its deletion.");
     if (begins("CHECK DOES NOT HOLD: "_L1)) {
-        return VerdictRecord::tr("Mend what the check is about, or mean it: run with --allow-change '%1=check'")
+        return VerdictRecord::tr("Fix the cause of the failed check, or run with --allow-change '%1=check'")
             .arg(between(line, "CHECK DOES NOT HOLD: "_L1, {u" ("_s}));
     }
     if (begins("STATE LOST: "_L1) && line.contains(u"rule recreate"_s)) {
-        return VerdictRecord::tr("Bring it back into the state with an import. If it is gone for good: run with --allow-change '%1=recreate'")
+        return VerdictRecord::tr("Import the resource into the state. If it no longer exists, run with --allow-change '%1=recreate'")
             .arg(between(line, "STATE LOST: "_L1, {u" would be made"_s, u" vanished"_s}));
     }
     if (begins("STATE LOST: "_L1))
-        return VerdictRecord::tr("Put back what the line names and plan again. No sanction lets this pass.");
+        return VerdictRecord::tr("Restore the state and plan again. This block cannot be overridden.");
     if (begins("NOT EVALUATED: "_L1))
-        return VerdictRecord::tr("Take it out of the root, or use a version that knows it. No sanction lets this pass.");
+        return VerdictRecord::tr("Remove it from the root module, or use a version that supports it. This block cannot be overridden.");
     if (begins("DETACH NOT UNMOUNTED: "_L1))
-        return VerdictRecord::tr("Unmount the storage first; where the machine is gone, confirm that with `unmount storage --confirm`. Then run again.");
+        return VerdictRecord::tr("Unmount the storage first. If the instance is unreachable, use `unmount storage --confirm`. Then run again.");
     if (begins("STALE PLANFILE: "_L1))
-        return VerdictRecord::tr("The plan step failed, or the root changed after it. Run again.");
+        return VerdictRecord::tr("The plan step failed, or the root module changed afterwards. Run again.");
     if (begins("gate-plan: PLAN NOT EVALUATED: "_L1))
-        return VerdictRecord::tr("Mend what the tool said, or use a version that knows the format. Then run again.");
+        return VerdictRecord::tr("Fix the reported error, or use a version that supports this plan format. Then run again.");
     return {};
 }
 
@@ -131,7 +131,7 @@ VerdictRecord::VerdictRecord(QWidget *parent) : QTreeWidget(parent)
     setTextElideMode(Qt::ElideMiddle);
     setSelectionMode(QAbstractItemView::ExtendedSelection);
     setIndentation(look::space);
-    setAccessibleName(tr("The verdict of each root"));
+    setAccessibleName(tr("Gate result of each root module"));
     header()->setStretchLastSection(true);
     header()->setSectionResizeMode(Name, QHeaderView::ResizeToContents);
     // Wrapped lines are as high as the column is narrow.

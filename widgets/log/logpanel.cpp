@@ -31,7 +31,7 @@ LogPanel::LogPanel(QWidget *parent)
     m_filter->setClearButtonEnabled(true);
     m_filter->setMaximumWidth(220);
     m_follow->setChecked(true);
-    m_follow->setToolTip(tr("Keep the end in sight"));
+    m_follow->setToolTip(tr("Follow the output"));
     m_title->setTextFormat(Qt::PlainText);
     m_count->setForegroundRole(QPalette::PlaceholderText);
 

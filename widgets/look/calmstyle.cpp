@@ -136,6 +136,12 @@ void CalmStyle::drawPrimitive(PrimitiveElement element, const QStyleOption *opti
 void CalmStyle::drawControl(ControlElement element, const QStyleOption *option, QPainter *painter,
                             const QWidget *widget) const
 {
+    if (element == CE_ToolBar) {
+        const QRect area = option->rect;
+        painter->fillRect(area, option->palette.window());
+        painter->fillRect(QRect(option->state.testFlag(State_Horizontal) ? area.bottomLeft() : area.topRight(), area.bottomRight()), Look::instance().line());
+        return;
+    }
     if (element == CE_Splitter) {
         const QPoint middle = option->rect.center();
         painter->save();

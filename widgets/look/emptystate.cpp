@@ -43,6 +43,8 @@ EmptyState::EmptyState(QWidget *parent) : QWidget(parent)
 // A wrapped label in a centred cell gets no height of its own: it is given both, within the room there is.
 void EmptyState::fitPurpose()
 {
+    if (m_purpose->text().isEmpty())
+        return;
     const int wanted = m_purpose->fontMetrics().horizontalAdvance(m_purpose->text()) + look::spaceSmall;
     const int width = std::clamp(this->width() - 2 * spaceLarge, 120, 420);
     m_purpose->setMaximumWidth(std::min(wanted, width));

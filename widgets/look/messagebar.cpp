@@ -70,7 +70,10 @@ void MessageBar::showMessage(Kind kind, const QString &text, const QList<QAction
 {
     m_kind = kind;
     m_text->setText(text);
-    qDeleteAll(m_buttons);
+    for (QToolButton *button : std::as_const(m_buttons)) {
+        button->hide();
+        button->deleteLater(); // its click may be what shows this message
+    }
     m_buttons.clear();
     for (QAction *action : actions) {
         auto *button = new QToolButton(this);

@@ -210,9 +210,9 @@ QVariant OutlineModel::data(const QModelIndex &index, int role) const
         if (row.badges.testFlag(Transient))
             parts.append(tr("from an overlay only"));
         if (row.badges.testFlag(Pending))
-            parts.append(tr("differs from its record"));
+            parts.append(tr("has pending changes"));
         if (row.badges.testFlag(Elsewhere))
-            parts.append(tr("declared here, realised elsewhere"));
+            parts.append(tr("externally managed"));
         if (role == Qt::AccessibleTextRole)
             return parts.join(u", "_s);
         if (!row.target.item.name.isEmpty())

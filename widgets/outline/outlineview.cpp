@@ -134,7 +134,7 @@ OutlineView::OutlineView(QWidget *parent) : QWidget(parent)
     m_tree->setFrameShape(QFrame::NoFrame);
     m_tree->setIndentation(look::space);
     m_tree->setItemDelegate(new OutlineDelegate(m_tree));
-    m_tree->setAccessibleName(tr("Outline of the tree"));
+    m_tree->setAccessibleName(tr("Outline of the project"));
     m_tree->setExpandsOnDoubleClick(false);
     m_tree->setContextMenuPolicy(Qt::CustomContextMenu);
     m_tree->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
@@ -186,6 +186,10 @@ OutlineView::OutlineView(QWidget *parent) : QWidget(parent)
             Q_EMIT jump(current());
         else
             m_tree->setExpanded(index, !m_tree->isExpanded(index));
+    });
+    connect(m_tree, &QTreeView::clicked, this, [this](const QModelIndex &index) {
+        if (index.parent().isValid())
+            Q_EMIT selected(current());
     });
     connect(m_model, &OutlineModel::droppedOn, this, [this](const model::ItemRef &item, const QString &file) {
         const Target target = m_model->target(m_model->find(item));
@@ -307,6 +311,7 @@ void OutlineView::showMenu(const QPoint &at)
         add(u"rename"_s, tr("Rename…"), Qt::Key_F2, [this, target] { Q_EMIT renameAsked(target); });
         add(u"follow"_s, tr("Move to another file…"), {}, [this, target] { Q_EMIT moveAsked(target, {}); });
         add(u"search"_s, tr("Find references"), Qt::SHIFT | Qt::Key_F12, [this, target] { Q_EMIT referencesAsked(target); });
+        Q_EMIT menuOpening(menu, target);
         menu->addSeparator();
         add(u"delete"_s, tr("Delete…"), Qt::Key_Delete, [this, target] { Q_EMIT deleteAsked(target); });
     }

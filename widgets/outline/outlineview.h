@@ -7,6 +7,7 @@
 #include <QWidget>
 
 class QLineEdit;
+class QMenu;
 class QSortFilterProxyModel;
 class QToolButton;
 class QTreeView;
@@ -34,6 +35,10 @@ public:
 
 Q_SIGNALS:
     void jump(const csis::outline::Target &target);
+    /// A row was clicked once. Unlike jump(), the focus stays in the outline.
+    void selected(const csis::outline::Target &target);
+    /// Lets others add entries to a row's context menu.
+    void menuOpening(QMenu *menu, const csis::outline::Target &target);
     void addAsked(const QString &kind);
     void duplicateAsked(const csis::outline::Target &target);
     void renameAsked(const csis::outline::Target &target);

@@ -266,9 +266,8 @@ void CodeView::setStale(bool stale)
         return;
     m_stale = stale;
     // Greyed as a whole, the words stay readable.
-    QPalette colours = palette();
-    colours.setColor(QPalette::Base, stale ? palette().color(QPalette::Window) : QPalette().color(QPalette::Base));
-    setPalette(colours);
+    viewport()->setBackgroundRole(stale ? QPalette::Window : QPalette::Base);
+    refreshMarked();
 }
 
 void CodeView::refreshMarked()
@@ -358,7 +357,7 @@ int CodeView::gutterWidth() const
 void CodeView::paintGutter(QPaintEvent *event)
 {
     QPainter painter(m_gutter);
-    painter.fillRect(event->rect(), palette().color(QPalette::Base));
+    painter.fillRect(event->rect(), palette().color(viewport()->backgroundRole()));
     painter.setFont(font());
     const look::Look &theme = look::Look::instance();
     QTextBlock block = firstVisibleBlock();

@@ -35,6 +35,8 @@ ComparisonPtr stepTo(const std::shared_ptr<Comparison> &made, const ComparisonPt
         const int order = a == old.size() ? 1 : b == now.size() ? -1 : old.at(a)->path.compare(now.at(b)->path);
         if (order == 0 && old.at(a)->state != now.at(b)->state)
             made->restated.append(now.at(b)->path);
+        if (order == 0 && old.at(a)->bytes != now.at(b)->bytes)
+            made->edited.append(now.at(b)->path);
         if (order < 0)
             made->removed.append(old.at(a)->path);
         if (order > 0)

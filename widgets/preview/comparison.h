@@ -53,6 +53,7 @@ struct Comparison {
     quint64 before = 0; ///< number of the one that the lists below start from; 0: none
     QStringList added;
     QStringList removed;
+    QStringList edited; ///< files whose generated text changed
     QStringList restated; ///< files that stayed and stand otherwise against the disk
 
     /// Null when there is no such file.

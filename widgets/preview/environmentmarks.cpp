@@ -82,8 +82,8 @@ QString environmentText(const EnvironmentMarks &marks)
         lines.append(u"…"_s);
     const QString variables = marks.variables.join(u", "_s);
     return marks.lines.size() == 1
-        ? EnvironmentWords::tr("Line %1 comes from this machine's environment (%2); another machine would write something else.").arg(lines.first(), variables)
-        : EnvironmentWords::tr("Lines %1 come from this machine's environment (%2); another machine would write something else.")
+        ? EnvironmentWords::tr("Line %1 depends on your environment (%2) and may differ on another computer.").arg(lines.first(), variables)
+        : EnvironmentWords::tr("Lines %1 depend on your environment (%2) and may differ on another computer.")
               .arg(lines.join(u", "_s), variables);
 }
 

@@ -40,13 +40,24 @@ QString iconOf(FileState state)
 
 } // namespace
 
+QString shortFileName(const QString &path)
+{
+    const QString name = path.section(u'/', -1);
+    const QString builder = path.section(u'/', -3, -3);
+    const QString prefix = builder + u'-' + path.section(u'/', -2, -2);
+    if (!name.startsWith(prefix))
+        return name;
+    const QString rest = name.sliced(prefix.size());
+    return rest.startsWith(u'-') ? rest.sliced(1) : builder + rest;
+}
+
 QString fileStateWord(FileState state)
 {
     switch (state) {
     case FileState::Same: return PreviewModel::tr("same");
     case FileState::New: return PreviewModel::tr("new");
     case FileState::Changed: return PreviewModel::tr("changed");
-    case FileState::Gone: return PreviewModel::tr("gone");
+    case FileState::Gone: return PreviewModel::tr("removed");
     case FileState::Unknown: return PreviewModel::tr("unknown");
     }
     return {};
@@ -225,7 +236,7 @@ QVariant PreviewModel::data(const QModelIndex &index, int role) const
     switch (role) {
     case Qt::DisplayRole: {
         if (index.column() == Name)
-            return entry.name;
+            return entry.isFile ? shortFileName(entry.path) : entry.name;
         const FileState state = stateOf(entry);
         return state == FileState::Same ? QString() : fileStateWord(state);
     }

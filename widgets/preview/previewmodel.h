@@ -15,6 +15,9 @@ namespace csis::preview {
 
 QString fileStateWord(FileState state);
 
+/// A generated file's name without the "<builder>-<phase>" prefix that repeats its directories.
+QString shortFileName(const QString &path);
+
 /// The emitted files as a tree of folders. Takes a whole emission in one call and changes only what differs.
 class PreviewModel : public QAbstractItemModel
 {

@@ -128,7 +128,7 @@ void PreviewView::showMeaning()
     const RootReadingPtr &reading = m_assist->reading();
     if (m_shownShape != Shape::Blocks || !reading || reading->path != m_shownPath || reading->bytes != m_shownBytes)
         return;
-    m_code->setCode(m_shownPath + u".diff"_s, reading->changes.isEmpty() ? tr("Nothing differs in meaning.") : changesText(reading->changes));
+    m_code->setCode(m_shownPath + u".diff"_s, reading->changes.isEmpty() ? tr("Only the formatting differs.") : changesText(reading->changes));
 }
 
 void PreviewView::follow(const model::ItemRef &item, const QString &key, bool open)
@@ -138,6 +138,10 @@ void PreviewView::follow(const model::ItemRef &item, const QString &key, bool op
         return; // known already, and the file shown is the user's choice by now
     m_item = item;
     m_key = key;
+    if (open && m_editShown != 0 && std::exchange(m_editShown, 0) == m_model->shown()->number) {
+        m_followed = m_model->shown()->number;
+        return; // the lines that the last edit changed stay marked
+    }
     if (!m_follow->isChecked() || item.kind.isEmpty() || shape() != Shape::Text) {
         m_code->setMarked(-1, -1, false);
         return;

@@ -98,6 +98,7 @@ private:
     Shape shape() const;
     void setBase(Base base);
     void refreshCode();
+    void showEditedLines(const Comparison &before);
     void refreshEnvironment();
     void refreshCount();
     void choose(const QModelIndex &index);
@@ -136,6 +137,7 @@ private:
     model::ItemRef m_item;
     QString m_key;
     quint64 m_followed = 0; ///< number of the comparison in which item and key were looked up last
+    quint64 m_editShown = 0; ///< number of the comparison whose edited lines are marked
     bool m_stale = false;
 };
 

@@ -53,7 +53,7 @@ QStringList variableLines(const hcl::ModuleVariable &variable)
     lines.append(u"variable "_s + variable.name + (variable.type.isEmpty() ? QString() : u": "_s + variable.type));
     if (!variable.description.isEmpty())
         lines.append(variable.description);
-    lines.append(variable.defaultText ? Words::tr("Default: %1").arg(shortened(*variable.defaultText)) : Words::tr("It must be given."));
+    lines.append(variable.defaultText ? Words::tr("Default: %1").arg(shortened(*variable.defaultText)) : Words::tr("It is required."));
     if (variable.sensitive)
         lines.append(Words::tr("It is sensitive."));
     return lines;
@@ -175,7 +175,7 @@ QString explanation(const RootReading &reading, int line, int column)
         return meta ? QString() : Words::tr("The module has no variable \"%1\".").arg(attribute);
     }
     if (!definition.isValid())
-        return Words::tr("\"%1\" is not defined in this root.").arg(name);
+        return Words::tr("\"%1\" is not defined in this root module.").arg(name);
     switch (reference->kind) {
     case Kind::Variable:
         lines.append(u"variable "_s + name);

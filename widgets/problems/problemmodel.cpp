@@ -182,7 +182,7 @@ QVariant ProblemModel::data(const QModelIndex &index, int role) const
             return {};
         switch (role) {
         case Qt::DisplayRole:
-            return u"%1  %2"_s.arg(group.key.isEmpty() ? tr("The whole tree") : group.key).arg(group.rows.size());
+            return u"%1  %2"_s.arg(group.key.isEmpty() ? tr("The whole project") : group.key).arg(group.rows.size());
         case Qt::DecorationRole:
             return look::icon(m_grouping == Grouping::ByFile ? u"file"_s : u"gate"_s, look::Role::Muted);
         case Qt::FontRole: {

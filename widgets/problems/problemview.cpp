@@ -89,9 +89,9 @@ ProblemView::ProblemView(QWidget *parent)
         QString icon;
         QString text;
         QString tip;
-    } buttons[] = {{m_fix, u"fix"_s, tr("Fix"), tr("Carry out the fix of the chosen problem")},
-                   {m_fixAll, u"fix"_s, tr("Fix all of this kind"), tr("The same fix wherever this problem is, as one step")},
-                   {m_rule, u"help"_s, tr("Why?"), tr("What the rule means and how to mend what breaks it (F1)")}};
+    } buttons[] = {{m_fix, u"fix"_s, tr("Fix"), tr("Apply the quick fix for the selected problem")},
+                   {m_fixAll, u"fix"_s, tr("Fix all of this kind"), tr("Apply this fix everywhere, as one undo step")},
+                   {m_rule, u"help"_s, tr("Why?"), tr("Explain this rule and how to fix the problem (F1)")}};
     for (const auto &[button, icon, text, tip] : buttons) {
         button->setAutoRaise(true);
         button->setIcon(look::icon(icon));
@@ -172,9 +172,9 @@ void ProblemView::setJudged(bool judged)
     if (std::exchange(m_judged, judged) == judged)
         return;
     if (judged)
-        m_none->setContent(u"ok"_s, tr("No problems"), tr("Every rule was checked against the text as it stands now."));
+        m_none->setContent(u"ok"_s, tr("No problems"), tr("The configuration passes every validation rule."));
     else
-        m_none->setContent(u"waiting"_s, tr("Not checked yet"), tr("The findings stand here once the tree has been read."));
+        m_none->setContent(u"waiting"_s, tr("Not checked yet"), tr("Problems appear here once the project has loaded."));
 }
 
 void ProblemView::setCurrent(bool current)
@@ -298,12 +298,12 @@ void ProblemView::showMenu(const QPoint &at)
             menu.addAction(m_fixAll->text(), this, &ProblemView::fixAllNow);
         if (!menu.isEmpty())
             menu.addSeparator();
-        menu.addAction(look::icon(u"jump"_s), tr("Go to the text"), this, [this, where = finding->where] { Q_EMIT jump(where); });
+        menu.addAction(look::icon(u"jump"_s), tr("Show in YAML"), this, [this, where = finding->where] { Q_EMIT jump(where); });
         for (const Related &related : finding->related)
             menu.addAction(look::icon(u"jump"_s), tr("Go to: %1").arg(related.message), this, [this, where = related.where] { Q_EMIT jump(where); });
     }
     if (const Diagnostic *finding = current())
-        menu.addAction(look::icon(u"help"_s), tr("What this rule means"), this, [this, about = *finding] { Q_EMIT ruleAsked(about); });
+        menu.addAction(look::icon(u"help"_s), tr("Explain this rule"), this, [this, about = *finding] { Q_EMIT ruleAsked(about); });
     menu.addAction(look::icon(u"copy"_s), tr("Copy as text"), this, &ProblemView::copy);
     menu.exec(m_tree->viewport()->mapToGlobal(at));
 }

@@ -65,7 +65,7 @@ CompareWindow::CompareWindow(const desk::PastRun &before, const desk::PastRun &a
     setWindowTitle(tr("Two runs"));
     resize(760, 480);
     m_table->setColumnCount(4);
-    m_table->setHeaderLabels({tr("Step"), headOf(before), headOf(after), tr("Longer or shorter")});
+    m_table->setHeaderLabels({tr("Step"), headOf(before), headOf(after), tr("Difference")});
     m_table->setAccessibleName(tr("Two runs side by side"));
     m_table->setUniformRowHeights(true);
     m_table->setFrameShape(QFrame::NoFrame);

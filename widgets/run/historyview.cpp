@@ -27,14 +27,14 @@ look::Role roleOf(const desk::PastRun &run)
 {
     if (run.going)
         return look::Role::Accent;
-    return run.verdict == "ok"_L1 ? look::Role::Ok : run.verdict == "stopped"_L1 ? look::Role::Muted : look::Role::Error;
+    return run.verdict == "ok"_L1 ? look::Role::Ok : run.verdict == "stopped"_L1 || run.verdict == "cancelled"_L1 ? look::Role::Muted : look::Role::Error;
 }
 
 QString iconOf(const desk::PastRun &run)
 {
     if (run.going)
         return u"run"_s;
-    return run.verdict == "ok"_L1 ? u"ok"_s : run.verdict == "stopped"_L1 ? u"stop"_s : u"error"_s;
+    return run.verdict == "ok"_L1 ? u"ok"_s : run.verdict == "stopped"_L1 || run.verdict == "cancelled"_L1 ? u"stop"_s : u"error"_s;
 }
 
 QString modeWord(const desk::PastRun &run)
@@ -70,14 +70,16 @@ QString whenText(const QDateTime &when, const QDateTime &now)
 QString verdictWord(const desk::PastRun &run)
 {
     if (run.going)
-        return HistoryView::tr("going on");
+        return HistoryView::tr("running");
     if (run.verdict == "ok"_L1)
         return HistoryView::tr("ok");
     if (run.verdict == "refused"_L1)
-        return HistoryView::tr("refused by the gate");
+        return HistoryView::tr("blocked by the gate");
+    if (run.verdict == "cancelled"_L1)
+        return HistoryView::tr("cancelled");
     if (run.verdict == "stopped"_L1)
         return HistoryView::tr("stopped");
-    return run.verdict.isEmpty() ? HistoryView::tr("broken off") : HistoryView::tr("failed");
+    return run.verdict.isEmpty() ? HistoryView::tr("interrupted") : HistoryView::tr("failed");
 }
 
 HistoryView::HistoryView(QWidget *parent)
@@ -90,7 +92,7 @@ HistoryView::HistoryView(QWidget *parent)
     m_list->setUniformRowHeights(true);
     m_list->setFrameShape(QFrame::NoFrame);
     m_list->setSelectionMode(QAbstractItemView::ExtendedSelection);
-    m_list->setAccessibleName(tr("Runs of this tree, newest first"));
+    m_list->setAccessibleName(tr("Runs of this project, newest first"));
     m_list->header()->setStretchLastSection(false);
     m_list->header()->setSectionResizeMode(When, QHeaderView::ResizeToContents);
     m_list->header()->setSectionResizeMode(What, QHeaderView::Stretch);
@@ -100,9 +102,9 @@ HistoryView::HistoryView(QWidget *parent)
         QToolButton *button;
         QString icon;
         QString text;
-    } buttons[] = {{m_again, u"refresh"_s, tr("Run it again as it was")},
+    } buttons[] = {{m_again, u"refresh"_s, tr("Run again")},
                    {m_folder, u"folder"_s, tr("Open its folder")},
-                   {m_compare, u"compare"_s, tr("Compare two runs: choose both first")}};
+                   {m_compare, u"compare"_s, tr("Compare the two selected runs")}};
     auto *row = new QHBoxLayout;
     row->setContentsMargins(look::spaceSmall, look::spaceTiny, look::spaceSmall, look::spaceTiny);
     row->setSpacing(look::spaceTiny);
@@ -135,6 +137,7 @@ HistoryView::HistoryView(QWidget *parent)
             Q_EMIT folderAsked(runs.first().folder);
     });
     connect(m_compare, &QToolButton::clicked, this, &HistoryView::compare);
+    connect(&look::Look::instance(), &look::Look::changed, this, [this] { setRuns(QList(m_runs)); });
     setRuns({});
 }
 
@@ -151,7 +154,8 @@ void HistoryView::setRuns(const QList<desk::PastRun> &runs)
         auto *item = new QTreeWidgetItem(m_list, {whenText(run.started, now), u"%1 · %2"_s.arg(target, modeWord(run)),
                                                   run.seconds < 0 ? QString() : durationText(run.seconds)});
         item->setIcon(When, look::icon(iconOf(run), roleOf(run)));
-        item->setIcon(What, look::icon(sandbox ? u"sandbox"_s : u"cloud"_s, sandbox ? look::Role::Sandbox : look::Role::Cloud));
+        item->setForeground(What, look::Look::instance().colour(sandbox ? look::Role::Sandbox : look::Role::Cloud));
+        item->setSizeHint(What, {0, fontMetrics().height() + look::spaceLarge});
         item->setTextAlignment(Took, Qt::AlignRight | Qt::AlignVCenter);
         item->setData(When, Qt::UserRole, run.id);
         const QString told = tr("%1 · %2 · %3 · %4").arg(QLocale().toString(run.started.toLocalTime(), QLocale::LongFormat), verdictWord(run),

@@ -38,14 +38,14 @@ QString whyOf(lifecycle::StepKind kind)
 {
     using lifecycle::StepKind;
     switch (kind) {
-    case StepKind::Clean: return PlanWords::tr("Nothing of an earlier run may be left in the folder that this one works in.");
-    case StepKind::Init: return PlanWords::tr("Providers, modules and the state's place are made ready; nothing is changed by it.");
-    case StepKind::Plan: return PlanWords::tr("The tool says what would change. The plan is saved: only this very plan can be applied.");
-    case StepKind::Gate: return PlanWords::tr("Every change of the plan is judged: what nothing in the tree sanctions is refused, and the run stops here.");
-    case StepKind::ApplyCheck: return PlanWords::tr("Asked once more right before the apply: may this root apply, and is the plan still the one that was judged?");
-    case StepKind::Apply: return PlanWords::tr("Carries out the plan that passed the gate, and nothing else.");
-    case StepKind::Unmount: return PlanWords::tr("A machine lets go of a storage before it is detached.");
-    case StepKind::Transition: return PlanWords::tr("A storage moves to another state; this keeps or brings back what is on it.");
+    case StepKind::Clean: return PlanWords::tr("Removes files left in the working directory by an earlier run.");
+    case StepKind::Init: return PlanWords::tr("Initializes providers, modules and the state backend. No resource is changed.");
+    case StepKind::Plan: return PlanWords::tr("Computes the changes and saves the plan. Only this saved plan can be applied.");
+    case StepKind::Gate: return PlanWords::tr("Evaluates every planned change, and blocks deletions that you did not request.");
+    case StepKind::ApplyCheck: return PlanWords::tr("Checks that this root module may be applied and that its plan is the one that passed the gate.");
+    case StepKind::Apply: return PlanWords::tr("Applies the plan that passed the gate.");
+    case StepKind::Unmount: return PlanWords::tr("Unmounts a storage before it is detached.");
+    case StepKind::Transition: return PlanWords::tr("Saves or restores a storage's data when its state changes.");
     case StepKind::Other: break;
     }
     return {};
@@ -55,12 +55,12 @@ RunState plannedRun(const QList<lifecycle::Root> &roots, const RunChoice &choice
 {
     PlanOfRun plan;
     plan.steps.append({.id = u"write"_s, .title = PlanWords::tr("Write the generated files"),
-                       .why = PlanWords::tr("What the preview shows is written to generated/, so that every later step reads just that.")});
+                       .why = PlanWords::tr("Writes the files shown in Preview. All later steps use them.")});
     for (const lifecycle::Root &root : roots) {
         if (!choice.lifecycles.contains(root.lifecycle))
             continue;
         const QString parent = root.lifecycle + u'.' + root.name;
-        const QString waits = root.dependsOn.isEmpty() ? QString() : PlanWords::tr("It reads the state of %1, so it comes after it.").arg(root.dependsOn.join(u", "_s));
+        const QString waits = root.dependsOn.isEmpty() ? QString() : PlanWords::tr("Runs after %1 because it reads that state.").arg(root.dependsOn.join(u", "_s));
         plan.steps.append({.id = parent, .lifecycle = root.lifecycle, .root = root.name, .phase = root.phase, .title = root.name, .why = waits});
         int number = 0;
         const auto add = [&](const lifecycle::Step &step) {

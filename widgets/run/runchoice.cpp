@@ -33,6 +33,7 @@ QStringList runArguments(const RunChoice &choice)
         arguments << u"--no-dry-run"_s << u"--apply"_s << u"--ask"_s;
         break;
     }
+    arguments += choice.arguments;
     arguments << u"--target"_s << targetName(choice.target) << u"--events"_s << u"-"_s;
     return arguments;
 }

@@ -19,6 +19,7 @@ struct RunChoice {
     QStringList lifecycles = {QStringLiteral("storage"), QStringLiteral("instance-image")};
     Mode mode = Mode::Dry;
     Target target = Target::Sandbox;
+    QStringList arguments = {}; ///< further flags of `run`
 
     friend bool operator==(const RunChoice &, const RunChoice &) = default;
 };

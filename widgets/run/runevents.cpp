@@ -136,7 +136,13 @@ StepFinished stepFinished(const QJsonObject &object)
 
 const QHash<QString, Reader> &readers()
 {
+    const auto forReview = [](const QJsonObject &) { return ReviewEvent(); };
     static const QHash<QString, Reader> table = {
+        {u"target"_s, forReview},
+        {u"waiting"_s, forReview},
+        {u"answer"_s, forReview},
+        {u"blocked"_s, forReview},
+        {u"resources"_s, forReview},
         {u"run-started"_s,
          [](const QJsonObject &o) {
              const QJsonObject options = o.value("options"_L1).toObject();
@@ -192,7 +198,7 @@ const QHash<QString, Reader> &readers()
         {u"run-finished"_s,
          [](const QJsonObject &o) {
              return RunFinished{text(o, "verdict"_L1), o.value("exit"_L1).toInt(),
-                                seconds(o), text(o, "summary"_L1)};
+                                seconds(o), text(o, "summary"_L1), o.value("cancelled"_L1).toBool()};
          }},
     };
     return table;
@@ -241,7 +247,7 @@ void RunEvents::readLine(QByteArrayView line, QList<Event> &out)
         ++m_badLines;
         return;
     }
-    Event event{text(object, "run"_L1), text(object, "t"_L1), {}};
+    Event event{text(object, "run"_L1), text(object, "t"_L1), {}, object};
     if (*version > major) {
         m_refused = true;
         event.what = Incompatible{object.value("v"_L1).toVariant().toString()};

@@ -110,18 +110,23 @@ struct RunFinished {
     int exit = 0;
     double seconds = -1;
     QString summary;
+    bool cancelled = false;
 };
 /// The other side speaks a version that is not understood; nothing after it is read.
 struct Incompatible {
     QString version;
 };
 
+/// An event that only the review reads.
+struct ReviewEvent {};
+
 struct Event {
     QString run;
     QString time; ///< RFC 3339 as sent
     std::variant<RunStarted, PlanOfRun, StepStarted, StepFinished, Output, Progress, Finding, EmissionMade, PlanMade,
-                 GateJudged, Asked, Stopping, RunFinished, Incompatible>
+                 GateJudged, Asked, Stopping, RunFinished, Incompatible, ReviewEvent>
         what;
+    QJsonObject json = {};
 };
 
 /// Reads the stream of a run: one JSON object a line, split anywhere. Unknown events and fields are passed over; a

@@ -30,6 +30,8 @@ void RunFollower::begin(const RunChoice &choice, bool attached)
     m_attached = attached;
     m_choice = choice;
     m_reader = {};
+    m_review = {};
+    m_errorTail.clear();
     m_state = {};
     m_state.phase = RunState::Phase::Starting;
     m_state.startedAt = QDateTime::currentDateTime();
@@ -41,6 +43,7 @@ void RunFollower::begin(const RunChoice &choice, bool attached)
     for (log::LogDocument *document : std::as_const(m_logs))
         document->clear();
     m_clock.start();
+    Q_EMIT reviewChanged();
     Q_EMIT changed();
 }
 
@@ -68,6 +71,8 @@ void RunFollower::feed(const QByteArray &bytes)
 
 void RunFollower::feedError(const QByteArray &bytes)
 {
+    constexpr qsizetype tailSize = 2000;
+    m_errorTail = (m_errorTail + bytes).right(tailSize);
     log({})->feed(bytes);
 }
 
@@ -104,6 +109,7 @@ void RunFollower::work()
         m_work.stop();
         if (m_end) {
             m_state.childEnded(m_end->first, m_end->second);
+            m_review.processEnded(m_end->second, QString::fromUtf8(m_errorTail));
             m_end.reset();
             m_clock.stop();
             refresh();
@@ -123,6 +129,8 @@ void RunFollower::refresh()
 
 void RunFollower::take(const Event &event)
 {
+    if (m_review.addEvent(event.json))
+        Q_EMIT reviewChanged();
     if (const auto *output = std::get_if<Output>(&event.what)) {
         log(output->step)->feed(output->text.toUtf8());
         return;
@@ -133,12 +141,14 @@ void RunFollower::take(const Event &event)
         Q_EMIT stepStarted(started->step);
     } else if (const auto *question = std::get_if<Asked>(&event.what)) {
         Q_EMIT asked(*question);
+    } else if (const auto *plan = std::get_if<PlanMade>(&event.what)) {
+        Q_EMIT planMade(*plan);
     } else if (std::holds_alternative<GateJudged>(event.what)) {
         Q_EMIT gateJudged();
     } else if (const auto *finding = std::get_if<Finding>(&event.what)) {
         log({})->note(finding->severity + u": "_s + finding->message);
     } else if (const auto *other = std::get_if<Incompatible>(&event.what)) {
-        log({})->note(tr("The worker speaks version %1 of the protocol, this window understands %2. Update the older one.")
+        log({})->note(tr("cs-image-system uses protocol version %1, but Studio supports version %2. Update Studio.")
                           .arg(other->version)
                           .arg(RunEvents::major));
     }
@@ -148,14 +158,23 @@ void RunFollower::stopStage(const QString &stage)
 {
     m_state.stopStage = stage;
     m_state.phase = RunState::Phase::Stopping;
-    log({})->note(stage == "interrupt"_L1   ? tr("Stop: asked the tool to end and release its locks")
-                  : stage == "terminate"_L1 ? tr("Stop: told the tool to terminate")
-                                            : tr("Stop: killed the tool"));
+    log({})->note(stage == "interrupt"_L1   ? tr("Stop: waiting for OpenTofu/Terraform to finish and release its locks")
+                  : stage == "terminate"_L1 ? tr("Stop: sent the terminate signal")
+                                            : tr("Stop: killed the run"));
     refresh();
 }
 
-void RunFollower::answered()
+void RunFollower::setPlanDetails(const QString &root, const desk::PlanDetails &details)
 {
+    m_review.setPlanDetails(root, details);
+    Q_EMIT reviewChanged();
+}
+
+void RunFollower::answered(bool yes)
+{
+    if (m_state.asked)
+        m_review.addEvent({{u"event"_s, u"answer"_s}, {u"root"_s, m_state.asked->root}, {u"answer"_s, yes ? u"yes"_s : u"no"_s}});
+    Q_EMIT reviewChanged();
     m_state.asked.reset();
     refresh();
 }

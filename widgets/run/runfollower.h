@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/desk/reviewbuilder.h"
 #include "widgets/log/linestore.h"
 #include "widgets/run/runchoice.h"
 #include "widgets/run/runmodel.h"
@@ -33,7 +34,9 @@ public:
     void note(const QString &text);
     void stopStage(const QString &stage);
     void childEnded(int exitCode, bool byUser);
-    void answered();
+    void answered(bool yes);
+    void setPlanDetails(const QString &root, const desk::PlanDetails &details);
+    const desk::ReviewBuilder &review() const { return m_review; }
 
     const RunState &state() const { return m_state; }
     const RunChoice &choice() const { return m_choice; }
@@ -46,6 +49,9 @@ Q_SIGNALS:
     void stepStarted(const QString &step);
     void asked(const csis::run::Asked &asked);
     void gateJudged();
+    void reviewChanged();
+    /// Asks for setPlanDetails().
+    void planMade(const csis::run::PlanMade &plan);
     void finished();
 
 private:
@@ -56,6 +62,8 @@ private:
     RunChoice m_choice;
     RunEvents m_reader;
     RunState m_state;
+    desk::ReviewBuilder m_review;
+    QByteArray m_errorTail;
     RunModel m_model;
     QHash<QString, log::LogDocument *> m_logs;
     QByteArray m_pending;

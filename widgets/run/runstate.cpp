@@ -82,6 +82,7 @@ struct Applier {
     }
     void operator()(const Finding &finding) const { state.findings.append(finding); }
     void operator()(const EmissionMade &) const {}
+    void operator()(const ReviewEvent &) const {}
     void operator()(const PlanMade &plan) const { state.plans.insert(plan.root, plan); }
     void operator()(const GateJudged &gate) const { state.gates.insert(gate.root, gate); }
     void operator()(const Asked &asked) const { state.asked = asked; }
@@ -109,7 +110,7 @@ QString stepStateWord(StepState state)
     case StepState::Running: return tr(QT_TRANSLATE_NOOP("csis::run", "running"));
     case StepState::Ok: return tr(QT_TRANSLATE_NOOP("csis::run", "done"));
     case StepState::Failed: return tr(QT_TRANSLATE_NOOP("csis::run", "failed"));
-    case StepState::Refused: return tr(QT_TRANSLATE_NOOP("csis::run", "refused"));
+    case StepState::Refused: return tr(QT_TRANSLATE_NOOP("csis::run", "blocked"));
     case StepState::Skipped: return tr(QT_TRANSLATE_NOOP("csis::run", "skipped"));
     case StepState::Stopped: return tr(QT_TRANSLATE_NOOP("csis::run", "stopped"));
     }

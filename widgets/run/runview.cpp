@@ -3,14 +3,15 @@
 #include "widgets/run/runview.h"
 
 #include "widgets/log/logpanel.h"
+#include "widgets/look/elidedlabel.h"
 #include "widgets/look/emptystate.h"
 #include "widgets/look/icons.h"
 #include "widgets/look/look.h"
 #include "widgets/run/historyview.h"
 #include "widgets/run/plannedrun.h"
 #include "widgets/run/runfollower.h"
-#include "widgets/run/targetstrip.h"
 
+#include <QApplication>
 #include <QCheckBox>
 #include <QComboBox>
 #include <QHBoxLayout>
@@ -19,6 +20,7 @@
 #include <QPushButton>
 #include <QSplitter>
 #include <QStackedWidget>
+#include <QTabWidget>
 #include <QToolButton>
 #include <QTreeView>
 
@@ -36,10 +38,10 @@ QString countsText(const Counts &counts)
 }
 
 RunView::RunView(RunFollower *follower, QWidget *parent)
-    : QWidget(parent), m_now(follower), m_follower(follower), m_history(new HistoryView), m_strip(new TargetStrip), m_status(new QLabel), m_mode(new QComboBox),
-      m_target(new QComboBox), m_start(new QPushButton(tr("Start dry run"))), m_stop(new QToolButton), m_sequence(new QToolButton), m_planned(new RunModel(this)), m_why(new QLabel), m_command(new QLabel),
+    : QWidget(parent), m_now(follower), m_follower(follower), m_history(new HistoryView), m_tabs(new QTabWidget), m_status(new look::ElidedLabel(Qt::ElideRight)), m_mode(new QComboBox),
+      m_target(new QComboBox), m_start(new QPushButton(tr("Start"))), m_stop(new QToolButton), m_sequence(new QToolButton), m_planned(new RunModel(this)), m_why(new QLabel), m_command(new QLabel),
       m_side(new QStackedWidget),
-      m_tree(new QTreeView), m_log(new log::LogPanel), m_apply(new QPushButton(tr("Apply"))), m_refuse(new QPushButton(tr("Do &not apply")))
+      m_tree(new QTreeView), m_log(new log::LogPanel)
 {
     m_tree->setAccessibleName(tr("Steps of the run"));
     m_tree->setUniformRowHeights(true);
@@ -47,20 +49,18 @@ RunView::RunView(RunFollower *follower, QWidget *parent)
     m_tree->header()->setStretchLastSection(false);
     m_tree->setMinimumWidth(240);
     m_status->setTextFormat(Qt::PlainText);
-    m_status->setAccessibleName(tr("State of the run"));
-    m_question = makeQuestion();
+    m_status->setAccessibleName(tr("Run status"));
 
     auto *split = new QSplitter;
-    split->addWidget(m_history);
     split->addWidget(m_tree);
     auto *empty = new look::EmptyState;
     empty->setContent(u"runs"_s, tr("What a run would do"),
-                      tr("Each step with its command and why it is there. Its log stands here once it runs."));
+                      tr("Select a step to see its command and purpose. Its log appears here once it runs."));
     m_side->addWidget(m_log);
     m_side->addWidget(empty);
     m_why->setWordWrap(true);
     m_why->setTextFormat(Qt::PlainText);
-    m_why->setAccessibleName(tr("Why this step is there"));
+    m_why->setAccessibleName(tr("Purpose of this step"));
     m_command->setWordWrap(true);
     m_command->setTextFormat(Qt::PlainText);
     m_command->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
@@ -80,17 +80,24 @@ RunView::RunView(RunFollower *follower, QWidget *parent)
     column->addWidget(about);
     column->addWidget(m_side, 1);
     split->addWidget(side);
-    split->setStretchFactor(0, 0);
-    split->setStretchFactor(1, 2);
-    split->setStretchFactor(2, 3);
-    split->setSizes({330, 360, 550});
+    split->setSizes({380, 560});
     split->setChildrenCollapsible(false);
+    m_tabs->setDocumentMode(true);
+    m_tabs->setAccessibleName(tr("Views of the run"));
+    m_tabs->addTab(split, tr("Steps and logs"));
+    m_tabs->setCornerWidget(m_sequence);
+    auto *page = new QSplitter;
+    page->addWidget(m_history);
+    page->addWidget(m_tabs);
+    page->setStretchFactor(1, 1);
+    page->setSizes({280, 930});
+    page->setChildrenCollapsible(false);
+    connect(m_sequence, &QToolButton::clicked, split, [this, split] { m_tabs->setCurrentWidget(split); });
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
     layout->addWidget(makeSetup());
-    layout->addWidget(m_question);
-    layout->addWidget(split, 1);
+    layout->addWidget(page, 1);
 
     connect(m_tree, &QTreeView::pressed, this, [this] { m_chosen = true; });
     connect(m_log, &log::LogPanel::saveAsked, this, &RunView::saveLogAsked);
@@ -115,7 +122,6 @@ void RunView::link()
     m_log->setDocument(m_follower->log({}), tr("Run"));
 
     connect(m_follower, &RunFollower::changed, m_link, [this] { refresh(); });
-    connect(m_follower, &RunFollower::asked, m_link, [this](const Asked &asked) { ask(asked); });
     connect(m_follower, &RunFollower::stepStarted, m_link, [this](const QString &step) { stepBegan(step); });
     connect(m_follower->model(), &QAbstractItemModel::rowsInserted, m_link, [this] { m_tree->expandAll(); });
     connect(m_follower->model(), &QAbstractItemModel::modelReset, m_link, [this] {
@@ -134,8 +140,6 @@ void RunView::link()
             }
         }
     });
-    if (const std::optional<Asked> asked = m_follower->state().asked)
-        ask(*asked);
     refresh();
 }
 
@@ -210,17 +214,17 @@ QWidget *RunView::makeSetup()
 {
     auto *bar = new QWidget;
     auto *row = new QHBoxLayout(bar);
-    row->setContentsMargins(look::spaceSmall, look::spaceTiny, look::spaceSmall, look::spaceTiny);
+    m_setup = row;
+    row->setContentsMargins(look::spaceSmall, look::spaceSmall, look::spaceSmall, look::spaceSmall);
     row->setSpacing(look::spaceSmall);
 
     m_target->addItem(look::icon(u"sandbox"_s, look::Role::Sandbox), targetWord(Target::Sandbox), int(Target::Sandbox));
     m_target->addItem(look::icon(u"cloud"_s, look::Role::Cloud), targetWord(Target::Cloud), int(Target::Cloud));
     m_target->setAccessibleName(tr("Target of the run"));
     m_mode->addItem(tr("Dry run"), int(Mode::Dry));
-    m_mode->addItem(tr("Plan and judge"), int(Mode::Judge));
-    m_mode->addItem(tr("Plan, judge, ask, apply"), int(Mode::Apply));
-    m_mode->setAccessibleName(tr("How far the run goes"));
-    row->addWidget(m_strip);
+    m_mode->addItem(tr("Plan"), int(Mode::Judge));
+    m_mode->addItem(tr("Plan and apply"), int(Mode::Apply));
+    m_mode->setAccessibleName(tr("Run mode"));
     row->addWidget(m_target);
     for (const QString &name : lifecycleNames()) {
         auto *box = new QCheckBox(name);
@@ -240,22 +244,20 @@ QWidget *RunView::makeSetup()
     m_stop->setIcon(look::icon(u"stop"_s, look::Role::Error));
     m_stop->setText(tr("Stop"));
     m_stop->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
-    m_stop->setToolTip(tr("Ask the run to end; again: one step harder"));
+    m_stop->setToolTip(tr("Stop the run safely. Stopping again forces it, which can lose state."));
     row->addWidget(m_stop);
     m_sequence->setCheckable(true);
     m_sequence->setAutoRaise(true);
     m_sequence->setIcon(look::icon(u"follow"_s));
     m_sequence->setText(tr("What will run"));
     m_sequence->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
-    m_sequence->setToolTip(tr("The steps of the next run, each with its command and why it is there"));
-    row->addWidget(m_sequence);
+    m_sequence->setToolTip(tr("Show the steps and commands of the next run"));
     connect(m_sequence, &QToolButton::clicked, this, [this] {
         showModel();
         if (isSequenceShown())
             m_tree->setFocus();
     });
-    row->addStretch(1);
-    row->addWidget(m_status);
+    row->addWidget(m_status, 1);
 
     for (QComboBox *box : {m_mode, m_target}) {
         connect(box, &QComboBox::currentIndexChanged, this, [this] {
@@ -265,34 +267,19 @@ QWidget *RunView::makeSetup()
         });
     }
     connect(m_start, &QPushButton::clicked, this, [this] { Q_EMIT startAsked(choice()); });
-    connect(m_stop, &QToolButton::clicked, this, &RunView::stopAsked);
+    connect(m_stop, &QToolButton::clicked, this, [this] {
+        if (!m_doubleClick.hasExpired())
+            return;
+        m_doubleClick.setRemainingTime(QApplication::doubleClickInterval());
+        Q_EMIT stopAsked();
+    });
     return bar;
 }
 
-QWidget *RunView::makeQuestion()
+void RunView::addOption(QWidget *control)
 {
-    auto *bar = new QWidget;
-    bar->setAutoFillBackground(true);
-    bar->setBackgroundRole(QPalette::AlternateBase);
-    auto *row = new QHBoxLayout(bar);
-    row->setContentsMargins(look::space, look::spaceSmall, look::space, look::spaceSmall);
-    row->setSpacing(look::spaceSmall);
-    m_questionText = new QLabel;
-    m_questionText->setWordWrap(true);
-    m_questionText->setTextFormat(Qt::PlainText);
-    row->addWidget(m_questionText, 1);
-    row->addWidget(m_refuse);
-    row->addWidget(m_apply);
-    bar->hide();
-    const auto answer = [this](bool yes) {
-        const std::optional<Asked> asked = m_follower->state().asked;
-        m_question->hide();
-        if (asked)
-            Q_EMIT answerGiven(*asked, yes);
-    };
-    connect(m_apply, &QPushButton::clicked, this, [answer] { answer(true); });
-    connect(m_refuse, &QPushButton::clicked, this, [answer] { answer(false); });
-    return bar;
+    m_setup->insertWidget(m_setup->indexOf(m_start), control);
+    setTabOrder(m_mode, control);
 }
 
 RunChoice RunView::choice() const
@@ -328,22 +315,6 @@ void RunView::focusChoice()
     m_mode->setFocus();
 }
 
-void RunView::ask(const Asked &asked)
-{
-    if (m_follower->isAttached())
-        return; // it is answered where it was started
-    const Target target = m_follower->choice().target;
-    const QString where = target == Target::Sandbox
-                              ? tr("the sandbox (no real cloud)")
-                              : tr("the cloud, account %1").arg(m_follower->state().started ? m_follower->state().started->account : QString());
-    m_questionText->setText(tr("The gate passed %1. Apply this plan to %2? Plan %3.")
-                                .arg(asked.root, where, asked.digest.left(12)));
-    m_apply->setText(tr("Apply: %1").arg(countsText(asked.counts)));
-    m_apply->setAccessibleName(tr("Apply %1 to %2: %3").arg(asked.root, targetWord(target), countsText(asked.counts)));
-    m_question->show();
-    m_refuse->setFocus(); // Enter by accident is a no
-}
-
 QString RunView::statusText() const
 {
     return m_status->text();
@@ -359,28 +330,17 @@ void RunView::refresh()
         box->setEnabled(!active);
     m_mode->setEnabled(!active);
     m_target->setEnabled(!active);
-    m_start->setVisible(!active);
-    m_start->setEnabled(m_mayStart && !now.lifecycles.isEmpty());
+    // Start and Stop keep their places, so the second click of a double click cannot land on Stop.
+    m_start->setEnabled(!active && m_mayStart && !now.lifecycles.isEmpty());
     m_start->setToolTip(now.lifecycles.isEmpty() ? tr("Choose at least one lifecycle") : m_whyNot);
-    m_start->setText(now.mode == Mode::Dry ? tr("Start dry run") : now.mode == Mode::Judge ? tr("Start plan") : tr("Start run…"));
-    const QString stage = m_now->state().stopStage;
-    m_stop->setVisible(active);
+    const QString stage = active ? m_now->state().stopStage : QString();
+    m_stop->setEnabled(active);
     m_stop->setText(stage.isEmpty() ? tr("Stop") : stage == "interrupt"_L1 ? tr("Terminate") : tr("Kill"));
     m_history->setMayStart(m_mayStart && !active);
     if (shownActive)
         m_sequence->setChecked(false);
     m_sequence->setVisible(!shownActive && m_follower->state().phase != RunState::Phase::Idle);
     showModel();
-    if (!m_follower->state().asked)
-        m_question->hide();
-
-    const bool past = m_follower != m_now;
-    const Target target = shownActive || past ? m_follower->choice().target : now.target;
-    QString detail = target == Target::Sandbox ? tr("no real cloud") : QString();
-    const std::optional<RunStarted> &started = m_follower->state().started;
-    if ((shownActive || past) && target == Target::Cloud && started && !started->account.isEmpty())
-        detail = tr("account %1").arg(started->account);
-    m_strip->setTarget(target, detail);
     refreshStatus();
 }
 
@@ -395,8 +355,8 @@ void RunView::refreshStatus()
         text = tr("starting…");
         break;
     case RunState::Phase::Stopping:
-        text = state.stopStage == "interrupt"_L1   ? tr("asked to end, waiting for the tool to release its locks…")
-               : state.stopStage == "terminate"_L1 ? tr("told to terminate…")
+        text = state.stopStage == "interrupt"_L1   ? tr("stopping, waiting for locks to be released…")
+               : state.stopStage == "terminate"_L1 ? tr("terminating…")
                                                    : tr("killed");
         break;
     case RunState::Phase::Running:
@@ -404,21 +364,25 @@ void RunView::refreshStatus()
         if (const StepRow *step = state.running())
             text = tr("%1 · %2").arg(text, step->planned.title);
         if (state.asked && m_follower->isAttached())
-            text = tr("%1 · waits for an answer where it was started").arg(text);
+            text = tr("%1 · waiting for approval where it was started").arg(text);
+        else if (state.asked)
+            text = tr("waiting for your approval");
         else if (const auto left = state.remaining(QDateTime::currentDateTime()))
-            text = *left < 1 ? tr("%1 · any moment").arg(text) : tr("%1 · about %2 left").arg(text, durationText(*left));
+            text = *left < 1 ? tr("%1 · almost done").arg(text) : tr("%1 · about %2 left").arg(text, durationText(*left));
         break;
     case RunState::Phase::Finished:
         if (!state.incompatible.isEmpty())
-            text = tr("not understood: protocol %1").arg(state.incompatible);
+            text = tr("unsupported protocol version %1").arg(state.incompatible);
         else if (state.endedByUser)
             text = tr("stopped by you");
         else if (state.exitCode == 0)
             text = tr("finished");
         else if (state.finished && state.finished->verdict == "refused"_L1)
-            text = tr("refused by the gate");
+            text = tr("blocked by the gate");
+        else if (state.finished && state.finished->cancelled)
+            text = tr("cancelled");
         else if (m_follower->isAttached() && !state.finished)
-            text = tr("broken off");
+            text = tr("interrupted");
         else
             text = tr("failed with exit code %1").arg(state.exitCode.value_or(-1));
         if (state.finished && state.finished->seconds >= 0)

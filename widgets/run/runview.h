@@ -6,13 +6,16 @@
 #include "widgets/run/runchoice.h"
 #include "widgets/run/runmodel.h"
 
+#include <QDeadlineTimer>
 #include <QWidget>
 
 class QCheckBox;
 class QComboBox;
+class QHBoxLayout;
 class QLabel;
 class QPushButton;
 class QStackedWidget;
+class QTabWidget;
 class QToolButton;
 class QTreeView;
 
@@ -24,13 +27,11 @@ namespace csis::run {
 
 class HistoryView;
 class RunFollower;
-class TargetStrip;
 
 /// "create 2, replace 1, destroy 0": always the three that matter, changes in place when there are any.
 QString countsText(const Counts &counts);
 
-/// The Runs view: what to run and where, the steps of the run as they go, the log of the chosen one, and the question
-/// before an apply.
+/// The Runs view: what to run and where, the steps of the run as they go, the log of the chosen one.
 class RunView : public QWidget
 {
     Q_OBJECT
@@ -53,8 +54,10 @@ public:
     QString stepText() const;
     log::LogPanel *logPanel() const { return m_log; }
     QTreeView *tree() const { return m_tree; }
-    QPushButton *applyButton() const { return m_apply; }
-    QPushButton *refuseButton() const { return m_refuse; }
+    /// The tabs beside the history. The first one holds the steps and logs.
+    QTabWidget *tabs() const { return m_tabs; }
+    /// Adds a control to the row that sets up a run.
+    void addOption(QWidget *control);
     QPushButton *startButton() const { return m_start; }
     QToolButton *stopButton() const { return m_stop; }
     QString statusText() const;
@@ -67,7 +70,6 @@ Q_SIGNALS:
     void choiceChanged(const csis::run::RunChoice &choice);
     void startAsked(const csis::run::RunChoice &choice);
     void stopAsked();
-    void answerGiven(const csis::run::Asked &asked, bool yes);
     void saveLogAsked(const QString &name, const QByteArray &bytes);
 
 private:
@@ -78,15 +80,15 @@ private:
     void refresh();
     void refreshStatus();
     void showStep(const QModelIndex &index);
-    void ask(const Asked &asked);
     QWidget *makeSetup();
-    QWidget *makeQuestion();
 
     RunFollower *m_now; ///< the run of this window
     RunFollower *m_follower;
     QObject *m_link = nullptr; ///< holds the connections to the shown run
     HistoryView *m_history;
-    TargetStrip *m_strip;
+    QTabWidget *m_tabs;
+    QHBoxLayout *m_setup = nullptr;
+    QDeadlineTimer m_doubleClick; ///< until then, another click on Stop is part of a double click
     QLabel *m_status;
     QList<QCheckBox *> m_lifecycles;
     QComboBox *m_mode;
@@ -101,10 +103,6 @@ private:
     QStackedWidget *m_side;
     QTreeView *m_tree;
     log::LogPanel *m_log;
-    QWidget *m_question;
-    QLabel *m_questionText;
-    QPushButton *m_apply;
-    QPushButton *m_refuse;
     bool m_chosen = false; ///< the user chose a step: do not jump to the running one
     bool m_mayStart = false;
     QString m_whyNot;

@@ -33,7 +33,7 @@ KeyboardPage::KeyboardPage(QWidget *parent)
       m_none(new QPushButton(tr("&No key"))), m_standard(new QPushButton(tr("Stan&dard"))), m_warning(new QLabel)
 {
     m_list->setColumnCount(3);
-    m_list->setHeaderLabels({tr("Action"), tr("Keys"), tr("Shared with")});
+    m_list->setHeaderLabels({tr("Action"), tr("Keys"), tr("Conflicts with")});
     m_list->setRootIsDecorated(false);
     m_list->setUniformRowHeights(true);
     m_list->setAccessibleName(tr("Actions and their keys"));
@@ -44,7 +44,7 @@ KeyboardPage::KeyboardPage(QWidget *parent)
     m_input->setMaximumSequenceLength(1);
     m_input->setClearButtonEnabled(true);
     m_input->setAccessibleName(tr("New key"));
-    m_standard->setToolTip(tr("The key that the program comes with"));
+    m_standard->setToolTip(tr("Restore the default shortcut"));
     auto *label = new QLabel(tr("New &key"));
     label->setBuddy(m_input);
     auto *row = new QHBoxLayout;
@@ -166,9 +166,9 @@ void KeyboardPage::refresh()
         QFont font = m_list->font();
         font.setBold(m_keys.contains(action.id));
         item->setFont(Keys, font);
-        item->setToolTip(Keys, m_keys.contains(action.id) ? tr("Changed; standard: %1").arg(shownKeys(action.standard)) : QString());
+        item->setToolTip(Keys, m_keys.contains(action.id) ? tr("Changed; default: %1").arg(shownKeys(action.standard)) : QString());
     }
-    m_warning->setText(shared == 0 ? QString() : tr("%n action(s) share a key with another one; such a key does nothing.", nullptr, shared));
+    m_warning->setText(shared == 0 ? QString() : tr("Actions with conflicting shortcuts: %n. These shortcuts do nothing.", nullptr, shared));
     m_warning->setVisible(shared > 0);
     setFilter(m_filter);
     refreshButtons();

@@ -29,7 +29,7 @@ QString toolSentence(const desk::Fact &fact)
     if (!fact.found)
         return fact.trouble.isEmpty() ? SettingsWindow::tr("%1 was not found").arg(fact.name) : fact.trouble;
     const QString how = fact.how == "settings"_L1   ? SettingsWindow::tr("chosen here")
-                        : fact.how == "stand-in"_L1 ? SettingsWindow::tr("found on PATH, stands in for tofu in the sandbox")
+                        : fact.how == "stand-in"_L1 ? SettingsWindow::tr("found on PATH, used instead of tofu in the sandbox")
                                                     : SettingsWindow::tr("found on PATH");
     return SettingsWindow::tr("%1, %2, %3").arg(fact.name, fact.where, how);
 }
@@ -61,13 +61,13 @@ SettingsWindow::SettingsWindow(QWidget *parent)
     makeRuns();
     makeSandbox();
     makePrivacy();
-    addPage(Page::Keyboard, u"key"_s, tr("Keyboard"), tr("Choose an action, press a new key, set it."))->addWidget(m_keyboard, 1);
+    addPage(Page::Keyboard, u"key"_s, tr("Keyboard"), tr("Select an action, then press its new shortcut."))->addWidget(m_keyboard, 1);
     connect(m_keyboard, &KeyboardPage::keysChanged, this, [this](const QMap<QString, QStringList> &changedKeys) {
         m_preferences.keys = changedKeys;
         Q_EMIT changed(m_preferences);
     });
 
-    m_nothing->setText(tr("No setting fits."));
+    m_nothing->setText(tr("No matching settings."));
     m_nothing->setForegroundRole(QPalette::PlaceholderText);
     m_nothing->hide();
     auto *left = new QVBoxLayout;

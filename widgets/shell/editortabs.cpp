@@ -2,12 +2,15 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "widgets/shell/editortabs.h"
 
+#include "core/base/text.h"
 #include "widgets/editor/editordocument.h"
 #include "widgets/editor/editorview.h"
 #include "widgets/editor/yamleditor.h"
 #include "widgets/look/emptystate.h"
 #include "widgets/look/icons.h"
+#include "widgets/look/messagebar.h"
 
+#include <QAction>
 #include <QTabBar>
 
 #include <algorithm>
@@ -20,6 +23,20 @@ namespace {
 constexpr qsizetype mostVisits = 100;
 constexpr qsizetype mostTabs = 12; // a step in more files than these opens none of them; the outline marks what is not saved
 
+constexpr qsizetype largestEditable = 4 * 1024 * 1024;
+constexpr qsizetype excerptSize = 32 * 1024;
+
+// Lines that are already UTF-8 are kept, so a file with both encodings is converted correctly.
+QByteArray latin1ToUtf8(const QByteArray &bytes)
+{
+    QByteArrayList lines = bytes.split('\n');
+    for (QByteArray &line : lines) {
+        if (!isValidUtf8(line))
+            line = QString::fromLatin1(line).toUtf8();
+    }
+    return lines.join('\n');
+}
+
 } // namespace
 
 EditorTabs::EditorTabs(QWidget *parent) : QTabWidget(parent)
@@ -31,7 +48,7 @@ EditorTabs::EditorTabs(QWidget *parent) : QTabWidget(parent)
     setAccessibleName(tr("Open files"));
     tabBar()->setUsesScrollButtons(true);
     m_none = new look::EmptyState(this);
-    m_none->setContent(u"file"_s, tr("No file is open"), tr("Choose an item or a file in the outline: its text stands here."));
+    m_none->setContent(u"file"_s, tr("No file is open"), tr("Select an item or a file in the outline to edit it."));
     connect(this, &QTabWidget::tabCloseRequested, this, &EditorTabs::closeTab);
     connect(this, &QTabWidget::currentChanged, this, [this] {
         const QString file = currentFile();
@@ -53,20 +70,58 @@ void EditorTabs::setAssist(const editor::Assist *assist)
         shown->editor()->setAssist(assist);
 }
 
+QString EditorTabs::readOnlyReason(const QByteArray &bytes)
+{
+    if (bytes.size() > largestEditable)
+        return tr("This file is larger than 4 MB, so only its beginning is shown. Split it, or edit it in another program.");
+    return isValidUtf8(bytes) ? QString() : tr("This file is not valid UTF-8. It is read-only, because saving it would lose characters.");
+}
+
+void EditorTabs::load(editor::EditorDocument *document) const
+{
+    const QByteArray bytes = m_source ? m_source(document->path()) : QByteArray();
+    const QByteArray disk = m_diskSource ? m_diskSource(document->path()) : bytes;
+    document->setReadOnlyReason(readOnlyReason(bytes));
+    // Undo must never lead back to a truncated or lossy text.
+    if (disk == bytes || !document->readOnlyReason().isEmpty() || !readOnlyReason(disk).isEmpty()) {
+        document->load(bytes.size() > largestEditable ? bytes.first(excerptSize) : bytes);
+        return;
+    }
+    // Recovered text is one undo step away from the saved file.
+    document->load(disk);
+    document->reload(bytes);
+    document->setDiskBytes(disk);
+    document->setBase(disk);
+}
+
+void EditorTabs::explainReadOnly(const QString &file)
+{
+    editor::EditorView *shown = m_views.value(file);
+    if (!shown)
+        return;
+    const QString reason = document(file)->readOnlyReason();
+    if (reason.isEmpty()) {
+        shown->messageBar()->dismiss();
+        return;
+    }
+    QList<QAction *> actions;
+    if (const QByteArray bytes = m_source(file); bytes.size() <= largestEditable && !bytes.contains('\0')) {
+        actions.append(new QAction(tr("Convert from Latin-1"), shown));
+        connect(actions.first(), &QAction::triggered, this, [this, file] {
+            Q_EMIT edited(file, latin1ToUtf8(m_source(file)));
+            reload(file);
+        }, Qt::QueuedConnection);
+    }
+    shown->messageBar()->showMessage(look::MessageBar::Kind::Warning, reason, actions, false);
+}
+
 editor::EditorDocument *EditorTabs::document(const QString &file)
 {
     editor::EditorDocument *&document = m_documents[file];
     if (document)
         return document;
     document = new editor::EditorDocument(file, this);
-    const QByteArray bytes = m_source ? m_source(file) : QByteArray();
-    const QByteArray disk = m_diskSource ? m_diskSource(file) : bytes;
-    document->load(disk);
-    if (disk != bytes) { // unsaved text that was brought back stands over the clean state, and can be undone
-        document->reload(bytes);
-        document->setDiskBytes(disk);
-        document->setBase(disk);
-    }
+    load(document);
     document->mayMoveGroup = [this, document](quint64 group, bool undone) { return mayMoveGroup(document, group, undone); };
     connect(document, &editor::EditorDocument::groupMoved, this,
             [this, document](quint64 group, bool undone) { moveGroup(document, group, undone); });
@@ -83,7 +138,7 @@ void EditorTabs::flush()
 {
     const QSet<QString> files = std::exchange(m_untold, {});
     for (const QString &file : files) {
-        if (const editor::EditorDocument *changed = m_documents.value(file))
+        if (const editor::EditorDocument *changed = m_documents.value(file); changed && changed->readOnlyReason().isEmpty())
             Q_EMIT edited(file, changed->bytes());
     }
 }
@@ -106,6 +161,8 @@ editor::EditorView *EditorTabs::openFile(const QString &file)
     editor->setSpacesShown(m_whitespace);
     editor->setDiagnostics(diagnosticsOf(file));
     m_views.insert(file, shown);
+    if (!text->readOnlyReason().isEmpty())
+        explainReadOnly(file);
     connect(editor, &editor::YamlEditor::caretMoved, this, [this, file, shown](int line, int column) {
         if (currentWidget() == shown)
             Q_EMIT caretMoved(file, line, column);
@@ -259,9 +316,16 @@ void EditorTabs::reload(const QString &file)
     if (!document || !m_source)
         return;
     const QByteArray bytes = m_source(file);
-    document->reload(bytes);
-    if (m_diskSource)
-        document->setDiskBytes(m_diskSource(file));
+    if (!document->readOnlyReason().isEmpty() || !readOnlyReason(bytes).isEmpty()) {
+        load(document);
+        explainReadOnly(file);
+    } else {
+        document->reload(bytes);
+        if (m_diskSource) {
+            document->setDiskBytes(m_diskSource(file));
+            document->setBase(m_diskSource(file));
+        }
+    }
     m_untold.remove(file);
 }
 

@@ -51,6 +51,9 @@ public:
     /// How every editor shows its text.
     void setOptions(bool wrap, bool whitespace);
 
+    /// Why a file with these contents cannot be edited safely. Empty if it can.
+    static QString readOnlyReason(const QByteArray &bytes);
+
     /// Opens a file, or brings its tab to the front.
     editor::EditorView *openFile(const QString &file);
     void closeAll();
@@ -100,6 +103,8 @@ Q_SIGNALS:
 private:
     QList<Diagnostic> diagnosticsOf(const QString &file) const;
     void closeTab(int index);
+    void load(editor::EditorDocument *document) const;
+    void explainReadOnly(const QString &file);
     void tabInserted(int index) override;
     void tabRemoved(int index) override;
     void resizeEvent(QResizeEvent *event) override;

@@ -19,6 +19,7 @@
 #include <QMenu>
 #include <QPushButton>
 #include <QRegularExpressionValidator>
+#include <QShowEvent>
 #include <QToolButton>
 #include <QVBoxLayout>
 
@@ -43,13 +44,13 @@ public:
         auto *row = new QHBoxLayout(this);
         row->setContentsMargins(0, 0, 0, 0);
         row->setSpacing(look::spaceTiny);
-        m_line->setPlaceholderText(EditSheet::tr("none; several with commas between"));
+        m_line->setPlaceholderText(EditSheet::tr("none; separate several with commas"));
         auto *pick = new QToolButton(this);
         pick->setIcon(look::icon(u"add"_s, look::Role::Muted));
         pick->setAutoRaise(true);
         pick->setPopupMode(QToolButton::InstantPopup);
-        pick->setToolTip(EditSheet::tr("Choose from what is declared"));
-        pick->setAccessibleName(EditSheet::tr("Choose from what is declared"));
+        pick->setToolTip(EditSheet::tr("Choose a declared item"));
+        pick->setAccessibleName(EditSheet::tr("Choose a declared item"));
         auto *menu = new QMenu(pick);
         for (const QString &name : names)
             menu->addAction(name, m_line, [this, name] {
@@ -94,7 +95,7 @@ void giveText(QWidget *widget, const QString &text)
 QString defaultWord(const schema::Field &field)
 {
     if (field.isReference() && field.defaultText == "default"_L1)
-        return EditSheet::tr("the default one");
+        return EditSheet::tr("default");
     return field.defaultText.isEmpty() ? EditSheet::tr("not set") : EditSheet::tr("%1 (default)").arg(field.defaultText);
 }
 
@@ -164,12 +165,12 @@ EditSheet::EditSheet(const QString &title, const QString &explanation, QWidget *
     m_grid->setColumnStretch(1, 1);
     m_notes->setWordWrap(true);
     m_notes->setTextFormat(Qt::RichText);
-    m_notes->setAccessibleName(tr("What to know before"));
+    m_notes->setAccessibleName(tr("Notes"));
     m_notes->hide();
-    auto *changed = new QLabel(tr("What changes in the text"));
+    auto *changed = new QLabel(tr("Preview of the edit"));
     changed->setFont(look::Look::heading(font()));
     m_count->setForegroundRole(QPalette::PlaceholderText);
-    m_changes->setAccessibleName(tr("What changes in the text"));
+    m_changes->setAccessibleName(tr("Preview of the edit"));
     m_changes->setMinimumHeight(140);
     m_changes->setFrameShape(QFrame::NoFrame);
     auto *cancel = new QPushButton(tr("Cancel"));
@@ -220,6 +221,16 @@ EditSheet::Row EditSheet::makeRow(const QString &label, QWidget *editor, const Q
 }
 
 // The rows from top to bottom, and so does Tab go.
+void EditSheet::showEvent(QShowEvent *event)
+{
+    QDialog::showEvent(event);
+    auto row = std::ranges::find(m_rows, u"name"_s, &Row::path);
+    if (row == m_rows.end())
+        row = m_rows.begin();
+    if (!event->spontaneous() && row != m_rows.end() && row->label)
+        row->input->setFocus(Qt::TabFocusReason);
+}
+
 void EditSheet::layOut()
 {
     while (m_grid->count() > 0)
@@ -455,9 +466,9 @@ void EditSheet::showNotes()
                                                                           text.toHtmlEscaped()));
     };
     if (!m_refusal.isEmpty())
-        warn(tr("Not done:"), m_refusal);
+        warn(tr("Not applied:"), m_refusal);
     if (m_made && !m_made->outcome.edits)
-        warn(tr("Not yet:"), m_made->outcome.edits.error().message);
+        warn(tr("Cannot apply yet:"), m_made->outcome.edits.error().message);
     if (m_made) {
         for (const QString &note : m_made->outcome.notes)
             notes.append(note.toHtmlEscaped());

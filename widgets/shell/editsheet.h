@@ -85,6 +85,9 @@ Q_SIGNALS:
     /// A row of setFields has another value.
     void fieldChanged(const QString &path);
 
+protected:
+    void showEvent(QShowEvent *event) override;
+
 private:
     struct Row {
         QString path; ///< empty: no field

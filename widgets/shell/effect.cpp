@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "widgets/shell/effect.h"
 
+#include "core/base/names.h"
 #include "widgets/look/icons.h"
 #include "widgets/shell/statetables.h"
 
@@ -43,11 +44,11 @@ QString changesOf(const meta::LaunchParameters &recorded, const meta::LaunchPara
     if (recorded.mounts != declared.mounts)
         changes.append(EffectView::tr("storages attached"));
     if (recorded.userDataSha256 != declared.userDataSha256)
-        changes.append(EffectView::tr("start script"));
+        changes.append(EffectView::tr("launch script"));
     if (recorded.hostname != declared.hostname)
         changes.append(EffectView::tr("hostname"));
     if (recorded.session != declared.session)
-        changes.append(EffectView::tr("way in"));
+        changes.append(EffectView::tr("session type"));
     return changes.join(u", "_s);
 }
 
@@ -68,10 +69,15 @@ public:
     // About an item that a run would make, move or change.
     void add(const model::Item &item, const auto &say)
     {
-        add(say);
+        add([&] {
+            EffectLine line = say();
+            line.item = item.ref();
+            return line;
+        });
         if (item.kind == "storages"_L1 ? m_pendingStorages : m_pendingInstances)
             m_effects.pending.insert(item.kind + u':' + item.name);
     }
+    bool isEmpty() const { return m_effects.count == 0; }
     Effects take() { return std::move(m_effects); }
 
 private:
@@ -81,13 +87,58 @@ private:
     bool m_pendingInstances;
 };
 
+// Reports an item that `moved_from` ties to a record, and adds that record's name to `renamed`.
+bool addRename(Sentences &sentences, const config::Configuration &tree, const auto &item, const auto &recorded, QSet<QString> &renamed)
+{
+    for (const QString &earlier : item.movedFrom) {
+        if (!recorded.contains(safeName(earlier)))
+            continue;
+        renamed.insert(safeName(earlier));
+        sentences.add(item, [&] -> EffectLine {
+            return {look::Role::Change, u"chip-move"_s, EffectView::tr("%1 will be renamed to %2 and keep its data.").arg(earlier, item.displayName), tree.locate(item.ref())};
+        });
+        return true;
+    }
+    return false;
+}
+
+// Compares a builder's settings with those recorded by the last apply.
+void addSettingChanges(Sentences &sentences, const config::Configuration &tree, const model::Storage &storage, const meta::StorageRecord &record)
+{
+    const model::Builder *builder = tree.builder(config::BuilderClass::Storage, storage.type);
+    const auto compare = [&](const QString &key, const QString &declared) {
+        const QString applied = record.facts.value(key);
+        if (applied.isEmpty() || declared.isEmpty() || applied == declared)
+            return;
+        sentences.add(storage, [&] -> EffectLine {
+            if (key != "size"_L1) {
+                return {look::Role::Replace, u"chip-replace"_s,
+                        EffectView::tr("Storage %1 would have to be replaced (%2: %3 → %4). The gate blocks that.").arg(storage.displayName, key, applied, declared),
+                        tree.locate(builder->ref(), u"variables."_s + key)};
+            }
+            const QString text = declared.toInt() > applied.toInt() ? EffectView::tr("Storage %1 will be resized from %2 GB to %3 GB.")
+                                                                    : EffectView::tr("Storage %1 would shrink from %2 GB to %3 GB, which EBS does not support.");
+            return {look::Role::Change, u"chip-change"_s, text.arg(storage.displayName, applied, declared), tree.locate(builder->ref(), key)};
+        });
+    };
+    const auto flag = [](std::optional<bool> value) { return value ? QVariant(*value).toString() : QString(); };
+    if (const auto *volume = dynamic_cast<const model::EbsBuilder *>(builder)) {
+        compare(u"size"_s, QString::number(volume->size));
+        compare(u"encrypted"_s, flag(volume->encrypted));
+    } else if (const auto *fileSystem = dynamic_cast<const model::EfsBuilder *>(builder)) {
+        compare(u"encrypted"_s, flag(fileSystem->encrypted));
+        compare(u"performance_mode"_s, fileSystem->performanceMode);
+    }
+}
+
 void addStorages(Sentences &sentences, const rules::Verdict &verdict, const config::Configuration &tree)
 {
     const auto &recorded = verdict.meta.storageState;
+    QSet<QString> renamed;
     for (const model::Storage &storage : tree.storages) {
         const auto record = recorded.constFind(storage.name);
         if (record == recorded.cend()) {
-            if (storage.state == "active"_L1)
+            if (!addRename(sentences, tree, storage, recorded, renamed) && storage.state == "active"_L1)
                 sentences.add(storage, [&] -> EffectLine {
                     return {look::Role::Create, u"chip-create"_s, EffectView::tr("Storage %1 will be created.").arg(storage.displayName),
                             tree.locate(storage.ref())};
@@ -98,14 +149,16 @@ void addStorages(Sentences &sentences, const rules::Verdict &verdict, const conf
                         EffectView::tr("Storage %1 will move from %2 to %3.").arg(storage.displayName, record->state, storage.state),
                         tree.locate(storage.ref(), u"state"_s)};
             });
+        } else if (storage.state == "active"_L1) {
+            addSettingChanges(sentences, tree, storage, *record);
         }
     }
     for (auto it = recorded.cbegin(); it != recorded.cend(); ++it) {
-        if (!tree.storage(it.key()))
+        if (!tree.storage(it.key()) && !renamed.contains(it.key()) && (it->state == "active"_L1 || it->state == "archived"_L1))
             sentences.add([&] -> EffectLine {
                 return {look::Role::Destroy, u"chip-destroy"_s,
-                        EffectView::tr("Storage %1 is recorded but no longer declared: it would be destroyed, if the gate lets it.").arg(it.key()),
-                        recordOf(verdict, meta::file::storageState, it.key())};
+                        EffectView::tr("Storage %1 is no longer declared and will be removed if the gate allows it.").arg(it.key()),
+                        recordOf(verdict, meta::file::storageState, it.key()), {u"storages"_s, it.key()}};
             });
     }
 }
@@ -113,9 +166,12 @@ void addStorages(Sentences &sentences, const rules::Verdict &verdict, const conf
 void addInstances(Sentences &sentences, const rules::Verdict &verdict, const config::Configuration &tree)
 {
     const auto &recorded = verdict.meta.launchParams;
+    QSet<QString> renamed;
     for (const model::Instance &instance : tree.instances) {
         const auto record = recorded.constFind(instance.name);
-        if (record == recorded.cend()) {
+        if (record == recorded.cend() || !record->launched) {
+            if (addRename(sentences, tree, instance, recorded, renamed))
+                continue;
             sentences.add(instance, [&] -> EffectLine {
                 return {look::Role::Create, u"chip-create"_s, EffectView::tr("Instance %1 will be created.").arg(instance.displayName),
                         tree.locate(instance.ref())};
@@ -123,20 +179,29 @@ void addInstances(Sentences &sentences, const rules::Verdict &verdict, const con
             continue;
         }
         const std::shared_ptr<const meta::LaunchParameters> declared = verdict.emission.launchParams.value(instance.name);
+        const bool followsImage = declared && instance.imagePolicy == "follow"_L1 && verdict.meta.pins.instances.value(instance.name, declared->build) != declared->build;
+        if (followsImage || verdict.meta.pins.pendingReplacements.contains(instance.name)) {
+            sentences.add(instance, [&] -> EffectLine {
+                return {look::Role::Replace, u"chip-replace"_s,
+                        EffectView::tr("Instance %1 will be replaced. Its root volume is lost; its storages are kept.").arg(instance.displayName), tree.locate(instance.ref())};
+            });
+            continue;
+        }
         if (!declared || isAsRecorded(*record, *declared))
             continue;
         sentences.add(instance, [&] -> EffectLine {
-            return {look::Role::Change, u"chip-change"_s,
-                    EffectView::tr("Instance %1 differs from its record: %2.").arg(instance.displayName, changesOf(*record, *declared)),
+            const QString text = record->machineType == declared->machineType ? EffectView::tr("Instance %1 will change: %2.")
+                                                                              : EffectView::tr("Instance %1 will be stopped and resized: %2.");
+            return {look::Role::Change, u"chip-change"_s, text.arg(instance.displayName, changesOf(*record, *declared)),
                     tree.locate(instance.ref())};
         });
     }
     for (auto it = recorded.cbegin(); it != recorded.cend(); ++it) {
-        if (!tree.instance(it.key()))
+        if (!tree.instance(it.key()) && !renamed.contains(it.key()) && it->launched)
             sentences.add([&] -> EffectLine {
                 return {look::Role::Destroy, u"chip-destroy"_s,
-                        EffectView::tr("Instance %1 is recorded but no longer declared: it would be destroyed, if the gate lets it.").arg(it.key()),
-                        recordOf(verdict, meta::file::launchParams, it.key())};
+                        EffectView::tr("Instance %1 is no longer declared and will be removed if the gate allows it.").arg(it.key()),
+                        recordOf(verdict, meta::file::launchParams, it.key()), {u"instances"_s, it.key()}};
             });
     }
 }
@@ -152,31 +217,49 @@ Effects effectsOf(const rules::Verdict &verdict, int most)
     if (const int errors = verdict.count(Severity::Error)) {
         sentences.add([&] -> EffectLine {
             const auto first = std::ranges::find(verdict.diagnostics, Severity::Error, &Diagnostic::severity);
-            return {look::Role::Error, u"error"_s, EffectView::tr("A run would be refused before it starts: %n error(s).", nullptr, errors),
+            return {look::Role::Error, u"error"_s, EffectView::tr("Fix %n error(s) before you run.", nullptr, errors),
                     first->where};
         });
+    }
+    for (const Diagnostic &problem : verdict.diagnostics) {
+        const model::Item *item = problem.id == "launch.immutable"_L1 ? tree.itemAt(problem.where.file, problem.where.range.begin.line) : nullptr;
+        if (item)
+            sentences.add(*item, [&] -> EffectLine {
+                return {look::Role::Replace, u"chip-replace"_s, EffectView::tr("Instance %1 must be replaced for this edit to take effect.").arg(item->displayName), problem.where};
+            });
     }
     addStorages(sentences, verdict, tree);
     addInstances(sentences, verdict, tree);
     for (const lifecycle::Root &root : verdict.emission.roots) {
-        if (root.dependsOn.isEmpty())
+        if (root.dependsOn.isEmpty() || sentences.isEmpty())
             continue;
         sentences.add([&] -> EffectLine {
             Location builder = tree.locate({u"storage_builders"_s, root.name});
             if (builder.file.isEmpty())
                 builder = tree.locate({u"instance_builders"_s, root.name});
             return {look::Role::Muted, u"waiting"_s,
-                    EffectView::tr("%1 reads the state of %2, so it waits for it.").arg(root.name, root.dependsOn.join(u", "_s)), builder};
+                    EffectView::tr("%1 is planned after %2, whose state it reads.").arg(root.name, root.dependsOn.join(u", "_s)), builder};
         });
     }
     return sentences.take();
 }
 
+QList<desk::MapMark> pendingMarks(const rules::Verdict &verdict)
+{
+    static const QMap<look::Role, desk::MapStatus> statuses{
+        {look::Role::Create, desk::MapStatus::New}, {look::Role::Replace, desk::MapStatus::Replaced}, {look::Role::Destroy, desk::MapStatus::Removed}};
+    const Effects effects = effectsOf(verdict, everySentence);
+    QList<desk::MapMark> marks;
+    for (const EffectLine &line : effects.lines)
+        marks.append({line.item, statuses.value(line.role, desk::MapStatus::Changed), line.text});
+    return marks;
+}
+
 EffectView::EffectView(QWidget *parent) : EffectView(new QListWidget, parent) {}
 
 EffectView::EffectView(QListWidget *list, QWidget *parent)
-    : HeadedList(list, u"effect"_s, tr("Nothing would change"),
-                 tr("The configuration says what the records say. What a run would do stands here, without asking any cloud."), parent),
+    : HeadedList(list, u"effect"_s, tr("No changes expected"),
+                 tr("The configuration matches the meta-state. Run a plan to compare every setting with the deployed resources."), parent),
       m_list(list)
 {
     m_list->setWordWrap(true);
@@ -193,7 +276,7 @@ EffectView::EffectView(QListWidget *list, QWidget *parent)
 
 void EffectView::setEffects(const Effects &effects)
 {
-    setHead(effects.count ? tr("By the records, not by asking the cloud: %n sentence(s)", nullptr, effects.count) : QString(), effects.count > 0);
+    setHead(effects.count ? tr("Estimated from the meta-state. A plan gives the exact changes.") : QString(), effects.count > 0);
     if (effects == m_effects)
         return;
     m_effects = effects;

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/desk/mapgraph.h"
 #include "core/rules/verdict.h"
 #include "widgets/look/look.h"
 #include "widgets/shell/headedlist.h"
@@ -20,6 +21,7 @@ struct EffectLine {
     QString icon;
     QString text;
     Location cause;
+    model::ItemRef item = {};
 
     friend bool operator==(const EffectLine &, const EffectLine &) = default;
 };
@@ -38,6 +40,9 @@ inline constexpr int readSentences = 200;
 inline constexpr int everySentence = std::numeric_limits<int>::max();
 /// From records and configuration alone; the first `most` sentences are made.
 Effects effectsOf(const rules::Verdict &verdict, int most = readSentences);
+
+/// The same changes, for the map.
+QList<desk::MapMark> pendingMarks(const rules::Verdict &verdict);
 
 /// The sentences, each leading to its cause.
 class EffectView : public HeadedList

@@ -29,17 +29,17 @@ FindView::FindView(QWidget *parent)
       m_case(new QCheckBox(tr("Match &case"))), m_words(new QCheckBox(tr("Whole &words"))), m_replace(new QPushButton(tr("Replace &all"))),
       m_count(new QLabel), m_list(new PlaceList), m_stack(new QStackedWidget)
 {
-    m_input->setPlaceholderText(tr("Find in every file of the tree"));
-    m_input->setAccessibleName(tr("What to find"));
+    m_input->setPlaceholderText(tr("Find in every file of the project"));
+    m_input->setAccessibleName(tr("Search text"));
     m_input->setClearButtonEnabled(true);
     m_input->installEventFilter(this);
-    m_replacement->setPlaceholderText(tr("Replace by"));
-    m_replacement->setAccessibleName(tr("What to put in its place"));
-    m_replacement->setToolTip(tr("With a regular expression, \\1 to \\9 stand for its groups"));
-    m_replace->setToolTip(tr("One step to undo in all files; nothing is saved by it"));
+    m_replacement->setPlaceholderText(tr("Replace with"));
+    m_replacement->setAccessibleName(tr("Replacement text"));
+    m_replacement->setToolTip(tr("With a regular expression, \\1 to \\9 insert its groups"));
+    m_replace->setToolTip(tr("Replaces in all files as one undo step, without saving"));
     m_count->setForegroundRole(QPalette::PlaceholderText);
     m_count->setTextFormat(Qt::PlainText);
-    m_list->setAccessibleName(tr("What was found"));
+    m_list->setAccessibleName(tr("Search results"));
 
     auto *grid = new QGridLayout;
     grid->setContentsMargins(look::spaceSmall, look::spaceTiny, look::spaceSmall, look::spaceTiny);
@@ -55,7 +55,7 @@ FindView::FindView(QWidget *parent)
     grid->setColumnStretch(0, 2);
     grid->setColumnStretch(4, 1);
     auto *empty = new look::EmptyState;
-    empty->setContent(u"search"_s, tr("Find in the tree"), tr("Every place in every file stands here as you type; Enter goes to it."));
+    empty->setContent(u"search"_s, tr("Find in the project"), tr("Matches appear here as you type. Press Enter to open one."));
     m_stack->addWidget(m_list);
     m_stack->addWidget(empty);
     m_stack->setCurrentIndex(1);

@@ -17,10 +17,10 @@ QString foundWord(const desk::Fact &fact)
 {
     switch (fact.thing) {
     case desk::Thing::Tool:
-        return fact.how == "stand-in"_L1 ? FoundWords::tr("%1 (%2), in the sandbox it stands in for tofu").arg(fact.name, fact.where)
+        return fact.how == "stand-in"_L1 ? FoundWords::tr("%1 (%2), used instead of tofu in the sandbox").arg(fact.name, fact.where)
                                          : FoundWords::tr("%1 (%2)").arg(fact.name, fact.where);
     case desk::Thing::Mirror:
-        return fact.how == "cli"_L1 ? FoundWords::tr("providers as %1 says").arg(fact.where)
+        return fact.how == "cli"_L1 ? FoundWords::tr("providers configured in %1").arg(fact.where)
                                     : FoundWords::tr("%n provider(s) in %1", nullptr, fact.name.toInt()).arg(fact.where);
     case desk::Thing::Modules: return FoundWords::tr("%n module(s) in %1", nullptr, fact.name.toInt()).arg(fact.where);
     case desk::Thing::Sandbox: return fact.how == "running"_L1 ? FoundWords::tr("the sandbox, running") : FoundWords::tr("the sandbox, ready");
@@ -34,23 +34,20 @@ QString missingWord(const desk::Fact &fact)
 {
     switch (fact.thing) {
     case desk::Thing::Tool:
-        return FoundWords::tr("No %1: files are written and judged, but nothing can be planned. Install tofu or "
-            "terraform, or choose one under Settings, Tools.").arg(fact.name);
+        return FoundWords::tr("No %1: you can edit and validate, but not plan. Install OpenTofu or Terraform, or choose one under Settings, Tools.").arg(fact.name);
     case desk::Thing::Mirror:
         return fact.where.isEmpty()
-                   ? FoundWords::tr("No provider mirror: the tool downloads its providers at the first run. A folder "
-                       "with providers can be chosen under Settings, Tools.")
-                   : FoundWords::tr("The provider mirror %1 holds no providers. Choose another one under Settings, Tools.").arg(fact.where);
+                   ? FoundWords::tr("No provider mirror: the first run downloads the providers. You can choose a mirror under Settings, Tools.")
+                   : FoundWords::tr("The provider mirror %1 contains no providers. Choose another one under Settings, Tools.").arg(fact.where);
     case desk::Thing::Modules:
-        return FoundWords::tr("No modules in %1: module_source_base in cfg/ leads there. Copy the modules to it, or change the key.").arg(fact.where);
+        return FoundWords::tr("No modules in %1. Copy them there, or change module_source_base in cfg/.").arg(fact.where);
     case desk::Thing::Sandbox:
-        return fact.trouble.isEmpty() ? FoundWords::tr("No sandbox: %1 is not there. Choose its Python under Settings, Sandbox.").arg(fact.where)
+        return fact.trouble.isEmpty() ? FoundWords::tr("No sandbox: %1 does not exist. Choose its Python under Settings, Sandbox.").arg(fact.where)
                                       : FoundWords::tr("No sandbox: %1.").arg(fact.trouble);
     case desk::Thing::Session:
         if (!fact.trouble.isEmpty())
             return FoundWords::tr("Cloud profile %1 is not known: %2.").arg(fact.name, fact.trouble);
-        return FoundWords::tr("No profile %1 in %2: only runs against the cloud need it. “aws configure --profile %1” "
-            "makes it.").arg(fact.name, fact.where);
+        return FoundWords::tr("No profile %1 in %2. Only cloud runs need it; create it with “aws configure --profile %1”.").arg(fact.name, fact.where);
     }
     return {};
 }
@@ -73,7 +70,7 @@ FoundText foundText(const desk::Surroundings &surroundings)
         else if (text.kind == look::MessageBar::Kind::Ok)
             text.kind = look::MessageBar::Kind::Info;
     }
-    text.found = found.isEmpty() ? QString() : FoundWords::tr("Found for this tree: %1.").arg(found.join(u" · "_s));
+    text.found = found.isEmpty() ? QString() : FoundWords::tr("Found for this project: %1.").arg(found.join(u" · "_s));
     return text;
 }
 

@@ -42,6 +42,15 @@ QList<Operation> onInstance(const config::Configuration &tree, const meta::MetaS
         operations.append(Operation::Detach);
     if (!buildsFor(tree, state, declared->name).isEmpty())
         operations.append(Operation::Upgrade);
+    operations.append(Operation::Attach);
+    if (const meta::LaunchParameters launch = state.launchParams.value(declared->name); launch.launched) {
+        const QString replacement = state.pins.pendingReplacements.value(declared->name);
+        if (replacement.isEmpty())
+            operations.append(Operation::Replace);
+        else if (replacement == launch.build)
+            operations.append(Operation::CancelReplacement);
+        operations.append(Operation::Verify);
+    }
     return operations;
 }
 
@@ -72,8 +81,12 @@ QString operationWord(Operation operation)
     case Operation::Detach: return GuidedWords::tr("Detach a storage…");
     case Operation::Archive: return GuidedWords::tr("Archive…");
     case Operation::Restore: return GuidedWords::tr("Restore…");
-    case Operation::Upgrade: return GuidedWords::tr("Replace by another build…");
+    case Operation::Upgrade: return GuidedWords::tr("Upgrade to another build…");
     case Operation::Forget: return GuidedWords::tr("Forget…");
+    case Operation::Attach: return GuidedWords::tr("Attach a storage…");
+    case Operation::Replace: return GuidedWords::tr("Replace the instance…");
+    case Operation::CancelReplacement: return GuidedWords::tr("Cancel the replacement…");
+    case Operation::Verify: return GuidedWords::tr("Verify");
     }
     return {};
 }
@@ -118,11 +131,11 @@ QStringList effectNotes(const rules::Verdict &verdict, const QList<FileEdit> &ed
     const QStringList known = errorsOf(before);
     for (const QString &error : errorsOf(now)) {
         if (!known.contains(error))
-            notes.append(GuidedWords::tr("A run would be refused: %1").arg(error));
+            notes.append(GuidedWords::tr("Validation would fail: %1").arg(error));
     }
     const QList<EffectLine> old = effectsOf(before, everySentence).lines;
     for (const EffectLine &line : effectsOf(now, everySentence).lines) {
-        const bool isOfItem = line.role == look::Role::Create || line.role == look::Role::Change;
+        const bool isOfItem = line.role == look::Role::Create || line.role == look::Role::Change || line.role == look::Role::Replace;
         if (isOfItem && std::ranges::find(old, line.text, &EffectLine::text) == old.end())
             notes.append(line.text);
     }
@@ -131,7 +144,7 @@ QStringList effectNotes(const rules::Verdict &verdict, const QList<FileEdit> &ed
         const auto same = std::ranges::find(before.emission.roots, root.name, &lifecycle::Root::name);
         for (const auto &[address, reason] : root.sanctions.asKeyValueRange()) {
             if (same == before.emission.roots.end() || !same->sanctions.contains(address))
-                notes.append(GuidedWords::tr("The gate lets go of %1: %2.").arg(address, reason));
+                notes.append(GuidedWords::tr("The gate will allow destroying %1: %2.").arg(address, reason));
         }
     }
     return notes;

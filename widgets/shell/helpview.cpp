@@ -172,12 +172,12 @@ void HelpView::showWindow(const QList<QAction *> &actions)
 
 QString HelpView::windowPage() const
 {
-    QString html = u"<h3>%1</h3>"_s.arg(tr("This window").toHtmlEscaped());
+    QString html = u"<h3>%1</h3>"_s.arg(tr("Studio").toHtmlEscaped());
     const QStringList sentences{
-        tr("The text is the truth: forms, fixes and what is done with whole items are edits of it, and each can be undone."),
-        tr("Problems and Preview follow every key. Effect says what a run would do, by the records alone."),
-        tr("A dry run writes and checks. A run plans, the gate judges the plan, and only then it asks whether to apply that very plan."),
-        tr("F1 in the text, in a form or on a problem explains what stands there."),
+        tr("Forms, quick fixes and item operations all edit your YAML files, and each edit can be undone."),
+        tr("Problems and Preview update as you type. Effect estimates what a run would do from the meta-state."),
+        tr("A dry run generates and validates files. Plan and apply shows the changes and the gate result, then asks for approval."),
+        tr("Press F1 in the editor, in a form or on a problem for an explanation."),
     };
     for (const QString &sentence : sentences)
         html += u"<p>%1</p>"_s.arg(prose(sentence));

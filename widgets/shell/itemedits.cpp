@@ -29,12 +29,12 @@ const model::Item *itemOf(const config::Loaded &loaded, const model::ItemRef &re
 
 std::unexpected<Error> missing(const model::ItemRef &ref)
 {
-    return failure(u"edit.missing"_s, Words::tr("%1 is not in the tree any more").arg(ref.name));
+    return failure(u"edit.missing"_s, Words::tr("%1 is no longer in the project").arg(ref.name));
 }
 
 std::unexpected<Error> taken(const QString &name)
 {
-    return failure(u"edit.name-taken"_s, name.trimmed().isEmpty() ? Words::tr("It needs a name") : Words::tr("The name %1 is taken").arg(name));
+    return failure(u"edit.name-taken"_s, name.trimmed().isEmpty() ? Words::tr("Enter a name") : Words::tr("The name %1 is taken").arg(name));
 }
 
 // The list entry that declares an item, in the text as it is now.
@@ -98,7 +98,7 @@ FileEdit Draft::edit() const
 std::unexpected<Error> needed(const yaml::Node &root, const yaml::Path &path)
 {
     const yaml::Node holder = yaml::at(root, path.first(2));
-    return failure(u"edit.required"_s, Words::tr("%1 cannot be without its %2; give it another one, or delete it first")
+    return failure(u"edit.required"_s, Words::tr("%1 requires its %2. Choose another one, or delete that item first")
                                            .arg(holder.find(u"name").text(), path.last().key));
 }
 
@@ -259,6 +259,22 @@ Result<QList<FileEdit>> setItemKey(const config::Loaded &loaded, const model::It
     return QList<FileEdit>{own.edit()};
 }
 
+Result<QList<FileEdit>> attachStorage(const config::Loaded &loaded, const QString &storage, const QString &instance, const QString &mountPoint,
+                                      const TextOf &text)
+{
+    const model::ItemRef ref{u"instances"_s, instance};
+    const model::Item *item = itemOf(loaded, ref);
+    if (!item)
+        return missing(ref);
+    const yaml::Source source{item->file, text(item->file)};
+    const yaml::Node root = yaml::read(source).root;
+    const auto edits = yaml::appendItem(source, root, entryPath(root, ref) + yaml::Path{{u"storages"_s, -1}},
+                                        u"name: %1\nmount_point: %2"_s.arg(yaml::writeScalar(storage), yaml::writeScalar(mountPoint)));
+    if (!edits)
+        return std::unexpected(edits.error());
+    return QList<FileEdit>{{item->file, *edits}};
+}
+
 Result<QList<FileEdit>> detachStorage(const config::Loaded &loaded, const QString &storage, const QStringList &instances, const TextOf &text)
 {
     std::map<QString, Draft> drafts;
@@ -277,7 +293,7 @@ Result<QList<FileEdit>> detachStorage(const config::Loaded &loaded, const QStrin
             return named && named->name == storage;
         });
         if (mounted == entries.end())
-            return failure(u"edit.missing"_s, Words::tr("%1 does not mount %2 by a text of its own").arg(name, storage));
+            return failure(u"edit.missing"_s, Words::tr("%1 has no entry of its own that mounts %2").arg(name, storage));
         if (const auto done = own.take(removeEntry(own.source, root, mounts + yaml::Path{{{}, mounted - entries.begin()}})); !done)
             return std::unexpected(done.error());
     }
@@ -313,7 +329,7 @@ Result<QList<FileEdit>> moveItem(const config::Loaded &loaded, const model::Item
         return missing(ref);
     const schema::Kind *kind = model::documentKindOf(file);
     if (!kind || !kind->field(ref.kind) || file == item->file)
-        return failure(u"edit.unsupported"_s, Words::tr("%1 is no other file in which %2 may stand").arg(file, ref.name));
+        return failure(u"edit.unsupported"_s, Words::tr("Cannot move %2 to %1").arg(file, ref.name));
     Draft from(item->file, text(item->file));
     const yaml::Node root = from.root();
     const yaml::Path path = entryPath(root, ref);
@@ -335,7 +351,7 @@ Result<QList<FileEdit>> addItem(const config::Loaded &loaded, const NewItem &wis
 {
     const schema::Kind *kind = model::listKind(wish.kind, wish.type);
     if (!kind || wish.file.isEmpty())
-        return failure(u"edit.missing"_s, Words::tr("No file of the tree can hold this"));
+        return failure(u"edit.missing"_s, Words::tr("The project has no file for this kind of item"));
     QStringList lines;
     QString open; // the list whose first entry is being written
     for (const auto &[path, value] : wish.values) {
@@ -350,7 +366,7 @@ Result<QList<FileEdit>> addItem(const config::Loaded &loaded, const NewItem &wis
         }
         if (value.trimmed().isEmpty()) {
             if (field && field->required)
-                return failure(u"edit.required"_s, Words::tr("%1 has to be filled in").arg(path));
+                return failure(u"edit.required"_s, Words::tr("%1 is required").arg(path));
             continue;
         }
         const QString line = key + u": "_s + (field ? written(*field, value) : yaml::writeScalar(value));
@@ -368,7 +384,7 @@ Result<QList<FileEdit>> addItem(const config::Loaded &loaded, const NewItem &wis
     for (const schema::Field &field : kind->fields) {
         const bool nested = field.object && field.required && (field.type == schema::FieldType::ObjectList || field.type == schema::FieldType::Object);
         if (nested && !lines.contains(field.name + u':'))
-            return failure(u"edit.required"_s, Words::tr("%1 has to be filled in").arg(field.name));
+            return failure(u"edit.required"_s, Words::tr("%1 is required").arg(field.name));
     }
     const yaml::Source source{wish.file, text(wish.file)};
     const yaml::Document document = yaml::read(source);

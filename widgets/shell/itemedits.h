@@ -37,6 +37,10 @@ Result<QList<FileEdit>> deleteItem(const config::Loaded &loaded, const model::It
 /// Sets a key of an item.
 Result<QList<FileEdit>> setItemKey(const config::Loaded &loaded, const model::ItemRef &item, const QString &key, const QString &value,
                                    const TextOf &text);
+/// Adds a storage to an instance's mounts.
+Result<QList<FileEdit>> attachStorage(const config::Loaded &loaded, const QString &storage, const QString &instance, const QString &mountPoint,
+                                      const TextOf &text);
+
 /// Takes a storage away from the instances that mount it.
 Result<QList<FileEdit>> detachStorage(const config::Loaded &loaded, const QString &storage, const QStringList &instances, const TextOf &text);
 /// Appends a copy of an item under another name to its list.

@@ -2,52 +2,34 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "widgets/shell/mainwindow.h"
 
-#include "widgets/editor/editordocument.h"
 #include "widgets/editor/editorview.h"
-#include "widgets/editor/yamleditor.h"
-#include "widgets/forms/itemform.h"
-#include "widgets/gate/gateview.h"
-#include "widgets/log/logpanel.h"
-#include "widgets/look/icons.h"
-#include "widgets/outline/outlineview.h"
-#include "widgets/preview/previewview.h"
-#include "widgets/problems/problemview.h"
+#include "widgets/run/runchoice.h"
 #include "widgets/run/runfollower.h"
-#include "widgets/run/runview.h"
-#include "widgets/shell/actions.h"
-#include "widgets/shell/editortabs.h"
-#include "widgets/shell/editsheet.h"
-#include "widgets/shell/effect.h"
-#include "widgets/shell/findview.h"
-#include "widgets/shell/helpview.h"
-#include "widgets/shell/mergewindow.h"
-#include "widgets/shell/references.h"
-#include "widgets/shell/refresher.h"
-#include "widgets/shell/stateview.h"
-#include "widgets/shell/treeassist.h"
-#include "widgets/shell/welcome.h"
+#include "widgets/shell/mainmenus.h"
+#include "widgets/shell/maintoolbar.h"
 
-#include <QCloseEvent>
-#include <QDockWidget>
+#include <QAction>
+#include <QActionGroup>
+#include <QApplication>
+#include <QDataStream>
 #include <QFileDialog>
 #include <QInputDialog>
-#include <QLabel>
-#include <QMenu>
+#include <QIODevice>
+#include <QKeySequence>
 #include <QMessageBox>
 #include <QMimeData>
 #include <QPushButton>
-#include <QStackedWidget>
-#include <QStatusBar>
-#include <QTime>
-#include <QToolButton>
-#include <QTreeView>
+#include <QToolBar>
 #include <QUrl>
 #include <QVBoxLayout>
 
 using namespace Qt::StringLiterals;
 
 namespace csis::shell {
+
 namespace {
+
+constexpr quint32 layoutVersion = 2;
 
 CloseAnswer askBeforeClose(QWidget *window, const CloseQuestion &question)
 {
@@ -55,14 +37,18 @@ CloseAnswer askBeforeClose(QWidget *window, const CloseQuestion &question)
     box.setIcon(QMessageBox::Question);
     QStringList lines;
     if (question.runActive)
-        lines.append(MainWindow::tr("A run is active. Closing the window stops it: the tool is asked to end and to release its locks."));
+        lines.append(
+            MainWindow::tr("A run is active. Studio stops it and closes once its locks are released."));
     if (!question.unsaved.isEmpty())
         lines.append(MainWindow::tr("Unsaved: %1").arg(question.unsaved.join(u", "_s)));
-    box.setText(question.runActive ? MainWindow::tr("Stop the run and close?") : MainWindow::tr("Save before closing?"));
+    box.setText(question.runActive ? MainWindow::tr("Stop the run and close?")
+                                   : MainWindow::tr("Save before closing?"));
     box.setInformativeText(lines.join(u'\n'));
     QPushButton *save = nullptr;
     if (!question.unsaved.isEmpty())
-        save = box.addButton(question.runActive ? MainWindow::tr("Stop, save and close") : MainWindow::tr("Save and close"), QMessageBox::AcceptRole);
+        save = box.addButton(question.runActive ? MainWindow::tr("Stop, save and close")
+                                                : MainWindow::tr("Save and close"),
+                             QMessageBox::AcceptRole);
     QPushButton *discard = box.addButton(question.unsaved.isEmpty() ? MainWindow::tr("Stop and close")
                                                                     : MainWindow::tr("Close without saving"),
                                          QMessageBox::DestructiveRole);
@@ -76,343 +62,290 @@ CloseAnswer askBeforeClose(QWidget *window, const CloseQuestion &question)
 
 } // namespace
 
-bool isOnDemand(const QString &dock)
-{
-    return dock == "search"_L1 || dock == "references"_L1 || dock == "help"_L1;
-}
-
-MainWindow::MainWindow(QWidget *parent) : QMainWindow(parent), m_follower(new run::RunFollower(this))
+MainWindow::MainWindow(QWidget *parent) : QMainWindow(parent)
 {
     setObjectName(u"main"_s);
     setMinimumSize(1024, 640);
     resize(1280, 800);
     setAcceptDrops(true);
-    setDockOptions(AllowNestedDocks | AllowTabbedDocks | GroupedDragging);
-    setDocumentMode(true);
     askClose = [this](const CloseQuestion &question) { return askBeforeClose(this, question); };
-    askFolder = [this](const QString &title) { return QFileDialog::getExistingDirectory(this, title, m_root); };
+    askFolder = [this](const QString &title) {
+        return QFileDialog::getExistingDirectory(this, title, m_workspace->root());
+    };
     askTemplate = [this](const QStringList &names) {
         bool chosen = false;
-        const QString name = QInputDialog::getItem(this, tr("Start from a template"), tr("Template:"), names, 0, false, &chosen);
+        const QString name = QInputDialog::getItem(this, tr("Start from a template"), tr("Template:"), names,
+                                                   0, false, &chosen);
         return chosen ? name : QString();
     };
-    m_actions = new Actions(this);
-    m_assist = std::make_unique<TreeAssist>();
-    makeViews();
-    makeDocks();
     makeActions();
-    makeViewActions();
-    makeMenus();
-    makeToolBar();
-    makeStatusBar();
-    connectViews();
-    connectRuns();
-    connectItems();
-    connectRefresh();
-    connectDesk();
-    connectHistory();
-    connectHelp();
-    m_openLayout = m_defaultLayout = saveState();
-    treeClosed();
+    makePages();
+    m_recent = fillMenuBar(menuBar(), m_workspace);
+    addToolBar(new MainToolBar(m_workspace));
+    setStatusBar(m_statusLine);
+    connectPages();
+    m_workspace->setProject({}, {});
 }
 
-MainWindow::~MainWindow() = default;
-
-void MainWindow::makeViews()
+MainWindow::~MainWindow()
 {
-    m_tabs = new EditorTabs;
-    m_tabs->setAssist(m_assist.get());
-    m_welcome = new Welcome;
-    m_centre = new QStackedWidget;
-    m_centre->addWidget(m_welcome);
-    m_centre->addWidget(m_tabs);
-    m_messages = new look::MessageBar;
+    // The pages use the workspace, which as the first child would be deleted before them.
+    m_pages->disconnect();
+    delete takeCentralWidget();
+}
+
+// The controller connects the actions that have no function here.
+void MainWindow::makeActions()
+{
+    Actions *actions = m_workspace->actions();
+    const auto always = [](QAction *action) { action->setProperty("always", true); };
+
+    always(actions->add(u"file.open"_s, u"open"_s, tr("&Open project…"), {QKeySequence(Qt::CTRL | Qt::Key_O)},
+                        [this] {
+                            const QString path = askFolder(tr("Open project"));
+                            if (!path.isEmpty())
+                                Q_EMIT openAsked(path);
+                        }));
+    always(actions->add(u"file.template"_s, u"template"_s, tr("Start from a &template…"), {},
+                        [this] { startFromTemplate({}); }));
+    always(actions->add(u"file.sandbox"_s, u"sandbox"_s, tr("Try the sand&box"), {}, {}));
+    always(actions->add(u"file.quit"_s, {}, tr("&Quit"), {QKeySequence(Qt::CTRL | Qt::Key_Q)},
+                        [this] { close(); }));
+
+    always(actions->add(u"go.palette"_s, {}, tr("&Command palette…"),
+                        {QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_P)}, [this] { openPalette(); }));
+
+    always(actions->add(u"help.about"_s, u"help"_s, tr("&About CSIS Studio"), {}, [this] {
+        QMessageBox::about(this, tr("About CSIS Studio"),
+                           tr("CSIS Studio %1\nAWS instances and storage, described in YAML.")
+                               .arg(QStringLiteral(CSIS_VERSION)));
+    }));
+    always(
+        actions->add(u"file.new"_s, u"add"_s, tr("&New project…"), {QKeySequence(Qt::CTRL | Qt::Key_N)}, {}));
+    actions->add(u"file.close-tree"_s, u"close"_s, tr("&Close project"), {}, {});
+    actions->add(u"tools.validate"_s, u"check"_s, tr("&Validate again"),
+                 {QKeySequence(Qt::CTRL | Qt::Key_F8)}, {});
+    actions->add(u"tools.account"_s, u"check"_s, tr("Check against the &account"), {}, {});
+    actions->add(u"go.to"_s, u"jump"_s, tr("&Go to item or file…"), {QKeySequence(Qt::CTRL | Qt::Key_P)},
+                 [this] { m_palette->open(tr("Item or file"), m_editPage->navigator()->destinations()); });
+}
+
+void MainWindow::makePages()
+{
+    auto *bar = new QToolBar(tr("Pages"));
+    bar->setObjectName(u"page-bar"_s);
+    bar->setMovable(false);
+    bar->setToolButtonStyle(Qt::ToolButtonTextUnderIcon);
+    bar->setIconSize({22, 30});
+    bar->layout()->setSpacing(look::spaceSmall);
+    bar->toggleViewAction()->setVisible(false);
+    addToolBar(Qt::LeftToolBarArea, bar);
+    auto *group = new QActionGroup(this);
+    m_pages->setObjectName(u"pages"_s);
+    m_pages->addWidget(m_welcome);
+    const auto add = [&](QWidget *page, const QString &id, const QString &icon, const QString &title) {
+        const int index = m_pages->addWidget(page);
+        QAction *action = actions()->add(u"view."_s + id, icon, title,
+                                         {QKeySequence(Qt::CTRL | Qt::Key(Qt::Key_0 + index))},
+                                         [this, page] { showPage(page); });
+        page->setObjectName(id);
+        action->setCheckable(true);
+        group->addAction(action);
+        bar->addAction(action);
+        bar->widgetForAction(action)->setMinimumWidth(56);
+        connect(m_pages, &QStackedWidget::currentChanged, action,
+                [action, index](int shown) { action->setChecked(shown == index); });
+    };
+    add(m_editPage, u"edit"_s, u"rename"_s, tr("Edit"));
+    add(m_mapPage, u"map"_s, u"graph"_s, tr("Map"));
+    add(m_runsPage, u"runs"_s, u"runs"_s, tr("Runs"));
+    add(m_statePage, u"state"_s, u"state"_s, tr("State"));
+    connect(m_workspace, &Workspace::projectChanged, this, [this, bar] {
+        const bool open = !m_workspace->root().isEmpty();
+        bar->setVisible(open);
+        showPage(open ? static_cast<QWidget *>(m_editPage) : m_welcome);
+        (open ? static_cast<QWidget *>(m_editPage->outline()) : m_welcome)->setFocus();
+    });
+
     auto *centre = new QWidget;
     auto *layout = new QVBoxLayout(centre);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
-    makeDeskViews();
-    layout->addWidget(m_foundBar);
-    layout->addWidget(m_messages);
-    layout->addWidget(m_centre, 1);
+    layout->addWidget(m_preferencesUi->foundBar());
+    layout->addWidget(m_workspace->messages());
+    layout->addWidget(m_pages, 1);
     setCentralWidget(centre);
-
-    m_outline = new outline::OutlineView;
-    m_form = new forms::ItemForm;
-    m_preview = new preview::PreviewView;
-    m_effect = new EffectView;
-    m_problems = new problems::ProblemView;
-    m_runView = new run::RunView(m_follower);
-    m_gate = new gate::GateView;
-    m_state = new StateView;
-    m_log = new log::LogDocument(this);
-    m_logPanel = new log::LogPanel;
-    m_logPanel->setDocument(m_log, tr("Messages of this window"));
-    m_palette = new Palette(this);
-    m_references = new ReferencesView;
-    m_help = new HelpView;
 }
 
-QDockWidget *MainWindow::dock(const QString &id, const QString &title, QWidget *view, Qt::DockWidgetArea area)
+void MainWindow::connectPages()
 {
-    auto *made = new QDockWidget(title, this);
-    made->setObjectName(id);
-    made->setWidget(view);
-    made->setAccessibleName(title);
-    addDockWidget(area, made);
-    m_docks.append(made);
-    // A dock among tabs has its name on the tab: a second line with the same word would only be noise.
-    if (area != Qt::LeftDockWidgetArea) {
-        made->setTitleBarWidget(new QWidget(made));
-        connect(made, &QDockWidget::topLevelChanged, made, [made](bool floating) {
-            delete made->titleBarWidget();
-            made->setTitleBarWidget(floating ? nullptr : new QWidget(made));
+    connect(m_welcome, &Welcome::openAsked, m_workspace->action(u"file.open"_s), &QAction::trigger);
+    connect(m_welcome, &Welcome::templateAsked, this, &MainWindow::startFromTemplate);
+    connect(m_welcome, &Welcome::sandboxAsked, m_workspace->action(u"file.sandbox"_s), &QAction::trigger);
+    connect(m_welcome, &Welcome::treeChosen, this, &MainWindow::openAsked);
+    connect(m_welcome, &Welcome::newAsked, m_workspace->action(u"file.new"_s), &QAction::trigger);
+    for (const auto signal :
+         {&Workspace::projectChanged, &Workspace::targetChanged, &Workspace::unsavedChanged})
+        connect(m_workspace, signal, this, &MainWindow::refreshTitle);
+    connect(m_workspace, &Workspace::editorNeeded, this, [this] { showPage(m_editPage); });
+    connect(m_runsPage, &RunsPage::pageNeeded, this, [this] { showPage(m_runsPage); });
+    // The effect of Undo and Redo must be visible.
+    for (const QString &id : {u"edit.undo"_s, u"edit.redo"_s})
+        connect(m_workspace->action(id), &QAction::triggered, this, [this] {
+            if (!m_mapPage->isVisible())
+                showPage(m_editPage);
         });
-    }
-    return made;
-}
+    connect(m_runsPage, &RunsPage::planFindingsChanged, this,
+            [this](const QList<desk::MapMark> &marks, const gate::Results &results) {
+                m_mapPage->setPlanMarks(marks);
+                m_statePage->view()->setDrift(results);
+            });
 
-void MainWindow::makeDocks()
-{
-    setCorner(Qt::BottomLeftCorner, Qt::BottomDockWidgetArea);
-    setCorner(Qt::BottomRightCorner, Qt::BottomDockWidgetArea);
-    setTabPosition(Qt::AllDockWidgetAreas, QTabWidget::North);
-    QDockWidget *outline = dock(u"outline"_s, tr("Outline"), m_outline, Qt::LeftDockWidgetArea);
-    QDockWidget *item = dock(u"item"_s, tr("Item"), m_form, Qt::RightDockWidgetArea);
-    QDockWidget *preview = dock(u"preview"_s, tr("Preview"), m_preview, Qt::RightDockWidgetArea);
-    QDockWidget *effect = dock(u"effect"_s, tr("Effect"), m_effect, Qt::RightDockWidgetArea);
-    tabifyDockWidget(item, preview);
-    tabifyDockWidget(preview, effect);
-    QDockWidget *help = dock(u"help"_s, tr("Help"), m_help, Qt::RightDockWidgetArea);
-    m_docks.removeLast(); // it comes last: the keys of the others stay theirs
-    tabifyDockWidget(effect, help);
-    QDockWidget *problems = dock(u"problems"_s, tr("Problems"), m_problems, Qt::BottomDockWidgetArea);
-    QDockWidget *last = problems;
-    const struct {
-        QString id;
-        QString title;
-        QWidget *view;
-    } lower[] = {{u"runs"_s, tr("Runs"), m_runView},
-                 {u"gate"_s, tr("Gate"), m_gate},
-                 {u"state"_s, tr("State"), m_state},
-                 {u"log"_s, tr("Log"), m_logPanel},
-                 {u"search"_s, tr("Find"), m_find},
-                 {u"references"_s, tr("References"), m_references}};
-    for (const auto &[id, title, view] : lower) {
-        QDockWidget *next = dock(id, title, view, Qt::BottomDockWidgetArea);
-        tabifyDockWidget(last, next);
-        last = next;
-    }
-    m_docks.append(help);
-    for (QDockWidget *asked : std::as_const(m_docks)) { // they come when something is asked for
-        if (isOnDemand(asked->objectName()))
-            asked->hide();
-    }
-    item->raise();
-    problems->raise();
-    resizeDocks({outline, item}, {230, 400}, Qt::Horizontal);
-    resizeDocks({problems}, {230}, Qt::Vertical);
-}
-
-void MainWindow::makeStatusBar()
-{
-    const auto label = [this](const QString &name, bool right) {
-        auto *made = new QLabel;
-        made->setTextFormat(Qt::PlainText);
-        made->setAccessibleName(name);
-        made->setContentsMargins(look::spaceTiny, 0, look::spaceTiny, 0);
-        if (right)
-            statusBar()->addPermanentWidget(made);
-        else
-            statusBar()->addWidget(made);
-        return made;
+    const run::RunFollower *current = m_runsPage->current();
+    connect(current, &run::RunFollower::changed, this, [this, current] {
+        const QString status =
+            m_runsPage->view()->follower() == current ? m_runsPage->view()->statusText() : QString();
+        m_statusLine->setRunStatus(status.isEmpty() ? status : tr("run: %1").arg(status));
+    });
+    const auto alert = [this] {
+        if (m_preferencesUi->preferences().notify && !isActiveWindow())
+            QApplication::alert(this);
     };
-    m_place = label(tr("Place in the text"), false);
-    m_text = label(tr("Encoding and line ends"), false);
-    m_saved = label(tr("Saved or not"), false);
-    m_judging = label(tr("State of the verdict"), true);
-    m_running = label(tr("State of the run"), true);
-    // What is over within a blink is not worth a word.
-    m_judgingSoon.setSingleShot(true);
-    m_judgingSoon.setInterval(200);
-    connect(&m_judgingSoon, &QTimer::timeout, this, &MainWindow::refreshStatus);
+    connect(current, &run::RunFollower::finished, this, alert);
+    connect(current, &run::RunFollower::asked, this, alert);
 }
 
-void MainWindow::setSources(std::function<QByteArray(const QString &)> bytes, std::function<QByteArray(const QString &)> disk)
+void MainWindow::showPage(QWidget *page)
 {
-    m_bytes = bytes;
-    m_disk = disk;
-    m_tabs->setSource(std::move(bytes));
-    m_tabs->setDiskSource(std::move(disk));
+    if (m_pages->currentWidget() == page)
+        return;
+    QWidget *focus = page->focusProxy() ? page : page->focusWidget();
+    m_pages->setCurrentWidget(page);
+    if (focus)
+        focus->setFocus();
+    m_workspace->refresher()->visibilityChanged();
 }
 
 void MainWindow::setRecent(const QStringList &paths)
 {
     m_welcome->setRecent(paths);
-    if (auto *menu = findChild<QMenu *>(u"recent"_s)) {
-        menu->clear();
-        for (const QString &path : paths)
-            menu->addAction(path, this, [this, path] { Q_EMIT openAsked(path); });
-        menu->setEnabled(!paths.isEmpty());
+    m_recent->clear();
+    for (const QString &path : paths)
+        m_recent->addAction(path, this, [this, path] { Q_EMIT openAsked(path); });
+    m_recent->setEnabled(!paths.isEmpty());
+}
+
+void MainWindow::setTemplates(const QStringList &names)
+{
+    m_templates = names;
+    m_welcome->setTemplates(names);
+}
+
+void MainWindow::startFromTemplate(const QString &name)
+{
+    const QString chosen = name.isEmpty() && m_templates.size() > 1 ? askTemplate(m_templates)
+                           : name.isEmpty()                         ? m_templates.value(0)
+                                                                    : name;
+    if (chosen.isEmpty())
+        return;
+    const QString path = askFolder(tr("Folder for the new project"));
+    if (!path.isEmpty())
+        Q_EMIT templateAsked(path, chosen);
+}
+
+void MainWindow::openPalette()
+{
+    QList<PaletteEntry> entries;
+    for (QAction *action : m_workspace->actions()->all()) {
+        if (!action->isEnabled())
+            continue;
+        entries.append({Actions::idOf(action), action->text().remove(u'&'),
+                        action->shortcut().toString(QKeySequence::NativeText), action->icon(),
+                        [action] { action->trigger(); }});
     }
-}
-
-// What hangs over the window and speaks of the tree that is left.
-void MainWindow::closeSheets()
-{
-    for (QDialog *dialog : findChildren<QDialog *>()) {
-        if (qobject_cast<EditSheet *>(dialog) || qobject_cast<MergeWindow *>(dialog))
-            delete dialog;
+    if (m_workspace->configuration()) {
+        model::ItemRef item = m_editPage->currentItem();
+        if (m_mapPage->isVisible())
+            item = m_mapPage->view()->selectedItem();
+        else if (m_statePage->isVisible())
+            item = m_statePage->view()->currentItem();
+        for (PaletteEntry entry : m_resources->entries(item) + m_items->entries(item)) {
+            entry.text = item.name + u": "_s + entry.text;
+            entries.append(entry);
+        }
+        entries += m_items->addEntries();
     }
-}
-
-void MainWindow::treeOpened(const QString &root, const QStringList &files)
-{
-    closeSheets();
-    m_tabs->closeAll();
-    m_root = root;
-    m_files = files;
-    m_unsaved.clear();
-    for (rules::VerdictPtr *verdict : {&m_verdict, &m_marked, &m_listed})
-        verdict->reset();
-    m_views.reset();
-    m_refresher->clear();
-    m_centre->setCurrentWidget(m_tabs);
-    m_messages->dismiss();
-    m_foundBar->hide();
-    m_find->clear();
-    m_references->clear();
-    m_outline->setContent({nullptr, files, {}, {}, {}, {}, {}});
-    restoreState(m_openLayout);
-    for (QAction *action : m_actions->all())
-        action->setEnabled(true);
-    refreshTitle();
-    refreshStatus();
-    refreshRunGuard();
-    m_outline->tree()->setFocus();
-}
-
-void MainWindow::treeClosed()
-{
-    if (!m_root.isEmpty())
-        m_openLayout = saveState();
-    closeSheets();
-    m_tabs->closeAll();
-    m_root.clear();
-    m_files.clear();
-    m_unsaved.clear();
-    for (rules::VerdictPtr *verdict : {&m_verdict, &m_marked, &m_listed})
-        verdict->reset();
-    m_views.reset();
-    m_refresher->clear();
-    m_current = false;
-    m_assist->setTree(nullptr);
-    m_outline->setContent({});
-    m_form->setContent({});
-    m_preview->clear();
-    m_effect->clear();
-    m_problems->clear();
-    m_state->setState({});
-    m_state->setDrift({});
-    m_runView->setRoots({});
-    m_references->clear();
-    m_gate->setResults({});
-    m_foundBar->hide();
-    setHistory({});
-    m_centre->setCurrentWidget(m_welcome);
-    // Views of nothing say nothing: the welcome page stands alone.
-    for (QDockWidget *dock : std::as_const(m_docks))
-        dock->hide();
-    for (QAction *action : m_actions->all())
-        action->setEnabled(action->property("always").toBool());
-    refreshTitle();
-    refreshStatus();
-    refreshRunGuard();
-    m_welcome->setFocus();
-}
-
-void MainWindow::setFiles(const QStringList &files)
-{
-    m_files = files;
-}
-
-void MainWindow::setBusy(bool busy)
-{
-    m_busy = busy;
-    if (busy) {
-        if (!m_judgingSoon.isActive())
-            m_judgingSoon.start();
-    } else {
-        m_judgingSoon.stop();
-        refreshStatus();
-    }
-}
-
-void MainWindow::setModified(const QString &file, bool modified)
-{
-    m_unsaved.removeAll(file);
-    if (modified)
-        m_unsaved.append(file);
-    m_tabs->setModified(file, modified);
-    m_refresher->mark(u"unsaved"_s);
-    setWindowModified(!m_unsaved.isEmpty());
-    refreshStatus();
-}
-
-void MainWindow::fileReloaded(const QString &file)
-{
-    m_current = false;
-    m_tabs->reload(file);
-}
-
-void MainWindow::fileSaved(const QString &file, const QByteArray &bytes)
-{
-    m_tabs->fileSaved(file, bytes);
-    if (const editor::EditorView *shown = m_tabs->view(file))
-        shown->messageBar()->dismiss();
-    m_log->note(tr("%1 saved %2").arg(QTime::currentTime().toString(u"HH:mm:ss"_s), file));
-    refreshStatus();
-}
-
-void MainWindow::showMessage(look::MessageBar::Kind kind, const QString &text)
-{
-    m_messages->showMessage(kind, text);
-    m_log->note(u"%1 %2"_s.arg(QTime::currentTime().toString(u"HH:mm:ss"_s), text));
+    m_palette->open(tr("Type a command"), entries);
 }
 
 void MainWindow::refreshTitle()
 {
-    const run::RunChoice choice = m_runView->choice();
-    setWindowTitle(m_root.isEmpty() ? u"CSIS Studio"_s
-                                    : tr("%1[*] · %2 · CSIS Studio").arg(m_root.section(u'/', -1), run::targetWord(choice.target)));
-    setWindowModified(!m_unsaved.isEmpty());
+
+    setWindowTitle(m_workspace->root().isEmpty() ? u"CSIS Studio"_s
+                                                 : tr("%1[*] · %2 · CSIS Studio")
+                                                       .arg(m_workspace->root().section(u'/', -1),
+                                                            run::targetWord(m_workspace->target())));
+    setWindowModified(!m_workspace->unsaved().isEmpty());
 }
 
-QString MainWindow::statusText() const
+QByteArray MainWindow::layoutState() const
 {
-    return QStringList{m_place->text(), m_text->text(), m_saved->text(), m_judging->text(), m_running->text()}.join(u" · "_s);
+    QByteArray bytes;
+    QDataStream out(&bytes, QIODevice::WriteOnly);
+    out.setVersion(QDataStream::Qt_6_8);
+    out << layoutVersion << saveGeometry() << m_editPage->saveState() << m_workspace->tabs()->openFiles()
+        << m_workspace->tabs()->currentFile() << (m_workspace->target() == run::Target::Cloud);
+    return bytes;
+}
+
+void MainWindow::restoreLayout(const QByteArray &state)
+{
+    QDataStream in(state);
+    in.setVersion(QDataStream::Qt_6_8);
+    quint32 version = 0;
+    QByteArray geometry;
+    QByteArray docks;
+    QStringList files;
+    QString current;
+    in >> version >> geometry >> docks >> files >> current;
+    if (in.status() != QDataStream::Ok || version == 0 || version > layoutVersion)
+        return;
+    restoreGeometry(geometry);
+    // Version 1 had no pages, so its docks do not apply.
+    if (version > 1) {
+        bool cloud = false;
+        in >> cloud;
+        m_editPage->restoreState(docks);
+        m_runsPage->setTarget(cloud ? run::Target::Cloud : run::Target::Sandbox);
+    }
+    for (const QString &file : std::as_const(files)) {
+        if (m_workspace->files().contains(file))
+            m_workspace->tabs()->openFile(file);
+    }
+    if (m_workspace->files().contains(current))
+        m_workspace->tabs()->openFile(current);
 }
 
 void MainWindow::changeEvent(QEvent *event)
 {
     QMainWindow::changeEvent(event);
-    if (event->type() == QEvent::ActivationChange && isActiveWindow() && !m_root.isEmpty())
-        Q_EMIT rescanAsked();
+    if (event->type() == QEvent::ActivationChange && isActiveWindow() && !m_workspace->root().isEmpty())
+        Q_EMIT m_workspace->rescanAsked();
 }
 
 void MainWindow::closeEvent(QCloseEvent *event)
 {
-    m_tabs->flush();
-    const bool running = m_follower->state().isActive();
-    if (!m_closing && (!m_unsaved.isEmpty() || running)) {
-        const CloseAnswer answer = askClose({m_unsaved, running});
+    m_workspace->commitEdits();
+    const bool running = m_runsPage->current()->state().isActive() && !m_runsPage->current()->isAttached();
+    if (!m_closing && (!m_workspace->unsaved().isEmpty() || running)) {
+        const CloseAnswer answer = askClose({m_workspace->unsaved(), running});
         if (answer == CloseAnswer::Cancel) {
             event->ignore();
             return;
         }
-        if (answer == CloseAnswer::SaveAndClose) {
+        if (answer == CloseAnswer::SaveAndClose || running) {
             event->ignore();
-            Q_EMIT saveAndCloseAsked();
+            Q_EMIT finishAndCloseAsked(answer == CloseAnswer::SaveAndClose);
             return;
         }
     }

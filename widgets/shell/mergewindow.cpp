@@ -52,7 +52,7 @@ MergeWindow::MergeWindow(const QString &file, const QByteArray &base, const QStr
 {
     setAttribute(Qt::WA_DeleteOnClose);
     setObjectName(u"compare-window"_s);
-    setWindowTitle(tr("%1: yours and what lies on disk").arg(file));
+    setWindowTitle(tr("%1: your version and the file on disk").arg(file));
     resize(1080, 640);
     m_head->setWordWrap(true);
     m_head->setTextFormat(Qt::PlainText);
@@ -60,7 +60,7 @@ MergeWindow::MergeWindow(const QString &file, const QByteArray &base, const QStr
     m_places->setHeaderHidden(true);
     m_places->setRootIsDecorated(false);
     m_places->setFrameShape(QFrame::NoFrame);
-    m_places->setAccessibleName(tr("Places that differ"));
+    m_places->setAccessibleName(tr("Differences"));
     m_places->setMaximumHeight(150);
     m_places->header()->setStretchLastSection(false);
     m_places->header()->setSectionResizeMode(0, QHeaderView::ResizeToContents);
@@ -68,7 +68,7 @@ MergeWindow::MergeWindow(const QString &file, const QByteArray &base, const QStr
     m_places->header()->setSectionResizeMode(2, QHeaderView::ResizeToContents);
     m_places->installEventFilter(this);
 
-    const QStringList titles{tr("Yours, not saved"), tr("Where both began"), tr("On disk now")};
+    const QStringList titles{tr("Yours, not saved"), tr("Common base"), tr("On disk now")};
     auto *split = new QSplitter;
     split->setChildrenCollapsible(false);
     for (int side = 0; side < 3; ++side) {
@@ -95,7 +95,7 @@ MergeWindow::MergeWindow(const QString &file, const QByteArray &base, const QStr
         }
     }
     auto *allMine = new QPushButton(tr("All &mine"));
-    auto *allDisk = new QPushButton(tr("All of the &disk"));
+    auto *allDisk = new QPushButton(tr("All from &disk"));
     auto *close = new QPushButton(tr("Close"));
     m_use->setObjectName(u"use"_s);
     m_use->setDefault(true);
@@ -166,10 +166,10 @@ void MergeWindow::fill()
         auto *box = new QComboBox;
         box->addItem(tr("choose…"), int(Take::Undecided));
         box->addItem(tr("mine"), int(Take::Mine));
-        box->addItem(tr("the disk's"), int(Take::Disk));
+        box->addItem(tr("from disk"), int(Take::Disk));
         box->addItem(tr("both, mine first"), int(Take::Both));
-        box->addItem(tr("as it was"), int(Take::Base));
-        box->setAccessibleName(tr("What to take at line %1").arg(block.mineLine + 1));
+        box->addItem(tr("original"), int(Take::Base));
+        box->setAccessibleName(tr("Version to use at line %1").arg(block.mineLine + 1));
         m_places->setItemWidget(item, 2, box);
         connect(box, &QComboBox::activated, this, [this, place, box] { choose(int(place), Take(box->currentData().toInt())); });
     }
@@ -205,8 +205,8 @@ void MergeWindow::refresh()
     m_use->setEnabled(open == 0);
     const QString all = tr("%n place(s) differ.", nullptr, int(m_takes.size()));
     m_head->setText(m_takes.isEmpty() ? tr("Both texts are the same.")
-                    : open == 0       ? all + u' ' + tr("The text made of your choices is one step that can be undone; nothing is saved by it.")
-                                      : all + u' ' + tr("%n of them changed on both sides: choose whose it is.", nullptr, open));
+                    : open == 0       ? all + u' ' + tr("The merge is one undo step and is not saved automatically.")
+                                      : all + u' ' + tr("%n of them changed on both sides: choose a version.", nullptr, open));
 }
 
 void MergeWindow::showPlace(int place)

@@ -7,6 +7,7 @@
 #include <QKeyEvent>
 #include <QLineEdit>
 #include <QListWidget>
+#include <QMenu>
 #include <QPainter>
 #include <QStyledItemDelegate>
 #include <QVBoxLayout>
@@ -75,18 +76,26 @@ int fuzzyScore(QStringView needle, QStringView text)
     return score * 4 - int(std::min<qsizetype>(text.size(), 40) / 4);
 }
 
+void addToMenu(QMenu *menu, const QList<PaletteEntry> &entries)
+{
+    if (!menu->isEmpty() && !entries.isEmpty())
+        menu->addSeparator();
+    for (const PaletteEntry &entry : entries)
+        menu->addAction(entry.icon, entry.text, menu, entry.run);
+}
+
 Palette::Palette(QWidget *window) : QFrame(window), m_input(new QLineEdit), m_list(new QListWidget)
 {
     setFrameShape(QFrame::StyledPanel);
     setAutoFillBackground(true);
     m_input->setClearButtonEnabled(true);
-    m_input->setAccessibleName(tr("What to do or where to go"));
+    m_input->setAccessibleName(tr("Search commands, items or files"));
     m_input->installEventFilter(this);
     m_list->setFrameShape(QFrame::NoFrame);
     m_list->setUniformItemSizes(true);
     m_list->setIconSize({16, 16});
     m_list->setFocusPolicy(Qt::NoFocus);
-    m_list->setAccessibleName(tr("What fits"));
+    m_list->setAccessibleName(tr("Matches"));
     m_list->setItemDelegate(new PaletteDelegate(m_list));
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(look::spaceSmall, look::spaceSmall, look::spaceSmall, look::spaceSmall);

@@ -10,6 +10,7 @@
 
 class QLineEdit;
 class QListWidget;
+class QMenu;
 
 namespace csis::shell {
 
@@ -25,6 +26,9 @@ struct PaletteEntry {
     QIcon icon;
     std::function<void()> run;
 };
+
+/// Appends the entries to a menu as one section.
+void addToMenu(QMenu *menu, const QList<PaletteEntry> &entries);
 
 /// A line to type in and what fits below it, over the window: every action, or every item and file.
 class Palette : public QFrame

@@ -89,10 +89,10 @@ ReferencesView::ReferencesView(QWidget *parent) : ReferencesView(new PlaceList, 
 
 ReferencesView::ReferencesView(PlaceList *list, QWidget *parent)
     : HeadedList(list, u"search"_s, tr("Find references"),
-                 tr("Shift+F12 on an item or on what names it lists every place in the tree that refers to it."), parent),
+                 tr("Press Shift+F12 on an item to list every reference to it."), parent),
       m_list(list)
 {
-    m_list->setAccessibleName(tr("Who refers to it"));
+    m_list->setAccessibleName(tr("References"));
     connect(m_list, &PlaceList::jump, this, &ReferencesView::jump);
 }
 

@@ -14,7 +14,7 @@ constexpr qint64 sharedMilliseconds = 3;
 
 } // namespace
 
-Refresher::Refresher(std::function<bool(const QDockWidget *)> inSight, QObject *parent)
+Refresher::Refresher(std::function<bool(const QWidget *)> inSight, QObject *parent)
     : QObject(parent), m_inSight(std::move(inSight))
 {
     m_turn.setSingleShot(true);
@@ -25,11 +25,11 @@ Refresher::Refresher(std::function<bool(const QDockWidget *)> inSight, QObject *
     connect(&m_idle, &QTimer::timeout, this, &Refresher::idleTurn);
 }
 
-void Refresher::add(const QString &id, const QDockWidget *dock, std::function<void()> refresh)
+void Refresher::add(const QString &id, const QWidget *dock, std::function<void()> refresh)
 {
     m_views.push_back({id, dock, std::move(refresh)});
-    if (dock)
-        connect(dock, &QDockWidget::visibilityChanged, &m_turn, qOverload<>(&QTimer::start));
+    if (const auto *docked = qobject_cast<const QDockWidget *>(dock))
+        connect(docked, &QDockWidget::visibilityChanged, &m_turn, qOverload<>(&QTimer::start));
 }
 
 void Refresher::mark(const QString &id)

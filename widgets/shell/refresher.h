@@ -8,7 +8,7 @@
 #include <functional>
 #include <vector>
 
-class QDockWidget;
+class QWidget;
 
 namespace csis::shell {
 
@@ -19,12 +19,14 @@ class Refresher : public QObject
     Q_OBJECT
 public:
     /// `inSight` says whether the user sees a dock.
-    explicit Refresher(std::function<bool(const QDockWidget *)> inSight, QObject *parent = nullptr);
+    explicit Refresher(std::function<bool(const QWidget *)> inSight, QObject *parent = nullptr);
 
     /// A view without a dock is always in sight.
-    void add(const QString &id, const QDockWidget *dock, std::function<void()> refresh);
+    void add(const QString &id, const QWidget *dock, std::function<void()> refresh);
     void mark(const QString &id);
     void markAll();
+    /// Call when another page has come into view.
+    void visibilityChanged() { m_turn.start(); }
     /// Nothing is out of date any more.
     void clear();
     /// No view in sight is out of date; or none at all.
@@ -40,7 +42,7 @@ Q_SIGNALS:
 private:
     struct View {
         QString id;
-        const QDockWidget *dock;
+        const QWidget *dock;
         std::function<void()> refresh;
         bool marked = false;
     };
@@ -49,7 +51,7 @@ private:
     void idleTurn();
     void refresh(int index);
 
-    std::function<bool(const QDockWidget *)> m_inSight;
+    std::function<bool(const QWidget *)> m_inSight;
     std::vector<View> m_views;
     QTimer m_turn;
     QTimer m_idle;

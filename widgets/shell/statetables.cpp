@@ -5,6 +5,8 @@
 #include "core/model/registry.h"
 
 #include <QCoreApplication>
+#include <QDateTime>
+#include <QLocale>
 
 #include <ranges>
 
@@ -20,6 +22,15 @@ struct StateWords {
 QString recordText(const yaml::Record &record)
 {
     return record.isNull() ? QString() : QString::fromUtf8(yaml::writeRecord(record)).trimmed();
+}
+
+// Run IDs begin with their start time. Anything that is not a time is returned unchanged.
+QString dateText(const QString &recorded)
+{
+    QDateTime time = QDateTime::fromString(recorded.left(19), u"yyyy_MM_dd't'HH_mm_ss"_s);
+    if (!time.isValid())
+        time = QDateTime::fromString(recorded, Qt::ISODate);
+    return time.isValid() ? QLocale().toString(time.toLocalTime(), u"d MMM yyyy, HH:mm"_s) : recorded;
 }
 
 QString joined(const yaml::Record &list)
@@ -48,11 +59,11 @@ QString otherStates(const QString &now)
 QString storageMay(const model::Storage *declared, const meta::StorageRecord &record)
 {
     if (!declared)
-        return record.state == "destroyed"_L1 ? StateWords::tr("Nothing: it is gone, and its record is kept.")
-                                              : StateWords::tr("It is no longer declared: the next run would destroy it, if the gate lets it. Declare it again to keep it.");
+        return record.state == "destroyed"_L1 ? StateWords::tr("This storage was destroyed. Only its history remains.")
+                                              : StateWords::tr("It is no longer declared. The next apply removes it if the gate allows it. Declare it again to keep it.");
     if (declared->state != record.state)
-        return StateWords::tr("The next run would move it from %1 to %2. Set `state: %1` in the text to leave it as it is.").arg(record.state, declared->state);
-    return StateWords::tr("It is as declared. To move it, set `state:` in the text to %1; the preview and Effect show what a run would do.").arg(otherStates(record.state));
+        return StateWords::tr("The next apply changes it from %1 to %2. Set `state: %1` to prevent that.").arg(record.state, declared->state);
+    return StateWords::tr("Its state matches the configuration. To change it, set `state:` to %1.").arg(otherStates(record.state));
 }
 
 StateTable storages(const meta::MetaState &state, const config::Configuration *tree)
@@ -64,7 +75,7 @@ StateTable storages(const meta::MetaState &state, const config::Configuration *t
         const model::Storage *declared = tree ? tree->storage(it.key()) : nullptr;
         StateRow row;
         row.cells = {it.key(), it->state, declared ? declared->state : StateWords::tr("not declared"), QString::number(it->generation),
-                     it->facts.value(u"builder"_s), it->history.isEmpty() ? QString() : it->history.last().run};
+                     it->facts.value(u"builder"_s), it->history.isEmpty() ? QString() : dateText(it->history.last().run)};
         if (tree && (!declared ? it->state != "destroyed"_L1 : declared->state != it->state)) {
             row.role = look::Role::Change;
             row.icon = u"pending"_s;
@@ -79,7 +90,7 @@ StateTable storages(const meta::MetaState &state, const config::Configuration *t
             QStringList history;
             for (const meta::StorageTransition &step : record.history | std::views::reverse) {
                 history.append(StateWords::tr("%1: %2 → %3, generation %4 (%5)")
-                                   .arg(step.run, step.from.value_or(StateWords::tr("nothing")), step.to)
+                                   .arg(dateText(step.run), step.from.value_or(StateWords::tr("nothing")), step.to)
                                    .arg(step.generation)
                                    .arg(step.action));
             }
@@ -113,7 +124,7 @@ QList<Parameter> parametersOf(const meta::LaunchParameters &recorded, const meta
             {StateWords::tr("storages"), mountsText(recorded.mounts), mountsText(declared.mounts)},
             {StateWords::tr("session"), recorded.session, declared.session},
             {StateWords::tr("host name"), recorded.hostname, declared.hostname},
-            {StateWords::tr("start script"), recorded.userDataSha256.left(12), declared.userDataSha256.left(12)}};
+            {StateWords::tr("launch script"), recorded.userDataSha256.left(12), declared.userDataSha256.left(12)}};
 }
 
 StateTable instances(const meta::MetaState &state, const config::Configuration *tree)
@@ -131,12 +142,12 @@ StateTable instances(const meta::MetaState &state, const config::Configuration *
         StateRow row;
         row.cells = {it.key(), it->image, it->build, it->machineType, mounts.join(u", "_s),
                      known ? QString::number(generations->durable + generations->ephemeral) : QString(),
-                     it->launched ? (it->launchedRun.isEmpty() ? StateWords::tr("yes") : it->launchedRun) : StateWords::tr("no")};
+                     it->launched ? (it->launchedRun.isEmpty() ? StateWords::tr("yes") : dateText(it->launchedRun)) : StateWords::tr("no")};
         if (const model::Instance *declared = tree ? tree->instance(it.key()) : nullptr) {
             row.item = declared->ref();
-            row.may = StateWords::tr("Change it in the text; \"Launch parameters\" lists what differs from the record and so what a run would change.");
+            row.may = StateWords::tr("The Launch parameters tab lists any differences from the configuration.");
         } else if (tree) {
-            row.may = StateWords::tr("It is no longer declared: the next run would destroy it, if the gate lets it. Declare it again to keep it.");
+            row.may = StateWords::tr("It is no longer declared. The next apply removes it if the gate allows it. Declare it again to keep it.");
             row.role = look::Role::Change;
             row.icon = u"pending"_s;
         }
@@ -171,7 +182,7 @@ StateTable launchParameters(const meta::MetaState &state, const config::Configur
             row.icon = u"chip-change"_s;
             if (const model::Instance *item = tree ? tree->instance(it.key()) : nullptr)
                 row.item = item->ref();
-            row.may = StateWords::tr("The next run brings the machine to what is declared. Set the value back in the text to leave it as it is.");
+            row.may = StateWords::tr("This value differs from the deployed instance. Revert it to leave the instance unchanged.");
             row.details = [one](const meta::MetaState &) {
                 return section(StateWords::tr("Recorded"), one.recorded) + section(StateWords::tr("Declared"), one.declared);
             };
@@ -190,7 +201,7 @@ StateTable pins(const meta::MetaState &state)
             QStringList lines;
             for (const yaml::Record &entry : now.pins.upgrades.list() | std::views::reverse) {
                 if (entry[u"kind"_s].text() == kind && entry[u"name"_s].text() == name)
-                    lines.append(StateWords::tr("%1: %2 %3 → %4").arg(entry[u"run"_s].text(), entry[u"op"_s].text(),
+                    lines.append(StateWords::tr("%1: %2 %3 → %4").arg(dateText(entry[u"run"_s].text()), entry[u"op"_s].text(),
                         entry[u"from"_s].text(u"–"_s), entry[u"to"_s].text(u"–"_s)));
             }
             return section(StateWords::tr("History, newest first"), lines.join(u'\n'));
@@ -217,7 +228,7 @@ StateTable builds(const meta::MetaState &state)
         StateWords::tr("Runtime"), StateWords::tr("Run")}, {}};
     for (qsizetype at = state.lineage.size() - 1; at >= 0; --at) {
         const meta::BuildRecord &build = state.lineage.at(at);
-        table.rows.append({{build.series, build.buildId, build.runtime.isEmpty() ? StateWords::tr("any") : build.runtime, build.raw[u"run"_s].text()},
+        table.rows.append({{build.series, build.buildId, build.runtime.isEmpty() ? StateWords::tr("any") : build.runtime, dateText(build.raw[u"run"_s].text())},
                            look::Role::Text, {}, {u"images"_s, build.series},
                            [at](const meta::MetaState &now) { return section(StateWords::tr("As recorded"),
                                recordText(now.lineage.value(at).raw)); }});
@@ -227,10 +238,10 @@ StateTable builds(const meta::MetaState &state)
 
 StateTable locations(const meta::MetaState &state)
 {
-    StateTable table{u"locations"_s, StateWords::tr("State locations"), {StateWords::tr("Root"),
+    StateTable table{u"locations"_s, StateWords::tr("State locations"), {StateWords::tr("Root module"),
         StateWords::tr("Backend"), StateWords::tr("Location"), StateWords::tr("Run")}, {}};
     for (const auto &[name, entry] : state.stateLocations[u"workspaces"_s].map()) {
-        table.rows.append({{name, entry[u"backend"_s].text(), entry[u"location"_s].text(), entry[u"run"_s].text()}, look::Role::Text, {}, {},
+        table.rows.append({{name, entry[u"backend"_s].text(), entry[u"location"_s].text(), dateText(entry[u"run"_s].text())}, look::Role::Text, {}, {},
                            [name](const meta::MetaState &now) {
                                QStringList moves;
                                for (const yaml::Record &move : now.stateLocations[u"migrations"_s].list()) {
@@ -257,7 +268,7 @@ StateTable runs(const meta::MetaState &state)
     for (std::size_t at = list.size(); at-- > 0;) {
         const yaml::Record &entry = list[at];
         const bool ok = entry[u"ok"_s].boolean();
-        table.rows.append({{entry[u"run"_s].text(), joined(entry[u"requested"_s]), entry[u"dry_run"_s].boolean()
+        table.rows.append({{dateText(entry[u"run"_s].text()), joined(entry[u"requested"_s]), entry[u"dry_run"_s].boolean()
             ? StateWords::tr("dry run") : StateWords::tr("real"),
                             ok ? StateWords::tr("ok") : StateWords::tr("failed"), entry[u"error"_s].text()},
                            ok ? look::Role::Ok : look::Role::Error, ok ? u"ok"_s : u"error"_s, {}, [at](const meta::MetaState &now) {
@@ -278,7 +289,7 @@ const yaml::Record::List &verificationList(const meta::MetaState &state)
 StateTable verifications(const meta::MetaState &state)
 {
     StateTable table{u"verifications"_s, StateWords::tr("Verifications"), {StateWords::tr("Instance"),
-        StateWords::tr("When"), StateWords::tr("Result"), StateWords::tr("What failed")}, {}};
+        StateWords::tr("When"), StateWords::tr("Result"), StateWords::tr("Failed checks")}, {}};
     const yaml::Record::List &list = verificationList(state);
     for (std::size_t at = list.size(); at-- > 0;) {
         const yaml::Record &entry = list[at];
@@ -288,9 +299,12 @@ StateTable verifications(const meta::MetaState &state)
                 failed.append(check[u"name"_s].text());
         }
         const bool ok = entry[u"ok"_s].boolean();
-        table.rows.append({{entry[u"instance"_s].text(), entry[u"time"_s].text(), ok ? StateWords::tr("ok")
-            : StateWords::tr("failed"), failed.join(u", "_s)},
-                           ok ? look::Role::Ok : look::Role::Error, ok ? u"ok"_s : u"error"_s, {u"instances"_s, entry[u"instance"_s].text()},
+        const bool simulated = entry[u"simulated"_s].boolean();
+        const QString result = ok ? StateWords::tr("ok") : StateWords::tr("failed");
+        table.rows.append({{entry[u"instance"_s].text(), dateText(entry[u"time"_s].text()),
+                            simulated ? StateWords::tr("%1 (simulated)").arg(result) : result, failed.join(u", "_s)},
+                           !ok ? look::Role::Error : simulated ? look::Role::Sandbox : look::Role::Ok,
+                           !ok ? u"error"_s : simulated ? u"sandbox"_s : u"ok"_s, {u"instances"_s, entry[u"instance"_s].text()},
                            [at](const meta::MetaState &now) {
                                const yaml::Record::List &all = verificationList(now);
                                return at < all.size() ? section(StateWords::tr("As recorded"), recordText(all[at])) : QString();

@@ -8,6 +8,7 @@
 #include <QHeaderView>
 #include <QHBoxLayout>
 #include <QLabel>
+#include <QMenu>
 #include <QPlainTextEdit>
 #include <QPushButton>
 #include <QSplitter>
@@ -23,7 +24,7 @@ namespace csis::shell {
 
 StateView::StateView(QWidget *parent)
     : QWidget(parent), m_tabs(new QTabWidget), m_stack(new QStackedWidget), m_side(new QWidget), m_title(new QLabel),
-      m_toItem(new QPushButton(look::icon(u"jump"_s), tr("Show in the text"))), m_may(new QLabel), m_operations(new QWidget),
+      m_toItem(new QPushButton(look::icon(u"jump"_s), tr("Show in YAML"))), m_may(new QLabel), m_operations(new QWidget),
       m_drift(new QLabel), m_details(new QPlainTextEdit)
 {
     m_tabs->setDocumentMode(true);
@@ -34,7 +35,7 @@ StateView::StateView(QWidget *parent)
     m_details->setReadOnly(true);
     m_details->setFrameShape(QFrame::NoFrame);
     m_details->setFont(look::Look::fixedFont());
-    m_details->setAccessibleName(tr("The chosen row in full"));
+    m_details->setAccessibleName(tr("Details of the selected row"));
     auto *head = new QHBoxLayout;
     head->addWidget(m_title, 1);
     head->addWidget(m_toItem);
@@ -44,12 +45,11 @@ StateView::StateView(QWidget *parent)
     side->addLayout(head);
     m_may->setWordWrap(true);
     m_may->setTextFormat(Qt::PlainText);
-    m_may->setAccessibleName(tr("What may be done"));
+    m_may->setAccessibleName(tr("Next steps"));
     side->addWidget(m_may);
-    auto *operations = new QHBoxLayout(m_operations);
+    auto *operations = new QVBoxLayout(m_operations);
     operations->setContentsMargins(0, 0, 0, 0);
     operations->setSpacing(look::spaceSmall);
-    operations->addStretch(1);
     side->addWidget(m_operations);
     side->addWidget(m_details, 1);
     m_side->hide();
@@ -57,11 +57,12 @@ StateView::StateView(QWidget *parent)
     split->addWidget(m_tabs);
     split->addWidget(m_side);
     split->setStretchFactor(0, 3);
-    split->setStretchFactor(1, 2);
+    split->setStretchFactor(1, 1);
+    m_side->setMinimumWidth(300);
     split->setChildrenCollapsible(false);
     auto *empty = new look::EmptyState;
     empty->setContent(u"record"_s, tr("Nothing is recorded yet"),
-                      tr("After the first applied run, storages, instances and runs are recorded in meta-state/ and stand here."));
+                      tr("Storages, instances and runs appear here after the first apply to this target."));
     m_stack->addWidget(split);
     m_stack->addWidget(empty);
     m_stack->setCurrentIndex(1);
@@ -69,6 +70,7 @@ StateView::StateView(QWidget *parent)
     m_drift->setForegroundRole(QPalette::PlaceholderText);
     m_drift->setContentsMargins(look::space, look::spaceTiny, look::space, look::spaceTiny);
     m_drift->setWordWrap(true);
+    m_drift->setTextFormat(Qt::PlainText);
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
@@ -89,7 +91,7 @@ StateView::StateView(QWidget *parent)
         made->setTabKeyNavigation(false);
         made->setWordWrap(false);
         made->verticalHeader()->hide();
-        made->verticalHeader()->setDefaultSectionSize(fontMetrics().height() + look::spaceSmall);
+        made->verticalHeader()->setDefaultSectionSize(fontMetrics().height() + look::spaceLarge);
         made->horizontalHeader()->setDefaultAlignment(Qt::AlignLeft | Qt::AlignVCenter);
         made->horizontalHeader()->setHighlightSections(false);
         made->horizontalHeader()->setSectionResizeMode(QHeaderView::ResizeToContents);
@@ -98,6 +100,16 @@ StateView::StateView(QWidget *parent)
         connect(made, &QTableWidget::itemActivated, m_toItem, [this] {
             if (m_toItem->isEnabled())
                 m_toItem->click();
+        });
+        made->setContextMenuPolicy(Qt::CustomContextMenu);
+        connect(made, &QWidget::customContextMenuRequested, this, [this, made](const QPoint &position) {
+            if (!m_operations->isVisible())
+                return;
+            auto *menu = new QMenu(this);
+            menu->setAttribute(Qt::WA_DeleteOnClose);
+            for (const Operation operation : operationsOn(*m_tree, *m_state, currentItem()))
+                menu->addAction(operationWord(operation), this, [this, operation, item = currentItem()] { Q_EMIT operationAsked(operation, item); });
+            menu->popup(made->viewport()->mapToGlobal(position));
         });
         m_tables.insert(content.id, made);
         m_tabs->addTab(made, content.title);
@@ -192,7 +204,7 @@ void StateView::showDetails()
 void StateView::showOperations(const StateRow &row)
 {
     qDeleteAll(m_operations->findChildren<QPushButton *>());
-    auto *layout = static_cast<QHBoxLayout *>(m_operations->layout());
+    auto *layout = static_cast<QVBoxLayout *>(m_operations->layout());
     const QList<Operation> operations = m_tree && m_state ? operationsOn(*m_tree, *m_state, row.thing) : QList<Operation>();
     for (qsizetype i = 0; i < operations.size(); ++i) {
         const Operation operation = operations.at(i);
@@ -227,7 +239,7 @@ void StateView::setDrift(const gate::Results &results)
         gone += it->vanished;
     }
     if (roots.isEmpty()) {
-        m_drift->setText(tr("Drift: not asked. This is what runs recorded; whether the cloud still agrees, a plan asks and the gate shows."));
+        m_drift->setText(tr("To compare these records with the account, choose Check for drift or run a plan."));
         return;
     }
     const auto some = [](const QStringList &addresses) {
@@ -239,9 +251,9 @@ void StateView::setDrift(const gate::Results &results)
     if (!changed.isEmpty())
         said.append(tr("changed outside: %1").arg(some(changed)));
     if (!gone.isEmpty())
-        said.append(tr("gone: %1").arg(some(gone)));
-    m_drift->setText(said.isEmpty() ? tr("Drift: none, by the plans in Gate (%1).").arg(roots.join(u", "_s))
-                                    : tr("Drift, by the plans in Gate: %1.").arg(said.join(u"; "_s)));
+        said.append(tr("deleted: %1").arg(some(gone)));
+    m_drift->setText(said.isEmpty() ? tr("The latest plan found no drift in %1.").arg(roots.join(u", "_s))
+                                    : tr("The latest plan found drift: %1.").arg(said.join(u"; "_s)));
 }
 
 QString StateView::driftText() const

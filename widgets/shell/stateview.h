@@ -36,6 +36,7 @@ public:
     QTableWidget *runs() const { return table(QStringLiteral("runs")); }
     /// What plans of the run in sight saw of the world beside the records.
     void setDrift(const gate::Results &results);
+    model::ItemRef currentItem() const { return currentRow() ? currentRow()->thing : model::ItemRef(); }
     void showTable(const QString &id);
     QString detailsText() const;
     /// What may be done about the chosen row, and what is said of drift.

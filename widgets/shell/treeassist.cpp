@@ -74,11 +74,11 @@ editor::HoverText TreeAssist::hover(const QString &path, const QString &text, in
         // A text that several items have becomes another one in each.
         if (rendered.size() > 1)
             facts.append(one.item.name.isEmpty() ? one.key : u"%1 · %2"_s.arg(one.item.name, one.key));
-        facts.append(one.encrypted ? AssistWords::tr("becomes a text with an encrypted value in it")
-                                   : AssistWords::tr("becomes: %1").arg(one.text));
+        facts.append(one.encrypted ? AssistWords::tr("evaluates to a string that contains an encrypted value")
+                                   : AssistWords::tr("evaluates to: %1").arg(one.text));
         facts += config::partLines(one, line, column);
         if (const QStringList variables = one.variables(); !variables.isEmpty())
-            facts.append(AssistWords::tr("from this machine's environment: %1").arg(variables.join(u", "_s)));
+            facts.append(AssistWords::tr("from your environment: %1").arg(variables.join(u", "_s)));
     }
     if (!hover.facts.isEmpty())
         facts.append(hover.facts);

@@ -16,19 +16,22 @@ using namespace Qt::StringLiterals;
 namespace csis::shell {
 
 Welcome::Welcome(QWidget *parent)
-    : QWidget(parent), m_recent(new QListWidget), m_recentTitle(new QLabel(tr("Opened lately"))),
-      m_open(new QPushButton(look::icon(u"open"_s, look::Role::Accent), tr("&Open a tree…"))),
+    : QWidget(parent), m_recent(new QListWidget), m_recentTitle(new QLabel(tr("Recent projects"))),
+      m_open(new QPushButton(look::icon(u"open"_s, look::Role::Accent), tr("&Open project…"))),
       m_template(new QPushButton(look::icon(u"template"_s), tr("Start from a &template…")))
 {
-    auto *title = new QLabel(tr("Machines and storage, from one tree of text"));
-    title->setFont(look::Look::heading(font()));
-    auto *lead = new QLabel(tr("Open a tree to edit it, see its mistakes as you make them and the generated files as they "
-                               "change, then run it in a sandbox before any cloud hears of it."));
+    auto *title = new QLabel(tr("AWS instances and storage, described in YAML"));
+    QFont large = look::Look::heading(font());
+    large.setPointSizeF(large.pointSizeF() * 1.8);
+    title->setFont(large);
+    auto *lead = new QLabel(tr("Edit with live validation, review every change before it is applied, and try it all in a local sandbox first."));
     lead->setWordWrap(true);
     lead->setForegroundRole(QPalette::PlaceholderText);
     auto *sandbox = new QPushButton(look::icon(u"sandbox"_s, look::Role::Sandbox), tr("Try the &sandbox"));
-    sandbox->setToolTip(tr("Opens a copy of the example tree; its runs go to a sandbox on this computer"));
-    for (QPushButton *button : {m_open, m_template, sandbox})
+    sandbox->setToolTip(tr("Opens a copy of the example project; its runs go to a sandbox on this computer"));
+    auto *create = new QPushButton(look::icon(u"add"_s), tr("&New project…"));
+    connect(create, &QPushButton::clicked, this, &Welcome::newAsked);
+    for (QPushButton *button : {m_open, create, m_template, sandbox})
         button->setAutoDefault(true);
     m_recentTitle->setFont(look::Look::heading(font()));
     m_recentTitle->setBuddy(m_recent);
@@ -39,7 +42,7 @@ Welcome::Welcome(QWidget *parent)
     m_recent->setMaximumHeight(220);
 
     auto *column = new QWidget;
-    column->setMaximumWidth(520);
+    column->setMaximumWidth(760);
     auto *layout = new QVBoxLayout(column);
     layout->setSpacing(look::space);
     layout->addWidget(title);
@@ -47,6 +50,7 @@ Welcome::Welcome(QWidget *parent)
     auto *buttons = new QHBoxLayout;
     buttons->setSpacing(look::spaceSmall);
     buttons->addWidget(m_open);
+    buttons->addWidget(create);
     buttons->addWidget(m_template);
     buttons->addWidget(sandbox);
     buttons->addStretch(1);

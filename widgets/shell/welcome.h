@@ -25,6 +25,7 @@ public:
 
 Q_SIGNALS:
     void openAsked();
+    void newAsked();
     void treeChosen(const QString &path);
     /// With one of the templates.
     void templateAsked(const QString &name);

@@ -38,7 +38,7 @@ QString carryOut(Desk::SandboxOrder order, const QString &root, const config::Co
     switch (order) {
     case Desk::SandboxOrder::Start: {
         if (!tree)
-            return QCoreApplication::translate("csis::desk", "The tree cannot be read, so the sandbox does not know what to hold");
+            return QCoreApplication::translate("csis::desk", "Cannot start the sandbox until the project loads. Fix its errors first.");
         const auto done = sandbox.start(*tree, meta, sandboxTimeout, stop);
         return done ? QString() : done.error().message;
     }
@@ -63,7 +63,7 @@ live::AccountLook lookAt(const QString &root, const config::Configuration &tree,
     const sandbox::Sandbox sandbox(root);
     const auto running = sandbox.status();
     if (!running)
-        return cloud::noLook(tree, {u"sandbox.stopped"_s, QCoreApplication::translate("csis::desk", "the sandbox does not run; start it first")});
+        return cloud::noLook(tree, {u"sandbox.stopped"_s, QCoreApplication::translate("csis::desk", "the sandbox is not running; start it first")});
     const Result<QProcessEnvironment> environment = sandbox.environment(own, tree, *running);
     return environment ? cloud::lookAtAccounts(tree, *environment, {.refresh = true}, stop) : cloud::noLook(tree, environment.error());
 }
@@ -167,11 +167,12 @@ void Desk::readAttributes(const QString &planPath, const QString &address)
         });
 }
 
-void Desk::changeRecords(const QString &root, const QStringList &overlays, const QString &instance, const QString &build, bool forget)
+void Desk::changeRecords(const QString &root, const QStringList &overlays, bool sandbox, const QString &instance, const QString &build, bool forget)
 {
     ask(u"records/"_s + instance,
         [=] {
-            const runs::TreeOptions tree{root, overlays, {}};
+            runs::TreeOptions tree{root, overlays, {}};
+            (void)sandbox;
             return forget ? runs::forgetInstance(tree, instance) : runs::upgradePin(tree, {u"instance"_s, instance, build, {}});
         },
         [this, root](const runs::CommandAnswer &answer) { Q_EMIT recordsChanged(root, answer.out, answer.err.join(u' ')); });

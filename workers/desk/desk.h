@@ -58,7 +58,7 @@ public:
     void cancelAccounts();
 
     /// Moves an instance of a tree to another build, or, with `forget`, drops what is recorded of it.
-    void changeRecords(const QString &root, const QStringList &overlays, const QString &instance, const QString &build, bool forget);
+    void changeRecords(const QString &root, const QStringList &overlays, bool sandbox, const QString &instance, const QString &build, bool forget);
 
     enum class SandboxOrder { Start, Stop, Reset };
     void orderSandbox(SandboxOrder order, const QString &root, const config::ConfigurationPtr &tree, const meta::MetaState &meta);

@@ -32,7 +32,7 @@ QStringList exampleNames(const QString &examples)
 Result<QString> copyExample(const QString &examples, const QString &name, const QString &destination)
 {
     if (!exampleNames(examples).contains(name))
-        return failure(u"example.missing"_s, Words::tr("The example tree %1 was not found").arg(name));
+        return failure(u"example.missing"_s, Words::tr("The example project %1 was not found").arg(name));
     const QDir target(destination);
     if (target.exists() && !target.isEmpty(QDir::AllEntries | QDir::Hidden | QDir::NoDotAndDotDot))
         return failure(u"example.not-empty"_s, Words::tr("%1 is not empty; choose an empty or a new folder").arg(destination));

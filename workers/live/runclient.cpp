@@ -12,29 +12,21 @@ using namespace Qt::StringLiterals;
 
 namespace csis::live {
 
-RunClient::RunClient(QObject *parent) : QObject(parent)
-{
-    m_patience.setSingleShot(true);
-    connect(&m_patience, &QTimer::timeout, this, &RunClient::stop);
-}
+RunClient::RunClient(QObject *parent) : QObject(parent) {}
 
 RunClient::~RunClient()
 {
     if (!m_process)
         return;
-    // The window asked before it closed; whatever is still there has had its time.
+    // Killing an apply can lose state. A run that does not exit soon after an interrupt is left to finish on its own.
     m_process->disconnect(this);
-    signalGroup(SIGTERM);
+    if (m_stage == 0)
+        signalGroup(SIGINT);
+    m_process->closeWriteChannel();
     if (!m_process->waitForFinished(2000)) {
-        signalGroup(SIGKILL);
-        m_process->waitForFinished(1000);
+        m_process->setParent(nullptr);
+        connect(m_process, &QProcess::finished, m_process, &QObject::deleteLater);
     }
-}
-
-void RunClient::setPatience(int afterInterrupt, int afterTerminate)
-{
-    m_afterInterrupt = afterInterrupt;
-    m_afterTerminate = afterTerminate;
 }
 
 void RunClient::start(const QString &program, const QStringList &arguments, const QString &folder,
@@ -74,10 +66,6 @@ void RunClient::ended(int exitCode, QProcess::ExitStatus status)
 {
     Q_EMIT output(m_process->readAllStandardOutput());
     Q_EMIT errorOutput(m_process->readAllStandardError());
-    m_patience.stop();
-    // What the child left in its group must not outlive a stop.
-    if (m_stage > 0)
-        signalGroup(SIGKILL);
     m_process->deleteLater();
     m_process = nullptr;
     m_group = 0;
@@ -101,8 +89,6 @@ void RunClient::stop()
     const auto &stage = stages[std::min(m_stage, 2)];
     ++m_stage;
     signalGroup(stage.signal);
-    if (m_stage < 3)
-        m_patience.start(m_stage == 1 ? m_afterInterrupt : m_afterTerminate);
     Q_EMIT stopping(stage.name);
 }
 

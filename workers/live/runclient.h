@@ -5,12 +5,11 @@
 #include <QObject>
 #include <QProcess>
 #include <QProcessEnvironment>
-#include <QTimer>
 
 namespace csis::live {
 
 /// One run as a child in a process group of its own, whose events come on standard output and whose questions are
-/// answered on standard input. A stop interrupts the group, then terminates, then kills it; each step is told.
+/// answered on standard input. The first stop() interrupts the group, the second terminates it and the third kills it.
 class RunClient : public QObject
 {
     Q_OBJECT
@@ -18,11 +17,10 @@ public:
     explicit RunClient(QObject *parent = nullptr);
     ~RunClient() override;
 
-    /// How long to wait after interrupt, and after terminate, in milliseconds.
-    void setPatience(int afterInterrupt, int afterTerminate);
     void start(const QString &program, const QStringList &arguments, const QString &folder,
                const QProcessEnvironment &environment = QProcessEnvironment::systemEnvironment());
     bool isRunning() const { return m_process != nullptr; }
+    bool isStopping() const { return isRunning() && m_stage > 0; }
     qint64 pid() const { return m_group; }
     /// Goes to the next step of a stop.
     void stop();
@@ -44,9 +42,6 @@ private:
     QProcess *m_process = nullptr;
     qint64 m_group = 0;
     int m_stage = 0;
-    int m_afterInterrupt = 30000;
-    int m_afterTerminate = 10000;
-    QTimer m_patience;
 };
 
 /// The command line program: beside this program, else on PATH; empty when it is nowhere.

@@ -1,0 +1,486 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "app/studio/controller.h"
+#include "core/desk/reviewtext.h"
+#include "tests/shell/userinput.h"
+#include "tests/support/program.h"
+#include "widgets/editor/editorview.h"
+#include "widgets/look/look.h"
+#include "widgets/look/messagebar.h"
+#include "widgets/map/mappainter.h"
+#include "widgets/preview/codeview.h"
+#include "widgets/run/runchoice.h"
+#include "widgets/shell/editsheet.h"
+#include "widgets/shell/mainwindow.h"
+#include "widgets/shell/manualwindow.h"
+
+#include <QAction>
+#include <QClipboard>
+#include <QDir>
+#include <QDirIterator>
+#include <QImage>
+#include <QMenu>
+#include <QObject>
+#include <QPoint>
+#include <QStandardPaths>
+#include <QSvgRenderer>
+#include <QTableWidget>
+#include <QTest>
+#include <QWidget>
+
+#include <algorithm>
+
+using namespace Qt::StringLiterals;
+
+using namespace csis;
+using namespace csis::test;
+using Status = desk::Review::Status;
+
+namespace {
+
+const QString instancesFile = u"instances/instances.yaml"_s;
+const QString storagesFile = u"storages/storages.yaml"_s;
+
+// The functions below write the shell script that plays the command line.
+QByteArray started()
+{
+    return "echo \"$@\" >> arguments\n" +
+           Studio::event(R"("event":"run-started","target":{"kind":"sandbox"},"options":{"dryRun":false})");
+}
+
+QByteArray finished(const QByteArray &verdict)
+{
+    return Studio::event(R"("event":"run-finished","error":"disk full","verdict":")" + verdict +
+                         R"(","exit":)" + (verdict == "ok" ? "0" : "1"));
+}
+
+QByteArray planned(const QByteArray &root, const QByteArray &label, const QByteArray &action)
+{
+    return Studio::event(R"("event":"plan","digest":"one","root":")" + root + '"') +
+           Studio::event(R"("event":"gate","verdict":"passed","root":")" + root +
+                         R"(","changes":[{"type":"aws_ebs_volume",)" + R"("address":"module.storage_)" +
+                         label + R"(.aws_ebs_volume.this","actions":[")" + action + R"("]}])");
+}
+
+QByteArray asks(const QByteArray &root, const QByteArray &digest = "one")
+{
+    return Studio::event(R"("event":"ask","id":"q","root":")" + root + R"(","digest":")" + digest + '"') +
+           "read -r line; echo \"$line\" >> answers\n";
+}
+
+const desk::Review &reviewOf(Studio &studio)
+{
+    return studio.window().runsPage()->review()->review();
+}
+
+void typeAtTop(Studio &studio, const QString &file, const QString &text)
+{
+    studio.window().workspace()->jump({file, {}});
+    QTest::keyClicks(studio.window().focusWidget(), text);
+    QVERIFY(studio.settle());
+}
+
+// Gives `next` the journal that killing a session with unsaved text leaves behind.
+void crashWhileTyping(Studio &next)
+{
+    Studio first;
+    QVERIFY(first.open());
+    typeAtTop(first, storagesFile, u"# mine "_s);
+    const auto journal = [&] {
+        return QDirIterator(first.path(u".csis/recovery"_s), {u"*.journal"_s}, QDir::Files,
+                            QDirIterator::Subdirectories)
+            .next();
+    };
+    QTRY_VERIFY(!journal().isEmpty());
+    QVERIFY(writeBytes(next.path(u".csis/recovery/killed/a.journal"_s), fileBytes(journal())));
+}
+
+void openActive(Studio &studio)
+{
+    studio.controller().setSurveying(false);
+    QVERIFY(studio.open());
+    activate(studio.window());
+}
+
+} // namespace
+
+class TestPages : public QObject
+{
+    Q_OBJECT
+private Q_SLOTS:
+
+    void initTestCase() { look::Look::instance().install(*qApp); }
+
+    void restoringKeepsAChangeMadeOnDisk()
+    {
+        Studio studio;
+        crashWhileTyping(studio);
+        const QByteArray theirs = studio.read(storagesFile) + "# theirs\n";
+        studio.write(storagesFile, theirs);
+        openActive(studio);
+        click(studio.window(), u"Restore"_s);
+        press(studio.window(), Qt::Key_S, Qt::ControlModifier);
+        QTRY_COMPARE(studio.read(storagesFile), "# mine " + theirs);
+    }
+
+    void restoringAConflictDoesNotOverwrite()
+    {
+        Studio studio;
+        crashWhileTyping(studio);
+        const QByteArray theirs = "# theirs " + studio.read(storagesFile);
+        studio.write(storagesFile, theirs);
+        openActive(studio);
+        click(studio.window(), u"Restore"_s);
+        CSIS_SHOWS(studio.window(), u"conflicts with later changes"_s);
+        press(studio.window(), Qt::Key_S, Qt::ControlModifier);
+        CSIS_SHOWS(studio.window(), u"Not saved:"_s);
+        QCOMPARE(studio.read(storagesFile), theirs);
+        click(studio.window(), u"Compare"_s);
+        CSIS_SHOWS(studio.window(), u"1 of them changed on both sides"_s);
+    }
+
+    void latin1IsNeverSavedLossily()
+    {
+        Studio studio;
+        const QByteArray rest = studio.read(storagesFile);
+        studio.write(storagesFile, "# caf\xe9\n" + rest);
+        openActive(studio);
+        typeAtTop(studio, storagesFile, u"#"_s);
+        QVERIFY(studio.session().modifiedFiles().isEmpty());
+        click(studio.window(), u"Convert from Latin-1"_s);
+        QVERIFY(studio.settle());
+        press(studio.window(), Qt::Key_Z, Qt::ControlModifier);
+        typeAtTop(studio, storagesFile, u"#"_s);
+        press(studio.window(), Qt::Key_S, Qt::ControlModifier);
+        QTRY_COMPARE(studio.read(storagesFile), "## caf\xc3\xa9\n" + rest);
+    }
+
+    void aHugeFileShowsAnExcerpt()
+    {
+        Studio studio;
+        const QString file = u"storages/huge.yaml"_s;
+        studio.write(file, (QByteArray(99, '#') + '\n').repeated(500'000));
+        openActive(studio);
+        typeAtTop(studio, file, u"x"_s);
+        CSIS_SHOWS(studio.window(), u"larger than 4 MB"_s);
+        QVERIFY(textOf(studio, file).size() < 100'000);
+        QVERIFY(studio.session().modifiedFiles().isEmpty());
+    }
+
+    void aRunUsesWhatTheFormShows()
+    {
+        Studio studio;
+        openActive(studio);
+        studio.playScript("cp instances/instances.yaml used\n" + finished("ok"));
+        choose(studio, {u"instances"_s, u"analysis"_s});
+        setField(studio, u"machine_type"_s, u"t3.nano"_s);
+        press(studio.window(), Qt::Key_Return);
+        press(studio.window(), Qt::Key_Z, Qt::ControlModifier);
+        QVERIFY(studio.settle());
+        QCOMPARE(field(studio, u"machine_type"_s)->text(), u"t3.large"_s);
+        QVERIFY(studio.session().modifiedFiles().isEmpty());
+        setField(studio, u"machine_type"_s, u"t3.micro"_s); // without Enter
+        press(studio.window(), Qt::Key_F5);
+        click(studio.window(), u"Save all and run"_s);
+        QTRY_VERIFY(studio.read(u"used"_s).contains("t3.micro"));
+    }
+
+    void aRunUsesTheOverlayAndOptions()
+    {
+        Studio studio;
+        studio.write(u"o.yaml"_s, "instances:\n- {name: analysis, machine_type: t3.nano}\n");
+        studio.playScript(started() + finished("ok"));
+        studio::Controller controller(studio.tree(), {u"o.yaml"_s}, Studio::settings());
+        controller.setSurveying(false);
+        controller.setCommandLine(studio.path(u"../worker"_s));
+        controller.show();
+        shell::MainWindow &window = *controller.window();
+        QTRY_VERIFY(window.workspace()->configuration());
+        QCOMPARE(window.workspace()->configuration()->instance(u"analysis"_s)->machineType, u"t3.nano"_s);
+        window.runsPage()->setTarget(run::Target::Cloud);
+        QMenu *menu = window.runsPage()->options()->menu();
+        Q_EMIT menu->aboutToShow();
+        for (QAction *action : menu->actions()) {
+            if (action->text().startsWith("Commit"_L1) || action->text().startsWith("Only"_L1))
+                action->trigger();
+        }
+        activate(window);
+        press(window, Qt::Key_F5);
+        QTRY_VERIFY(studio.read(u"arguments"_s).contains("--overlay o.yaml run"));
+        QVERIFY(studio.read(u"arguments"_s).contains("--commit --only-runtime aws-ohio"));
+    }
+
+    void previewFollowsTheThemeAfterAnError()
+    {
+        Studio studio;
+        openActive(studio);
+        clickTab(studio.window(), u"Preview"_s);
+        typeAtTop(studio, storagesFile, u"@"_s);
+        QVERIFY(studio.window().editPage()->preview()->isStale());
+        press(studio.window(), Qt::Key_Backspace);
+        QVERIFY(studio.settle());
+        look::Look::instance().setPreference(look::Preference::Dark);
+        QTest::qWait(20);
+        const QImage image = studio.window().editPage()->preview()->code()->viewport()->grab().toImage();
+        look::Look::instance().setPreference(look::Preference::Light);
+        QVERIFY(image.pixelColor(1, 1).lightness() < 80);
+    }
+
+    void doubleClickingStartDoesNotStop()
+    {
+        Studio studio;
+        openActive(studio);
+        studio.playScript(started() + "read -r line\n");
+        press(studio.window(), Qt::Key_3, Qt::ControlModifier);
+        QVERIFY(studio.settle());
+        const QWidget *start = studio.window().runsPage()->view()->startButton();
+        const QPoint point = start->mapTo(&studio.window(), start->rect().center());
+        for (int i = 0; i < 2; ++i) {
+            QTest::mouseClick(studio.window().windowHandle(), Qt::LeftButton, {}, point);
+            QTRY_COMPARE(studio.window().runsPage()->current()->state().phase, run::RunState::Phase::Running);
+        }
+        QVERIFY(!studio.controller().runner()->isStopping());
+    }
+
+    void aFailedRunReplacesTheSuccessBanner()
+    {
+        Studio studio;
+        openActive(studio);
+        studio.playScript(started() + planned("disks", "results", "create") + finished("failed"));
+        studio.window().workspace()->showMessage(look::MessageBar::Kind::Ok, u"All good"_s);
+        press(studio.window(), Qt::Key_F5);
+        CSIS_SHOWS(studio.window(), u"disk full"_s);
+        QCOMPARE(reviewOf(studio).status, Status::Failed);
+        QVERIFY(!visibleText(studio.window()).contains("All good"_L1));
+    }
+
+    void approvalCoversOnlyThePlansShown()
+    {
+        Studio studio;
+        openActive(studio);
+        studio.playScript(started() + planned("a", "results", "create") + planned("b", "scratch", "delete") +
+                          planned("c", "homes", "update") + asks("a") + asks("b") + asks("c", "other") +
+                          asks("d") + finished("failed"));
+        press(studio.window(), Qt::Key_F5, Qt::ControlModifier);
+        CSIS_SHOWS(studio.window(), u"type: scratch"_s);
+        QCOMPARE(reviewOf(studio).items.first().item.name, u"scratch"_s);
+        QTest::keyClicks(studio.window().focusWidget(), u"scratc"_s);
+        QVERIFY(!button(studio.window(), u"Apply"_s)->isEnabled());
+        QTest::keyClicks(studio.window().focusWidget(), u"h"_s);
+        keepPictures(&studio.window(), u"approval"_s);
+        click(studio.window(), u"Apply"_s);
+        CSIS_SHOWS(studio.window(), u"Apply the changes in c to"_s);
+        press(studio.window(), Qt::Key_Space); // Cancel has the focus
+        QTRY_COMPARE(reviewOf(studio).status, Status::Cancelled);
+        QCOMPARE(studio.read(u"answers"_s).count("\"yes\""), 2);
+        QCOMPARE(studio.read(u"answers"_s).count("\"no\""), 2);
+    }
+
+    void aRemedyAppliesToOneRun_data()
+    {
+        QTest::addColumn<QByteArray>("event");
+        QTest::addColumn<QString>("title");
+        QTest::addColumn<QByteArray>("flags");
+        QTest::newRow("rename") << QByteArray(
+                                       "\"event\":\"blocked\",\"message\":\"renamed?\",\"remedies\":[{"
+                                       "\"title\":\"Treat as a rename\",\"arguments\":[\"--move\",\"a=b\"]}]")
+                                << u"Treat as a rename"_s << "--move a=b"_ba;
+        QTest::newRow("loss") << QByteArray(
+                                     "\"event\":\"gate\",\"root\":\"r\",\"verdict\":\"refused\",\"changes\":["
+                                     "{\"address\":\"module.storage_x.y\",\"actions\":[\"update\"],"
+                                     "\"losses\":[{\"class\":\"loss\",\"rule\":\"expiry\"}]}]")
+                              << u"Allow this change: x (expiry)"_s
+                              << "--allow-change module.storage_x.y=expiry"_ba;
+    }
+
+    void aRemedyAppliesToOneRun()
+    {
+        QFETCH(const QByteArray, event);
+        QFETCH(const QString, title);
+        QFETCH(const QByteArray, flags);
+        Studio studio;
+        openActive(studio);
+        studio.playScript(started() + Studio::event(event) + finished("refused"));
+        press(studio.window(), Qt::Key_F5, Qt::ControlModifier);
+        click(studio.window(), title);
+        QTRY_VERIFY(!studio.window().runsPage()->current()->state().isActive());
+        press(studio.window(), Qt::Key_F5, Qt::ControlModifier);
+        QTRY_COMPARE(studio.read(u"arguments"_s).count('\n'), 3);
+        QCOMPARE(studio.read(u"arguments"_s).count(flags), 1);
+    }
+
+    void confirmingAnUnmountWritesTheReceipt()
+    {
+        Studio studio;
+        QVERIFY(writeBytes(studio.path(u".csis/sandbox/meta-state/launch-params.yaml"_s),
+                           "instances:\n  analysis:\n    image: workbench\n    mounts: [{storage: scratch, "
+                           "type: ebs, mount_point: /mnt/s}]\n"));
+        openActive(studio);
+        studio.playScript(
+            started() +
+            Studio::event("\"event\":\"gate\",\"root\":\"machines\",\"verdict\":\"refused\",\"errors\":["
+                          "\"DETACH NOT UNMOUNTED: analysis:scratch has no receipt\"]") +
+            finished("refused"));
+        press(studio.window(), Qt::Key_F5, Qt::ControlModifier);
+        studio.controller().setCommandLine(environment("CSIS_PROGRAM"));
+        click(studio.window(), u"Confirm that scratch is unmounted from analysis…"_s);
+        click(studio.window(), u"It is unmounted"_s);
+        CSIS_SHOWS(studio.window(), u"Finished."_s);
+        QVERIFY(QDirIterator(studio.path(u".csis/sandbox/generated"_s), {u"analysis__scratch.json"_s},
+                             QDir::Files | QDir::Hidden, QDirIterator::Subdirectories)
+                    .hasNext());
+    }
+
+    void aMovedBackendOffersMigration()
+    {
+        Studio studio;
+        studio.playScript(started() + finished("ok"));
+        QVERIFY(writeBytes(studio.path(u"meta-state/storage-state.yaml"_s),
+                           "storages:\n  results: {state: active, facts: {builder: disks}}\n"));
+        studio.write(
+            u"meta-state/state-locations.yaml"_s,
+            "workspaces:\n  disks: {backend: old, type: local, location: 'local://old/disks.tfstate'}\n");
+        QVERIFY(studio.open(run::Target::Cloud));
+        activate(studio.window());
+        press(studio.window(), Qt::Key_F8);
+        acceptQuickFix(studio);
+        click(studio.window(), u"Migrate state"_s);
+        QTRY_VERIFY(studio.read(u"arguments"_s).contains("--ask --migrate-state disks --target cloud"));
+    }
+
+    void theReviewCommandHidesSecretsAndNormalisation()
+    {
+        const Studio studio;
+        QVERIFY(runProgram({u"review"_s}, studio.tree()).err.contains("has no runs"_L1));
+        for (const QString &file : {u"events.jsonl"_s, u"plan.json"_s})
+            QVERIFY(writeBytes(studio.path(u".csis/runs/r1/"_s + file),
+                               fileBytes(sourceDir() + u"/tests/data/review/"_s + file)));
+        const QString text = runProgram({u"review"_s}, studio.tree()).out;
+        for (const char *part : {"# Run review: Planned", "Cloud, account 123456789012",
+                                 "- size = 20\n+ size = 30", "+ token = (sensitive)", "# drifted\n- iops = 1",
+                                 "\\<b\\>", "``````diff", "machines (needs disks to be applied first)"})
+            QVERIFY2(text.contains(QLatin1StringView(part)), qPrintable(text));
+        QVERIFY(!text.contains("hidden"_L1) && !text.contains("normalised"_L1));
+        QCOMPARE(runProgram({u"review"_s, u"../runs/r1"_s}, studio.tree()).exit, 1);
+    }
+
+    void stateAndEffectFollowTheTarget()
+    {
+        Studio studio;
+        QVERIFY(writeBytes(
+            studio.path(u".csis/sandbox/meta-state/storage-state.yaml"_s),
+            "storages:\n  results:\n    state: active\n    facts: {builder: disks, size: '10', encrypted: "
+            "'false'}\n    history: [{to: active, run: 2026_11_29t17_02_44_120034}]\n"));
+        openActive(studio);
+        const QStringList effects = studio.window().editPage()->effect()->sentences();
+        QCOMPARE(effects.value(0), u"Storage results will be resized from 10 GB to 20 GB."_s);
+        QVERIFY(effects.value(1).contains("would have to be replaced"_L1));
+        const QTableWidget *table = studio.window().statePage()->view()->storages();
+        QCOMPARE(table->rowCount(), 1);
+        QCOMPARE(table->item(0, 5)->text(), u"29 Nov 2026, 17:02"_s);
+        runFromPalette(studio, u"Target: cloud"_s);
+        QTRY_COMPARE(table->rowCount(), 0);
+    }
+
+    void theMapAttachesNavigatesAndExports()
+    {
+        if (QStandardPaths::findExecutable(u"dot"_s).isEmpty())
+            QSKIP("Graphviz is not installed");
+        Studio studio;
+        openActive(studio);
+        press(studio.window(), Qt::Key_2, Qt::ControlModifier);
+        dragOnMap(studio, u"scratch"_s, u"notebook"_s);
+        QVERIFY(sheetOf(studio));
+        keepPictures(sheetOf(studio), u"attach"_s);
+        test::apply(sheetOf(studio));
+        QVERIFY(textOf(studio, instancesFile)
+                    .contains("      - name: scratch\n        mount_point: /mnt/scratch\n"_L1));
+        const desk::MapGraph &graph = studio.window().mapPage()->view()->graph();
+        QTRY_COMPARE(graph.mounts.size(), 4);
+        for (const desk::MapNode &node : graph.nodes) {
+            QCOMPARE(node.status, desk::MapStatus::New);
+            QVERIFY(graph.zones.value(node.zone).contains(node.box));
+        }
+        const QByteArray svg = map::toSvg(graph, {});
+        QVERIFY(QSvgRenderer(svg).isValid() && svg.contains("/mnt/scratch"));
+        dragOnMap(studio, u"results"_s, u"notebook"_s); // a volume cannot be attached twice
+        QVERIFY(sheetOf(studio));
+        test::apply(sheetOf(studio));
+        QTRY_VERIFY(std::ranges::contains(graph.nodes, desk::MapStatus::Error, &desk::MapNode::status));
+        keepPictures(&studio.window(), u"map"_s);
+        dragOnMap(studio, u"homes"_s, u"homes"_s);
+        QVERIFY(studio.window().editPage()->isVisible());
+        QCOMPARE(studio.window().editPage()->currentItem().name, u"homes"_s);
+    }
+
+    void aLargeMapIsCollapsed()
+    {
+        if (QStandardPaths::findExecutable(u"dot"_s).isEmpty())
+            QSKIP("Graphviz is not installed");
+        Studio studio;
+        QByteArray yaml = "instances:\n";
+        for (int i = 0; i < 200; ++i)
+            yaml += "- {name: n" + QByteArray::number(i) +
+                    ", image: workbench, storages: [{name: homes, mount_point: /mnt/h}]}\n";
+        studio.write(instancesFile, yaml);
+        openActive(studio);
+        press(studio.window(), Qt::Key_2, Qt::ControlModifier);
+        const desk::MapGraph &graph = studio.window().mapPage()->view()->graph();
+        QTRY_COMPARE(graph.nodes.size(), 5 + 4);
+        keepPictures(&studio.window(), u"map-large"_s);
+        press(studio.window(), Qt::Key_Up);
+        press(studio.window(), Qt::Key_Return);
+        QTRY_COMPARE(graph.nodes.size(), 40 + 4 + 4);
+    }
+
+    void sheetsFocusTheName()
+    {
+        Studio studio;
+        openActive(studio);
+        choose(studio, {u"storages"_s, u"scratch"_s});
+        for (const QString &command : {u"scratch: Rename"_s, u"Add storage"_s}) {
+            runFromPalette(studio, command);
+            shell::EditSheet *sheet = sheetOf(studio);
+            QVERIFY(sheet);
+            QTest::keyClicks(sheet->focusWidget(), u"fresh"_s);
+            QTRY_VERIFY(sheet->changes()->code().contains("name: fresh\n"));
+            sheet->reject();
+        }
+    }
+
+    void clipboardCloseAndManual()
+    {
+        Studio studio;
+        openActive(studio);
+        shell::MainWindow &window = studio.window();
+        window.workspace()->jump({storagesFile, {}});
+        press(window, Qt::Key_A, Qt::ControlModifier);
+        window.actions()->action(u"edit.cut"_s)->trigger();
+        QCOMPARE(textOf(studio, storagesFile), QString());
+        window.actions()->action(u"edit.paste"_s)->trigger();
+        QCOMPARE(textOf(studio, storagesFile).toUtf8(), studio.read(storagesFile));
+        press(window, Qt::Key_W, Qt::ControlModifier);
+        QCOMPARE(window.tabs()->count(), 0);
+        runFromPalette(studio, u"Manual"_s);
+        CSIS_SHOWS(window, u"Review and apply"_s);
+        keepPictures(window.findChild<shell::ManualWindow *>(), u"manual"_s);
+    }
+
+    void openingAnotherProjectSavesFirst()
+    {
+        Studio studio;
+        const Studio other;
+        openActive(studio);
+        typeAtTop(studio, storagesFile, u"# mine "_s);
+        studio.window().askFolder = [&](const QString &) { return other.tree(); };
+        studio.window().askClose = [](const shell::CloseQuestion &) {
+            return shell::CloseAnswer::SaveAndClose;
+        };
+        press(studio.window(), Qt::Key_O, Qt::ControlModifier);
+        QTRY_COMPARE(studio.window().workspace()->root(), other.tree());
+        QVERIFY(studio.read(storagesFile).startsWith("# mine"));
+    }
+};
+
+CSIS_WIDGET_TEST_MAIN(TestPages)
+#include "tst_pages.moc"

@@ -1,0 +1,354 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "app/studio/languages.h"
+#include "core/desk/reviewtext.h"
+#include "tests/shell/userinput.h"
+#include "tests/support/wholerun.h"
+#include "widgets/editor/editorview.h"
+#include "widgets/editor/yamleditor.h"
+#include "widgets/look/look.h"
+#include "widgets/preview/codeview.h"
+#include "widgets/shell/commanddialog.h"
+#include "widgets/shell/mainwindow.h"
+
+#include <QDir>
+#include <QFile>
+#include <QLocale>
+#include <QObject>
+#include <QPoint>
+#include <QPointer>
+#include <QSize>
+#include <QTableWidget>
+#include <QTest>
+#include <QTextBlock>
+#include <QTextCursor>
+
+#include <algorithm>
+#include <memory>
+
+using namespace Qt::StringLiterals;
+
+using namespace csis;
+using namespace csis::test;
+using Status = desk::Review::Status;
+
+/// Performs the README tour with OpenTofu and the sandbox, then operates on what it deployed. The functions
+/// depend on their order.
+class TestTour : public QObject
+{
+    Q_OBJECT
+    static constexpr int runTimeout = 900'000;
+    std::unique_ptr<Studio> m_studio;
+    QString m_tour; ///< the part of the tour that has not been performed yet
+
+    shell::MainWindow &window() { return m_studio->window(); }
+
+    editor::YamlEditor *editor() { return window().tabs()->currentView()->editor(); }
+
+    QString currentLine() { return editor()->textCursor().block().text(); }
+
+    const desk::Review &review() { return window().runsPage()->review()->review(); }
+
+    void readmeSays(const char *text)
+    {
+        const QString expected = QString::fromUtf8(text);
+        QCOMPARE(m_tour.left(expected.size()), expected);
+        m_tour = m_tour.mid(expected.size()).trimmed();
+    }
+
+    // Double-clicks the next `word` that follows `prefix`, and types over it.
+    void changeWord(const QString &prefix, const QString &word, const QString &replacement)
+    {
+        QVERIFY(m_studio->settle());
+        QTextCursor found = editor()->document()->find(prefix + word, editor()->textCursor());
+        QVERIFY(!found.isNull());
+        found.setPosition(found.selectionEnd() - 1);
+        const QPoint point = editor()->cursorRect(found).center();
+        QTest::mouseClick(editor()->viewport(), Qt::LeftButton, {}, point);
+        QTest::mouseDClick(editor()->viewport(), Qt::LeftButton, {}, point);
+        QCOMPARE(editor()->textCursor().selectedText(), word);
+        QTest::keyClicks(window().focusWidget(), replacement);
+        QVERIFY(m_studio->settle());
+    }
+
+    void save()
+    {
+        press(window(), Qt::Key_S, Qt::ControlModifier);
+        QTRY_VERIFY(m_studio->session().modifiedFiles().isEmpty());
+        QVERIFY(m_studio->settle());
+    }
+
+    void awaitStatus(Status status)
+    {
+        const run::RunState &state = window().runsPage()->current()->state();
+        QVERIFY(QTest::qWaitFor([&] { return state.asked || !state.isActive(); }, runTimeout));
+        QTRY_VERIFY2(review().status == status && !review().loading,
+                     qPrintable(desk::ReviewText::markdown(review())));
+    }
+
+    void screenshot(const QString &page)
+    {
+        QVERIFY(QDir().mkpath(buildDir() + u"/screenshots"_s));
+        for (const bool dark : {true, false}) {
+            window().preferencesUi()->setThemePreference(dark ? look::Preference::Dark
+                                                              : look::Preference::Light);
+            QTest::qWait(400);
+            QVERIFY(window().grab().save(
+                u"%1/screenshots/page-%2-%3.png"_s.arg(buildDir(), page, dark ? u"dark"_s : u"light"_s)));
+            QCOMPARE(window().size(), QSize(1280, 800));
+            QCOMPARE(clippedTexts(window()).join(u'\n'), QString());
+        }
+    }
+
+    void finishCommand(const QString &confirmation = {})
+    {
+        QTRY_VERIFY(window().findChild<shell::CommandDialog *>());
+        const QPointer dialog = window().findChild<shell::CommandDialog *>();
+        if (!confirmation.isEmpty())
+            click(*dialog, confirmation);
+        QTRY_VERIFY_WITH_TIMEOUT(dialog->exitCode(), 120'000);
+        const bool succeeded = dialog->exitCode() == 0;
+        const QString output = dialog->output();
+        keepPictures(dialog, dialog->windowTitle().section(u' ', 0, 0).toLower());
+        click(*dialog, u"Close"_s);
+        QTRY_VERIFY(!dialog);
+        activate(window());
+        QVERIFY2(succeeded, qPrintable(output));
+        QVERIFY(m_studio->settle());
+    }
+
+private Q_SLOTS:
+
+    void initTestCase()
+    {
+        if (const QByteArray lacks = missing(); !lacks.isEmpty())
+            QSKIP(lacks.constData());
+        studio::installLanguages(QLocale(QLocale::English));
+        look::Look::instance().install(*qApp);
+        const QString readme = QString::fromUtf8(fileBytes(sourceDir() + u"/README.md"_s));
+        m_tour = readme.mid(readme.indexOf("1. **Look around"_L1)).section(u"\n\n"_s, 0, 0).simplified();
+        m_studio = std::make_unique<Studio>();
+        m_studio->controller().setSurveying(false);
+        m_studio->controller().setCommandLine(environment("CSIS_PROGRAM"));
+    }
+
+    void cleanupTestCase()
+    {
+        if (m_studio)
+            runProgram({u"sandbox"_s, u"stop"_s}, m_studio->tree());
+        m_studio.reset();
+    }
+
+    void lookAround()
+    {
+        readmeSays("1. **Look around.** `./run` opens the quickstart project: two instances, two volumes, a "
+                   "file system and a bucket. Click `analysis` in the outline to see its YAML.");
+        QVERIFY(m_studio->open());
+        QVERIFY(QTest::qWaitForWindowActive(&window()));
+        QCOMPARE(window().workspace()->configuration()->instances.size(), 2);
+        QCOMPARE(window().workspace()->configuration()->storages.size(), 4);
+        choose(*m_studio, {u"instances"_s, u"analysis"_s});
+        QVERIFY(currentLine().contains("name: analysis"_L1));
+    }
+
+    void useTheForm()
+    {
+        readmeSays("2. **Use the form.** In the Item tab, change `machine_type` to `t3.xlarge` and press "
+                   "`Enter`: the YAML changes too. `Ctrl+Z` reverts both.");
+        QVERIFY(m_studio->settle());
+        setField(*m_studio, u"machine_type"_s, u"t3.xlarge"_s);
+        press(window(), Qt::Key_Return);
+        QVERIFY(m_studio->settle());
+        QVERIFY(editor()->toPlainText().contains("t3.xlarge"_L1));
+        press(window(), Qt::Key_Z, Qt::ControlModifier);
+        QVERIFY(m_studio->settle());
+        QVERIFY(m_studio->session().modifiedFiles().isEmpty());
+        QCOMPARE(field(*m_studio, u"machine_type"_s)->text(), u"t3.large"_s);
+    }
+
+    void fixAMistake()
+    {
+        readmeSays("3. **Fix a mistake.** Click `results` in the outline and change `research` to `reserch`. "
+                   "The word is underlined at once. Press `Ctrl+.`, then `Enter`, to accept the quick fix.");
+        choose(*m_studio, {u"storages"_s, u"results"_s});
+        changeWord(u"groups: ["_s, u"research"_s, u"reserch"_s);
+        QVERIFY(!editor()->diagnosticsAt(editor()->caretLine(), editor()->caretColumn()).isEmpty());
+        acceptQuickFix(*m_studio);
+        QVERIFY(m_studio->settle());
+        QVERIFY(m_studio->session().modifiedFiles().isEmpty());
+    }
+
+    void previewTheResult()
+    {
+        readmeSays(
+            "4. **Preview the result.** Open the Preview tab, click `disks` in the outline and change `size: "
+            "20` to `size: 30`. Preview jumps to the generated line that changed. Save with `Ctrl+S`.");
+        clickTab(window(), u"Preview"_s);
+        choose(*m_studio, {u"storage_builders"_s, u"disks"_s});
+        changeWord(u"size: "_s, u"20"_s, u"30"_s);
+        const preview::CodeView *code = window().editPage()->preview()->code();
+        QCOMPARE(code->document()->findBlockByNumber(code->markedFirst()).text().simplified(),
+                 u"size = 30"_s);
+        save();
+        screenshot(u"edit"_s);
+    }
+
+    void planAndApply()
+    {
+        readmeSays("5. **Plan and apply.** Press `Ctrl+F5`. The target is the sandbox, so no AWS account is "
+                   "involved. The Runs page lists the storage changes; click **Apply**.");
+        press(window(), Qt::Key_F5, Qt::ControlModifier);
+        awaitStatus(Status::AwaitingApproval);
+        QVERIFY(review().sandbox);
+        QCOMPARE(review().approvable.keys(), (QStringList{u"buckets"_s, u"disks"_s, u"shares"_s}));
+        CSIS_SHOWS(window(), u"Not planned yet: machines"_s);
+        screenshot(u"review"_s);
+        click(window(), u"Apply"_s);
+
+        readmeSays("The instances are planned next; click **Apply** again. The summary shows their IDs and "
+                   "addresses.");
+        awaitStatus(Status::AwaitingApproval);
+        QCOMPARE(review().approvable.keys(), QStringList{u"machines"_s});
+        click(window(), u"Apply"_s);
+        awaitStatus(Status::Applied);
+        QCOMPARE(review().resources.size(), 6);
+        const desk::DeployedResource first = review().resources.first();
+        QVERIFY(first.id.startsWith("i-"_L1) && !first.address.isEmpty());
+        CSIS_SHOWS(window(), first.id);
+        CSIS_SHOWS(window(), first.address);
+        screenshot(u"applied"_s);
+    }
+
+    void seeWhatIsDeployed()
+    {
+        readmeSays("6. **See what is deployed.** `Ctrl+2` opens the Map and `Ctrl+4` the State page.");
+        press(window(), Qt::Key_2, Qt::ControlModifier);
+        QTRY_COMPARE(std::ranges::count(window().mapPage()->view()->graph().nodes, desk::MapStatus::Deployed,
+                                        &desk::MapNode::status),
+                     6);
+        screenshot(u"map"_s);
+        press(window(), Qt::Key_4, Qt::ControlModifier);
+        QTRY_COMPARE(window().statePage()->view()->storages()->rowCount(), 4);
+        QVERIFY(m_studio->settle());
+        QCOMPARE(window().editPage()->effect()->sentences(), QStringList());
+        QVERIFY(!QFile::exists(m_studio->path(u"meta-state/storage-state.yaml"_s)));
+        window().statePage()->view()->storages()->selectRow(2);
+        screenshot(u"state"_s);
+    }
+
+    void meetTheGate()
+    {
+        readmeSays("7. **Meet the gate.** Press `Ctrl+1`. Under `disks`, change `encrypted: true` to "
+                   "`encrypted: false`, save, and press `Ctrl+F5`. That would replace both volumes, so the "
+                   "gate blocks the plan and explains why.");
+        press(window(), Qt::Key_1, Qt::ControlModifier);
+        changeWord(u"encrypted: "_s, u"true"_s, u"false"_s);
+        save();
+        press(window(), Qt::Key_F5, Qt::ControlModifier);
+        awaitStatus(Status::Blocked);
+        screenshot(u"blocked"_s);
+        QCOMPARE(review().totals.value(desk::ReviewAction::Replace), 2);
+        CSIS_SHOWS(window(), u"DESTROY NOT WHITELISTED"_s);
+        CSIS_SHOWS(window(), u"forces replacement"_s);
+        QVERIFY2(review().drift.isEmpty(),
+                 qPrintable(desk::ReviewText::markdown(review()).section(u"## Drift"_s, 1)));
+
+        readmeSays("Press `Ctrl+1`, undo with `Ctrl+Z` until it reads `true` again, and save.");
+        press(window(), Qt::Key_1, Qt::ControlModifier);
+        for (int i = 0; i < 3 && !currentLine().endsWith("true"_L1); ++i)
+            press(window(), Qt::Key_Z, Qt::ControlModifier);
+        QCOMPARE(currentLine().trimmed(), u"encrypted: true"_s);
+        save();
+    }
+
+    void deleteOnPurpose()
+    {
+        readmeSays("8. **Delete on purpose.** Click `scratch` in the outline, press `Delete` and confirm. "
+                   "Save and press `Ctrl+F5`. You requested this deletion, so the gate allows it. Because it "
+                   "destroys data, type `scratch` before you click **Apply**.");
+        choose(*m_studio, {u"storages"_s, u"scratch"_s});
+        press(window(), Qt::Key_Delete);
+        QVERIFY(sheetOf(*m_studio));
+        test::apply(sheetOf(*m_studio));
+        activate(window());
+        save();
+        press(window(), Qt::Key_F5, Qt::ControlModifier);
+        awaitStatus(Status::AwaitingApproval);
+        QCOMPARE(review().approvable.keys(), QStringList{u"disks"_s});
+        QVERIFY(!button(window(), u"Apply"_s)->isEnabled());
+        QTest::keyClicks(window().focusWidget(), u"scratch"_s);
+        screenshot(u"destroy"_s);
+        click(window(), u"Apply"_s);
+        awaitStatus(Status::Applied);
+        QTRY_COMPARE(m_studio->session().verdict()->meta.storageState.value(u"scratch"_s).state,
+                     u"destroyed"_s);
+    }
+
+    void theTourHasNoOtherSteps() { QCOMPARE(m_tour, QString()); }
+
+    void theCommandLinePrintsTheSameReview()
+    {
+        QCOMPARE(runProgram({u"review"_s}, m_studio->tree()).out, desk::ReviewText::markdown(review()));
+        clickTab(window(), u"Steps and logs"_s);
+        screenshot(u"steps"_s);
+    }
+
+    void checkDriftImportAndVerify()
+    {
+        press(window(), Qt::Key_4, Qt::ControlModifier);
+        click(window(), u"Check for drift"_s);
+        finishCommand();
+        click(window(), u"Import…"_s);
+        finishCommand(u"Import"_s);
+        press(window(), Qt::Key_1, Qt::ControlModifier);
+        choose(*m_studio, {u"instances"_s, u"notebook"_s});
+        runFromPalette(*m_studio, u"notebook: Verify"_s);
+        finishCommand();
+        QTRY_VERIFY(!window()
+                         .statePage()
+                         ->view()
+                         ->table(u"verifications"_s)
+                         ->findItems(u"ok (simulated)"_s, Qt::MatchExactly)
+                         .isEmpty());
+    }
+
+    void replaceAnInstanceFromItsQuickFixThenCancel()
+    {
+        changeWord(u"echo \""_s, u"welcome"_s, u"hello"_s);
+        save();
+        press(window(), Qt::Key_F8);
+        acceptQuickFix(*m_studio);
+        finishCommand(u"Mark for replacement"_s);
+        QTRY_COMPARE(m_studio->session().verdict()->count(Severity::Error), 0);
+        QTRY_VERIFY(window().editPage()->effect()->sentences().value(0).startsWith(
+            "Instance notebook will be replaced"_L1));
+        window().runsPage()->view()->setChoice({{u"instance-image"_s}});
+        press(window(), Qt::Key_F5, Qt::ControlModifier);
+        awaitStatus(Status::AwaitingApproval);
+        QCOMPARE(review().namesToConfirm(), QStringList{u"notebook"_s});
+        click(window(), u"Cancel"_s);
+        awaitStatus(Status::Cancelled);
+    }
+
+    void stopARun()
+    {
+        press(window(), Qt::Key_F5, Qt::ControlModifier);
+        const run::RunState &state = window().runsPage()->current()->state();
+        QTRY_VERIFY_WITH_TIMEOUT(state.running() && state.running()->planned.title == "plan"_L1, 120'000);
+        press(window(), Qt::Key_F5, Qt::ShiftModifier);
+        awaitStatus(Status::Stopped);
+    }
+
+    void resetTheSandboxAndDryRun()
+    {
+        press(window(), Qt::Key_4, Qt::ControlModifier);
+        click(window(), u"Reset sandbox…"_s);
+        finishCommand(u"Reset"_s);
+        QTRY_COMPARE(window().statePage()->view()->storages()->rowCount(), 0);
+        press(window(), Qt::Key_F5);
+        awaitStatus(Status::DryRunPassed);
+    }
+};
+
+CSIS_WIDGET_TEST_MAIN(TestTour)
+#include "tst_tour.moc"

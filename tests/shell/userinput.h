@@ -1,0 +1,146 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "tests/shell/sheets.h"
+#include "widgets/editor/editorview.h"
+#include "widgets/look/textblock.h"
+#include "widgets/map/mapview.h"
+
+#include <QAbstractButton>
+#include <QApplication>
+#include <QLabel>
+#include <QLineEdit>
+#include <QMenu>
+#include <QScrollBar>
+#include <QTabBar>
+#include <QTest>
+#include <QWidget>
+
+#include <algorithm>
+
+namespace csis::test {
+
+using namespace Qt::StringLiterals;
+
+/// Sends a key to the widget that has the focus, as the keyboard does.
+inline void press(QWidget &window, Qt::Key key, Qt::KeyboardModifiers modifiers = {})
+{
+    QTest::keyClick(window.focusWidget() ? window.focusWidget() : &window, key, modifiers);
+}
+
+/// Without a window manager, no window is active after a menu or a dialog closes.
+inline void activate(QWidget &window)
+{
+    window.activateWindow();
+    QVERIFY(QTest::qWaitForWindowActive(&window));
+}
+
+inline QAbstractButton *button(const QWidget &parent, const QString &text)
+{
+    for (QAbstractButton *one : parent.findChildren<QAbstractButton *>()) {
+        if (one->isVisible() && one->text().remove(u'&') == text)
+            return one;
+    }
+    return nullptr;
+}
+
+inline void click(const QWidget &parent, const QString &text)
+{
+    QTRY_VERIFY2(button(parent, text) && button(parent, text)->isEnabled(), qPrintable(text));
+    QTest::mouseClick(button(parent, text), Qt::LeftButton);
+}
+
+inline void clickTab(const QWidget &parent, const QString &text)
+{
+    for (QTabBar *bar : parent.findChildren<QTabBar *>()) {
+        for (int i = 0; i < bar->count(); ++i) {
+            if (!bar->visibleRegion().isEmpty() && bar->tabText(i) == text) {
+                QTest::mouseClick(bar, Qt::LeftButton, {}, bar->tabRect(i).center());
+                return;
+            }
+        }
+    }
+    QFAIL(qPrintable(text));
+}
+
+inline QString visibleText(const QWidget &parent)
+{
+    QStringList texts;
+    for (const QWidget *widget : parent.findChildren<QWidget *>()) {
+        if (widget->isVisible())
+            texts << widget->property("text").toString() << widget->property("plainText").toString();
+    }
+    return texts.join(u' ').simplified();
+}
+
+#define CSIS_SHOWS(parent, text)                                                                             \
+    QTRY_VERIFY2(csis::test::visibleText(parent).contains(text), qPrintable(csis::test::visibleText(parent)))
+
+/// The visible texts that do not fit their widgets.
+inline QStringList clippedTexts(const QWidget &parent)
+{
+    QStringList clipped;
+    for (const QLabel *label : parent.findChildren<QLabel *>()) {
+        const bool fits = label->wordWrap() ? label->height() >= label->heightForWidth(label->width())
+                                            : label->width() >= label->minimumSizeHint().width();
+        if (!label->visibleRegion().isEmpty() && !label->text().isEmpty() && !fits)
+            clipped.append(label->text());
+    }
+    for (const look::TextBlock *block : parent.findChildren<look::TextBlock *>()) {
+        if (block->isVisible() &&
+            block->verticalScrollBar()->maximum() + block->horizontalScrollBar()->maximum() > 0)
+            clipped.append(block->toPlainText());
+    }
+    return clipped;
+}
+
+inline QLineEdit *field(Studio &studio, const QString &key)
+{
+    for (QLineEdit *line : studio.window().editPage()->form()->findChildren<QLineEdit *>()) {
+        if (line->isVisible() && line->accessibleName() == key)
+            return line;
+    }
+    return nullptr;
+}
+
+inline void setField(Studio &studio, const QString &key, const QString &value)
+{
+    QTRY_VERIFY(field(studio, key));
+    QTest::mouseClick(field(studio, key), Qt::LeftButton);
+    press(studio.window(), Qt::Key_A, Qt::ControlModifier);
+    QTest::keyClicks(studio.window().focusWidget(), value);
+}
+
+inline void acceptQuickFix(Studio &studio)
+{
+    press(studio.window(), Qt::Key_Period, Qt::ControlModifier);
+    QTRY_VERIFY(qobject_cast<QMenu *>(QApplication::activePopupWidget()));
+    QTest::keyClick(QApplication::activePopupWidget(), Qt::Key_Return);
+    if (!QApplication::activeModalWidget())
+        activate(studio.window());
+}
+
+inline void runFromPalette(Studio &studio, const QString &text)
+{
+    activate(studio.window());
+    press(studio.window(), Qt::Key_P, Qt::ControlModifier | Qt::ShiftModifier);
+    QTest::keyClicks(studio.window().palette()->input(), text);
+    QTest::keyClick(studio.window().palette()->input(), Qt::Key_Return);
+}
+
+inline void dragOnMap(Studio &studio, const QString &from, const QString &to)
+{
+    const map::MapView *view = studio.window().mapPage()->view();
+    const auto centre = [view](const QString &title) {
+        return view->transform()
+            .map(std::ranges::find(view->graph().nodes, title, &desk::MapNode::title)->box.center())
+            .toPoint();
+    };
+    QTRY_VERIFY(std::ranges::contains(view->graph().nodes, from, &desk::MapNode::title));
+    QTest::mousePress(view->viewport(), Qt::LeftButton, {}, centre(from));
+    QTest::mouseMove(view->viewport(), centre(to));
+    QTest::mouseRelease(view->viewport(), Qt::LeftButton, {}, centre(to));
+}
+
+} // namespace csis::test

@@ -1,0 +1,46 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/desk/review.h"
+
+#include <QFrame>
+#include <QLabel>
+#include <QLineEdit>
+#include <QMap>
+#include <QPushButton>
+#include <QWidget>
+
+namespace csis::run {
+
+/// Asks whether to apply the reviewed plans. If they destroy data, the user must type the affected names
+/// first.
+class ApprovalBar : public QFrame
+{
+    Q_OBJECT
+public:
+    explicit ApprovalBar(QWidget *parent = nullptr);
+    void ask(const desk::Review &review);
+    void dismiss();
+    QPushButton *applyButton() const { return m_apply; }
+    QPushButton *cancelButton() const { return m_cancel; }
+    QLineEdit *confirmation() const { return m_confirmation; }
+Q_SIGNALS:
+    /// `plans` maps each root module that was shown to the digest of its plan.
+    void approved(const QMap<QString, QString> &plans);
+    void declined();
+
+private:
+    void updateApplyButton();
+
+    QLabel *m_question;
+    QLabel *m_warning;
+    QLineEdit *m_confirmation;
+    QPushButton *m_cancel;
+    QPushButton *m_apply;
+    QMap<QString, QString> m_plans;
+    QStringList m_names;
+    bool m_loading = false;
+};
+
+} // namespace csis::run

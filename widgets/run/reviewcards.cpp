@@ -1,0 +1,269 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "widgets/run/reviewcards.h"
+
+#include "core/desk/reviewtext.h"
+#include "widgets/look/card.h"
+#include "widgets/look/icons.h"
+#include "widgets/look/textblock.h"
+
+#include <QFrame>
+#include <QHBoxLayout>
+#include <QPushButton>
+#include <QRegularExpression>
+#include <QScrollBar>
+#include <QTimer>
+#include <QToolButton>
+#include <QVBoxLayout>
+
+#include <algorithm>
+
+using namespace Qt::StringLiterals;
+
+namespace csis::run {
+
+using desk::ReviewAction;
+using desk::ReviewText;
+
+namespace {
+
+QString escapedLines(const QString &text)
+{
+    return text.toHtmlEscaped().replace(u'\n', u"<br>"_s);
+}
+
+QString tinted(const QString &text, look::Role role)
+{
+    return u"<span style=\"color:%1\">%2</span>"_s.arg(look::Look::instance().colour(role).name(),
+                                                       escapedLines(text));
+}
+
+QString monospaced(const QString &html)
+{
+    return u"<span style=\"font-family:'%1';white-space:pre-wrap\">%2</span>"_s.arg(
+        look::Look::fixedFont().family().toHtmlEscaped(), html);
+}
+
+// Sentences from the run mark code with backticks.
+QString sentencesHtml(const QStringList &sentences)
+{
+    static const QRegularExpression code(u"`([^`]+)`"_s);
+    QString html;
+    for (const QString &sentence : sentences)
+        html += u"<p style=\"margin:0 0 4px 0\">%1</p>"_s.arg(
+            escapedLines(sentence).replace(code, monospaced(u"\\1"_s)));
+    return html;
+}
+
+QString attributeTable(const QList<gate::Attribute> &attributes)
+{
+    using enum gate::Attribute::Kind;
+    QString rows;
+    for (const gate::Attribute &one : attributes) {
+        QStringList values;
+        if (one.kind != Added)
+            values.append(tinted(ReviewText::before(one), look::Role::Destroy));
+        values.append(one.kind == Removed ? tinted(ReviewCards::tr("(none)"), look::Role::Muted)
+                                          : tinted(ReviewText::after(one),
+                                                   one.unknown ? look::Role::Muted : look::Role::Create));
+        const QString cause = one.replaces ? u" &nbsp; <b>%1</b>"_s.arg(tinted(
+                                                 ReviewCards::tr("forces replacement"), look::Role::Replace))
+                                           : QString();
+        rows += u"<tr><td width=\"33%\" style=\"padding-left:16px\">"_s + monospaced(escapedLines(one.path)) +
+                u"</td><td width=\"67%\">"_s + monospaced(values.join(u" → "_s)) + cause + u"</td></tr>"_s;
+    }
+    return rows.isEmpty()
+               ? rows
+               : u"<table width=\"100%\" cellspacing=\"0\" cellpadding=\"2\">"_s + rows + u"</table>"_s;
+}
+
+QString resourceHtml(const QString &action, look::Role role, const QString &address,
+                     const QList<gate::Attribute> &attributes)
+{
+    return u"<p style=\"margin:8px 0 2px 0\"><b>%1</b> &nbsp;%2</p>"_s.arg(
+               tinted(action, role), monospaced(tinted(address, look::Role::Muted))) +
+           attributeTable(attributes);
+}
+
+} // namespace
+
+look::Role actionRole(ReviewAction action)
+{
+    switch (action) {
+    case ReviewAction::Destroy:
+        return look::Role::Destroy;
+    case ReviewAction::Replace:
+        return look::Role::Replace;
+    case ReviewAction::Update:
+        return look::Role::Change;
+    case ReviewAction::Create:
+        return look::Role::Create;
+    default:
+        return look::Role::Info;
+    }
+}
+
+ReviewCards::ReviewCards(QWidget *parent) : QScrollArea(parent)
+{
+    setFrameShape(QFrame::NoFrame);
+    setWidgetResizable(true);
+    setAccessibleName(tr("Review of the run"));
+}
+
+void ReviewCards::setReview(const desk::Review &review, bool remediesEnabled)
+{
+    if (review.run != m_review.run) {
+        m_expanded.clear();
+        m_limit = pageSize;
+    }
+    if (review.run != m_review.run || review.status != m_review.status)
+        verticalScrollBar()->setValue(0);
+    m_review = review;
+    m_remediesEnabled = remediesEnabled;
+    rebuild();
+}
+
+void ReviewCards::rebuild()
+{
+    auto *content = new QWidget;
+    auto *layout = new QVBoxLayout(content);
+    layout->setContentsMargins(look::spaceLarge, 0, look::spaceLarge, look::spaceLarge);
+    layout->setSpacing(look::spaceSmall);
+    for (const desk::RunBlock &block : std::as_const(m_review.blocks))
+        layout->addWidget(blockCard(block));
+    if (!m_review.resources.isEmpty() && m_review.status > desk::Review::Status::Applying)
+        layout->addWidget(resourcesCard());
+    for (const desk::ItemChanges &item : m_review.items.mid(0, m_limit))
+        layout->addWidget(itemCard(item));
+    if (!m_review.drift.isEmpty())
+        layout->addWidget(driftCard());
+    const qsizetype longest =
+        std::max({m_review.items.size(), m_review.drift.size(), m_review.resources.size()});
+    if (longest > m_limit) {
+        auto *more = new QPushButton(tr("Show more (%1 of %2 shown)").arg(m_limit).arg(longest));
+        connect(more, &QPushButton::clicked, this, [this] {
+            m_limit += pageSize;
+            rebuild();
+        });
+        layout->addWidget(more);
+    }
+    layout->addStretch(1);
+
+    const int position = verticalScrollBar()->value();
+    // One of the old buttons may be delivering its click right now.
+    if (QWidget *old = takeWidget()) {
+        old->setParent(this);
+        old->hide();
+        old->deleteLater();
+    }
+    setWidget(content);
+    QTimer::singleShot(0, content, [this, position] { verticalScrollBar()->setValue(position); });
+}
+
+QWidget *ReviewCards::blockCard(const desk::RunBlock &block)
+{
+    auto *card = new look::Card(u"error"_s, block.title, look::Role::Error);
+    card->body()->addWidget(new look::TextBlock(monospaced(escapedLines(block.reasons.join(u'\n')))));
+    if (!block.advice.isEmpty())
+        card->body()->addWidget(new look::TextBlock(sentencesHtml(block.advice)));
+    constexpr int rowWidth = 560;
+    QHBoxLayout *row = nullptr;
+    int used = 0;
+    for (const desk::Remedy &remedy : block.remedies.mid(0, m_limit)) {
+        auto *button = new QPushButton(look::icon(u"fix"_s, look::Role::Accent),
+                                       QString(remedy.title).replace(u'&', u"&&"_s));
+        button->setEnabled(m_remediesEnabled);
+        connect(button, &QPushButton::clicked, this, [this, remedy] { Q_EMIT remedyChosen(remedy); });
+        used += button->sizeHint().width();
+        if (!row || used > rowWidth) {
+            row = new QHBoxLayout;
+            row->addStretch(1);
+            card->body()->addLayout(row);
+            used = button->sizeHint().width();
+        }
+        row->insertWidget(row->count() - 1, button);
+    }
+    return card;
+}
+
+QWidget *ReviewCards::itemCard(const desk::ItemChanges &item)
+{
+    const QString title = ReviewText::item(item.item);
+    auto *card = new look::Card(item.item.kind.isEmpty() ? u"builder"_s : look::kindIcon(item.item.kind),
+                                title, item.applied ? look::Role::Muted : actionRole(item.action));
+    if (item.blocked)
+        card->header()->addWidget(look::makeBadge(tr("Blocked"), look::Role::Error));
+    if (item.applied)
+        card->header()->addWidget(look::makeBadge(tr("Applied"), look::Role::Muted));
+    else if (item.destroysData)
+        card->header()->addWidget(look::makeBadge(tr("Destroys data"), look::Role::Destroy));
+    card->header()->addWidget(look::makeBadge(ReviewText::action(item.action), actionRole(item.action)));
+    if (!item.notes.isEmpty())
+        card->body()->addWidget(new look::TextBlock(sentencesHtml(item.notes)));
+    if (item.resources.isEmpty())
+        return card;
+
+    auto *details = new look::TextBlock({});
+    details->setAccessibleName(tr("Attribute changes of %1").arg(title));
+    card->body()->addWidget(details);
+    auto *toggle = new QToolButton;
+    toggle->setAutoRaise(true);
+    toggle->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
+    toggle->setText(item.resources.size() == 1 ? tr("1 resource")
+                                               : tr("%1 resources").arg(item.resources.size()));
+    toggle->setMinimumWidth(fontMetrics().horizontalAdvance(tr("%1 resources").arg(10)) +
+                            2 * look::spaceLarge);
+    toggle->setAccessibleName(tr("Show or hide the attributes of %1").arg(title));
+    card->header()->addWidget(toggle);
+    const auto expand = [details, toggle, resources = item.resources](bool expanded) {
+        toggle->setIcon(look::icon(expanded ? u"chevron-down"_s : u"chevron-right"_s));
+        details->setVisible(expanded);
+        if (!expanded)
+            return;
+        QString html;
+        for (const desk::ResourceChange &one : resources)
+            html += resourceHtml(ReviewText::action(one.action), actionRole(one.action), one.address,
+                                 ReviewText::relevantAttributes(one));
+        details->setHtml(html);
+    };
+    expand(m_expanded.value(item.item, !item.applied && item.action != ReviewAction::Create));
+    connect(toggle, &QToolButton::clicked, this, [this, expand, details, ref = item.item] {
+        m_expanded.insert(ref, details->isHidden());
+        expand(details->isHidden());
+    });
+    return card;
+}
+
+QWidget *ReviewCards::resourcesCard() const
+{
+    auto *card = new look::Card(u"ok"_s, tr("Deployed resources"), look::Role::Ok);
+    QString html = u"<table width=\"100%\" cellspacing=\"0\" cellpadding=\"3\"><tr>"_s;
+    for (const QString &heading : {tr("Item"), tr("ID"), tr("Private address"), tr("Connect")})
+        html += u"<td>%1</td>"_s.arg(tinted(heading, look::Role::Muted));
+    for (const desk::DeployedResource &one : m_review.resources.mid(0, m_limit)) {
+        html += u"</tr><tr><td>%1</td>"_s.arg(escapedLines(ReviewText::item(one.item)));
+        for (const QString &value : {one.id, one.address, ReviewText::connectCommand(one)})
+            html += u"<td>%1</td>"_s.arg(monospaced(escapedLines(value)));
+    }
+    card->body()->addWidget(new look::TextBlock(html + u"</tr></table>"_s));
+    if (m_review.sandbox)
+        card->body()->addWidget(new look::TextBlock(
+            tinted(tr("These resources are emulated. You can connect only to instances in the cloud."),
+                   look::Role::Muted)));
+    return card;
+}
+
+QWidget *ReviewCards::driftCard() const
+{
+    auto *card = new look::Card(u"warning"_s, tr("Drift: changed outside this project"), look::Role::Warning);
+    QString html;
+    for (const desk::ResourceDrift &drift : m_review.drift.mid(0, m_limit))
+        html += resourceHtml(drift.deleted ? tr("Deleted") : tr("Changed"), look::Role::Warning,
+                             drift.address, drift.attributes);
+    card->body()->addWidget(new look::TextBlock(html));
+    return card;
+}
+
+} // namespace csis::run
+
+#include "moc_reviewcards.cpp"

@@ -1,0 +1,40 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/desk/review.h"
+#include "widgets/look/look.h"
+
+#include <QHash>
+#include <QScrollArea>
+#include <QWidget>
+
+namespace csis::run {
+
+look::Role actionRole(desk::ReviewAction action);
+
+/// The body of a review: blocks, deployed resources, changes by item, and drift.
+class ReviewCards : public QScrollArea
+{
+    Q_OBJECT
+public:
+    explicit ReviewCards(QWidget *parent = nullptr);
+    void setReview(const desk::Review &review, bool remediesEnabled);
+Q_SIGNALS:
+    void remedyChosen(const csis::desk::Remedy &remedy);
+
+private:
+    void rebuild();
+    QWidget *blockCard(const desk::RunBlock &block);
+    QWidget *itemCard(const desk::ItemChanges &item);
+    QWidget *resourcesCard() const;
+    QWidget *driftCard() const;
+
+    static constexpr qsizetype pageSize = 30;
+    desk::Review m_review;
+    QHash<model::ItemRef, bool> m_expanded; ///< the user's choices
+    qsizetype m_limit = pageSize;
+    bool m_remediesEnabled = false;
+};
+
+} // namespace csis::run

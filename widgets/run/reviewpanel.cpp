@@ -1,0 +1,134 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "widgets/run/reviewpanel.h"
+
+#include "core/desk/reviewtext.h"
+#include "widgets/look/card.h"
+#include "widgets/look/emptystate.h"
+#include "widgets/look/icons.h"
+#include "widgets/look/look.h"
+
+#include <QClipboard>
+#include <QFont>
+#include <QGuiApplication>
+#include <QMenu>
+#include <QPalette>
+#include <QVBoxLayout>
+
+using namespace Qt::StringLiterals;
+
+namespace csis::run {
+
+namespace {
+
+look::Role headlineRole(desk::Review::Status status)
+{
+    using enum desk::Review::Status;
+    if (status == Blocked || status == Failed)
+        return look::Role::Error;
+    return status == Applied || status == NoChanges || status == DryRunPassed ? look::Role::Ok
+                                                                              : look::Role::Text;
+}
+
+} // namespace
+
+ReviewPanel::ReviewPanel(QAction *planAndApply, QWidget *parent)
+    : QWidget(parent), m_stack(new QStackedLayout(this)), m_headline(new QLabel), m_totals(new QHBoxLayout),
+      m_summary(new QLabel), m_target(new TargetStrip), m_planAgain(new QPushButton(tr("Plan and apply…"))),
+      m_progress(new QProgressBar), m_notice(new look::MessageBar), m_cards(new ReviewCards),
+      m_approval(new ApprovalBar)
+{
+    auto *empty = new look::EmptyState;
+    empty->setContent(u"gate"_s, tr("Nothing to review yet"),
+                      tr("A plan lists every change here. You decide whether to apply it."), {planAndApply});
+    m_progress->setTextVisible(false);
+    m_progress->setFixedHeight(3);
+    m_progress->setAccessibleName(tr("Progress of the run"));
+    auto *page = new QWidget;
+    auto *layout = new QVBoxLayout(page);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->setSpacing(0);
+    layout->addWidget(m_progress);
+    layout->addWidget(m_notice);
+    layout->addLayout(makeHeader(planAndApply));
+    layout->addWidget(m_cards, 1);
+    layout->addWidget(m_approval);
+    m_stack->addWidget(empty);
+    m_stack->addWidget(page);
+}
+
+QLayout *ReviewPanel::makeHeader(QAction *planAndApply)
+{
+    QFont large = look::Look::heading(font());
+    large.setPointSizeF(large.pointSizeF() * 1.6);
+    m_headline->setFont(large);
+    m_summary->setTextFormat(Qt::PlainText);
+    m_summary->setWordWrap(true);
+    m_summary->setForegroundRole(QPalette::PlaceholderText);
+    connect(m_planAgain, &QPushButton::clicked, planAndApply, &QAction::trigger);
+    auto *exportButton = new QPushButton(tr("Export"));
+    auto *menu = new QMenu(exportButton);
+    menu->addAction(look::icon(u"copy"_s), tr("Copy as Markdown"), this,
+                    [this] { QGuiApplication::clipboard()->setText(desk::ReviewText::markdown(m_review)); })
+        ->setObjectName(u"copy-review"_s);
+    menu->addAction(look::icon(u"save"_s), tr("Save as Markdown…"), this, [this] {
+        Q_EMIT saveAsked(u"review.md"_s, desk::ReviewText::markdown(m_review).toUtf8());
+    });
+    exportButton->setMenu(menu);
+
+    auto *top = new QHBoxLayout;
+    top->addWidget(m_headline, 1);
+    top->addWidget(m_target);
+    top->addWidget(m_planAgain);
+    top->addWidget(exportButton);
+    m_totals->addStretch(1);
+    auto *header = new QVBoxLayout;
+    header->setContentsMargins(look::spaceLarge, look::space, look::spaceLarge, look::space);
+    header->setSpacing(look::spaceSmall);
+    header->addLayout(top);
+    header->addLayout(m_totals);
+    header->addWidget(m_summary);
+    return header;
+}
+
+void ReviewPanel::setReview(const desk::Review &review, bool remediesEnabled)
+{
+    using desk::ReviewText;
+    m_review = review;
+    m_stack->setCurrentIndex(review.status == desk::Review::Status::None ? 0 : 1);
+    const look::Look &theme = look::Look::instance();
+    QPalette colours;
+    colours.setColor(QPalette::WindowText, theme.colour(headlineRole(review.status)));
+    m_headline->setPalette(colours);
+    m_headline->setText(ReviewText::headline(review.status));
+    m_progress->setStyleSheet(u"QProgressBar{border:0;background:%1}QProgressBar::chunk{background:%2}"_s.arg(
+        theme.line().name(), theme.colour(look::Role::Accent).name()));
+    m_target->setTarget(review.sandbox ? Target::Sandbox : Target::Cloud, ReviewText::account(review));
+    m_planAgain->setVisible(remediesEnabled && review.status == desk::Review::Status::Planned);
+    while (m_totals->count() > 1)
+        delete m_totals->itemAt(0)->widget();
+    for (const auto &[action, count] : review.totals.asKeyValueRange())
+        m_totals->insertWidget(m_totals->count() - 1,
+                               look::makeBadge(ReviewText::total(action, count), actionRole(action)));
+    m_summary->setText((ReviewText::explanation(review) + u' ' + review.notes.join(u' ')).trimmed());
+    m_cards->setReview(review, remediesEnabled);
+}
+
+void ReviewPanel::setProgress(bool active, int done, int total)
+{
+    m_progress->setVisible(active);
+    m_progress->setRange(0, total);
+    m_progress->setValue(done);
+}
+
+void ReviewPanel::setNotice(const QString &text)
+{
+    if (text.isEmpty())
+        m_notice->dismiss();
+    else if (m_notice->isHidden() || text != m_notice->text())
+        m_notice->showMessage(look::MessageBar::Kind::Warning, text, {}, false);
+}
+
+} // namespace csis::run
+
+#include "moc_reviewpanel.cpp"

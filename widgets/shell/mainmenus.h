@@ -1,0 +1,15 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "widgets/shell/workspace.h"
+
+#include <QMenu>
+#include <QMenuBar>
+
+namespace csis::shell {
+
+/// Arranges the registered actions in menus. Returns the submenu for recent projects.
+QMenu *fillMenuBar(QMenuBar *bar, Workspace *workspace);
+
+} // namespace csis::shell

@@ -1,0 +1,100 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "widgets/shell/maintoolbar.h"
+
+#include "widgets/look/icons.h"
+#include "widgets/look/look.h"
+#include "widgets/run/runchoice.h"
+
+#include <QMenu>
+#include <QSizePolicy>
+#include <QWidget>
+
+using namespace Qt::StringLiterals;
+
+namespace csis::shell {
+
+MainToolBar::MainToolBar(Workspace *workspace) : QToolBar(tr("Toolbar")), m_workspace(workspace)
+{
+    setObjectName(u"toolbar"_s);
+    setMovable(false);
+    setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
+    setIconSize({16, 16});
+    workspace->action(u"file.open"_s)->setIconText(tr("Open"));
+    addAction(m_workspace->action(u"file.open"_s));
+    addAction(m_workspace->action(u"file.save"_s));
+    addSeparator();
+
+    m_targetButton = new QToolButton;
+    m_targetButton->setPopupMode(QToolButton::InstantPopup);
+    m_targetButton->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
+    m_targetButton->setMenu(new QMenu(m_targetButton));
+    m_targetButton->menu()->addAction(m_workspace->action(u"run.sandbox"_s));
+    m_targetButton->menu()->addAction(m_workspace->action(u"run.cloud"_s));
+    addWidget(m_targetButton);
+
+    addSeparator();
+    for (const QString &id : {u"run.dry"_s, u"run.plan"_s, u"run.apply"_s, u"run.stop"_s})
+        addAction(workspace->action(id));
+    auto *gap = new QWidget;
+    gap->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Preferred);
+    addWidget(gap);
+    m_counter = new QToolButton;
+    m_counter->setAutoRaise(true);
+    m_counter->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
+    m_counter->setToolTip(tr("Show the problems"));
+    connect(m_counter, &QToolButton::clicked, workspace->action(u"view.problems"_s), &QAction::trigger);
+    m_counterAction = addWidget(m_counter);
+    toggleViewAction()->setVisible(false);
+    connect(&look::Look::instance(), &look::Look::changed, this, &MainToolBar::refreshTarget);
+    connect(workspace, &Workspace::targetChanged, this, &MainToolBar::refreshTarget);
+    connect(workspace, &Workspace::verdictChanged, this, &MainToolBar::refreshCounter);
+    connect(workspace, &Workspace::projectChanged, this, &MainToolBar::refreshCounter);
+    refreshTarget();
+}
+
+void MainToolBar::refreshTarget()
+{
+
+    const bool sandbox = m_workspace->target() == run::Target::Sandbox;
+    const look::Role role = sandbox ? look::Role::Sandbox : look::Role::Cloud;
+    m_targetButton->setIcon(look::icon(sandbox ? u"sandbox"_s : u"cloud"_s, role));
+    m_targetButton->setText(sandbox ? tr("Sandbox, no real cloud") : tr("Cloud"));
+    m_targetButton->setAccessibleName(tr("Target: %1").arg(m_targetButton->text()));
+    // The strip of the target below its name, in the colour that means it everywhere.
+    const look::Look &theme = look::Look::instance();
+    const QString arrow =
+        u"QToolButton::menu-indicator{subcontrol-origin:padding;subcontrol-position:right center;right:4px}"_s;
+    m_targetButton->setStyleSheet(
+        u"QToolButton{border:0;border-bottom:3px solid %1;padding:3px 18px 2px 6px;background:%2;color:%1}"_s
+            .arg(theme.colour(role).name(), theme.softGround(role).name()) +
+        arrow);
+
+    m_workspace->action(sandbox ? u"run.sandbox"_s : u"run.cloud"_s)->setChecked(true);
+}
+
+void MainToolBar::refreshCounter()
+{
+    const int errors = m_workspace->verdict() ? m_workspace->verdict()->count(Severity::Error) : 0;
+    const int warnings = m_workspace->verdict() ? m_workspace->verdict()->count(Severity::Warning) : 0;
+    const QString counted =
+        errors ? tr("%n error(s)", nullptr, errors) +
+                     (warnings ? u", "_s + tr("%n warning(s)", nullptr, warnings) : QString())
+        : warnings ? tr("%n warning(s)", nullptr, warnings)
+                   : tr("No problems");
+
+    m_counterAction->setVisible(m_workspace->verdict() != nullptr);
+    if (counted != m_counter->text()) { // another text lays the toolbar out anew
+        m_counter->setIcon(look::icon(errors     ? u"error"_s
+                                      : warnings ? u"warning"_s
+                                                 : u"ok"_s,
+                                      errors     ? look::Role::Error
+                                      : warnings ? look::Role::Warning
+                                                 : look::Role::Ok));
+        m_counter->setText(counted);
+    }
+}
+
+} // namespace csis::shell
+
+#include "moc_maintoolbar.cpp"

@@ -1,0 +1,30 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "widgets/shell/workspace.h"
+
+#include <QAction>
+#include <QToolBar>
+#include <QToolButton>
+
+namespace csis::shell {
+
+/// The toolbar: file and run actions, the target and the number of problems.
+class MainToolBar : public QToolBar
+{
+    Q_OBJECT
+public:
+    explicit MainToolBar(Workspace *workspace);
+
+private:
+    void refreshTarget();
+    void refreshCounter();
+
+    Workspace *m_workspace;
+    QToolButton *m_targetButton = nullptr;
+    QToolButton *m_counter = nullptr;
+    QAction *m_counterAction = nullptr;
+};
+
+} // namespace csis::shell

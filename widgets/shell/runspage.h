@@ -1,0 +1,82 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/desk/mapgraph.h"
+#include "core/desk/pastrun.h"
+#include "widgets/gate/gateview.h"
+#include "widgets/look/messagebar.h"
+#include "widgets/run/reviewpanel.h"
+#include "widgets/run/runchoice.h"
+#include "widgets/run/runfollower.h"
+#include "widgets/run/runview.h"
+#include "widgets/shell/resourceoperations.h"
+#include "widgets/shell/runoptions.h"
+#include "widgets/shell/workspace.h"
+
+#include <QMap>
+#include <QTimer>
+#include <QWidget>
+
+namespace csis::shell {
+
+/// The Runs page: starts runs, and shows the review, steps and gate details of the current or a past run.
+class RunsPage : public QWidget
+{
+    Q_OBJECT
+public:
+    RunsPage(Workspace *workspace, ResourceOperations *resources);
+
+    run::RunFollower *current() const { return m_follower; }
+    run::RunFollower *past() const { return m_past; }
+    run::RunView *view() const { return m_runView; }
+    run::ReviewPanel *review() const { return m_review; }
+    gate::GateView *gate() const { return m_gate; }
+    RunOptionsButton *options() const { return m_options; }
+    void setTarget(run::Target target);
+    void setHistory(const QList<desk::PastRun> &runs);
+    void setAttributes(const QString &address, const QList<gate::Attribute> &attributes,
+                       const QString &error);
+Q_SIGNALS:
+    void pageNeeded();
+    void runAsked(const csis::run::RunChoice &choice);
+    void stopAsked();
+    void answerGiven(const csis::run::Asked &asked, bool yes);
+    /// Asks to read a run into past(). An empty ID means none.
+    void pastRunAsked(const QString &id);
+    void attributesAsked(const QString &planPath, const QString &address);
+    /// What the current run's plans say about the selected target.
+    void planFindingsChanged(const QList<csis::desk::MapMark> &marks, const csis::gate::Results &results);
+
+private:
+    void makeActions();
+    void connectCurrentRun();
+    void connectHistory();
+    void start(const run::RunChoice &choice);
+    void launch(run::RunChoice choice);
+    void answerIfDecided();
+    void applyRemedy(const desk::Remedy &remedy);
+    void confirmMigration(const QString &root);
+    void notify(look::MessageBar::Kind kind, const QString &text);
+    void showCurrentRun();
+    bool isOutdated() const;
+    void refreshReview();
+    void refreshActions();
+
+    Workspace *m_workspace;
+    ResourceOperations *m_resources;
+    run::RunFollower *m_follower;
+    run::RunFollower *m_past;
+    run::RunView *m_runView;
+    gate::GateView *m_gate;
+    RunOptionsButton *m_options;
+    run::ReviewPanel *m_review = nullptr;
+    QTimer m_refreshSoon;
+    run::RunChoice m_requested;        ///< the current run, with the remedies chosen so far
+    QMap<QString, QString> m_approved; ///< root module -> digest of the plan that the user approved
+    bool m_declined = false;
+    QString m_configurationDigest; ///< at the start of the current run
+    bool m_shownOutdated = false;
+};
+
+} // namespace csis::shell

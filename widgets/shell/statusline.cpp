@@ -1,0 +1,102 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "widgets/shell/statusline.h"
+
+#include "widgets/editor/editordocument.h"
+#include "widgets/editor/editorview.h"
+#include "widgets/look/look.h"
+#include "widgets/shell/editortabs.h"
+
+#include <algorithm>
+
+using namespace Qt::StringLiterals;
+
+namespace csis::shell {
+
+StatusLine::StatusLine(Workspace *workspace) : m_workspace(workspace)
+{
+    const auto label = [this](const QString &name, bool right) {
+        auto *made = new QLabel;
+        made->setTextFormat(Qt::PlainText);
+        made->setAccessibleName(name);
+        made->setContentsMargins(look::spaceTiny, 0, look::spaceTiny, 0);
+        if (right)
+            addPermanentWidget(made);
+        else
+            addWidget(made);
+        return made;
+    };
+    m_place = label(tr("Cursor position"), false);
+    m_text = label(tr("Encoding and line endings"), false);
+    m_saved = label(tr("Save status"), false);
+    m_validation = label(tr("Validation status"), true);
+    m_running = label(tr("Run status"), true);
+    // What is over within a blink is not worth a word.
+    m_validationSoon.setSingleShot(true);
+    m_validationSoon.setInterval(200);
+    connect(&m_validationSoon, &QTimer::timeout, this, &StatusLine::refreshStatus);
+    for (const auto signal :
+         {&Workspace::projectChanged, &Workspace::verdictChanged, &Workspace::unsavedChanged})
+        connect(workspace, signal, this, &StatusLine::refreshStatus);
+    connect(m_workspace->tabs(), &EditorTabs::caretMoved, this, &StatusLine::refreshPlace);
+    connect(m_workspace->tabs(), &EditorTabs::currentFileChanged, this, &StatusLine::refreshPlace);
+    connect(workspace, &Workspace::statusShown, m_validation, &QLabel::setText);
+}
+
+void StatusLine::setBusy(bool busy)
+{
+    m_busy = busy;
+    if (busy) {
+        if (!m_validationSoon.isActive())
+            m_validationSoon.start();
+    } else {
+        m_validationSoon.stop();
+        refreshStatus();
+    }
+}
+
+QString StatusLine::statusText() const
+{
+    return QStringList{m_place->text(), m_text->text(), m_saved->text(), m_validation->text(),
+                       m_running->text()}
+        .join(u" · "_s);
+}
+
+void StatusLine::refreshPlace()
+{
+    const QString file = m_workspace->tabs()->currentFile();
+    if (const editor::EditorView *shown = m_workspace->tabs()->currentView()) {
+        m_place->setText(u"%1 %2:%3"_s.arg(file.section(u'/', -1))
+                             .arg(shown->editor()->caretLine() + 1)
+                             .arg(shown->editor()->caretColumn() + 1));
+        const editor::EditorDocument *document = shown->editorDocument();
+        const QString end = document->lineEnd() == yaml::LineEnd::CrLf    ? u"CRLF"_s
+                            : document->lineEnd() == yaml::LineEnd::Cr    ? u"CR"_s
+                            : document->lineEnd() == yaml::LineEnd::Mixed ? tr("mixed line endings")
+                                                                          : u"LF"_s;
+        m_text->setText(document->hasByteOrderMark() ? u"UTF-8 BOM · "_s + end : u"UTF-8 · "_s + end);
+        if (!document->readOnlyReason().isEmpty())
+            m_text->setText(tr("read-only"));
+        m_saved->setText(m_workspace->unsaved().contains(file) ? tr("not saved") : tr("saved"));
+    } else {
+        m_place->clear();
+        m_text->clear();
+        m_saved->clear();
+    }
+}
+
+void StatusLine::refreshStatus()
+{
+    refreshPlace();
+    if (m_workspace->root().isEmpty())
+        m_validation->clear();
+    else if (!m_workspace->verdict() || (m_busy && !m_workspace->isCurrent()))
+        m_validation->setText(tr("validating…"));
+    else
+        m_validation->setText(
+            tr("validated in %1 ms").arg(std::max(1, int(m_workspace->verdict()->milliseconds))));
+}
+
+} // namespace csis::shell
+
+#include "moc_statusline.cpp"

@@ -1,0 +1,37 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "widgets/shell/workspace.h"
+
+#include <QLabel>
+#include <QStatusBar>
+#include <QTimer>
+
+namespace csis::shell {
+
+/// The status bar: cursor position, file format, and the status of validation and the run.
+class StatusLine : public QStatusBar
+{
+    Q_OBJECT
+public:
+    explicit StatusLine(Workspace *workspace);
+    void setBusy(bool busy);
+    void setRunStatus(const QString &text) { m_running->setText(text); }
+    QString statusText() const;
+
+private:
+    void refreshPlace();
+    void refreshStatus();
+
+    Workspace *m_workspace;
+    QLabel *m_place = nullptr;
+    QLabel *m_text = nullptr;
+    QLabel *m_saved = nullptr;
+    QLabel *m_validation = nullptr;
+    QLabel *m_running = nullptr;
+    QTimer m_validationSoon;
+    bool m_busy = false;
+};
+
+} // namespace csis::shell
