@@ -11,6 +11,7 @@
 #include "workers/files/emissionwriter.h"
 #include "workers/files/publicfiles.h"
 #include "workers/runs/commit.h"
+#include "workers/runs/images.h"
 #include "workers/runs/initstamp.h"
 #include "workers/runs/rootscheduler.h"
 #include "workers/runs/runchecks.h"
@@ -132,7 +133,11 @@ bool Engine::sequence()
         if (const auto possible = canCommit(m_run.request.root, QProcessEnvironment::systemEnvironment()); !possible)
             return fail(possible.error().message);
     }
-    if (!validate() || !prepare() || !generate())
+    if (!validate())
+        return false;
+    if (const auto resolved = resolveStockImages(m_run.request, m_run.tree, m_run.console.say); !resolved)
+        return fail(resolved.error().message);
+    if (!prepare() || !generate())
         return false;
     if (!checkIntent(m_run)) {
         m_verdict = RunVerdict::Refused;
