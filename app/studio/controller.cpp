@@ -2,10 +2,13 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/studio/controller.h"
 
+#include "app/serverpanel/stateservercontroller.h"
 #include "app/studio/commandcontroller.h"
+#include "app/studio/wizardcontroller.h"
 #include "widgets/preview/previewview.h"
 #include "widgets/run/runfollower.h"
 #include "widgets/shell/editortabs.h"
+#include "widgets/stateserver/stateserverpanel.h"
 #include "workers/desk/reviewfiles.h"
 #include "workers/desk/survey.h"
 #include "workers/live/examples.h"
@@ -34,6 +37,7 @@ Controller::Controller(const QString &tree, const QStringList &overlays, const Q
     connectRunner();
     connectDesk();
     connectRunsPage();
+    addStateServerTab();
     m_window.setRecent(windowState().recentTrees());
     m_window.setTemplates(live::exampleNames(examples()));
 }
@@ -147,6 +151,11 @@ void Controller::connectWindow()
         else
             startFromTemplate(u"quickstart"_s, trial, true);
     });
+    connect(m_window.actions()->action(u"file.new"_s), &QAction::triggered, this, [this] {
+        auto *wizard = new shell::ProjectWizard(&m_window);
+        connect(new WizardController(wizard, commandLine()), &WizardController::created, &m_window, &MainWindow::openAsked, Qt::QueuedConnection);
+        wizard->open();
+    });
     constexpr int layoutPauseMs = 1000;
     m_layoutTimer.setSingleShot(true);
     m_layoutTimer.setInterval(layoutPauseMs);
@@ -255,6 +264,21 @@ void Controller::connectRunsPage()
             });
         });
     }
+}
+
+void Controller::addStateServerTab()
+{
+    auto *panel = new stateserver::StateServerPanel;
+    new stateserver::StateServerController(panel);
+    const int index = m_window.statePage()->addTab(panel, tr("State server"));
+    connect(m_window.statePage(), &QTabWidget::currentChanged, this, [this, panel, index](int shown) {
+        if (shown != index || !configuration())
+            return;
+        for (const config::BuilderPtr &backend : configuration()->builders.value(config::BuilderClass::StateBackend)) {
+            if (const auto *http = dynamic_cast<const model::HttpBackend *>(backend.get()))
+                return panel->suggestServer(http->address, http->username);
+        }
+    });
 }
 
 bool Controller::isSandbox() const

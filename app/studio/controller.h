@@ -59,6 +59,7 @@ private:
     void connectRunner();
     void connectDesk();
     void connectRunsPage();
+    void addStateServerTab();
     void runCommand(const shell::CommandRequest &request);
     /// Calls `leave` once the user has saved or discarded the project's unsaved files.
     void leaveProject(const std::function<void()> &leave);

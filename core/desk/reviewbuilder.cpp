@@ -67,8 +67,22 @@ void addConsequences(ItemChanges &item, const QJsonValue &change, ReviewAction a
     for (const QJsonValue loss : change["losses"_L1].toArray()) {
         item.blocked |= needsAllowRule(loss);
         item.destroysData |= loss["class"_L1] == "loss"_L1;
-        item.notes.append(ReviewBuilder::tr("Consequence: %1").arg(loss["text"_L1].toString()));
+        // An outage rule compares old and new values, which says little about a resource that is re-created.
+        if (action != ReviewAction::Replace || loss["class"_L1] != "outage"_L1)
+            item.notes.append(ReviewBuilder::tr("Consequence: %1").arg(loss["text"_L1].toString()));
     }
+}
+
+QString adviceFor(const QJsonValue &change, const model::ItemRef &item)
+{
+    const QStringList causes = jsonStrings(change["replacePaths"_L1]);
+    if (change["sanction"_L1] != "refused"_L1 || item.kind != "storages"_L1 || !holdsData(change) ||
+        causes.isEmpty())
+        return change["explanation"_L1].toString();
+    // The gate's own explanation also lists allow rules, none of which can let this replacement pass.
+    return ReviewBuilder::tr("AWS cannot change `%1` in place, so storage %2 would be re-created empty. "
+                             "Revert the edit, or declare a new storage and copy the data to it.")
+        .arg(causes.join(u", "_s), item.name);
 }
 
 Remedy allowRemedy(const QString &name, const QString &address, const QString &rule)
@@ -299,7 +313,7 @@ RunBlock ReviewBuilder::gateBlock(const QString &name, const RootModule &root) c
     for (const QJsonValue change : root.gate["changes"_L1].toArray()) {
         const QString address = change["address"_L1].toString();
         const model::ItemRef item = itemAt(address, name);
-        if (const QString advice = change["explanation"_L1].toString(); !advice.isEmpty())
+        if (const QString advice = adviceFor(change, item); !advice.isEmpty())
             block.advice.append(advice);
         if (change["sanction"_L1] == "refused"_L1) {
             if (change["type"_L1] == "aws_instance"_L1 && reviewActionOf(change) == ReviewAction::Replace)
@@ -430,7 +444,7 @@ Review ReviewBuilder::build() const
         addRoot(review, name, root);
     std::ranges::stable_sort(review.items, {}, [](const ItemChanges &item) {
         return std::tuple(item.applied, !item.blocked, !item.destroysData, item.resources.value(0).action,
-                          item.item.kind.isEmpty());
+                          item.item.kind.isEmpty(), item.item);
     });
     std::ranges::stable_sort(review.resources, {}, &DeployedResource::item);
     review.notes = rootNotes(review);

@@ -191,7 +191,8 @@ QList<gate::Attribute> ReviewText::relevantAttributes(const ResourceChange &chan
     if (change.action != ReviewAction::Update) {
         attributes.removeIf([](const gate::Attribute &one) {
             return !one.replaces && !one.sensitive && one.after.isEmpty() &&
-                   (one.before.isEmpty() || (one.unknown && one.path != "id"_L1));
+                   (QStringList{u""_s, u"0"_s, u"false"_s, u"[]"_s}.contains(one.before) ||
+                    (one.unknown && one.path != "id"_L1));
         });
     }
     std::ranges::stable_partition(attributes, &gate::Attribute::replaces);

@@ -189,7 +189,7 @@ private Q_SLOTS:
         view.beside()->clearSelection();
         view.beside()->topLevelItem(2)->setSelected(true);
         view.beside()->actions().first()->trigger();
-        QCOMPARE(QApplication::clipboard()->text(), u"aws_iam_role.x\tdisks\tis not as it was applied\nmodule.storage_homes.aws_ebs_volume.this\tdisks\tis not as it was applied\n"_s);
+        QCOMPARE(QApplication::clipboard()->text(), u"aws_iam_role.x\tdisks\tchanged since the last apply\nmodule.storage_homes.aws_ebs_volume.this\tdisks\tchanged since the last apply\n"_s);
 
         view.setResults({{u"shares"_s, everything().value(u"shares"_s)}});
         QVERIFY(view.beside()->isHidden() && !hasLabel(u"Changes: 1"_s));
@@ -203,14 +203,14 @@ private Q_SLOTS:
         const QString text = view.record()->asText();
         for (const QString &part : {u"disks: Blocked\n"_s, u"  Tool: tofu, version 1.11.4\n"_s, u"  Plan digest: "_s + QString(64, u'a'), u"  Fingerprint: "_s + QString(64, u'b'),
                                     u"  Guards: guards.json, digest "_s + QString(64, u'c'), u"  May be destroyed: 2\n    module.storage_gone\n    module.instance_left\n"_s,
-                                    u"  Unmounted before: web:data\n"_s, u"  Changes: 0 to create, 2 to change, 1 to replace, 0 to destroy, 7 unchanged\n"_s,
-                                    u"shares: Passes\n"_s, u"  Guards: none: destroys alone were judged\n"_s, u"  May be destroyed: nothing\n"_s,
-                                    u"  Reason: CHECK DOES NOT HOLD: check.health (fail; rule check)\n  What to do: Mend what the check is about, or mean it: run with --allow-change 'check.health=check'\n"_s})
+                                    u"  Unmounted: web:data\n"_s, u"  Changes: 0 to create, 2 to change, 1 to replace, 0 to destroy, 7 unchanged\n"_s,
+                                    u"shares: Passed\n"_s, u"  Guards: none: only deletions were checked\n"_s, u"  May be destroyed: nothing\n"_s,
+                                    u"  Reason: CHECK DOES NOT HOLD: check.health (fail; rule check)\n  What to do: Fix the cause of the failed check, or run with --allow-change 'check.health=check'\n"_s})
             QVERIFY2(text.contains(part), qPrintable(part + u"\nis not in\n"_s + text));
         // A root alone.
         view.record()->topLevelItem(1)->setSelected(true);
         view.record()->actions().first()->trigger();
-        QVERIFY(QApplication::clipboard()->text().startsWith(u"shares: Passes\n"_s));
+        QVERIFY(QApplication::clipboard()->text().startsWith(u"shares: Passed\n"_s));
         QVERIFY(!QApplication::clipboard()->text().contains(u"disks"_s));
 
         // Choosing a change shows it; whoever turns back to the verdict stays there.
@@ -280,7 +280,7 @@ private Q_SLOTS:
             }
             return view.details()->address() == address ? view.details()->explanation() : QString();
         };
-        QVERIFY(explanationOf(u"module.storage_results.aws_ebs_volume.this"_s).contains(u"To keep it: put encrypted back"_s));
+        QVERIFY(explanationOf(u"module.storage_results.aws_ebs_volume.this"_s).contains(u"To keep it: revert encrypted"_s));
         QCOMPARE(explanationOf(u"module.storage_archive.aws_s3_bucket_versioning.this"_s),
                  u"Loss: what is overwritten or deleted would be gone.\nTo avoid this, revert the change. To allow it, run with "
                  "--allow-change 'module.storage_archive.aws_s3_bucket_versioning.this=versioning-off'"_s);

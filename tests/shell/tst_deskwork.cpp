@@ -138,7 +138,7 @@ private Q_SLOTS:
         QTest::mouseClick(barButton(bar, u"Dismiss this message"_s), Qt::LeftButton);
         QVERIFY(!bar->isVisible());
         // The same tree once more: it was read.
-        Q_EMIT studio.window().surveyAsked();
+        Q_EMIT studio.window().preferencesUi()->surveyAsked();
         QTest::qWait(1500);
         QVERIFY(!bar->isVisible());
         // It can be asked for.
@@ -328,7 +328,7 @@ private Q_SLOTS:
             QTest::keyClick(window.runsPage()->gate()->table(), Qt::Key_Down);
         gate::ChangeDetails *details = window.runsPage()->gate()->details();
         QTRY_COMPARE(details->attributes()->topLevelItemCount(), 3);
-        QVERIFY(details->explanation().contains(u"To keep it: put encrypted back"_s));
+        QVERIFY(details->explanation().contains(u"To keep it: revert encrypted"_s));
         QVERIFY(details->explanation().contains(u"--allow-destroy 'module.storage_results.aws_ebs_volume.this'"_s));
         QVERIFY(!details->asText().contains(u"secret"_s) || details->asText().contains(u"(secret)"_s));
         QVERIFY2(!details->asText().contains(u"topsecret"_s) && !details->asText().contains(u"newsecret"_s), qPrintable(details->asText()));

@@ -96,7 +96,8 @@ private Q_SLOTS:
             QTRY_VERIFY(kept->isSettled());
             apply(kept);
         }
-        QCOMPARE(textOf(studio, storages).toUtf8(), QByteArray(other).replace("name: results", "name: findings"));
+        QCOMPARE(textOf(studio, storages).toUtf8(),
+                 QByteArray(other).replace("name: results\n    groups: [research]\n", "name: findings\n    groups: [research]\n    moved_from:\n      - results\n"));
         QVERIFY(studio.settle());
         QCOMPARE(studio.session().verdict()->count(Severity::Error), 0);
     }

@@ -180,7 +180,7 @@ private Q_SLOTS:
         sheet = sheetOf(studio);
         QVERIFY(sheet);
         press(sheet->findChild<QCheckBox *>());
-        QVERIFY2(sheet->notesText().contains(u"cannot be without its image"_s), qPrintable(sheet->notesText()));
+        QVERIFY2(sheet->notesText().contains(u"requires its image"_s), qPrintable(sheet->notesText()));
         QVERIFY(!sheet->applyButton()->isEnabled());
         sheet->reject();
     }

@@ -10,6 +10,7 @@
 #include "widgets/preview/codeview.h"
 #include "widgets/shell/commanddialog.h"
 #include "widgets/shell/mainwindow.h"
+#include "widgets/shell/projectwizard.h"
 
 #include <QDir>
 #include <QFile>
@@ -144,7 +145,7 @@ private Q_SLOTS:
         readmeSays("1. **Look around.** `./run` opens the quickstart project: two instances, two volumes, a "
                    "file system and a bucket. Click `analysis` in the outline to see its YAML.");
         QVERIFY(m_studio->open());
-        QVERIFY(QTest::qWaitForWindowActive(&window()));
+        activate(window());
         QCOMPARE(window().workspace()->configuration()->instances.size(), 2);
         QCOMPARE(window().workspace()->configuration()->storages.size(), 4);
         choose(*m_studio, {u"instances"_s, u"analysis"_s});
@@ -339,8 +340,44 @@ private Q_SLOTS:
         awaitStatus(Status::Stopped);
     }
 
+    // The emulator plays the account of a profile.
+    void createAProjectWithTheWizard()
+    {
+        const QMap<QString, QString> sandbox = startSandbox(m_studio->tree());
+        const QByteArray endpoint = sandbox.value(u"AWS_ENDPOINT_URL"_s).toUtf8();
+        QVERIFY(endpoint.startsWith("http://127.0.0.1:"));
+        const QTemporaryDir home;
+        QVERIFY(writeBytes(
+            home.filePath(u"config"_s),
+            "[profile lab]\nregion = us-east-2\naws_access_key_id = test\naws_secret_access_key = test\n"));
+        qputenv("AWS_CONFIG_FILE", home.filePath(u"config"_s).toUtf8());
+        qputenv("AWS_SHARED_CREDENTIALS_FILE", home.filePath(u"credentials"_s).toUtf8());
+        qputenv("AWS_ENDPOINT_URL", endpoint);
+        const auto restore = qScopeGuard([] {
+            for (const char *name : {"AWS_CONFIG_FILE", "AWS_SHARED_CREDENTIALS_FILE", "AWS_ENDPOINT_URL"})
+                qunsetenv(name);
+        });
+        Studio fresh;
+        fresh.controller().setCommandLine(environment("CSIS_PROGRAM"));
+        fresh.controller().show();
+        click(fresh.window(), u"New project…"_s);
+        auto *wizard = fresh.window().findChild<shell::ProjectWizard *>();
+        keepPictures(wizard, u"wizard-account"_s);
+        click(*wizard, u"Next"_s);
+        QTRY_VERIFY2_WITH_TIMEOUT(visibleText(*wizard).contains("Found account"_L1),
+                                  qPrintable(visibleText(*wizard)), 30'000);
+        keepPictures(wizard, u"wizard-project"_s);
+        QTest::keyClicks(wizard->focusWidget(), home.filePath(u"lab"_s));
+        click(*wizard, u"Create project"_s);
+        QTRY_COMPARE_WITH_TIMEOUT(fresh.window().workspace()->root(), home.filePath(u"lab"_s), 30'000);
+        QVERIFY(fresh.settle());
+        QCOMPARE(fresh.session().verdict()->count(Severity::Error), 0);
+        QVERIFY(fresh.session().bytes(u"cfg/aws.yml"_s).contains("profile_name: lab"));
+    }
+
     void resetTheSandboxAndDryRun()
     {
+        activate(window());
         press(window(), Qt::Key_4, Qt::ControlModifier);
         click(window(), u"Reset sandbox…"_s);
         finishCommand(u"Reset"_s);

@@ -124,7 +124,7 @@ private Q_SLOTS:
         QVERIFY2(window.editPage()->help()->text().contains(id), qPrintable(window.editPage()->help()->text()));
         test::keepPictures(&window, u"help"_s);
         // And elsewhere: the window and its keys.
-        window.actions()->action(u"view.runs"_s)->trigger();
+        window.actions()->action(u"view.log"_s)->trigger();
         QTest::keyClick(&window, Qt::Key_F1);
         QVERIFY(window.editPage()->help()->text().startsWith(u"Studio"_s));
     }

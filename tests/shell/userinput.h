@@ -12,7 +12,6 @@
 #include <QLabel>
 #include <QLineEdit>
 #include <QMenu>
-#include <QScrollBar>
 #include <QTabBar>
 #include <QTest>
 #include <QWidget>
@@ -88,8 +87,8 @@ inline QStringList clippedTexts(const QWidget &parent)
             clipped.append(label->text());
     }
     for (const look::TextBlock *block : parent.findChildren<look::TextBlock *>()) {
-        if (block->isVisible() &&
-            block->verticalScrollBar()->maximum() + block->horizontalScrollBar()->maximum() > 0)
+        const QSize needed = block->document()->size().toSize();
+        if (block->isVisible() && (needed.width() > block->width() || needed.height() > block->height()))
             clipped.append(block->toPlainText());
     }
     return clipped;

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <QTextBrowser>
+#include <QWheelEvent>
 #include <QWidget>
 
 namespace csis::look {
@@ -14,6 +15,10 @@ class TextBlock : public QTextBrowser
     Q_OBJECT
 public:
     explicit TextBlock(const QString &html, QWidget *parent = nullptr);
+
+protected:
+    /// Leaves scrolling to the surrounding view.
+    void wheelEvent(QWheelEvent *event) override { event->ignore(); }
 };
 
 } // namespace csis::look

@@ -178,7 +178,7 @@ void HistoryView::setShown(const QString &id)
     for (int row = 0; row < m_list->topLevelItemCount(); ++row) {
         QTreeWidgetItem *item = m_list->topLevelItem(row);
         if (!id.isEmpty() && item->data(When, Qt::UserRole).toString() == id) {
-            m_list->setCurrentItem(item);
+            m_list->setCurrentItem(item, 0, QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows);
             there = true;
         }
     }

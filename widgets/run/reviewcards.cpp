@@ -74,7 +74,7 @@ QString attributeTable(const QList<gate::Attribute> &attributes)
     }
     return rows.isEmpty()
                ? rows
-               : u"<table width=\"100%\" cellspacing=\"0\" cellpadding=\"2\">"_s + rows + u"</table>"_s;
+               : u"<table width=\"99%\" cellspacing=\"0\" cellpadding=\"2\">"_s + rows + u"</table>"_s;
 }
 
 QString resourceHtml(const QString &action, look::Role role, const QString &address,
@@ -237,7 +237,7 @@ QWidget *ReviewCards::itemCard(const desk::ItemChanges &item)
 QWidget *ReviewCards::resourcesCard() const
 {
     auto *card = new look::Card(u"ok"_s, tr("Deployed resources"), look::Role::Ok);
-    QString html = u"<table width=\"100%\" cellspacing=\"0\" cellpadding=\"3\"><tr>"_s;
+    QString html = u"<table width=\"99%\" cellspacing=\"0\" cellpadding=\"3\"><tr>"_s;
     for (const QString &heading : {tr("Item"), tr("ID"), tr("Private address"), tr("Connect")})
         html += u"<td>%1</td>"_s.arg(tinted(heading, look::Role::Muted));
     for (const desk::DeployedResource &one : m_review.resources.mid(0, m_limit)) {

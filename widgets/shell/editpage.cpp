@@ -75,8 +75,8 @@ QDockWidget *EditPage::dock(const QString &id, const QString &title, QWidget *vi
 
 void EditPage::makeDocks()
 {
-    setCorner(Qt::BottomLeftCorner, Qt::LeftDockWidgetArea);
-    setCorner(Qt::BottomRightCorner, Qt::RightDockWidgetArea);
+    resize(1212, 720); // the dock sizes below need a page of the usual size
+    m_outline->setMinimumWidth(170);
     setTabPosition(Qt::AllDockWidgetAreas, QTabWidget::North);
     QDockWidget *outline = dock(u"outline"_s, tr("Outline"), m_outline, Qt::LeftDockWidgetArea);
     QDockWidget *item = dock(u"item"_s, tr("Item"), m_form, Qt::RightDockWidgetArea);
@@ -111,8 +111,8 @@ void EditPage::makeDocks()
     }
     item->raise();
     problems->raise();
-    resizeDocks({outline, item}, {210, 400}, Qt::Horizontal);
-    resizeDocks({problems}, {190}, Qt::Vertical);
+    resizeDocks({outline, item}, {220, 420}, Qt::Horizontal);
+    resizeDocks({problems}, {180}, Qt::Vertical);
 }
 
 void EditPage::makeActions()

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "widgets/shell/itemoperations.h"
 
+#include "core/config/resourceedits.h"
 #include "core/model/registry.h"
 #include "core/rules/recordnames.h"
 #include "core/rules/verdict.h"
@@ -167,11 +168,16 @@ void ItemOperations::startRename(const model::ItemRef &item)
         return [verdict, item, directory = m_workspace->targetDirectory(), wish = name->text().trimmed()] {
             const QList<Mention> mentions = mentionsOf(verdict->loaded, item);
             return EditSheet::Outcome{
-                wish == item.name ? QList<FileEdit>() : renameItem(verdict->loaded, item, wish, mentions),
+                wish == item.name
+                    ? QList<FileEdit>()
+                    : config::renameKeepingResource(verdict->loaded, verdict->tree.files, item, wish),
                 tr("rename %1 to %2").arg(item.name, wish), tr("Rename"),
                 recordNotes(
                     *verdict, item, directory,
-                    tr("The old name is recorded in %1. A run treats the renamed item as a new one.")) +
+                    item.kind == "storages"_L1 || item.kind == "instances"_L1
+                        ? tr("The old name is recorded in %1. With moved_from, the next apply renames the "
+                             "deployed resource and keeps its data.")
+                        : tr("The old name is recorded in %1. A run treats the renamed item as a new one.")) +
                     templateNotes(mentions),
                 textOf(verdict)};
         };

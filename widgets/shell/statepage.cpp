@@ -56,7 +56,7 @@ StatePage::StatePage(Workspace *workspace, ResourceOperations *resources) : m_vi
     layout->addWidget(header);
     layout->addWidget(m_view, 1);
     setDocumentMode(true);
-    setTabBarAutoHide(true);
+    setTabPosition(South);
     setAccessibleName(tr("State"));
     addTab(records, tr("Meta-state"));
 

@@ -89,10 +89,10 @@ StateTable storages(const meta::MetaState &state, const config::Configuration *t
             const meta::StorageRecord record = now.storageState.value(name);
             QStringList history;
             for (const meta::StorageTransition &step : record.history | std::views::reverse) {
-                history.append(StateWords::tr("%1: %2 → %3, generation %4 (%5)")
+                history.append(StateWords::tr("%1: %2 → %3, generation %4")
                                    .arg(dateText(step.run), step.from.value_or(StateWords::tr("nothing")), step.to)
                                    .arg(step.generation)
-                                   .arg(step.action));
+                                   + (step.action.isEmpty() ? QString() : u" (%1)"_s.arg(step.action)));
             }
             return section(StateWords::tr("History, newest first"), history.join(u'\n'))
                 + section(StateWords::tr("As recorded"), recordText(record.raw));

@@ -95,6 +95,7 @@ StateView::StateView(QWidget *parent)
         made->horizontalHeader()->setDefaultAlignment(Qt::AlignLeft | Qt::AlignVCenter);
         made->horizontalHeader()->setHighlightSections(false);
         made->horizontalHeader()->setSectionResizeMode(QHeaderView::ResizeToContents);
+        made->horizontalHeader()->setMinimumSectionSize(110);
         made->horizontalHeader()->setStretchLastSection(true);
         connect(made, &QTableWidget::itemSelectionChanged, this, &StateView::showDetails);
         connect(made, &QTableWidget::itemActivated, m_toItem, [this] {
@@ -167,9 +168,6 @@ void StateView::fillTable(QTableWidget *table, const StateTable &content) const
             item->setToolTip(text);
             if (column == 0)
                 item->setIcon(shown.icon.isEmpty() ? QIcon() : look::icon(shown.icon, shown.role));
-            bool isNumber = false;
-            text.toInt(&isNumber);
-            item->setTextAlignment((isNumber ? Qt::AlignRight : Qt::AlignLeft) | Qt::AlignVCenter);
         }
     }
 }

@@ -171,8 +171,7 @@ void Desk::changeRecords(const QString &root, const QStringList &overlays, bool 
 {
     ask(u"records/"_s + instance,
         [=] {
-            runs::TreeOptions tree{root, overlays, {}};
-            (void)sandbox;
+            const runs::TreeOptions tree{root, overlays, {}, sandbox ? runs::Target::Sandbox : runs::Target::Cloud};
             return forget ? runs::forgetInstance(tree, instance) : runs::upgradePin(tree, {u"instance"_s, instance, build, {}});
         },
         [this, root](const runs::CommandAnswer &answer) { Q_EMIT recordsChanged(root, answer.out, answer.err.join(u' ')); });

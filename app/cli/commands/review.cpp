@@ -38,6 +38,7 @@ public:
             complain(run.error().message);
             return 1;
         }
+        options.target = run->build().sandbox ? runs::Target::Sandbox : runs::Target::Cloud;
         // The configuration only supplies item names, so a broken one does not prevent the review.
         if (const auto project = runs::loadTree(options, files::SystemClock().now());
             project && project->configuration)

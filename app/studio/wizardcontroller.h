@@ -1,0 +1,26 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "widgets/shell/projectwizard.h"
+#include "workers/live/runclient.h"
+
+#include <QObject>
+
+namespace csis::studio {
+
+/// Discovers the account and creates the project for a ProjectWizard, which owns the controller.
+class WizardController : public QObject
+{
+    Q_OBJECT
+public:
+    WizardController(shell::ProjectWizard *wizard, const QString &commandLine);
+Q_SIGNALS:
+    void created(const QString &directory);
+
+private:
+    live::RunClient m_client;
+    QByteArray m_errors;
+};
+
+} // namespace csis::studio
