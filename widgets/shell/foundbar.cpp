@@ -34,6 +34,8 @@ QString missingWord(const desk::Fact &fact)
 {
     switch (fact.thing) {
     case desk::Thing::Tool:
+        if (!fact.trouble.isEmpty())
+            return FoundWords::tr("No %1 found (you can choose one under Settings, Tools): %2").arg(fact.name, fact.trouble);
         return FoundWords::tr("No %1: you can edit and validate, but not plan. Install OpenTofu or Terraform, or choose one under Settings, Tools.").arg(fact.name);
     case desk::Thing::Mirror:
         return fact.where.isEmpty()
