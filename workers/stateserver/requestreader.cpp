@@ -120,11 +120,15 @@ RequestReader::Step RequestReader::readBody(QByteArray &input)
 {
     auto &parser = m_parser->http;
     while (!parser.is_done()) {
-        if (input.isEmpty())
+        // Beast asserts on a partial "0\r\n\r\n", the shortest end of a chunked body, and throws on a trailer of 64 KB.
+        if (input.isEmpty() || (parser.chunked() && input.size() < 5 && input.startsWith('0')))
             return Step::NeedsMore;
+        const qsizetype offered = parser.chunked() ? std::min(input.size(), 2 * longestHead) : input.size();
         boost::system::error_code error;
-        const size_t taken = parser.put(boost::asio::buffer(input.constData(), size_t(input.size())), error);
+        const size_t taken = parser.put(boost::asio::buffer(input.constData(), size_t(offered)), error);
         input.remove(0, qsizetype(taken));
+        if (error == http::error::need_more && taken > 0)
+            continue;
         if (error == http::error::need_more)
             return input.size() > longestHead ? refuse(400, u"invalid chunked encoding"_s) : Step::NeedsMore;
         if (error == http::error::body_limit)

@@ -55,6 +55,10 @@ const QByteArrayList &csis::fuzz::words()
 
 void csis::fuzz::tryOne(const QByteArray &bytes)
 {
+    // Pads the last line, to reach the size limits without large files in the corpus.
+    const QByteArray padded = bytes + QByteArray(70000, 'a') + "\r\n\r\n";
+    acceptedRequests(padded, padded.size());
+
     const QByteArray input = bytes.left(16384); // longer chunk headers are rejected only while incomplete
     const QByteArrayList whole = acceptedRequests(input, input.size());
     require(whole == acceptedRequests(input, 1) && whole == acceptedRequests(input, 7),
