@@ -41,6 +41,17 @@ bool makeFolder(const QByteArray &path)
     return ::mkdir(path.constData(), onlyOwner) == 0 || errno == EEXIST;
 }
 
+// Versions are rarely read. Left in the page cache, they make the kernel find fresh pages for every write.
+void evictIfLarge(const QByteArray &path)
+{
+    constexpr off_t large = 64 << 10;
+    struct stat status = {};
+    if (::stat(path.constData(), &status) != 0 || status.st_size < large)
+        return;
+    if (const Descriptor file{::open(path.constData(), O_RDONLY | O_CLOEXEC | O_NOFOLLOW)})
+        ::posix_fadvise(file.get(), 0, 0, POSIX_FADV_DONTNEED);
+}
+
 QByteArray parentOf(const QByteArray &path)
 {
     return path.first(path.lastIndexOf('/'));
@@ -188,6 +199,7 @@ Result<void> DiskStorage::keep(const QString &name, const QString &as)
 {
     const QByteArray from = pathOf(name);
     const QByteArray to = pathOf(as);
+    evictIfLarge(from);
     if (::link(from.constData(), to.constData()) == 0)
         return {};
     if (errno == ENOENT && makeFolder(parentOf(to)) && ::link(from.constData(), to.constData()) == 0)
