@@ -65,9 +65,10 @@ QTreeWidget *addSection(QSplitter *splitter, const char *name, QLabel *title, co
 void fitColumns(QTreeWidget *table)
 {
     const int widest = 44 * table->fontMetrics().averageCharWidth();
-    for (int column = 0; column + 1 < table->columnCount(); ++column) {
+    for (int column = 0; column < table->columnCount(); ++column) {
         table->resizeColumnToContents(column);
-        table->setColumnWidth(column, std::min(table->columnWidth(column) + look::space, widest));
+        if (column + 1 < table->columnCount()) // the last one stretches
+            table->setColumnWidth(column, std::min(table->columnWidth(column) + look::space, widest));
     }
 }
 
