@@ -3,10 +3,12 @@
 """Starts state servers, PostgreSQL, Vault and OpenTofu for tests. Everything listens on loopback."""
 
 import base64
+import contextlib
 import http.client
 import json
 import os
 import pwd
+import random
 import shutil
 import signal
 import socket
@@ -38,9 +40,12 @@ def wait_for(condition, seconds=60):
 
 
 def free_port():
-    with socket.socket() as probe:
-        probe.bind(("127.0.0.1", 0))
-        return probe.getsockname()[1]
+    """A port below the ephemeral range, where no client connection takes it while a server restarts."""
+    while True:
+        port = random.randrange(15000, 32000)
+        with socket.socket() as probe, contextlib.suppress(OSError):
+            probe.bind(("127.0.0.1", port))
+            return port
 
 
 def request(port, method, target, body=None, headers=None, tls=None):

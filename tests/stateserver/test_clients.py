@@ -21,8 +21,15 @@ class Clients(Case):
         ]:
             with self.subTest(path):
                 url = self.base + path
-                tofu = Tofu(self, address=url, update_method=update, lock_address=url + lock_suffix, lock_method=acquire,
-                            unlock_address=url + unlock_suffix, unlock_method=release)
+                tofu = Tofu(
+                    self,
+                    address=url,
+                    update_method=update,
+                    lock_address=url + lock_suffix,
+                    lock_method=acquire,
+                    unlock_address=url + unlock_suffix,
+                    unlock_method=release,
+                )
                 tofu.apply()
                 self.server.expect(200, "LOCK", path, lock("stale"))
                 self.assertIn("already locked", tofu("plan", code=1))

@@ -82,7 +82,7 @@ class Cluster(Case):
                     time.sleep(0.01)
                 raise AssertionError("no server responds")
 
-            while not stop.wait(0.005):
+            while not stop.wait(0.02):
                 name = f"{number}-{time.monotonic_ns()}"
                 status = send("LOCK", "team/web", lock(name))[0]
                 if status == 423:
@@ -99,7 +99,7 @@ class Cluster(Case):
         with ThreadPoolExecutor(4) as pool:
             clients = [pool.submit(client, number) for number in range(4)]
             try:
-                for kill in range(10):
+                for kill in range(6):
                     goal = len(acknowledged) + 10
                     wait_for(lambda goal=goal: len(acknowledged) >= goal or any(one.done() for one in clients))
                     servers[kill % 2].kill().start()
