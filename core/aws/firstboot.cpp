@@ -133,7 +133,7 @@ QString prerequisiteScript(const QString &osType, const QStringList &storageType
     const bool ebs = storageTypes.contains("ebs"_L1);
     const bool efs = storageTypes.contains("efs"_L1);
     if (ebs || efs)
-        lines.append(u"need fuser psmisc"_s); // for the unmount script
+        lines << u"need chattr e2fsprogs"_s << u"need fuser psmisc"_s; // fuser is for the unmount script
     if (ebs)
         lines.append(u"need mkfs.xfs xfsprogs"_s);
     if (efs)

@@ -126,6 +126,8 @@ private:
         m_text.line(u"# Any change other than a removed mount takes effect when the instance is replaced."_s, self());
         m_text.line(u"set -euo pipefail"_s, self());
         m_text.line(u"hostnamectl set-hostname '%1' || true"_s.arg(single(m_instance.hostname)), self());
+        if (m_instance.firstBoot) // sudo complains about a host name that does not resolve
+            m_text.line(u"grep -qwF '%1' /etc/hosts || echo '127.0.1.1 %1' >> /etc/hosts"_s.arg(single(m_instance.hostname)), self());
         if (m_instance.group.isEmpty())
             return;
         m_text.line(comment(u"owning group: %1"_s.arg(m_instance.group)), groupSources(m_instance));

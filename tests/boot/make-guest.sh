@@ -15,7 +15,7 @@ chmod 755 "$root"
 
 # shellcheck disable=SC2016 # mmdebstrap passes the guest's directory to each hook as $1
 mmdebstrap --variant=apt \
-    --include=linux-image-cloud-amd64,tiny-initramfs,systemd-sysv,udev,dbus,openssh-server,python3 \
+    --include=linux-image-cloud-amd64,tiny-initramfs,systemd-sysv,udev,dbus,openssh-server,python3,e2fsprogs \
     --customize-hook='APT_CONFIG=$MMDEBSTRAP_APT_CONFIG apt-get clean' \
     --customize-hook='APT_CONFIG=$MMDEBSTRAP_APT_CONFIG apt-get -y --download-only install xfsprogs psmisc sudo' \
     --customize-hook='mkdir "$1/srv/apt" && mv "$1"/var/cache/apt/archives/*.deb "$1/srv/apt"' \
@@ -47,7 +47,8 @@ StandardOutput=journal+console
 WantedBy=multi-user.target
 UNIT
 chroot "$root" systemctl enable user-data.service systemd-networkd.service
-chroot "$root" systemctl mask serial-getty@ttyS0.service getty.target systemd-networkd-wait-online.service apt-daily.timer apt-daily-upgrade.timer
+chroot "$root" systemctl mask serial-getty@ttyS0.service getty.target systemd-networkd-wait-online.service e2scrub_reap.service apt-daily.timer apt-daily-upgrade.timer
 cp "$root"/boot/vmlinuz-* "$out/vmlinuz"
 cp "$root"/boot/initrd.img-* "$out/initrd"
+chroot "$root" dpkg --purge --force-depends tiny-initramfs # or each package installation rebuilds the initrd
 mke2fs -q -F -t ext4 -U 0c515000-0000-4000-8000-000000000001 -d "$root" "$out/root.img" 900M

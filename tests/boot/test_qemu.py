@@ -6,6 +6,7 @@ CSIS_QEMU_GUEST names the output directory of make-guest.sh. The guest has no ne
 are simulated: the scripts that the CLI sends to SSM run in the guest over SSH.
 """
 
+import concurrent.futures
 import json
 import os
 import pathlib
@@ -39,21 +40,22 @@ class Qemu(ProjectTest):
         self.edit(
             INSTANCES, "      - name: homes\n        mount_point: /mnt/homes\n", "    userdata: a=(x y); echo ${#a[@]} ${a%#} >>/ran\n"
         )
+        self.agent = self.enterContext(concurrent.futures.ThreadPoolExecutor())
         self.env["AWS_ENDPOINT_URL"] = self.serve(self.respond)
         self.write("data.img", "")
         os.truncate(self.project / "data.img", 400 << 20)
 
     def respond(self, _path, headers, body):
         if headers["X-Amz-Target"] == "AmazonSSM.SendCommand":
-            result = self.ssh("csisadmin", "sudo sh", "\n".join(json.loads(body)["Parameters"]["commands"]))
-            self.invocation = {
-                "Status": "Failed" if result.returncode else "Success",
-                "ResponseCode": result.returncode,
-                "StandardOutputContent": result.stdout,
-            }
+            script = "\n".join(json.loads(body)["Parameters"]["commands"])
+            self.invocation = self.agent.submit(self.ssh, "csisadmin", "sudo sh", script)
             return 200, {"Command": {"CommandId": "c"}}
+        if headers["X-Amz-Target"] and not self.invocation.done():
+            return 200, {"Status": "InProgress"}
         if headers["X-Amz-Target"]:
-            return 200, self.invocation
+            result = self.invocation.result()
+            status = "Failed" if result.returncode else "Success"
+            return 200, {"Status": status, "ResponseCode": result.returncode, "StandardOutputContent": result.stdout}
         return 200, IDENTITY if "GetCallerIdentity" in body else INSTANCE
 
     def ssh(self, user, command, script=""):

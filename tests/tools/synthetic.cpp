@@ -50,6 +50,7 @@ os_builders:
     is_default: true
     family: debian
     family_version: "13"
+    stock_image: {ami_id: ami-0a1b2c3d4e5f60031, preinstalled: [efs]}
     identity_types: [posix]
     storage_types: [ebs, efs, s3]
     runtimes:

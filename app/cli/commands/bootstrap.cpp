@@ -25,8 +25,7 @@ public:
     void declare(OptionSet &options) override
     {
         options.text("--runtime", m_request.runtime, "The runtime to prepare (default: the default runtime)");
-        options.flag("--plan", m_request.planOnly,
-                     "Show the plan and the gate result without applying");
+        options.flag("--plan", m_request.planOnly, "Show the plan and the gate result without applying");
         options.flag("--yes", m_yes, "Apply without prompting");
         options.flag("--no-endpoints", m_request.noEndpoints, "Do not create VPC endpoints");
     }

@@ -31,7 +31,11 @@ public:
         options.flag("--write", m_write, "Update the files, after saving a backup");
     }
 
-    int execute(const Arguments &global) override { return tell(global, upgradeCopy(treeOptions(global))); }
+    int execute(const Arguments &global) override
+    {
+        m_write = m_write && !global.dryRunRequested;
+        return tell(global, upgradeCopy(treeOptions(global)));
+    }
 
 private:
     runs::CommandAnswer upgradeCopy(const runs::TreeOptions &options) const
