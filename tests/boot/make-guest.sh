@@ -51,4 +51,5 @@ chroot "$root" systemctl mask serial-getty@ttyS0.service getty.target systemd-ne
 cp "$root"/boot/vmlinuz-* "$out/vmlinuz"
 cp "$root"/boot/initrd.img-* "$out/initrd"
 chroot "$root" dpkg --purge --force-depends tiny-initramfs # or each package installation rebuilds the initrd
+sed -i '/Depends:.*linux-initramfs-tool/d' "$root/var/lib/dpkg/status"
 mke2fs -q -F -t ext4 -U 0c515000-0000-4000-8000-000000000001 -d "$root" "$out/root.img" 900M

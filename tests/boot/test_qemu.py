@@ -23,6 +23,7 @@ FILE = MOUNT + "/research/note"
 # Without KVM the guest is slow, so it skips what the test does not need.
 UNUSED = "systemd-logind systemd-modules-load systemd-binfmt systemd-journal-flush systemd-journal-catalog-update systemd-random-seed ldconfig modprobe@"
 FASTER = " cryptomgr.notests systemd.ssh_auto=no systemd.default_device_timeout_sec=900 modprobe.blacklist=ata_piix,ata_generic,powernow_k8,acpi_cpufreq"
+FASTER += " systemd.default_timeout_start_sec=900"
 FASTER += "".join(f" systemd.mask={unit}.service" for unit in UNUSED.split())
 NVME = "nvme,drive=data,serial=vol0123456789abcdef0"
 INSTANCE = """<DescribeInstancesResponse><reservationSet><item><instancesSet><item><instanceId>i-1</instanceId>
@@ -140,7 +141,7 @@ class Qemu(ProjectTest):
         self.new_root_volume()
         self.mark_launched()
         self.boot(r"user-data-exit=\d+\s")
-        self.assertIn("user-data-exit=0", self.console())
+        self.assertIn("user-data-exit=0", self.console()[-3000:])
         self.assertEqual(self.output("bob", f"echo kept >{FILE}; stat -c %u:%g {FILE}; hostname; cat /ran"), "6002:5002\nanalysis-001\n2 x")
         self.assertEqual(self.ssh("bob", "sudo -n true").returncode, 1)
         self.assertIn("Permission denied", self.ssh("carol", "true").stderr)
