@@ -9,6 +9,4 @@ if(Python3_FOUND)
   add_test(NAME house_rules COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/check_rules.py ${CMAKE_SOURCE_DIR})
   add_test(NAME house_rules_can_fail COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/check_rules.py --self-test ${CMAKE_SOURCE_DIR})
   add_test(NAME house_translations COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/check_translations.py ${CMAKE_SOURCE_DIR})
-  add_test(NAME docs_failures COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/check_failures.py ${CMAKE_CTEST_COMMAND}
-           ${CMAKE_BINARY_DIR} ${CMAKE_SOURCE_DIR})
 endif()

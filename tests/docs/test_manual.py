@@ -1,0 +1,129 @@
+# SPDX-FileCopyrightText: CSIS Studio contributors
+# SPDX-License-Identifier: Apache-2.0
+"""Checks the manual's links, command lines and YAML examples."""
+
+import functools
+import json
+import pathlib
+import re
+import tempfile
+import unittest
+
+import yaml
+from pages import SOURCE, TUTORIAL, all_pages, cli, code_blocks, prose, shell_lines
+
+# These pages show YAML that is not project configuration, so only its syntax is checked.
+OTHER_YAML = ("state-server*.md", "guides/ci.md", "dev/*.md")
+
+
+def broken_links(page):
+    for link in re.findall(r"\]\(([^)\s]+)\)", re.sub(r"`[^`\n]*`", "", prose(page))):
+        if re.match(r"[a-z]+:", link):
+            continue
+        path, _, anchor = link.partition("#")
+        target = page.parent / path if path else page
+        if not target.exists() or (anchor and anchor not in anchors(target)):
+            yield link
+
+
+def anchors(page):
+    headings = re.findall(r"^#+ (.*)", prose(page), re.MULTILINE)
+    return {re.sub(r"[^\w -]", "", heading.lower()).replace(" ", "-") for heading in headings}
+
+
+@functools.cache
+def help_text(*command):
+    return cli(*command, "--help").stdout
+
+
+def commands():
+    return set(re.findall(r"^  ([a-z-]{3,})  +\w", help_text().replace("\n  --", ""), re.MULTILINE))
+
+
+def merge(base, example):
+    """Merges mappings by key and lists of entries by name."""
+    if isinstance(base, dict):
+        return base | {key: merge(base.get(key), value) for key, value in example.items()}
+    if isinstance(base, list) and base and isinstance(base[0], dict):
+        by_name = [{entry["name"]: entry for entry in entries} for entries in (base, example)]
+        return list(merge(*by_name).values())
+    return example
+
+
+def project_examples(block):
+    """A block of `stock_image` lines lists alternatives for an OS builder."""
+    if not block.startswith("stock_image:"):
+        return [yaml.safe_load(block)]
+    builder = {"name": "example", "type": "debian", "family": "debian", "family_version": "13"}
+    builder["runtimes"] = [{"name": "aws-example", "image_builder": "bake"}]
+    return [{"os_builders": [builder | yaml.safe_load(line)]} for line in block.splitlines()]
+
+
+def problems_in(example):
+    """Validates the quickstart with the example merged in."""
+    with tempfile.TemporaryDirectory() as folder:
+        root = pathlib.Path(folder) / "project"
+        cli("init-config", root, "--from", "quickstart").check_returncode()
+        # Validation must not depend on an installed OpenTofu.
+        (root / "cfg/tools.yml").write_text("executables: [{name: tofu, type: tofu, binary: /bin/true}]\n")
+        files = {path: yaml.safe_load(path.read_text("utf-8")) for path in root.glob("*/*.y*ml")}
+        files = {path: data for path, data in files.items() if path.parent.name != "overlays"}
+        for key, value in example.items():
+            path = next((path for path in files if key in files[path]), root / "cfg/_config.yml")
+            files[path] = merge(files[path], {key: value})
+            path.write_text(yaml.safe_dump(files[path], sort_keys=False))
+        done = cli("--root-dir", root, "validate", "--json")
+    report = json.loads(done.stdout)
+    found = report if isinstance(report, list) else report["findings"]
+    strict = ("schema.", "template.", "config.")
+    return [one["message"] for one in found if one["severity"] == "error" or one["id"].startswith(strict)]
+
+
+class Manual(unittest.TestCase):
+    maxDiff = None
+
+    def test_relative_links_resolve(self):
+        self.assertEqual([f"{page}: {link}" for page in all_pages() for link in broken_links(page)], [])
+
+    def test_a_broken_link_is_detected(self):
+        page = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory())) / "page.md"
+        page.write_text("# A title\n[a](page.md#a-title) [b](#other) [c](missing.md)\n")
+        self.assertEqual(list(broken_links(page)), ["#other", "missing.md"])
+
+    def test_yaml_examples_are_valid(self):
+        validated = 0
+        for page in sorted(SOURCE.glob("docs/**/*.md")):
+            if page.parent.name == "rules":  # generated, and wrong on purpose
+                continue
+            for block in code_blocks(page, "yaml"):
+                with self.subTest(page=page.name, block=block):
+                    if yaml.safe_load(block) is None or any(map(page.match, OTHER_YAML)):
+                        continue
+                    for example in project_examples(block):
+                        self.assertEqual(problems_in(example), [])
+                        validated += 1
+        self.assertGreater(validated, 0)
+
+    def test_an_invalid_example_is_detected(self):
+        self.assertIn("size", " ".join(problems_in({"storages": [{"name": "results", "size": 20}]})))
+
+    def test_commands_and_options_exist(self):
+        for page in all_pages():
+            for line in shell_lines(page):
+                if match := re.match(r"\s*cs-image-system ([a-z][a-z-]*)([^#|'\"]*)", line):
+                    with self.subTest(page=page.name, line=line):
+                        self.assertIn(match[1], commands())
+                        known = re.findall(r"--[\w-]+", help_text() + help_text(match[1]))
+                        self.assertEqual(set(re.findall(r" (--[\w-]+)", match[2])) - set(known), set())
+
+    def test_the_man_page_lists_every_command(self):
+        text = (SOURCE / "docs/man/cs-image-system.1").read_text("utf-8").replace("\\-", "-")
+        self.assertEqual(set(re.findall(r"^\.TP\n\\fB([a-z][a-z-]+)", text, re.MULTILINE)), commands())
+
+    def test_the_readme_commands_start_the_tutorial(self):
+        blocks = [block for block in code_blocks(SOURCE / "README.md", "sh") if "cs-image-system " in block]
+        self.assertEqual(blocks, code_blocks(TUTORIAL, "sh")[:1])
+
+
+if __name__ == "__main__":
+    unittest.main()
