@@ -37,7 +37,7 @@ def help_text(*command):
 
 
 def commands():
-    return set(re.findall(r"^  ([a-z-]{3,})  +\w", help_text().replace("\n  --", ""), re.MULTILINE))
+    return set(re.findall(r"^  ([a-z][a-z-]+)  +\S", help_text(), re.MULTILINE))
 
 
 def merge(base, example):
@@ -73,8 +73,7 @@ def problems_in(example):
             files[path] = merge(files[path], {key: value})
             path.write_text(yaml.safe_dump(files[path], sort_keys=False))
         done = cli("--root-dir", root, "validate", "--json")
-    report = json.loads(done.stdout)
-    found = report if isinstance(report, list) else report["findings"]
+    found = json.loads(done.stdout)
     strict = ("schema.", "template.", "config.")
     return [one["message"] for one in found if one["severity"] == "error" or one["id"].startswith(strict)]
 
