@@ -24,7 +24,7 @@ template<class T> Describe<T> awsStorage(const QString &type, const QString &doc
 template<class T> Describe<T> variables()
 {
     Describe<T> d({.key = u"variables"_s, .singular = Say::tr("module input"),
-                   .doc = Say::tr("Inputs of the storage module. What is not written here is left to the module.")});
+                   .doc = Say::tr("Inputs of the storage module. Omitted ones use the module's defaults.")});
     d.add(&T::variableTags, {.name = u"tags"_s, .type = FieldType::TextMap,
                              .doc = Say::tr("Tags of every storage of this builder; a storage's own tags win.")});
     return d;
@@ -97,6 +97,20 @@ void readGroups(Storage &storage, const yaml::Node &node, const Field &field, sc
     }
 }
 
+/// A storage's `config:` is free-form, except for `file_system_id`.
+Kind withAdoption(Kind kind)
+{
+    Field &config = *std::ranges::find(kind.fields, u"config"_s, &Field::name);
+    config.doc = Say::tr("Your own values, for templates. On EFS, file_system_id adopts an existing file system instead of creating one.");
+    config.store = [](void *target, const yaml::Node &node, const Field &field, schema::Binder &binder) {
+        Storage &storage = *static_cast<Storage *>(target);
+        binder.read(storage.config, node, field);
+        if (const yaml::Node id = node.find(u"file_system_id"); !id.isMissing() && !id.isNull())
+            binder.read(storage.fileSystemId, id, {.name = u"file_system_id"_s});
+    };
+    return kind;
+}
+
 Field unread(const QString &name, FieldType type)
 {
     return {.name = name, .type = type, .effect = Effect::None, .doc = Say::tr("Accepted; the AWS builders do not read it.")};
@@ -132,7 +146,7 @@ const Kind &s3BuilderKind()
     static const Kind kind = [] {
         auto d = awsStorage<S3Builder>(u"tf-aws-s3"_s, Say::tr("Buckets, with a prefix for each group."));
         d.add(&S3Builder::bucketName, {.name = u"bucket_name"_s, .required = true,
-                                       .doc = Say::tr("Bucket of storages that name none themselves.")});
+                                       .doc = Say::tr("Bucket of a storage that has no bucket_name.")});
         addVariables(d, s3VariablesKind);
         return d.done();
     }();
@@ -163,15 +177,18 @@ const Kind &storageKind()
             .add(&Storage::state, {.name = u"state"_s, .type = FieldType::Choice, .defaultText = u"active"_s,
                                    .choices = {u"active"_s, u"archived"_s, u"destroyed"_s}, .foldCase = true,
                                    .effect = Effect::Gate,
-                                   .doc = Say::tr("What is asked for. Archived and destroyed storages may not be attached."),
+                                   .doc = Say::tr("The desired state. Archived and destroyed storages cannot be attached."),
                                    .refusal = u"Storage '%1' has unknown state '%2'; expected one of %3"_s})
             .add(&Storage::availabilityZone, {.name = u"availability_zone"_s,
                                               .doc = Say::tr("Zone of a volume; by default the runtime's.")})
             .add(&Storage::bucketName, {.name = u"bucket_name"_s,
                                         .doc = Say::tr("Bucket; by default the builder's, else the storage's name.")})
             .add(&Storage::lifecycle, {.name = u"lifecycle"_s, .type = FieldType::Any,
-                                       .doc = Say::tr("When data moves or goes. EFS: ia_days, archive_days. S3: transition_days, "
-                                                      "storage_class, expire_days, prefix.")})
+                                       .doc = Say::tr("When data changes storage class or expires. EFS: ia_days, archive_days. S3: transition_days, storage_class, expire_days, prefix.")})
+            .checked({.name = u"mount_targets"_s, .type = FieldType::Choice, .choices = {u"create"_s, u"existing"_s},
+                      .doc = Say::tr("EFS only. Whether to create mount targets. The default is existing with config.file_system_id, otherwise create.")})
+            .checked({.name = u"mount_policy"_s, .type = FieldType::Choice, .defaultText = u"open"_s, .choices = {u"open"_s, u"access-points"_s},
+                      .doc = Say::tr("EFS only. With access-points, clients must use TLS and an access point, and the iam_role of its group if that has one.")})
             .checked(unread(u"mount_point"_s, FieldType::Text))
             .checked(unread(u"source"_s, FieldType::Any))
             .checked(unread(u"ephemeral"_s, FieldType::Boolean))
@@ -181,7 +198,7 @@ const Kind &storageKind()
         describeRemovalPolicy(d);
         d.add(&Storage::finalSnapshot, {.name = u"final_snapshot"_s, .type = FieldType::Boolean, .defaultText = u"false"_s, .effect = Effect::Gate,
                                         .doc = Say::tr("EBS only. Takes a snapshot before the volume is destroyed, so that `undelete` can restore it.")});
-        return d.done();
+        return withAdoption(d.done());
     }();
     return kind;
 }

@@ -186,6 +186,9 @@ private Q_SLOTS:
         QCOMPARE(live::formBody({u"sts"_s, u"GetCallerIdentity"_s, {}}), QByteArray("Action=GetCallerIdentity&Version=2011-06-15"));
         QCOMPARE(live::serviceEndpoint(u"ec2"_s, u"eu-west-1"_s), u"https://ec2.eu-west-1.amazonaws.com"_s);
         QCOMPARE(live::serviceEndpoint(u"sts"_s, u"cn-north-1"_s), u"https://sts.cn-north-1.amazonaws.com.cn"_s);
+        QCOMPARE(live::serviceEndpoint(u"ec2"_s, u"eusc-de-east-1"_s), u"https://ec2.eusc-de-east-1.amazonaws.eu"_s);
+        QCOMPARE(live::serviceEndpoint(u"sts"_s, u"us-east-2"_s, true), u"https://sts-fips.us-east-2.amazonaws.com"_s);
+        QCOMPARE(live::serviceEndpoint(u"iam"_s, u"eu-west-1"_s), u"https://iam.amazonaws.com"_s);
     }
 
     void profilesAsWritten()
@@ -231,11 +234,11 @@ private Q_SLOTS:
         QTest::addColumn<QString>("text");
         QTest::newRow("nobody") << u"aws.profile"_s << u"profile 'nobody' is not in the AWS configuration"_s;
         QTest::newRow("empty") << u"aws.profile"_s << u"profile 'empty' has neither keys nor a way to get some"_s;
-        QTest::newRow("round") << u"aws.profile"_s << u"profile 'round': its source_profile leads in a circle (round -> about)"_s;
-        for (const auto &[profile, what] : {std::pair("factor", "wants a second factor"), std::pair("machine", "takes its keys from the machine it runs on"),
+        QTest::newRow("round") << u"aws.profile"_s << u"profile 'round': its source_profile forms a cycle (round -> about)"_s;
+        for (const auto &[profile, what] : {std::pair("factor", "uses MFA"), std::pair("machine", "uses a container or instance role"),
                                             std::pair("web", "signs in with a token file")}) {
             QTest::newRow(profile) << u"aws.sign-in"_s
-                                   << u"profile '%1' %2; export keys of a session for it (aws configure export-credentials --profile %1) or name another profile"_s
+                                   << u"profile '%1' %2, which requires the AWS CLI 2.9 or later on PATH (aws configure export-credentials)"_s
                                           .arg(QString::fromLatin1(profile), QString::fromLatin1(what));
         }
     }
@@ -267,7 +270,7 @@ private Q_SLOTS:
         row("just enough", "company", cached("2026-11-30T12:30:00Z"), "expires in 30 min at 2026-11-30T12:30:00+00:00");
         row("ended", "company", cached("2026-11-30T11:59:00Z"), "EXPIRED at 2026-11-30T11:59:00+00:00");
         row("renews", "company", cached("2026-11-30T11:59:00Z", true), "NOT JUDGED -- the session of profile 'company' renews itself (no expiry readable)");
-        row("nobody signed in", "company", {}, "ABSENT -- nobody signed in (aws sso login --profile company)");
+        row("nobody signed in", "company", {}, "ABSENT -- not signed in (aws sso login --profile company)");
         row("no profile", "nobody", {}, "ABSENT -- profile 'nobody' is not in the AWS configuration");
     }
 
