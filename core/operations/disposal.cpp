@@ -101,7 +101,7 @@ Result<DisposalPlan> planDisposal(const config::Configuration &configuration, co
         if (!disposal.all && (!kept || place < *kept))
             continue;
         const QStringList users = usersOf(meta, build->buildId);
-        const QString why = !users.isEmpty() ? u"instance(s) %1 stand on it"_s.arg(rules::listText(users)) : isReleasedBuild(meta, *build) ? u"it is released"_s : QString();
+        const QString why = !users.isEmpty() ? u"instance(s) %1 use it"_s.arg(rules::listText(users)) : isReleasedBuild(meta, *build) ? u"it is released"_s : QString();
         if (why.isEmpty())
             plan.builds.prepend({build->buildId, build->series, build->runtime});
         else

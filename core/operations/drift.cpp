@@ -232,7 +232,7 @@ private:
             if (!answer) {
                 m_report.unavailable.append(u"instances/%1: %2"_s.arg(name, answer.error().message));
             } else if (!*answer) {
-                add(u"instance"_s, name, missing, u"recorded launched but not found in reality"_s, !isToBeReplaced(name));
+                add(u"instance"_s, name, missing, u"recorded as launched but not found in the account"_s, !isToBeReplaced(name));
             } else {
                 told.insert(name, QJsonObject{{u"instance_id"_s, (*answer)->id}, {u"provider_hostname"_s, (*answer)->hostname}});
                 compareInstance(name, **answer);

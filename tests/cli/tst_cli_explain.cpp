@@ -70,7 +70,7 @@ private Q_SLOTS:
         append(u"storages/storages.yaml"_s, "  - name: logs\n    groups: [research]\n    description: \"of {{ ENV.AUDIENCE }}\"\n");
         const Printed told = runProgram({u"--root-dir"_s, m_tree, u"explain"_s, u"logs.description"_s}, m_folder.path(), {{u"AUDIENCE"_s, u"everybody"_s}}, {});
         QVERIFY2(told.out.contains("description: of everybody  [template storages/storages.yaml:"_L1), qPrintable(told.all()));
-        QVERIFY2(told.out.contains("from this machine's environment: AUDIENCE"_L1), qPrintable(told.all()));
+        QVERIFY2(told.out.contains("from your environment: AUDIENCE"_L1), qPrintable(told.all()));
     }
 
     void tellsWhoRefers()
@@ -103,7 +103,7 @@ private Q_SLOTS:
     {
         const Printed told = onTree({u"explain"_s, u"archiv"_s});
         QCOMPARE(told.exit, 1);
-        QVERIFY2(told.all().contains("nothing in this tree is called 'archiv'; did you mean 'archive'?"_L1), qPrintable(told.all()));
+        QVERIFY2(told.all().contains("no entry is named 'archiv'; did you mean 'archive'?"_L1), qPrintable(told.all()));
     }
 
     void neverTellsSecrets()

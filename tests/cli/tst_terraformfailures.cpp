@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
 // What goes wrong with roots, providers and states, as a person sees it: the text and the exit code of the command.
-// docs/failures.md lists every message and the test that shows it.
+// docs/guides/troubleshooting.md explains these messages.
 #include "tests/support/wholerun.h"
 
 #include <QCoreApplication>
@@ -202,7 +202,7 @@ private Q_SLOTS:
         const Printed moved = call({u"run"_s, u"storage"_s, u"--no-dry-run"_s, u"--migrate-state"_s, u"disks"_s},
                                    {{u"CSIS_STUB_STATE"_s, m_folder.filePath(u"state.json"_s)}, {u"AWS_CONFIG_FILE"_s, profiles}});
         QVERIFY2(moved.exit == 1, qPrintable(moved.all()));
-        QVERIFY2(moved.err.contains("disks: the plan at the new place is not clean, so the move is not recorded; the old state is untouched"_L1), qPrintable(moved.err));
+        QVERIFY2(moved.err.contains("disks: the plan at the new location shows changes, so the migration is not recorded; the old state is untouched"_L1), qPrintable(moved.err));
         // The plan is the last that is done there: neither gate nor apply comes after it.
         QVERIFY2(verbs().constLast() == "plan"_L1 && !verbs().contains(u"apply"_s), qPrintable(verbs().join(u' ')));
         QVERIFY2(fileBytes(records).contains("local://state/disks.tfstate"), fileBytes(records).constData());

@@ -177,7 +177,7 @@ private Q_SLOTS:
         for (const operations::Disposable &one : all->builds)
             builds.append(one.build);
         QCOMPARE(builds, (QStringList{u"ami-2"_s, u"ami-4"_s, u"ami-5"_s}));
-        QCOMPARE(all->notes, QStringList{u"retention debt: ami-1 (workbench@aws-ohio) would be disposed but instance(s) ['notebook', 'probe'] stand on it"_s});
+        QCOMPARE(all->notes, QStringList{u"retention debt: ami-1 (workbench@aws-ohio) would be disposed but instance(s) ['notebook', 'probe'] use it"_s});
         // Nobody says how many are kept, so all are.
         QVERIFY(operations::planDisposal(configuration, tree.meta, {{}, {}, false, true})->builds.isEmpty());
         const operations::RecordChange change = operations::withoutBuilds(tree.meta, {u"ami-5"_s}, u"r9"_s);

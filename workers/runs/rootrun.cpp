@@ -161,8 +161,7 @@ void RootRun::finishStep(const process::Outcome &outcome)
         markInitialized(init);
     } else if (kind == StepKind::Plan && outcome.exitCode == 2 &&
                m_context.request.migrateState.contains(root().name)) {
-        m_context.console.say(tr("%1: the plan at the new place is not clean, so the move is not recorded; "
-                                 "the old state is untouched")
+        m_context.console.say(tr("%1: the plan at the new location shows changes, so the migration is not recorded; the old state is untouched")
                                   .arg(root().name));
     } else if (kind == StepKind::Plan && outcome.exitCode == 1) {
         forgetInitialized(m_folder);

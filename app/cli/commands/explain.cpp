@@ -88,7 +88,7 @@ void printExplanation(const rules::Explanation &one)
     if (!one.doc.isEmpty())
         printLine(u"  "_s + one.doc);
     if (one.transient)
-        printLine(u"  "_s + tr("Declared by an overlay, for this call alone."));
+        printLine(u"  "_s + tr("Declared by an overlay, for this command only."));
     printLine(tr("values"));
     for (const rules::ExplainedValue &value : one.values) {
         QString from = rules::sourceName(value.source);
@@ -97,7 +97,7 @@ void printExplanation(const rules::Explanation &one)
         if (!value.written.isEmpty())
             from += u", "_s + tr("written as %1").arg(value.written);
         if (!value.environment.isEmpty())
-            from += u", "_s + tr("from this machine's environment: %1").arg(value.environment.join(u", "_s));
+            from += u", "_s + tr("from your environment: %1").arg(value.environment.join(u", "_s));
         printLine(u"  %1: %2  [%3]"_s.arg(value.key, value.source == rules::Source::Encrypted ? u"••••"_s : value.value, from));
     }
     if (!one.mentions.isEmpty())
@@ -123,13 +123,13 @@ int explain(const Arguments &arguments)
     const Result<runs::LoadedTree> tree =
         runs::loadTree({treeRoot(arguments), overlayPaths(arguments), arguments.undeclare}, files::SystemClock().now());
     if (!tree || !tree->configuration) {
-        complain(u"Error reading config file : "_s + (tree ? tr("the tree has faults; see `validate`") : tree.error().message));
+        complain(u"Error reading config file : "_s + (tree ? tr("the configuration has errors; run `validate`") : tree.error().message));
         return 1;
     }
     const Asked found = asked(*tree->configuration, arguments.item);
     if (found.items.isEmpty()) {
         const QStringList near = didYouMean(arguments.item.section(u'.', 0, 0), allNames(*tree->configuration));
-        complain(u"Error: "_s + tr("nothing in this tree is called '%1'").arg(arguments.item)
+        complain(u"Error: "_s + tr("no entry is named '%1'").arg(arguments.item)
                  + (near.isEmpty() ? QString() : u"; "_s + tr("did you mean '%1'?").arg(near.first())));
         return 1;
     }

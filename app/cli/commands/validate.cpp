@@ -25,7 +25,7 @@ Result<QProcessEnvironment> accountEnvironment(const Arguments &arguments, const
     const csis::sandbox::Sandbox sandbox(treeRoot(arguments));
     const auto running = sandbox.status();
     if (!running)
-        return failure(u"sandbox.stopped"_s, tr("the sandbox does not run; start it with `sandbox start`"));
+        return failure(u"sandbox.stopped"_s, tr("the sandbox is not running; start it with `sandbox start`"));
     return sandbox.environment(own, *tree.configuration, *running);
 }
 
