@@ -3,6 +3,7 @@
 // The only unit that includes CLI11: it takes seconds to compile.
 #include "app/cli/arguments.h"
 
+#include "app/cli/helpgroups.h"
 #include "core/lifecycle/emit.h"
 #include "core/model/registry.h"
 #include "workers/runs/targetkind.h"
@@ -82,12 +83,37 @@ private:
     Binder &m_bind;
 };
 
+/// Lists the groups in a fixed order. CLI11 would order them by their first command.
+class GroupedHelp : public CLI::Formatter
+{
+public:
+    std::string make_subcommands(const CLI::App *app, CLI::AppFormatMode /*mode*/) const override
+    {
+        std::string text;
+        for (const char *heading : groupHeadings) {
+            text.append("\n").append(heading).append(":\n");
+            for (const CLI::App *sub : app->get_subcommands([heading](const CLI::App *one) { return one->get_group() == heading; }))
+                text += make_subcommand(sub);
+        }
+        return text;
+    }
+};
+
+void addBuiltInHelp(CLI::App *sub)
+{
+    sub->group(groupHeading(CommandGroup::Scripts));
+    for (const CommandHelp &help : builtInHelp) {
+        if (sub->get_name() == help.name)
+            sub->group(groupHeading(help.group))->footer(std::string("Examples:\ncs-image-system ") + help.name + ' ' + help.example);
+    }
+}
+
 void addCommands(CLI::App &app, Arguments &a, Binder &bind)
 {
     for (const CommandFactory &create : commandFactories()) {
         const std::shared_ptr<Command> command = create();
         const CommandInfo info = command->info();
-        CLI::App *sub = app.add_subcommand(info.name, info.summary)->fallthrough();
+        CLI::App *sub = app.add_subcommand(info.name, info.summary)->fallthrough()->group(groupHeading(info.group));
         if (*info.examples != '\0')
             sub->footer(std::string("Examples:\n") + info.examples);
         CommandOptions options(sub, bind);
@@ -134,16 +160,16 @@ void addRunOptions(CLI::App *app, Arguments &a, Binder &bind, Verb verb)
 
 void addGatePlan(CLI::App *app, Arguments &a, Binder &bind)
 {
-    bind.text(app, "plan_json", a.planJson, "a file with the output of `show -json`");
-    bind.text(app, "--planfile", a.planFile, "a saved plan");
-    bind.text(app, "--tofu", a.tool, "the tool that shows the plan (tofu)");
-    bind.list(app, "--allow-destroy", a.allowDestroy, "an address that may be destroyed, with all below it");
-    bind.list(app, "--allow-destroy-from", a.allowDestroyFrom, "a file with addresses that may be destroyed, one a line");
-    bind.list(app, "--require-unmounted", a.requireUnmounted, "INSTANCE:STORAGE whose unmount receipt must be there");
-    bind.text(app, "--guards", a.guards, "judge losses, unknown parts and a lost state too, with the root's guards.json");
-    app->add_flag("--explain", a.explain, "say in words what would sanction each refused change");
-    bind.text(app, "--report", a.report, "write the verdict as JSON to FILE");
-    bind.text(app, "--plan-json", a.savePlanJson, "keep the plan's JSON in FILE, for its owner alone");
+    bind.text(app, "plan_json", a.planJson, "A file containing the output of `show -json`");
+    bind.text(app, "--planfile", a.planFile, "A saved plan file");
+    bind.text(app, "--tofu", a.tool, "The OpenTofu or Terraform executable (default: tofu)");
+    bind.list(app, "--allow-destroy", a.allowDestroy, "Allow this address, and everything under it, to be destroyed");
+    bind.list(app, "--allow-destroy-from", a.allowDestroyFrom, "Read the allowed addresses from this file, one per line");
+    bind.list(app, "--require-unmounted", a.requireUnmounted, "INSTANCE:STORAGE: require a receipt for this unmount");
+    bind.text(app, "--guards", a.guards, "The root module's guards.json; also checks for data loss, exposure and lost state");
+    app->add_flag("--explain", a.explain, "Explain how to resolve each blocked change");
+    bind.text(app, "--report", a.report, "Write the gate result to this file as JSON");
+    bind.text(app, "--plan-json", a.savePlanJson, "Save the plan's JSON to this file, readable only by you");
 }
 
 void addApplyCheck(CLI::App *app, Arguments &a, Binder &bind)
@@ -151,70 +177,70 @@ void addApplyCheck(CLI::App *app, Arguments &a, Binder &bind)
     bind.text(app, "--lifecycle", a.lifecycle, "identity, storage, instances or release")
         ->required()
         ->check(CLI::IsMember({"identity", "storage", "instances", "release"}));
-    bind.text(app, "--config-root", a.configRoot, "the tree; else the nearest folder upwards that is one");
-    bind.text(app, "--root", a.root, "the root: its builder");
-    bind.list(app, "--root-alias", a.rootAliases, "another name of the root: its runtime");
-    bind.text(app, "--apply-runtime", a.applyRuntime, "as the run had it");
+    bind.text(app, "--config-root", a.configRoot, "The project directory (default: search upward from the current directory)");
+    bind.text(app, "--root", a.root, "The builder of the root module");
+    bind.list(app, "--root-alias", a.rootAliases, "An alternative name for the root module, such as its runtime");
+    bind.text(app, "--apply-runtime", a.applyRuntime, "The value that the run was given");
 }
 
 void addStateMigration(CLI::App *app, Arguments &a, Binder &bind)
 {
     bind.text(app, "action", a.action, "begin, finish or backup")->required()->check(CLI::IsMember({"begin", "finish", "backup"}));
-    bind.text(app, "--workspace", a.workspace, "the root whose state moves: its builder")->required();
-    bind.text(app, "--run", a.run, "the run that moves it")->required();
-    bind.text(app, "--tofu", a.tool, "the tool that reads the states (tofu)");
-    bind.text(app, "--backend-config", a.backendConfig, "begin: the file with the new place's settings");
-    bind.text(app, "--location", a.location, "begin: the new place");
+    bind.text(app, "--workspace", a.workspace, "The builder whose state is migrated")->required();
+    bind.text(app, "--run", a.run, "The ID of the run")->required();
+    bind.text(app, "--tofu", a.tool, "The OpenTofu or Terraform executable (default: tofu)");
+    bind.text(app, "--backend-config", a.backendConfig, "For begin: the settings file of the new backend");
+    bind.text(app, "--location", a.location, "For begin: the new state location");
 }
 
 void addMachines(const std::function<CLI::App *(const char *, const char *, Verb)> &add, Arguments &a, Binder &bind)
 {
     const CLI::Range seconds(1, 86400);
-    CLI::App *unmount = add("unmount", "make a machine let go of a storage, and leave the receipt that the gate asks for", Verb::Unmount);
+    CLI::App *unmount = add("unmount", "Unmount a storage and write the receipt that the gate requires", Verb::Unmount);
     bind.text(unmount, "what", a.what, "storage")->required()->check(CLI::IsMember({"storage"}));
-    bind.text(unmount, "--instance", a.name, "the machine")->required();
-    bind.text(unmount, "--storage", a.storage, "the storage that is detached")->required();
-    bind.text(unmount, "--mount-point", a.mountPoint, "where it is mounted")->required();
-    bind.text(unmount, "--workdir", a.workdir, "the root's folder, for the receipt (the current folder)");
-    unmount->add_flag("--confirm", a.confirm, "ask no machine: you say that nothing is mounted");
-    unmount->add_option("--timeout", a.sessionTimeout, "seconds to wait for the machine (300)")->check(seconds);
-    CLI::App *verify = add("verify", "ask a machine whether it started as it was meant to", Verb::Verify);
-    bind.text(verify, "what", a.what, "instance, or assert for the last recorded answer")->required()->check(CLI::IsMember({"instance", "assert"}));
-    bind.text(verify, "name", a.name, "the instance")->required();
-    bind.text(verify, "--expect-build", a.expectBuild, "the build that it must have booted (the recorded one)");
-    verify->add_option("--timeout", a.sessionTimeout, "seconds to wait for the end of its launch script (600)")->check(seconds);
-    verify->add_flag("--record-only", a.recordOnly, "record a failure and end with 0");
+    bind.text(unmount, "--instance", a.name, "The name of the instance")->required();
+    bind.text(unmount, "--storage", a.storage, "The storage to unmount")->required();
+    bind.text(unmount, "--mount-point", a.mountPoint, "The mount point on the instance")->required();
+    bind.text(unmount, "--workdir", a.workdir, "Where to write the receipt (default: the current directory)");
+    unmount->add_flag("--confirm", a.confirm, "Confirm that nothing is mounted, without contacting the instance");
+    unmount->add_option("--timeout", a.sessionTimeout, "Seconds to wait for the instance (default: 300)")->check(seconds);
+    CLI::App *verify = add("verify", "Check that an instance booted correctly", Verb::Verify);
+    bind.text(verify, "what", a.what, "instance checks now; assert reports the last recorded result")->required()->check(CLI::IsMember({"instance", "assert"}));
+    bind.text(verify, "name", a.name, "The name of the instance")->required();
+    bind.text(verify, "--expect-build", a.expectBuild, "The expected image build (default: the recorded build)");
+    verify->add_option("--timeout", a.sessionTimeout, "Seconds to wait for the launch script (default: 600)")->check(seconds);
+    verify->add_flag("--record-only", a.recordOnly, "Record a failure but exit with code 0");
 }
 
 void addRecords(const std::function<CLI::App *(const char *, const char *, Verb)> &add, Arguments &a, Binder &bind)
 {
-    CLI::App *forget = add("forget", "drop what is recorded of an instance that is gone", Verb::Forget);
+    CLI::App *forget = add("forget", "Remove a terminated instance from meta-state", Verb::Forget);
     bind.text(forget, "what", a.what, "instance")->required()->check(CLI::IsMember({"instance"}));
-    bind.text(forget, "name", a.name, "the instance")->required();
-    CLI::App *upgrade = add("upgrade", "move an instance or an image to another build", Verb::Upgrade);
+    bind.text(forget, "name", a.name, "The name of the instance")->required();
+    CLI::App *upgrade = add("upgrade", "Pin an instance or an image to another build", Verb::Upgrade);
     bind.text(upgrade, "kind", a.what, "instance or image")->required();
-    bind.text(upgrade, "name", a.name, "what moves")->required();
-    bind.text(upgrade, "--to", a.to, "the build (the newest of its series)");
-    bind.text(upgrade, "--runtime", a.runtime, "of an image that is baked on several runtimes");
-    CLI::App *release = add("release", "record that a build of an image may be stood on", Verb::Release);
-    bind.text(release, "image", a.name, "the image")->required();
-    bind.text(release, "--build", a.build, "the build (the newest of the image)");
-    bind.text(release, "--model", a.model, "who it is for (what the image declares, else default)");
-    bind.text(release, "--note", a.note, "a sentence to keep with it");
-    bind.text(release, "--runtime", a.runtime, "of an image that is baked on several runtimes");
-    CLI::App *dispose = add("dispose", "take builds of images out of the account and the records", Verb::Dispose);
+    bind.text(upgrade, "name", a.name, "The name of the instance or image")->required();
+    bind.text(upgrade, "--to", a.to, "The build to pin (default: the newest)");
+    bind.text(upgrade, "--runtime", a.runtime, "The runtime, if the image has several");
+    CLI::App *release = add("release", "Mark an image build as released for use", Verb::Release);
+    bind.text(release, "image", a.name, "The name of the image")->required();
+    bind.text(release, "--build", a.build, "The build to release (default: the newest)");
+    bind.text(release, "--model", a.model, "The model to release it for (default: the image's model, or 'default')");
+    bind.text(release, "--note", a.note, "A note to store with the release");
+    bind.text(release, "--runtime", a.runtime, "The runtime, if the image has several");
+    CLI::App *dispose = add("dispose", "Delete image builds from the account and from meta-state", Verb::Dispose);
     bind.text(dispose, "what", a.what, "image")->required()->check(CLI::IsMember({"image"}));
-    bind.list(dispose, "build", a.builds, "the builds");
-    dispose->add_flag("--all", a.all, "every build that nothing stands on");
-    dispose->add_flag("--retention", a.retention, "those beyond what images and runtimes keep");
-    bind.text(dispose, "--runtime", a.runtime, "of --all and --retention: of this runtime alone");
-    bind.text(dispose, "--target", a.target, "cloud, or the sandbox that runs for the tree")->check(CLI::IsMember({"sandbox", "cloud"}));
-    CLI::App *state = add("state", "compare the records with the account, or take over what it has", Verb::State);
+    bind.list(dispose, "build", a.builds, "The IDs of the builds");
+    dispose->add_flag("--all", a.all, "Delete every unused build");
+    dispose->add_flag("--retention", a.retention, "Delete the builds that exceed the retention settings");
+    bind.text(dispose, "--runtime", a.runtime, "Limit --all or --retention to this runtime");
+    bind.text(dispose, "--target", a.target, "The AWS account (cloud) or the local emulator (sandbox)")->check(CLI::IsMember({"sandbox", "cloud"}));
+    CLI::App *state = add("state", "Check for drift, or import resources into meta-state", Verb::State);
     bind.text(state, "action", a.action, "query or import")->required()->check(CLI::IsMember({"query", "import"}));
-    state->add_flag("--strict", a.strict, "query: exit 1 on any drift, on what cannot be asked, and on a session that ends soon");
-    state->add_flag("--images,!--no-images", a.images, "import: images (default)");
-    state->add_flag("--storages,!--no-storages", a.storages, "import: storages (default)");
-    bind.text(state, "--target", a.target, "cloud, or the sandbox that runs for the tree")->check(CLI::IsMember({"sandbox", "cloud"}));
+    state->add_flag("--strict", a.strict, "For query: exit with code 1 on drift, a failed request, or a session that expires soon");
+    state->add_flag("--images,!--no-images", a.images, "For import: include images (default)");
+    state->add_flag("--storages,!--no-storages", a.storages, "For import: include storages (default)");
+    bind.text(state, "--target", a.target, "The AWS account (cloud) or the local emulator (sandbox)")->check(CLI::IsMember({"sandbox", "cloud"}));
 }
 
 void addStateless(CLI::App *app, Arguments &a, Binder &bind)
@@ -242,37 +268,37 @@ void addStateless(CLI::App *app, Arguments &a, Binder &bind)
 
 void addSecrets(const std::function<CLI::App *(const char *, const char *, Verb)> &add, Arguments &a, Binder &bind)
 {
-    CLI::App *encrypt = add("encrypt", "make an encrypted value, or encrypt values of a file where they stand", Verb::Encrypt);
-    CLI::App *decrypt = add("decrypt", "open an encrypted value", Verb::Decrypt);
+    CLI::App *encrypt = add("encrypt", "Encrypt a value, or fields of a YAML file", Verb::Encrypt);
+    CLI::App *decrypt = add("decrypt", "Decrypt a value, or fields of a YAML file", Verb::Decrypt);
     for (CLI::App *app : {encrypt, decrypt}) {
-        CLI::Option *value = bind.text(app, app == encrypt ? "value" : "marker", a.value, app == encrypt ? "the text, or - for standard input"
+        CLI::Option *value = bind.text(app, app == encrypt ? "value" : "marker", a.value, app == encrypt ? "The plaintext, or - for standard input"
                                                                                                     : "ENC[age:…], or - for standard input");
         value->each([&a](const std::string &) { a.hasValue = true; });
-        bind.list(app, "--file", a.files, "a YAML file to change where it stands");
-        bind.list(app, "--field", a.fields, "a key, or a place like users[0].email");
+        bind.list(app, "--file", a.files, "A YAML file to edit in place");
+        bind.list(app, "--field", a.fields, "A key, or a path such as users[0].email");
     }
-    CLI::App *reencrypt = add("reencrypt", "encrypt everything encrypted to the recipients as they are now", Verb::Reencrypt);
-    reencrypt->add_flag("--dry-run", a.showOnly, "write nothing");
-    CLI::App *mask = add("mask", "print the plaintexts of the tree as a pipeline's mask commands", Verb::Mask);
-    mask->add_option("--min", a.shortest, "shortest plaintext to mask (8)")->check(CLI::Range(1, 10000));
-    CLI::App *safe = add("public-safe", "search for secrets in what others will see", Verb::PublicSafe);
-    safe->add_flag("--staged", a.staged, "what is staged for the next commit");
-    bind.text(safe, "--tree", a.tree, "every file below this folder");
-    bind.text(safe, "--config", a.configFile, "a YAML file whose public_safe.allow counts");
+    CLI::App *reencrypt = add("reencrypt", "Re-encrypt all values for the current recipients", Verb::Reencrypt);
+    reencrypt->add_flag("--dry-run", a.showOnly, "Report what would change without writing");
+    CLI::App *mask = add("mask", "Print CI commands that mask the project's secrets in logs", Verb::Mask);
+    mask->add_option("--min", a.shortest, "Minimum length of a value to mask (default: 8)")->check(CLI::Range(1, 10000));
+    CLI::App *safe = add("public-safe", "Scan files for secrets before you publish them", Verb::PublicSafe);
+    safe->add_flag("--staged", a.staged, "Scan the files staged for the next commit");
+    bind.text(safe, "--tree", a.tree, "Scan every file in this directory");
+    bind.text(safe, "--config", a.configFile, "Read public_safe.allow from this YAML file");
 }
 
 void addGlobal(CLI::App &app, Arguments &a, Binder &bind)
 {
-    bind.text(&app, "--root-dir", a.rootDir, "the tree (the current folder)");
+    bind.text(&app, "--root-dir", a.rootDir, "The project directory (default: the current directory)");
     a.target = runs::targetName(runs::defaultTarget());
     bind.text(&app, "--target", a.target, "The AWS account or the local emulator (default: CSIS_TARGET, else cloud)")->check(CLI::IsMember({"sandbox", "cloud"}));
-    app.add_flag("--verbose,!--no-verbose", a.verbose, "say more");
-    app.add_flag("--dry-run,!--no-dry-run", a.dryRun, "only generate and show (default)");
-    bind.list(&app, "--overlay", a.overlays, "a file laid over the tree for this call");
-    bind.list(&app, "--undeclare", a.undeclare, "KIND:NAME taken out of the tree for this call");
-    app.add_flag("--json", a.json, "machine readable output");
-    app.add_flag("--locked", a.locked, "hold the lock of the plugin cache (TF_PLUGIN_CACHE_DIR) meanwhile; exit 75 when it is held");
-    app.add_flag("--base-only", a.baseOnly, "refused: a load always reads the whole tree");
+    app.add_flag("--verbose,!--no-verbose", a.verbose, "Print more detail");
+    app.add_flag("--dry-run,!--no-dry-run", a.dryRun, "Generate files and list commands without executing them (default for run)");
+    bind.list(&app, "--overlay", a.overlays, "Apply this overlay file for this command only");
+    bind.list(&app, "--undeclare", a.undeclare, "KIND:NAME: treat this entry as removed for this command only");
+    app.add_flag("--json", a.json, "Print JSON");
+    app.add_flag("--locked", a.locked, "Lock the plugin cache (TF_PLUGIN_CACHE_DIR); exit with code 75 if it is in use");
+    app.add_flag("--base-only", a.baseOnly, "Not supported: the whole project is always loaded");
 }
 
 /// The values that a check lets through, as the help shows them: `TEXT:{a,b}`.
@@ -344,7 +370,7 @@ std::expected<Arguments, EarlyExit> parseArguments(int argc, char **argv)
 {
     Arguments a;
     Binder bind;
-    CLI::App app("Machines and storage on AWS from one YAML tree", "cs-image-system");
+    CLI::App app("Manage AWS instances and storage from YAML, using OpenTofu", "cs-image-system");
     app.set_version_flag("--version", "cs-image-system " CSIS_VERSION);
     app.require_subcommand(1);
     addGlobal(app, a, bind);
@@ -353,32 +379,33 @@ std::expected<Arguments, EarlyExit> parseArguments(int argc, char **argv)
     const auto add = [&](const char *name, const char *help, Verb verb) {
         CLI::App *sub = app.add_subcommand(name, help);
         sub->fallthrough();
+        addBuiltInHelp(sub);
         verbs.emplace_back(sub, verb);
         return sub;
     };
-    CLI::App *validate = add("validate", "read the tree and report everything that is wrong with it", Verb::Validate);
-    bind.text(validate, "--format", a.format, "text, json, sarif, or github for annotations of a pipeline")
+    CLI::App *validate = add("validate", "Check the configuration and report all problems", Verb::Validate);
+    bind.text(validate, "--format", a.format, "The output format; github prints workflow annotations")
         ->check(CLI::IsMember({"text", "json", "sarif", "github"}));
-    CLI::Option *account = validate->add_flag("--account", a.account, "ask the account whether networks, subnets, groups and zones are there");
-    validate->add_flag("--refresh", a.refresh, "with --account: ask anew, even where an answer is kept")->needs(account);
-    bind.text(validate, "--target", a.target, "with --account: cloud, or the sandbox that runs for the tree")
+    CLI::Option *account = validate->add_flag("--account", a.account, "Also check that VPCs, subnets, security groups and zones exist in the account");
+    validate->add_flag("--refresh", a.refresh, "With --account: ignore cached responses")->needs(account);
+    bind.text(validate, "--target", a.target, "With --account: the AWS account (cloud) or the local emulator (sandbox)")
         ->check(CLI::IsMember({"sandbox", "cloud"}));
-    validate->add_flag_callback("--sarif", [&a] { a.format = u"sarif"_s; }, "the same as --format sarif");
+    validate->add_flag_callback("--sarif", [&a] { a.format = u"sarif"_s; }, "Same as --format sarif");
     // Commands share values where their options mean the same; only what was given is carried over.
-    addRunOptions(add("generate", "write what the tree makes; execute nothing", Verb::Generate), a, bind, Verb::Generate);
+    addRunOptions(add("generate", "Write the OpenTofu files without planning or applying", Verb::Generate), a, bind, Verb::Generate);
     addRunOptions(add("plan", "Show what an apply would change, and whether the gate allows it", Verb::Plan), a, bind, Verb::Plan);
     addRunOptions(add("apply", "Plan, ask for approval, and apply", Verb::Apply), a, bind, Verb::Apply);
-    addRunOptions(add("run", "generate lifecycles and, with --no-dry-run, execute them", Verb::Run), a, bind, Verb::Run);
-    add("build-all", "run --all --apply --no-commit", Verb::BuildAll);
-    addGatePlan(add("gate-plan", "judge a plan's destroys", Verb::GatePlan), a, bind);
-    addApplyCheck(add("apply-check", "ask whether a root may apply now", Verb::ApplyCheck), a, bind);
-    CLI::App *materialize = add("materialize", "copy a generated folder to its private mirror and print where", Verb::Materialize);
-    bind.text(materialize, "source", a.source, "the generated folder")->required();
-    bind.text(materialize, "dest", a.destination, "another place for the copy");
+    addRunOptions(add("run", "Generate lifecycles and, with --no-dry-run, plan and apply them", Verb::Run), a, bind, Verb::Run);
+    add("build-all", "Same as run --all --apply --no-commit", Verb::BuildAll);
+    addGatePlan(add("gate-plan", "Check a plan for destroys that were not allowed", Verb::GatePlan), a, bind);
+    addApplyCheck(add("apply-check", "Check that a root module may be applied now", Verb::ApplyCheck), a, bind);
+    CLI::App *materialize = add("materialize", "Create a decrypted copy of a generated directory and print its path", Verb::Materialize);
+    bind.text(materialize, "source", a.source, "The generated directory")->required();
+    bind.text(materialize, "dest", a.destination, "Where to write the copy (default: under _private/)");
     addSecrets(add, a, bind);
-    CLI::App *preflight = add("preflight", "look whether this computer and its sessions are ready for a run", Verb::Preflight);
-    preflight->add_flag("--strict", a.strict, "exit 1 when a session is shorter than a run is expected to take");
-    preflight->add_flag("--account", a.account, "ask each account who its credentials are");
+    CLI::App *preflight = add("preflight", "Check the tools and AWS sessions that a run needs", Verb::Preflight);
+    preflight->add_flag("--strict", a.strict, "Exit with code 1 if a session may expire during a run");
+    preflight->add_flag("--account", a.account, "Also verify the credentials with AWS");
     addMachines(add, a, bind);
     addRecords(add, a, bind);
     addStateMigration(add("state-migration", "move a root's state to the place the tree names now, in steps", Verb::StateMigration), a, bind);
@@ -387,20 +414,23 @@ std::expected<Arguments, EarlyExit> parseArguments(int argc, char **argv)
     bind.text(sandbox, "action", a.action, "start, stop, status, reset, env or move-records")
         ->required()
         ->check(CLI::IsMember({"start", "stop", "status", "reset", "env", "move-records"}));
-    sandbox->add_option("--timeout", a.timeout, "seconds to wait")->check(CLI::Range(1, 3600));
-    CLI::App *schema = add("schema", "print the JSON Schema of a tree's files, for other editors", Verb::Schema);
-    bind.text(schema, "kind", a.schemaKind, "cfg, groups, storages, images, instances or overlays; else one for all files");
+    sandbox->add_option("--timeout", a.timeout, "Seconds to wait for the emulator")->check(CLI::Range(1, 3600));
+    CLI::App *schema = add("schema", "Print the JSON Schema of the configuration files", Verb::Schema);
+    bind.text(schema, "kind", a.schemaKind, "cfg, groups, storages, images, instances or overlays (default: all)");
     bind.text(schema, "--format", a.format, "json-schema or markdown")->check(CLI::IsMember({"json-schema", "markdown"}));
-    CLI::App *rules = add("rules", "list the rules of validation, or tell about one", Verb::Rules);
-    bind.text(rules, "rule", a.rule, "the rule's id");
+    CLI::App *rules = add("rules", "List the validation rules, or describe one", Verb::Rules);
+    bind.text(rules, "rule", a.rule, "The ID of a rule");
     bind.text(rules, "--format", a.format, "text or markdown")->check(CLI::IsMember({"text", "markdown"}));
-    CLI::App *explain = add("explain", "tell where an item's values come from and what they make", Verb::Explain);
+    CLI::App *explain = add("explain", "Show where an entry's values come from and what it generates", Verb::Explain);
     bind.text(explain, "item", a.item, "ITEM, KIND:ITEM or either with .KEY")->required();
-    add("config-drift", "ask whether what was generated is what the configuration makes now", Verb::ConfigDrift);
-    CLI::App *completion = add("completion", "print a script that completes this program's commands", Verb::Completion);
+    add("config-drift", "Check that the generated files are up to date", Verb::ConfigDrift);
+    CLI::App *completion = add("completion", "Print a shell completion script", Verb::Completion);
     bind.text(completion, "shell", a.shell, "bash, zsh or fish")->required()->check(CLI::IsMember({"bash", "zsh", "fish"}));
 
     addCommands(app, a, bind);
+    // Set last, because a subcommand inherits both when it is added.
+    app.formatter(std::make_shared<GroupedHelp>());
+    app.footer(std::string(helpFooter));
 
     // Asked by the shells' scripts: the words are those of a command line that is being typed, and none of ours.
     if (argc > 1 && std::strcmp(argv[1], "complete-words") == 0) {
