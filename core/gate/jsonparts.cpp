@@ -65,7 +65,7 @@ std::expected<dom::element, QString> PartParser::parse(std::string_view part)
     if (const auto error = m_parser.parse(part.data(), part.size(), false).get(value); error != simdjson::SUCCESS)
         return std::unexpected(words(error));
     if (const auto key = m_twins.find(m_parser.doc))
-        return std::unexpected(u"the key '%1' stands twice in one object"_s.arg(toText(*key)));
+        return std::unexpected(u"the key '%1' appears twice in one object"_s.arg(toText(*key)));
     return value;
 }
 
@@ -78,7 +78,7 @@ std::expected<Parts, QString> Parts::cut(const QByteArray &bytes, qsizetype size
         return std::unexpected(words(error));
     simdjson::ondemand::object root;
     if (const auto error = document.get_object().get(root))
-        return std::unexpected(error == simdjson::INCORRECT_TYPE ? u"it is no JSON object"_s : words(error));
+        return std::unexpected(error == simdjson::INCORRECT_TYPE ? u"it is not a JSON object"_s : words(error));
     Parts parts;
     for (auto field : root) {
         if (const auto error = takeMember(field, text, list, parts.m_members.emplace_back()))

@@ -23,7 +23,7 @@ namespace dom = json::dom;
 
 Error unreadable(const QString &why)
 {
-    return {u"gate.unreadable"_s, u"the plan cannot be read: %1; make it anew with `show -json` of a saved plan"_s.arg(why)};
+    return {u"gate.unreadable"_s, u"the plan cannot be read: %1; re-create it with `show -json` of a saved plan"_s.arg(why)};
 }
 
 /// The members of one entry that the gate reads, each of the type it must have.
@@ -60,7 +60,7 @@ private:
     static QString take(const dom::element &element, Entry &entry)
     {
         if (element.get_object().get(entry.object) != simdjson::SUCCESS)
-            return u"an entry of resource_changes is no object"_s;
+            return u"an entry of resource_changes is not an object"_s;
         bool hasChange = false;
         for (const auto field : entry.object) {
             std::string_view *slot = nullptr;
@@ -79,7 +79,7 @@ private:
             else if (json::is(field.key, "change"))
                 hasChange = field.value.get_object().get(entry.change) == simdjson::SUCCESS;
             if (slot && !field.value.is_null() && field.value.get_string().get(*slot) != simdjson::SUCCESS)
-                return u"%1 of an entry of resource_changes is no text"_s.arg(json::toText(field.key));
+                return u"%1 of an entry of resource_changes is not a string"_s.arg(json::toText(field.key));
         }
         if (entry.address.empty())
             return u"an entry of resource_changes has no address"_s;
@@ -116,7 +116,7 @@ private:
         for (const dom::element item : entry.actions) {
             std::string_view word;
             if (item.get_string().get(word) != simdjson::SUCCESS)
-                return u"%1 has an action that is no text"_s.arg(json::toText(entry.address));
+                return u"%1 has an action that is not a string"_s.arg(json::toText(entry.address));
             noop = noop && json::is(word, "no-op");
             creates = creates || json::is(word, "create");
             updates = updates || json::is(word, "update");
@@ -146,7 +146,7 @@ private:
         change.isDeposed = !entry.deposed.empty();
         change.isImported = isImport(entry);
         if (!readPaths(entry, change))
-            return u"replace_paths of %1 is no list of paths"_s.arg(change.address);
+            return u"replace_paths of %1 is not a list of paths"_s.arg(change.address);
         if (m_plan.facts) {
             change.losses = lossesOf(change, entry.change);
             if (action == PlanAction::Create)
@@ -181,19 +181,19 @@ private:
         GuardFacts &facts = *m_plan.facts;
         readEntryKeys(entry.address, entry.object, entry.change, facts);
         if (action == PlanAction::Unknown)
-            facts.notEvaluated.append(u"%1 has a list of actions that has no rule"_s.arg(json::toText(entry.address)));
+            facts.notEvaluated.append(u"%1 has an unsupported list of actions"_s.arg(json::toText(entry.address)));
         if (entry.mode != "managed" && entry.mode != "data" && entry.mode != "ephemeral")
-            facts.notEvaluated.append(u"%1 is of a mode that has no rule: '%2'"_s.arg(json::toText(entry.address), json::toText(entry.mode)));
+            facts.notEvaluated.append(u"%1 has an unsupported mode: '%2'"_s.arg(json::toText(entry.address), json::toText(entry.mode)));
         else if (!suits(action, entry.mode))
-            facts.notEvaluated.append(u"%1 has an action that its mode (%2) does not have"_s.arg(json::toText(entry.address), json::toText(entry.mode)));
+            facts.notEvaluated.append(u"%1 has an action that is invalid for its mode (%2)"_s.arg(json::toText(entry.address), json::toText(entry.mode)));
         if (!tellsValues(entry, action))
-            facts.notEvaluated.append(u"%1 is to change, and the plan does not tell its values"_s.arg(json::toText(entry.address)));
+            facts.notEvaluated.append(u"%1 would change, but the plan omits its values"_s.arg(json::toText(entry.address)));
         // No address has a line end in it.
         if (!m_seen.emplace(std::string(entry.address).append("\n").append(entry.deposed)).second)
-            facts.notEvaluated.append(u"%1 stands twice among the changes"_s.arg(json::toText(entry.address)));
+            facts.notEvaluated.append(u"%1 appears twice among the changes"_s.arg(json::toText(entry.address)));
         const bool deposedEnds = action == PlanAction::Delete || action == PlanAction::Forget || action == PlanAction::NoOp;
         if (!entry.deposed.empty() && !deposedEnds)
-            facts.notEvaluated.append(u"%1 changes a deposed object, which no rule judges"_s.arg(json::toText(entry.address)));
+            facts.notEvaluated.append(u"%1 changes a deposed object, which the gate cannot evaluate"_s.arg(json::toText(entry.address)));
         if (entry.mode == "managed" && action != PlanAction::Create && entry.deposed.empty())
             ++facts.standing;
         noteAccount(entry, facts);
@@ -279,20 +279,20 @@ public:
         if (!m_headProblem.isEmpty())
             return unreadable(m_headProblem);
         if (m_plan.formatVersion.isEmpty())
-            return unreadable(u"it names no format_version, so it is no plan"_s);
+            return unreadable(u"it has no format_version, so it is not a plan"_s);
         if (!isKnownMajor(m_plan.formatVersion)) {
             return Error{u"gate.format"_s, u"PLAN NOT EVALUATED: format version %1 is not known to this gate; use a version of "
                                            "cs-image-system that knows it"_s.arg(m_plan.formatVersion)};
         }
         if (m_isErrored) {
             return Error{u"gate.errored"_s,
-                         u"PLAN NOT EVALUATED: the tool marked this plan as errored; mend what its output says and plan again"_s};
+                         u"PLAN NOT EVALUATED: the plan is marked as errored; fix the errors in the plan output and plan again"_s};
         }
         if (!m_changesProblem.isEmpty())
             return unreadable(m_changesProblem);
         // The tool leaves resource_changes out for a root without resources; then the others prove that it is a plan.
         if (!m_hasChanges && !(m_hasConfiguration && m_hasPlannedValues))
-            return unreadable(u"it has no resource_changes, so it is no plan"_s);
+            return unreadable(u"it has no resource_changes, so it is not a plan"_s);
         return std::nullopt;
     }
 
@@ -321,19 +321,19 @@ private:
     {
         const std::optional<std::string_view> text = json::text(value);
         if (key == "format_version" && !text)
-            m_headProblem = u"its format_version is no text"_s;
+            m_headProblem = u"format_version is not a string"_s;
         else if (key == "format_version")
             m_plan.formatVersion = json::toText(*text);
         else if (key == "terraform_version" && text)
             m_plan.toolVersion = json::toText(*text);
         else if (key == "errored" && value.get_bool().get(m_isErrored) != simdjson::SUCCESS)
-            m_headProblem = u"its mark `errored` is neither true nor false"_s;
+            m_headProblem = u"`errored` is not a boolean"_s;
         else if (key == "configuration")
             m_hasConfiguration = value.is_object();
         else if (key == "planned_values")
             m_hasPlannedValues = value.is_object();
         else if (key == changesKey)
-            m_changesProblem = u"resource_changes is no list"_s;
+            m_changesProblem = u"resource_changes is not a list"_s;
     }
 
     Plan &m_plan;
@@ -398,7 +398,7 @@ Result<Plan> readPlan(QByteArray json, ReadOptions options)
     if (!parts)
         return std::unexpected(unreadable(parts.error()));
     if (const auto key = twinAmong(parts->members()))
-        return std::unexpected(unreadable(u"the key '%1' stands twice in one object"_s.arg(json::toText(*key))));
+        return std::unexpected(unreadable(u"the key '%1' appears twice in one object"_s.arg(json::toText(*key))));
 
     Plan plan;
     if (options.guards)

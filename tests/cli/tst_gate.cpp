@@ -49,9 +49,9 @@ private Q_SLOTS:
         row("nothing", {}, {}, 2, u"gate-plan: the plan cannot be read: "_s);
         row("truncated", replaced.chopped(2), {u"--allow-destroy"_s, u"module.instance_web"_s}, 2, u"gate-plan: the plan cannot be read: "_s);
         row("deep", QByteArray(10'000, '[') + QByteArray(10'000, ']'), {}, 2, u"gate-plan: the plan cannot be read: "_s);
-        row("keys twice", R"({"format_version":"1.2","resource_changes":[],"resource_changes":[]})", {}, 2, u"the key 'resource_changes' stands twice"_s);
-        row("no plan", R"({"format_version":"1.2","values":{}})", {}, 2, u"so it is no plan"_s);
-        row("errored", R"({"format_version":"1.2","resource_changes":[],"errored":true})", {}, 3, u"gate-plan: PLAN NOT EVALUATED: the tool marked this plan as errored"_s);
+        row("keys twice", R"({"format_version":"1.2","resource_changes":[],"resource_changes":[]})", {}, 2, u"the key 'resource_changes' appears twice"_s);
+        row("no plan", R"({"format_version":"1.2","values":{}})", {}, 2, u"so it is not a plan"_s);
+        row("errored", R"({"format_version":"1.2","resource_changes":[],"errored":true})", {}, 3, u"gate-plan: PLAN NOT EVALUATED: the plan is marked as errored"_s);
         row("future", R"({"format_version":"2.0","resource_changes":[]})", {}, 3, u"gate-plan: PLAN NOT EVALUATED: format version 2.0"_s);
         row("no resources", R"({"format_version":"1.2","configuration":{},"planned_values":{}})", {}, 0, u"Plan passes the apply gate.\n"_s);
         row("no receipt", replaced, {u"--require-unmounted"_s, u"web:data"_s, u"--require-unmounted"_s, u"web:more"_s}, 3,

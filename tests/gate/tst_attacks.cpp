@@ -117,7 +117,7 @@ private Q_SLOTS:
         const QByteArray twice = planOf(standing + ',' + standing);
         QVERIFY(gate::judge(*gate::readPlan(twice), {}).passed());
         QCOMPARE(judged(twice).outcome, Outcome::NotEvaluated);
-        QCOMPARE(errorsOf(twice), u"NOT EVALUATED: a.a stands twice among the changes"_s);
+        QCOMPARE(errorsOf(twice), u"NOT EVALUATED: a.a appears twice among the changes"_s);
         const auto deposed = [](const QByteArray &key) { return changeOf("a.a", R"(["delete"])", {}, R"(,"deposed":)" + key); };
         QVERIFY(judged(planOf(standing + ',' + deposed(R"("x")") + ',' + deposed(R"("y")")), {}, {u"a.a"_s}).passed());
         QVERIFY(!judged(planOf(standing + ',' + deposed(R"("x")") + ',' + deposed(R"("x")")), {}, {u"a.a"_s}).passed());
@@ -159,8 +159,8 @@ private Q_SLOTS:
     {
         const auto of = [](const QByteArray &actions, const QByteArray &mode) { return planOf(standing + ',' + changeOf("b.b", actions).replace("managed", mode)); };
         for (const QByteArray actions : {R"(["create"])", R"(["update"])", R"(["delete","create"])", R"(["forget"])", R"(["create","forget"])"})
-            QVERIFY2(errorsOf(of(actions, "data")).contains(u"NOT EVALUATED: b.b has an action that its mode (data) does not have"_s), actions.constData());
-        QCOMPARE(errorsOf(of(R"(["read"])", "managed")), u"NOT EVALUATED: b.b has an action that its mode (managed) does not have"_s);
+            QVERIFY2(errorsOf(of(actions, "data")).contains(u"NOT EVALUATED: b.b has an action that is invalid for its mode (data)"_s), actions.constData());
+        QCOMPARE(errorsOf(of(R"(["read"])", "managed")), u"NOT EVALUATED: b.b has an action that is invalid for its mode (managed)"_s);
         for (const QByteArray actions : {R"(["read"])", R"(["no-op"])"})
             QVERIFY(judged(of(actions, "data")).passed());
         QVERIFY(judged(of(R"(["delete"])", "data"), {}, {u"b.b"_s}).passed());
@@ -188,7 +188,7 @@ private Q_SLOTS:
         QFETCH(QByteArray, change);
         const gate::Verdict verdict = judged(planOf(standing + ',' + change), {.sanctions = {{u"b.b"_s, u"forget"_s, u"why"_s}}}, {u"b.b"_s});
         QCOMPARE(verdict.outcome, Outcome::NotEvaluated);
-        QCOMPARE(verdict.errors, QStringList{u"NOT EVALUATED: b.b is to change, and the plan does not tell its values"_s});
+        QCOMPARE(verdict.errors, QStringList{u"NOT EVALUATED: b.b would change, but the plan omits its values"_s});
     }
 
     // The bad value in a form that no rule compares.

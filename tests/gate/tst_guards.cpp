@@ -88,16 +88,16 @@ private Q_SLOTS:
         section("checks", R"([{"address":{"to_display":"check.c"},"status":"odd"}])", "the check check.c has an unsupported status: odd");
         section("checks without a status", R"([{"address":{"to_display":"check.c"}}])", "an entry of checks");
         section("checks without an address", R"([{"status":"pass"}])", "an entry of checks");
-        entry("actions forget create", changeOf("a.a", R"(["forget","create"])"), "a.a has a list of actions that has no rule");
-        entry("actions unknown", changeOf("a.a", R"(["vanish"])"), "a.a has a list of actions");
-        entry("actions three", changeOf("a.a", R"(["create","update","read"])"), "a.a has a list of actions");
-        entry("noop and more", changeOf("a.a", R"(["no-op","no-op"])"), "a.a has a list of actions");
+        entry("actions forget create", changeOf("a.a", R"(["forget","create"])"), "a.a has an unsupported list of actions");
+        entry("actions unknown", changeOf("a.a", R"(["vanish"])"), "a.a has an unsupported list of actions");
+        entry("actions three", changeOf("a.a", R"(["create","update","read"])"), "a.a has an unsupported list of actions");
+        entry("noop and more", changeOf("a.a", R"(["no-op","no-op"])"), "a.a has an unsupported list of actions");
         entry("deposed update", changeOf("a.a", R"(["update"])", {}, R"(,"deposed":"x")"), "a.a changes a deposed object");
         entry("deposed create", changeOf("a.a", R"(["create"])", {}, R"(,"deposed":"x")"), "a.a changes a deposed object");
         entry("entry key", changeOf("a.a", R"(["no-op"])", {}, R"(,"surprise":1)"), "a.a has a key that is not known to this gate: surprise");
         entry("change key", changeOf("a.a", R"(["no-op"])", R"(,"surprise":"x")"), "the change of a.a has a key that is not known to this gate: surprise");
-        entry("mode", QByteArray(standing).replace("managed", "other"), "a.a is of a mode that has no rule: 'other'");
-        entry("no mode", QByteArray(standing).replace(R"("mode":"managed",)", ""), "a.a is of a mode that has no rule: ''");
+        entry("mode", QByteArray(standing).replace("managed", "other"), "a.a has an unsupported mode: 'other'");
+        entry("no mode", QByteArray(standing).replace(R"("mode":"managed",)", ""), "a.a has an unsupported mode: ''");
     }
     void notEvaluated()
     {
@@ -250,10 +250,10 @@ private Q_SLOTS:
         const gate::Verdict json = judged(planOf(standing), recorded());
         QCOMPARE(json.outcome, Outcome::NotEvaluated);
         QVERIFY(json.errors[0].contains(u"--planfile"_s));
-        const gate::Verdict damaged = judged(planOf(standing), recorded(), failure(u"gate.planfile"_s, u"it is no archive"_s));
+        const gate::Verdict damaged = judged(planOf(standing), recorded(), failure(u"gate.planfile"_s, u"it is not a ZIP archive"_s));
         QCOMPARE(damaged.outcome, Outcome::NotEvaluated);
-        QVERIFY(damaged.errors[0].contains(u"it is no archive"_s));
-        QVERIFY(judged(planOf(standing), {}, failure(u"gate.planfile"_s, u"it is no archive"_s)).passed());
+        QVERIFY(damaged.errors[0].contains(u"it is not a ZIP archive"_s));
+        QVERIFY(judged(planOf(standing), {}, failure(u"gate.planfile"_s, u"it is not a ZIP archive"_s)).passed());
         QVERIFY(judged(planOf(standing)).passed());
     }
     void recreations()

@@ -198,11 +198,11 @@ private Q_SLOTS:
     {
         const auto message = [](const QByteArray &json) { return gate::readPlan(json).error().message; };
         QCOMPARE(message(planOf(changeOf("a.a", R"(["no-op"])", R"(,"actions":["delete"])"))),
-                 u"the plan cannot be read: the key 'actions' stands twice in one object; make it anew with `show -json` of a saved plan"_s);
+                 u"the plan cannot be read: the key 'actions' appears twice in one object; re-create it with `show -json` of a saved plan"_s);
         QVERIFY(message(planOf(changeOf("a.a", "[]"))).contains(u"a.a has no change.actions"_s));
         QVERIFY(message(planOf(R"({"address":"a","type":1,"change":{"actions":["create"]}})")).contains(u"type of an entry"_s));
-        QVERIFY(message(R"({"format_version":1.2,"resource_changes":[]})").contains(u"its format_version is no text"_s));
-        QVERIFY(message(planOf({}, R"("errored":true,)")).startsWith(u"PLAN NOT EVALUATED: the tool marked this plan as errored"_s));
+        QVERIFY(message(R"({"format_version":1.2,"resource_changes":[]})").contains(u"format_version is not a string"_s));
+        QVERIFY(message(planOf({}, R"("errored":true,)")).startsWith(u"PLAN NOT EVALUATED: the plan is marked as errored"_s));
         QVERIFY(message(R"({"format_version":"2.0","resource_changes":[]})").startsWith(u"PLAN NOT EVALUATED: format version 2.0 is not known"_s));
     }
     void known_data()

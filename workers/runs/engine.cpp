@@ -158,7 +158,7 @@ bool Engine::connectTarget()
         return fail(target.error().message);
     m_run.target = *target;
     m_run.target.environment.insert(QString(runVariable), m_run.summary.runId);
-    m_run.console.say(m_run.request.dryRun ? m_run.target.description + u"; "_s + tr("dry run, nothing is asked of it") : m_run.target.description);
+    m_run.console.say(m_run.request.dryRun ? m_run.target.description + u"; "_s + tr("dry run, not contacted") : m_run.target.description);
     if (!findSandboxRecords(m_run.request.root).sandbox.isEmpty())
         m_run.console.say(tr("warning: meta-state has records that sandbox runs of an older version wrote. Move them with `cs-image-system sandbox move-records`."));
     if (!recordMoves(m_run))
@@ -226,7 +226,7 @@ bool Engine::prepare()
         return fail(tr("Generation failed"));
     for (const QString &name : std::as_const(m_run.request.migrateState)) {
         if (std::ranges::find(m_run.emission.roots, name, &lifecycle::Root::name) == m_run.emission.roots.end())
-            return fail(tr("--migrate-state: '%1' is no root of this run").arg(name));
+            return fail(tr("--migrate-state: '%1' is not a root module of this run").arg(name));
     }
     tellBakes(options);
     plan();
@@ -334,7 +334,7 @@ bool Engine::applyAll()
         }
         if (!requested) {
             m_run.summary.apply.insert(name, u"stale-script-skipped"_s);
-            m_run.console.detail(tr("%1 is of an earlier run and is not executed").arg(script));
+            m_run.console.detail(tr("%1 is left over from an earlier run and is not executed").arg(script));
             continue;
         }
         if (m_run.request.dryRun) {

@@ -41,7 +41,7 @@ Result<QString> versionFrom(const model::Executable &executable, const process::
     if (!printed)
         return unreadable(printed.error().message);
     if (printed->exitCode != 0)
-        return unreadable(tr("it ended with %1").arg(printed->exitCode));
+        return unreadable(tr("it exited with code %1").arg(printed->exitCode));
     const QString version = live::versionIn(executable, textOf(*printed));
     if (version.isEmpty())
         return failure(u"tool.version"_s,
