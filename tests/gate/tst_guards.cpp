@@ -88,7 +88,7 @@ private Q_SLOTS:
         section("checks", R"([{"address":{"to_display":"check.c"},"status":"odd"}])", "the check check.c has an unsupported status: odd");
         section("checks without a status", R"([{"address":{"to_display":"check.c"}}])", "an entry of checks");
         section("checks without an address", R"([{"status":"pass"}])", "an entry of checks");
-        entry("actions forget create", changeOf("a.a", R"(["forget","create"])"), "a.a has an unsupported list of actions");
+        entry("actions forget update", changeOf("a.a", R"(["forget","update"])"), "a.a has an unsupported list of actions");
         entry("actions unknown", changeOf("a.a", R"(["vanish"])"), "a.a has an unsupported list of actions");
         entry("actions three", changeOf("a.a", R"(["create","update","read"])"), "a.a has an unsupported list of actions");
         entry("noop and more", changeOf("a.a", R"(["no-op","no-op"])"), "a.a has an unsupported list of actions");
