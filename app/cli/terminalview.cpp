@@ -216,6 +216,8 @@ void TerminalView::showSummary(const QJsonObject &event)
     for (const QString &resource : std::as_const(m_resources))
         line(resource);
     const QJsonValue options = m_run.value("options"_L1);
+    const QString target =
+        m_run.value("target"_L1)["kind"_L1].toString() == "sandbox"_L1 ? u" --target sandbox"_s : QString();
     const QString pending = m_changed.join(u", "_s);
     if (event["cancelled"_L1].toBool())
         line(tr("Cancelled. Not applied: %1").arg(pending), Color::Yellow);
@@ -223,12 +225,13 @@ void TerminalView::showSummary(const QJsonObject &event)
         showFailure(event);
     else if (options["dryRun"_L1].toBool() ||
              !(options["apply"_L1].toBool() || options["untilGate"_L1].toBool()))
-        line(tr("The files are generated. Run `cs-image-system plan` to see what would change."),
-             Color::Bold);
+        line(
+            tr("The files are generated. Run `cs-image-system plan%1` to see what would change.").arg(target),
+            Color::Bold);
     else if (!pending.isEmpty() && options["untilGate"_L1].toBool())
-        line(tr("Changes are planned for %1. Run `cs-image-system review` for the details, or `apply` to "
+        line(tr("Changes are planned for %1. Run `cs-image-system review` for the details, or `apply%2` to "
                 "make them.")
-                 .arg(pending),
+                 .arg(pending, target),
              Color::Bold);
     else if (!pending.isEmpty())
         line(tr("Not applied: %1. Set apply_storage or apply_instances in cfg/_config.yml to allow it.")

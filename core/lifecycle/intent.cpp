@@ -48,6 +48,8 @@ public:
             if (!m_meta.launchParams.value(name).ephemeral)
                 noteRemoval({aws::instancesKind, name}, m_resources.find(aws::instancesKind, name));
         }
+        checkEarlierNames(m_configuration.storages);
+        checkEarlierNames(m_configuration.instances);
         if (!m_options.noMove)
             checkRenames();
         checkRemovalCount();
@@ -150,6 +152,19 @@ private:
         }
     }
 
+    // The resource is still recorded under its earlier name, and another entry would take it over.
+    template<typename T> void checkEarlierNames(const QList<T> &items)
+    {
+        for (const T &item : items) {
+            for (const QString &name : item.movedFrom) {
+                const model::ItemRef earlier{item.kind, safeName(name)};
+                if (isRecorded(m_meta, earlier) && !isRecorded(m_meta, item.ref()) &&
+                    !m_meta.storageState.contains(item.name))
+                    checkNameReuse(item.ref(), {.movedFrom = {earlier.name}});
+            }
+        }
+    }
+
     void blockProtected(const model::ItemRef &item)
     {
         block(u"protected"_s, item,
@@ -160,6 +175,10 @@ private:
 
     void noteRemoval(const model::ItemRef &item, const meta::ResourceRecord &record)
     {
+        const auto builders =
+            item.kind == aws::storagesKind ? config::BuilderClass::Storage : config::BuilderClass::Instance;
+        if (!record.root.isEmpty() && !m_configuration.builder(builders, record.root))
+            return; // without its builder there is no root module that could destroy it
         checkNameReuse(item, record);
         if (record.protect && !record.retain)
             blockProtected(item);

@@ -67,7 +67,13 @@ CommandAnswer releaseBuild(const TreeOptions &options, const operations::Release
     if (options.target == Target::Cloud && findSandboxRecords(options.root).sandbox.contains(meta::file::imageTests))
         return refusal(tr("release refused: meta-state has image tests that the sandbox simulated. Run `sandbox move-records` first."));
     return changeRecords(options, [&](const LoadedTree &tree, const lifecycle::Occasion &occasion) {
-        return operations::release(*tree.configuration, tree.meta, release, occasion.run);
+        meta::MetaState records = tree.meta;
+        const yaml::Record tests = records.files.value(meta::file::imageTests);
+        yaml::Record::Map builds = tests[u"builds"_s].map();
+        if (tree.target == Target::Cloud)
+            std::erase_if(builds, [](const auto &build) { return build.second[u"simulated"_s].boolean(); });
+        records.files[meta::file::imageTests].set(u"builds"_s, builds);
+        return operations::release(*tree.configuration, records, release, occasion.run);
     });
 }
 
