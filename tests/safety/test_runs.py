@@ -1,0 +1,136 @@
+# SPDX-FileCopyrightText: CSIS Studio contributors
+# SPDX-License-Identifier: Apache-2.0
+"""What a run shows and which commands it starts. OpenTofu is simulated by a script; STS is the emulator's."""
+
+import os
+import pathlib
+import pty
+import signal
+import subprocess
+
+from project import ProjectTest
+
+SIMULATED_TOFU = r"""#!/bin/bash
+here=$(dirname "$0")
+[[ $1 != *version ]] && echo "$1 ${AWS_ACCESS_KEY_ID:-}" >>"$here/calls"
+case $1 in
+*version) echo '{"terraform_version": "1.11.5"}' ;;
+init) mkdir -p .terraform; [ -e .terraform.lock.hcl ] || { echo downloaded >.terraform.lock.hcl; echo download >>"$here/calls"; } ;;
+plan) seq 500; [ ! -e "$here/broken" ] || { echo "Error: no such subnet" >&2; exit 1; }; echo plan >tfplan ;;
+show) [ -e applied ] && action=no-op || action=create
+    echo '{"format_version": "1.2", "resource_changes": [{"address": "a.b", "change": {"actions": ["'$action'"]}}]}' ;;
+apply) [ ! -e "$here/slow" ] || { trap '' INT; echo waiting; sleep 33; }; touch applied ;;
+state) echo '{"version": 4, "serial": 1, "lineage": "a"}' ;;
+esac
+"""
+
+
+class Runs(ProjectTest):
+    target = "cloud"
+
+    def setUp(self):
+        tofu = self.root / "simulated-tofu"
+        tofu.write_text(SIMULATED_TOFU)
+        tofu.chmod(0o755)
+        self.enterContext(self.edited("cfg/tools.yml", "binary: tofu", f"binary: {tofu}"))
+        self.enterContext(self.edited("cfg/_config.yml", "  apply_storage:", "  gate_guards: false\n  apply_storage:"))
+        self.set("storages", "data", groups=["research"])
+        self.set("storages", "homes", type="shares", groups=["research"])
+        self.calls()
+
+    def calls(self):
+        path = self.root / "calls"
+        lines = path.read_text().splitlines() if path.exists() else []
+        path.write_text("")
+        return [line.removesuffix(" sandbox") for line in lines]
+
+    def terminal(self, command, typed="", code=0, **variables):
+        ours, theirs = pty.openpty()
+        streams = dict.fromkeys(("stdin", "stdout", "stderr"), theirs)
+        environment = self.environment | {"TERM": "xterm", "NO_COLOR": ""} | variables
+        shown = b""
+        with subprocess.Popen(self.command(command, "--no-state-query"), env=environment, **streams) as process:
+            os.close(theirs)
+            os.write(ours, typed.encode())
+            try:
+                while True:
+                    shown += os.read(ours, 4096)
+            except OSError:  # the program closed the terminal
+                os.close(ours)
+        self.assertEqual(process.returncode, code, shown.decode())
+        return shown.decode()
+
+    def test_01_a_plan_is_short_and_downloads_once(self):
+        shown = self.terminal("plan")
+        self.assertRegex(shown, r"(?s)disks: 1 to add.*\+ a\.b.*\x1b\[32m  Gate: passed")
+        self.assertLess(shown.count("\n"), 20)
+        self.assertEqual(self.calls(), ["init", "download", "init", "plan", "plan", "show", "show"])
+        self.assertNotRegex(self.terminal("plan", NO_COLOR="1"), r"\x1b\[\d+m")
+
+    def test_02_a_failure_names_cause_next_step_and_log(self):
+        (self.root / "broken").touch()
+        self.addCleanup((self.root / "broken").unlink)
+        shown = self.terminal("plan", code=1)
+        self.assertRegex(shown, r"(?s)Failed: plan of .*Error: no such subnet.*Next: .*Log: /\S+\.log")
+        self.assertNotIn("LifecycleRunError", shown)
+
+    def test_03_only_a_typed_yes_applies_and_unchanged_roots_only_plan(self):
+        self.assertRegex(self.terminal("apply", "yes\ny\n", code=1), "(?s)Applied: disks.*Cancelled. Not applied: shares")
+        self.assertEqual(self.terminal("apply", "yes\n").count("Type yes"), 1)
+        self.calls()
+        self.assertIn("No changes.", self.terminal("apply"))
+        self.assertEqual(set(self.calls()), {"plan", "show", "state"})
+
+    def test_04_an_edited_or_deleted_lock_file_wins(self):
+        lock = "storage/disks/storage-generation/.terraform.lock.hcl"
+        source, copy = self.root / "generated" / lock, self.root / "_private" / lock
+        source.write_text("pulled\n")
+        self.terminal("plan")
+        self.assertEqual((source.read_text(), copy.read_text()), ("pulled\n",) * 2)
+        source.unlink()
+        self.terminal("plan")
+        self.assertEqual((source.read_text(), copy.read_text()), ("downloaded\n",) * 2)
+
+    def test_05_declared_keys_reach_tofu(self):
+        with self.edited("cfg/aws.yml", "profile_name: quickstart", "aws_access_key_id: declared\n      aws_secret_access_key: example"):
+            self.terminal("plan")
+        self.assertIn("plan declared", self.calls())
+
+    def test_06_the_sandbox_uses_no_declared_backend(self):
+        backend = "type: http\n    is_default: true\n    address: http://127.0.0.1:1/state"
+        with self.edited("cfg/aws.yml", "type: local\n    is_default: true\n    path: state", backend):
+            self.cli("generate", "--no-tool", "--target", "sandbox")
+        text = "".join(path.read_text() for path in self.root.glob(".csis/sandbox/generated/storage/disks/*/*"))
+        self.assertIn(".csis/sandbox/state/disks.tfstate", text)
+        self.assertNotIn("127.0.0.1", text)
+
+    def test_07_a_rejected_rename_changes_no_file(self):
+        before = (self.root / "storages/storages.yaml").read_text()
+        for name in ("homes", "default", ""):
+            self.cli("rename", "storage", "data", name, code=1)
+        self.assertEqual((self.root / "storages/storages.yaml").read_text(), before)
+
+    def test_08_a_changed_builder_and_a_reused_name_are_blocked(self):
+        with self.edited("storages/storages.yaml", "type: shares", "type: disks"):
+            self.assertEqual(self.plan("--no-state-query", code=1).blocks(), ["builder"])
+        self.set("storages", "renamed", groups=["research"], moved_from=["data"])
+        self.assertEqual(self.plan("--no-state-query", code=1).blocks(), ["name-reused"])
+        self.remove("storages", "renamed")
+
+    def test_09_an_approval_of_format_1_still_counts(self):
+        (self.root / "_private/storage/disks/storage-generation/applied").unlink()
+        approval = pathlib.Path(__file__).parent.parent / "data/format1/approval.json"
+        (self.root / ".csis/approvals/cloud.storage.disks.json").write_bytes(approval.read_bytes())
+        (answer,) = self.apply("--no-state-query", answer="").named("answer")
+        self.assertTrue(answer["carried"])
+
+    def test_10_one_stop_never_forces_an_apply_to_exit(self):
+        applied = self.root / "_private/storage/disks/storage-generation/applied"
+        applied.unlink()
+        (self.root / "slow").touch()
+        command = self.command("apply", "--yes", "--no-state-query")
+        with subprocess.Popen(command, env=self.environment, stderr=subprocess.PIPE, text=True) as process:
+            next(line for line in process.stderr if line == "waiting\n")
+            process.send_signal(signal.SIGINT)
+            self.assertNotIn("terminate", process.communicate()[1])
+        self.assertTrue(applied.exists())
