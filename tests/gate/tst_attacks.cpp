@@ -117,7 +117,7 @@ private Q_SLOTS:
         const QByteArray twice = planOf(standing + ',' + standing);
         QVERIFY(gate::judge(*gate::readPlan(twice), {}).passed());
         QCOMPARE(judged(twice).outcome, Outcome::NotEvaluated);
-        QCOMPARE(errorsOf(twice), u"NOT EVALUATED: a.a stands twice among the changes"_s);
+        QCOMPARE(errorsOf(twice), u"NOT EVALUATED: a.a appears twice among the changes"_s);
         const auto deposed = [](const QByteArray &key) { return changeOf("a.a", R"(["delete"])", {}, R"(,"deposed":)" + key); };
         QVERIFY(judged(planOf(standing + ',' + deposed(R"("x")") + ',' + deposed(R"("y")")), {}, {u"a.a"_s}).passed());
         QVERIFY(!judged(planOf(standing + ',' + deposed(R"("x")") + ',' + deposed(R"("x")")), {}, {u"a.a"_s}).passed());
@@ -139,11 +139,11 @@ private Q_SLOTS:
         QTest::addColumn<QByteArray>("entry");
         QTest::addColumn<QString>("text"); // empty: passes
         const auto row = [](const char *name, const QByteArray &entry, const QString &text) { QTest::newRow(name) << entry << text; };
-        const QString lost = u"STATE LOST: b.b vanished outside and would be made anew"_s;
+        const QString lost = u"STATE LOST: b.b vanished from the account and would be re-created"_s;
         row("gone", R"({"address":"b.b","change":{"actions":["delete"]}})", lost);
         row("deposed null", R"({"address":"b.b","deposed":null,"change":{"actions":["delete"]}})", lost);
         row("deposed empty", R"({"address":"b.b","deposed":"","change":{"actions":["delete"]}})", lost);
-        row("deposed a flag", R"({"address":"b.b","deposed":true,"change":{"actions":["delete"]}})", u"NOT EVALUATED: resource_drift of b.b is deposed, and its key is no text"_s);
+        row("deposed a flag", R"({"address":"b.b","deposed":true,"change":{"actions":["delete"]}})", u"NOT EVALUATED: resource_drift of b.b has a deposed key that is not a string"_s);
         row("deposed", R"({"address":"b.b","deposed":"x","change":{"actions":["delete"]}})", {});
         row("an unknown key", R"({"address":"c.c","surprise":1,"change":{"actions":["no-op"]}})", u"NOT EVALUATED: c.c has a key that is not known to this gate: surprise"_s);
         row("an unknown key in its change", R"({"address":"c.c","change":{"actions":["no-op"],"surprise":1}})", u"NOT EVALUATED: the change of c.c has a key that is not known to this gate: surprise"_s);
@@ -159,8 +159,8 @@ private Q_SLOTS:
     {
         const auto of = [](const QByteArray &actions, const QByteArray &mode) { return planOf(standing + ',' + changeOf("b.b", actions).replace("managed", mode)); };
         for (const QByteArray actions : {R"(["create"])", R"(["update"])", R"(["delete","create"])", R"(["forget"])", R"(["create","forget"])"})
-            QVERIFY2(errorsOf(of(actions, "data")).contains(u"NOT EVALUATED: b.b has an action that its mode (data) does not have"_s), actions.constData());
-        QCOMPARE(errorsOf(of(R"(["read"])", "managed")), u"NOT EVALUATED: b.b has an action that its mode (managed) does not have"_s);
+            QVERIFY2(errorsOf(of(actions, "data")).contains(u"NOT EVALUATED: b.b has an action that is invalid for its mode (data)"_s), actions.constData());
+        QCOMPARE(errorsOf(of(R"(["read"])", "managed")), u"NOT EVALUATED: b.b has an action that is invalid for its mode (managed)"_s);
         for (const QByteArray actions : {R"(["read"])", R"(["no-op"])"})
             QVERIFY(judged(of(actions, "data")).passed());
         QVERIFY(judged(of(R"(["delete"])", "data"), {}, {u"b.b"_s}).passed());
@@ -188,7 +188,7 @@ private Q_SLOTS:
         QFETCH(QByteArray, change);
         const gate::Verdict verdict = judged(planOf(standing + ',' + change), {.sanctions = {{u"b.b"_s, u"forget"_s, u"why"_s}}}, {u"b.b"_s});
         QCOMPARE(verdict.outcome, Outcome::NotEvaluated);
-        QCOMPARE(verdict.errors, QStringList{u"NOT EVALUATED: b.b is to change, and the plan does not tell its values"_s});
+        QCOMPARE(verdict.errors, QStringList{u"NOT EVALUATED: b.b would change, but the plan omits its values"_s});
     }
 
     // The bad value in a form that no rule compares.
