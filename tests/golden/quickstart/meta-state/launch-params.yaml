@@ -27,7 +27,7 @@ instances:
       type: efs
     run: 2026_01_05t10_00_00_000009
     session: ssm
-    user_data_sha256: b47b764025ddc71c3714ab1182e0d3a143dec9e0930b78254b47fec74b6baea3
+    user_data_sha256: a6daefa95393aee1f72737c6d41d64297320b4f516cfca32f72c29a611d98c70
   notebook:
     build: unbound
     enrollment: {}
@@ -48,5 +48,5 @@ instances:
       type: efs
     run: 2026_01_05t10_00_00_000009
     session: ssm
-    user_data_sha256: 36e945c899b6b6f5aed77042653715a64918b5975782078991977b0400bb6c57
+    user_data_sha256: 5e48aebb40361a4f23fa78ef2d7d843a998709d9bb3515e2ad1b33c2fc2c63d1
     userdata: echo "welcome to $(hostname)" > /etc/motd

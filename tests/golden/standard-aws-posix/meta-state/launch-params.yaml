@@ -26,7 +26,7 @@ instances:
       type: efs
     run: 2026_01_05t10_00_00_000009
     session: ssm
-    user_data_sha256: 00aa640cea5ef18cef315b6196811b7af8f9dfd5638a0c7673b625ff0e769697
+    user_data_sha256: bb8ed125c36cbbc9f49384514f5abda6fadf0bac081fe6ec28d88e76db22fbab
     userdata: echo "welcome to $(hostname)" > /etc/motd
   app:
     build: unbound
@@ -55,7 +55,7 @@ instances:
       type: s3
     run: 2026_01_05t10_00_00_000009
     session: ssm
-    user_data_sha256: 393477ecc4d0831d0c6d89b380af1811aee8b5f55db2c317733f8bec3ad77b21
+    user_data_sha256: 7926fef89ceeef41e7334b9b1e94818559941d7ad689e0d2b3fc369cc494e067
   db:
     build: unbound
     enrollment: {}
@@ -84,4 +84,4 @@ instances:
       type: efs
     run: 2026_01_05t10_00_00_000009
     session: ssm
-    user_data_sha256: 699e126ccf0cdf9540a28d02229f7eba5f7bd3b79673de604fa0ccefc3521378
+    user_data_sha256: d4d72227dcff29657efcf60b9d14124cdc83b91f0de53e01cdc53bd9c868f0f4

@@ -19,7 +19,7 @@ instances:
       type: s3
     run: 2026_01_05t10_00_00_000009
     session: ssm
-    user_data_sha256: 1eb2fda3cd8e04034c526976029f51c1b91ff988e1f4d9c01c3cf4a199b8a90c
+    user_data_sha256: 6f7a11af0f65e261400c433fc05818076d2a870f73fce37021b0b8666454d45c
   db:
     build: unbound
     enrollment: {}
@@ -41,4 +41,4 @@ instances:
       type: ebs
     run: 2026_01_05t10_00_00_000009
     session: ssm
-    user_data_sha256: 89ce14ae14fcb992c3749363990cc597af4e08f9d7d00530b9f5e1aed04826ab
+    user_data_sha256: 1b385f88a28a7cb78cca5fdb5377156d83031157df0fa0e4a6cf8afa7429c5ae
