@@ -17,6 +17,8 @@ enum class Verb {
     Generate,
     Run,
     BuildAll,
+    Plan,
+    Apply,
     GatePlan,
     ApplyCheck,
     Materialize,
@@ -25,7 +27,6 @@ enum class Verb {
     Reencrypt,
     Mask,
     PublicSafe,
-    InitConfig,
     Sandbox,
     StateMigration,
     Stateless,
@@ -54,6 +55,7 @@ struct Arguments {
     QString rootDir;
     bool verbose = false;
     bool dryRun = true;
+    bool dryRunRequested = false; ///< --dry-run was given, and is not just the default
     bool json = false;
     QStringList overlays;
     QStringList undeclare;
@@ -78,6 +80,10 @@ struct Arguments {
     QString events;
     QString until;
     QString target = QStringLiteral("cloud");
+    bool move = false;
+    bool noMove = false;
+    int allowRemovals = 0;
+    bool upgradeProviders = false;
 
     // gate-plan
     QString planJson;
@@ -97,11 +103,9 @@ struct Arguments {
     QString root;
     QStringList rootAliases;
 
-    // materialize SOURCE DEST, init-config DEST
+    // materialize SOURCE DEST
     QString source;
     QString destination;
-    QString from = QStringLiteral("quickstart");
-    bool force = false;
 
     // encrypt, decrypt, reencrypt, mask
     QString value;

@@ -3,7 +3,9 @@
 #include "app/cli/arguments.h"
 #include "app/cli/commands/commands.h"
 #include "app/cli/console.h"
+#include "workers/runs/targetkind.h"
 #include "workers/tools/cachelock.h"
+#include "workers/tools/installer.h"
 
 #include <QCoreApplication>
 
@@ -38,6 +40,8 @@ int dispatch(const csis::cli::Arguments &arguments)
     case Verb::Validate: return validate(arguments);
     case Verb::Generate:
     case Verb::Run:
+    case Verb::Plan:
+    case Verb::Apply:
     case Verb::BuildAll: return run(arguments);
     case Verb::GatePlan: return gatePlan(arguments);
     case Verb::ApplyCheck: return applyCheck(arguments);
@@ -47,7 +51,6 @@ int dispatch(const csis::cli::Arguments &arguments)
     case Verb::Reencrypt: return reencrypt(arguments);
     case Verb::Mask: return mask(arguments);
     case Verb::PublicSafe: return publicSafe(arguments);
-    case Verb::InitConfig: return initConfig(arguments);
     case Verb::Sandbox: return sandbox(arguments);
     case Verb::StateMigration: return stateMigration(arguments);
     case Verb::Stateless: return stateless(arguments);
@@ -77,6 +80,7 @@ int main(int argc, char **argv)
     std::signal(SIGPIPE, SIG_IGN);
     useUtf8();
     QCoreApplication app(argc, argv);
+    csis::tools::addInstalledToolsToPath();
     QCoreApplication::setApplicationName(QStringLiteral("cs-image-system"));
     QCoreApplication::setApplicationVersion(QStringLiteral(CSIS_VERSION));
     const auto arguments = csis::cli::parseArguments(argc, argv);
@@ -85,6 +89,8 @@ int main(int argc, char **argv)
         csis::cli::complainRaw(arguments.error().err);
         return arguments.error().code;
     }
+    // Everything that reads meta-state, here and in child processes, follows --target.
+    qputenv(csis::runs::targetVariable.data(), arguments->target.toUtf8());
     if (arguments->baseOnly) {
         csis::cli::complain(csis::cli::tr("--base-only: a load always reads the whole tree here; leave the option out"));
         return usage;

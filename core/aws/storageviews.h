@@ -2,7 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/aws/efsoptions.h"
 #include "core/aws/place.h"
+#include "core/meta/resources.h"
 
 namespace csis::aws {
 
@@ -26,7 +28,6 @@ struct StorageRootView {
     std::optional<bool> encrypted;
     std::optional<bool> forceDestroy;
     bool mayApply = false;
-    QStringList applyCheck; ///< arguments of the apply check that transition scripts make
 
     friend bool operator==(const StorageRootView &, const StorageRootView &) = default;
 };
@@ -39,6 +40,9 @@ struct StorageView {
     bool declared = true;
     std::optional<QString> current; ///< recorded
     int generation = 1;
+    meta::ResourceRecord recorded;
+    QString archive; ///< Name tag of the snapshot of an archived volume, as recorded
+    bool finalSnapshot = false;
     QList<identity::GroupIdentity> groups; ///< in declaration order; groups without identity are left out
     QStringList allowedGroups;
     bool publicRead = false;
@@ -47,6 +51,7 @@ struct StorageView {
     QString bucket; ///< own or recorded name, empty when none
     QMap<QString, QString> lifecycle;
     QString fileSystemId;
+    EfsOptions efs;
     model::Tags tags;
     QStringList attachments; ///< instances that mount it
 

@@ -47,9 +47,9 @@ Kind cfgDocument()
     Kind kind = globalSettingsKind();
     kind.fields.append(listField(u"executables"_s, executableKind().doc));
     for (const QString &key : builderClassKeys())
-        kind.fields.append(listField(key, Say::tr("The %1s of the tree.").arg(className(key).replace(u'_', u' '))));
-    kind.fields.append({.name = u"base_plugins"_s, .type = FieldType::Any, .effect = Effect::Load,
-                        .doc = Say::tr("Plugins of the reference; kept.")});
+        kind.fields.append(listField(key, Say::tr("The project's %1s.").arg(className(key).replace(u'_', u' '))));
+    kind.fields.append({.name = u"base_plugins"_s, .type = FieldType::Any, .effect = Effect::Documentation,
+                        .doc = Say::tr("Accepted for compatibility with the Python cs-image-system.")});
     return kind;
 }
 
@@ -74,7 +74,7 @@ const QList<BuilderModel> &builderModels()
             row<ImageBuilder, imageBuilderKind>(u"image_builders"_s, u"packer-ebs"_s),
             row<TofuInstanceBuilder, tofuInstanceBuilderKind>(u"instance_builders"_s, u"tofu"_s),
         };
-        for (const QString &type : {u"rhel"_s, u"fedora"_s, u"debian"_s, u"ubuntu"_s, u"alpine"_s})
+        for (const QString &type : {u"rhel"_s, u"fedora"_s, u"debian"_s, u"ubuntu"_s, u"alpine"_s, u"amazon"_s})
             all.append(row<OsBuilder, osBuilderKind>(u"os_builders"_s, type));
         return all;
     }();

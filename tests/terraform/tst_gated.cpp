@@ -87,9 +87,11 @@ private Q_SLOTS:
 
         root = plainRoot();
         root.unmounted = {{u"web:data"_s, {}}, {u"web:share"_s, {}}};
-        root.beforePlan = {{{StepKind::Unmount, u"unmount"_s, u"cs-image-system"_s, {u"unmount"_s, u"storage"_s}}, {}}};
+        root.mayApply = true;
+        root.beforeApply = {{{StepKind::Unmount, u"unmount"_s, u"cs-image-system"_s, {u"unmount"_s, u"storage"_s}}, {}}};
         row("unmounts and their receipts", root,
-            {clean, init, u"cs-image-system unmount storage"_s, plan, gate + u" --require-unmounted web:data --require-unmounted web:share"_s});
+            {clean, init, plan, gate, u"cs-image-system unmount storage"_s, gate + u" --require-unmounted web:data --require-unmounted web:share"_s,
+             u"tofu apply -input=false tfplan"_s});
 
         root = plainRoot();
         root.sanctions = {{u"module.a"_s, {}, {}}};
@@ -177,10 +179,12 @@ private Q_SLOTS:
              u"cs-image-system --root-dir /tree --no-dry-run --overlay /o.yaml state-migration backup --workspace aws-ebs --tofu /opt/tofu --run run1"_s,
              u"/opt/tofu -chdir=. state rm x -no-color"_s, u"cs-image-system unmount storage"_s,
              u"/opt/tofu -chdir=. plan -input=false -out=tfplan -detailed-exitcode -replace=module.r -var=ephemeral_present=false -no-color"_s,
-             u"cs-image-system gate-plan --planfile tfplan --tofu /opt/tofu --allow-destroy module.s --allow-destroy module.r --require-unmounted web:data --guards guards.json"_s,
+             u"cs-image-system gate-plan --planfile tfplan --tofu /opt/tofu --allow-destroy module.s --allow-destroy module.r --guards guards.json"_s,
              u"cs-image-system --root-dir /tree --no-dry-run --overlay /o.yaml state-migration finish --workspace aws-ebs --run run1"_s,
              u"cs-image-system apply-check --lifecycle instances --root machines --root-alias aws-main --overlay /o.yaml --apply-runtime aws-main"_s,
-             u"bash archive.sh"_s, u"/opt/tofu -chdir=. apply -input=false tfplan -no-color"_s, u"bash cleanup.sh"_s});
+             u"bash archive.sh"_s,
+             u"cs-image-system gate-plan --planfile tfplan --tofu /opt/tofu --allow-destroy module.s --allow-destroy module.r --guards guards.json --require-unmounted web:data"_s,
+             u"/opt/tofu -chdir=. apply -input=false tfplan -no-color"_s, u"bash cleanup.sh"_s});
         root.mayApply = false;
         row("moved, and not applied", root,
             {clean,
@@ -189,7 +193,7 @@ private Q_SLOTS:
              u"cs-image-system --root-dir /tree --no-dry-run --overlay /o.yaml state-migration backup --workspace aws-ebs --tofu /opt/tofu --run run1"_s,
              u"/opt/tofu -chdir=. state rm x -no-color"_s, u"cs-image-system unmount storage"_s,
              u"/opt/tofu -chdir=. plan -input=false -out=tfplan -detailed-exitcode -replace=module.r -var=ephemeral_present=false -no-color"_s,
-             u"cs-image-system gate-plan --planfile tfplan --tofu /opt/tofu --allow-destroy module.s --allow-destroy module.r --require-unmounted web:data --guards guards.json"_s,
+             u"cs-image-system gate-plan --planfile tfplan --tofu /opt/tofu --allow-destroy module.s --allow-destroy module.r --guards guards.json"_s,
              u"cs-image-system --root-dir /tree --no-dry-run --overlay /o.yaml state-migration finish --workspace aws-ebs --run run1"_s});
 
         root = plainRoot();
@@ -227,13 +231,12 @@ private Q_SLOTS:
             QVERIFY2(step.step.why.endsWith(u'.'), qPrintable(step.step.title));
             reasons.insert(step.step.title, step.step.why);
         }
-        QCOMPARE(reasons[u"gate"_s], u"Nothing is destroyed that the tree does not ask to destroy. Asked for: storage a is declared destroyed; "
-                                     "storage b is no longer declared; instance c is replaced; 1 more. What is detached must have been unmounted."_s);
-        QCOMPARE(reasons[u"plan"_s], u"What would change is written to a file, so that exactly that is judged and applied. At the state's new place "
-                                     "there must be nothing to change. Replaced on purpose: instance c is replaced; instance d is replaced."_s);
-        QCOMPARE(reasons[u"apply check"_s], u"apply_storage is asked once more: this script may be older than the configuration."_s);
-        QCOMPARE(reasons[u"begin the move of the state"_s], u"The state moves to local://state/aws_ebs.tfstate: both places are looked at, and a copy is kept."_s);
-        QCOMPARE(gatedSequence(plainRoot()).last().step.why, u"Nothing is destroyed that the tree does not ask to destroy."_s);
+        QCOMPARE(reasons[u"gate"_s], u"Blocks any destroy that the configuration does not request. Requested: storage a is declared destroyed; "
+                                     "storage b is no longer declared; instance c is replaced; 1 more."_s);
+        QCOMPARE(reasons[u"plan"_s], u"Saves the plan to a file, so that the gate and the apply use the same plan. The plan must show no changes at the new state location. Replacement requested for: instance c is replaced; instance d is replaced."_s);
+        QCOMPARE(reasons[u"apply check"_s], u"Checks apply_storage again, in case the configuration has changed."_s);
+        QCOMPARE(reasons[u"begin the state migration"_s], u"Checks both locations and backs up the state before moving it to local://state/aws_ebs.tfstate."_s);
+        QCOMPARE(gatedSequence(plainRoot()).last().step.why, u"Blocks any destroy that the configuration does not request."_s);
         for (const Step &step : generationSteps(plainRoot(), true) + mirrorReads(plainRoot(), {{u"plan"_s}}))
             QVERIFY2(step.why.endsWith(u'.'), qPrintable(step.title));
     }

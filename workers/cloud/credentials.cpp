@@ -4,6 +4,7 @@
 
 #include "core/base/text.h"
 #include "core/secrets/markers.h"
+#include "workers/cloud/awscli.h"
 #include "workers/cloud/say.h"
 #include "workers/process/command.h"
 
@@ -12,7 +13,6 @@
 #include <QFile>
 #include <QJsonDocument>
 #include <QJsonObject>
-#include <QProcess>
 #include <QUrl>
 
 #include <cerrno>
@@ -44,7 +44,7 @@ Result<std::optional<QByteArray>> fileText(const QString &path)
     if (S_ISDIR(kind.st_mode))
         return unreadable(path, tr("it is a folder"));
     if (!S_ISREG(kind.st_mode) && !S_ISCHR(kind.st_mode))
-        return unreadable(path, tr("it is no ordinary file"));
+        return unreadable(path, tr("it is not a regular file"));
     QFile file(path);
     if (!file.open(QIODevice::ReadOnly))
         return unreadable(path, file.errorString());
@@ -64,6 +64,14 @@ live::AwsKeys environmentKeys(const QProcessEnvironment &environment)
 QString ssoFile(const AwsHome &home, const live::SignIn &way)
 {
     return home.ssoCache + u'/' + live::ssoCacheFile(way.ssoName);
+}
+
+/// True when nothing in the AWS files provides credentials, so they can only come from a web identity, container or instance role.
+bool usesAmbientRole(const live::AwsSettings &settings, const QString &profile)
+{
+    const auto ways = live::signInsOf(settings, profile);
+    return !ways && ways.error().id == "aws.profile"_L1 && (profile == "default"_L1 || settings.hasProfile(profile))
+        && settings.value(profile, u"source_profile"_s).isEmpty();
 }
 
 /// Follows a profile to its keys.
@@ -107,8 +115,8 @@ private:
         if (!keys.isEmpty())
             return keys;
         return failure(u"aws.session"_s, way.source.isEmpty()
-                                             ? tr("profile '%1' opens its role with the environment's keys, and there are none").arg(way.profile)
-                                             : tr("profile '%1' opens its role with its own keys, and they lack their secret").arg(way.profile));
+                                             ? tr("profile '%1' assumes its role with keys from the environment, but none are set").arg(way.profile)
+                                             : tr("profile '%1' assumes its role with its own keys, but the secret key is missing").arg(way.profile));
     }
 
     Result<live::AwsKeys> roleKeys(const live::SignIn &way, const live::AwsKeys &own) const
@@ -116,7 +124,7 @@ private:
         const AwsClient client(own, m_region, m_environment, m_settings.value(way.profile, u"endpoint_url"_s), m_patience);
         Result<live::AwsKeys> opened = client.assumeRole(way, m_stop);
         if (!opened)
-            return failure(opened.error().id, tr("profile '%1' cannot open its role: %2").arg(way.profile, opened.error().message));
+            return failure(opened.error().id, tr("profile '%1' cannot assume its role: %2").arg(way.profile, opened.error().message));
         return opened;
     }
 
@@ -126,7 +134,7 @@ private:
         const auto refuse = [&](const QString &why) {
             return failure(u"aws.session"_s, tr("profile '%1': its credential_process gave no keys (%2)").arg(way.profile, why));
         };
-        QStringList words = QProcess::splitCommand(way.command);
+        QStringList words = live::splitShellWords(way.command);
         if (words.isEmpty())
             return refuse(tr("it names no program"));
         process::Command command;
@@ -157,7 +165,10 @@ private:
         const live::SsoSession session = live::readSsoSession(cached->value_or(QByteArray()));
         if (session.token.isEmpty())
             return renew(tr("has not begun"));
-        if (session.expires && *session.expires <= QDateTime::currentSecsSinceEpoch())
+        const bool expired = session.expires && *session.expires <= QDateTime::currentSecsSinceEpoch();
+        if (expired && session.renewsItself)
+            return failure(u"aws.sign-in"_s, tr("the SSO token of profile '%1' must be refreshed, which requires the AWS CLI 2.9 or later").arg(way.profile));
+        if (expired)
             return renew(tr("has ended"));
         QString address = m_environment.value(u"AWS_ENDPOINT_URL_SSO"_s);
         if (address.isEmpty())
@@ -226,7 +237,7 @@ Result<void> isOpened(const model::AwsRuntime &runtime)
                                             std::tuple(own.secretAccessKey, "secret_access_key", keysCount),
                                             std::tuple(own.sessionToken, "session_token", keysCount), std::tuple(runtime.region, "region", true)}) {
         if (counts && secrets::isMarker(text))
-            return failure(u"aws.encrypted"_s, tr("its `%1` is encrypted, and no identity opens it (CSIS_CONFIG_IDENTITY)").arg(QLatin1StringView(key)));
+            return failure(u"aws.encrypted"_s, tr("cannot decrypt `%1`; set CSIS_CONFIG_IDENTITY to a matching age identity").arg(QLatin1StringView(key)));
     }
     return {};
 }
@@ -256,10 +267,17 @@ Result<Access> accessOf(const model::AwsRuntime &runtime, const QProcessEnvironm
     if (!user)
         return std::unexpected(user.error());
     const Path path(user->settings, home, runtime.region, environment, patience, stop);
-    const Result<live::AwsKeys> keys = path.keys(profile);
+    const QString &declared = runtime.credentials.profileName;
+    const bool webIdentity = declared.isEmpty() && !environment.value(u"AWS_WEB_IDENTITY_TOKEN_FILE"_s).isEmpty();
+    Result<live::AwsKeys> keys = webIdentity ? failure(u"aws.sign-in"_s, tr("signing in with a web identity requires the AWS CLI 2.9 or later")) : path.keys(profile);
+    const bool ambient = usesAmbientRole(user->settings, profile);
+    if (!keys && (ambient || keys.error().id == "aws.sign-in"_L1) && hasAwsCli(environment))
+        keys = exportCredentials(declared, runtime.region, environment, stop);
+    else if (!keys && ambient && !webIdentity)
+        keys.error().message += tr("; container and instance roles require the AWS CLI 2.9 or later");
     if (!keys)
         return std::unexpected(keys.error());
-    return Access{*keys, user->settings.value(profile, u"endpoint_url"_s)};
+    return Access{*keys, user->settings.value(profile, u"endpoint_url"_s), user->settings.value(profile, u"use_fips_endpoint"_s).toLower() == "true"_L1};
 }
 
 live::SessionState sessionOf(const QString &profile, const QProcessEnvironment &environment, qint64 now)
@@ -280,6 +298,12 @@ live::SessionState sessionOf(const QString &profile, const QProcessEnvironment &
     const Result<UserSettings> user = readSettings(home);
     if (!user)
         return untold(user.error());
+    if (usesAmbientRole(user->settings, profile) && hasAwsCli(environment)) {
+        live::SessionState state;
+        state.profile = profile;
+        state.why = tr("the AWS CLI looks for a web identity, container or instance role (no expiry readable)");
+        return state;
+    }
     // The session may be that of the profile whose keys open a role.
     const Result<QList<live::SignIn>> ways = live::signInsOf(user->settings, profile);
     std::optional<QByteArray> cached;

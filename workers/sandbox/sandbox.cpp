@@ -7,6 +7,7 @@
 #include "workers/sandbox/control.h"
 #include "workers/process/processid.h"
 #include "workers/sandbox/seed.h"
+#include "workers/tools/installer.h"
 
 #include <QCoreApplication>
 #include <QDir>
@@ -19,6 +20,7 @@
 
 #include <algorithm>
 #include <csignal>
+#include <filesystem>
 
 using namespace Qt::StringLiterals;
 
@@ -42,13 +44,23 @@ QJsonObject readObject(const QString &path)
     return file.open(QIODevice::ReadOnly) ? QJsonDocument::fromJson(file.readAll()).object() : QJsonObject();
 }
 
-QString tail(const QString &path)
+QString tail(const QString &path, qint64 start = 0)
 {
     QFile file(path);
     if (!file.open(QIODevice::ReadOnly))
         return {};
-    file.seek(qMax<qint64>(0, file.size() - 1000));
+    file.seek(qMax<qint64>(start, file.size() - 1000));
     return QString::fromUtf8(file.readAll()).trimmed().section(u'\n', -4);
+}
+
+// Never follows a symbolic link: it could lead to the project's real records.
+Result<void> removeEntry(const QString &path)
+{
+    std::error_code error;
+    std::filesystem::remove_all(QFileInfo(path).filesystemFilePath(), error);
+    if (error)
+        return failure(u"sandbox.unwritable"_s, tr("Cannot remove %1: %2").arg(path, QString::fromStdString(error.message())));
+    return {};
 }
 
 bool waitForEnd(qint64 pid, qint64 start, int timeoutMs, const std::stop_token &stop = {})
@@ -73,14 +85,14 @@ Result<Launcher> findLauncher()
         launcher.script = share + u"/launcher.py"_s;
     if (!QFileInfo(launcher.script).isFile()) {
         return failure(u"sandbox.no-launcher"_s,
-                       tr("the sandbox's launcher is not at %1; set CSIS_SANDBOX_LAUNCHER").arg(launcher.script));
+                       tr("Cannot find the sandbox launcher at %1. Set CSIS_SANDBOX_LAUNCHER to its path.").arg(launcher.script));
     }
     if (launcher.python.isEmpty())
         launcher.python = QFileInfo(share + u"/venv/bin/python"_s).isExecutable() ? share + u"/venv/bin/python"_s : u"python3"_s;
     const Result<QString> python = process::resolveProgram(launcher.python, QProcessEnvironment::systemEnvironment());
     if (!python) {
         return failure(u"sandbox.no-python"_s,
-                       tr("no Python for the sandbox: %1; set CSIS_SANDBOX_PYTHON").arg(python.error().message));
+                       tr("The sandbox needs Python: %1. Install Python 3 or set CSIS_SANDBOX_PYTHON.").arg(python.error().message));
     }
     launcher.python = *python;
     launcher.script = QFileInfo(launcher.script).absoluteFilePath();
@@ -113,15 +125,16 @@ Result<Running> Sandbox::start(const config::Configuration &configuration, const
                                const std::stop_token &stop)
 {
     if (!QDir().mkpath(m_folder))
-        return failure(u"sandbox.unwritable"_s, tr("%1 cannot be made").arg(m_folder));
+        return failure(u"sandbox.unwritable"_s, tr("Cannot create %1").arg(m_folder));
     QLockFile lock(m_folder + u"/start.lock"_s);
+    lock.setStaleLockTime(0); // installing the emulator can take minutes
     QElapsedTimer clock;
     clock.start();
     while (!lock.tryLock(int(std::clamp<qint64>(timeoutMs - clock.elapsed(), 0, 100)))) {
         if (stop.stop_requested())
             return failure(u"sandbox.cancelled"_s, tr("cancelled"));
         if (clock.hasExpired(timeoutMs) || lock.error() != QLockFile::LockFailedError)
-            return failure(u"sandbox.busy"_s, tr("another start of this sandbox is under way (%1)").arg(m_folder + u"/start.lock"_s));
+            return failure(u"sandbox.busy"_s, tr("Another process is starting this sandbox (%1). Try again when it has finished.").arg(m_folder + u"/start.lock"_s));
     }
     const QString seedFile = m_folder + u"/seed.json"_s;
     if (const auto written = writeFile(seedFile, seedFor(configuration, meta)); !written)
@@ -131,9 +144,16 @@ Result<Running> Sandbox::start(const config::Configuration &configuration, const
             return std::unexpected(seeded.error());
         return *running;
     }
-    const Result<Launcher> launcher = findLauncher();
+    Result<Launcher> launcher = findLauncher();
     if (!launcher)
         return std::unexpected(launcher.error());
+    if (qEnvironmentVariableIsEmpty("CSIS_SANDBOX_PYTHON") && !launcher->python.endsWith("/sandbox/venv/bin/python"_L1) && tools::canInstall()) {
+        const Result<QString> python = tools::install(tools::Download::Emulator, stop);
+        if (!python)
+            return failure(stop.stop_requested() ? u"sandbox.cancelled"_s : u"sandbox.no-python"_s, python.error().message);
+        launcher->python = *python;
+    }
+    const qint64 logStart = QFileInfo(logFile()).size();
 
     const QString readyFile = m_folder + u"/ready.json"_s;
     QFile::remove(readyFile);
@@ -175,7 +195,8 @@ Result<Running> Sandbox::start(const config::Configuration &configuration, const
         }
         if (process::processStart(pid) != begun || begun == 0) {
             return failure(u"sandbox.start"_s,
-                           tr("the sandbox ended at once: %1").arg(tail(m_folder + u"/launcher.err"_s)));
+                           tr("The sandbox failed to start: %1 (log: %2)")
+                               .arg(tail(m_folder + u"/launcher.err"_s) + tail(logFile(), logStart), logFile()));
         }
         const bool cancelled = stop.stop_requested();
         if (cancelled || clock.elapsed() > timeoutMs) {
@@ -202,7 +223,7 @@ Result<bool> Sandbox::stop(int timeoutMs, const std::stop_token &stop)
             return true; // its record is cleared away by whoever looks next
         ::kill(static_cast<pid_t>(running->pid), SIGKILL);
         if (!waitForEnd(running->pid, begun, 5000))
-            return failure(u"sandbox.stop"_s, tr("the sandbox (process %1) does not end").arg(running->pid));
+            return failure(u"sandbox.stop"_s, tr("Cannot stop the sandbox (process %1)").arg(running->pid));
     }
     QFile::remove(m_folder + u"/sandbox.json"_s);
     QFile::remove(m_folder + u"/ready.json"_s);
@@ -211,10 +232,18 @@ Result<bool> Sandbox::stop(int timeoutMs, const std::stop_token &stop)
 
 Result<void> Sandbox::reset(const std::stop_token &stop)
 {
-    if (const std::optional<Running> running = status())
-        return post(running->endpoint, u"/_csis/reset"_s, stop);
-    if (!QDir(m_folder + u"/data"_s).removeRecursively())
-        return failure(u"sandbox.unwritable"_s, tr("%1 cannot be removed").arg(m_folder + u"/data"_s));
+    const std::optional<Running> running = status();
+    if (const auto emptied = running ? post(running->endpoint, u"/_csis/reset"_s, stop) : removeEntry(m_folder + u"/data"_s); !emptied)
+        return emptied;
+    QStringList paths;
+    for (const auto name : {"meta-state"_L1, "state"_L1, "generated"_L1, "_private"_L1})
+        paths.append(m_folder + u'/' + name);
+    for (const QFileInfo &approval : QDir(QFileInfo(m_folder).path() + u"/approvals"_s).entryInfoList({u"sandbox.*"_s}, QDir::Files))
+        paths.append(approval.filePath());
+    for (const QString &path : std::as_const(paths)) {
+        if (const auto removed = removeEntry(path); !removed)
+            return removed;
+    }
     return {};
 }
 
@@ -222,6 +251,9 @@ QMap<QString, QString> Sandbox::variables(const config::Configuration &configura
 {
     const QString endpoint = running.endpoint.toString();
     return {{u"AWS_ENDPOINT_URL"_s, endpoint},
+            // S3 Control needs a host name: see packaging/sandbox/s3_control.py. HTTPS does not use this proxy.
+            {u"AWS_ENDPOINT_URL_S3_CONTROL"_s, u"http://s3-control.sandbox.invalid"_s},
+            {u"HTTP_PROXY"_s, endpoint},
             {u"AWS_ACCESS_KEY_ID"_s, u"sandbox"_s},
             {u"AWS_SECRET_ACCESS_KEY"_s, u"sandbox"_s},
             {u"AWS_REGION"_s, defaultRegion(configuration)},
@@ -241,7 +273,18 @@ Result<QProcessEnvironment> Sandbox::environment(QProcessEnvironment base, const
         if (name.startsWith("AWS_"_L1) || name == "CSIS_AWS_DIR"_L1)
             base.remove(name);
     }
-    const QMap<QString, QString> set = variables(configuration, running);
+    QMap<QString, QString> set = variables(configuration, running);
+    set.insert(u"GOGC"_s, base.value(u"GOGC"_s, u"400"_s)); // fewer garbage collections in the provider
+    // Keep the user's proxy exceptions for provider downloads. "*" would also exclude S3 Control.
+    QStringList direct = base.value(u"NO_PROXY"_s, base.value(u"no_proxy"_s)).remove(u' ').split(u',', Qt::SkipEmptyParts);
+    if (direct.removeAll(u"*"_s) > 0) {
+        for (const QString &name : {u"HTTPS_PROXY"_s, u"https_proxy"_s, u"http_proxy"_s, u"ALL_PROXY"_s, u"all_proxy"_s})
+            base.remove(name);
+    }
+    direct = set.value(u"NO_PROXY"_s).split(u',') + direct;
+    direct.removeDuplicates();
+    set.insert(u"NO_PROXY"_s, direct.join(u','));
+    set.insert(u"no_proxy"_s, direct.join(u','));
     for (auto variable = set.cbegin(); variable != set.cend(); ++variable)
         base.insert(variable.key(), *variable);
     return base;

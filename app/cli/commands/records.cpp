@@ -3,7 +3,7 @@
 #include "app/cli/commands/answers.h"
 #include "app/cli/commands/commands.h"
 #include "app/cli/console.h"
-#include "workers/runs/recordchanges.h"
+#include "workers/runs/images.h"
 #include "workers/runs/statequery.h"
 
 using namespace Qt::StringLiterals;
@@ -14,9 +14,7 @@ namespace {
 
 runs::StateRequest stateRequest(const Arguments &arguments)
 {
-    runs::StateRequest request{treeOptions(arguments)};
-    request.target = arguments.target == "sandbox"_L1 ? runs::Target::Sandbox : runs::Target::Cloud;
-    return request;
+    return {treeOptions(arguments)};
 }
 
 } // namespace
@@ -28,7 +26,7 @@ int forget(const Arguments &arguments)
 
 int upgrade(const Arguments &arguments)
 {
-    return tell(arguments, runs::upgradePin(treeOptions(arguments), {arguments.what, arguments.name, arguments.to, arguments.runtime}));
+    return tell(arguments, runs::upgradeWithLookup(treeOptions(arguments), {arguments.what, arguments.name, arguments.to, arguments.runtime}));
 }
 
 int release(const Arguments &arguments)

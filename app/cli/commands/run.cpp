@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/cli/commands/commands.h"
 #include "app/cli/console.h"
+#include "app/cli/terminalview.h"
 #include "core/config/runtimes.h"
 #include "workers/cloud/accounts.h"
 #include "workers/files/system.h"
@@ -74,11 +75,11 @@ QString contradiction(const Arguments &arguments)
     if (arguments.dryRun && !arguments.until.isEmpty())
         return tr("--until gate needs --no-dry-run: a dry run plans nothing");
     if (arguments.ask && !arguments.until.isEmpty())
-        return tr("--ask and --until gate exclude each other: nothing is applied until the gate");
+        return tr("--ask and --until gate cannot be combined: --until gate applies nothing");
     if (arguments.noTool && !arguments.dryRun && arguments.verb != Verb::Generate)
-        return tr("--no-tool is for generate and dry runs: a real run needs the tool");
+        return tr("--no-tool is for generate and dry runs: planning requires OpenTofu or Terraform");
     if (!arguments.migrateState.isEmpty() && (!arguments.apply || !arguments.until.isEmpty()))
-        return tr("--migrate-state needs the apply step: a move that stops before its end is none");
+        return tr("--migrate-state needs the apply step and cannot be combined with options that skip it");
     return {};
 }
 
@@ -103,7 +104,7 @@ QString unknownName(const Arguments &arguments, const config::Configuration &con
     }
     for (const QString &root : arguments.migrateState) {
         if (rootName(configuration, root).isEmpty())
-            return tr("--migrate-state: no builder is called '%1'; a root bears the name of its builder").arg(root);
+            return tr("--migrate-state: no builder is called '%1'; pass the name of a storage or instance builder").arg(root);
     }
     QStringList unknown;
     for (const QString &only : arguments.only) {
@@ -146,9 +147,9 @@ int run(const Arguments &arguments)
         return refuse(text);
 
     if (!arguments.forceBake.isEmpty())
-        complain(tr("--force-bake has no effect: images are baked elsewhere, and a run launches what the records name"));
+        complain(tr("--force-bake has no effect: images are baked elsewhere, and a run launches the builds in meta-state"));
     if (arguments.allowUnscopedBakes)
-        complain(tr("--allow-unscoped-bakes has no effect: no run bakes an image here"));
+        complain(tr("--allow-unscoped-bakes has no effect: images are baked elsewhere"));
     const Clock::Instant started = files::SystemClock().now();
     runs::RunRequest request;
     request.root = treeRoot(arguments);
@@ -160,7 +161,13 @@ int run(const Arguments &arguments)
     request.noTool = arguments.noTool;
     request.stateQuery = arguments.stateQuery && arguments.verb != Verb::Generate;
     request.target = arguments.target == "sandbox"_L1 ? runs::Target::Sandbox : runs::Target::Cloud;
-    request.commit = arguments.commit && arguments.verb == Verb::Run;
+    request.commit = arguments.commit && request.target == runs::Target::Cloud;
+    request.move = arguments.move;
+    request.noMove = arguments.noMove;
+    request.allowRemovals = arguments.allowRemovals;
+    request.upgradeProviders = arguments.upgradeProviders;
+    if (request.target == runs::Target::Sandbox && (arguments.commit || !arguments.migrateState.isEmpty()))
+        complain(tr("--commit and --migrate-state have no effect on the sandbox, which keeps its files and states under .csis"));
     request.only = arguments.only;
     request.overlays = overlayPaths(arguments);
     request.undeclare = arguments.undeclare;
@@ -186,7 +193,7 @@ int run(const Arguments &arguments)
     }
     if (const QString text = unknownName(arguments, *tree->configuration); !text.isEmpty())
         return refuse(text);
-    if (arguments.verb == Verb::Run) {
+    if (request.target == runs::Target::Cloud) {
         for (const QString &root : arguments.migrateState)
             request.migrateState.append(rootName(*tree->configuration, root));
     }
@@ -199,6 +206,13 @@ int run(const Arguments &arguments)
 
     runs::Events events;
     const bool toOutput = arguments.events == "-"_L1;
+    const bool forPerson = !toOutput && !arguments.json && !arguments.verbose && ::isatty(STDOUT_FILENO) && ::isatty(STDERR_FILENO);
+    runs::Console console{complain, complainRaw};
+    if (forPerson) {
+        auto view = std::make_unique<TerminalView>();
+        console = {std::bind_front(&TerminalView::message, view.get()), [](const QString &) {}};
+        events.add(std::move(view));
+    }
     if (toOutput) {
         events.add(std::make_unique<runs::LineSink>(STDOUT_FILENO));
     } else if (!arguments.events.isEmpty()) {
@@ -206,16 +220,18 @@ int run(const Arguments &arguments)
         if (!sink)
             return refuse(sink.error().message);
         events.add(std::move(*sink));
-    } else if (request.ask) {
+    } else if (request.ask && !forPerson) {
         events.add(std::make_unique<QuestionSink>());
     }
     runs::AnswerReader answers(STDIN_FILENO);
-    runs::Engine engine(request, std::move(*tree), started, events, {complain, complainRaw}, request.ask ? &answers : nullptr);
+    runs::Engine engine(request, std::move(*tree), started, events, console, request.ask ? &answers : nullptr);
     process::StopSignals signals;
     QObject::connect(&signals, &process::StopSignals::arrived, &engine, &runs::Engine::stop);
     const int code = engine.run();
     process::reapAll(2000);
 
+    if (forPerson)
+        return code;
     if (!toOutput)
         print(QString::fromUtf8(engine.summaryText()));
     if (code == 0) {

@@ -27,7 +27,7 @@ instances:
       type: efs
     run: 2026_01_05t10_00_00_000009
     session: ssm
-    user_data_sha256: 2f8594e0a724faa0ceafc52aa4fb6519c2918900c9c3cf95adb824e479252968
+    user_data_sha256: a6daefa95393aee1f72737c6d41d64297320b4f516cfca32f72c29a611d98c70
   notebook:
     build: unbound
     enrollment: {}
@@ -48,5 +48,5 @@ instances:
       type: efs
     run: 2026_01_05t10_00_00_000009
     session: ssm
-    user_data_sha256: 72d516fbf2a9e930babf86f1ab0a5f81f3e3e6620bef493342f17366034c5e87
+    user_data_sha256: 5e48aebb40361a4f23fa78ef2d7d843a998709d9bb3515e2ad1b33c2fc2c63d1
     userdata: echo "welcome to $(hostname)" > /etc/motd

@@ -26,7 +26,7 @@ instances:
       type: efs
     run: 2026_01_05t10_00_00_000009
     session: ssm
-    user_data_sha256: 4cc1dbae4c6e07f14b22927993b0bfc82f55e31876a2995c5d43b133035202bf
+    user_data_sha256: bb8ed125c36cbbc9f49384514f5abda6fadf0bac081fe6ec28d88e76db22fbab
     userdata: echo "welcome to $(hostname)" > /etc/motd
   app:
     build: unbound
@@ -55,7 +55,7 @@ instances:
       type: s3
     run: 2026_01_05t10_00_00_000009
     session: ssm
-    user_data_sha256: d2d3f9c64f6f246bd0bf0a246e1a4806df24d9c1f53aa78ce98387d782823e1d
+    user_data_sha256: 7926fef89ceeef41e7334b9b1e94818559941d7ad689e0d2b3fc369cc494e067
   db:
     build: unbound
     enrollment: {}
@@ -84,4 +84,4 @@ instances:
       type: efs
     run: 2026_01_05t10_00_00_000009
     session: ssm
-    user_data_sha256: 329b3d1447dd6de56560f1f63efe568deb3aae1f8e5a1665b109111fee4bb983
+    user_data_sha256: d4d72227dcff29657efcf60b9d14124cdc83b91f0de53e01cdc53bd9c868f0f4

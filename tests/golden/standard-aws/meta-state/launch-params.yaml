@@ -19,7 +19,7 @@ instances:
       type: s3
     run: 2026_01_05t10_00_00_000009
     session: ssm
-    user_data_sha256: 6693dc865c3b709323e6947d87ba453e8e0585369d40f4c741130b07ed252ce2
+    user_data_sha256: 6f7a11af0f65e261400c433fc05818076d2a870f73fce37021b0b8666454d45c
   db:
     build: unbound
     enrollment: {}
@@ -41,4 +41,4 @@ instances:
       type: ebs
     run: 2026_01_05t10_00_00_000009
     session: ssm
-    user_data_sha256: a6752da5f99c3e72146b20bb343ae5adff73710aa7c28a15ce425a5079bd6389
+    user_data_sha256: 1b385f88a28a7cb78cca5fdb5377156d83031157df0fa0e4a6cf8afa7429c5ae
