@@ -52,7 +52,7 @@ void ContextHelp::showManual()
     manual->raise();
 }
 
-// The page comes to sight; who works keeps the focus.
+// Raises the help panel without taking the focus.
 void ContextHelp::showHelp()
 {
     if (auto *dock = m_page->findChild<QDockWidget *>(u"help"_s)) {

@@ -93,7 +93,7 @@ EditorActions::EditorActions(Workspace *workspace) : QObject(workspace), m_works
 
     actions->add(u"go.line"_s, {}, tr("Go to &line…"), {QKeySequence(Qt::CTRL | Qt::Key_G)},
                  inView(&editor::EditorView::showGoToLine));
-    // Who types in a form or a list means that, not the text behind.
+    // These shortcuts must not edit the text while a form or a list has the focus.
     for (const QString &id : {u"edit.comment"_s, u"edit.complete"_s, u"edit.duplicate"_s, u"edit.move-up"_s,
                               u"edit.move-down"_s, u"edit.fold"_s, u"edit.unfold"_s})
         m_workspace->actions()->limitKeys(id, m_workspace->tabs());

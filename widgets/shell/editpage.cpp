@@ -62,7 +62,7 @@ QDockWidget *EditPage::dock(const QString &id, const QString &title, QWidget *vi
     made->setAccessibleName(title);
     addDockWidget(area, made);
     m_docks.append(made);
-    // A dock among tabs has its name on the tab: a second line with the same word would only be noise.
+    // A tabbed dock needs no title bar.
     if (area != Qt::LeftDockWidgetArea) {
         made->setTitleBarWidget(new QWidget(made));
         connect(made, &QDockWidget::topLevelChanged, made, [made](bool floating) {
@@ -85,7 +85,7 @@ void EditPage::makeDocks()
     tabifyDockWidget(item, preview);
     tabifyDockWidget(preview, effect);
     QDockWidget *help = dock(u"help"_s, tr("Help"), m_help, Qt::RightDockWidgetArea);
-    m_docks.removeLast(); // it comes last: the keys of the others stay theirs
+    m_docks.removeLast(); // appended last, so that it gets the last shortcut
     tabifyDockWidget(effect, help);
     QDockWidget *problems = dock(u"problems"_s, tr("Problems"), m_problems, Qt::BottomDockWidgetArea);
     QDockWidget *last = problems;
@@ -105,7 +105,7 @@ void EditPage::makeDocks()
         last = next;
     }
     m_docks.append(help);
-    for (QDockWidget *asked : std::as_const(m_docks)) { // they come when something is asked for
+    for (QDockWidget *asked : std::as_const(m_docks)) {
         if (isOnDemand(asked->objectName()))
             asked->hide();
     }
@@ -159,14 +159,13 @@ void EditPage::makeActions()
         if (number <= 9)
             keys.append(QKeySequence(QKeyCombination(Qt::ALT, Qt::Key(Qt::Key_0 + number))));
         ++number;
-        actions->add(
-            u"view."_s + dock->objectName(), dock->objectName() == u"item"_s ? u"eye"_s : dock->objectName(),
-            dock->windowTitle(), keys, [this, id = dock->objectName()] {
-                showDock(id);
-                if (id == "help"_L1 && m_help->text().trimmed().isEmpty())
-                    m_help->showWindow(
-                        m_workspace->actions()->all()); // asked for by itself: the page of the window
-            });
+        actions->add(u"view."_s + dock->objectName(),
+                     dock->objectName() == u"item"_s ? u"eye"_s : dock->objectName(), dock->windowTitle(),
+                     keys, [this, id = dock->objectName()] {
+                         showDock(id);
+                         if (id == "help"_L1 && m_help->text().trimmed().isEmpty())
+                             m_help->showWindow(m_workspace->actions()->all());
+                     });
     }
     actions->add(u"view.editor"_s, {}, tr("Editor"), {QKeySequence(Qt::CTRL | Qt::Key_0)}, [this] {
         Q_EMIT m_workspace->editorNeeded();
@@ -325,7 +324,7 @@ void EditPage::showDock(const QString &id)
 
 void EditPage::nextDock()
 {
-    // The eye's order: outline, editor, then the shown dock of each group.
+    // Reading order: outline, editor, then the front dock of each group.
     QList<QWidget *> stops;
     for (QDockWidget *dock : std::as_const(m_docks)) {
         if (isInView(dock))
@@ -368,7 +367,7 @@ void EditPage::refreshPreview()
 void EditPage::followInPreview()
 {
     const editor::EditorView *shown = m_workspace->tabs()->currentView();
-    // Places are of the text that was judged; a newer one is followed when its verdict is there.
+    // Positions are valid only once the current text has been validated.
     if (!shown || !m_workspace->verdict() || !m_workspace->verdict()->loaded.configuration ||
         !m_workspace->isCurrent() || m_workspace->tabs()->isUntold())
         return;

@@ -102,9 +102,7 @@ void FilePrompts::compareWithDisk(const QString &file, const QByteArray &onDisk)
     m_workspace->tabs()->flush();
     const editor::EditorDocument *document = m_workspace->tabs()->document(file);
     const int revision = document->revision();
-    for (MergeWindow *older :
-         m_workspace->window()
-             ->findChildren<MergeWindow *>()) { // one a file: the older one is of an older text
+    for (MergeWindow *older : m_workspace->window()->findChildren<MergeWindow *>()) { // one window per file
         if (older->file() == file)
             delete older;
     }
@@ -118,7 +116,7 @@ void FilePrompts::compareWithDisk(const QString &file, const QByteArray &onDisk)
             return;
         }
         now->take(text, tr("merge with the disk"));
-        // What lies there is in the text now, so saving it is no conflict any more.
+        // The text now includes the changes on disk, so saving it is no longer a conflict.
         now->setDiskBytes(onDisk);
         now->setBase(onDisk);
         if (editor::EditorView *shown = m_workspace->tabs()->view(file))

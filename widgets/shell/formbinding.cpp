@@ -58,7 +58,7 @@ void FormBinding::refreshForm()
 {
     const QString file = m_workspace->tabs()->currentFile();
     const editor::EditorView *shown = m_workspace->tabs()->currentView();
-    // The form speaks of the text as it was judged; while a newer text waits, it keeps what it shows.
+    // Keep the current content until the newest text has been validated.
     if (shown && m_workspace->verdict() && (!m_workspace->isCurrent() || m_workspace->tabs()->isUntold()) &&
         m_form->content().file == file)
         return;
@@ -76,7 +76,7 @@ void FormBinding::refreshForm()
             content.kind = model::listKind(item->kind, item->node.find(u"type").text());
             content.title = item->displayName;
             content.file = file;
-            // The item was judged with its encrypted values opened; the form shows what is written.
+            // The configuration holds decrypted values, but the form shows what is in the file.
             content.item = verdict->loaded.configuration->opened ? yaml::at(document.root, path) : item->node;
             content.path = path;
             content.readOnly = !shown->editorDocument()->readOnlyReason().isEmpty();
@@ -99,8 +99,7 @@ void FormBinding::applyIntent(const forms::Intent &intent)
     m_workspace->tabs()->flush();
     const yaml::Source source{file, m_workspace->tabs()->document(file)->bytes()};
     const yaml::Document read = yaml::read(source);
-    // The edit is made against the text as it stands now, not as it was when the form was drawn: of the same
-    // item.
+    // The text may have changed since the form was filled, so find the item again.
     const std::optional<yaml::Path> item = formItemIn(source, read.root);
     if (!item) {
         m_workspace->refresher()->mark(u"form"_s);
@@ -124,7 +123,7 @@ void FormBinding::applyIntent(const forms::Intent &intent)
         m_formNow = m_workspace->tabs()->document(file)->bytes();
 }
 
-// Where the item of the form stands in a text: what was changed elsewhere in the file may have moved it.
+// Finds the form's item, which edits elsewhere in the file may have moved.
 std::optional<yaml::Path> FormBinding::formItemIn(const yaml::Source &source, const yaml::Node &root) const
 {
     const forms::FormContent &content = m_form->content();

@@ -28,7 +28,7 @@ QString joinedSome(const QStringList &texts)
                                       ItemOperations::tr(" and %n more", nullptr, int(texts.size() - most));
 }
 
-// What becomes the name only when it is rendered: there is no place in it to write another one.
+// A name that a template produces cannot be rewritten automatically.
 QStringList templateNotes(const QList<Mention> &mentions)
 {
     QStringList places;
@@ -205,7 +205,7 @@ void ItemOperations::startAdd(const QString &kind)
     const QComboBox *file = sheet->addChoice(tr("File"), files, files.first(), tr("The file to add it to"));
     sheet->setFields(shortForm(m_workspace->verdict()->loaded, kind), names);
     if (model::builderClassKeys().contains(kind)) {
-        // Its type decides what a builder must say.
+        // A builder's required fields depend on its type.
         connect(sheet, &EditSheet::fieldChanged, sheet,
                 [sheet, kind, names, verdict = m_workspace->verdict()](const QString &path) {
                     if (path == "type"_L1)

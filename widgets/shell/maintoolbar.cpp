@@ -61,7 +61,7 @@ void MainToolBar::refreshTarget()
     m_targetButton->setIcon(look::icon(sandbox ? u"sandbox"_s : u"cloud"_s, role));
     m_targetButton->setText(sandbox ? tr("Sandbox, no real cloud") : tr("Cloud"));
     m_targetButton->setAccessibleName(tr("Target: %1").arg(m_targetButton->text()));
-    // The strip of the target below its name, in the colour that means it everywhere.
+    // Underline the button in the target's colour.
     const look::Look &theme = look::Look::instance();
     const QString arrow =
         u"QToolButton::menu-indicator{subcontrol-origin:padding;subcontrol-position:right center;right:4px}"_s;
@@ -84,7 +84,7 @@ void MainToolBar::refreshCounter()
                    : tr("No problems");
 
     m_counterAction->setVisible(m_workspace->verdict() != nullptr);
-    if (counted != m_counter->text()) { // another text lays the toolbar out anew
+    if (counted != m_counter->text()) { // avoids a new layout on every key press
         m_counter->setIcon(look::icon(errors     ? u"error"_s
                                       : warnings ? u"warning"_s
                                                  : u"ok"_s,

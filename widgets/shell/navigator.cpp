@@ -73,7 +73,7 @@ void Navigator::referencesAt(const QString &file, int line, int column)
 {
     if (!m_workspace->verdict() || !m_workspace->verdict()->loaded.configuration)
         return;
-    // On a reference: of what it names. Else of the item around.
+    // Prefer the item that the cursor refers to over the one that contains it.
     const Reference reference =
         m_assist.referenceAt(file, m_workspace->tabs()->document(file)->text(), line, column);
     if (!reference.name.isEmpty()) {
@@ -101,7 +101,7 @@ void Navigator::showMentions(const model::ItemRef &item)
         int mentions = 0;
     };
 
-    // Every file of the tree is looked through.
+    // This searches every file, so it runs off the UI thread.
     const auto look = [verdict = m_workspace->verdict(), item] {
         Found found;
         QHash<QString, QStringList> lines;
@@ -142,7 +142,7 @@ void Navigator::nextProblem(bool forward)
 {
     if (!m_workspace->verdict())
         return;
-    // Through the whole tree, from where the caret is.
+    // Search the whole project, starting at the cursor.
     QList<Location> places;
     for (const Diagnostic &finding : m_workspace->verdict()->diagnostics) {
         if (!finding.where.file.isEmpty())

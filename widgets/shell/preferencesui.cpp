@@ -140,7 +140,7 @@ void PreferencesUi::setSurroundings(const desk::Surroundings &found, const QStri
     m_surroundings = found;
     if (m_settings)
         m_settings->setSurroundings(found);
-    // Once read and closed it stays away, until something else is missing.
+    // A dismissed result stays hidden until something else is missing.
     if (m_workspace->root().isEmpty() || seen == desk::missingMark(found))
         return;
     const FoundText text = foundText(found);

@@ -31,7 +31,7 @@ EditSheet::Outcome outcomeOf(const rules::VerdictPtr &verdict, const Result<QLis
     return {edits, undo, apply, edits ? effectNotes(*verdict, *edits) : QStringList(), textsOf(verdict)};
 }
 
-// A change of records, as the file that it writes.
+// Previews a meta-state change as an edit of its files.
 EditSheet::Outcome outcomeOf(const rules::VerdictPtr &verdict, const Result<operations::RecordChange> &change,
                              const QString &apply)
 {
@@ -283,7 +283,7 @@ void ResourceOperations::guideRecords(Operation operation, const QString &name)
                                    tr("Forget"));
         };
     });
-    // Records are no text of the editor: whoever holds them makes the change.
+    // A worker writes the meta-state, under its lock.
     sheet->setCarryOut([this, upgrades, name, build](const EditSheet::Outcome &) {
         Q_EMIT recordsAsked(upgrades ? Operation::Upgrade : Operation::Forget, name,
                             build ? build->currentText() : QString());

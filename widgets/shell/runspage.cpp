@@ -248,7 +248,7 @@ void RunsPage::setHistory(const QList<desk::PastRun> &runs)
     if (runs.isEmpty())
         m_runView->setFollower(m_follower);
     if (m_workspace->root().isEmpty() && !m_follower->state().isActive())
-        m_follower->forget(); // it was of a tree that is closed
+        m_follower->forget(); // its project was closed
     const run::RunChoice choice = m_follower->state().isActive() ? m_follower->choice() : m_runView->choice();
     m_follower->setExpected(
         desk::expectedSteps(runs, choice.mode == run::Mode::Dry, run::targetName(choice.target)));

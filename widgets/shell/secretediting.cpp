@@ -113,8 +113,8 @@ void SecretEditing::encrypt(const QString &file, int line, int column)
     if (!m_workspace->applyEdits({{file, *edits}}, tr("encrypt %1").arg(yaml::formatPath(path)),
                                  [&](const QString &) { return source.bytes; }))
         return refuse(tr("Nothing was edited: the file has changed or is read-only."));
-    // An undo would bring back what was just made unreadable, here or in a file from which the value came.
-    // Steps cannot be taken out of the middle of a history, so those before this one go together.
+    // Undo could restore the plaintext, here or in a file it was moved from.
+    // Single steps cannot be removed from a history, so all of it is cleared.
     m_workspace->tabs()->forgetHistory();
     const yaml::Node stored = yaml::read({file, m_workspace->diskBytes(file)}).root;
     const bool onDisk = yaml::at(stored, path).text() == node.text() || holdsValue(stored, path, node.text());

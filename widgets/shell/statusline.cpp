@@ -31,7 +31,7 @@ StatusLine::StatusLine(Workspace *workspace) : m_workspace(workspace)
     m_saved = label(tr("Save status"), false);
     m_validation = label(tr("Validation status"), true);
     m_running = label(tr("Run status"), true);
-    // What is over within a blink is not worth a word.
+    // Fast validations show no progress text.
     m_validationSoon.setSingleShot(true);
     m_validationSoon.setInterval(200);
     connect(&m_validationSoon, &QTimer::timeout, this, &StatusLine::refreshStatus);

@@ -119,8 +119,7 @@ void Workspace::commitEdits()
 bool Workspace::applyEdits(const QList<FileEdit> &edits, const QString &undoText, const FileReader &madeFor)
 {
     m_tabs->flush();
-    // The places of an edit are of the text it was made for. What was changed since, here or on disk, is
-    // another one.
+    // Edit positions are valid only in the text that they were computed from.
     const bool same = std::ranges::all_of(edits, [&](const FileEdit &edit) {
         return m_tabs->document(edit.file)->bytes() == madeFor(edit.file);
     });
@@ -128,7 +127,7 @@ bool Workspace::applyEdits(const QList<FileEdit> &edits, const QString &undoText
     if (!same || !m_tabs->apply(edits, undoText))
         return false;
     if (!inSight.isEmpty() && std::ranges::contains(edits, inSight, &FileEdit::file))
-        m_tabs->openFile(inSight); // the others have tabs now; who looks at one of them stays there
+        m_tabs->openFile(inSight); // stay in the file that was shown
     if (edits.size() > 1)
         showStatus(tr("Edited %n file(s). One Undo reverts them all.", nullptr, int(edits.size())));
     return true;
@@ -136,7 +135,7 @@ bool Workspace::applyEdits(const QList<FileEdit> &edits, const QString &undoText
 
 rules::VerdictPtr Workspace::validated()
 {
-    // Places are of the text that was judged; an older one would be edited at the wrong place.
+    // Positions from an older validation would edit the wrong text.
     m_tabs->flush();
     return m_verdict && m_current && m_verdict->loaded.configuration ? m_verdict : nullptr;
 }

@@ -34,6 +34,12 @@ Session::Outcome Session::Job::judge()
     run.dryRun = true;
     auto verdict = std::make_shared<rules::Verdict>(memory->judge(tree, load, run, outside));
     verdict->number = number;
+    // The command line's fixed wording names cfg/executables.yml, whichever file declares the executable.
+    for (qsizetype i = 0; i < verdict->diagnostics.size(); ++i) {
+        const QString file = verdict->diagnostics.at(i).where.file;
+        if (verdict->diagnostics.at(i).id.startsWith("executable."_L1) && !file.isEmpty())
+            verdict->diagnostics[i].message.replace("cfg/executables.yml"_L1, file);
+    }
     if (stored) {
         verdict->onDisk = {stored, &stored->files};
         verdict->unreadable = stored->unreadable;
