@@ -6,6 +6,7 @@ CSIS_QEMU_GUEST names the output directory of make-guest.sh. The guest has no ne
 are simulated: the scripts that the CLI sends to SSM run in the guest over SSH.
 """
 
+import concurrent.futures
 import json
 import os
 import pathlib
@@ -22,6 +23,7 @@ FILE = MOUNT + "/research/note"
 # Without KVM the guest is slow, so it skips what the test does not need.
 UNUSED = "systemd-logind systemd-modules-load systemd-binfmt systemd-journal-flush systemd-journal-catalog-update systemd-random-seed ldconfig modprobe@"
 FASTER = " cryptomgr.notests systemd.ssh_auto=no systemd.default_device_timeout_sec=900 modprobe.blacklist=ata_piix,ata_generic,powernow_k8,acpi_cpufreq"
+FASTER += " systemd.default_timeout_start_sec=900"
 FASTER += "".join(f" systemd.mask={unit}.service" for unit in UNUSED.split())
 NVME = "nvme,drive=data,serial=vol0123456789abcdef0"
 INSTANCE = """<DescribeInstancesResponse><reservationSet><item><instancesSet><item><instanceId>i-1</instanceId>
@@ -39,21 +41,22 @@ class Qemu(ProjectTest):
         self.edit(
             INSTANCES, "      - name: homes\n        mount_point: /mnt/homes\n", "    userdata: a=(x y); echo ${#a[@]} ${a%#} >>/ran\n"
         )
+        self.agent = self.enterContext(concurrent.futures.ThreadPoolExecutor())
         self.env["AWS_ENDPOINT_URL"] = self.serve(self.respond)
         self.write("data.img", "")
         os.truncate(self.project / "data.img", 400 << 20)
 
     def respond(self, _path, headers, body):
         if headers["X-Amz-Target"] == "AmazonSSM.SendCommand":
-            result = self.ssh("csisadmin", "sudo sh", "\n".join(json.loads(body)["Parameters"]["commands"]))
-            self.invocation = {
-                "Status": "Failed" if result.returncode else "Success",
-                "ResponseCode": result.returncode,
-                "StandardOutputContent": result.stdout,
-            }
+            script = "\n".join(json.loads(body)["Parameters"]["commands"])
+            self.invocation = self.agent.submit(self.ssh, "csisadmin", "sudo sh", script)
             return 200, {"Command": {"CommandId": "c"}}
+        if headers["X-Amz-Target"] and not self.invocation.done():
+            return 200, {"Status": "InProgress"}
         if headers["X-Amz-Target"]:
-            return 200, self.invocation
+            result = self.invocation.result()
+            status = "Failed" if result.returncode else "Success"
+            return 200, {"Status": status, "ResponseCode": result.returncode, "StandardOutputContent": result.stdout}
         return 200, IDENTITY if "GetCallerIdentity" in body else INSTANCE
 
     def ssh(self, user, command, script=""):
@@ -138,7 +141,7 @@ class Qemu(ProjectTest):
         self.new_root_volume()
         self.mark_launched()
         self.boot(r"user-data-exit=\d+\s")
-        self.assertIn("user-data-exit=0", self.console())
+        self.assertIn("user-data-exit=0", self.console()[-3000:])
         self.assertEqual(self.output("bob", f"echo kept >{FILE}; stat -c %u:%g {FILE}; hostname; cat /ran"), "6002:5002\nanalysis-001\n2 x")
         self.assertEqual(self.ssh("bob", "sudo -n true").returncode, 1)
         self.assertIn("Permission denied", self.ssh("carol", "true").stderr)

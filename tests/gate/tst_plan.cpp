@@ -198,11 +198,11 @@ private Q_SLOTS:
     {
         const auto message = [](const QByteArray &json) { return gate::readPlan(json).error().message; };
         QCOMPARE(message(planOf(changeOf("a.a", R"(["no-op"])", R"(,"actions":["delete"])"))),
-                 u"the plan cannot be read: the key 'actions' stands twice in one object; make it anew with `show -json` of a saved plan"_s);
+                 u"the plan cannot be read: the key 'actions' appears twice in one object; re-create it with `show -json` of a saved plan"_s);
         QVERIFY(message(planOf(changeOf("a.a", "[]"))).contains(u"a.a has no change.actions"_s));
         QVERIFY(message(planOf(R"({"address":"a","type":1,"change":{"actions":["create"]}})")).contains(u"type of an entry"_s));
-        QVERIFY(message(R"({"format_version":1.2,"resource_changes":[]})").contains(u"its format_version is no text"_s));
-        QVERIFY(message(planOf({}, R"("errored":true,)")).startsWith(u"PLAN NOT EVALUATED: the tool marked this plan as errored"_s));
+        QVERIFY(message(R"({"format_version":1.2,"resource_changes":[]})").contains(u"format_version is not a string"_s));
+        QVERIFY(message(planOf({}, R"("errored":true,)")).startsWith(u"PLAN NOT EVALUATED: the plan is marked as errored"_s));
         QVERIFY(message(R"({"format_version":"2.0","resource_changes":[]})").startsWith(u"PLAN NOT EVALUATED: format version 2.0 is not known"_s));
     }
     void known_data()
@@ -261,6 +261,25 @@ private Q_SLOTS:
         QVERIFY(parsed(R"({"b":1})"));
         QVERIFY(!parsed(R"({"b":{"c":1},"b":2})"));
         QVERIFY(parsed("1"));
+    }
+    // The plan is split without being validated, so compare with a parser that reads all of it.
+    void invalidJsonNeverPasses()
+    {
+        const QByteArray whole = R"({"format_version":"1.2","terraform_version":"1.11.5","planned_values":{"a":["b"]},"resource_changes":[],"errored":false})";
+        QVERIFY(gate::readPlan(whole).has_value());
+        const QList<QByteArray> pieces{"", "{", "}", "[", "]", ",", ":", "1", "\"a\"", ":1}", ":1]", "{}"};
+        simdjson::dom::parser parser;
+        for (qsizetype at = 0; at <= whole.size(); ++at) {
+            for (const QByteArray &first : pieces) {
+                for (const QByteArray &second : pieces) {
+                    for (const int removed : {0, 1}) {
+                        const QByteArray text = whole.left(at) + first + second + whole.mid(at + removed);
+                        if (parser.parse(text.constData(), std::size_t(text.size())).error())
+                            QVERIFY2(!gate::readPlan(text), text.constData());
+                    }
+                }
+            }
+        }
     }
     void aCutNeverPasses()
     {

@@ -17,6 +17,7 @@
 #include "workers/runs/runchecks.h"
 #include "workers/runs/sandboxrecords.h"
 #include "workers/runs/verification.h"
+#include "workers/tools/installer.h"
 #include "workers/tools/providers.h"
 
 #include <QCoreApplication>
@@ -148,12 +149,16 @@ bool Engine::sequence()
 
 bool Engine::connectTarget()
 {
+    if (!m_run.request.noTool) {
+        if (const auto installed = tools::installOpenTofuIfNeeded(*m_run.tree.configuration); !installed)
+            return fail(installed.error().message);
+    }
     Result<TargetEnvironment> target = prepareTarget(m_run.request.root, m_run.request.target, m_run.tree, m_run.plans());
     if (!target)
         return fail(target.error().message);
     m_run.target = *target;
     m_run.target.environment.insert(QString(runVariable), m_run.summary.runId);
-    m_run.console.say(m_run.request.dryRun ? m_run.target.description + u"; "_s + tr("dry run, nothing is asked of it") : m_run.target.description);
+    m_run.console.say(m_run.request.dryRun ? m_run.target.description + u"; "_s + tr("dry run, not contacted") : m_run.target.description);
     if (!findSandboxRecords(m_run.request.root).sandbox.isEmpty())
         m_run.console.say(tr("warning: meta-state has records that sandbox runs of an older version wrote. Move them with `cs-image-system sandbox move-records`."));
     if (!recordMoves(m_run))
@@ -221,7 +226,7 @@ bool Engine::prepare()
         return fail(tr("Generation failed"));
     for (const QString &name : std::as_const(m_run.request.migrateState)) {
         if (std::ranges::find(m_run.emission.roots, name, &lifecycle::Root::name) == m_run.emission.roots.end())
-            return fail(tr("--migrate-state: '%1' is no root of this run").arg(name));
+            return fail(tr("--migrate-state: '%1' is not a root module of this run").arg(name));
     }
     tellBakes(options);
     plan();
@@ -329,7 +334,7 @@ bool Engine::applyAll()
         }
         if (!requested) {
             m_run.summary.apply.insert(name, u"stale-script-skipped"_s);
-            m_run.console.detail(tr("%1 is of an earlier run and is not executed").arg(script));
+            m_run.console.detail(tr("%1 is left over from an earlier run and is not executed").arg(script));
             continue;
         }
         if (m_run.request.dryRun) {
