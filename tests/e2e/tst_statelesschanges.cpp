@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
-// Drift, importing a state, renames, adoption, approvals and a killed apply in stateless mode, with OpenTofu against
-// the sandbox.
+// Drift, importing a state, renames, adoption, approvals and a killed apply in stateless mode, with OpenTofu
+// against the sandbox.
 #include "tests/e2e/statelessstand.h"
 
 #include <QCoreApplication>
@@ -25,7 +25,8 @@ private Q_SLOTS:
     void whatChangedOutsideIsThatAttribute()
     {
         begin(u"lab"_s);
-        aws(u"v = ec2.describe_volumes(Filters=[{'Name': 'tag:Name', 'Values': ['data']}])['Volumes'][0]['VolumeId']\n"
+        aws(u"v = ec2.describe_volumes(Filters=[{'Name': 'tag:Name', 'Values': "
+            u"['data']}])['Volumes'][0]['VolumeId']\n"
             "ec2.create_tags(Resources=[v], Tags=[{'Key': 'Name', 'Value': 'other'}])"_s);
         const Printed plan = call(u"plan"_s, {u"--detailed-exitcode"_s});
         CSIS_ENDS_WITH(plan, 2);
@@ -39,20 +40,25 @@ private Q_SLOTS:
 
     void aSetLosesItsHighestSlotThroughTheGate()
     {
-        QVERIFY(writeBytes(m_root + u"/pool.tf"_s, "resource \"aws_ebs_volume\" \"pool\" {\ncount = 3\navailability_zone = \"us-east-2a\"\nsize = 1\n}\n"));
+        QVERIFY(writeBytes(m_root + u"/pool.tf"_s, "resource \"aws_ebs_volume\" \"pool\" {\ncount = "
+                                                   "3\navailability_zone = \"us-east-2a\"\nsize = 1\n}\n"));
         const Printed created = call(u"apply"_s, {u"--yes"_s});
         CSIS_ENDS_WITH(created, 0);
-        const QString highest = aws(u"print([v['VolumeId'] for v in ec2.describe_volumes()['Volumes'] if {'Key': 'tofu-slot', 'Value': '2'} in v.get('Tags', [])][0])"_s);
+        const QString highest = aws(
+            u"print([v['VolumeId'] for v in ec2.describe_volumes()['Volumes'] if {'Key': 'tofu-slot', 'Value': '2'} in v.get('Tags', [])][0])"_s);
         QVERIFY(edit(m_root + u"/pool.tf"_s, "count = 3", "count = 2"));
         const Printed refused = call(u"apply"_s, {u"--yes"_s});
         CSIS_ENDS_WITH(refused, 3);
-        QVERIFY2(refused.out.contains(u"  - aws_ebs_volume.pool[2] ("_s + highest + u')'), ending(refused.all()).constData());
+        QVERIFY2(refused.out.contains(u"  - aws_ebs_volume.pool[2] ("_s + highest + u')'),
+                 ending(refused.all()).constData());
         QVERIFY(refused.err.contains(u"DESTROY NOT WHITELISTED: aws_ebs_volume.pool[2]"_s));
         QCOMPARE(volumes(), u"4"_s);
-        const Printed applied = call(u"apply"_s, {u"--yes"_s, u"--allow-destroy"_s, u"aws_ebs_volume.pool[2]"_s});
+        const Printed applied =
+            call(u"apply"_s, {u"--yes"_s, u"--allow-destroy"_s, u"aws_ebs_volume.pool[2]"_s});
         CSIS_ENDS_WITH(applied, 0);
         QCOMPARE(volumes(), u"3"_s);
-        QVERIFY(aws(u"print(ec2.describe_volumes(VolumeIds=['%1']))"_s.arg(highest)).contains(u"InvalidVolume.NotFound"_s));
+        QVERIFY(aws(u"print(ec2.describe_volumes(VolumeIds=['%1']))"_s.arg(highest))
+                    .contains(u"InvalidVolume.NotFound"_s));
     }
 
     // The objects of a root that has a state are marked; from then on the state is not needed.

@@ -75,7 +75,10 @@ Result<QProcessEnvironment> statelessEnvironment(const Arguments &arguments)
     if (arguments.target != "sandbox"_L1)
         return tools::toolEnvironment();
     const QString root = treeRoot(arguments);
-    const Result<runs::LoadedTree> tree = runs::loadTree({root, overlayPaths(arguments), arguments.undeclare}, files::SystemClock().now());
+    const Result<runs::LoadedTree> tree = runs::loadTree({root, overlayPaths(arguments), arguments.undeclare, runs::Target::Sandbox}, files::SystemClock().now());
+    // After `sandbox env`, the environment points to the sandbox from any directory.
+    if ((!tree || !tree->loads) && runs::defaultTarget() == runs::Target::Sandbox && qEnvironmentVariable("AWS_ENDPOINT_URL").startsWith("http://127.0.0.1:"_L1))
+        return tools::toolEnvironment();
     if (!tree || !tree->loads)
         return failure(u"sandbox.tree"_s, tree ? tr("The configuration has errors. Run `validate` to see them.") : tree.error().message);
     const Result<runs::TargetEnvironment> target = runs::prepareTarget(root, runs::Target::Sandbox, *tree, true);
