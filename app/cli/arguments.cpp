@@ -385,8 +385,8 @@ std::expected<Arguments, EarlyExit> parseArguments(int argc, char **argv)
     preflight->add_flag("--account", a.account, "Also verify the credentials with AWS");
     addMachines(add, a, bind);
     addRecords(add, a, bind);
-    addStateMigration(add("state-migration", "move a root's state to the place the tree names now, in steps", Verb::StateMigration), a, bind);
-    CLI::App *sandbox = add("sandbox", "the AWS emulator of this tree", Verb::Sandbox);
+    addStateMigration(add("state-migration", "Perform one step of a migration to another state backend", Verb::StateMigration), a, bind);
+    CLI::App *sandbox = add("sandbox", "Control the project's local AWS emulator", Verb::Sandbox);
     bind.text(sandbox, "action", a.action, "start, stop, status, reset, env or move-records")
         ->required()
         ->check(CLI::IsMember({"start", "stop", "status", "reset", "env", "move-records"}));

@@ -91,7 +91,7 @@ int main(int argc, char **argv)
     // Everything that reads meta-state, here and in child processes, follows --target.
     qputenv(csis::runs::targetVariable.data(), arguments->target.toUtf8());
     if (arguments->baseOnly) {
-        csis::cli::complain(csis::cli::tr("--base-only: a load always reads the whole tree here; leave the option out"));
+        csis::cli::complain(csis::cli::tr("--base-only is not supported: the whole project is always loaded; remove the option"));
         return usage;
     }
     if (!arguments->locked)

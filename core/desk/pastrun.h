@@ -33,7 +33,7 @@ struct PastPlan {
     friend bool operator==(const PastPlan &, const PastPlan &) = default;
 };
 
-/// A run as its folder tells it (docs/events.md).
+/// A run as its folder tells it (docs/reference/events.md).
 struct PastRun {
     QString id;
     QString folder;
