@@ -27,7 +27,7 @@ QString unmountScript(const QString &mountPoint, const QString &type)
                        u"if findmnt -rn \"$MP\" >/dev/null 2>&1; then"_s,
                        u"  sync"_s,
                        u"  if ! umount \"$MP\"; then"_s,
-                       u"    fuser -k -TERM -m \"$MP\"; sleep 2; fuser -k -m \"$MP\"; sleep 1"_s,
+                       u"    fuser -k -TERM -m \"$MP\" >&2; sleep 2; fuser -k -m \"$MP\" >&2; sleep 1"_s,
                        u"    umount \"$MP\""_s + lazily,
                        u"  fi"_s,
                        u"fi"_s,
