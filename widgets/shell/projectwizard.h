@@ -54,7 +54,7 @@ private:
     QLineEdit *m_key = new QLineEdit;
     look::MessageBar *m_error = new look::MessageBar;
     QProgressBar *m_progress = new QProgressBar;
-    QPushButton *m_back = new QPushButton(tr("Back"));
+    QPushButton *m_back = new QPushButton(csis::shell::ProjectWizard::tr("Back"));
     QPushButton *m_next = new QPushButton;
     live::StarterValues m_account;
 };
