@@ -8,8 +8,8 @@
         <translation>der Zustand kann nicht als JSON gelesen werden (bei Byte %1: %2)</translation>
     </message>
     <message>
-        <source>the state has format %1; format %2 is known</source>
-        <translation>der Zustand hat das Format %1; bekannt ist Format %2</translation>
+        <source>the state has format %1; only format %2 is supported</source>
+        <translation>der Zustand hat das Format %1; unterstützt wird nur Format %2</translation>
     </message>
 </context>
 <context>
@@ -19,16 +19,8 @@
         <translation>%1 wurde nicht gespeichert: die Platte ist voll</translation>
     </message>
     <message>
-        <source>%1 was not saved: you may not write there</source>
-        <translation>%1 wurde nicht gespeichert: dort darf nicht geschrieben werden</translation>
-    </message>
-    <message>
         <source>%1 was not saved: %2</source>
         <translation>%1 wurde nicht gespeichert: %2</translation>
-    </message>
-    <message>
-        <source>%1 is a link that leads back to itself</source>
-        <translation>%1 ist eine Verknüpfung, die zu sich selbst führt</translation>
     </message>
     <message>
         <source>%1 is a link to a file that does not exist</source>
@@ -55,31 +47,39 @@
         <translation>%1 ist nicht lesbar: %2</translation>
     </message>
     <message>
-        <source>%1 was made by another program meanwhile</source>
-        <translation>%1 wurde inzwischen von einem anderen Programm angelegt</translation>
-    </message>
-    <message>
         <source>%1 was changed by another program since it was read</source>
         <translation>%1 wurde seit dem Lesen von einem anderen Programm geändert</translation>
+    </message>
+    <message>
+        <source>%1 was not saved: permission denied</source>
+        <translation>%1 wurde nicht gespeichert: keine Berechtigung</translation>
+    </message>
+    <message>
+        <source>%1 is a symbolic link loop</source>
+        <translation>%1 ist eine Schleife symbolischer Links</translation>
+    </message>
+    <message>
+        <source>%1 was created by another program in the meantime</source>
+        <translation>%1 wurde inzwischen von einem anderen Programm erstellt</translation>
     </message>
 </context>
 <context>
     <name>MetaRead</name>
     <message>
-        <source>the record %1 cannot be read: %2; restore it from the last commit</source>
-        <translation>das Verzeichnis %1 ist nicht lesbar: %2; stellen Sie es aus dem letzten Commit wieder her</translation>
+        <source>meta-state file %1 cannot be read: %2; restore it from the last commit</source>
+        <translation>Meta-Zustandsdatei %1 ist nicht lesbar: %2; stellen Sie sie aus dem letzten Commit wieder her</translation>
     </message>
     <message>
-        <source>the record %1: version must be a whole number; restore it from the last commit</source>
-        <translation>das Verzeichnis %1: version muss eine ganze Zahl sein; stellen Sie es aus dem letzten Commit wieder her</translation>
+        <source>meta-state file %1: version must be a whole number; restore it from the last commit</source>
+        <translation>Meta-Zustandsdatei %1: version muss eine ganze Zahl sein; stellen Sie die Datei aus dem letzten Commit wieder her</translation>
     </message>
     <message>
-        <source>the record %1 is of version %2, and this program knows version %3: it is left as it is; use a newer program</source>
-        <translation>das Verzeichnis %1 hat die Fassung %2, und dieses Programm kennt Fassung %3: es bleibt, wie es ist; nehmen Sie ein neueres Programm</translation>
+        <source>meta-state file %1 has version %2, but this program supports version %3; upgrade cs-image-system (the file was not changed)</source>
+        <translation>Meta-Zustandsdatei %1 hat Version %2, dieses Programm unterstützt aber Version %3; aktualisieren Sie cs-image-system (die Datei wurde nicht geändert)</translation>
     </message>
     <message>
-        <source>the record %1: %2 %3; restore it from the last commit</source>
-        <translation>das Verzeichnis %1: %2 %3; stellen Sie es aus dem letzten Commit wieder her</translation>
+        <source>meta-state file %1: %2 %3; restore it from the last commit</source>
+        <translation>Meta-Zustandsdatei %1: %2 %3; stellen Sie sie aus dem letzten Commit wieder her</translation>
     </message>
 </context>
 <context>
@@ -105,34 +105,66 @@
         <translation>wahr oder falsch</translation>
     </message>
     <message>
-        <source>must be there</source>
-        <translation>muss da sein</translation>
-    </message>
-    <message>
         <source>must be %1, not %2</source>
         <translation>muss %1 sein, nicht %2</translation>
     </message>
+    <message>
+        <source>is required</source>
+        <translation>ist erforderlich</translation>
+    </message>
 </context>
 <context>
-    <name>Say</name>
+    <name>StateClient</name>
     <message>
-        <source>&apos;%1&apos; has no type.</source>
-        <translation>„%1“ hat keinen Typ.</translation>
+        <source>The server rejected the request: %1.</source>
+        <translation>Der Server hat die Anfrage abgelehnt: %1.</translation>
     </message>
     <message>
-        <source>Write &apos;%1&apos;</source>
-        <translation>„%1“ schreiben</translation>
+        <source>The user name or password is incorrect.</source>
+        <translation>Benutzername oder Passwort ist falsch.</translation>
     </message>
     <message>
-        <source>%1: `%2` must be a list of entries</source>
-        <translation>%1: `%2` muss eine Liste von Einträgen sein</translation>
+        <source>The server&apos;s access rules do not allow this user to do that.</source>
+        <translation>Die Zugriffsregeln des Servers erlauben das diesem Benutzer nicht.</translation>
+    </message>
+    <message>
+        <source>The server has nothing at this address. Check the address and the server&apos;s version.</source>
+        <translation>Unter dieser Adresse wurde nichts gefunden. Prüfen Sie die Adresse und die Serverversion.</translation>
+    </message>
+    <message>
+        <source>The state is locked by %1.</source>
+        <translation>Der Zustand ist von %1 gesperrt.</translation>
+    </message>
+    <message>
+        <source>The server returned HTTP status %1. See its log for the cause.</source>
+        <translation>Der Server meldet HTTP-Status %1. Die Ursache steht in seinem Protokoll.</translation>
+    </message>
+    <message>
+        <source>The address must start with https:// or http://.</source>
+        <translation>Die Adresse muss mit https:// oder http:// beginnen.</translation>
+    </message>
+    <message>
+        <source>The response is not from csis-state-server. Check the address.</source>
+        <translation>Die Antwort stammt nicht von csis-state-server. Prüfen Sie die Adresse.</translation>
+    </message>
+    <message>
+        <source>Request to %1 failed: %2</source>
+        <translation>Anfrage an %1 fehlgeschlagen: %2</translation>
+    </message>
+    <message>
+        <source>Cannot read %1: %2</source>
+        <translation>%1 kann nicht gelesen werden: %2</translation>
+    </message>
+    <message>
+        <source>a token or header contains a line break</source>
+        <translation>ein Token oder Header enthält einen Zeilenumbruch</translation>
     </message>
 </context>
 <context>
     <name>StateMove</name>
     <message>
-        <source>the record of the move cannot be read; run `state-migration begin` again</source>
-        <translation>das Verzeichnis des Umzugs kann nicht gelesen werden; führen Sie `state-migration begin` noch einmal aus</translation>
+        <source>the migration record cannot be read; run `state-migration begin` again</source>
+        <translation>der Migrationseintrag ist nicht lesbar; führen Sie `state-migration begin` erneut aus</translation>
     </message>
 </context>
 <context>
@@ -150,8 +182,8 @@
         <translation>„%1“ wird durch „%2“ von anderer Stelle übernommen: ändern Sie es dort oder im Texteditor</translation>
     </message>
     <message>
-        <source>&apos;%1&apos; is used again where &apos;*%2&apos; stands: only the text editor can change it</source>
-        <translation>„%1“ wird noch einmal gebraucht, wo „*%2“ steht: nur der Texteditor kann es ändern</translation>
+        <source>&apos;%1&apos; is reused through &apos;*%2&apos;: only the text editor can change it</source>
+        <translation>„%1“ wird über „*%2“ wiederverwendet und lässt sich nur im Texteditor ändern</translation>
     </message>
 </context>
 <context>
@@ -169,32 +201,12 @@
         <translation>das Tag „%1“ ist unbekannt: entfernen Sie es oder setzen Sie den Wert in Anführungszeichen</translation>
     </message>
     <message>
-        <source>&apos;*%1&apos; stands inside the value it names</source>
-        <translation>„*%1“ steht in dem Wert, den es benennt</translation>
-    </message>
-    <message>
-        <source>no anchor &apos;&amp;%1&apos; stands before this alias: a value that begins with &apos;*&apos; needs quotes</source>
-        <translation>vor diesem Alias steht kein Anker „&amp;%1“: ein Wert, der mit „*“ beginnt, braucht Anführungszeichen</translation>
-    </message>
-    <message>
-        <source>the aliases of this file stand for too many values: write them out</source>
-        <translation>die Aliase dieser Datei stehen für zu viele Werte: schreiben Sie sie aus</translation>
-    </message>
-    <message>
         <source>values are nested more than %1 deep</source>
         <translation>Werte sind tiefer als %1 geschachtelt</translation>
     </message>
     <message>
-        <source>a value that begins with &apos;{{&apos; must stand in quotes</source>
-        <translation>ein Wert, der mit „{{“ beginnt, muss in Anführungszeichen stehen</translation>
-    </message>
-    <message>
         <source>a key must be one word or text, not a list or mapping</source>
         <translation>ein Schlüssel muss ein Wort oder Text sein, keine Liste oder Zuordnung</translation>
-    </message>
-    <message>
-        <source>the key &apos;%1&apos; stands twice in one mapping (first in line %2): keep one of them</source>
-        <translation>der Schlüssel „%1“ steht zweimal in einer Zuordnung (zuerst in Zeile %2): behalten Sie einen davon</translation>
     </message>
     <message>
         <source>first written here</source>
@@ -220,6 +232,26 @@
         <source>Remove the first one</source>
         <translation>Den ersten entfernen</translation>
     </message>
+    <message>
+        <source>&apos;*%1&apos; is inside the value it refers to</source>
+        <translation>„*%1“ steht innerhalb des Werts, auf den es verweist</translation>
+    </message>
+    <message>
+        <source>no anchor &apos;&amp;%1&apos; is defined before this alias: a value that begins with &apos;*&apos; needs quotes</source>
+        <translation>vor diesem Alias ist kein Anker „&amp;%1“ definiert: ein Wert, der mit „*“ beginnt, braucht Anführungszeichen</translation>
+    </message>
+    <message>
+        <source>the aliases of this file expand to too many values: write them out</source>
+        <translation>die Aliasse dieser Datei ergeben zu viele Werte: schreiben Sie sie aus</translation>
+    </message>
+    <message>
+        <source>a value that begins with &apos;{{&apos; must be in quotes</source>
+        <translation>ein Wert, der mit „{{“ beginnt, braucht Anführungszeichen</translation>
+    </message>
+    <message>
+        <source>the key &apos;%1&apos; appears twice in one mapping (first in line %2): keep one of them</source>
+        <translation>der Schlüssel „%1“ kommt in einer Zuordnung doppelt vor (zuerst in Zeile %2): behalten Sie nur einen</translation>
+    </message>
 </context>
 <context>
     <name>YamlRecord</name>
@@ -241,10 +273,6 @@
     <message>
         <source>this line has no &apos;:&apos; although its neighbours are &apos;key: value&apos; lines: add the &apos;:&apos; and a space, or indent the line to continue the one above</source>
         <translation>diese Zeile hat kein „:“, obwohl ihre Nachbarn „Schlüssel: Wert“ sind: ergänzen Sie „:“ und ein Leerzeichen, oder rücken Sie die Zeile ein, um die vorige fortzusetzen</translation>
-    </message>
-    <message>
-        <source>&apos;---&apos; or &apos;...&apos; stands inside a quoted text: close the quote first</source>
-        <translation>„---“ oder „...“ steht in einem Text in Anführungszeichen: schließen Sie ihn zuerst</translation>
     </message>
     <message>
         <source>after &apos;|&apos; or &apos;&gt;&apos; the text must begin on the next line: a value that begins with one of them needs quotes</source>
@@ -275,10 +303,6 @@
         <translation>dies gehört nicht zur Zuordnung darüber: prüfen Sie die Einrückung und die Anführungszeichen des Werts davor</translation>
     </message>
     <message>
-        <source>this stands outside the document&apos;s one value: check the indentation</source>
-        <translation>dies steht außerhalb des einen Werts des Dokuments: prüfen Sie die Einrückung</translation>
-    </message>
-    <message>
         <source>a value is missing here</source>
         <translation>hier fehlt ein Wert</translation>
     </message>
@@ -289,10 +313,6 @@
     <message>
         <source>&apos;!&apos; at the beginning of a value means a tag, and this one is not known: put the value in quotes</source>
         <translation>„!“ am Anfang eines Werts bedeutet ein Tag, und dieses ist unbekannt: setzen Sie den Wert in Anführungszeichen</translation>
-    </message>
-    <message>
-        <source>a &apos;:&apos; cannot stand here: put the value in quotes</source>
-        <translation>ein „:“ kann hier nicht stehen: setzen Sie den Wert in Anführungszeichen</translation>
     </message>
     <message>
         <source>this version of YAML is not known: remove the %YAML line</source>
@@ -323,10 +343,6 @@
         <translation>auf das schließende Anführungszeichen folgt Text: schreiben Sie \&quot; für ein Anführungszeichen in doppelten</translation>
     </message>
     <message>
-        <source>a value that begins with &apos;{{&apos; must stand in quotes</source>
-        <translation>ein Wert, der mit „{{“ beginnt, muss in Anführungszeichen stehen</translation>
-    </message>
-    <message>
         <source>this &apos;[&apos; has no matching &apos;]&apos;, or a &apos;,&apos; is missing</source>
         <translation>zu diesem „[“ fehlt „]“, oder es fehlt ein „,“</translation>
     </message>
@@ -343,10 +359,6 @@
         <translation>ein einfacher Wert kann nicht mit „%1“ beginnen: setzen Sie ihn in Anführungszeichen</translation>
     </message>
     <message>
-        <source>a &apos;: &apos; cannot stand here: put a value that contains &apos;: &apos; in quotes, or check the indentation of this line</source>
-        <translation>„: “ kann hier nicht stehen: setzen Sie einen Wert mit „: “ in Anführungszeichen, oder prüfen Sie die Einrückung dieser Zeile</translation>
-    </message>
-    <message>
         <source>not valid YAML: %1</source>
         <translation>kein gültiges YAML: %1</translation>
     </message>
@@ -358,6 +370,26 @@
         <source>Close the quote at the end of the line</source>
         <translation>Das Anführungszeichen am Ende der Zeile schließen</translation>
     </message>
+    <message>
+        <source>&apos;---&apos; or &apos;...&apos; is inside a quoted string: close the quote first</source>
+        <translation>„---“ oder „...“ steht in einer Zeichenkette: schließen Sie zuerst die Anführungszeichen</translation>
+    </message>
+    <message>
+        <source>this is outside the document&apos;s top-level value: check the indentation</source>
+        <translation>dies steht außerhalb des obersten Werts des Dokuments: prüfen Sie die Einrückung</translation>
+    </message>
+    <message>
+        <source>a &apos;:&apos; is not allowed here: put the value in quotes</source>
+        <translation>„:“ ist hier nicht erlaubt: setzen Sie den Wert in Anführungszeichen</translation>
+    </message>
+    <message>
+        <source>a value that begins with &apos;{{&apos; must be in quotes</source>
+        <translation>ein Wert, der mit „{{“ beginnt, braucht Anführungszeichen</translation>
+    </message>
+    <message>
+        <source>a &apos;: &apos; is not allowed here: put a value that contains &apos;: &apos; in quotes, or check the indentation of this line</source>
+        <translation>„: “ ist hier nicht erlaubt: setzen Sie einen Wert mit „: “ in Anführungszeichen oder prüfen Sie die Einrückung dieser Zeile</translation>
+    </message>
 </context>
 <context>
     <name>YamlText</name>
@@ -368,10 +400,6 @@
     <message>
         <source>End every line in %1</source>
         <translation>Jede Zeile mit %1 beenden</translation>
-    </message>
-    <message>
-        <source>an invisible byte order mark stands inside the text; it becomes part of the word it touches: remove it</source>
-        <translation>eine unsichtbare Bytereihenfolge-Marke steht im Text und wird Teil des Worts daneben: entfernen Sie sie</translation>
     </message>
     <message>
         <source>Remove the byte order mark</source>
@@ -398,10 +426,6 @@
         <translation>die Datei enthält Binärdaten, keinen Text: hier wird eine YAML-Datei erwartet</translation>
     </message>
     <message>
-        <source>an invisible character (%1) stands here and is part of the text: remove it</source>
-        <translation>hier steht ein unsichtbares Zeichen (%1) und ist Teil des Texts: entfernen Sie es</translation>
-    </message>
-    <message>
         <source>this non-breaking space looks like a space but is part of the text: use a plain space</source>
         <translation>dieses geschützte Leerzeichen sieht wie ein Leerzeichen aus, ist aber Teil des Texts: nehmen Sie ein einfaches</translation>
     </message>
@@ -422,67 +446,39 @@
         <translation>Tabulator als Einrückung: YAML rückt nur mit Leerzeichen ein</translation>
     </message>
     <message>
-        <source>a tab stands where YAML takes spaces only</source>
-        <translation>ein Tabulator steht, wo YAML nur Leerzeichen nimmt</translation>
-    </message>
-    <message>
         <source>Indent with spaces in the whole file</source>
         <translation>In der ganzen Datei mit Leerzeichen einrücken</translation>
+    </message>
+    <message>
+        <source>an invisible byte order mark is inside the text; it becomes part of the word it touches: remove it</source>
+        <translation>der Text enthält eine unsichtbare Byte-Order-Mark, die Teil des angrenzenden Worts wird: entfernen Sie sie</translation>
+    </message>
+    <message>
+        <source>an invisible character (%1) is part of the text here: remove it</source>
+        <translation>der Text enthält hier ein unsichtbares Zeichen (%1): entfernen Sie es</translation>
+    </message>
+    <message>
+        <source>YAML allows only spaces here, not a tab</source>
+        <translation>YAML erlaubt hier nur Leerzeichen, keinen Tabulator</translation>
     </message>
 </context>
 <context>
     <name>csis::aws</name>
     <message>
-        <source>The machine lets go before anything is detached: %1.</source>
-        <translation>Die Maschine lässt los, bevor etwas gelöst wird: %1.</translation>
-    </message>
-    <message>
         <source>What an ephemeral machine shows is recorded before it goes.</source>
         <translation>Was eine flüchtige Maschine zeigt, wird verzeichnet, bevor sie geht.</translation>
     </message>
     <message>
-        <source>The volume goes with this apply: what is on it is kept as a snapshot.</source>
-        <translation>Der Datenträger geht mit dieser Anwendung: was darauf ist, bleibt als Schnappschuss.</translation>
+        <source>The bucket of state backend &apos;%1&apos; was not checked: its region, profile, role or endpoint differs from the runtime&apos;s.</source>
+        <translation>Der Bucket des Backends „%1“ wurde nicht geprüft: Region, Profil, Rolle oder Endpunkt weichen von der Laufzeit ab.</translation>
     </message>
     <message>
-        <source>A bucket that holds anything cannot be deleted.</source>
-        <translation>Ein Bucket, der etwas enthält, kann nicht gelöscht werden.</translation>
-    </message>
-    <message>
-        <source>The storage is destroyed, and its archive is all that is left of it.</source>
-        <translation>Der Speicher wird zerstört, und nur sein Archiv bleibt von ihm.</translation>
-    </message>
-    <message>
-        <source>The volume was made from it and stands again.</source>
-        <translation>Der Datenträger wurde daraus gemacht und steht wieder.</translation>
+        <source>The storage is unmounted before it is detached: %1.</source>
+        <translation>Der Speicher wird vor dem Trennen ausgehängt: %1.</translation>
     </message>
 </context>
 <context>
     <name>csis::cli</name>
-    <message>
-        <source>the tree cannot be read</source>
-        <translation>der Baum kann nicht gelesen werden</translation>
-    </message>
-    <message>
-        <source>the tree has faults, so nothing can be made of it</source>
-        <translation>der Baum hat Fehler, also kann nichts daraus gemacht werden</translation>
-    </message>
-    <message>
-        <source>nothing lies under %1/; `generate` writes it</source>
-        <translation>nichts liegt unter %1/; `generate` schreibt es</translation>
-    </message>
-    <message>
-        <source>%1/ is what the configuration makes.</source>
-        <translation>%1/ ist, was die Konfiguration ergibt.</translation>
-    </message>
-    <message>
-        <source>%1 file(s) under %2/ are behind the configuration; `generate` writes them anew</source>
-        <translation>%1 Datei(en) unter %2/ sind hinter der Konfiguration zurück; `generate` schreibt sie neu</translation>
-    </message>
-    <message>
-        <source>Declared by an overlay, for this call alone.</source>
-        <translation>Von einer Überlagerung deklariert, nur für diesen Aufruf.</translation>
-    </message>
     <message>
         <source>values</source>
         <translation>Werte</translation>
@@ -508,14 +504,6 @@
         <translation>nichts damit tun</translation>
     </message>
     <message>
-        <source>the tree has faults; see `validate`</source>
-        <translation>der Baum hat Fehler; siehe `validate`</translation>
-    </message>
-    <message>
-        <source>nothing in this tree is called &apos;%1&apos;</source>
-        <translation>nichts in diesem Baum heißt „%1“</translation>
-    </message>
-    <message>
         <source>did you mean &apos;%1&apos;?</source>
         <translation>meinten Sie „%1“?</translation>
     </message>
@@ -532,44 +520,12 @@
         <translation>%1 Datei(en) von %2 nach %3 kopiert</translation>
     </message>
     <message>
-        <source>the tree cannot be read; see `validate`</source>
-        <translation>der Baum kann nicht gelesen werden; siehe `validate`</translation>
-    </message>
-    <message>
-        <source>--staged and --tree are two searches; choose one</source>
-        <translation>--staged und --tree sind zwei Suchen; wählen Sie eine</translation>
-    </message>
-    <message>
         <source>--ask needs --no-dry-run: a dry run applies nothing</source>
         <translation>--ask braucht --no-dry-run: ein Probelauf wendet nichts an</translation>
     </message>
     <message>
         <source>--until gate needs --no-dry-run: a dry run plans nothing</source>
         <translation>--until gate braucht --no-dry-run: ein Probelauf plant nichts</translation>
-    </message>
-    <message>
-        <source>--ask and --until gate exclude each other: nothing is applied until the gate</source>
-        <translation>--ask und --until gate schließen einander aus: bis zur Prüfung wird nichts angewendet</translation>
-    </message>
-    <message>
-        <source>--no-tool is for generate and dry runs: a real run needs the tool</source>
-        <translation>--no-tool ist für generate und Probeläufe: ein echter Lauf braucht das Werkzeug</translation>
-    </message>
-    <message>
-        <source>--migrate-state needs the apply step: a move that stops before its end is none</source>
-        <translation>--migrate-state braucht den Schritt apply: ein Umzug, der vor seinem Ende anhält, ist keiner</translation>
-    </message>
-    <message>
-        <source>--migrate-state: no builder is called &apos;%1&apos;; a root bears the name of its builder</source>
-        <translation>--migrate-state: kein Ersteller heißt „%1“; eine Wurzel trägt den Namen ihres Erstellers</translation>
-    </message>
-    <message>
-        <source>--force-bake has no effect: images are baked elsewhere, and a run launches what the records name</source>
-        <translation>--force-bake hat keine Wirkung: Abbilder werden anderswo gebaut, und ein Lauf startet, was die Verzeichnisse nennen</translation>
-    </message>
-    <message>
-        <source>--allow-unscoped-bakes has no effect: no run bakes an image here</source>
-        <translation>--allow-unscoped-bakes hat keine Wirkung: hier baut kein Lauf ein Abbild</translation>
     </message>
     <message>
         <source>sandbox, no real cloud: running at %1 (process %2, log %3)</source>
@@ -580,20 +536,8 @@
         <translation>Sandbox: läuft nicht</translation>
     </message>
     <message>
-        <source>the tree does not load; see `validate`</source>
-        <translation>der Baum lädt nicht; siehe `validate`</translation>
-    </message>
-    <message>
-        <source>not running; `sandbox start` first</source>
-        <translation>läuft nicht; erst `sandbox start`</translation>
-    </message>
-    <message>
         <source>sandbox: stopped</source>
         <translation>Sandbox: angehalten</translation>
-    </message>
-    <message>
-        <source>Files of a tree</source>
-        <translation>Dateien eines Baums</translation>
     </message>
     <message>
         <source>Files in %1/</source>
@@ -604,59 +548,380 @@
         <translation>%1: %2 Wert(e) verschlüsselt</translation>
     </message>
     <message>
-        <source>the value is an encrypted one already</source>
-        <translation>der Wert ist schon verschlüsselt</translation>
-    </message>
-    <message>
         <source>%1: %2 value(s) decrypted</source>
         <translation>%1: %2 Wert(e) entschlüsselt</translation>
-    </message>
-    <message>
-        <source>reencrypt: %1 value(s) in %2 file(s) would be encrypted anew</source>
-        <translation>reencrypt: %1 Wert(e) in %2 Datei(en) würden neu verschlüsselt</translation>
-    </message>
-    <message>
-        <source>reencrypt: %1 value(s) in %2 file(s) encrypted anew</source>
-        <translation>reencrypt: %1 Wert(e) in %2 Datei(en) neu verschlüsselt</translation>
-    </message>
-    <message>
-        <source>its output is plaintext for the runner of a pipeline, not for a terminal</source>
-        <translation>die Ausgabe ist Klartext für den Runner einer Pipeline, nicht für ein Terminal</translation>
-    </message>
-    <message>
-        <source>the sandbox does not run; start it with `sandbox start`</source>
-        <translation>die Sandbox läuft nicht; starten Sie sie mit `sandbox start`</translation>
-    </message>
-    <message>
-        <source>--base-only: a load always reads the whole tree here; leave the option out</source>
-        <translation>--base-only: hier wird immer der ganze Baum gelesen; lassen Sie die Option weg</translation>
     </message>
     <message>
         <source>--locked: TF_PLUGIN_CACHE_DIR is not set, so there is no cache to lock</source>
         <translation>--locked: TF_PLUGIN_CACHE_DIR ist nicht gesetzt, also gibt es keinen Cache zu sperren</translation>
     </message>
     <message>
-        <source>from this machine&apos;s environment: %1</source>
-        <translation>aus der Umgebung dieses Rechners: %1</translation>
-    </message>
-    <message>
         <source>, by a template</source>
         <translation>, durch eine Vorlage</translation>
-    </message>
-    <message>
-        <source>%1 is in no git repository, so nothing is staged; --tree searches a folder</source>
-        <translation>%1 liegt in keinem Git-Repository, also ist nichts vorgemerkt; --tree durchsucht einen Ordner</translation>
     </message>
     <message>
         <source>dispose image: name builds, or give --all or --retention</source>
         <translation>dispose image: nennen Sie Stände, oder geben Sie --all oder --retention an</translation>
     </message>
-</context>
-<context>
-    <name>csis::cli::Edit</name>
+    <message>
+        <source>cannot read the project</source>
+        <translation>das Projekt ist nicht lesbar</translation>
+    </message>
+    <message>
+        <source>the configuration has errors; run `validate`</source>
+        <translation>die Konfiguration enthält Fehler; führen Sie `validate` aus</translation>
+    </message>
+    <message>
+        <source>%1/ is empty; run `generate`</source>
+        <translation>%1/ ist leer; führen Sie `generate` aus</translation>
+    </message>
+    <message>
+        <source>%1/ is up to date.</source>
+        <translation>%1/ ist aktuell.</translation>
+    </message>
+    <message>
+        <source>%1 file(s) under %2/ are out of date; run `generate`</source>
+        <translation>%1 Datei(en) unter %2/ sind veraltet; führen Sie `generate` aus</translation>
+    </message>
+    <message>
+        <source>connect: --command and --identity require --user</source>
+        <translation>connect: --command und --identity erfordern --user</translation>
+    </message>
+    <message>
+        <source>Declared by an overlay, for this command only.</source>
+        <translation>Durch ein Overlay deklariert, nur für diesen Befehl.</translation>
+    </message>
+    <message>
+        <source>from your environment: %1</source>
+        <translation>aus Ihrer Umgebung: %1</translation>
+    </message>
+    <message>
+        <source>no entry is named &apos;%1&apos;</source>
+        <translation>kein Eintrag heißt „%1“</translation>
+    </message>
+    <message>
+        <source>image register: --ami is required</source>
+        <translation>image register: --ami ist erforderlich</translation>
+    </message>
+    <message>
+        <source>Image &apos;%1&apos; is not declared, or has no OS builder.</source>
+        <translation>Image „%1“ ist nicht deklariert oder hat keinen OS-Builder.</translation>
+    </message>
+    <message>
+        <source>There is no prerequisite script for Alpine.</source>
+        <translation>Für Alpine gibt es kein Vorbereitungsskript.</translation>
+    </message>
+    <message>
+        <source>--profile, --user and --ssh-key require the template standard-aws or standard-aws-posix</source>
+        <translation>--profile, --user und --ssh-key erfordern die Vorlage standard-aws oder standard-aws-posix</translation>
+    </message>
+    <message>
+        <source>--region and --vpc require --profile</source>
+        <translation>--region und --vpc erfordern --profile</translation>
+    </message>
+    <message>
+        <source>Using account %1, region %2, %3. Next, run `cs-image-system bootstrap` in that directory.</source>
+        <translation>Verwendet werden Konto %1, Region %2, %3. Führen Sie nun in diesem Verzeichnis `cs-image-system bootstrap` aus.</translation>
+    </message>
+    <message>
+        <source>%1 is not an OpenSSH public key. Specify the file that ends in .pub.</source>
+        <translation>%1 ist kein öffentlicher OpenSSH-Schlüssel. Geben Sie die Datei mit der Endung .pub an.</translation>
+    </message>
+    <message>
+        <source>cannot read the project; run `validate`</source>
+        <translation>das Projekt ist nicht lesbar; führen Sie `validate` aus</translation>
+    </message>
+    <message>
+        <source>--staged needs a git repository, and %1 is not in one; use --tree to scan a directory</source>
+        <translation>--staged braucht ein Git-Repository, und %1 liegt in keinem; --tree durchsucht ein Verzeichnis</translation>
+    </message>
+    <message>
+        <source>--staged and --tree cannot be combined</source>
+        <translation>--staged und --tree lassen sich nicht kombinieren</translation>
+    </message>
+    <message>
+        <source>--ask and --until gate cannot be combined: --until gate applies nothing</source>
+        <translation>--ask und --until gate lassen sich nicht kombinieren: --until gate wendet nichts an</translation>
+    </message>
+    <message>
+        <source>--no-tool is for generate and dry runs: planning requires OpenTofu or Terraform</source>
+        <translation>--no-tool gilt für generate und Probeläufe: zum Planen ist OpenTofu oder Terraform nötig</translation>
+    </message>
+    <message>
+        <source>--migrate-state needs the apply step and cannot be combined with options that skip it</source>
+        <translation>--migrate-state braucht den Schritt apply und lässt sich nicht mit Optionen kombinieren, die ihn überspringen</translation>
+    </message>
+    <message>
+        <source>--migrate-state: no builder is called &apos;%1&apos;; pass the name of a storage or instance builder</source>
+        <translation>--migrate-state: kein Builder heißt „%1“; geben Sie einen Speicher- oder Instanz-Builder an</translation>
+    </message>
+    <message>
+        <source>--force-bake has no effect: images are baked elsewhere, and a run launches the builds in meta-state</source>
+        <translation>--force-bake hat keine Wirkung: Images werden extern gebaut, und ein Lauf startet die Builds aus dem Meta-Zustand</translation>
+    </message>
+    <message>
+        <source>--allow-unscoped-bakes has no effect: images are baked elsewhere</source>
+        <translation>--allow-unscoped-bakes hat keine Wirkung: Images werden extern gebaut</translation>
+    </message>
+    <message>
+        <source>--commit and --migrate-state have no effect on the sandbox, which keeps its files and states under .csis</source>
+        <translation>--commit und --migrate-state wirken nicht auf die Sandbox, die ihre Dateien und Zustände unter .csis ablegt</translation>
+    </message>
+    <message>
+        <source>cannot load the project; run `validate`</source>
+        <translation>das Projekt lässt sich nicht laden; führen Sie `validate` aus</translation>
+    </message>
+    <message>
+        <source>not running; run `sandbox start` first</source>
+        <translation>läuft nicht; führen Sie zuerst `sandbox start` aus</translation>
+    </message>
+    <message>
+        <source>Configuration files</source>
+        <translation>Konfigurationsdateien</translation>
+    </message>
     <message>
         <source>%1: there is no value under %2</source>
         <translation>%1: unter %2 steht kein Wert</translation>
+    </message>
+    <message>
+        <source>the value is already encrypted</source>
+        <translation>der Wert ist bereits verschlüsselt</translation>
+    </message>
+    <message>
+        <source>reencrypt: %1 value(s) in %2 file(s) would be re-encrypted</source>
+        <translation>reencrypt: %1 Wert(e) in %2 Datei(en) würden neu verschlüsselt</translation>
+    </message>
+    <message>
+        <source>reencrypt: %1 value(s) in %2 file(s) re-encrypted</source>
+        <translation>reencrypt: %1 Wert(e) in %2 Datei(en) neu verschlüsselt</translation>
+    </message>
+    <message>
+        <source>the output contains plaintext secrets and is meant for a CI runner, not for a terminal</source>
+        <translation>die Ausgabe enthält Geheimnisse im Klartext und ist für einen CI-Runner gedacht, nicht für ein Terminal</translation>
+    </message>
+    <message>
+        <source>setup only works in an installed program, with CSIS_NO_DOWNLOAD unset. In a checkout, use ./run.</source>
+        <translation>setup funktioniert nur im installierten Programm und ohne CSIS_NO_DOWNLOAD. Verwenden Sie in einem Checkout ./run.</translation>
+    </message>
+    <message>
+        <source>side-effect %1 changes AWS. It needs one name and --no-dry-run.</source>
+        <translation>side-effect %1 ändert AWS und braucht genau einen Namen sowie --no-dry-run.</translation>
+    </message>
+    <message>
+        <source>The configuration has errors. Run `validate` to see them.</source>
+        <translation>Die Konfiguration enthält Fehler. `validate` zeigt sie an.</translation>
+    </message>
+    <message>
+        <source>--lease requires --records, because the lease is kept in the record store</source>
+        <translation>--lease erfordert --records, weil die Sperre in der Datensatzablage gespeichert wird</translation>
+    </message>
+    <message>
+        <source>--var &apos;%1&apos; must have the form NAME=VALUE</source>
+        <translation>--var &apos;%1&apos; muss die Form NAME=WERT haben</translation>
+    </message>
+    <message>
+        <source>Cannot read %1</source>
+        <translation>%1 kann nicht gelesen werden</translation>
+    </message>
+    <message>
+        <source>Nothing to apply, but estate %1 has resources that are not in the configuration (%2 kept).</source>
+        <translation>Nichts anzuwenden, aber Bestand %1 hat Ressourcen, die nicht in der Konfiguration stehen (%2 behalten).</translation>
+    </message>
+    <message>
+        <source>Nothing to apply, but estate %1 could not be fully checked for removed resources.</source>
+        <translation>Nichts anzuwenden, aber Bestand %1 ließ sich nicht vollständig auf entfernte Ressourcen prüfen.</translation>
+    </message>
+    <message>
+        <source>No changes: estate %1 matches the configuration (%2 resources).</source>
+        <translation>Keine Änderungen: Bestand %1 entspricht der Konfiguration (%2 Ressourcen).</translation>
+    </message>
+    <message>
+        <source>Estate %1: %2 to create, %3 to change, %4 to replace, %5 to destroy.</source>
+        <translation>Bestand %1: %2 zu erstellen, %3 zu ändern, %4 zu ersetzen, %5 zu löschen.</translation>
+    </message>
+    <message>
+        <source>To destroy it, pass --allow-destroy &apos;%1&apos;.</source>
+        <translation>Zum Löschen geben Sie --allow-destroy &apos;%1&apos; an.</translation>
+    </message>
+    <message>
+        <source>If someone else manages it, pass --foreign &apos;%1&apos;.</source>
+        <translation>Wird die Ressource von anderen verwaltet, geben Sie --foreign &apos;%1&apos; an.</translation>
+    </message>
+    <message>
+        <source>If you renamed it, run: stateless mv &apos;%1&apos; &apos;%2&apos;</source>
+        <translation>Nach einer Umbenennung führen Sie aus: stateless mv &apos;%1&apos; &apos;%2&apos;</translation>
+    </message>
+    <message>
+        <source>mv needs the old and the new address</source>
+        <translation>mv braucht die alte und die neue Adresse</translation>
+    </message>
+    <message>
+        <source>export-state requires the name of a file that does not exist yet</source>
+        <translation>export-state braucht den Namen einer Datei, die noch nicht existiert</translation>
+    </message>
+    <message>
+        <source>the state file</source>
+        <translation>die Zustandsdatei</translation>
+    </message>
+    <message>
+        <source>Exported %1 resources to %2. Load it with `tofu state push`; the next apply removes the ownership tags.</source>
+        <translation>%1 Ressourcen nach %2 exportiert. Laden Sie die Datei mit `tofu state push`; das nächste Anwenden entfernt die Besitz-Tags.</translation>
+    </message>
+    <message>
+        <source>%1 may only change ownership tags, but this plan does more. Apply or revert the other changes first.</source>
+        <translation>%1 darf nur Besitz-Tags ändern, dieser Plan tut aber mehr. Wenden Sie die anderen Änderungen zuerst an oder nehmen Sie sie zurück.</translation>
+    </message>
+    <message>
+        <source>The plan differs from the approved plan:</source>
+        <translation>Der Plan weicht vom genehmigten Plan ab:</translation>
+    </message>
+    <message>
+        <source>stateless: no resource is tagged as %1</source>
+        <translation>stateless: keine Ressource ist als %1 markiert</translation>
+    </message>
+    <message>
+        <source>Apply these changes? Enter &apos;yes&apos; to continue.</source>
+        <translation>Diese Änderungen anwenden? Geben Sie zum Fortfahren „yes“ ein.</translation>
+    </message>
+    <message>
+        <source>Undecided:</source>
+        <translation>Ungeklärt:</translation>
+    </message>
+    <message>
+        <source>No errors, %1 undecided. Run `stateless plan` to decide.</source>
+        <translation>Keine Fehler, %1 ungeklärt. Führen Sie zur Klärung `stateless plan` aus.</translation>
+    </message>
+    <message>
+        <source>This root module can run in stateless mode.</source>
+        <translation>Dieses Root-Modul eignet sich für den zustandslosen Modus.</translation>
+    </message>
+    <message>
+        <source>This root module cannot run in stateless mode.</source>
+        <translation>Dieses Root-Modul eignet sich nicht für den zustandslosen Modus.</translation>
+    </message>
+    <message>
+        <source>CSIS_STATELESS_CATALOG: %1 is not a type catalog</source>
+        <translation>CSIS_STATELESS_CATALOG: %1 ist kein Typkatalog</translation>
+    </message>
+    <message>
+        <source>module_source_base (%1) is not a local directory, so there is no copy to upgrade.</source>
+        <translation>module_source_base (%1) ist kein lokales Verzeichnis, daher gibt es keine Kopie zu aktualisieren.</translation>
+    </message>
+    <message>
+        <source>The modules are up to date.</source>
+        <translation>Die Module sind aktuell.</translation>
+    </message>
+    <message>
+        <source>Nothing was changed. Use --write to update these files, which also overwrites your own edits to them.</source>
+        <translation>Nichts wurde geändert. --write aktualisiert diese Dateien und überschreibt dabei auch Ihre eigenen Änderungen.</translation>
+    </message>
+    <message>
+        <source>The modules were updated. The previous files are in %1.</source>
+        <translation>Die Module wurden aktualisiert. Die bisherigen Dateien liegen in %1.</translation>
+    </message>
+    <message>
+        <source>the sandbox is not running; start it with `sandbox start`</source>
+        <translation>die Sandbox läuft nicht; starten Sie sie mit `sandbox start`</translation>
+    </message>
+    <message>
+        <source>--base-only is not supported: the whole project is always loaded; remove the option</source>
+        <translation>--base-only wird nicht unterstützt: es wird immer das ganze Projekt geladen; entfernen Sie die Option</translation>
+    </message>
+    <message>
+        <source>Wait for the other run. If it was killed, run `tofu force-unlock ID` in the root module&apos;s directory under _private.</source>
+        <translation>Warten Sie auf den anderen Lauf. Wurde er zwangsweise beendet, führen Sie im Verzeichnis des Root-Moduls unter _private `tofu force-unlock ID` aus.</translation>
+    </message>
+    <message>
+        <source>Run again with --upgrade-providers.</source>
+        <translation>Wiederholen Sie den Lauf mit --upgrade-providers.</translation>
+    </message>
+    <message>
+        <source>Fix the cause and apply again. The next run continues from what was completed.</source>
+        <translation>Beheben Sie die Ursache und wenden Sie erneut an. Der nächste Lauf setzt beim erreichten Stand fort.</translation>
+    </message>
+    <message>
+        <source>Fix the cause and run again.</source>
+        <translation>Beheben Sie die Ursache und wiederholen Sie den Lauf.</translation>
+    </message>
+    <message>
+        <source>Apply the changes to %1? Type yes to continue:</source>
+        <translation>Die Änderungen auf %1 anwenden? Geben Sie zum Fortfahren yes ein:</translation>
+    </message>
+    <message>
+        <source>%1: applied in %2 s</source>
+        <translation>%1: in %2 s angewendet</translation>
+    </message>
+    <message>
+        <source>%1: no changes</source>
+        <translation>%1: keine Änderungen</translation>
+    </message>
+    <message>
+        <source>%1: %2 to add, %3 to change, %4 to replace, %5 to destroy</source>
+        <translation>%1: %2 zu erstellen, %3 zu ändern, %4 zu ersetzen, %5 zu löschen</translation>
+    </message>
+    <message>
+        <source>Gate: passed</source>
+        <translation>Gate: bestanden</translation>
+    </message>
+    <message>
+        <source>Gate: blocked</source>
+        <translation>Gate: blockiert</translation>
+    </message>
+    <message>
+        <source>moved from %1</source>
+        <translation>verschoben von %1</translation>
+    </message>
+    <message>
+        <source>Applied: %1</source>
+        <translation>Angewendet: %1</translation>
+    </message>
+    <message>
+        <source>Cancelled. Not applied: %1</source>
+        <translation>Abgebrochen. Nicht angewendet: %1</translation>
+    </message>
+    <message>
+        <source>The files are generated. Run `cs-image-system plan%1` to see what would change.</source>
+        <translation>Die Dateien sind erzeugt. `cs-image-system plan%1` zeigt, was sich ändern würde.</translation>
+    </message>
+    <message>
+        <source>Changes are planned for %1. Run `cs-image-system review` for the details, or `apply%2` to make them.</source>
+        <translation>Für %1 sind Änderungen geplant. `cs-image-system review` zeigt die Details, `apply%2` wendet sie an.</translation>
+    </message>
+    <message>
+        <source>Not applied: %1. Set apply_storage or apply_instances in cfg/_config.yml to allow it.</source>
+        <translation>Nicht angewendet: %1. Erlauben Sie es mit apply_storage oder apply_instances in cfg/_config.yml.</translation>
+    </message>
+    <message>
+        <source>No changes.</source>
+        <translation>Keine Änderungen.</translation>
+    </message>
+    <message>
+        <source>Blocked. Undo the edit, or confirm it as described above.</source>
+        <translation>Blockiert. Nehmen Sie die Änderung zurück oder bestätigen Sie sie wie oben beschrieben.</translation>
+    </message>
+    <message>
+        <source>Stopped. Run again to continue.</source>
+        <translation>Gestoppt. Wiederholen Sie den Lauf, um fortzufahren.</translation>
+    </message>
+    <message>
+        <source>Failed, for the reason above.</source>
+        <translation>Aus dem oben genannten Grund fehlgeschlagen.</translation>
+    </message>
+    <message>
+        <source>Failed: %1</source>
+        <translation>Fehlgeschlagen: %1</translation>
+    </message>
+    <message>
+        <source>Failed: %1 of %2</source>
+        <translation>Fehlgeschlagen: %1 von %2</translation>
+    </message>
+    <message>
+        <source>Next: %1</source>
+        <translation>Nächster Schritt: %1</translation>
+    </message>
+    <message>
+        <source>Log: %1</source>
+        <translation>Protokoll: %1</translation>
     </message>
 </context>
 <context>
@@ -670,20 +935,12 @@
         <translation>; erneuern Sie die Sitzung oder die Schlüssel des Profils „%1“</translation>
     </message>
     <message>
-        <source>%1 answers with more than is taken</source>
-        <translation>%1 antwortet mit mehr, als genommen wird</translation>
-    </message>
-    <message>
         <source>cancelled</source>
         <translation>abgebrochen</translation>
     </message>
     <message>
         <source>%1 did not answer in time</source>
         <translation>%1 hat nicht rechtzeitig geantwortet</translation>
-    </message>
-    <message>
-        <source>%1 broke its answer off</source>
-        <translation>%1 hat seine Antwort abgebrochen</translation>
     </message>
     <message>
         <source>%1 cannot be reached: %2</source>
@@ -702,16 +959,8 @@
         <translation>es ist ein Ordner</translation>
     </message>
     <message>
-        <source>it is no ordinary file</source>
-        <translation>es ist keine gewöhnliche Datei</translation>
-    </message>
-    <message>
         <source>it is larger than any such file is</source>
         <translation>sie ist größer, als es eine solche Datei je ist</translation>
-    </message>
-    <message>
-        <source>its `%1` is encrypted, and no identity opens it (CSIS_CONFIG_IDENTITY)</source>
-        <translation>sein `%1` ist verschlüsselt, und keine Identität öffnet es (CSIS_CONFIG_IDENTITY)</translation>
     </message>
     <message>
         <source>the request to %1 cannot be made: %2</source>
@@ -733,27 +982,45 @@
         <source>the command on %1 did not end within %2 s</source>
         <translation>der Befehl auf %1 endete nicht innerhalb von %2 s</translation>
     </message>
-</context>
-<context>
-    <name>csis::cloud::AwsClient</name>
     <message>
-        <source>cancelled</source>
-        <translation>abgebrochen</translation>
+        <source>the AWS CLI returned no credentials: %1</source>
+        <translation>die AWS CLI hat keine Zugangsdaten geliefert: %1</translation>
     </message>
     <message>
         <source>status %1</source>
         <translation>Status %1</translation>
     </message>
-</context>
-<context>
-    <name>csis::cloud::Path</name>
     <message>
-        <source>profile &apos;%1&apos; opens its role with the environment&apos;s keys, and there are none</source>
-        <translation>Profil „%1“ öffnet seine Rolle mit den Schlüsseln der Umgebung, und es gibt keine</translation>
+        <source>%1: the response has too many pages</source>
+        <translation>%1: die Antwort hat zu viele Seiten</translation>
     </message>
     <message>
-        <source>profile &apos;%1&apos; cannot open its role: %2</source>
-        <translation>Profil „%1“ kann seine Rolle nicht öffnen: %2</translation>
+        <source>Cannot access the state bucket (%1). If another account owns that name, choose a different one.</source>
+        <translation>Kein Zugriff auf den Zustands-Bucket (%1). Gehört der Name einem anderen Konto, wählen Sie einen anderen.</translation>
+    </message>
+    <message>
+        <source>Instances in %1 have no internet access. Amazon Linux installs packages through the S3 endpoint; other distributions need a NAT gateway.</source>
+        <translation>Instanzen in %1 haben keinen Internetzugang. Amazon Linux installiert Pakete über den S3-Endpunkt; andere Distributionen brauchen ein NAT-Gateway.</translation>
+    </message>
+    <message>
+        <source>AWS bills interface endpoints by the hour, and they carry the SSM traffic of the whole VPC. Use --no-endpoints to skip them.</source>
+        <translation>AWS berechnet Schnittstellenendpunkte pro Stunde, und der SSM-Verkehr der ganzen VPC läuft über sie. --no-endpoints lässt sie weg.</translation>
+    </message>
+    <message>
+        <source>it is not a regular file</source>
+        <translation>es ist keine reguläre Datei</translation>
+    </message>
+    <message>
+        <source>profile &apos;%1&apos; assumes its role with keys from the environment, but none are set</source>
+        <translation>Profil „%1“ übernimmt seine Rolle mit Schlüsseln aus der Umgebung, es sind aber keine gesetzt</translation>
+    </message>
+    <message>
+        <source>profile &apos;%1&apos; assumes its role with its own keys, but the secret key is missing</source>
+        <translation>Profil „%1“ übernimmt seine Rolle mit eigenen Schlüsseln, der geheime Schlüssel fehlt aber</translation>
+    </message>
+    <message>
+        <source>profile &apos;%1&apos; cannot assume its role: %2</source>
+        <translation>Profil „%1“ kann seine Rolle nicht übernehmen: %2</translation>
     </message>
     <message>
         <source>profile &apos;%1&apos;: its credential_process gave no keys (%2)</source>
@@ -780,6 +1047,10 @@
         <translation>hat nicht begonnen</translation>
     </message>
     <message>
+        <source>the SSO token of profile &apos;%1&apos; must be refreshed, which requires the AWS CLI 2.9 or later</source>
+        <translation>das SSO-Token von Profil „%1“ muss erneuert werden; das erfordert die AWS CLI ab 2.9</translation>
+    </message>
+    <message>
         <source>has ended</source>
         <translation>ist zu Ende</translation>
     </message>
@@ -788,15 +1059,100 @@
         <translation>die Sitzung des Profils „%1“ gibt keine Schlüssel für Rolle %2 des Kontos %3 (Status %4)</translation>
     </message>
     <message>
-        <source>profile &apos;%1&apos; opens its role with its own keys, and they lack their secret</source>
-        <translation>Profil „%1“ öffnet seine Rolle mit eigenen Schlüsseln, und ihnen fehlt das Geheimnis</translation>
+        <source>cannot decrypt `%1`; set CSIS_CONFIG_IDENTITY to a matching age identity</source>
+        <translation>`%1` lässt sich nicht entschlüsseln; setzen Sie CSIS_CONFIG_IDENTITY auf eine passende age-Identität</translation>
     </message>
-</context>
-<context>
-    <name>csis::cloud::T</name>
     <message>
-        <source>%1: the pages of the answer do not end</source>
-        <translation>%1: die Seiten der Antwort nehmen kein Ende</translation>
+        <source>signing in with a web identity requires the AWS CLI 2.9 or later</source>
+        <translation>die Anmeldung mit einer Web-Identität erfordert die AWS CLI ab 2.9</translation>
+    </message>
+    <message>
+        <source>; container and instance roles require the AWS CLI 2.9 or later</source>
+        <translation>; Container- und Instanzrollen erfordern die AWS CLI ab 2.9</translation>
+    </message>
+    <message>
+        <source>keys carry no expiry</source>
+        <translation>Schlüssel tragen kein Ende</translation>
+    </message>
+    <message>
+        <source>the AWS CLI looks for a web identity, container or instance role (no expiry readable)</source>
+        <translation>die AWS CLI sucht eine Web-Identität, Container- oder Instanzrolle (Ablaufzeit nicht lesbar)</translation>
+    </message>
+    <message>
+        <source>%1 has no VPC. Create one with `aws ec2 create-default-vpc`.</source>
+        <translation>%1 hat keine VPC. Erstellen Sie eine mit `aws ec2 create-default-vpc`.</translation>
+    </message>
+    <message>
+        <source>Select a VPC of %1 with --vpc: %2</source>
+        <translation>Wählen Sie mit --vpc eine VPC in %1: %2</translation>
+    </message>
+    <message>
+        <source>%1 has no subnets. Create one, or select another VPC with --vpc.</source>
+        <translation>%1 hat keine Subnetze. Erstellen Sie eines oder wählen Sie mit --vpc eine andere VPC.</translation>
+    </message>
+    <message>
+        <source>Profile &apos;%1&apos; does not exist. Create it with `aws configure sso --profile %1`.</source>
+        <translation>Profil „%1“ existiert nicht. Erstellen Sie es mit `aws configure sso --profile %1`.</translation>
+    </message>
+    <message>
+        <source>Profile &apos;%1&apos; has no region. Specify one with --region.</source>
+        <translation>Profil „%1“ hat keine Region. Geben Sie eine mit --region an.</translation>
+    </message>
+    <message>
+        <source>the response from %1 is too large</source>
+        <translation>die Antwort von %1 ist zu groß</translation>
+    </message>
+    <message>
+        <source>%1 closed the connection before the response was complete</source>
+        <translation>%1 hat die Verbindung vor dem Ende der Antwort geschlossen</translation>
+    </message>
+    <message>
+        <source>the parameter&apos;s value is not an AMI ID</source>
+        <translation>der Wert des Parameters ist keine AMI-ID</translation>
+    </message>
+    <message>
+        <source>no available AMI matches in %1</source>
+        <translation>in %1 ist kein passendes AMI verfügbar</translation>
+    </message>
+    <message>
+        <source>instance %1, recorded for &apos;%2&apos;, does not exist in this account and region</source>
+        <translation>die für „%2“ erfasste Instanz %1 existiert in diesem Konto und dieser Region nicht</translation>
+    </message>
+    <message>
+        <source>Volume %1 is %2 (instance %3). Unmount and detach it, then run again.</source>
+        <translation>Volume %1 ist %2 (Instanz %3). Hängen Sie es aus, trennen Sie es und wiederholen Sie den Lauf.</translation>
+    </message>
+    <message>
+        <source>No volume has been restored from snapshot %1 yet, so it is kept. Apply the plan first.</source>
+        <translation>Aus Snapshot %1 wurde noch kein Volume wiederhergestellt, daher bleibt er erhalten. Wenden Sie zuerst den Plan an.</translation>
+    </message>
+    <message>
+        <source>Snapshot %1 failed (%2). The volume is untouched; run again to retry.</source>
+        <translation>Snapshot %1 ist fehlgeschlagen (%2). Das Volume ist unverändert; wiederholen Sie den Lauf.</translation>
+    </message>
+    <message>
+        <source>Snapshot %1: %2</source>
+        <translation>Snapshot %1: %2</translation>
+    </message>
+    <message>
+        <source>Instance %1 is %2</source>
+        <translation>Instanz %1 ist %2</translation>
+    </message>
+    <message>
+        <source>Instance %1 did not stop within 15 minutes. Stop it in the AWS console, then run again.</source>
+        <translation>Instanz %1 wurde nicht innerhalb von 15 Minuten gestoppt. Stoppen Sie sie in der AWS-Konsole und wiederholen Sie den Lauf.</translation>
+    </message>
+    <message>
+        <source>Objects in bucket %1 reappear after they are deleted. Stop whatever writes to it, then run again.</source>
+        <translation>In Bucket %1 erscheinen gelöschte Objekte erneut. Beenden Sie alle Schreibzugriffe und wiederholen Sie den Lauf.</translation>
+    </message>
+    <message>
+        <source>Cannot delete %1 from bucket %2: %3</source>
+        <translation>%1 lässt sich nicht aus Bucket %2 löschen: %3</translation>
+    </message>
+    <message>
+        <source>Objects deleted from %1: %2</source>
+        <translation>Aus %1 gelöschte Objekte: %2</translation>
     </message>
 </context>
 <context>
@@ -804,14 +1160,6 @@
     <message>
         <source>`%1` is encrypted in a form that generated files do not have; write a plain number, true or false, or the choice as it is listed, and encrypt that</source>
         <translation>`%1` ist in einer Form verschlüsselt, die erzeugte Dateien nicht haben; eine einfache Zahl, true oder false oder die Auswahl so schreiben, wie sie gelistet ist, und das verschlüsseln</translation>
-    </message>
-    <message>
-        <source>`config:` stands in two files: the one in %1 replaces this one whole, key by key merging does not happen</source>
-        <translation>`config:` steht in zwei Dateien: die in %1 ersetzt diese ganz, Schlüssel für Schlüssel zusammengeführt wird nicht</translation>
-    </message>
-    <message>
-        <source>`%1` stands in two files: the one in %2 replaces this one</source>
-        <translation>`%1` steht in zwei Dateien: die in %2 ersetzt diese</translation>
     </message>
     <message>
         <source>this one counts</source>
@@ -830,10 +1178,6 @@
         <translation>der bisherige Vorgabewert</translation>
     </message>
     <message>
-        <source>`id` is missing: the identifier of the configuration, a text of your choice</source>
-        <translation>`id` fehlt: der Name der Konfiguration, ein Text nach Ihrer Wahl</translation>
-    </message>
-    <message>
         <source>`%1` must be a list of entries</source>
         <translation>`%1` muss eine Liste von Einträgen sein</translation>
     </message>
@@ -850,16 +1194,8 @@
         <translation>Laufzeit „%1“ hat kein `networking`: von ihren Subnetzen und Sicherheitsgruppen ist nichts bekannt</translation>
     </message>
     <message>
-        <source>runtime &apos;%1&apos; names %2 additional security groups; AWS takes five at most</source>
-        <translation>Laufzeit „%1“ nennt %2 weitere Sicherheitsgruppen; AWS nimmt höchstens fünf</translation>
-    </message>
-    <message>
-        <source>: the images stand in a circle, %1</source>
-        <translation>: die Abbilder stehen im Kreis, %1</translation>
-    </message>
-    <message>
         <source>image &apos;%1&apos; has the name of an OS builder; references mean the image</source>
-        <translation>Abbild „%1“ heißt wie ein System-Ersteller; Verweise meinen das Abbild</translation>
+        <translation>Image „%1“ heißt wie ein System-Builder; Verweise meinen das Image</translation>
     </message>
     <message>
         <source>&apos;%1&apos; has no runtime; `runtimes` needs at least one entry</source>
@@ -890,12 +1226,8 @@
         <translation>; meinten Sie „%1“?</translation>
     </message>
     <message>
-        <source>`base_images` of an overlay is read by nobody; a base image is an entry of `os_builders` in cfg/</source>
-        <translation>`base_images` einer Überlagerung liest niemand; ein Grundabbild ist ein Eintrag von `os_builders` in cfg/</translation>
-    </message>
-    <message>
         <source>Overlay %1: %2 &apos;%3&apos; is not declared, so there is nothing to undeclare</source>
-        <translation>Überlagerung %1: %2 „%3“ ist nicht deklariert, also gibt es nichts zurückzunehmen</translation>
+        <translation>Overlay %1: %2 „%3“ ist nicht deklariert, also gibt es nichts zurückzunehmen</translation>
     </message>
     <message>
         <source>--undeclare: %1 &apos;%2&apos; is not declared</source>
@@ -911,7 +1243,7 @@
     </message>
     <message>
         <source>%1 &apos;%2&apos; has two runtimes with image builder &apos;%3&apos;; each needs another</source>
-        <translation>%1 „%2“ hat zwei Laufzeiten mit dem Abbild-Ersteller „%3“; jede braucht einen anderen</translation>
+        <translation>%1 „%2“ hat zwei Laufzeiten mit dem Image-Builder „%3“; jede braucht einen anderen</translation>
     </message>
     <message>
         <source>the first one</source>
@@ -962,10 +1294,6 @@
         <translation>in diesem Text steht ein verschlüsselter Wert, und `%1` muss in erzeugten Dateien lesbar sein</translation>
     </message>
     <message>
-        <source>this value comes from the environment of this machine (%1); on another one it may be another</source>
-        <translation>dieser Wert kommt aus der Umgebung dieses Rechners (%1); auf einem anderen kann er ein anderer sein</translation>
-    </message>
-    <message>
         <source>%1 is not in the tree any more</source>
         <translation>%1 ist nicht mehr im Baum</translation>
     </message>
@@ -979,26 +1307,54 @@
     </message>
     <message>
         <source>Overlay %1: `undeclare` of %2 &apos;%3&apos; must be true or false</source>
-        <translation>Überlagerung %1: `undeclare` von %2 „%3“ muss true oder false sein</translation>
+        <translation>Overlay %1: `undeclare` von %2 „%3“ muss true oder false sein</translation>
+    </message>
+    <message>
+        <source>`config:` appears in two files: the one in %1 replaces this one; their keys are not merged</source>
+        <translation>`config:` steht in zwei Dateien: der Eintrag in %1 ersetzt diesen; die Schlüssel werden nicht zusammengeführt</translation>
+    </message>
+    <message>
+        <source>`%1` appears in two files: the one in %2 replaces this one</source>
+        <translation>`%1` steht in zwei Dateien: der Eintrag in %2 ersetzt diesen</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos; has no type.</source>
+        <translation>„%1“ hat keinen Typ.</translation>
+    </message>
+    <message>
+        <source>tf-aws is only a base type. Use tf-aws-ebs, tf-aws-efs or tf-aws-s3.</source>
+        <translation>tf-aws ist nur ein Basistyp. Verwenden Sie tf-aws-ebs, tf-aws-efs oder tf-aws-s3.</translation>
+    </message>
+    <message>
+        <source>`id` is missing: set it to a name for the project</source>
+        <translation>`id` fehlt: tragen Sie einen Namen für das Projekt ein</translation>
+    </message>
+    <message>
+        <source>runtime &apos;%1&apos; names %2 additional security groups; at most five are allowed</source>
+        <translation>Laufzeit „%1“ nennt %2 zusätzliche Sicherheitsgruppen; erlaubt sind höchstens fünf</translation>
+    </message>
+    <message>
+        <source>: the images form a cycle, %1</source>
+        <translation>: die Images bilden einen Zyklus, %1</translation>
+    </message>
+    <message>
+        <source>%1: `%2` must be a list of entries</source>
+        <translation>%1: `%2` muss eine Liste von Einträgen sein</translation>
+    </message>
+    <message>
+        <source>`base_images` in an overlay is ignored; a base image is an entry of `os_builders` in cfg/</source>
+        <translation>`base_images` wird in einem Overlay ignoriert; ein Basis-Image ist ein Eintrag von `os_builders` in cfg/</translation>
+    </message>
+    <message>
+        <source>this value comes from the environment (%1) and may differ on another computer</source>
+        <translation>dieser Wert stammt aus der Umgebung (%1) und kann auf einem anderen Computer abweichen</translation>
     </message>
 </context>
 <context>
     <name>csis::desk</name>
     <message>
-        <source>This is no regular expression: %1 (at %2)</source>
-        <translation>Das ist kein regulärer Ausdruck: %1 (bei %2)</translation>
-    </message>
-    <message>
         <source>The plan is too large to be shown here</source>
         <translation>Der Plan ist zu groß, um hier gezeigt zu werden</translation>
-    </message>
-    <message>
-        <source>The tree cannot be read, so the sandbox does not know what to hold</source>
-        <translation>Der Baum kann nicht gelesen werden, also weiß die Sandbox nicht, was sie enthalten soll</translation>
-    </message>
-    <message>
-        <source>the sandbox does not run; start it first</source>
-        <translation>die Sandbox läuft nicht; starten Sie sie zuerst</translation>
     </message>
     <message>
         <source>%1 at %2</source>
@@ -1079,6 +1435,407 @@
     <message>
         <source>the tree declares no AWS runtime, so no session can be looked at</source>
         <translation>der Baum deklariert keine AWS-Laufzeit, also gibt es keine Sitzung anzusehen</translation>
+    </message>
+    <message>
+        <source>Graphviz returned no layout.</source>
+        <translation>Graphviz hat kein Layout geliefert.</translation>
+    </message>
+    <message>
+        <source>the plan file is not valid JSON</source>
+        <translation>die Plandatei ist kein gültiges JSON</translation>
+    </message>
+    <message>
+        <source>Invalid regular expression: %1 (at %2)</source>
+        <translation>Ungültiger regulärer Ausdruck: %1 (bei %2)</translation>
+    </message>
+    <message>
+        <source>git was not found on PATH, so there is no last commit to compare with</source>
+        <translation>git wurde im PATH nicht gefunden, daher ist kein Vergleich mit dem letzten Commit möglich</translation>
+    </message>
+    <message>
+        <source>This tree has no commit to compare with: %1</source>
+        <translation>Dieses Projekt hat keinen Commit zum Vergleichen: %1</translation>
+    </message>
+    <message>
+        <source>git&apos;s answer could not be read</source>
+        <translation>die Ausgabe von git ist nicht lesbar</translation>
+    </message>
+    <message>
+        <source>Cannot start the sandbox until the project loads. Fix its errors first.</source>
+        <translation>Die Sandbox startet erst, wenn sich das Projekt laden lässt. Beheben Sie zuerst die Fehler.</translation>
+    </message>
+    <message>
+        <source>the sandbox is not running; start it first</source>
+        <translation>die Sandbox läuft nicht; starten Sie sie zuerst</translation>
+    </message>
+    <message>
+        <source>The map needs Graphviz. Install the graphviz package, then try again.</source>
+        <translation>Die Karte braucht Graphviz. Installieren Sie das Paket graphviz und versuchen Sie es erneut.</translation>
+    </message>
+    <message>
+        <source>Graphviz failed: %1</source>
+        <translation>Graphviz ist fehlgeschlagen: %1</translation>
+    </message>
+    <message>
+        <source>the plan is larger than 256 MB</source>
+        <translation>der Plan ist größer als 256 MB</translation>
+    </message>
+    <message>
+        <source>%1 has no runs. Run `cs-image-system plan` first.</source>
+        <translation>%1 hat keine Läufe. Führen Sie zuerst `cs-image-system plan` aus.</translation>
+    </message>
+    <message>
+        <source>There is no run &apos;%1&apos;. The latest run is %2.</source>
+        <translation>Es gibt keinen Lauf „%1“. Der letzte Lauf ist %2.</translation>
+    </message>
+    <message>
+        <source>Cannot read %1: %2</source>
+        <translation>%1 kann nicht gelesen werden: %2</translation>
+    </message>
+    <message>
+        <source>A newer version wrote this run. Update cs-image-system to read it.</source>
+        <translation>Dieser Lauf stammt von einer neueren Version. Aktualisieren Sie cs-image-system, um ihn zu lesen.</translation>
+    </message>
+</context>
+<context>
+    <name>csis::desk::MapGraph</name>
+    <message>
+        <source>Externally managed</source>
+        <translation>Extern verwaltet</translation>
+    </message>
+    <message>
+        <source>%1, all zones</source>
+        <translation>%1, alle Zonen</translation>
+    </message>
+    <message>
+        <source>%1, default zone</source>
+        <translation>%1, Standardzone</translation>
+    </message>
+    <message>
+        <source>%1 GB</source>
+        <translation>%1 GB</translation>
+    </message>
+    <message>
+        <source>still deployed</source>
+        <translation>noch bereitgestellt</translation>
+    </message>
+    <message>
+        <source>No longer declared</source>
+        <translation>Nicht mehr deklariert</translation>
+    </message>
+    <message>
+        <source>%1 instances</source>
+        <translation>%1 Instanzen</translation>
+    </message>
+    <message>
+        <source>%1 storages</source>
+        <translation>%1 Speicher</translation>
+    </message>
+    <message>
+        <source>Click to expand this group.</source>
+        <translation>Klicken Sie, um diese Gruppe aufzuklappen.</translation>
+    </message>
+</context>
+<context>
+    <name>csis::desk::ReviewBuilder</name>
+    <message>
+        <source>Allowed by the gate: %1</source>
+        <translation>Vom Gate erlaubt: %1</translation>
+    </message>
+    <message>
+        <source>Moved from %1</source>
+        <translation>Verschoben von %1</translation>
+    </message>
+    <message>
+        <source>Consequence: %1</source>
+        <translation>Folge: %1</translation>
+    </message>
+    <message>
+        <source>AWS cannot change `%1` in place, so storage %2 would be re-created empty. Revert the edit, or declare a new storage and copy the data to it.</source>
+        <translation>AWS kann `%1` nicht nachträglich ändern, daher würde Speicher %2 leer neu erstellt. Nehmen Sie die Änderung zurück oder deklarieren Sie einen neuen Speicher und kopieren Sie die Daten dorthin.</translation>
+    </message>
+    <message>
+        <source>Allow this change: %1 (%2)</source>
+        <translation>Diese Änderung erlauben: %1 (%2)</translation>
+    </message>
+    <message>
+        <source>This run needs a decision</source>
+        <translation>Dieser Lauf braucht eine Entscheidung</translation>
+    </message>
+    <message>
+        <source>Step “%1” of %2 failed with exit code %3</source>
+        <translation>Schritt „%1“ von %2 ist mit Exit-Code %3 fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>Confirm that %1 is unmounted from %2…</source>
+        <translation>Bestätigen, dass %1 auf %2 ausgehängt ist …</translation>
+    </message>
+    <message>
+        <source>The process exited without reporting a result.</source>
+        <translation>Der Prozess endete, ohne ein Ergebnis zu melden.</translation>
+    </message>
+    <message>
+        <source>Side effect: %1</source>
+        <translation>Nebenwirkung: %1</translation>
+    </message>
+    <message>
+        <source>The gate blocked the plan of %1</source>
+        <translation>Das Gate hat den Plan von %1 blockiert</translation>
+    </message>
+    <message>
+        <source>The gate could not evaluate the plan of %1</source>
+        <translation>Das Gate konnte den Plan von %1 nicht auswerten</translation>
+    </message>
+    <message>
+        <source>Replace instance %1…</source>
+        <translation>Instanz %1 ersetzen …</translation>
+    </message>
+    <message>
+        <source>Edit %1</source>
+        <translation>%1 bearbeiten</translation>
+    </message>
+    <message>
+        <source>%1 (needs %2 to be applied first)</source>
+        <translation>%1 (zuerst muss %2 angewendet werden)</translation>
+    </message>
+    <message>
+        <source>Cannot show the attribute changes of %1: %2.</source>
+        <translation>Die Attributänderungen von %1 lassen sich nicht anzeigen: %2.</translation>
+    </message>
+    <message>
+        <source>Applied: %1.</source>
+        <translation>Angewendet: %1.</translation>
+    </message>
+    <message>
+        <source>Passed the gate: %1.</source>
+        <translation>Gate bestanden: %1.</translation>
+    </message>
+    <message>
+        <source>No changes: %1.</source>
+        <translation>Keine Änderungen: %1.</translation>
+    </message>
+    <message>
+        <source>Not planned yet: %1.</source>
+        <translation>Noch nicht geplant: %1.</translation>
+    </message>
+    <message>
+        <source>Not planned: %1.</source>
+        <translation>Nicht geplant: %1.</translation>
+    </message>
+    <message>
+        <source>The configuration has errors</source>
+        <translation>Die Konfiguration enthält Fehler</translation>
+    </message>
+    <message>
+        <source>The run failed</source>
+        <translation>Der Lauf ist fehlgeschlagen</translation>
+    </message>
+</context>
+<context>
+    <name>csis::desk::ReviewText</name>
+    <message>
+        <source>forces replacement</source>
+        <translation>erzwingt Ersetzung</translation>
+    </message>
+    <message>
+        <source>Blocked by the gate.</source>
+        <translation>Vom Gate blockiert.</translation>
+    </message>
+    <message>
+        <source>This change destroys data.</source>
+        <translation>Diese Änderung löscht Daten.</translation>
+    </message>
+    <message>
+        <source>Attributes</source>
+        <translation>Attribute</translation>
+    </message>
+    <message>
+        <source>Starting…</source>
+        <translation>Startet …</translation>
+    </message>
+    <message>
+        <source>Running…</source>
+        <translation>Läuft …</translation>
+    </message>
+    <message>
+        <source>Ready to apply</source>
+        <translation>Bereit zum Anwenden</translation>
+    </message>
+    <message>
+        <source>Applying…</source>
+        <translation>Wird angewendet …</translation>
+    </message>
+    <message>
+        <source>Dry run passed</source>
+        <translation>Probelauf bestanden</translation>
+    </message>
+    <message>
+        <source>No changes</source>
+        <translation>Keine Änderungen</translation>
+    </message>
+    <message>
+        <source>Planned</source>
+        <translation>Geplant</translation>
+    </message>
+    <message>
+        <source>Applied</source>
+        <translation>Angewendet</translation>
+    </message>
+    <message>
+        <source>Blocked</source>
+        <translation>Blockiert</translation>
+    </message>
+    <message>
+        <source>Cancelled</source>
+        <translation>Abgebrochen</translation>
+    </message>
+    <message>
+        <source>Stopped</source>
+        <translation>Gestoppt</translation>
+    </message>
+    <message>
+        <source>Failed</source>
+        <translation>Fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>The files were generated and validated. Nothing was planned or applied.</source>
+        <translation>Die Dateien wurden erzeugt und validiert. Nichts wurde geplant oder angewendet.</translation>
+    </message>
+    <message>
+        <source>The deployed resources match the configuration.</source>
+        <translation>Die bereitgestellten Ressourcen entsprechen der Konfiguration.</translation>
+    </message>
+    <message>
+        <source>Nothing was applied.</source>
+        <translation>Nichts wurde angewendet.</translation>
+    </message>
+    <message>
+        <source>Only some of the changes were applied.</source>
+        <translation>Nur ein Teil der Änderungen wurde angewendet.</translation>
+    </message>
+    <message>
+        <source>Plan again to see which changes remain.</source>
+        <translation>Planen Sie erneut, um die verbleibenden Änderungen zu sehen.</translation>
+    </message>
+    <message>
+        <source>Destroy</source>
+        <translation>Löschen</translation>
+    </message>
+    <message>
+        <source>Replace</source>
+        <translation>Ersetzen</translation>
+    </message>
+    <message>
+        <source>Stop managing</source>
+        <translation>Nicht mehr verwalten</translation>
+    </message>
+    <message>
+        <source>Update</source>
+        <translation>Ändern</translation>
+    </message>
+    <message>
+        <source>Create</source>
+        <translation>Erstellen</translation>
+    </message>
+    <message>
+        <source>Import</source>
+        <translation>Importieren</translation>
+    </message>
+    <message>
+        <source>Move</source>
+        <translation>Verschieben</translation>
+    </message>
+    <message>
+        <source>Shared resources of %1</source>
+        <translation>Gemeinsame Ressourcen von %1</translation>
+    </message>
+    <message>
+        <source>Storage %1</source>
+        <translation>Speicher %1</translation>
+    </message>
+    <message>
+        <source>Instance %1</source>
+        <translation>Instanz %1</translation>
+    </message>
+    <message>
+        <source>emulated AWS</source>
+        <translation>emuliertes AWS</translation>
+    </message>
+    <message>
+        <source>account not checked</source>
+        <translation>Konto nicht geprüft</translation>
+    </message>
+    <message>
+        <source>emulated account %1</source>
+        <translation>emuliertes Konto %1</translation>
+    </message>
+    <message>
+        <source>account %1</source>
+        <translation>Konto %1</translation>
+    </message>
+    <message>
+        <source>(sensitive)</source>
+        <translation>(vertraulich)</translation>
+    </message>
+    <message>
+        <source>(known after apply)</source>
+        <translation>(nach dem Anwenden bekannt)</translation>
+    </message>
+    <message>
+        <source>Target: %1, %2</source>
+        <translation>Ziel: %1, %2</translation>
+    </message>
+    <message>
+        <source>Sandbox</source>
+        <translation>Sandbox</translation>
+    </message>
+    <message>
+        <source>Cloud</source>
+        <translation>Cloud</translation>
+    </message>
+    <message>
+        <source>Run: %1, started %2 UTC</source>
+        <translation>Lauf: %1, gestartet %2 UTC</translation>
+    </message>
+    <message>
+        <source>Run review: %1</source>
+        <translation>Übersicht des Laufs: %1</translation>
+    </message>
+    <message>
+        <source>%1: run again with %2</source>
+        <translation>%1: Lauf mit %2 wiederholen</translation>
+    </message>
+    <message>
+        <source>Changes</source>
+        <translation>Änderungen</translation>
+    </message>
+    <message>
+        <source>Drift</source>
+        <translation>Abweichungen</translation>
+    </message>
+    <message>
+        <source>%1 was deleted</source>
+        <translation>%1 wurde gelöscht</translation>
+    </message>
+    <message>
+        <source>Item</source>
+        <translation>Eintrag</translation>
+    </message>
+    <message>
+        <source>ID</source>
+        <translation>ID</translation>
+    </message>
+    <message>
+        <source>Private address</source>
+        <translation>Private Adresse</translation>
+    </message>
+    <message>
+        <source>Connect</source>
+        <translation>Verbinden</translation>
+    </message>
+    <message>
+        <source>Deployed resources</source>
+        <translation>Bereitgestellte Ressourcen</translation>
     </message>
 </context>
 <context>
@@ -1188,10 +1945,6 @@
         </translation>
     </message>
     <message>
-        <source>Not an expression: %1</source>
-        <translation>Kein Ausdruck: %1</translation>
-    </message>
-    <message>
         <source>no match</source>
         <translation>kein Treffer</translation>
     </message>
@@ -1228,6 +1981,10 @@
             <numerusform>Es gibt %n Zeilen</numerusform>
         </translation>
     </message>
+    <message>
+        <source>Invalid expression: %1</source>
+        <translation>Ungültiger Ausdruck: %1</translation>
+    </message>
 </context>
 <context>
     <name>csis::editor::Gutter</name>
@@ -1262,10 +2019,6 @@
 <context>
     <name>csis::editor::YamlEditor</name>
     <message>
-        <source>Show the encrypted value</source>
-        <translation>Verschlüsselten Wert zeigen</translation>
-    </message>
-    <message>
         <source>Encrypt this value</source>
         <translation>Diesen Wert verschlüsseln</translation>
     </message>
@@ -1280,14 +2033,6 @@
     <message>
         <source>Fixes</source>
         <translation>Abhilfen</translation>
-    </message>
-    <message>
-        <source>Nothing is wrong here</source>
-        <translation>Hier ist nichts falsch</translation>
-    </message>
-    <message>
-        <source>No fix is known for this</source>
-        <translation>Dafür ist keine Abhilfe bekannt</translation>
     </message>
     <message>
         <source>Error</source>
@@ -1375,13 +2120,21 @@
             <numerusform>Alle %n dieser Art beheben</numerusform>
         </translation>
     </message>
+    <message>
+        <source>No problem at the cursor</source>
+        <translation>Kein Problem an der Cursorposition</translation>
+    </message>
+    <message>
+        <source>No quick fix is available</source>
+        <translation>Keine Schnellkorrektur verfügbar</translation>
+    </message>
+    <message>
+        <source>Show the decrypted value</source>
+        <translation>Entschlüsselten Wert anzeigen</translation>
+    </message>
 </context>
 <context>
     <name>csis::files</name>
-    <message>
-        <source>%1 cannot be read: you may not look into it</source>
-        <translation>%1 kann nicht gelesen werden: man darf nicht hineinsehen</translation>
-    </message>
     <message>
         <source>%1 cannot be removed</source>
         <translation>%1 kann nicht entfernt werden</translation>
@@ -1391,28 +2144,12 @@
         <translation>%1 kann nicht geschrieben werden</translation>
     </message>
     <message>
-        <source>%1 is no folder of its own; remove it</source>
-        <translation>%1 ist kein eigener Ordner; entfernen Sie ihn</translation>
-    </message>
-    <message>
         <source>nothing to materialize at %1</source>
         <translation>unter %1 ist nichts zu entfalten</translation>
     </message>
     <message>
         <source>%1 is not below %2</source>
         <translation>%1 liegt nicht unter %2</translation>
-    </message>
-    <message>
-        <source>%1 holds encrypted values; their plaintext is written below %2 only</source>
-        <translation>%1 enthält verschlüsselte Werte; ihr Klartext wird nur unter %2 geschrieben</translation>
-    </message>
-    <message>
-        <source>%1 is no folder</source>
-        <translation>%1 ist kein Ordner</translation>
-    </message>
-    <message>
-        <source>%1; and %2 could not be put back: it is encrypted anew already</source>
-        <translation>%1; und %2 konnte nicht zurückgestellt werden: es ist schon neu verschlüsselt</translation>
     </message>
     <message>
         <source>%1 cannot be written: %2</source>
@@ -1438,16 +2175,10 @@
         <source>%1 is too large to be compared</source>
         <translation>%1 ist zu groß für einen Vergleich</translation>
     </message>
-</context>
-<context>
-    <name>csis::files::Copier</name>
     <message>
-        <source>%1 cannot be read</source>
-        <translation>%1 kann nicht gelesen werden</translation>
+        <source>%1 cannot be read: permission denied</source>
+        <translation>%1 kann nicht gelesen werden: keine Berechtigung</translation>
     </message>
-</context>
-<context>
-    <name>csis::files::DiskFiles</name>
     <message>
         <source>%1 is a link to a file that does not exist</source>
         <translation>%1 ist ein Verweis auf eine Datei, die es nicht gibt</translation>
@@ -1461,34 +2192,50 @@
         <translation>%1 ist ein Ordner</translation>
     </message>
     <message>
-        <source>%1 is no ordinary file</source>
-        <translation>%1 ist keine gewöhnliche Datei</translation>
+        <source>%1 is not a regular file</source>
+        <translation>%1 ist keine reguläre Datei</translation>
     </message>
     <message>
         <source>%1 cannot be read: %2</source>
         <translation>%1 kann nicht gelesen werden: %2</translation>
     </message>
     <message>
-        <source>%1 is no folder</source>
-        <translation>%1 ist kein Ordner</translation>
+        <source>%1 is not a directory</source>
+        <translation>%1 ist kein Verzeichnis</translation>
+    </message>
+    <message>
+        <source>%1 cannot be read</source>
+        <translation>%1 kann nicht gelesen werden</translation>
+    </message>
+    <message>
+        <source>%1 is a link or a file instead of a directory; remove it</source>
+        <translation>%1 ist ein Link oder eine Datei statt eines Verzeichnisses; entfernen Sie den Eintrag</translation>
+    </message>
+    <message>
+        <source>%1 contains encrypted values, which can only be decrypted into %2</source>
+        <translation>%1 enthält verschlüsselte Werte, die nur nach %2 entschlüsselt werden dürfen</translation>
+    </message>
+    <message>
+        <source>%1; %2 could not be restored and remains re-encrypted</source>
+        <translation>%1; %2 ließ sich nicht wiederherstellen und bleibt neu verschlüsselt</translation>
     </message>
 </context>
 <context>
     <name>csis::forms</name>
     <message>
-        <source>The text has no &apos;%1&apos; here any more.</source>
-        <translation>Der Text hat hier kein „%1“ mehr.</translation>
+        <source>The file no longer has &apos;%1&apos; here.</source>
+        <translation>Die Datei enthält „%1“ hier nicht mehr.</translation>
     </message>
 </context>
 <context>
     <name>csis::forms::ComboEditor</name>
     <message>
-        <source>Go to what this names</source>
-        <translation>Zu dem, was dies benennt</translation>
+        <source>Go to definition</source>
+        <translation>Zur Definition</translation>
     </message>
     <message>
-        <source>Go to what %1 names</source>
-        <translation>Zu dem, was %1 benennt</translation>
+        <source>Go to the definition of %1</source>
+        <translation>Zur Definition von %1</translation>
     </message>
 </context>
 <context>
@@ -1552,8 +2299,20 @@
         <translation>verschlüsselt</translation>
     </message>
     <message>
-        <source>Encrypted: it is shown and changed in the text</source>
-        <translation>Verschlüsselt: Gezeigt und geändert wird es im Text</translation>
+        <source>Show in YAML</source>
+        <translation>In YAML anzeigen</translation>
+    </message>
+    <message>
+        <source>Show %1 in YAML</source>
+        <translation>%1 in YAML anzeigen</translation>
+    </message>
+    <message>
+        <source>not set</source>
+        <translation>nicht gesetzt</translation>
+    </message>
+    <message>
+        <source>Encrypted. View or change it in the editor.</source>
+        <translation>Verschlüsselt. Im Editor ansehen oder ändern.</translation>
     </message>
 </context>
 <context>
@@ -1579,10 +2338,6 @@
         <translation>Diesen Schlüssel entfernen</translation>
     </message>
     <message>
-        <source>Back to the default: %1</source>
-        <translation>Zurück zur Vorgabe: %1</translation>
-    </message>
-    <message>
         <source>Remove %1</source>
         <translation>%1 entfernen</translation>
     </message>
@@ -1595,24 +2350,28 @@
         <translation>Ohne Wirkung: nichts liest es.</translation>
     </message>
     <message>
-        <source>Keys this form does not know</source>
-        <translation>Schlüssel, die dieses Formular nicht kennt</translation>
-    </message>
-    <message>
-        <source>Left as it is; show it in the text</source>
-        <translation>Bleibt, wie es ist; im Text zeigen</translation>
-    </message>
-    <message>
-        <source>Show %1 in the text</source>
-        <translation>%1 im Text zeigen</translation>
-    </message>
-    <message>
         <source>Hide the keys that are not set</source>
         <translation>Nicht gesetzte Schlüssel verbergen</translation>
     </message>
     <message>
         <source>Show the keys that are not set</source>
         <translation>Nicht gesetzte Schlüssel zeigen</translation>
+    </message>
+    <message>
+        <source>Reset to the default: %1</source>
+        <translation>Auf den Standard zurücksetzen: %1</translation>
+    </message>
+    <message>
+        <source>Unknown keys</source>
+        <translation>Unbekannte Schlüssel</translation>
+    </message>
+    <message>
+        <source>Show this key in YAML</source>
+        <translation>Diesen Schlüssel in YAML anzeigen</translation>
+    </message>
+    <message>
+        <source>Show %1 in YAML</source>
+        <translation>%1 in YAML anzeigen</translation>
     </message>
 </context>
 <context>
@@ -1624,10 +2383,6 @@
     <message>
         <source>No item is selected</source>
         <translation>Kein Objekt gewählt</translation>
-    </message>
-    <message>
-        <source>Put the caret into an item of the text, or choose one in the outline: its keys can be set here.</source>
-        <translation>Setzen Sie die Schreibmarke in ein Objekt des Texts oder wählen Sie eines in der Gliederung: hier lassen sich seine Schlüssel setzen.</translation>
     </message>
     <message>
         <source>%1 · %2</source>
@@ -1644,6 +2399,10 @@
     <message>
         <source>Note</source>
         <translation>Hinweis</translation>
+    </message>
+    <message>
+        <source>Select an item in the outline, or put the cursor inside one, to edit its fields here.</source>
+        <translation>Wählen Sie einen Eintrag in der Gliederung oder setzen Sie den Cursor hinein, um hier seine Felder zu bearbeiten.</translation>
     </message>
 </context>
 <context>
@@ -1665,8 +2424,8 @@
         <translation>Dieser Wert kommt von *%1; ändern Sie ihn dort.</translation>
     </message>
     <message>
-        <source>This value can be changed in the text only.</source>
-        <translation>Dieser Wert lässt sich nur im Text ändern.</translation>
+        <source>This value can only be changed in the editor.</source>
+        <translation>Dieser Wert lässt sich nur im Editor ändern.</translation>
     </message>
 </context>
 <context>
@@ -1742,28 +2501,13 @@
     </message>
 </context>
 <context>
-    <name>csis::forms::TextOnlyEditor</name>
-    <message>
-        <source>Show in the text</source>
-        <translation>Im Text zeigen</translation>
-    </message>
-    <message>
-        <source>Show %1 in the text</source>
-        <translation>%1 im Text zeigen</translation>
-    </message>
-    <message>
-        <source>not set</source>
-        <translation>nicht gesetzt</translation>
-    </message>
-</context>
-<context>
     <name>csis::gate</name>
     <message>
         <source>The plan cannot be read: %1</source>
         <translation>Der Plan kann nicht gelesen werden: %1</translation>
     </message>
     <message>
-        <source>The plan has no change of %1</source>
+        <source>The plan does not change %1</source>
         <translation>Der Plan ändert %1 nicht</translation>
     </message>
 </context>
@@ -1790,27 +2534,27 @@
             <numerusform>Außerhalb geändert: %n</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>Gone outside: %n</source>
-        <translation>
-            <numerusform>Außerhalb verschwunden: %n</numerusform>
-            <numerusform>Außerhalb verschwunden: %n</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Checks that do not hold: %n</source>
-        <translation>
-            <numerusform>Nicht erfüllte Bedingungen: %n</numerusform>
-            <numerusform>Nicht erfüllte Bedingungen: %n</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Beside the changes</source>
-        <translation>Neben den Änderungen</translation>
-    </message>
     <message>
         <source>Copy</source>
         <translation>Kopieren</translation>
+    </message>
+    <message numerus="yes">
+        <source>Deleted outside: %n</source>
+        <translation>
+            <numerusform>Extern gelöscht: %n</numerusform>
+            <numerusform>Extern gelöscht: %n</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Failed checks: %n</source>
+        <translation>
+            <numerusform>Fehlgeschlagene Prüfungen: %n</numerusform>
+            <numerusform>Fehlgeschlagene Prüfungen: %n</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Imports, moves, drift and checks</source>
+        <translation>Importe, Verschiebungen, Abweichungen und Prüfungen</translation>
     </message>
 </context>
 <context>
@@ -1818,46 +2562,6 @@
     <message>
         <source>(secret)</source>
         <translation>(geheim)</translation>
-    </message>
-    <message>
-        <source>(known after the apply)</source>
-        <translation>(nach dem Anwenden bekannt)</translation>
-    </message>
-    <message>
-        <source>To keep it: put %1 back to what it was. The cloud cannot change that in place, so it would be destroyed and made anew.</source>
-        <translation>Um es zu behalten: %1 auf den alten Wert zurücksetzen. Die Cloud kann das nicht an Ort und Stelle ändern, es würde zerstört und neu gemacht.</translation>
-    </message>
-    <message>
-        <source>To mean it: detach the storage from every instance, then take it out of its file or give it “state: destroyed”; “state: archived” keeps a snapshot where the builder archives. Then run again.</source>
-        <translation>Wenn es so gemeint ist: den Speicher von jeder Instanz lösen, dann aus seiner Datei nehmen oder ihm „state: destroyed“ geben; „state: archived“ behält einen Schnappschuss, wo der Builder archiviert. Dann neu starten.</translation>
-    </message>
-    <message>
-        <source>A replacement that loses the data is never sanctioned by itself: destroy it in one run, declare it anew in the next.</source>
-        <translation>Ein Ersetzen, das die Daten verliert, ist nie von selbst erlaubt: in einem Lauf zerstören, im nächsten neu deklarieren.</translation>
-    </message>
-    <message>
-        <source>To mean it: take the storage out of the instance&apos;s list of storages in a step of its own (a detach), or take the instance out of its file.</source>
-        <translation>Wenn es so gemeint ist: den Speicher in einem eigenen Schritt aus der Liste der Instanz nehmen (lösen), oder die Instanz aus ihrer Datei nehmen.</translation>
-    </message>
-    <message>
-        <source>To mean it: take the instance out of its file; its storages stay. A new machine in its place comes with an upgrade to a newer build of its image.</source>
-        <translation>Wenn es so gemeint ist: die Instanz aus ihrer Datei nehmen; ihre Speicher bleiben. Eine neue Maschine an ihrer Stelle kommt mit einem Upgrade auf einen neueren Stand ihres Images.</translation>
-    </message>
-    <message>
-        <source>To mean it: find what in the tree made this and take it out there. Nothing in the tree stands for a destroy of this address.</source>
-        <translation>Wenn es so gemeint ist: finden, was im Baum dies gemacht hat, und es dort herausnehmen. Nichts im Baum steht für ein Zerstören dieser Adresse.</translation>
-    </message>
-    <message>
-        <source>By hand, outside of a run: cs-image-system gate-plan --planfile tfplan --allow-destroy &apos;%1&apos;</source>
-        <translation>Von Hand, außerhalb eines Laufs: cs-image-system gate-plan --planfile tfplan --allow-destroy &apos;%1&apos;</translation>
-    </message>
-    <message>
-        <source>Show in the text</source>
-        <translation>Im Text zeigen</translation>
-    </message>
-    <message>
-        <source>Why, and what can be done</source>
-        <translation>Warum, und was zu tun ist</translation>
     </message>
     <message>
         <source>Attribute</source>
@@ -1876,16 +2580,8 @@
         <translation>Attribute der Änderung</translation>
     </message>
     <message>
-        <source>The whole value</source>
-        <translation>Der ganze Wert</translation>
-    </message>
-    <message>
         <source>Copy</source>
         <translation>Kopieren</translation>
-    </message>
-    <message>
-        <source>Sanctioned: %1</source>
-        <translation>Erlaubt: %1</translation>
     </message>
     <message>
         <source>Moved from %1</source>
@@ -1901,10 +2597,6 @@
             <numerusform>%n Attribut</numerusform>
             <numerusform>%n Attribute</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>This is what forces the replacement</source>
-        <translation>Das erzwingt das Ersetzen</translation>
     </message>
     <message>
         <source>Before:
@@ -1927,44 +2619,88 @@ Nachher:
         <translation>Preisgabe: %1.</translation>
     </message>
     <message>
-        <source>To keep it: take that change back. To mean it: run with --allow-change &apos;%1=%2&apos;</source>
-        <translation>Um es zu behalten: nehmen Sie diese Änderung zurück. Wenn es so gemeint ist: Lauf mit --allow-change „%1=%2“</translation>
-    </message>
-    <message>
         <source>Outage: %1.</source>
         <translation>Ausfall: %1.</translation>
-    </message>
-    <message>
-        <source>Sanctioned: %1 (%2)</source>
-        <translation>Erlaubt: %1 (%2)</translation>
-    </message>
-    <message>
-        <source>Imported: an object that stands outside comes into this root.</source>
-        <translation>Eingeführt: ein Gegenstand, der außerhalb steht, kommt in diese Wurzel.</translation>
-    </message>
-    <message>
-        <source>It is what an earlier replacement left behind.</source>
-        <translation>Es ist, was eine frühere Ersetzung zurückgelassen hat.</translation>
-    </message>
-    <message>
-        <source>Copy all of it: what can be done, and the attributes</source>
-        <translation>Alles kopieren: was getan werden kann, und die Attribute</translation>
     </message>
     <message>
         <source>Copy the change</source>
         <translation>Die Änderung kopieren</translation>
     </message>
+    <message>
+        <source>(known after apply)</source>
+        <translation>(nach dem Anwenden bekannt)</translation>
+    </message>
+    <message>
+        <source>To avoid this, revert the change. To allow it, run with --allow-change &apos;%1=%2&apos;</source>
+        <translation>Nehmen Sie die Änderung zurück, um das zu vermeiden, oder erlauben Sie sie mit --allow-change &apos;%1=%2&apos;</translation>
+    </message>
+    <message>
+        <source>Allowed: %1</source>
+        <translation>Erlaubt: %1</translation>
+    </message>
+    <message>
+        <source>Allowed: %1 (%2)</source>
+        <translation>Erlaubt: %1 (%2)</translation>
+    </message>
+    <message>
+        <source>Imported: this root module takes over an existing resource.</source>
+        <translation>Importiert: Dieses Root-Modul übernimmt eine vorhandene Ressource.</translation>
+    </message>
+    <message>
+        <source>This object is left over from an earlier replacement.</source>
+        <translation>Dieses Objekt ist von einer früheren Ersetzung übrig.</translation>
+    </message>
+    <message>
+        <source>To keep it: revert %1. AWS cannot change that in place, so the resource would be destroyed and re-created.</source>
+        <translation>Zum Behalten: Setzen Sie %1 zurück. AWS kann das nicht nachträglich ändern, daher würde die Ressource gelöscht und neu erstellt.</translation>
+    </message>
+    <message>
+        <source>To delete it: detach the storage from every instance, then remove its entry or set “state: destroyed”. For an EBS volume, “state: archived” keeps a snapshot. Then run again.</source>
+        <translation>Zum Löschen: Trennen Sie den Speicher von allen Instanzen und entfernen Sie seinen Eintrag oder setzen Sie „state: destroyed“. Bei einem EBS-Volume behält „state: archived“ einen Snapshot. Wiederholen Sie dann den Lauf.</translation>
+    </message>
+    <message>
+        <source>The gate never allows a replacement that loses data. Destroy the storage in one run and declare it again in the next.</source>
+        <translation>Das Gate erlaubt nie eine Ersetzung mit Datenverlust. Löschen Sie den Speicher in einem Lauf und deklarieren Sie ihn im nächsten erneut.</translation>
+    </message>
+    <message>
+        <source>To delete it: remove the storage from the instance&apos;s storages in a separate run, or remove the instance.</source>
+        <translation>Zum Löschen: Entfernen Sie den Speicher in einem eigenen Lauf aus storages der Instanz oder entfernen Sie die Instanz.</translation>
+    </message>
+    <message>
+        <source>To delete it: remove the instance&apos;s entry; its storages are kept. To replace it, choose Replace the instance.</source>
+        <translation>Zum Löschen: Entfernen Sie den Eintrag der Instanz; ihre Speicher bleiben erhalten. Zum Ersetzen wählen Sie „Instanz ersetzen“.</translation>
+    </message>
+    <message>
+        <source>To delete it: remove the entry that generates this resource. Nothing in the project requests this deletion.</source>
+        <translation>Zum Löschen: Entfernen Sie den Eintrag, der diese Ressource erzeugt. Nichts im Projekt fordert diese Löschung an.</translation>
+    </message>
+    <message>
+        <source>To allow it outside a run: cs-image-system gate-plan --planfile tfplan --allow-destroy &apos;%1&apos;</source>
+        <translation>Außerhalb eines Laufs erlauben: cs-image-system gate-plan --planfile tfplan --allow-destroy &apos;%1&apos;</translation>
+    </message>
+    <message>
+        <source>Show in YAML</source>
+        <translation>In YAML anzeigen</translation>
+    </message>
+    <message>
+        <source>Reason and advice</source>
+        <translation>Grund und Empfehlung</translation>
+    </message>
+    <message>
+        <source>Copy the advice and attributes</source>
+        <translation>Empfehlung und Attribute kopieren</translation>
+    </message>
+    <message>
+        <source>Full value</source>
+        <translation>Vollständiger Wert</translation>
+    </message>
+    <message>
+        <source>This attribute forces the replacement</source>
+        <translation>Dieses Attribut erzwingt die Ersetzung</translation>
+    </message>
 </context>
 <context>
     <name>csis::gate::GateModel</name>
-    <message>
-        <source>Refused: would replace %1, nothing sanctions it</source>
-        <translation>Abgelehnt: würde %1 ersetzen, nichts erlaubt das</translation>
-    </message>
-    <message>
-        <source>Refused: would destroy %1, nothing sanctions it</source>
-        <translation>Abgelehnt: würde %1 zerstören, nichts erlaubt das</translation>
-    </message>
     <message>
         <source> (because of %1)</source>
         <translation> (wegen %1)</translation>
@@ -1998,14 +2734,6 @@ Nachher:
         <translation>zerstört nichts</translation>
     </message>
     <message>
-        <source>sanctioned</source>
-        <translation>erlaubt</translation>
-    </message>
-    <message>
-        <source>refused</source>
-        <translation>abgelehnt</translation>
-    </message>
-    <message>
         <source>moved from %1</source>
         <translation>verschoben von %1</translation>
     </message>
@@ -2018,28 +2746,44 @@ Nachher:
         <translation>Adresse</translation>
     </message>
     <message>
-        <source>Root</source>
-        <translation>Wurzel</translation>
-    </message>
-    <message>
-        <source>Sanctioned by</source>
-        <translation>Erlaubt durch</translation>
-    </message>
-    <message>
         <source>Why</source>
         <translation>Warum</translation>
     </message>
     <message>
-        <source>Refused: %1</source>
-        <translation>Abgelehnt: %1</translation>
+        <source>Blocked: %1</source>
+        <translation>Blockiert: %1</translation>
     </message>
     <message>
-        <source>is not as it was applied</source>
-        <translation>ist nicht mehr so, wie es angewendet wurde</translation>
+        <source>Blocked: replacing %1 was not requested</source>
+        <translation>Blockiert: Das Ersetzen von %1 wurde nicht angefordert</translation>
     </message>
     <message>
-        <source>is not there any more</source>
-        <translation>ist nicht mehr da</translation>
+        <source>Blocked: destroying %1 was not requested</source>
+        <translation>Blockiert: Das Löschen von %1 wurde nicht angefordert</translation>
+    </message>
+    <message>
+        <source>changed since the last apply</source>
+        <translation>seit dem letzten Anwenden geändert</translation>
+    </message>
+    <message>
+        <source>no longer exists</source>
+        <translation>existiert nicht mehr</translation>
+    </message>
+    <message>
+        <source>allowed</source>
+        <translation>erlaubt</translation>
+    </message>
+    <message>
+        <source>blocked</source>
+        <translation>blockiert</translation>
+    </message>
+    <message>
+        <source>Root module</source>
+        <translation>Root-Modul</translation>
+    </message>
+    <message>
+        <source>Allowed by</source>
+        <translation>Erlaubt durch</translation>
     </message>
 </context>
 <context>
@@ -2053,14 +2797,6 @@ Nachher:
         <translation>Änderungen filtern</translation>
     </message>
     <message>
-        <source>Nothing was judged yet</source>
-        <translation>Noch nichts beurteilt</translation>
-    </message>
-    <message>
-        <source>The gate reads each plan and refuses what would destroy something that nothing sanctions. Start a run with “Plan and judge” to see its verdict.</source>
-        <translation>Die Prüfung liest jeden Plan und lehnt ab, was etwas zerstören würde, ohne dass es erlaubt ist. Starten Sie einen Lauf mit „Planen und prüfen“, um ihr Urteil zu sehen.</translation>
-    </message>
-    <message>
         <source>Copy</source>
         <translation>Kopieren</translation>
     </message>
@@ -2069,38 +2805,8 @@ Nachher:
         <translation>Nicht geprüft</translation>
     </message>
     <message>
-        <source>Nothing may be applied until the gate has judged every root.</source>
-        <translation>Nichts darf angewendet werden, bevor jede Wurzel geprüft ist.</translation>
-    </message>
-    <message>
-        <source>Refused</source>
-        <translation>Abgelehnt</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n change(s) would destroy what nothing sanctions.</source>
-        <translation>
-            <numerusform>%n Änderung würde zerstören, was nichts erlaubt.</numerusform>
-            <numerusform>%n Änderungen würden zerstören, was nichts erlaubt.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Passes</source>
-        <translation>Besteht</translation>
-    </message>
-    <message numerus="yes">
-        <source>Judged: %n root(s).</source>
-        <translation>
-            <numerusform>Geprüft: %n Wurzel.</numerusform>
-            <numerusform>Geprüft: %n Wurzeln.</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>Out of date</source>
         <translation>Veraltet</translation>
-    </message>
-    <message>
-        <source>Verdict of the gate: %1. %2</source>
-        <translation>Urteil der Prüfung: %1. %2</translation>
     </message>
     <message numerus="yes">
         <source>%n change(s)</source>
@@ -2113,10 +2819,6 @@ Nachher:
         <source>Change</source>
         <translation>Änderung</translation>
     </message>
-    <message>
-        <source>Verdict</source>
-        <translation>Urteil</translation>
-    </message>
     <message numerus="yes">
         <source>Changes: %n</source>
         <translation>
@@ -2124,11 +2826,53 @@ Nachher:
             <numerusform>Änderungen: %n</numerusform>
         </translation>
     </message>
+    <message>
+        <source>No plan has been evaluated yet</source>
+        <translation>Noch kein Plan ausgewertet</translation>
+    </message>
+    <message>
+        <source>The gate blocks any plan that destroys a resource unless you requested that deletion. Choose Plan to see its result.</source>
+        <translation>Das Gate blockiert jeden Plan, der eine Ressource ohne Ihren Auftrag löscht. Wählen Sie „Planen“, um das Ergebnis zu sehen.</translation>
+    </message>
+    <message>
+        <source>Gate result</source>
+        <translation>Gate-Ergebnis</translation>
+    </message>
+    <message>
+        <source>Only plans that pass the gate can be applied.</source>
+        <translation>Nur Pläne, die das Gate bestehen, lassen sich anwenden.</translation>
+    </message>
+    <message>
+        <source>Blocked</source>
+        <translation>Blockiert</translation>
+    </message>
+    <message>
+        <source>Passed</source>
+        <translation>Bestanden</translation>
+    </message>
     <message numerus="yes">
-        <source>%n change(s) would lose or expose something, and nothing sanctions that.</source>
+        <source>Root modules evaluated: %n.</source>
         <translation>
-            <numerusform>%n Änderung würde etwas verlieren oder preisgeben, und nichts erlaubt das.</numerusform>
-            <numerusform>%n Änderungen würden etwas verlieren oder preisgeben, und nichts erlaubt das.</numerusform>
+            <numerusform>Ausgewertete Root-Module: %n.</numerusform>
+            <numerusform>Ausgewertete Root-Module: %n.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Gate result: %1. %2</source>
+        <translation>Gate-Ergebnis: %1. %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n change(s) would destroy resources without your request.</source>
+        <translation>
+            <numerusform>%n Änderung würde Ressourcen ohne Ihren Auftrag löschen.</numerusform>
+            <numerusform>%n Änderungen würden Ressourcen ohne Ihren Auftrag löschen.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n change(s) would lose or expose data without an allow rule.</source>
+        <translation>
+            <numerusform>%n Änderung würde ohne Erlaubnis Daten vernichten oder offenlegen.</numerusform>
+            <numerusform>%n Änderungen würden ohne Erlaubnis Daten vernichten oder offenlegen.</numerusform>
         </translation>
     </message>
 </context>
@@ -2139,24 +2883,12 @@ Nachher:
         <translation>Nicht geprüft</translation>
     </message>
     <message>
-        <source>Passes</source>
-        <translation>Besteht</translation>
-    </message>
-    <message>
-        <source>Refused</source>
-        <translation>Abgelehnt</translation>
-    </message>
-    <message>
         <source>Tool</source>
         <translation>Werkzeug</translation>
     </message>
     <message>
         <source>%1, version %2</source>
         <translation>%1, Fassung %2</translation>
-    </message>
-    <message>
-        <source>Digest of the plan</source>
-        <translation>Prüfsumme des Plans</translation>
     </message>
     <message>
         <source>no saved plan</source>
@@ -2171,10 +2903,6 @@ Nachher:
         <translation>Wächter</translation>
     </message>
     <message>
-        <source>none: destroys alone were judged</source>
-        <translation>keine: nur Zerstörungen wurden beurteilt</translation>
-    </message>
-    <message>
         <source>%1, digest %2</source>
         <translation>%1, Prüfsumme %2</translation>
     </message>
@@ -2187,56 +2915,12 @@ Nachher:
         <translation>nichts</translation>
     </message>
     <message>
-        <source>Declared as gone</source>
-        <translation>Als weg deklariert</translation>
-    </message>
-    <message>
-        <source>Unmounted before</source>
-        <translation>Vorher ausgehängt</translation>
-    </message>
-    <message>
         <source>Changes</source>
         <translation>Änderungen</translation>
     </message>
     <message>
         <source>%1 to create, %2 to change, %3 to replace, %4 to destroy, %5 unchanged</source>
         <translation>%1 anzulegen, %2 zu ändern, %3 zu ersetzen, %4 zu zerstören, %5 unverändert</translation>
-    </message>
-    <message>
-        <source>Choose the change in the table: beside it stands how to keep it and how to mean it.</source>
-        <translation>Wählen Sie die Änderung in der Tabelle: daneben steht, wie man sie abwendet und wie man sie meint.</translation>
-    </message>
-    <message>
-        <source>Mend what the check is about, or mean it: run with --allow-change &apos;%1=check&apos;</source>
-        <translation>Beheben Sie, worum es der Bedingung geht, oder wenn es so gemeint ist: Lauf mit --allow-change „%1=check“</translation>
-    </message>
-    <message>
-        <source>Bring it back into the state with an import. If it is gone for good: run with --allow-change &apos;%1=recreate&apos;</source>
-        <translation>Holen Sie es durch einen Import in den Zustand zurück. Ist es für immer weg: Lauf mit --allow-change „%1=recreate“</translation>
-    </message>
-    <message>
-        <source>Put back what the line names and plan again. No sanction lets this pass.</source>
-        <translation>Stellen Sie zurück, was die Zeile nennt, und planen Sie neu. Keine Erlaubnis lässt das durch.</translation>
-    </message>
-    <message>
-        <source>Take it out of the root, or use a version that knows it. No sanction lets this pass.</source>
-        <translation>Nehmen Sie es aus der Wurzel, oder nehmen Sie eine Fassung, die es kennt. Keine Erlaubnis lässt das durch.</translation>
-    </message>
-    <message>
-        <source>Unmount the storage first; where the machine is gone, confirm that with `unmount storage --confirm`. Then run again.</source>
-        <translation>Hängen Sie zuerst den Speicher aus; wo die Maschine weg ist, bestätigen Sie das mit `unmount storage --confirm`. Dann ein neuer Lauf.</translation>
-    </message>
-    <message>
-        <source>The plan step failed, or the root changed after it. Run again.</source>
-        <translation>Der Planschritt schlug fehl, oder die Wurzel änderte sich danach. Starten Sie den Lauf neu.</translation>
-    </message>
-    <message>
-        <source>Mend what the tool said, or use a version that knows the format. Then run again.</source>
-        <translation>Beheben Sie, was das Werkzeug sagte, oder nehmen Sie eine Fassung, die das Format kennt. Dann ein neuer Lauf.</translation>
-    </message>
-    <message>
-        <source>The verdict of each root</source>
-        <translation>Das Urteil über jede Wurzel</translation>
     </message>
     <message>
         <source>Copy</source>
@@ -2250,13 +2934,132 @@ Nachher:
         <source>What to do</source>
         <translation>Was zu tun ist</translation>
     </message>
+    <message>
+        <source>Passed</source>
+        <translation>Bestanden</translation>
+    </message>
+    <message>
+        <source>Blocked</source>
+        <translation>Blockiert</translation>
+    </message>
+    <message>
+        <source>Plan digest</source>
+        <translation>Prüfsumme des Plans</translation>
+    </message>
+    <message>
+        <source>none: only deletions were checked</source>
+        <translation>keine: nur Löschungen wurden geprüft</translation>
+    </message>
+    <message>
+        <source>Declared as removed</source>
+        <translation>Als entfernt deklariert</translation>
+    </message>
+    <message>
+        <source>Unmounted</source>
+        <translation>Ausgehängt</translation>
+    </message>
+    <message>
+        <source>Select a change to see how to keep the resource or authorize its deletion.</source>
+        <translation>Wählen Sie eine Änderung, um zu sehen, wie Sie die Ressource behalten oder ihre Löschung erlauben.</translation>
+    </message>
+    <message>
+        <source>Fix the cause of the failed check, or run with --allow-change &apos;%1=check&apos;</source>
+        <translation>Beheben Sie die Ursache der fehlgeschlagenen Prüfung oder verwenden Sie --allow-change &apos;%1=check&apos;</translation>
+    </message>
+    <message>
+        <source>Import the resource into the state. If it no longer exists, run with --allow-change &apos;%1=recreate&apos;</source>
+        <translation>Importieren Sie die Ressource in den Zustand. Existiert sie nicht mehr, verwenden Sie --allow-change &apos;%1=recreate&apos;</translation>
+    </message>
+    <message>
+        <source>Restore the state and plan again. This block cannot be overridden.</source>
+        <translation>Stellen Sie den Zustand wieder her und planen Sie erneut. Diese Blockierung lässt sich nicht übergehen.</translation>
+    </message>
+    <message>
+        <source>Remove it from the root module, or use a version that supports it. This block cannot be overridden.</source>
+        <translation>Entfernen Sie es aus dem Root-Modul oder verwenden Sie eine Version, die es unterstützt. Diese Blockierung lässt sich nicht übergehen.</translation>
+    </message>
+    <message>
+        <source>Unmount the storage first. If the instance is unreachable, use `unmount storage --confirm`. Then run again.</source>
+        <translation>Hängen Sie den Speicher zuerst aus. Ist die Instanz nicht erreichbar, verwenden Sie `unmount storage --confirm`. Wiederholen Sie dann den Lauf.</translation>
+    </message>
+    <message>
+        <source>The plan step failed, or the root module changed afterwards. Run again.</source>
+        <translation>Das Planen ist fehlgeschlagen, oder das Root-Modul wurde danach geändert. Wiederholen Sie den Lauf.</translation>
+    </message>
+    <message>
+        <source>Fix the reported error, or use a version that supports this plan format. Then run again.</source>
+        <translation>Beheben Sie den gemeldeten Fehler oder verwenden Sie eine Version, die dieses Planformat unterstützt. Wiederholen Sie dann den Lauf.</translation>
+    </message>
+    <message>
+        <source>Gate result of each root module</source>
+        <translation>Gate-Ergebnis jedes Root-Moduls</translation>
+    </message>
+</context>
+<context>
+    <name>csis::lifecycle::IntentReviewer</name>
+    <message>
+        <source>Removing storage &apos;%1&apos; would delete the bucket that storage &apos;%2&apos; declares. If this is a rename, add `moved_from: [%1]` to &apos;%2&apos;. Otherwise give &apos;%2&apos; another bucket_name.</source>
+        <translation>Das Entfernen von Speicher „%1“ würde den Bucket löschen, den Speicher „%2“ deklariert. Bei einer Umbenennung ergänzen Sie `moved_from: [%1]` in „%2“. Andernfalls geben Sie „%2“ einen anderen bucket_name.</translation>
+    </message>
+    <message>
+        <source>Storage &apos;%1&apos; was retained with another type or bucket. Declare it as it was to import it, or give the new storage another name.</source>
+        <translation>Speicher „%1“ wurde mit anderem Typ oder Bucket beibehalten. Deklarieren Sie ihn wie zuvor, um ihn zu importieren, oder nennen Sie den neuen Speicher anders.</translation>
+    </message>
+    <message>
+        <source>The %1 was applied by builder &apos;%2&apos; and now names builder &apos;%3&apos;, which would create an empty copy. Change it back. To move it, apply it with `on_remove: retain`, remove the entry and apply, then declare it under &apos;%3&apos;.</source>
+        <translation>%1 wurde von Builder „%2“ angewendet und nennt jetzt Builder „%3“, der eine leere Kopie erstellen würde. Nehmen Sie das zurück. Zum Verschieben wenden Sie den Eintrag mit `on_remove: retain` an, entfernen ihn, wenden erneut an und deklarieren ihn dann unter „%3“.</translation>
+    </message>
+    <message>
+        <source>The rename of &apos;%1&apos; to &apos;%2&apos; is not applied yet. Apply it before you use the name &apos;%1&apos; again.</source>
+        <translation>Die Umbenennung von „%1“ in „%2“ ist noch nicht angewendet. Wenden Sie sie an, bevor Sie den Namen „%1“ wieder verwenden.</translation>
+    </message>
+    <message>
+        <source>The %1 is protected, and this run would destroy it. To destroy it, first apply its entry with `protect: false`.</source>
+        <translation>%1 ist geschützt und würde durch diesen Lauf gelöscht. Zum Löschen wenden Sie den Eintrag zuerst mit `protect: false` an.</translation>
+    </message>
+    <message>
+        <source>Removed: %1. Added: %2.</source>
+        <translation>Entfernt: %1. Hinzugefügt: %2.</translation>
+    </message>
+    <message>
+        <source>If this is a rename, run again with --move to keep the resource and its data.</source>
+        <translation>Bei einer Umbenennung wiederholen Sie den Lauf mit --move, um die Ressource und ihre Daten zu behalten.</translation>
+    </message>
+    <message>
+        <source>Treat as a rename</source>
+        <translation>Als Umbenennung behandeln</translation>
+    </message>
+    <message>
+        <source>Add `moved_from: [old name]` to each entry that you renamed.</source>
+        <translation>Ergänzen Sie `moved_from: [alter Name]` in jedem umbenannten Eintrag.</translation>
+    </message>
+    <message>
+        <source>To remove the old and create the new, run again with --no-move.</source>
+        <translation>Um die alte Ressource zu entfernen und die neue zu erstellen, wiederholen Sie den Lauf mit --no-move.</translation>
+    </message>
+    <message>
+        <source>Remove the old and create the new</source>
+        <translation>Alte Ressource entfernen und neue erstellen</translation>
+    </message>
+    <message>
+        <source>The file that declared %1 is empty or missing.</source>
+        <translation>Die Datei, die %1 deklariert hat, ist leer oder fehlt.</translation>
+    </message>
+    <message>
+        <source>%1 applied entries are no longer declared: %2.</source>
+        <translation>%1 angewendete Einträge sind nicht mehr deklariert: %2.</translation>
+    </message>
+    <message>
+        <source>Restore what is missing, or confirm the destroy with --allow-removals %1.</source>
+        <translation>Stellen Sie das Fehlende wieder her oder bestätigen Sie das Löschen mit --allow-removals %1.</translation>
+    </message>
+    <message>
+        <source>Confirm the removals</source>
+        <translation>Entfernen bestätigen</translation>
+    </message>
 </context>
 <context>
     <name>csis::live</name>
-    <message>
-        <source>The example tree %1 was not found</source>
-        <translation>Der Beispielbaum %1 wurde nicht gefunden</translation>
-    </message>
     <message>
         <source>%1 is not empty; choose an empty or a new folder</source>
         <translation>%1 ist nicht leer; wählen Sie einen leeren oder neuen Ordner</translation>
@@ -2278,60 +3081,20 @@ Nachher:
         <translation>%1 Tage alt</translation>
     </message>
     <message>
-        <source>the kept account facts cannot be read</source>
-        <translation>die aufbewahrten Tatsachen des Kontos können nicht gelesen werden</translation>
-    </message>
-    <message>
-        <source>the answer is no whole XML</source>
-        <translation>die Antwort ist kein vollständiges XML</translation>
-    </message>
-    <message>
-        <source>the answer is of something else: &lt;%1&gt; in place of &lt;%2&gt;</source>
-        <translation>die Antwort ist von etwas anderem: &lt;%1&gt; statt &lt;%2&gt;</translation>
-    </message>
-    <message>
-        <source>the answer names no account</source>
-        <translation>die Antwort nennt kein Konto</translation>
-    </message>
-    <message>
-        <source>the answer holds no keys</source>
-        <translation>die Antwort enthält keine Schlüssel</translation>
-    </message>
-    <message>
         <source>%1: binary &apos;%2&apos; not found (declared in cfg/executables.yml; an absolute path, or a name on PATH)</source>
         <translation>%1: Programm „%2“ nicht gefunden (deklariert in cfg/executables.yml; ein absoluter Pfad oder ein Name im PATH)</translation>
-    </message>
-    <message>
-        <source>profile &apos;%1&apos; %2; export keys of a session for it (aws configure export-credentials --profile %1) or name another profile</source>
-        <translation>Profil „%1“ %2; geben Sie Schlüssel einer Sitzung dafür aus (aws configure export-credentials --profile %1) oder nennen Sie ein anderes Profil</translation>
     </message>
     <message>
         <source>profile &apos;%1&apos; is not in the AWS configuration</source>
         <translation>Profil „%1“ steht nicht in der AWS-Konfiguration</translation>
     </message>
     <message>
-        <source>wants a second factor</source>
-        <translation>will einen zweiten Faktor</translation>
-    </message>
-    <message>
         <source>signs in with a token file</source>
         <translation>meldet sich mit einer Token-Datei an</translation>
     </message>
     <message>
-        <source>takes its keys from the machine it runs on</source>
-        <translation>nimmt seine Schlüssel von der Maschine, auf der es läuft</translation>
-    </message>
-    <message>
-        <source>profile &apos;%1&apos;: its source_profile leads in a circle (%2)</source>
-        <translation>Profil „%1“: sein source_profile führt im Kreis (%2)</translation>
-    </message>
-    <message>
         <source>profile &apos;%1&apos; has neither keys nor a way to get some</source>
         <translation>Profil „%1“ hat weder Schlüssel noch einen Weg, welche zu bekommen</translation>
-    </message>
-    <message>
-        <source>nobody signed in (aws sso login --profile %1)</source>
-        <translation>niemand ist angemeldet (aws sso login --profile %1)</translation>
     </message>
     <message>
         <source>the session of profile &apos;%1&apos; renews itself (no expiry readable)</source>
@@ -2342,24 +3105,72 @@ Nachher:
         <translation>die Sitzung des Profils „%1“ nennt kein Ende (kein Ende lesbar)</translation>
     </message>
     <message>
-        <source>the answer has no &lt;%1&gt;</source>
-        <translation>die Antwort hat kein &lt;%1&gt;</translation>
+        <source>the cached account data cannot be read</source>
+        <translation>die zwischengespeicherten Kontodaten sind nicht lesbar</translation>
     </message>
     <message>
-        <source>the answer has an entry without &lt;%1&gt;</source>
-        <translation>die Antwort hat einen Eintrag ohne &lt;%1&gt;</translation>
+        <source>the response is not valid XML</source>
+        <translation>die Antwort ist kein gültiges XML</translation>
     </message>
     <message>
-        <source>the answer is no whole JSON</source>
-        <translation>die Antwort ist kein vollständiges JSON</translation>
+        <source>unexpected response: &lt;%1&gt; instead of &lt;%2&gt;</source>
+        <translation>unerwartete Antwort: &lt;%1&gt; statt &lt;%2&gt;</translation>
     </message>
     <message>
-        <source>the answer names no command</source>
-        <translation>die Antwort nennt keinen Befehl</translation>
+        <source>the response has no &lt;%1&gt;</source>
+        <translation>die Antwort enthält kein &lt;%1&gt;</translation>
     </message>
     <message>
-        <source>the answer says nothing of the command</source>
-        <translation>die Antwort sagt nichts über den Befehl</translation>
+        <source>the response has an entry without &lt;%1&gt;</source>
+        <translation>die Antwort enthält einen Eintrag ohne &lt;%1&gt;</translation>
+    </message>
+    <message>
+        <source>the response has no account ID</source>
+        <translation>die Antwort enthält keine Konto-ID</translation>
+    </message>
+    <message>
+        <source>the response has no credentials</source>
+        <translation>die Antwort enthält keine Zugangsdaten</translation>
+    </message>
+    <message>
+        <source>profile &apos;%1&apos; %2, which requires the AWS CLI 2.9 or later on PATH (aws configure export-credentials)</source>
+        <translation>Profil „%1“ %2; das erfordert die AWS CLI ab 2.9 im PATH (aws configure export-credentials)</translation>
+    </message>
+    <message>
+        <source>uses MFA</source>
+        <translation>verwendet MFA</translation>
+    </message>
+    <message>
+        <source>uses a container or instance role</source>
+        <translation>verwendet eine Container- oder Instanzrolle</translation>
+    </message>
+    <message>
+        <source>uses `aws login`</source>
+        <translation>verwendet `aws login`</translation>
+    </message>
+    <message>
+        <source>profile &apos;%1&apos;: its source_profile forms a cycle (%2)</source>
+        <translation>Profil „%1“: source_profile bildet einen Zyklus (%2)</translation>
+    </message>
+    <message>
+        <source>the response is not valid JSON</source>
+        <translation>die Antwort ist kein gültiges JSON</translation>
+    </message>
+    <message>
+        <source>not signed in (aws sso login --profile %1)</source>
+        <translation>nicht angemeldet (aws sso login --profile %1)</translation>
+    </message>
+    <message>
+        <source>the response has no command ID</source>
+        <translation>die Antwort enthält keine Befehls-ID</translation>
+    </message>
+    <message>
+        <source>the response has no command status</source>
+        <translation>die Antwort enthält keinen Befehlsstatus</translation>
+    </message>
+    <message>
+        <source>The example project %1 was not found</source>
+        <translation>Das Beispielprojekt %1 wurde nicht gefunden</translation>
     </message>
 </context>
 <context>
@@ -2385,10 +3196,6 @@ Nachher:
         <translation>Nur Zeilen mit diesem Text zeigen</translation>
     </message>
     <message>
-        <source>Keep the end in sight</source>
-        <translation>Das Ende im Blick behalten</translation>
-    </message>
-    <message>
         <source>Save this log…</source>
         <translation>Dieses Protokoll speichern …</translation>
     </message>
@@ -2409,6 +3216,10 @@ Nachher:
             <numerusform>%n Zeile gefunden</numerusform>
             <numerusform>%n Zeilen gefunden</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Follow the output</source>
+        <translation>Der Ausgabe folgen</translation>
     </message>
 </context>
 <context>
@@ -2434,14 +3245,60 @@ Nachher:
     </message>
 </context>
 <context>
+    <name>csis::map::MapPainter</name>
+    <message>
+        <source>Deployed</source>
+        <translation>Bereitgestellt</translation>
+    </message>
+    <message>
+        <source>Not active</source>
+        <translation>Nicht aktiv</translation>
+    </message>
+    <message>
+        <source>Will be created</source>
+        <translation>Wird erstellt</translation>
+    </message>
+    <message>
+        <source>Will be updated</source>
+        <translation>Wird geändert</translation>
+    </message>
+    <message>
+        <source>Has warnings</source>
+        <translation>Hat Warnungen</translation>
+    </message>
+    <message>
+        <source>Drifted</source>
+        <translation>Weicht ab</translation>
+    </message>
+    <message>
+        <source>Needs replacement</source>
+        <translation>Muss ersetzt werden</translation>
+    </message>
+    <message>
+        <source>Will be removed</source>
+        <translation>Wird entfernt</translation>
+    </message>
+    <message>
+        <source>Has errors</source>
+        <translation>Hat Fehler</translation>
+    </message>
+    <message>
+        <source>Instances and storage</source>
+        <translation>Instanzen und Speicher</translation>
+    </message>
+</context>
+<context>
+    <name>csis::map::MapView</name>
+    <message>
+        <source>Map of instances and storage</source>
+        <translation>Karte der Instanzen und Speicher</translation>
+    </message>
+</context>
+<context>
     <name>csis::model</name>
     <message>
         <source>AWS credentials</source>
         <translation>AWS-Zugangsdaten</translation>
-    </message>
-    <message>
-        <source>How the provider signs in. Name a profile; keys do not belong in a tree.</source>
-        <translation>Wie sich der Provider anmeldet. Nennen Sie ein Profil; Schlüssel gehören nicht in einen Baum.</translation>
     </message>
     <message>
         <source>Profile of the AWS configuration.</source>
@@ -2468,32 +3325,12 @@ Nachher:
         <translation>Ein Subnetz des Netzes.</translation>
     </message>
     <message>
-        <source>Name for people; the subnet&apos;s id by default.</source>
-        <translation>Name für Menschen; sonst die Id des Subnetzes.</translation>
-    </message>
-    <message>
-        <source>Id of the subnet.</source>
-        <translation>Id des Subnetzes.</translation>
-    </message>
-    <message>
-        <source>Instances and volumes go here. The first one so marked counts.</source>
-        <translation>Hierhin kommen Instanzen und Datenträger. Das erste so markierte zählt.</translation>
-    </message>
-    <message>
         <source>Keeps mount targets of file systems out of this subnet.</source>
         <translation>Hält Einhängeziele von Dateisystemen aus diesem Subnetz heraus.</translation>
     </message>
     <message>
-        <source>Address range, for people.</source>
-        <translation>Adressbereich, für Menschen.</translation>
-    </message>
-    <message>
         <source>Zone of the subnet; checked against zones named elsewhere.</source>
         <translation>Zone des Subnetzes; verglichen mit anderswo genannten Zonen.</translation>
-    </message>
-    <message>
-        <source>Read by nothing.</source>
-        <translation>Von nichts gelesen.</translation>
     </message>
     <message>
         <source>availability zone</source>
@@ -2520,24 +3357,12 @@ Nachher:
         <translation>Das Netz, dem Instanzen und Einhängeziele angehören.</translation>
     </message>
     <message>
-        <source>Name for people; the network&apos;s id by default.</source>
-        <translation>Name für Menschen; sonst die Id des Netzes.</translation>
-    </message>
-    <message>
-        <source>Id of the VPC; `default` is the account&apos;s default VPC.</source>
-        <translation>Id der VPC; `default` ist die Standard-VPC des Kontos.</translation>
-    </message>
-    <message>
         <source>At least one subnet, one of them the default.</source>
         <translation>Mindestens ein Subnetz, eines davon die Vorgabe.</translation>
     </message>
     <message>
         <source>Zones; one may be the default.</source>
         <translation>Zonen; eine darf die Vorgabe sein.</translation>
-    </message>
-    <message>
-        <source>Security groups that every instance wears besides its own, at most five. File systems admit them.</source>
-        <translation>Sicherheitsgruppen, die jede Instanz neben ihrer eigenen trägt, höchstens fünf. Dateisysteme lassen sie ein.</translation>
     </message>
     <message>
         <source>Security groups whose members may connect on port 22.</source>
@@ -2548,24 +3373,12 @@ Nachher:
         <translation>Laufzeit</translation>
     </message>
     <message>
-        <source>An AWS account and region in which instances and storages stand.</source>
-        <translation>Ein AWS-Konto und eine Region, in denen Instanzen und Speicher stehen.</translation>
-    </message>
-    <message>
-        <source>Instance type where an instance names none.</source>
-        <translation>Instanztyp, wo eine Instanz keinen nennt.</translation>
-    </message>
-    <message>
         <source>runtime &apos;%1&apos;: default_machine_type must not be empty</source>
         <translation>Laufzeit „%1“: default_machine_type darf nicht leer sein</translation>
     </message>
     <message>
         <source>AWS region.</source>
         <translation>AWS-Region.</translation>
-    </message>
-    <message>
-        <source>Account number, for people and templates.</source>
-        <translation>Kontonummer, für Menschen und Vorlagen.</translation>
     </message>
     <message>
         <source>How the provider signs in.</source>
@@ -2576,28 +3389,12 @@ Nachher:
         <translation>Netz, Subnetze und Sicherheitsgruppen.</translation>
     </message>
     <message>
-        <source>State backend of the roots on this runtime that name none themselves.</source>
-        <translation>Zustandsspeicher der Wurzeln dieser Laufzeit, die selbst keinen nennen.</translation>
-    </message>
-    <message>
-        <source>How people and runs reach a machine: `ssm`, or nothing.</source>
-        <translation>Wie Menschen und Läufe eine Maschine erreichen: `ssm` oder nichts.</translation>
-    </message>
-    <message>
-        <source>IAM instance profile of launched instances, worn when the mechanism is ssm.</source>
-        <translation>IAM-Instanzprofil gestarteter Instanzen, getragen, wenn der Weg ssm ist.</translation>
-    </message>
-    <message>
-        <source>IAM instance profile of machines that bake images.</source>
-        <translation>IAM-Instanzprofil der Maschinen, die Abbilder bauen.</translation>
-    </message>
-    <message>
         <source>Retention disposes of every image baked here. Storages are untouched.</source>
-        <translation>Die Aufbewahrung entsorgt jedes hier gebaute Abbild. Speicher bleiben unberührt.</translation>
+        <translation>Die Aufbewahrung entsorgt jedes hier gebaute Image. Speicher bleiben unberührt.</translation>
     </message>
     <message>
         <source>How many images of a series are kept.</source>
-        <translation>Wie viele Abbilder einer Reihe bleiben.</translation>
+        <translation>Wie viele Images einer Reihe bleiben.</translation>
     </message>
     <message>
         <source>What happens to an ephemeral instance that fails its check.</source>
@@ -2609,35 +3406,15 @@ Nachher:
     </message>
     <message>
         <source>Accounts whose images a bake may start from.</source>
-        <translation>Konten, von deren Abbildern ein Bau ausgehen darf.</translation>
-    </message>
-    <message>
-        <source>Image builder where a runtime entry names none.</source>
-        <translation>Abbild-Ersteller, wo ein Laufzeiteintrag keinen nennt.</translation>
-    </message>
-    <message>
-        <source>Account under which a bake configures the machine.</source>
-        <translation>Konto, unter dem ein Bau die Maschine einrichtet.</translation>
-    </message>
-    <message>
-        <source>Account with which a bake connects.</source>
-        <translation>Konto, mit dem sich ein Bau verbindet.</translation>
+        <translation>Konten, von deren Images ein Bau ausgehen darf.</translation>
     </message>
     <message>
         <source>Enhanced networking of baked images.</source>
-        <translation>Erweitertes Netz gebauter Abbilder.</translation>
-    </message>
-    <message>
-        <source>Virtual functions of baked images.</source>
-        <translation>Virtuelle Funktionen gebauter Abbilder.</translation>
+        <translation>Erweitertes Netz gebauter Images.</translation>
     </message>
     <message>
         <source>endpoints</source>
         <translation>Endpunkte</translation>
-    </message>
-    <message>
-        <source>Service addresses of the backend.</source>
-        <translation>Dienstadressen des Zustandsspeichers.</translation>
     </message>
     <message>
         <source>Address of S3.</source>
@@ -2664,24 +3441,8 @@ Nachher:
         <translation>Rolle</translation>
     </message>
     <message>
-        <source>A role that the backend takes on.</source>
-        <translation>Eine Rolle, die der Zustandsspeicher annimmt.</translation>
-    </message>
-    <message>
         <source>The role.</source>
         <translation>Die Rolle.</translation>
-    </message>
-    <message>
-        <source>How long, such as 1h.</source>
-        <translation>Wie lange, etwa 1h.</translation>
-    </message>
-    <message>
-        <source>External id that the role asks for.</source>
-        <translation>Äußere Id, nach der die Rolle fragt.</translation>
-    </message>
-    <message>
-        <source>Further policy, JSON.</source>
-        <translation>Weitere Richtlinie, JSON.</translation>
     </message>
     <message>
         <source>Further policies.</source>
@@ -2692,20 +3453,12 @@ Nachher:
         <translation>Name der Sitzung.</translation>
     </message>
     <message>
-        <source>Who takes the role on.</source>
-        <translation>Wer die Rolle annimmt.</translation>
-    </message>
-    <message>
         <source>Tags of the session.</source>
         <translation>Tags der Sitzung.</translation>
     </message>
     <message>
         <source>Tags that later sessions inherit.</source>
         <translation>Tags, die spätere Sitzungen erben.</translation>
-    </message>
-    <message>
-        <source>A role taken on with a token.</source>
-        <translation>Eine mit einem Token angenommene Rolle.</translation>
     </message>
     <message>
         <source>The token.</source>
@@ -2732,16 +3485,8 @@ Nachher:
         <translation>Zustandsspeicher</translation>
     </message>
     <message>
-        <source>Keeps the state of roots in an S3 bucket.</source>
-        <translation>Hält den Zustand der Wurzeln in einem S3-Bucket.</translation>
-    </message>
-    <message>
         <source>The bucket.</source>
         <translation>Der Bucket.</translation>
-    </message>
-    <message>
-        <source>What the object keys begin with; each root adds `&lt;root&gt;.tfstate`.</source>
-        <translation>Womit die Objektschlüssel beginnen; jede Wurzel hängt `&lt;Wurzel&gt;.tfstate` an.</translation>
     </message>
     <message>
         <source>Region of the bucket.</source>
@@ -2752,14 +3497,6 @@ Nachher:
         <translation>Verschlüsselt den ruhenden Zustand.</translation>
     </message>
     <message>
-        <source>Locks with an object beside the state.</source>
-        <translation>Sperrt mit einem Objekt neben dem Zustand.</translation>
-    </message>
-    <message>
-        <source>AWS profile that opens the bucket.</source>
-        <translation>AWS-Profil, das den Bucket öffnet.</translation>
-    </message>
-    <message>
         <source>Accounts that may be used, no others.</source>
         <translation>Konten, die benutzt werden dürfen, keine anderen.</translation>
     </message>
@@ -2768,52 +3505,12 @@ Nachher:
         <translation>Konten, die nicht benutzt werden dürfen.</translation>
     </message>
     <message>
-        <source>Hosts that are reached without the proxy: a list, or one text with commas.</source>
-        <translation>Rechner, die ohne den Proxy erreicht werden: eine Liste, oder ein Text mit Kommas.</translation>
-    </message>
-    <message>
         <source>Proxy for http.</source>
         <translation>Proxy für http.</translation>
     </message>
     <message>
         <source>Proxy for https.</source>
         <translation>Proxy für https.</translation>
-    </message>
-    <message>
-        <source>Accepts certificates that cannot be checked.</source>
-        <translation>Nimmt Zertifikate an, die sich nicht prüfen lassen.</translation>
-    </message>
-    <message>
-        <source>Does not ask STS who is calling.</source>
-        <translation>Fragt STS nicht, wer ruft.</translation>
-    </message>
-    <message>
-        <source>Takes region names that are not known.</source>
-        <translation>Nimmt unbekannte Regionsnamen.</translation>
-    </message>
-    <message>
-        <source>Does not ask for the account&apos;s number.</source>
-        <translation>Fragt nicht nach der Kontonummer.</translation>
-    </message>
-    <message>
-        <source>Leaves the machine&apos;s metadata service alone.</source>
-        <translation>Lässt den Metadatendienst der Maschine in Ruhe.</translation>
-    </message>
-    <message>
-        <source>Sends no checksum, for services that know none.</source>
-        <translation>Sendet keine Prüfsumme, für Dienste, die keine kennen.</translation>
-    </message>
-    <message>
-        <source>Uses addresses that speak IPv6 too.</source>
-        <translation>Nutzt Adressen, die auch IPv6 sprechen.</translation>
-    </message>
-    <message>
-        <source>Uses FIPS addresses.</source>
-        <translation>Nutzt FIPS-Adressen.</translation>
-    </message>
-    <message>
-        <source>How often a request is tried again.</source>
-        <translation>Wie oft eine Anfrage wiederholt wird.</translation>
     </message>
     <message>
         <source>state backend &apos;%1&apos;: max_retries must not be negative, got %2</source>
@@ -2828,18 +3525,6 @@ Nachher:
         <translation>Zu lesende AWS-Zugangsdatei.</translation>
     </message>
     <message>
-        <source>Other service addresses.</source>
-        <translation>Andere Dienstadressen.</translation>
-    </message>
-    <message>
-        <source>A role to take on.</source>
-        <translation>Eine anzunehmende Rolle.</translation>
-    </message>
-    <message>
-        <source>A role to take on with a token.</source>
-        <translation>Eine mit Token anzunehmende Rolle.</translation>
-    </message>
-    <message>
         <source>state backend &apos;%1&apos;: `access_key` is not accepted; name a `profile` instead</source>
         <translation>Zustandsort „%1“: `access_key` wird nicht angenommen; nennen Sie stattdessen ein `profile`</translation>
     </message>
@@ -2848,28 +3533,12 @@ Nachher:
         <translation>Zustandsort „%1“: `secret_key` wird nicht angenommen; nennen Sie stattdessen ein `profile`</translation>
     </message>
     <message>
-        <source>Keeps the state of roots in files on this machine.</source>
-        <translation>Hält den Zustand der Wurzeln in Dateien auf diesem Rechner.</translation>
-    </message>
-    <message>
-        <source>Folder of the state files, below the tree or absolute.</source>
-        <translation>Ordner der Zustandsdateien, unter dem Baum oder absolut.</translation>
-    </message>
-    <message>
         <source>builder</source>
-        <translation>Ersteller</translation>
-    </message>
-    <message>
-        <source>A builder that is declared here and realised elsewhere. Every key is kept.</source>
-        <translation>Ein Ersteller, der hier deklariert und anderswo verwirklicht wird. Jeder Schlüssel bleibt.</translation>
+        <translation>Builder</translation>
     </message>
     <message>
         <source>provider</source>
         <translation>Provider</translation>
-    </message>
-    <message>
-        <source>A provider that the root requires.</source>
-        <translation>Ein Provider, den die Wurzel braucht.</translation>
     </message>
     <message>
         <source>Local name of the provider.</source>
@@ -2884,10 +3553,6 @@ Nachher:
         <translation>Adresse im Register, etwa `hashicorp/aws`.</translation>
     </message>
     <message>
-        <source>Accepted and read by nothing on storage and instance roots.</source>
-        <translation>Angenommen, und an Speicher- und Instanzwurzeln von nichts gelesen.</translation>
-    </message>
-    <message>
         <source>The name that others refer to. Read in lower case, with spaces and colons as underscores.</source>
         <translation>Der Name, auf den andere verweisen. Klein gelesen, Leerzeichen und Doppelpunkte als Unterstriche.</translation>
     </message>
@@ -2896,76 +3561,36 @@ Nachher:
         <translation>Freier Text für Menschen.</translation>
     </message>
     <message>
-        <source>Further names under which others may refer to this.</source>
-        <translation>Weitere Namen, unter denen andere hierauf verweisen.</translation>
-    </message>
-    <message>
-        <source>Tags; accepted here and read by nothing.</source>
-        <translation>Tags; hier angenommen und von nichts gelesen.</translation>
-    </message>
-    <message>
-        <source>Tags put on what is made of this, each a text.</source>
-        <translation>Tags an dem, was hieraus entsteht, jedes ein Text.</translation>
-    </message>
-    <message>
         <source>Values of your own, for templates.</source>
         <translation>Eigene Werte, für Vorlagen.</translation>
     </message>
     <message>
-        <source>Selects the plugin that realises this entry.</source>
-        <translation>Wählt, was diesen Eintrag verwirklicht.</translation>
-    </message>
-    <message>
         <source>The entry of `executables` that is run for this builder.</source>
-        <translation>Der Eintrag von `executables`, der für diesen Ersteller ausgeführt wird.</translation>
-    </message>
-    <message>
-        <source>What `default`, or no reference at all, means. One entry of each list has it.</source>
-        <translation>Was `default` oder gar kein Verweis bedeutet. Ein Eintrag jeder Liste hat es.</translation>
+        <translation>Der Eintrag von `executables`, der für diesen Builder ausgeführt wird.</translation>
     </message>
     <message>
         <source>Ignore patterns; the AWS builders do not read them.</source>
-        <translation>Muster zum Übergehen; die AWS-Ersteller lesen sie nicht.</translation>
+        <translation>Muster zum Übergehen; die AWS-Builder lesen sie nicht.</translation>
     </message>
     <message>
         <source>The runtime on which this builder works.</source>
-        <translation>Die Laufzeit, auf der dieser Ersteller arbeitet.</translation>
-    </message>
-    <message>
-        <source>Where this root keeps its state. By default the runtime&apos;s choice, else the default backend.</source>
-        <translation>Wo diese Wurzel ihren Zustand hält. Sonst nach Wahl der Laufzeit, dann am vorgegebenen Ort.</translation>
-    </message>
-    <message>
-        <source>Providers of the root. Without an entry: aws from hashicorp/aws, any version.</source>
-        <translation>Provider der Wurzel. Ohne Eintrag: aws aus hashicorp/aws, jede Fassung.</translation>
+        <translation>Die Laufzeit, auf der dieser Builder arbeitet.</translation>
     </message>
     <message>
         <source>runtime of a base image</source>
-        <translation>Laufzeit eines Grundabbilds</translation>
+        <translation>Laufzeit eines Basis-Images</translation>
     </message>
     <message>
         <source>runtime of an image</source>
-        <translation>Laufzeit eines Abbilds</translation>
-    </message>
-    <message>
-        <source>Where it is baked, and from what.</source>
-        <translation>Wo es gebaut wird, und woraus.</translation>
+        <translation>Laufzeit eines Images</translation>
     </message>
     <message>
         <source>Name of this runtime&apos;s image.</source>
-        <translation>Name des Abbilds dieser Laufzeit.</translation>
-    </message>
-    <message>
-        <source>The image builder, and so the runtime, it is baked with.</source>
-        <translation>Der Abbild-Ersteller, und damit die Laufzeit, mit dem es gebaut wird.</translation>
+        <translation>Name des Images dieser Laufzeit.</translation>
     </message>
     <message>
         <source>Accounts that may own the image to start from.</source>
-        <translation>Konten, denen das Abbild gehören darf, von dem aus begonnen wird.</translation>
-    </message>
-    <message>
-        <source>How the vendor&apos;s image is found; the newest match is taken.</source>
-        <translation>Wie das Abbild des Herstellers gefunden wird; das neueste passende wird genommen.</translation>
+        <translation>Konten, denen das Image gehören darf, von dem aus begonnen wird.</translation>
     </message>
     <message>
         <source>file test</source>
@@ -3020,20 +3645,12 @@ Nachher:
         <translation>Konten, die es geben muss.</translation>
     </message>
     <message>
-        <source>What must hold of the finished image.</source>
-        <translation>Was vom fertigen Abbild gelten muss.</translation>
-    </message>
-    <message>
         <source>test after launch</source>
         <translation>Probe nach dem Start</translation>
     </message>
     <message>
-        <source>What must hold on a launched instance.</source>
-        <translation>Was auf einer gestarteten Instanz gelten muss.</translation>
-    </message>
-    <message>
         <source>image tests</source>
-        <translation>Proben des Abbilds</translation>
+        <translation>Proben des Images</translation>
     </message>
     <message>
         <source>update policy</source>
@@ -3061,15 +3678,11 @@ Nachher:
     </message>
     <message>
         <source>Age in days after which a base is baked again.</source>
-        <translation>Alter in Tagen, nach dem ein Grundabbild neu gebaut wird.</translation>
+        <translation>Alter in Tagen, nach dem ein Basis-Image neu gebaut wird.</translation>
     </message>
     <message>
         <source>OS builder</source>
-        <translation>OS-Ersteller</translation>
-    </message>
-    <message>
-        <source>A base image: the vendor&apos;s image to start from and what it can do.</source>
-        <translation>Ein Grundabbild: das Abbild des Herstellers, von dem aus begonnen wird, und was es kann.</translation>
+        <translation>OS-Builder</translation>
     </message>
     <message>
         <source>Family, such as rhel.</source>
@@ -3080,32 +3693,12 @@ Nachher:
         <translation>Fassung der Familie.</translation>
     </message>
     <message>
-        <source>Identity types that its machines can carry.</source>
-        <translation>Identitätsarten, die seine Maschinen tragen können.</translation>
-    </message>
-    <message>
-        <source>Storage types that its machines can mount.</source>
-        <translation>Speicherarten, die seine Maschinen einhängen können.</translation>
-    </message>
-    <message>
-        <source>The local administrator that every image has.</source>
-        <translation>Der lokale Verwalter, den jedes Abbild hat.</translation>
-    </message>
-    <message>
         <source>Public keys of the local administrator, besides those of `config`.</source>
         <translation>Öffentliche Schlüssel des lokalen Verwalters, neben denen von `config`.</translation>
     </message>
     <message>
-        <source>Where it is baked: at least one, each with another image builder.</source>
-        <translation>Wo es gebaut wird: mindestens ein Ort, jeder mit einem anderen Abbild-Ersteller.</translation>
-    </message>
-    <message>
         <source>image builder</source>
-        <translation>Abbild-Ersteller</translation>
-    </message>
-    <message>
-        <source>Bakes images on a runtime. Here it gives a name and a runtime; every key is kept.</source>
-        <translation>Baut Abbilder auf einer Laufzeit. Hier gibt er Namen und Laufzeit; jeder Schlüssel bleibt.</translation>
+        <translation>Image-Builder</translation>
     </message>
     <message>
         <source>Inputs of the bake.</source>
@@ -3113,39 +3706,27 @@ Nachher:
     </message>
     <message>
         <source>modification builder</source>
-        <translation>Veränderungs-Ersteller</translation>
-    </message>
-    <message>
-        <source>How modifications of images are made. Every key is kept.</source>
-        <translation>Wie Veränderungen an Abbildern gemacht werden. Jeder Schlüssel bleibt.</translation>
+        <translation>Veränderungs-Builder</translation>
     </message>
     <message>
         <source>image</source>
-        <translation>Abbild</translation>
+        <translation>Image</translation>
     </message>
     <message>
         <source>An image that instances are launched from.</source>
-        <translation>Ein Abbild, aus dem Instanzen gestartet werden.</translation>
+        <translation>Ein Image, aus dem Instanzen gestartet werden.</translation>
     </message>
     <message>
         <source>The primary image builder.</source>
-        <translation>Der erste Abbild-Ersteller.</translation>
+        <translation>Der erste Image-Builder.</translation>
     </message>
     <message>
         <source>The OS builder or image it starts from.</source>
-        <translation>Der System-Ersteller oder das Abbild, von dem aus begonnen wird.</translation>
+        <translation>Der System-Builder oder das Image, von dem aus begonnen wird.</translation>
     </message>
     <message>
         <source>The group that owns its instances.</source>
         <translation>Die Gruppe, der seine Instanzen gehören.</translation>
-    </message>
-    <message>
-        <source>pinned bakes from the same parent until told otherwise; follow takes the newest.</source>
-        <translation>pinned baut vom selben Vorgänger, bis anderes gesagt wird; follow nimmt den neuesten.</translation>
-    </message>
-    <message>
-        <source>What is done to the parent, in order.</source>
-        <translation>Was am Vorgänger getan wird, der Reihe nach.</translation>
     </message>
     <message>
         <source>Processor, such as x86_64.</source>
@@ -3165,7 +3746,7 @@ Nachher:
     </message>
     <message>
         <source>instance builder</source>
-        <translation>Instanz-Ersteller</translation>
+        <translation>Instanz-Builder</translation>
     </message>
     <message>
         <source>A root that holds instances on an AWS runtime.</source>
@@ -3185,7 +3766,7 @@ Nachher:
     </message>
     <message>
         <source>Follows the storage&apos;s builder.</source>
-        <translation>Folgt dem Ersteller des Speichers.</translation>
+        <translation>Folgt dem Builder des Speichers.</translation>
     </message>
     <message>
         <source>Absolute folder on the machine.</source>
@@ -3217,15 +3798,15 @@ Nachher:
     </message>
     <message>
         <source>A machine that is launched from an image.</source>
-        <translation>Eine Maschine, die aus einem Abbild gestartet wird.</translation>
+        <translation>Eine Maschine, die aus einem Image gestartet wird.</translation>
     </message>
     <message>
         <source>The image to launch. Its group owns the instance.</source>
-        <translation>Das zu startende Abbild. Seiner Gruppe gehört die Instanz.</translation>
+        <translation>Das zu startende Image. Seiner Gruppe gehört die Instanz.</translation>
     </message>
     <message>
         <source>The instance builder: the root it lives in.</source>
-        <translation>Der Instanz-Ersteller: die Wurzel, in der sie lebt.</translation>
+        <translation>Der Instanz-Builder: die Wurzel, in der sie lebt.</translation>
     </message>
     <message>
         <source>The runtime it stands on.</source>
@@ -3265,15 +3846,7 @@ Nachher:
     </message>
     <message>
         <source>group builder</source>
-        <translation>Gruppen-Ersteller</translation>
-    </message>
-    <message>
-        <source>Groups as POSIX groups on the machines themselves.</source>
-        <translation>Gruppen als POSIX-Gruppen auf den Maschinen selbst.</translation>
-    </message>
-    <message>
-        <source>Login shell of the accounts it makes.</source>
-        <translation>Anmelde-Shell der Konten, die er anlegt.</translation>
+        <translation>Gruppen-Builder</translation>
     </message>
     <message>
         <source>Admins of a group may use sudo.</source>
@@ -3281,19 +3854,7 @@ Nachher:
     </message>
     <message>
         <source>user builder</source>
-        <translation>Benutzer-Ersteller</translation>
-    </message>
-    <message>
-        <source>Users as POSIX accounts on the machines themselves.</source>
-        <translation>Benutzer als POSIX-Konten auf den Maschinen selbst.</translation>
-    </message>
-    <message>
-        <source>E-mail of a user that has none.</source>
-        <translation>E-Mail eines Benutzers, der keine hat.</translation>
-    </message>
-    <message>
-        <source>Description of a user that has none.</source>
-        <translation>Beschreibung eines Benutzers, der keine hat.</translation>
+        <translation>Benutzer-Builder</translation>
     </message>
     <message>
         <source>The e-mail is the user&apos;s name at the identity system.</source>
@@ -3305,15 +3866,11 @@ Nachher:
     </message>
     <message>
         <source>People who own images and may use storages.</source>
-        <translation>Menschen, denen Abbilder gehören und die Speicher nutzen dürfen.</translation>
+        <translation>Menschen, denen Images gehören und die Speicher nutzen dürfen.</translation>
     </message>
     <message>
         <source>The group builder.</source>
-        <translation>Der Gruppen-Ersteller.</translation>
-    </message>
-    <message>
-        <source>The one group of administrators. Exactly one group of a tree has it.</source>
-        <translation>Die eine Gruppe der Verwalter. Genau eine Gruppe eines Baums hat das.</translation>
+        <translation>Der Gruppen-Builder.</translation>
     </message>
     <message>
         <source>What a reference to the default group means.</source>
@@ -3324,24 +3881,8 @@ Nachher:
         <translation>Benutzer, die dazugehören.</translation>
     </message>
     <message>
-        <source>Users that administer its machines.</source>
-        <translation>Benutzer, die ihre Maschinen verwalten.</translation>
-    </message>
-    <message>
-        <source>true: admins are members too. false: who is both is admin only. Unset: as written.</source>
-        <translation>true: Verwalter sind auch Mitglieder. false: wer beides ist, ist nur Verwalter. Nicht gesetzt: wie geschrieben.</translation>
-    </message>
-    <message>
-        <source>Number of the group on every machine, at least 1024; `default` or 0 puts it off.</source>
-        <translation>Nummer der Gruppe auf jeder Maschine, mindestens 1024; `default` oder 0 schiebt sie auf.</translation>
-    </message>
-    <message>
         <source>Admins of the root group are admins here too.</source>
         <translation>Verwalter der Wurzelgruppe sind auch hier Verwalter.</translation>
-    </message>
-    <message>
-        <source>Leaves management; the entry stays.</source>
-        <translation>Wird nicht mehr verwaltet; der Eintrag bleibt.</translation>
     </message>
     <message>
         <source>Attributes at an identity system; a posix group has none.</source>
@@ -3356,12 +3897,8 @@ Nachher:
         <translation>Ein Mensch oder Dienst.</translation>
     </message>
     <message>
-        <source>Refused: a user has one name.</source>
-        <translation>Abgelehnt: ein Benutzer hat einen Namen.</translation>
-    </message>
-    <message>
         <source>The user builder.</source>
-        <translation>Der Benutzer-Ersteller.</translation>
+        <translation>Der Benutzer-Builder.</translation>
     </message>
     <message>
         <source>First name.</source>
@@ -3373,47 +3910,15 @@ Nachher:
     </message>
     <message>
         <source>E-mail; by default made from the user builder&apos;s template.</source>
-        <translation>E-Mail; sonst nach der Vorlage des Benutzer-Erstellers gemacht.</translation>
-    </message>
-    <message>
-        <source>Number of the account on every machine, at least 1024; a posix user needs one.</source>
-        <translation>Nummer des Kontos auf jeder Maschine, mindestens 1024; ein POSIX-Benutzer braucht eine.</translation>
-    </message>
-    <message>
-        <source>OpenSSH public keys: the way in.</source>
-        <translation>Öffentliche OpenSSH-Schlüssel: der Weg hinein.</translation>
-    </message>
-    <message>
-        <source>No person. A posix one with a key proves logins.</source>
-        <translation>Kein Mensch. Ein POSIX-Konto mit Schlüssel beweist Anmeldungen.</translation>
-    </message>
-    <message>
-        <source>Whether the account may be used.</source>
-        <translation>Ob das Konto benutzt werden darf.</translation>
-    </message>
-    <message>
-        <source>Whether the account is made here.</source>
-        <translation>Ob das Konto hier angelegt wird.</translation>
-    </message>
-    <message>
-        <source>The %1s of the tree.</source>
-        <translation>Die %1s des Baums.</translation>
-    </message>
-    <message>
-        <source>Plugins of the reference; kept.</source>
-        <translation>Erweiterungen des Vorbilds; sie bleiben.</translation>
+        <translation>E-Mail; sonst nach der Vorlage des Benutzer-Builders gemacht.</translation>
     </message>
     <message>
         <source>true, false, or the names of builders and runtimes.</source>
-        <translation>true, false, oder die Namen von Erstellern und Laufzeiten.</translation>
+        <translation>true, false, oder die Namen von Buildern und Laufzeiten.</translation>
     </message>
     <message>
         <source>preflight</source>
         <translation>Vorab-Prüfung</translation>
-    </message>
-    <message>
-        <source>What is asked before a run.</source>
-        <translation>Was vor einem Lauf gefragt wird.</translation>
     </message>
     <message>
         <source>How long a run may take; a session that ends sooner is reported.</source>
@@ -3424,10 +3929,6 @@ Nachher:
         <translation>Verschlüsselung</translation>
     </message>
     <message>
-        <source>Who can open encrypted values.</source>
-        <translation>Wer verschlüsselte Werte öffnen kann.</translation>
-    </message>
-    <message>
         <source>age public keys, `age1…`.</source>
         <translation>Öffentliche age-Schlüssel, `age1…`.</translation>
     </message>
@@ -3436,48 +3937,16 @@ Nachher:
         <translation>Prüfung vor der Veröffentlichung</translation>
     </message>
     <message>
-        <source>What the search for secrets lets pass.</source>
-        <translation>Was die Suche nach Geheimnissen durchlässt.</translation>
-    </message>
-    <message>
-        <source>Part of a finding, any case; `path:&lt;pattern&gt;` accepts a whole file.</source>
-        <translation>Teil eines Fundes, Groß- und Kleinschreibung egal; `path:&lt;Muster&gt;` lässt eine ganze Datei durch.</translation>
-    </message>
-    <message>
         <source>settings</source>
         <translation>Einstellungen</translation>
-    </message>
-    <message>
-        <source>Switches that the system reads, and any keys of your own for templates.</source>
-        <translation>Schalter, die das System liest, und eigene Schlüssel für Vorlagen.</translation>
-    </message>
-    <message>
-        <source>Which identity roots may apply:</source>
-        <translation>Welche Identitätswurzeln angewendet werden dürfen:</translation>
-    </message>
-    <message>
-        <source>Which storage roots may apply:</source>
-        <translation>Welche Speicherwurzeln angewendet werden dürfen:</translation>
-    </message>
-    <message>
-        <source>Which instance roots may apply:</source>
-        <translation>Welche Instanzwurzeln angewendet werden dürfen:</translation>
     </message>
     <message>
         <source>Which releases may apply:</source>
         <translation>Welche Freigaben angewendet werden dürfen:</translation>
     </message>
     <message>
-        <source>Roots keep their state in the declared backends and read each other&apos;s.</source>
-        <translation>Wurzeln halten ihren Zustand an den deklarierten Orten und lesen den der anderen.</translation>
-    </message>
-    <message>
-        <source>Where the modules are: relative to the tree, absolute, or a remote address.</source>
-        <translation>Wo die Module sind: relativ zum Baum, absolut oder eine entfernte Adresse.</translation>
-    </message>
-    <message>
         <source>Public keys of the local administrator of every base image.</source>
-        <translation>Öffentliche Schlüssel des lokalen Verwalters jedes Grundabbilds.</translation>
+        <translation>Öffentliche Schlüssel des lokalen Verwalters jedes Basis-Images.</translation>
     </message>
     <message>
         <source>A release needs tests of its modifications.</source>
@@ -3485,19 +3954,11 @@ Nachher:
     </message>
     <message>
         <source>A release needs tests of its image.</source>
-        <translation>Eine Freigabe braucht Proben ihres Abbilds.</translation>
-    </message>
-    <message>
-        <source>Durable instances stand on released builds only.</source>
-        <translation>Dauerhafte Instanzen stehen nur auf freigegebenen Bauten.</translation>
+        <translation>Eine Freigabe braucht Proben ihres Images.</translation>
     </message>
     <message>
         <source>Every AWS resource carries a tag with the configuration&apos;s id.</source>
         <translation>Jede AWS-Ressource trägt einen Tag mit der id der Konfiguration.</translation>
-    </message>
-    <message>
-        <source>Builder types of other plugins, which are kept and realised elsewhere.</source>
-        <translation>Ersteller-Typen anderer Erweiterungen; sie bleiben und werden anderswo verwirklicht.</translation>
     </message>
     <message>
         <source>Used with Okta only.</source>
@@ -3508,28 +3969,12 @@ Nachher:
         <translation>Konfiguration</translation>
     </message>
     <message>
-        <source>Settings of the whole tree.</source>
-        <translation>Einstellungen des ganzen Baums.</translation>
-    </message>
-    <message>
         <source>Identifier of the configuration.</source>
         <translation>Kennung der Konfiguration.</translation>
     </message>
     <message>
-        <source>Folder of the generated files, below the tree.</source>
-        <translation>Ordner der erzeugten Dateien, unter dem Baum.</translation>
-    </message>
-    <message>
-        <source>Form of `execution.timestamp`.</source>
-        <translation>Form von `execution.timestamp`.</translation>
-    </message>
-    <message>
         <source>Further lines of the generated .gitignore files.</source>
         <translation>Weitere Zeilen der erzeugten .gitignore-Dateien.</translation>
-    </message>
-    <message>
-        <source>Accepted and ignored: the gate took its place.</source>
-        <translation>Angenommen und übergangen: die Prüfung trat an die Stelle.</translation>
     </message>
     <message>
         <source>Accepted and ignored.</source>
@@ -3541,15 +3986,7 @@ Nachher:
     </message>
     <message>
         <source>A program that builders run.</source>
-        <translation>Ein Programm, das Ersteller ausführen.</translation>
-    </message>
-    <message>
-        <source>How its version is read, where the name does not say so.</source>
-        <translation>Wie die Fassung gelesen wird, wo der Name es nicht sagt.</translation>
-    </message>
-    <message>
-        <source>Versions that will do, such as `&gt;=1.6,&lt;2`.</source>
-        <translation>Fassungen, die genügen, etwa `&gt;=1.6,&lt;2`.</translation>
+        <translation>Ein Programm, das Builder ausführen.</translation>
     </message>
     <message>
         <source>Absolute path, or a name on PATH; the entry&apos;s name by default.</source>
@@ -3565,19 +4002,15 @@ Nachher:
     </message>
     <message>
         <source>storage builder</source>
-        <translation>Speicher-Ersteller</translation>
+        <translation>Speicher-Builder</translation>
     </message>
     <message>
         <source>module input</source>
         <translation>Eingabe des Moduls</translation>
     </message>
     <message>
-        <source>Inputs of the storage module. What is not written here is left to the module.</source>
-        <translation>Eingaben des Speichermoduls. Was hier nicht steht, bleibt dem Modul überlassen.</translation>
-    </message>
-    <message>
         <source>Tags of every storage of this builder; a storage&apos;s own tags win.</source>
-        <translation>Tags jedes Speichers dieses Erstellers; die eigenen eines Speichers gehen vor.</translation>
+        <translation>Tags jedes Speichers dieses Builders; die eigenen eines Speichers gehen vor.</translation>
     </message>
     <message>
         <source>Inputs of the storage module.</source>
@@ -3601,7 +4034,7 @@ Nachher:
     </message>
     <message>
         <source>Accepted; the AWS builders do not read it.</source>
-        <translation>Angenommen; die AWS-Ersteller lesen es nicht.</translation>
+        <translation>Angenommen; die AWS-Builder lesen es nicht.</translation>
     </message>
     <message>
         <source>Block volumes: each attached to one instance at a time.</source>
@@ -3609,11 +4042,11 @@ Nachher:
     </message>
     <message>
         <source>Size of every volume of this builder, in GB.</source>
-        <translation>Größe jedes Datenträgers dieses Erstellers, in GB.</translation>
+        <translation>Größe jedes Datenträgers dieses Builders, in GB.</translation>
     </message>
     <message>
         <source>storage builder &apos;%1&apos;: size must be positive, got %2</source>
-        <translation>Speicher-Ersteller „%1“: size muss positiv sein, ist aber %2</translation>
+        <translation>Speicher-Builder „%1“: size muss positiv sein, ist aber %2</translation>
     </message>
     <message>
         <source>Shared file systems, with an access point for each group.</source>
@@ -3622,10 +4055,6 @@ Nachher:
     <message>
         <source>Buckets, with a prefix for each group.</source>
         <translation>Buckets, mit einem Präfix je Gruppe.</translation>
-    </message>
-    <message>
-        <source>Bucket of storages that name none themselves.</source>
-        <translation>Bucket der Speicher, die selbst keinen nennen.</translation>
     </message>
     <message>
         <source>storage</source>
@@ -3637,11 +4066,11 @@ Nachher:
     </message>
     <message>
         <source>The storage builder that owns it.</source>
-        <translation>Der Speicher-Ersteller, dem er gehört.</translation>
+        <translation>Der Speicher-Builder, dem er gehört.</translation>
     </message>
     <message>
         <source>Accepted; the builder&apos;s runtime governs.</source>
-        <translation>Angenommen; es gilt die Laufzeit des Erstellers.</translation>
+        <translation>Angenommen; es gilt die Laufzeit des Builders.</translation>
     </message>
     <message>
         <source>Groups that may use it. Each gets a folder, access point or prefix of its own.</source>
@@ -3656,20 +4085,12 @@ Nachher:
         <translation>Modus des Gruppenordners: 2770 hält andere fern, 2775 lässt sie lesen.</translation>
     </message>
     <message>
-        <source>What is asked for. Archived and destroyed storages may not be attached.</source>
-        <translation>Was verlangt wird. Archivierte und zerstörte Speicher dürfen nicht angehängt sein.</translation>
-    </message>
-    <message>
         <source>Zone of a volume; by default the runtime&apos;s.</source>
         <translation>Zone eines Datenträgers; sonst die der Laufzeit.</translation>
     </message>
     <message>
         <source>Bucket; by default the builder&apos;s, else the storage&apos;s name.</source>
-        <translation>Bucket; sonst der des Erstellers, sonst der Name des Speichers.</translation>
-    </message>
-    <message>
-        <source>When data moves or goes. EFS: ia_days, archive_days. S3: transition_days, storage_class, expire_days, prefix.</source>
-        <translation>Wann Daten wandern oder gehen. EFS: ia_days, archive_days. S3: transition_days, storage_class, expire_days, prefix.</translation>
+        <translation>Bucket; sonst der des Builders, sonst der Name des Speichers.</translation>
     </message>
     <message>
         <source>state backend &apos;%1&apos;: an address begins with https:// or http:// and a host, such as https://state.example.org</source>
@@ -3700,14 +4121,6 @@ Nachher:
         <translation>Zustandsort „%1“: eine Zahl von Versuchen oder Sekunden darf nicht negativ sein, ist aber %2</translation>
     </message>
     <message>
-        <source>Keeps the state of roots in a bucket of Google Cloud Storage.</source>
-        <translation>Hält den Zustand der Wurzeln in einem Bucket von Google Cloud Storage.</translation>
-    </message>
-    <message>
-        <source>Folder of the states in the bucket; each root adds its own name.</source>
-        <translation>Ordner der Zustände im Bucket; jede Wurzel hängt ihren Namen an.</translation>
-    </message>
-    <message>
         <source>Path of a service account&apos;s key file.</source>
         <translation>Pfad der Schlüsseldatei eines Dienstkontos.</translation>
     </message>
@@ -3716,16 +4129,8 @@ Nachher:
         <translation>Dienstkonto, in dessen Namen gehandelt wird.</translation>
     </message>
     <message>
-        <source>Accounts on the way to the one to act as.</source>
-        <translation>Konten auf dem Weg zu dem, in dessen Namen gehandelt wird.</translation>
-    </message>
-    <message>
         <source>Key that encrypts the state at rest.</source>
         <translation>Schlüssel, der den gespeicherten Zustand verschlüsselt.</translation>
-    </message>
-    <message>
-        <source>Other address of the service.</source>
-        <translation>Andere Adresse des Dienstes.</translation>
     </message>
     <message>
         <source>state backend &apos;%1&apos;: `access_token` is not accepted; set GOOGLE_OAUTH_ACCESS_TOKEN where the tool runs</source>
@@ -3736,64 +4141,8 @@ Nachher:
         <translation>Zustandsort „%1“: `encryption_key` wird nicht angenommen; setzen Sie GOOGLE_ENCRYPTION_KEY, wo das Werkzeug läuft</translation>
     </message>
     <message>
-        <source>Keeps the state of roots on a server, at `&lt;address&gt;/&lt;project&gt;/&lt;root&gt;`.</source>
-        <translation>Hält den Zustand der Wurzeln auf einem Server, unter `&lt;address&gt;/&lt;project&gt;/&lt;Wurzel&gt;`.</translation>
-    </message>
-    <message>
-        <source>Where the server is; each root adds `/&lt;project&gt;/&lt;root&gt;`.</source>
-        <translation>Wo der Server ist; jede Wurzel hängt `/&lt;project&gt;/&lt;Wurzel&gt;` an.</translation>
-    </message>
-    <message>
-        <source>First step of every state&apos;s path. By default the tree&apos;s id.</source>
-        <translation>Erster Schritt im Pfad jedes Zustands. Sonst die id des Baums.</translation>
-    </message>
-    <message>
         <source>Method that stores a state.</source>
         <translation>Methode, die einen Zustand ablegt.</translation>
-    </message>
-    <message>
-        <source>Where locks are taken, when not at the address.</source>
-        <translation>Wo Sperren genommen werden, wenn nicht unter der Adresse.</translation>
-    </message>
-    <message>
-        <source>Where locks are given back, when not where they are taken.</source>
-        <translation>Wo Sperren zurückgegeben werden, wenn nicht, wo sie genommen werden.</translation>
-    </message>
-    <message>
-        <source>Method that takes a lock.</source>
-        <translation>Methode, die eine Sperre nimmt.</translation>
-    </message>
-    <message>
-        <source>Method that gives a lock back.</source>
-        <translation>Methode, die eine Sperre zurückgibt.</translation>
-    </message>
-    <message>
-        <source>Who the server is told is calling.</source>
-        <translation>Als wer man sich dem Server vorstellt.</translation>
-    </message>
-    <message>
-        <source>The password, encrypted. Without it TF_HTTP_PASSWORD is read where the tool runs.</source>
-        <translation>Das Passwort, verschlüsselt. Ohne es wird TF_HTTP_PASSWORD gelesen, wo das Werkzeug läuft.</translation>
-    </message>
-    <message>
-        <source>Shortest wait before that, in seconds.</source>
-        <translation>Kürzeste Wartezeit davor, in Sekunden.</translation>
-    </message>
-    <message>
-        <source>Longest wait before that, in seconds.</source>
-        <translation>Längste Wartezeit davor, in Sekunden.</translation>
-    </message>
-    <message>
-        <source>Certificate that vouches for the server, as PEM text.</source>
-        <translation>Zertifikat, das für den Server bürgt, als PEM-Text.</translation>
-    </message>
-    <message>
-        <source>Certificate that vouches for the caller, as PEM text.</source>
-        <translation>Zertifikat, das für den Aufrufer bürgt, als PEM-Text.</translation>
-    </message>
-    <message>
-        <source>Key of that certificate, encrypted. Without it TF_HTTP_CLIENT_PRIVATE_KEY_PEM is read where the tool runs.</source>
-        <translation>Schlüssel dieses Zertifikats, verschlüsselt. Ohne ihn wird TF_HTTP_CLIENT_PRIVATE_KEY_PEM gelesen, wo das Werkzeug läuft.</translation>
     </message>
     <message>
         <source>Folders that must be mount points, each absolute.</source>
@@ -3824,28 +4173,588 @@ Nachher:
         <translation>Adresse der Erweiterung, etwa `github.com/hashicorp/amazon`.</translation>
     </message>
     <message>
-        <source>Accepted and read by nothing.</source>
-        <translation>Angenommen und von nichts gelesen.</translation>
-    </message>
-    <message>
         <source>Plugins that the bake requires.</source>
         <translation>Erweiterungen, die der Bau braucht.</translation>
     </message>
     <message>
         <source>a disk&apos;s size is its builder&apos;s `size:`</source>
-        <translation>die Größe eines Datenträgers ist `size:` seines Erstellers</translation>
-    </message>
-    <message>
-        <source>The gate also judges losses that are no destroys, parts it does not know and a lost state.</source>
-        <translation>Die Prüfung beurteilt auch Verluste, die keine Zerstörungen sind, Teile, die sie nicht kennt, und einen verlorenen Zustand.</translation>
+        <translation>die Größe eines Datenträgers ist `size:` seines Builders</translation>
     </message>
     <message>
         <source>the runtime of its builder governs</source>
-        <translation>die Laufzeit seines Erstellers bestimmt</translation>
+        <translation>die Laufzeit seines Builders bestimmt</translation>
     </message>
     <message>
         <source>%1: `%2` must be true, false, or names of builders and runtimes, not a mapping</source>
-        <translation>%1: `%2` muss true, false oder Namen von Erstellern und Laufzeiten sein, keine Zuordnung</translation>
+        <translation>%1: `%2` muss true, false oder Namen von Buildern und Laufzeiten sein, keine Zuordnung</translation>
+    </message>
+    <message>
+        <source>How to sign in to AWS. Prefer a profile to storing keys in the project.</source>
+        <translation>Die Anmeldung bei AWS. Ein Profil ist Schlüsseln im Projekt vorzuziehen.</translation>
+    </message>
+    <message>
+        <source>Display name. Defaults to the subnet ID.</source>
+        <translation>Anzeigename. Standard ist die Subnetz-ID.</translation>
+    </message>
+    <message>
+        <source>ID of the subnet.</source>
+        <translation>ID des Subnetzes.</translation>
+    </message>
+    <message>
+        <source>Instances and volumes are created in the first subnet that has this set.</source>
+        <translation>Instanzen und Volumes werden im ersten Subnetz mit dieser Einstellung erstellt.</translation>
+    </message>
+    <message>
+        <source>Address range, for documentation only.</source>
+        <translation>Adressbereich, nur zur Dokumentation.</translation>
+    </message>
+    <message>
+        <source>Ignored.</source>
+        <translation>Wird ignoriert.</translation>
+    </message>
+    <message>
+        <source>Display name. Defaults to the VPC ID.</source>
+        <translation>Anzeigename. Standard ist die VPC-ID.</translation>
+    </message>
+    <message>
+        <source>ID of the VPC. With `default`, the VPC of the default subnet is used.</source>
+        <translation>ID der VPC. Bei `default` gilt die VPC des Standardsubnetzes.</translation>
+    </message>
+    <message>
+        <source>Security groups attached to every instance in addition to the generated one. EFS accepts connections from them.</source>
+        <translation>Sicherheitsgruppen, die jede Instanz zusätzlich zur erzeugten erhält. EFS nimmt Verbindungen von ihnen an.</translation>
+    </message>
+    <message>
+        <source>An AWS account and region for instances and storages.</source>
+        <translation>Ein AWS-Konto und eine Region für Instanzen und Speicher.</translation>
+    </message>
+    <message>
+        <source>Default EC2 instance type.</source>
+        <translation>Standardtyp der EC2-Instanzen.</translation>
+    </message>
+    <message>
+        <source>AWS account ID. Credentials for any other account are rejected.</source>
+        <translation>AWS-Konto-ID. Zugangsdaten anderer Konten werden abgelehnt.</translation>
+    </message>
+    <message>
+        <source>Default state backend of this runtime&apos;s root modules.</source>
+        <translation>Standard-Backend für die Root-Module dieser Laufzeit.</translation>
+    </message>
+    <message>
+        <source>Set to `ssm` to reach instances through AWS Systems Manager.</source>
+        <translation>Mit `ssm` werden Instanzen über AWS Systems Manager erreicht.</translation>
+    </message>
+    <message>
+        <source>IAM instance profile of launched instances. Requires session_mechanism: ssm.</source>
+        <translation>IAM-Instanzprofil gestarteter Instanzen. Erfordert session_mechanism: ssm.</translation>
+    </message>
+    <message>
+        <source>IAM instance profile of instances that bake images.</source>
+        <translation>IAM-Instanzprofil der Instanzen, die Images bauen.</translation>
+    </message>
+    <message>
+        <source>Time after which a failed ephemeral instance is destroyed, such as 2h or 1d.</source>
+        <translation>Zeit, nach der eine fehlgeschlagene kurzlebige Instanz gelöscht wird, etwa 2h oder 1d.</translation>
+    </message>
+    <message>
+        <source>Default image builder of runtime entries.</source>
+        <translation>Standard-Image-Builder der Laufzeiteinträge.</translation>
+    </message>
+    <message>
+        <source>User that configures the instance during a bake.</source>
+        <translation>Benutzer, der die Instanz beim Image-Bau einrichtet.</translation>
+    </message>
+    <message>
+        <source>SSH user for a bake.</source>
+        <translation>SSH-Benutzer für den Image-Bau.</translation>
+    </message>
+    <message>
+        <source>SR-IOV support of baked images.</source>
+        <translation>SR-IOV-Unterstützung gebauter Images.</translation>
+    </message>
+    <message>
+        <source>Custom service endpoints.</source>
+        <translation>Eigene Dienstendpunkte.</translation>
+    </message>
+    <message>
+        <source>An IAM role for the backend to assume.</source>
+        <translation>Eine IAM-Rolle, die das Backend übernimmt.</translation>
+    </message>
+    <message>
+        <source>Session duration, such as 1h.</source>
+        <translation>Sitzungsdauer, etwa 1h.</translation>
+    </message>
+    <message>
+        <source>External ID that the role requires.</source>
+        <translation>Externe ID, die die Rolle verlangt.</translation>
+    </message>
+    <message>
+        <source>Session policy, as JSON.</source>
+        <translation>Sitzungsrichtlinie als JSON.</translation>
+    </message>
+    <message>
+        <source>Source identity of the session.</source>
+        <translation>Quellidentität der Sitzung.</translation>
+    </message>
+    <message>
+        <source>An IAM role to assume with a web identity token.</source>
+        <translation>Eine IAM-Rolle, die mit einem Web-Identitätstoken übernommen wird.</translation>
+    </message>
+    <message>
+        <source>Stores state in a Google Cloud Storage bucket.</source>
+        <translation>Speichert den Zustand in einem Bucket von Google Cloud Storage.</translation>
+    </message>
+    <message>
+        <source>Prefix of the state objects. Each root module appends its name.</source>
+        <translation>Präfix der Zustandsobjekte. Jedes Root-Modul hängt seinen Namen an.</translation>
+    </message>
+    <message>
+        <source>Delegation chain for impersonation.</source>
+        <translation>Delegationskette für die Identitätsübernahme.</translation>
+    </message>
+    <message>
+        <source>Custom service endpoint.</source>
+        <translation>Eigener Dienstendpunkt.</translation>
+    </message>
+    <message>
+        <source>Stores state on an HTTP server, at `&lt;address&gt;/&lt;project&gt;/&lt;root&gt;`.</source>
+        <translation>Speichert den Zustand auf einem HTTP-Server unter `&lt;address&gt;/&lt;project&gt;/&lt;root&gt;`.</translation>
+    </message>
+    <message>
+        <source>Base URL of the server. Each root module appends `/&lt;project&gt;/&lt;root&gt;`.</source>
+        <translation>Basis-URL des Servers. Jedes Root-Modul hängt `/&lt;project&gt;/&lt;root&gt;` an.</translation>
+    </message>
+    <message>
+        <source>First path segment of every state. Defaults to the project ID.</source>
+        <translation>Erstes Pfadsegment jedes Zustands. Standard ist die Projekt-ID.</translation>
+    </message>
+    <message>
+        <source>Base URL for locking. Defaults to address.</source>
+        <translation>Basis-URL zum Sperren. Standard ist address.</translation>
+    </message>
+    <message>
+        <source>Base URL for unlocking. Defaults to lock_address.</source>
+        <translation>Basis-URL zum Entsperren. Standard ist lock_address.</translation>
+    </message>
+    <message>
+        <source>HTTP method that acquires a lock.</source>
+        <translation>HTTP-Methode zum Sperren.</translation>
+    </message>
+    <message>
+        <source>HTTP method that releases a lock.</source>
+        <translation>HTTP-Methode zum Entsperren.</translation>
+    </message>
+    <message>
+        <source>User name for HTTP basic authentication.</source>
+        <translation>Benutzername für die HTTP-Basisauthentifizierung.</translation>
+    </message>
+    <message>
+        <source>The password, encrypted. Defaults to TF_HTTP_PASSWORD.</source>
+        <translation>Das Passwort, verschlüsselt. Standard ist TF_HTTP_PASSWORD.</translation>
+    </message>
+    <message>
+        <source>Skips TLS certificate verification.</source>
+        <translation>Überspringt die Prüfung des TLS-Zertifikats.</translation>
+    </message>
+    <message>
+        <source>Maximum number of retries.</source>
+        <translation>Höchstzahl der Wiederholungen.</translation>
+    </message>
+    <message>
+        <source>Minimum wait between retries, in seconds.</source>
+        <translation>Kürzeste Wartezeit zwischen Wiederholungen in Sekunden.</translation>
+    </message>
+    <message>
+        <source>Maximum wait between retries, in seconds.</source>
+        <translation>Längste Wartezeit zwischen Wiederholungen in Sekunden.</translation>
+    </message>
+    <message>
+        <source>CA certificate that verifies the server, in PEM format.</source>
+        <translation>CA-Zertifikat zur Prüfung des Servers im PEM-Format.</translation>
+    </message>
+    <message>
+        <source>Client certificate, in PEM format.</source>
+        <translation>Client-Zertifikat im PEM-Format.</translation>
+    </message>
+    <message>
+        <source>Private key of the client certificate, encrypted. Defaults to TF_HTTP_CLIENT_PRIVATE_KEY_PEM.</source>
+        <translation>Privater Schlüssel des Client-Zertifikats, verschlüsselt. Standard ist TF_HTTP_CLIENT_PRIVATE_KEY_PEM.</translation>
+    </message>
+    <message>
+        <source>Stores state in an S3 bucket.</source>
+        <translation>Speichert den Zustand in einem S3-Bucket.</translation>
+    </message>
+    <message>
+        <source>Prefix of the object keys. Each root module appends `&lt;root&gt;.tfstate`.</source>
+        <translation>Präfix der Objektschlüssel. Jedes Root-Modul hängt `&lt;root&gt;.tfstate` an.</translation>
+    </message>
+    <message>
+        <source>Locks with an object beside the state. Requires OpenTofu or Terraform 1.10.</source>
+        <translation>Sperrt mit einem Objekt neben dem Zustand. Erfordert OpenTofu oder Terraform 1.10.</translation>
+    </message>
+    <message>
+        <source>DynamoDB table that holds the locks. It can be used together with use_lockfile.</source>
+        <translation>DynamoDB-Tabelle für die Sperren. Lässt sich mit use_lockfile kombinieren.</translation>
+    </message>
+    <message>
+        <source>AWS profile used to access the bucket.</source>
+        <translation>AWS-Profil für den Zugriff auf den Bucket.</translation>
+    </message>
+    <message>
+        <source>Hosts that bypass the proxy, as a list or a comma-separated string.</source>
+        <translation>Hosts, die den Proxy umgehen, als Liste oder durch Kommas getrennt.</translation>
+    </message>
+    <message>
+        <source>Skips validating the credentials with STS.</source>
+        <translation>Überspringt die Prüfung der Zugangsdaten durch STS.</translation>
+    </message>
+    <message>
+        <source>Skips validating the region name.</source>
+        <translation>Überspringt die Prüfung des Regionsnamens.</translation>
+    </message>
+    <message>
+        <source>Skips requesting the account ID.</source>
+        <translation>Überspringt die Abfrage der Konto-ID.</translation>
+    </message>
+    <message>
+        <source>Skips the EC2 instance metadata service.</source>
+        <translation>Überspringt den EC2-Instanzmetadatendienst.</translation>
+    </message>
+    <message>
+        <source>Omits checksums, for S3-compatible services that do not support them.</source>
+        <translation>Lässt Prüfsummen weg, für S3-kompatible Dienste, die sie nicht unterstützen.</translation>
+    </message>
+    <message>
+        <source>Uses dual-stack (IPv4 and IPv6) endpoints.</source>
+        <translation>Verwendet Dual-Stack-Endpunkte (IPv4 und IPv6).</translation>
+    </message>
+    <message>
+        <source>Uses FIPS endpoints.</source>
+        <translation>Verwendet FIPS-Endpunkte.</translation>
+    </message>
+    <message>
+        <source>An IAM role to assume.</source>
+        <translation>Eine zu übernehmende IAM-Rolle.</translation>
+    </message>
+    <message>
+        <source>Stores state in files on your computer.</source>
+        <translation>Speichert den Zustand in Dateien auf Ihrem Computer.</translation>
+    </message>
+    <message>
+        <source>Directory of the state files, absolute or relative to the project.</source>
+        <translation>Verzeichnis der Zustandsdateien, absolut oder relativ zum Projekt.</translation>
+    </message>
+    <message>
+        <source>An externally managed builder. Any key is accepted.</source>
+        <translation>Ein extern verwalteter Builder. Jeder Schlüssel wird akzeptiert.</translation>
+    </message>
+    <message>
+        <source>A provider that the root module requires.</source>
+        <translation>Ein Provider, den das Root-Modul braucht.</translation>
+    </message>
+    <message>
+        <source>Free-form description.</source>
+        <translation>Freie Beschreibung.</translation>
+    </message>
+    <message>
+        <source>Alternative names for use in references.</source>
+        <translation>Alternative Namen für Verweise.</translation>
+    </message>
+    <message>
+        <source>Tags of the created resources.</source>
+        <translation>Tags der erstellten Ressourcen.</translation>
+    </message>
+    <message>
+        <source>Selects the builder&apos;s implementation.</source>
+        <translation>Wählt die Implementierung des Builders.</translation>
+    </message>
+    <message>
+        <source>Used when a reference is omitted or is `default`. Set it on one entry of each list.</source>
+        <translation>Gilt, wenn ein Verweis fehlt oder `default` lautet. Setzen Sie es bei einem Eintrag jeder Liste.</translation>
+    </message>
+    <message>
+        <source>State backend of this root module. Defaults to the runtime&apos;s, then to the default backend.</source>
+        <translation>Backend dieses Root-Moduls. Ohne Angabe gilt das der Laufzeit, sonst das Standard-Backend.</translation>
+    </message>
+    <message>
+        <source>Providers of the root module. Defaults to any version of hashicorp/aws.</source>
+        <translation>Provider des Root-Moduls. Standard ist eine beliebige Version von hashicorp/aws.</translation>
+    </message>
+    <message>
+        <source>Blocks any run that would destroy it, also after its entry is removed. To lift the protection, set it to false and apply.</source>
+        <translation>Blockiert jeden Lauf, der die Ressource löschen würde, auch nach dem Entfernen des Eintrags. Zum Aufheben auf false setzen und anwenden.</translation>
+    </message>
+    <message>
+        <source>What removing the entry does. With retain, the resource stays in AWS and is imported when you declare it again.</source>
+        <translation>Was das Entfernen des Eintrags bewirkt. Mit retain bleibt die Ressource in AWS und wird importiert, wenn Sie sie erneut deklarieren.</translation>
+    </message>
+    <message>
+        <source>Earlier names. A resource recorded under one of them is renamed instead of destroyed.</source>
+        <translation>Frühere Namen. Eine darunter erfasste Ressource wird umbenannt statt gelöscht.</translation>
+    </message>
+    <message>
+        <source>stock image</source>
+        <translation>fertiges Image</translation>
+    </message>
+    <message>
+        <source>An existing AMI to boot. Set ami_id, or ssm_parameter, or owner and name. Accounts and packages are set up at first boot.</source>
+        <translation>Ein vorhandenes AMI zum Starten. Setzen Sie ami_id, ssm_parameter oder owner und name. Konten und Pakete werden beim ersten Start eingerichtet.</translation>
+    </message>
+    <message>
+        <source>ID of an AMI in the runtime&apos;s region.</source>
+        <translation>ID eines AMI in der Region der Laufzeit.</translation>
+    </message>
+    <message>
+        <source>Name of an SSM parameter whose value is an AMI ID.</source>
+        <translation>Name eines SSM-Parameters, dessen Wert eine AMI-ID ist.</translation>
+    </message>
+    <message>
+        <source>Account ID of the AMI&apos;s owner, or amazon or self. Requires name.</source>
+        <translation>Konto-ID des AMI-Eigentümers, amazon oder self. Erfordert name.</translation>
+    </message>
+    <message>
+        <source>AMI name, with * and ? as wildcards. The newest match is used. Requires owner.</source>
+        <translation>AMI-Name mit * und ? als Platzhaltern. Der neueste Treffer gilt. Erfordert owner.</translation>
+    </message>
+    <message>
+        <source>Storage or identity types whose software the AMI already contains, such as efs for amazon-efs-utils.</source>
+        <translation>Speicher- oder Identitätstypen, deren Software das AMI schon enthält, etwa efs für amazon-efs-utils.</translation>
+    </message>
+    <message>
+        <source>A runtime on which the image is available.</source>
+        <translation>Eine Laufzeit, in der das Image verfügbar ist.</translation>
+    </message>
+    <message>
+        <source>The image builder, which determines the runtime.</source>
+        <translation>Der Image-Builder, der die Laufzeit bestimmt.</translation>
+    </message>
+    <message>
+        <source>How a bake finds its source AMI. To boot an existing AMI, use stock_image.</source>
+        <translation>Wie der Image-Bau sein Quell-AMI findet. Zum Starten eines vorhandenen AMI dient stock_image.</translation>
+    </message>
+    <message>
+        <source>Tests of the image. `verify instance` runs those under post_bake.</source>
+        <translation>Tests des Images. `verify instance` führt die unter post_bake aus.</translation>
+    </message>
+    <message>
+        <source>Tests to run on a launched instance.</source>
+        <translation>Tests auf einer gestarteten Instanz.</translation>
+    </message>
+    <message>
+        <source>A base image: its operating system, stock image and supported features.</source>
+        <translation>Ein Basis-Image: Betriebssystem, fertiges Image und unterstützte Funktionen.</translation>
+    </message>
+    <message>
+        <source>Identity types that its instances support.</source>
+        <translation>Identitätstypen, die seine Instanzen unterstützen.</translation>
+    </message>
+    <message>
+        <source>Storage types that its instances can mount.</source>
+        <translation>Speichertypen, die seine Instanzen einhängen können.</translation>
+    </message>
+    <message>
+        <source>Name of the administrator account. It is created on a stock image if admin keys are declared.</source>
+        <translation>Name des Administratorkontos. Auf einem fertigen Image wird es erstellt, wenn Admin-Schlüssel deklariert sind.</translation>
+    </message>
+    <message>
+        <source>The runtimes on which it is available: at least one, each with a different image builder.</source>
+        <translation>Die Laufzeiten, in denen es verfügbar ist: mindestens eine, jede mit einem anderen Image-Builder.</translation>
+    </message>
+    <message>
+        <source>Links images to a runtime. CSIS Studio does not bake images. Any key is accepted.</source>
+        <translation>Verknüpft Images mit einer Laufzeit. CSIS Studio baut keine Images. Jeder Schlüssel wird akzeptiert.</translation>
+    </message>
+    <message>
+        <source>How another program modifies images during a bake. Any key is accepted.</source>
+        <translation>Wie ein anderes Programm Images beim Bau verändert. Jeder Schlüssel wird akzeptiert.</translation>
+    </message>
+    <message>
+        <source>With follow, every run looks up the stock image again. Pinned instances still keep their AMI.</source>
+        <translation>Mit follow sucht jeder Lauf das fertige Image neu. Festgelegte Instanzen behalten ihr AMI.</translation>
+    </message>
+    <message>
+        <source>Changes that a bake applies to the parent image, in order.</source>
+        <translation>Änderungen, die der Bau der Reihe nach am Ausgangs-Image vornimmt.</translation>
+    </message>
+    <message>
+        <source>Creates POSIX groups on the instances.</source>
+        <translation>Erstellt POSIX-Gruppen auf den Instanzen.</translation>
+    </message>
+    <message>
+        <source>Login shell of the group&apos;s users.</source>
+        <translation>Login-Shell der Benutzer dieser Gruppe.</translation>
+    </message>
+    <message>
+        <source>Creates POSIX accounts on the instances.</source>
+        <translation>Erstellt POSIX-Konten auf den Instanzen.</translation>
+    </message>
+    <message>
+        <source>Template for a user&apos;s default email address.</source>
+        <translation>Vorlage für die Standard-E-Mail-Adresse eines Benutzers.</translation>
+    </message>
+    <message>
+        <source>Template for a user&apos;s default description.</source>
+        <translation>Vorlage für die Standardbeschreibung eines Benutzers.</translation>
+    </message>
+    <message>
+        <source>Marks the administrators&apos; group. Exactly one group must have it.</source>
+        <translation>Kennzeichnet die Administratorengruppe. Muss bei genau einer Gruppe gesetzt sein.</translation>
+    </message>
+    <message>
+        <source>Users who administer its instances.</source>
+        <translation>Benutzer, die ihre Instanzen verwalten.</translation>
+    </message>
+    <message>
+        <source>true: admins are also members. false: admins are not members, and are not in the group on instances.</source>
+        <translation>true: Admins sind auch Mitglieder. false: Admins sind keine Mitglieder und gehören auf Instanzen nicht zur Gruppe.</translation>
+    </message>
+    <message>
+        <source>Group ID on every instance, at least 1024. `default` or 0 lets an identity system assign it.</source>
+        <translation>Gruppen-ID auf jeder Instanz, mindestens 1024. Bei `default` oder 0 vergibt sie ein Identitätssystem.</translation>
+    </message>
+    <message>
+        <source>Stops managing the group. Neither it nor its users are created on new instances.</source>
+        <translation>Beendet die Verwaltung der Gruppe. Weder sie noch ihre Benutzer werden auf neuen Instanzen erstellt.</translation>
+    </message>
+    <message>
+        <source>Name of an IAM role and its instance profile. The group&apos;s instances use it instead of session_instance_profile.</source>
+        <translation>Name einer IAM-Rolle und ihres Instanzprofils. Die Instanzen der Gruppe verwenden es statt session_instance_profile.</translation>
+    </message>
+    <message>
+        <source>Not allowed: a user has one name.</source>
+        <translation>Nicht erlaubt: Ein Benutzer hat nur einen Namen.</translation>
+    </message>
+    <message>
+        <source>User ID on every instance, at least 1024. Required for a posix user.</source>
+        <translation>Benutzer-ID auf jeder Instanz, mindestens 1024. Für posix-Benutzer erforderlich.</translation>
+    </message>
+    <message>
+        <source>OpenSSH public keys, installed at the first boot of a stock image.</source>
+        <translation>Öffentliche OpenSSH-Schlüssel, die beim ersten Start eines fertigen Images installiert werden.</translation>
+    </message>
+    <message>
+        <source>Marks an account that is used for automation.</source>
+        <translation>Kennzeichnet ein Konto für die Automatisierung.</translation>
+    </message>
+    <message>
+        <source>A disabled user gets no account on new instances.</source>
+        <translation>Ein deaktivierter Benutzer erhält auf neuen Instanzen kein Konto.</translation>
+    </message>
+    <message>
+        <source>Set to false if another system creates the account.</source>
+        <translation>Auf false setzen, wenn ein anderes System das Konto erstellt.</translation>
+    </message>
+    <message>
+        <source>The project&apos;s %1s.</source>
+        <translation>Die Einträge der Art %1 im Projekt.</translation>
+    </message>
+    <message>
+        <source>Accepted for compatibility with the Python cs-image-system.</source>
+        <translation>Wird zur Kompatibilität mit dem Python-Programm cs-image-system akzeptiert.</translation>
+    </message>
+    <message>
+        <source>Checks before a run.</source>
+        <translation>Prüfungen vor einem Lauf.</translation>
+    </message>
+    <message>
+        <source>Who can decrypt encrypted values.</source>
+        <translation>Wer verschlüsselte Werte entschlüsseln kann.</translation>
+    </message>
+    <message>
+        <source>Exceptions for the secret scan.</source>
+        <translation>Ausnahmen für die Suche nach Geheimnissen.</translation>
+    </message>
+    <message>
+        <source>Text to ignore in matches, in any case. `path:&lt;pattern&gt;` skips a whole file.</source>
+        <translation>Text, der in Treffern unabhängig von der Großschreibung ignoriert wird. `path:&lt;pattern&gt;` überspringt eine ganze Datei.</translation>
+    </message>
+    <message>
+        <source>Project settings, and any keys of your own for templates.</source>
+        <translation>Projekteinstellungen und eigene Schlüssel für Vorlagen.</translation>
+    </message>
+    <message>
+        <source>Which identity root modules may apply:</source>
+        <translation>Welche Root-Module für Identitäten angewendet werden dürfen:</translation>
+    </message>
+    <message>
+        <source>Which storage root modules may apply:</source>
+        <translation>Welche Root-Module für Speicher angewendet werden dürfen:</translation>
+    </message>
+    <message>
+        <source>Which instance root modules may apply:</source>
+        <translation>Welche Root-Module für Instanzen angewendet werden dürfen:</translation>
+    </message>
+    <message>
+        <source>Root modules store their state in the declared backends and can read each other&apos;s outputs.</source>
+        <translation>Root-Module speichern ihren Zustand in den deklarierten Backends und können die Ausgaben der anderen lesen.</translation>
+    </message>
+    <message>
+        <source>Location of the modules: relative to the project, absolute, or a remote source.</source>
+        <translation>Ort der Module: relativ zum Projekt, absolut oder eine entfernte Quelle.</translation>
+    </message>
+    <message>
+        <source>Instances that are not ephemeral must use released builds.</source>
+        <translation>Dauerhafte Instanzen müssen freigegebene Builds verwenden.</translation>
+    </message>
+    <message>
+        <source>The gate also blocks data loss other than destroys, unknown plan content and a lost state.</source>
+        <translation>Das Gate blockiert auch Datenverlust ohne Löschung, unbekannte Planinhalte und einen verlorenen Zustand.</translation>
+    </message>
+    <message>
+        <source>Builder types to accept as externally managed.</source>
+        <translation>Builder-Typen, die als extern verwaltet gelten.</translation>
+    </message>
+    <message>
+        <source>Project settings.</source>
+        <translation>Projekteinstellungen.</translation>
+    </message>
+    <message>
+        <source>Directory of the generated files, relative to the project.</source>
+        <translation>Verzeichnis der erzeugten Dateien, relativ zum Projekt.</translation>
+    </message>
+    <message>
+        <source>Format of `execution.timestamp`.</source>
+        <translation>Format von `execution.timestamp`.</translation>
+    </message>
+    <message>
+        <source>Determines how the version is queried, if the name does not.</source>
+        <translation>Bestimmt, wie die Version abgefragt wird, sofern das nicht aus dem Namen folgt.</translation>
+    </message>
+    <message>
+        <source>Allowed versions, such as `&gt;=1.10,&lt;2`.</source>
+        <translation>Erlaubte Versionen, etwa `&gt;=1.10,&lt;2`.</translation>
+    </message>
+    <message>
+        <source>Inputs of the storage module. Omitted ones use the module&apos;s defaults.</source>
+        <translation>Eingaben des Speichermoduls. Für fehlende gelten seine Standardwerte.</translation>
+    </message>
+    <message>
+        <source>Your own values, for templates. On EFS, file_system_id adopts an existing file system instead of creating one.</source>
+        <translation>Eigene Werte für Vorlagen. Bei EFS übernimmt file_system_id ein vorhandenes Dateisystem, statt eines zu erstellen.</translation>
+    </message>
+    <message>
+        <source>Bucket of a storage that has no bucket_name.</source>
+        <translation>Bucket eines Speichers ohne bucket_name.</translation>
+    </message>
+    <message>
+        <source>The desired state. Archived and destroyed storages cannot be attached.</source>
+        <translation>Der gewünschte Zustand. Archivierte und gelöschte Speicher lassen sich nicht anbinden.</translation>
+    </message>
+    <message>
+        <source>When data changes storage class or expires. EFS: ia_days, archive_days. S3: transition_days, storage_class, expire_days, prefix.</source>
+        <translation>Wann Daten die Speicherklasse wechseln oder ablaufen. EFS: ia_days, archive_days. S3: transition_days, storage_class, expire_days, prefix.</translation>
+    </message>
+    <message>
+        <source>EFS only. Whether to create mount targets. The default is existing with config.file_system_id, otherwise create.</source>
+        <translation>Nur EFS. Ob Einhängeziele erstellt werden. Standard ist existing mit config.file_system_id, sonst create.</translation>
+    </message>
+    <message>
+        <source>EFS only. With access-points, clients must use TLS and an access point, and the iam_role of its group if that has one.</source>
+        <translation>Nur EFS. Mit access-points müssen Clients TLS, einen Zugriffspunkt und gegebenenfalls die iam_role seiner Gruppe verwenden.</translation>
+    </message>
+    <message>
+        <source>EBS only. Takes a snapshot before the volume is destroyed, so that `undelete` can restore it.</source>
+        <translation>Nur EBS. Erstellt vor dem Löschen des Volumes einen Snapshot, damit `undelete` es wiederherstellen kann.</translation>
     </message>
 </context>
 <context>
@@ -3853,18 +4762,6 @@ Nachher:
     <message>
         <source>build &apos;%1&apos; is released; release another build of &apos;%2&apos; first</source>
         <translation>Build „%1“ ist freigegeben; zuerst einen anderen Build von „%2“ freigeben</translation>
-    </message>
-    <message>
-        <source>no machine of instance &apos;%1&apos; is recorded any more</source>
-        <translation>von Instanz „%1“ ist keine Maschine mehr vermerkt</translation>
-    </message>
-    <message>
-        <source>the last verification of instance &apos;%1&apos; is of a machine of build %2, and the one that is recorded is of %3; verify it again</source>
-        <translation>die letzte Prüfung der Instanz „%1“ galt einer Maschine aus Build %2, die vermerkte ist aus %3; erneut prüfen</translation>
-    </message>
-    <message>
-        <source>the last verification of instance &apos;%1&apos; is older than the machine that is recorded; verify it again</source>
-        <translation>die letzte Prüfung der Instanz „%1“ ist älter als die vermerkte Maschine; erneut prüfen</translation>
     </message>
     <message>
         <source>its pin (%1)</source>
@@ -3877,6 +4774,81 @@ Nachher:
     <message>
         <source>forget: instance &apos;%1&apos;: dropped %2</source>
         <translation>forget: Instanz &apos;%1&apos;: vergessen: %2</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos; is a stock or shared image, which this project does not own</source>
+        <translation>„%1“ ist ein fertiges oder geteiltes Image, das nicht diesem Projekt gehört</translation>
+    </message>
+    <message>
+        <source>instance &apos;%1&apos; is no longer recorded as launched</source>
+        <translation>Instanz „%1“ ist nicht mehr als gestartet erfasst</translation>
+    </message>
+    <message>
+        <source>instance &apos;%1&apos; was last verified on build %2, but now runs %3; verify it again</source>
+        <translation>Instanz „%1“ wurde zuletzt mit Build %2 überprüft, läuft jetzt aber mit %3; überprüfen Sie sie erneut</translation>
+    </message>
+    <message>
+        <source>instance &apos;%1&apos; was launched after its last verification; verify it again</source>
+        <translation>Instanz „%1“ wurde nach ihrer letzten Überprüfung gestartet; überprüfen Sie sie erneut</translation>
+    </message>
+</context>
+<context>
+    <name>csis::operations::EffectResolver</name>
+    <message>
+        <source>Check that no instance uses %1</source>
+        <translation>Prüfen, dass keine Instanz %1 verwendet</translation>
+    </message>
+    <message>
+        <source>Stop instance %1 (%2) before its volumes are detached</source>
+        <translation>Instanz %1 (%2) vor dem Trennen ihrer Volumes stoppen</translation>
+    </message>
+    <message>
+        <source>Unmount %1 on instance %2 (%3), ending the processes that use it</source>
+        <translation>%1 auf Instanz %2 (%3) aushängen und die darauf zugreifenden Prozesse beenden</translation>
+    </message>
+    <message>
+        <source>Unknown side effect &apos;%1&apos;. Generate the runner script again.</source>
+        <translation>Unbekannte Nebenwirkung „%1“. Erzeugen Sie das Runner-Skript neu.</translation>
+    </message>
+    <message>
+        <source>Storage &apos;%1&apos; cannot be archived: its volume no longer exists, and no snapshot of it is recorded. Check the account and the region.</source>
+        <translation>Speicher „%1“ lässt sich nicht archivieren: Sein Volume existiert nicht mehr, und es ist kein Snapshot erfasst. Prüfen Sie Konto und Region.</translation>
+    </message>
+    <message>
+        <source>Archive %1 (%2) as a new snapshot</source>
+        <translation>%1 (%2) als neuen Snapshot archivieren</translation>
+    </message>
+    <message>
+        <source>Take a final snapshot of %1 (%2)</source>
+        <translation>Abschließenden Snapshot von %1 (%2) erstellen</translation>
+    </message>
+    <message>
+        <source>%1, replacing %2 from an unfinished run</source>
+        <translation>%1; ersetzt %2 aus einem unvollendeten Lauf</translation>
+    </message>
+    <message>
+        <source>The plan deletes the bucket that storage &apos;%1&apos; declares. If this is a rename, add `moved_from: [%2]` to &apos;%1&apos;.</source>
+        <translation>Der Plan löscht den Bucket, den Speicher „%1“ deklariert. Bei einer Umbenennung ergänzen Sie `moved_from: [%2]` in „%1“.</translation>
+    </message>
+    <message>
+        <source>Delete every object and version in bucket %1</source>
+        <translation>Alle Objekte und Versionen in Bucket %1 löschen</translation>
+    </message>
+    <message>
+        <source>Storage &apos;%1&apos; would not be restored from its archive %2. Make sure that no other snapshot has the Name tag %3.</source>
+        <translation>Speicher „%1“ würde nicht aus seinem Archiv %2 wiederhergestellt. Stellen Sie sicher, dass kein anderer Snapshot das Name-Tag %3 hat.</translation>
+    </message>
+    <message>
+        <source>Delete snapshot %1 after %2 has been restored from it</source>
+        <translation>Snapshot %1 löschen, nachdem %2 daraus wiederhergestellt wurde</translation>
+    </message>
+    <message>
+        <source>Storage &apos;%1&apos; is declared again, so its archive is kept. Generate the runner script again.</source>
+        <translation>Speicher „%1“ ist wieder deklariert, daher bleibt sein Archiv erhalten. Erzeugen Sie das Runner-Skript neu.</translation>
+    </message>
+    <message>
+        <source>Delete snapshot %1, the only copy of %2</source>
+        <translation>Snapshot %1 löschen, die einzige Kopie von %2</translation>
     </message>
 </context>
 <context>
@@ -3903,7 +4875,7 @@ Nachher:
     </message>
     <message>
         <source>Images</source>
-        <translation>Abbilder</translation>
+        <translation>Images</translation>
     </message>
     <message>
         <source>Groups</source>
@@ -3915,7 +4887,7 @@ Nachher:
     </message>
     <message>
         <source>Builders</source>
-        <translation>Ersteller</translation>
+        <translation>Builder</translation>
     </message>
     <message>
         <source>Settings</source>
@@ -3956,15 +4928,15 @@ Nachher:
     </message>
     <message>
         <source>from an overlay only</source>
-        <translation>nur aus einer Überlagerung</translation>
+        <translation>nur aus einem Overlay</translation>
     </message>
     <message>
-        <source>differs from its record</source>
-        <translation>weicht vom Verzeichneten ab</translation>
+        <source>has pending changes</source>
+        <translation>hat ausstehende Änderungen</translation>
     </message>
     <message>
-        <source>declared here, realised elsewhere</source>
-        <translation>hier deklariert, anderswo verwirklicht</translation>
+        <source>externally managed</source>
+        <translation>extern verwaltet</translation>
     </message>
 </context>
 <context>
@@ -3976,10 +4948,6 @@ Nachher:
     <message>
         <source>Filter the outline</source>
         <translation>Die Gliederung filtern</translation>
-    </message>
-    <message>
-        <source>Outline of the tree</source>
-        <translation>Gliederung des Baums</translation>
     </message>
     <message>
         <source>Go to</source>
@@ -4019,11 +4987,15 @@ Nachher:
     </message>
     <message>
         <source>Builder</source>
-        <translation>Ersteller</translation>
+        <translation>Builder</translation>
     </message>
     <message>
         <source>Move to another file…</source>
         <translation>In eine andere Datei verschieben …</translation>
+    </message>
+    <message>
+        <source>Outline of the project</source>
+        <translation>Gliederung des Projekts</translation>
     </message>
 </context>
 <context>
@@ -4051,12 +5023,12 @@ Nachher:
 <context>
     <name>csis::preview::EnvironmentMarks</name>
     <message>
-        <source>Line %1 comes from this machine&apos;s environment (%2); another machine would write something else.</source>
-        <translation>Zeile %1 kommt aus der Umgebung dieses Rechners (%2); ein anderer würde etwas anderes schreiben.</translation>
+        <source>Line %1 depends on your environment (%2) and may differ on another computer.</source>
+        <translation>Zeile %1 hängt von Ihrer Umgebung ab (%2) und kann auf einem anderen Computer abweichen.</translation>
     </message>
     <message>
-        <source>Lines %1 come from this machine&apos;s environment (%2); another machine would write something else.</source>
-        <translation>Die Zeilen %1 kommen aus der Umgebung dieses Rechners (%2); ein anderer würde etwas anderes schreiben.</translation>
+        <source>Lines %1 depend on your environment (%2) and may differ on another computer.</source>
+        <translation>Die Zeilen %1 hängen von Ihrer Umgebung ab (%2) und können auf einem anderen Computer abweichen.</translation>
     </message>
 </context>
 <context>
@@ -4074,10 +5046,6 @@ Nachher:
         <translation>geändert</translation>
     </message>
     <message>
-        <source>gone</source>
-        <translation>entfällt</translation>
-    </message>
-    <message>
         <source>File</source>
         <translation>Datei</translation>
     </message>
@@ -4089,24 +5057,16 @@ Nachher:
         <source>unknown</source>
         <translation>unbekannt</translation>
     </message>
+    <message>
+        <source>removed</source>
+        <translation>entfernt</translation>
+    </message>
 </context>
 <context>
     <name>csis::preview::PreviewView</name>
     <message>
         <source>By blocks</source>
         <translation>Nach Blöcken</translation>
-    </message>
-    <message>
-        <source>Compares blocks and arguments; order, blanks and comments do not count</source>
-        <translation>Vergleicht Blöcke und Argumente; Reihenfolge, Leerraum und Kommentare zählen nicht</translation>
-    </message>
-    <message>
-        <source>Back to where the name stood</source>
-        <translation>Zurück zur Stelle des Namens</translation>
-    </message>
-    <message>
-        <source>Nothing differs in meaning.</source>
-        <translation>Der Bedeutung nach ist nichts verschieden.</translation>
     </message>
     <message>
         <source>Only &amp;changes</source>
@@ -4125,10 +5085,6 @@ Nachher:
         <translation>Dateien filtern</translation>
     </message>
     <message>
-        <source>Mark what the item at the caret makes</source>
-        <translation>Markieren, was das Objekt an der Schreibmarke erzeugt</translation>
-    </message>
-    <message>
         <source>Copy this file</source>
         <translation>Diese Datei kopieren</translation>
     </message>
@@ -4139,14 +5095,6 @@ Nachher:
     <message>
         <source>Nothing is generated yet</source>
         <translation>Noch nichts erzeugt</translation>
-    </message>
-    <message>
-        <source>Here stand the files that a run would write, as you type.</source>
-        <translation>Hier stehen die Dateien, die ein Lauf schreiben würde, während Sie tippen.</translation>
-    </message>
-    <message>
-        <source>%1 Shown: the last good state.</source>
-        <translation>%1 Gezeigt: der letzte gute Stand.</translation>
     </message>
     <message numerus="yes">
         <source>%n file(s)</source>
@@ -4164,24 +5112,12 @@ Nachher:
         <translation>%1 geändert</translation>
     </message>
     <message>
-        <source>%1 gone</source>
-        <translation>%1 entfallen</translation>
-    </message>
-    <message>
-        <source>No difference to the file on disk.</source>
-        <translation>Kein Unterschied zur Datei auf der Platte.</translation>
-    </message>
-    <message>
         <source>against disk</source>
         <translation>gegen die Platte</translation>
     </message>
     <message>
         <source>against last commit</source>
         <translation>gegen letzten Commit</translation>
-    </message>
-    <message>
-        <source>What the files are compared with</source>
-        <translation>Womit die Dateien verglichen werden</translation>
     </message>
     <message>
         <source>Text</source>
@@ -4196,20 +5132,12 @@ Nachher:
         <translation>Nebeneinander</translation>
     </message>
     <message>
-        <source>How a file is shown</source>
-        <translation>Wie eine Datei gezeigt wird</translation>
-    </message>
-    <message>
         <source>last commit</source>
         <translation>letzter Commit</translation>
     </message>
     <message>
         <source>on disk</source>
         <translation>auf der Platte</translation>
-    </message>
-    <message>
-        <source>No difference to the last commit.</source>
-        <translation>Kein Unterschied zum letzten Commit.</translation>
     </message>
     <message>
         <source>would be written</source>
@@ -4219,16 +5147,56 @@ Nachher:
         <source>%1 unknown</source>
         <translation>%1 unbekannt</translation>
     </message>
+    <message>
+        <source>Only the formatting differs.</source>
+        <translation>Nur die Formatierung weicht ab.</translation>
+    </message>
+    <message>
+        <source>Comparison base</source>
+        <translation>Vergleichsbasis</translation>
+    </message>
+    <message>
+        <source>Compares blocks and arguments, ignoring order, whitespace and comments</source>
+        <translation>Vergleicht Blöcke und Argumente und ignoriert Reihenfolge, Leerraum und Kommentare</translation>
+    </message>
+    <message>
+        <source>View mode</source>
+        <translation>Ansicht</translation>
+    </message>
+    <message>
+        <source>Highlight the lines generated by the item at the cursor</source>
+        <translation>Die vom Eintrag am Cursor erzeugten Zeilen hervorheben</translation>
+    </message>
+    <message>
+        <source>Go back</source>
+        <translation>Zurück</translation>
+    </message>
+    <message>
+        <source>The files that a run would write appear here as you type.</source>
+        <translation>Die Dateien, die ein Lauf schreiben würde, erscheinen hier während der Eingabe.</translation>
+    </message>
+    <message>
+        <source>%1 Showing the last valid result.</source>
+        <translation>%1 Angezeigt wird das letzte gültige Ergebnis.</translation>
+    </message>
+    <message>
+        <source>%1 removed</source>
+        <translation>%1 entfernt</translation>
+    </message>
+    <message>
+        <source>Same as the last commit.</source>
+        <translation>Wie im letzten Commit.</translation>
+    </message>
+    <message>
+        <source>Same as the file on disk.</source>
+        <translation>Wie die gespeicherte Datei.</translation>
+    </message>
 </context>
 <context>
     <name>csis::preview::RootReader</name>
     <message>
         <source>Default: %1</source>
         <translation>Vorgabe: %1</translation>
-    </message>
-    <message>
-        <source>It must be given.</source>
-        <translation>Sie muss angegeben werden.</translation>
     </message>
     <message>
         <source>It is sensitive.</source>
@@ -4239,16 +5207,20 @@ Nachher:
         <translation>Das Modul hat keine Variable „%1“.</translation>
     </message>
     <message>
-        <source>&quot;%1&quot; is not defined in this root.</source>
-        <translation>„%1“ ist in dieser Wurzel nicht definiert.</translation>
-    </message>
-    <message>
         <source>%1, line %2</source>
         <translation>%1, Zeile %2</translation>
     </message>
     <message>
         <source>File</source>
         <translation>Datei</translation>
+    </message>
+    <message>
+        <source>It is required.</source>
+        <translation>Die Angabe ist erforderlich.</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not defined in this root module.</source>
+        <translation>„%1“ ist in diesem Root-Modul nicht definiert.</translation>
     </message>
 </context>
 <context>
@@ -4264,10 +5236,6 @@ Nachher:
 </context>
 <context>
     <name>csis::problems::ProblemModel</name>
-    <message>
-        <source>The whole tree</source>
-        <translation>Der ganze Baum</translation>
-    </message>
     <message numerus="yes">
         <source>%1, %n problem(s)</source>
         <translation>
@@ -4286,6 +5254,10 @@ Nachher:
     <message>
         <source>Rule</source>
         <translation>Regel</translation>
+    </message>
+    <message>
+        <source>The whole project</source>
+        <translation>Das ganze Projekt</translation>
     </message>
 </context>
 <context>
@@ -4333,10 +5305,6 @@ Nachher:
         <source>No problems</source>
         <translation>Keine Probleme</translation>
     </message>
-    <message>
-        <source>Every rule was checked against the text as it stands now.</source>
-        <translation>Jede Regel wurde am Text geprüft, wie er jetzt steht.</translation>
-    </message>
     <message numerus="yes">
         <source>%n error(s)</source>
         <translation>
@@ -4363,10 +5331,6 @@ Nachher:
         <translation>%1 von %2 gezeigt</translation>
     </message>
     <message>
-        <source>Go to the text</source>
-        <translation>Zum Text</translation>
-    </message>
-    <message>
         <source>Go to: %1</source>
         <translation>Gehe zu: %1</translation>
     </message>
@@ -4383,36 +5347,44 @@ Nachher:
         <translation>Alle dieser Art beheben</translation>
     </message>
     <message>
-        <source>The same fix wherever this problem is, as one step</source>
-        <translation>Dieselbe Abhilfe überall, wo dieses Problem ist, als ein Schritt</translation>
-    </message>
-    <message>
         <source>Why?</source>
         <translation>Warum?</translation>
-    </message>
-    <message>
-        <source>What the rule means and how to mend what breaks it (F1)</source>
-        <translation>Was die Regel meint und wie man behebt, was sie verletzt (F1)</translation>
     </message>
     <message>
         <source>Fix…</source>
         <translation>Beheben …</translation>
     </message>
     <message>
-        <source>What this rule means</source>
-        <translation>Was diese Regel meint</translation>
-    </message>
-    <message>
-        <source>Carry out the fix of the chosen problem</source>
-        <translation>Die Abhilfe des gewählten Problems ausführen</translation>
-    </message>
-    <message>
         <source>Not checked yet</source>
         <translation>Noch nicht geprüft</translation>
     </message>
     <message>
-        <source>The findings stand here once the tree has been read.</source>
-        <translation>Die Befunde stehen hier, sobald der Baum gelesen ist.</translation>
+        <source>Apply the quick fix for the selected problem</source>
+        <translation>Schnellkorrektur für das gewählte Problem anwenden</translation>
+    </message>
+    <message>
+        <source>Apply this fix everywhere, as one undo step</source>
+        <translation>Diese Korrektur überall anwenden; in einem Schritt widerrufbar</translation>
+    </message>
+    <message>
+        <source>Explain this rule and how to fix the problem (F1)</source>
+        <translation>Diese Regel und die Lösung erklären (F1)</translation>
+    </message>
+    <message>
+        <source>The configuration passes every validation rule.</source>
+        <translation>Die Konfiguration erfüllt alle Validierungsregeln.</translation>
+    </message>
+    <message>
+        <source>Problems appear here once the project has loaded.</source>
+        <translation>Probleme erscheinen hier, sobald das Projekt geladen ist.</translation>
+    </message>
+    <message>
+        <source>Show in YAML</source>
+        <translation>In YAML anzeigen</translation>
+    </message>
+    <message>
+        <source>Explain this rule</source>
+        <translation>Diese Regel erklären</translation>
     </message>
 </context>
 <context>
@@ -4438,26 +5410,6 @@ Nachher:
         <translation>%1 konnte nicht gestartet werden: %2</translation>
     </message>
     <message>
-        <source>%1 did not end within %2 s</source>
-        <translation>%1 endete nicht innerhalb von %2 s</translation>
-    </message>
-    <message>
-        <source>%1 was ended by a signal</source>
-        <translation>%1 wurde durch ein Signal beendet</translation>
-    </message>
-    <message>
-        <source>`%1` ended with %2: %3</source>
-        <translation>`%1` endete mit %2: %3</translation>
-    </message>
-    <message>
-        <source>the lock %1 cannot be made</source>
-        <translation>die Sperre %1 kann nicht angelegt werden</translation>
-    </message>
-    <message>
-        <source>the lock %1 cannot be taken</source>
-        <translation>die Sperre %1 kann nicht genommen werden</translation>
-    </message>
-    <message>
         <source>another program (process %1) holds %2; try again when it is done</source>
         <translation>ein anderes Programm (Prozess %1) hält %2; versuchen Sie es wieder, wenn es fertig ist</translation>
     </message>
@@ -4470,12 +5422,32 @@ Nachher:
         <translation>die Sperre %1 ist ein Verweis; entfernen Sie sie</translation>
     </message>
     <message>
-        <source>the lock %1 is no ordinary file; remove it</source>
-        <translation>die Sperre %1 ist keine gewöhnliche Datei; entfernen Sie sie</translation>
-    </message>
-    <message>
         <source>stopped while waiting for %1</source>
         <translation>angehalten beim Warten auf %1</translation>
+    </message>
+    <message>
+        <source>%1 timed out after %2 s</source>
+        <translation>Zeitüberschreitung bei %1 nach %2 s</translation>
+    </message>
+    <message>
+        <source>%1 was terminated by a signal</source>
+        <translation>%1 wurde durch ein Signal beendet</translation>
+    </message>
+    <message>
+        <source>`%1` exited with code %2: %3</source>
+        <translation>`%1` endete mit Exit-Code %2: %3</translation>
+    </message>
+    <message>
+        <source>the lock %1 cannot be created</source>
+        <translation>die Sperre %1 kann nicht erstellt werden</translation>
+    </message>
+    <message>
+        <source>the lock %1 is not a regular file; remove it</source>
+        <translation>die Sperre %1 ist keine reguläre Datei; entfernen Sie sie</translation>
+    </message>
+    <message>
+        <source>the lock %1 cannot be acquired</source>
+        <translation>die Sperre %1 kann nicht gesetzt werden</translation>
     </message>
 </context>
 <context>
@@ -4492,13 +5464,6 @@ Nachher:
         <source>Stopped by %1: %2</source>
         <translation>Angehalten durch %1: %2</translation>
     </message>
-    <message numerus="yes">
-        <source>Mend all %n of this kind</source>
-        <translation>
-            <numerusform>Alle %n dieser Art beheben</numerusform>
-            <numerusform>Alle %n dieser Art beheben</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Remove `is_default` here</source>
         <translation>`is_default` hier entfernen</translation>
@@ -4514,10 +5479,6 @@ Nachher:
     <message>
         <source>Remove &apos;%1&apos;</source>
         <translation>„%1“ entfernen</translation>
-    </message>
-    <message>
-        <source>Reach machines on &apos;%1&apos; through ssm</source>
-        <translation>Maschinen auf „%1“ über ssm erreichen</translation>
     </message>
     <message>
         <source>Set `use_state_backends: true`</source>
@@ -4560,16 +5521,12 @@ Nachher:
         <translation>`%1` entfernen, damit die Vorgabe gilt</translation>
     </message>
     <message>
-        <source>Take it out</source>
-        <translation>Herausnehmen</translation>
-    </message>
-    <message>
         <source>Let group &apos;%1&apos; use storage &apos;%2&apos;</source>
         <translation>Gruppe „%1“ den Speicher „%2“ benutzen lassen</translation>
     </message>
     <message>
         <source>Let image &apos;%1&apos; belong to group &apos;%2&apos;</source>
-        <translation>Abbild „%1“ der Gruppe „%2“ geben</translation>
+        <translation>Image „%1“ der Gruppe „%2“ geben</translation>
     </message>
     <message>
         <source>Do not attach &apos;%1&apos;</source>
@@ -4628,10 +5585,6 @@ Nachher:
         <translation>„%1“ eine Nummer geben</translation>
     </message>
     <message>
-        <source>Take &apos;%1&apos; out of group &apos;%2&apos;</source>
-        <translation>„%1“ aus der Gruppe „%2“ nehmen</translation>
-    </message>
-    <message>
         <source>Give it the number %1</source>
         <translation>Ihm die Nummer %1 geben</translation>
     </message>
@@ -4664,24 +5617,8 @@ Nachher:
         <translation>{model: %1} schreiben</translation>
     </message>
     <message>
-        <source>Let the runtime place it</source>
-        <translation>Der Laufzeit den Ort überlassen</translation>
-    </message>
-    <message>
-        <source>this comment gives no reason, so &apos;%1&apos; is not silenced; write `# csis: ignore %1 &lt;reason&gt;`</source>
-        <translation>dieser Kommentar gibt keinen Grund, also wird „%1“ nicht stillgelegt; schreiben Sie `# csis: ignore %1 &lt;Grund&gt;`</translation>
-    </message>
-    <message>
         <source>Remove the comment</source>
         <translation>Den Kommentar entfernen</translation>
-    </message>
-    <message>
-        <source>&apos;%1&apos; is an error, and errors are not silenced; mend it and remove this comment</source>
-        <translation>„%1“ ist ein Fehler, und Fehler werden nicht stillgelegt; beheben Sie ihn und entfernen Sie diesen Kommentar</translation>
-    </message>
-    <message>
-        <source>this comment silences nothing: &apos;%1&apos; finds nothing here; remove it</source>
-        <translation>dieser Kommentar legt nichts still: „%1“ findet hier nichts; entfernen Sie ihn</translation>
     </message>
     <message>
         <source>this comment names no rule; write `# csis: ignore RULE reason`</source>
@@ -4691,12 +5628,47 @@ Nachher:
         <source>no rule is called &apos;%1&apos;</source>
         <translation>keine Regel heißt „%1“</translation>
     </message>
+    <message numerus="yes">
+        <source>Fix all %n of this kind</source>
+        <translation>
+            <numerusform>Das eine dieser Art beheben</numerusform>
+            <numerusform>Alle %n dieser Art beheben</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Reach instances on &apos;%1&apos; through ssm</source>
+        <translation>Instanzen in „%1“ über ssm erreichen</translation>
+    </message>
+    <message>
+        <source>Remove it</source>
+        <translation>Entfernen</translation>
+    </message>
+    <message>
+        <source>Remove &apos;%1&apos; from group &apos;%2&apos;</source>
+        <translation>„%1“ aus Gruppe „%2“ entfernen</translation>
+    </message>
+    <message>
+        <source>Use the runtime&apos;s zone</source>
+        <translation>Zone der Laufzeit verwenden</translation>
+    </message>
+    <message>
+        <source>this comment gives no reason, so &apos;%1&apos; is not suppressed; write `# csis: ignore %1 &lt;reason&gt;`</source>
+        <translation>dieser Kommentar nennt keinen Grund, daher wird „%1“ nicht unterdrückt; schreiben Sie `# csis: ignore %1 &lt;Grund&gt;`</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos; is an error and cannot be suppressed; fix it and remove this comment</source>
+        <translation>„%1“ ist ein Fehler und lässt sich nicht unterdrücken; beheben Sie ihn und entfernen Sie diesen Kommentar</translation>
+    </message>
+    <message>
+        <source>this comment suppresses nothing: &apos;%1&apos; reports no problem here; remove it</source>
+        <translation>dieser Kommentar unterdrückt nichts: „%1“ meldet hier kein Problem; entfernen Sie ihn</translation>
+    </message>
 </context>
 <context>
     <name>csis::rules::Explain</name>
     <message>
         <source>lifecycle %1 plans root %2, asks the gate, and applies it</source>
-        <translation>Lebenszyklus %1 plant Wurzel %2, fragt die Prüfung und wendet an</translation>
+        <translation>Lebenszyklus %1 plant Root-Modul %2, fragt das Gate und wendet an</translation>
     </message>
     <message>
         <source>root %1 reads the state of %2, which must be applied before</source>
@@ -4704,7 +5676,7 @@ Nachher:
     </message>
     <message>
         <source>lifecycle %1 plans root %2 and asks the gate; it may not apply, see `config:`</source>
-        <translation>Lebenszyklus %1 plant Wurzel %2 und fragt die Prüfung; anwenden darf er nicht, siehe `config:`</translation>
+        <translation>Lebenszyklus %1 plant Root-Modul %2 und fragt das Gate; anwenden darf er nicht, siehe `config:`</translation>
     </message>
 </context>
 <context>
@@ -4716,6 +5688,33 @@ Nachher:
     <message>
         <source>Cloud</source>
         <translation>Cloud</translation>
+    </message>
+</context>
+<context>
+    <name>csis::run::ApprovalBar</name>
+    <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
+    </message>
+    <message>
+        <source>Apply</source>
+        <translation>Anwenden</translation>
+    </message>
+    <message>
+        <source>Names of the items whose data is destroyed</source>
+        <translation>Namen der Einträge, deren Daten gelöscht werden</translation>
+    </message>
+    <message>
+        <source>Apply the changes in %1 to the sandbox?</source>
+        <translation>Die Änderungen in %1 auf die Sandbox anwenden?</translation>
+    </message>
+    <message>
+        <source>Apply the changes in %1 to AWS (%2)?</source>
+        <translation>Die Änderungen in %1 auf AWS (%2) anwenden?</translation>
+    </message>
+    <message>
+        <source>This destroys data. To confirm, type: %1</source>
+        <translation>Dabei werden Daten gelöscht. Zur Bestätigung eingeben: %1</translation>
     </message>
 </context>
 <context>
@@ -4743,10 +5742,6 @@ Nachher:
     <message>
         <source>Step</source>
         <translation>Schritt</translation>
-    </message>
-    <message>
-        <source>Longer or shorter</source>
-        <translation>Länger oder kürzer</translation>
     </message>
     <message>
         <source>Two runs side by side</source>
@@ -4782,11 +5777,15 @@ Nachher:
     </message>
     <message>
         <source>%1: gate</source>
-        <translation>%1: Prüfung</translation>
+        <translation>%1: Gate</translation>
     </message>
     <message>
         <source>Steps</source>
         <translation>Schritte</translation>
+    </message>
+    <message>
+        <source>Difference</source>
+        <translation>Unterschied</translation>
     </message>
 </context>
 <context>
@@ -4812,44 +5811,20 @@ Nachher:
         <translation>gestern %1</translation>
     </message>
     <message>
-        <source>going on</source>
-        <translation>läuft</translation>
-    </message>
-    <message>
         <source>ok</source>
         <translation>gut</translation>
-    </message>
-    <message>
-        <source>refused by the gate</source>
-        <translation>von der Prüfung abgelehnt</translation>
     </message>
     <message>
         <source>stopped</source>
         <translation>angehalten</translation>
     </message>
     <message>
-        <source>broken off</source>
-        <translation>abgebrochen</translation>
-    </message>
-    <message>
         <source>failed</source>
         <translation>fehlgeschlagen</translation>
     </message>
     <message>
-        <source>Runs of this tree, newest first</source>
-        <translation>Läufe dieses Baums, neueste zuerst</translation>
-    </message>
-    <message>
-        <source>Run it again as it was</source>
-        <translation>Noch einmal so laufen lassen</translation>
-    </message>
-    <message>
         <source>Open its folder</source>
         <translation>Seinen Ordner öffnen</translation>
-    </message>
-    <message>
-        <source>Compare two runs: choose both first</source>
-        <translation>Zwei Läufe vergleichen: erst beide wählen</translation>
     </message>
     <message>
         <source>%1 · %2 · %3 · %4</source>
@@ -4862,71 +5837,213 @@ Nachher:
             <numerusform>%n Läufe</numerusform>
         </translation>
     </message>
+    <message>
+        <source>running</source>
+        <translation>läuft</translation>
+    </message>
+    <message>
+        <source>blocked by the gate</source>
+        <translation>vom Gate blockiert</translation>
+    </message>
+    <message>
+        <source>cancelled</source>
+        <translation>abgebrochen</translation>
+    </message>
+    <message>
+        <source>interrupted</source>
+        <translation>unterbrochen</translation>
+    </message>
+    <message>
+        <source>Runs of this project, newest first</source>
+        <translation>Läufe dieses Projekts, neueste zuerst</translation>
+    </message>
+    <message>
+        <source>Run again</source>
+        <translation>Wiederholen</translation>
+    </message>
+    <message>
+        <source>Compare the two selected runs</source>
+        <translation>Die beiden gewählten Läufe vergleichen</translation>
+    </message>
 </context>
 <context>
     <name>csis::run::PlannedRun</name>
-    <message>
-        <source>Nothing of an earlier run may be left in the folder that this one works in.</source>
-        <translation>Im Ordner, in dem dieser Lauf arbeitet, darf nichts von einem früheren übrig sein.</translation>
-    </message>
-    <message>
-        <source>Providers, modules and the state&apos;s place are made ready; nothing is changed by it.</source>
-        <translation>Provider, Module und der Ort des Zustands werden bereitgemacht; geändert wird dabei nichts.</translation>
-    </message>
-    <message>
-        <source>The tool says what would change. The plan is saved: only this very plan can be applied.</source>
-        <translation>Das Werkzeug sagt, was sich ändern würde. Der Plan wird gesichert: nur genau dieser Plan kann angewendet werden.</translation>
-    </message>
-    <message>
-        <source>Every change of the plan is judged: what nothing in the tree sanctions is refused, and the run stops here.</source>
-        <translation>Jede Änderung des Plans wird beurteilt: was nichts im Baum erlaubt, wird abgelehnt, und der Lauf hält hier an.</translation>
-    </message>
-    <message>
-        <source>Asked once more right before the apply: may this root apply, and is the plan still the one that was judged?</source>
-        <translation>Unmittelbar vor dem Anwenden noch einmal gefragt: darf diese Wurzel angewendet werden, und ist der Plan noch der, der beurteilt wurde?</translation>
-    </message>
-    <message>
-        <source>Carries out the plan that passed the gate, and nothing else.</source>
-        <translation>Führt den Plan aus, der die Prüfung bestanden hat, und nichts sonst.</translation>
-    </message>
-    <message>
-        <source>A machine lets go of a storage before it is detached.</source>
-        <translation>Eine Maschine lässt einen Speicher los, bevor er gelöst wird.</translation>
-    </message>
-    <message>
-        <source>A storage moves to another state; this keeps or brings back what is on it.</source>
-        <translation>Ein Speicher geht in einen anderen Zustand über; dies bewahrt, was darauf ist, oder bringt es zurück.</translation>
-    </message>
     <message>
         <source>Write the generated files</source>
         <translation>Die erzeugten Dateien schreiben</translation>
     </message>
     <message>
-        <source>What the preview shows is written to generated/, so that every later step reads just that.</source>
-        <translation>Was die Vorschau zeigt, wird nach generated/ geschrieben, damit jeder spätere Schritt genau das liest.</translation>
+        <source>Removes files left in the working directory by an earlier run.</source>
+        <translation>Entfernt Dateien eines früheren Laufs aus dem Arbeitsverzeichnis.</translation>
     </message>
     <message>
-        <source>It reads the state of %1, so it comes after it.</source>
-        <translation>Sie liest den Zustand von %1, also kommt sie danach.</translation>
+        <source>Initializes providers, modules and the state backend. No resource is changed.</source>
+        <translation>Initialisiert Provider, Module und das Backend. Keine Ressource wird geändert.</translation>
+    </message>
+    <message>
+        <source>Computes the changes and saves the plan. Only this saved plan can be applied.</source>
+        <translation>Berechnet die Änderungen und speichert den Plan. Nur dieser Plan lässt sich anwenden.</translation>
+    </message>
+    <message>
+        <source>Evaluates every planned change, and blocks deletions that you did not request.</source>
+        <translation>Wertet jede geplante Änderung aus und blockiert Löschungen, die Sie nicht angefordert haben.</translation>
+    </message>
+    <message>
+        <source>Checks that this root module may be applied and that its plan is the one that passed the gate.</source>
+        <translation>Prüft, ob dieses Root-Modul angewendet werden darf und genau dieser Plan das Gate bestanden hat.</translation>
+    </message>
+    <message>
+        <source>Applies the plan that passed the gate.</source>
+        <translation>Wendet den Plan an, der das Gate bestanden hat.</translation>
+    </message>
+    <message>
+        <source>Unmounts a storage before it is detached.</source>
+        <translation>Hängt einen Speicher vor dem Trennen aus.</translation>
+    </message>
+    <message>
+        <source>Saves or restores a storage&apos;s data when its state changes.</source>
+        <translation>Sichert die Daten eines Speichers oder stellt sie wieder her, wenn sich sein Zustand ändert.</translation>
+    </message>
+    <message>
+        <source>Writes the files shown in Preview. All later steps use them.</source>
+        <translation>Schreibt die Dateien aus der Vorschau. Alle weiteren Schritte verwenden sie.</translation>
+    </message>
+    <message>
+        <source>Runs after %1 because it reads that state.</source>
+        <translation>Läuft nach %1, weil es dessen Zustand liest.</translation>
+    </message>
+</context>
+<context>
+    <name>csis::run::ReviewCards</name>
+    <message>
+        <source>(none)</source>
+        <translation>(nicht gesetzt)</translation>
+    </message>
+    <message>
+        <source>forces replacement</source>
+        <translation>erzwingt Ersetzung</translation>
+    </message>
+    <message>
+        <source>Review of the run</source>
+        <translation>Übersicht des Laufs</translation>
+    </message>
+    <message>
+        <source>Show more (%1 of %2 shown)</source>
+        <translation>Mehr anzeigen (%1 von %2 angezeigt)</translation>
+    </message>
+    <message>
+        <source>Blocked</source>
+        <translation>Blockiert</translation>
+    </message>
+    <message>
+        <source>Applied</source>
+        <translation>Angewendet</translation>
+    </message>
+    <message>
+        <source>Destroys data</source>
+        <translation>Löscht Daten</translation>
+    </message>
+    <message>
+        <source>Attribute changes of %1</source>
+        <translation>Attributänderungen von %1</translation>
+    </message>
+    <message>
+        <source>1 resource</source>
+        <translation>1 Ressource</translation>
+    </message>
+    <message>
+        <source>%1 resources</source>
+        <translation>%1 Ressourcen</translation>
+    </message>
+    <message>
+        <source>Show or hide the attributes of %1</source>
+        <translation>Attribute von %1 ein- oder ausblenden</translation>
+    </message>
+    <message>
+        <source>Deployed resources</source>
+        <translation>Bereitgestellte Ressourcen</translation>
+    </message>
+    <message>
+        <source>Item</source>
+        <translation>Eintrag</translation>
+    </message>
+    <message>
+        <source>ID</source>
+        <translation>ID</translation>
+    </message>
+    <message>
+        <source>Private address</source>
+        <translation>Private Adresse</translation>
+    </message>
+    <message>
+        <source>Connect</source>
+        <translation>Verbinden</translation>
+    </message>
+    <message>
+        <source>These resources are emulated. You can connect only to instances in the cloud.</source>
+        <translation>Diese Ressourcen sind emuliert. Verbindungen sind nur zu Instanzen in der Cloud möglich.</translation>
+    </message>
+    <message>
+        <source>Drift: changed outside this project</source>
+        <translation>Abweichungen: außerhalb dieses Projekts geändert</translation>
+    </message>
+    <message>
+        <source>Deleted</source>
+        <translation>Gelöscht</translation>
+    </message>
+    <message>
+        <source>Changed</source>
+        <translation>Geändert</translation>
+    </message>
+</context>
+<context>
+    <name>csis::run::ReviewPanel</name>
+    <message>
+        <source>Plan and apply…</source>
+        <translation>Planen und anwenden …</translation>
+    </message>
+    <message>
+        <source>Nothing to review yet</source>
+        <translation>Noch nichts zu prüfen</translation>
+    </message>
+    <message>
+        <source>A plan lists every change here. You decide whether to apply it.</source>
+        <translation>Ein Plan listet hier jede Änderung auf. Sie entscheiden, ob er angewendet wird.</translation>
+    </message>
+    <message>
+        <source>Progress of the run</source>
+        <translation>Fortschritt des Laufs</translation>
+    </message>
+    <message>
+        <source>Export</source>
+        <translation>Exportieren</translation>
+    </message>
+    <message>
+        <source>Copy as Markdown</source>
+        <translation>Als Markdown kopieren</translation>
+    </message>
+    <message>
+        <source>Save as Markdown…</source>
+        <translation>Als Markdown speichern …</translation>
     </message>
 </context>
 <context>
     <name>csis::run::RunFollower</name>
     <message>
-        <source>The worker speaks version %1 of the protocol, this window understands %2. Update the older one.</source>
-        <translation>Der Arbeiter spricht Fassung %1 des Protokolls, dieses Fenster versteht %2. Bringen Sie das ältere auf Stand.</translation>
+        <source>cs-image-system uses protocol version %1, but Studio supports version %2. Update Studio.</source>
+        <translation>cs-image-system verwendet Protokollversion %1, Studio unterstützt aber Version %2. Aktualisieren Sie Studio.</translation>
     </message>
     <message>
-        <source>Stop: asked the tool to end and release its locks</source>
-        <translation>Halt: das Werkzeug wurde gebeten, zu enden und seine Sperren freizugeben</translation>
+        <source>Stop: waiting for OpenTofu/Terraform to finish and release its locks</source>
+        <translation>Stopp: warte, bis OpenTofu/Terraform fertig ist und seine Sperren freigibt</translation>
     </message>
     <message>
-        <source>Stop: told the tool to terminate</source>
-        <translation>Halt: das Werkzeug soll abbrechen</translation>
+        <source>Stop: sent the terminate signal</source>
+        <translation>Stopp: Signal zum Beenden gesendet</translation>
     </message>
     <message>
-        <source>Stop: killed the tool</source>
-        <translation>Halt: das Werkzeug wurde beendet</translation>
+        <source>Stop: killed the run</source>
+        <translation>Stopp: Lauf zwangsweise beendet</translation>
     </message>
 </context>
 <context>
@@ -4963,24 +6080,12 @@ Nachher:
         <translation>zerstören %1</translation>
     </message>
     <message>
-        <source>Start dry run</source>
-        <translation>Probelauf starten</translation>
-    </message>
-    <message>
-        <source>Do &amp;not apply</source>
-        <translation>&amp;Nicht anwenden</translation>
-    </message>
-    <message>
         <source>Steps of the run</source>
         <translation>Schritte des Laufs</translation>
     </message>
     <message>
         <source>Run</source>
         <translation>Lauf</translation>
-    </message>
-    <message>
-        <source>State of the run</source>
-        <translation>Zustand des Laufs</translation>
     </message>
     <message>
         <source>Target of the run</source>
@@ -4991,56 +6096,12 @@ Nachher:
         <translation>Probelauf</translation>
     </message>
     <message>
-        <source>Plan and judge</source>
-        <translation>Planen und prüfen</translation>
-    </message>
-    <message>
-        <source>Plan, judge, ask, apply</source>
-        <translation>Planen, prüfen, fragen, anwenden</translation>
-    </message>
-    <message>
-        <source>How far the run goes</source>
-        <translation>Wie weit der Lauf geht</translation>
-    </message>
-    <message>
         <source>Stop</source>
-        <translation>Halt</translation>
-    </message>
-    <message>
-        <source>Ask the run to end; again: one step harder</source>
-        <translation>Den Lauf bitten zu enden; nochmals: einen Schritt härter</translation>
-    </message>
-    <message>
-        <source>the sandbox (no real cloud)</source>
-        <translation>die Sandbox (keine echte Cloud)</translation>
-    </message>
-    <message>
-        <source>the cloud, account %1</source>
-        <translation>die Cloud, Konto %1</translation>
-    </message>
-    <message>
-        <source>The gate passed %1. Apply this plan to %2? Plan %3.</source>
-        <translation>Die Prüfung ließ %1 durch. Diesen Plan anwenden auf %2? Plan %3.</translation>
-    </message>
-    <message>
-        <source>Apply: %1</source>
-        <translation>Anwenden: %1</translation>
-    </message>
-    <message>
-        <source>Apply %1 to %2: %3</source>
-        <translation>%1 anwenden auf %2: %3</translation>
+        <translation>Stopp</translation>
     </message>
     <message>
         <source>Choose at least one lifecycle</source>
         <translation>Wählen Sie mindestens einen Lebenszyklus</translation>
-    </message>
-    <message>
-        <source>Start plan</source>
-        <translation>Plan starten</translation>
-    </message>
-    <message>
-        <source>Start run…</source>
-        <translation>Lauf starten …</translation>
     </message>
     <message>
         <source>Terminate</source>
@@ -5051,24 +6112,8 @@ Nachher:
         <translation>Beenden</translation>
     </message>
     <message>
-        <source>no real cloud</source>
-        <translation>keine echte Cloud</translation>
-    </message>
-    <message>
-        <source>account %1</source>
-        <translation>Konto %1</translation>
-    </message>
-    <message>
         <source>starting…</source>
         <translation>startet …</translation>
-    </message>
-    <message>
-        <source>asked to end, waiting for the tool to release its locks…</source>
-        <translation>gebeten zu enden, das Werkzeug gibt seine Sperren frei …</translation>
-    </message>
-    <message>
-        <source>told to terminate…</source>
-        <translation>soll abbrechen …</translation>
     </message>
     <message>
         <source>killed</source>
@@ -5083,10 +6128,6 @@ Nachher:
         <translation>%1 · %2</translation>
     </message>
     <message>
-        <source>not understood: protocol %1</source>
-        <translation>nicht verstanden: Protokoll %1</translation>
-    </message>
-    <message>
         <source>stopped by you</source>
         <translation>von Ihnen angehalten</translation>
     </message>
@@ -5099,28 +6140,8 @@ Nachher:
         <translation>fehlgeschlagen mit Code %1</translation>
     </message>
     <message>
-        <source>refused by the gate</source>
-        <translation>von der Prüfung abgelehnt</translation>
-    </message>
-    <message>
-        <source>Apply</source>
-        <translation>Anwenden</translation>
-    </message>
-    <message>
-        <source>%1 · waits for an answer where it was started</source>
-        <translation>%1 · wartet auf eine Antwort, wo er gestartet wurde</translation>
-    </message>
-    <message>
-        <source>%1 · any moment</source>
-        <translation>%1 · jeden Augenblick</translation>
-    </message>
-    <message>
         <source>%1 · about %2 left</source>
         <translation>%1 · noch etwa %2</translation>
-    </message>
-    <message>
-        <source>broken off</source>
-        <translation>abgebrochen</translation>
     </message>
     <message>
         <source>%1: %2</source>
@@ -5131,14 +6152,6 @@ Nachher:
         <translation>Was ein Lauf tun würde</translation>
     </message>
     <message>
-        <source>Each step with its command and why it is there. Its log stands here once it runs.</source>
-        <translation>Jeder Schritt mit seinem Befehl und warum es ihn gibt. Läuft er, steht hier sein Protokoll.</translation>
-    </message>
-    <message>
-        <source>Why this step is there</source>
-        <translation>Warum es diesen Schritt gibt</translation>
-    </message>
-    <message>
         <source>Command of this step</source>
         <translation>Befehl dieses Schritts</translation>
     </message>
@@ -5147,8 +6160,84 @@ Nachher:
         <translation>Was laufen wird</translation>
     </message>
     <message>
-        <source>The steps of the next run, each with its command and why it is there</source>
-        <translation>Die Schritte des nächsten Laufs, jeder mit seinem Befehl und warum es ihn gibt</translation>
+        <source>Start</source>
+        <translation>Starten</translation>
+    </message>
+    <message>
+        <source>Run status</source>
+        <translation>Status des Laufs</translation>
+    </message>
+    <message>
+        <source>Select a step to see its command and purpose. Its log appears here once it runs.</source>
+        <translation>Wählen Sie einen Schritt, um Befehl und Zweck zu sehen. Sein Protokoll erscheint hier, sobald er läuft.</translation>
+    </message>
+    <message>
+        <source>Purpose of this step</source>
+        <translation>Zweck dieses Schritts</translation>
+    </message>
+    <message>
+        <source>Views of the run</source>
+        <translation>Ansichten des Laufs</translation>
+    </message>
+    <message>
+        <source>Steps and logs</source>
+        <translation>Schritte und Protokolle</translation>
+    </message>
+    <message>
+        <source>Plan</source>
+        <translation>Planen</translation>
+    </message>
+    <message>
+        <source>Plan and apply</source>
+        <translation>Planen und anwenden</translation>
+    </message>
+    <message>
+        <source>Run mode</source>
+        <translation>Art des Laufs</translation>
+    </message>
+    <message>
+        <source>Stop the run safely. Stopping again forces it, which can lose state.</source>
+        <translation>Stoppt den Lauf sicher. Erneutes Stoppen erzwingt das Ende; dabei können Zustandsdaten verloren gehen.</translation>
+    </message>
+    <message>
+        <source>Show the steps and commands of the next run</source>
+        <translation>Schritte und Befehle des nächsten Laufs anzeigen</translation>
+    </message>
+    <message>
+        <source>stopping, waiting for locks to be released…</source>
+        <translation>stoppt, wartet auf Freigabe der Sperren …</translation>
+    </message>
+    <message>
+        <source>terminating…</source>
+        <translation>wird beendet …</translation>
+    </message>
+    <message>
+        <source>%1 · waiting for approval where it was started</source>
+        <translation>%1 · wartet dort auf Genehmigung, wo er gestartet wurde</translation>
+    </message>
+    <message>
+        <source>waiting for your approval</source>
+        <translation>wartet auf Ihre Genehmigung</translation>
+    </message>
+    <message>
+        <source>%1 · almost done</source>
+        <translation>%1 · fast fertig</translation>
+    </message>
+    <message>
+        <source>unsupported protocol version %1</source>
+        <translation>nicht unterstützte Protokollversion %1</translation>
+    </message>
+    <message>
+        <source>blocked by the gate</source>
+        <translation>vom Gate blockiert</translation>
+    </message>
+    <message>
+        <source>cancelled</source>
+        <translation>abgebrochen</translation>
+    </message>
+    <message>
+        <source>interrupted</source>
+        <translation>unterbrochen</translation>
     </message>
 </context>
 <context>
@@ -5169,24 +6258,12 @@ Nachher:
 <context>
     <name>csis::runs</name>
     <message>
-        <source>runtime &apos;%1&apos; declares account %2, but its credentials are those of account %3; sign in to the account that is meant</source>
-        <translation>Laufzeitumgebung „%1“ nennt das Konto %2, ihre Zugangsdaten gehören aber zum Konto %3; beim gemeinten Konto anmelden</translation>
-    </message>
-    <message>
-        <source>the image is gone, but these snapshots of it are not: %1; delete them in the account</source>
-        <translation>das Image ist weg, diese Snapshots davon aber nicht: %1; im Konto löschen</translation>
-    </message>
-    <message>
         <source>apply-check: %1; refusing to apply</source>
         <translation>apply-check: %1; das Anwenden wird verweigert</translation>
     </message>
     <message>
         <source>apply-check: the configuration in %1 cannot be read; refusing to apply</source>
         <translation>apply-check: die Konfiguration in %1 kann nicht gelesen werden; das Anwenden wird verweigert</translation>
-    </message>
-    <message>
-        <source>--commit: git does not know who commits; set user.name and user.email (git config)</source>
-        <translation>--commit: git weiß nicht, wer den Commit macht; setzen Sie user.name und user.email (git config)</translation>
     </message>
     <message>
         <source>%1 is ignored by its repository and not committed</source>
@@ -5209,20 +6286,12 @@ Nachher:
         <translation>%1 kann nicht geschrieben werden</translation>
     </message>
     <message>
-        <source>the recorded place has encrypted values; run this in the root&apos;s private mirror (`materialize` prints where)</source>
-        <translation>der verzeichnete Ort hat verschlüsselte Werte; führen Sie dies im privaten Spiegel der Wurzel aus (`materialize` gibt aus, wo)</translation>
-    </message>
-    <message>
         <source>the backend file &apos;%1&apos; of workspace &apos;%2&apos; is not in %3</source>
         <translation>die Zustandsdatei „%1“ des Arbeitsbereichs „%2“ ist nicht in %3</translation>
     </message>
     <message>
         <source>no location is recorded for workspace &apos;%1&apos;, so there is nothing to move from</source>
         <translation>für den Arbeitsbereich „%1“ ist kein Ort verzeichnet, also gibt es nichts, von wo er umzieht</translation>
-    </message>
-    <message>
-        <source>the tree binds workspace &apos;%1&apos; to %2 and not to %3; generate again</source>
-        <translation>der Baum bindet Arbeitsbereich „%1“ an %2 und nicht an %3; erzeugen Sie neu</translation>
     </message>
     <message>
         <source>no place</source>
@@ -5235,10 +6304,6 @@ Nachher:
     <message>
         <source>the old location %1 cannot be read: %2</source>
         <translation>der alte Ort %1 kann nicht gelesen werden: %2</translation>
-    </message>
-    <message>
-        <source>no backup, no move: %1</source>
-        <translation>keine Sicherung, kein Umzug: %1</translation>
     </message>
     <message>
         <source>serial %1 of %2 is kept in %3</source>
@@ -5257,28 +6322,12 @@ Nachher:
         <translation>Arbeitsbereich „%1“ zieht von %2 nach %3</translation>
     </message>
     <message>
-        <source>no move of workspace &apos;%1&apos; has begun here (%2 is missing); `state-migration begin` first</source>
-        <translation>hier hat kein Umzug des Arbeitsbereichs „%1“ begonnen (%2 fehlt); erst `state-migration begin`</translation>
-    </message>
-    <message>
-        <source>%1 is of workspace &apos;%2&apos;</source>
-        <translation>%1 gehört zum Arbeitsbereich „%2“</translation>
-    </message>
-    <message>
-        <source>%1 does not hold the state that was to move; nothing is recorded, the old state is untouched</source>
-        <translation>%1 enthält nicht den Zustand, der umziehen sollte; nichts wird verzeichnet, der alte Zustand ist unberührt</translation>
-    </message>
-    <message>
         <source>workspace &apos;%1&apos; keeps its state at %2</source>
         <translation>Arbeitsbereich „%1“ hält seinen Zustand in %2</translation>
     </message>
     <message>
         <source>kept: serial %1, %2 resource(s), %3</source>
         <translation>aufbewahrt: Stand %1, %2 Ressource(n), %3</translation>
-    </message>
-    <message>
-        <source>ended by signal %1</source>
-        <translation>durch Signal %1 beendet</translation>
     </message>
     <message>
         <source>stopped</source>
@@ -5301,28 +6350,12 @@ Nachher:
         <translation>kein Konto genannt</translation>
     </message>
     <message>
-        <source>%1 cannot be made</source>
-        <translation>%1 kann nicht angelegt werden</translation>
-    </message>
-    <message>
         <source>Target: sandbox, no real cloud</source>
         <translation>Ziel: Sandbox, keine echte Cloud</translation>
     </message>
     <message>
         <source>Target: sandbox, no real cloud (%1)</source>
         <translation>Ziel: Sandbox, keine echte Cloud (%1)</translation>
-    </message>
-    <message>
-        <source>runtime &apos;%1&apos; has no session_mechanism, so nothing reaches its machines</source>
-        <translation>Laufzeitumgebung &apos;%1&apos; hat keinen session_mechanism, also erreicht nichts ihre Maschinen</translation>
-    </message>
-    <message>
-        <source>no sandbox runs for this tree; start it with `sandbox start`</source>
-        <translation>für diesen Baum läuft keine Sandbox; starten Sie sie mit `sandbox start`</translation>
-    </message>
-    <message>
-        <source>unmount: &apos;%1&apos; and &apos;%2&apos; are no names of an instance and a storage</source>
-        <translation>unmount: &apos;%1&apos; und &apos;%2&apos; sind keine Namen von Instanz und Speicher</translation>
     </message>
     <message>
         <source>unmount of %1 on %2 confirmed by %3</source>
@@ -5335,18 +6368,6 @@ Nachher:
     <message>
         <source>unmount: %1 cannot be removed</source>
         <translation>unmount: %1 kann nicht entfernt werden</translation>
-    </message>
-    <message>
-        <source>a bucket is not mounted: %1 lets go of %2</source>
-        <translation>ein Bucket ist nicht eingehängt: %1 gibt %2 frei</translation>
-    </message>
-    <message>
-        <source>unmount of %1 on %2 failed: %3; where nothing is mounted any more, say so with `unmount storage --confirm`</source>
-        <translation>Aushängen von %1 auf %2 ist gescheitert: %3; wo nichts mehr eingehängt ist, sagen Sie es mit `unmount storage --confirm`</translation>
-    </message>
-    <message>
-        <source>the machine is %1</source>
-        <translation>die Maschine ist %1</translation>
     </message>
     <message>
         <source>unmounted %1 on %2</source>
@@ -5369,10 +6390,6 @@ Nachher:
         <translation>%1 würde entfernt</translation>
     </message>
     <message>
-        <source>its runtime is none of this tree</source>
-        <translation>seine Laufzeitumgebung gehört nicht zu diesem Baum</translation>
-    </message>
-    <message>
         <source>disposed %1</source>
         <translation>%1 entfernt</translation>
     </message>
@@ -5380,12 +6397,443 @@ Nachher:
         <source>nothing to dispose</source>
         <translation>nichts zu entfernen</translation>
     </message>
-</context>
-<context>
-    <name>csis::runs::Account</name>
     <message>
-        <source>the list of file systems does not end</source>
-        <translation>die Liste der Dateisysteme endet nicht</translation>
+        <source>Restore account_id, or start over with `sandbox reset`.</source>
+        <translation>Setzen Sie account_id zurück oder beginnen Sie mit `sandbox reset` neu.</translation>
+    </message>
+    <message>
+        <source>Sign in to the right account, or correct the runtime&apos;s profile_name or account_id.</source>
+        <translation>Melden Sie sich beim richtigen Konto an oder korrigieren Sie profile_name oder account_id der Laufzeit.</translation>
+    </message>
+    <message>
+        <source>Wrong AWS account: runtime &apos;%1&apos; declares account %2, but the credentials belong to account %3.</source>
+        <translation>Falsches AWS-Konto: Laufzeit „%1“ deklariert Konto %2, die Zugangsdaten gehören aber zu Konto %3.</translation>
+    </message>
+    <message>
+        <source>Cannot confirm that the credentials belong to account %1, where &apos;%2&apos; was applied: %3.</source>
+        <translation>Es lässt sich nicht bestätigen, dass die Zugangsdaten zu Konto %1 gehören, in dem „%2“ angewendet wurde: %3.</translation>
+    </message>
+    <message>
+        <source>Wrong AWS account: &apos;%1&apos; was applied in account %2, but the credentials belong to account %3.</source>
+        <translation>Falsches AWS-Konto: „%1“ wurde in Konto %2 angewendet, die Zugangsdaten gehören aber zu Konto %3.</translation>
+    </message>
+    <message>
+        <source>a file of the root module or of a module it calls changed after the gate. Plan again.</source>
+        <translation>eine Datei des Root-Moduls oder eines aufgerufenen Moduls wurde nach dem Gate geändert. Planen Sie erneut.</translation>
+    </message>
+    <message>
+        <source>Another run is still applying %1: %2</source>
+        <translation>Ein anderer Lauf wendet %1 noch an: %2</translation>
+    </message>
+    <message>
+        <source>%1: the last apply did not finish. Recording what it completed; this run plans the rest.</source>
+        <translation>%1: Das letzte Anwenden wurde nicht abgeschlossen. Das Erreichte wird erfasst; dieser Lauf plant den Rest.</translation>
+    </message>
+    <message>
+        <source>The last apply of %1 could not save its state, and saving it failed again: %2
+The only copy is %3. Fix the backend, then run again.</source>
+        <translation>Beim letzten Anwenden von %1 ließ sich der Zustand nicht speichern, und auch der neue Versuch schlug fehl: %2
+Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lauf.</translation>
+    </message>
+    <message>
+        <source>%1: saved the state that the last apply could not write.</source>
+        <translation>%1: Der Zustand, der sich beim letzten Anwenden nicht schreiben ließ, ist jetzt gespeichert.</translation>
+    </message>
+    <message>
+        <source>%1: cannot read the state (%2). The next run records the resource IDs.</source>
+        <translation>%1: Der Zustand ist nicht lesbar (%2). Der nächste Lauf erfasst die Ressourcen-IDs.</translation>
+    </message>
+    <message>
+        <source>the backend did not accept the new state. It is kept in %1, and the next run saves it.</source>
+        <translation>das Backend hat den neuen Zustand nicht angenommen. Er liegt in %1, und der nächste Lauf speichert ihn.</translation>
+    </message>
+    <message>
+        <source>Cannot lock %1. Another bootstrap is running, or the directory is not writable.</source>
+        <translation>%1 lässt sich nicht sperren. bootstrap läuft bereits, oder das Verzeichnis ist nicht beschreibbar.</translation>
+    </message>
+    <message>
+        <source>Nothing was applied.</source>
+        <translation>Nichts wurde angewendet.</translation>
+    </message>
+    <message>
+        <source>Nothing is missing.</source>
+        <translation>Es fehlt nichts.</translation>
+    </message>
+    <message>
+        <source>Apply this plan to account %1 in %2?</source>
+        <translation>Diesen Plan auf Konto %1 in %2 anwenden?</translation>
+    </message>
+    <message>
+        <source>Not approved; nothing was applied. Use --yes to skip the prompt.</source>
+        <translation>Nicht genehmigt; nichts wurde angewendet. --yes überspringt die Rückfrage.</translation>
+    </message>
+    <message>
+        <source>The account is ready. Next: cs-image-system apply</source>
+        <translation>Das Konto ist bereit. Nächster Schritt: cs-image-system apply</translation>
+    </message>
+    <message>
+        <source>Runtime &apos;%1&apos; declares account %2, but the credentials belong to %3.</source>
+        <translation>Laufzeit „%1“ deklariert Konto %2, die Zugangsdaten gehören aber zu %3.</translation>
+    </message>
+    <message>
+        <source>The gate blocked the plan; nothing was applied. The root module is in %1.</source>
+        <translation>Das Gate hat den Plan blockiert; nichts wurde angewendet. Das Root-Modul liegt in %1.</translation>
+    </message>
+    <message>
+        <source>`%1 %2` failed. Fix the error above and run bootstrap again.</source>
+        <translation>`%1 %2` ist fehlgeschlagen. Beheben Sie den obigen Fehler und führen Sie bootstrap erneut aus.</translation>
+    </message>
+    <message>
+        <source>The new security group is not visible yet. Run bootstrap again.</source>
+        <translation>Die neue Sicherheitsgruppe ist noch nicht sichtbar. Führen Sie bootstrap erneut aus.</translation>
+    </message>
+    <message>
+        <source>Add %1 to addl_security_groups in %2 yourself: %3</source>
+        <translation>Tragen Sie %1 selbst unter addl_security_groups in %2 ein: %3</translation>
+    </message>
+    <message>
+        <source>Added %1 to addl_security_groups in %2.</source>
+        <translation>%1 wurde unter addl_security_groups in %2 eingetragen.</translation>
+    </message>
+    <message>
+        <source>bootstrap: the sandbox already provides what the project needs; use --target cloud</source>
+        <translation>bootstrap: die Sandbox bietet bereits alles, was das Projekt braucht; verwenden Sie --target cloud</translation>
+    </message>
+    <message>
+        <source>bootstrap: select an AWS runtime that has `networking` with --runtime</source>
+        <translation>bootstrap: wählen Sie mit --runtime eine AWS-Laufzeit, die `networking` hat</translation>
+    </message>
+    <message>
+        <source>`%1` exited with code %2: %3</source>
+        <translation>`%1` endete mit Exit-Code %2: %3</translation>
+    </message>
+    <message>
+        <source>%1 is not in a git repository; nothing is committed</source>
+        <translation>%1 liegt in keinem Git-Repository; es wird kein Commit erstellt</translation>
+    </message>
+    <message>
+        <source>--commit: git has no author identity; set user.name and user.email (git config)</source>
+        <translation>--commit: git kennt keinen Autor; setzen Sie user.name und user.email (git config)</translation>
+    </message>
+    <message>
+        <source>connect: instances in the sandbox are simulated, so there is nothing to log in to</source>
+        <translation>connect: Instanzen in der Sandbox sind simuliert, daher ist keine Anmeldung möglich</translation>
+    </message>
+    <message>
+        <source>connect: instance &apos;%1&apos; has not been launched; run `cs-image-system apply` first</source>
+        <translation>connect: Instanz „%1“ wurde nicht gestartet; führen Sie zuerst `cs-image-system apply` aus</translation>
+    </message>
+    <message>
+        <source>connect: instance &apos;%1&apos; (%2) is %3, not running</source>
+        <translation>connect: Instanz „%1“ (%2) ist %3 und läuft nicht</translation>
+    </message>
+    <message>
+        <source>connect: `%1` is not on PATH; install the AWS CLI and its Session Manager plugin</source>
+        <translation>connect: `%1` ist nicht im PATH; installieren Sie die AWS CLI und ihr Session-Manager-Plugin</translation>
+    </message>
+    <message>
+        <source>gate-plan: %1 cannot be written</source>
+        <translation>gate-plan: %1 kann nicht geschrieben werden</translation>
+    </message>
+    <message>
+        <source>gate-plan: pass a plan JSON file or --planfile, not both</source>
+        <translation>gate-plan: geben Sie eine Plan-JSON-Datei oder --planfile an, nicht beides</translation>
+    </message>
+    <message>
+        <source>%1 changed while the gate was evaluating it</source>
+        <translation>%1 wurde während der Auswertung durch das Gate geändert</translation>
+    </message>
+    <message>
+        <source>Cannot resolve the stock image of &apos;%1&apos; (%2): %3</source>
+        <translation>Das fertige Image von „%1“ (%2) lässt sich nicht ermitteln: %3</translation>
+    </message>
+    <message>
+        <source>Cannot register %1: %2</source>
+        <translation>%1 lässt sich nicht registrieren: %2</translation>
+    </message>
+    <message>
+        <source>image %1 on %2: recorded %3 %4</source>
+        <translation>Image %1 in %2: %3 %4 erfasst</translation>
+    </message>
+    <message>
+        <source>Select an AWS runtime of image &apos;%1&apos; with --runtime: %2</source>
+        <translation>Wählen Sie mit --runtime eine AWS-Laufzeit von Image „%1“: %2</translation>
+    </message>
+    <message>
+        <source>image %1 is up to date</source>
+        <translation>Image %1 ist aktuell</translation>
+    </message>
+    <message>
+        <source>Image &apos;%1&apos; is not declared.</source>
+        <translation>Image „%1“ ist nicht deklariert.</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos; is not a launched instance.</source>
+        <translation>„%1“ ist keine gestartete Instanz.</translation>
+    </message>
+    <message>
+        <source>Instance &apos;%1&apos; is not pinned to an AMI. Use `upgrade instance %1`.</source>
+        <translation>Instanz „%1“ ist auf kein AMI festgelegt. Verwenden Sie `upgrade instance %1`.</translation>
+    </message>
+    <message>
+        <source>Instance &apos;%1&apos; is being upgraded. To undo that, use `upgrade instance %1 --to` with its current AMI.</source>
+        <translation>Instanz „%1“ wird aktualisiert. Um das zurückzunehmen, verwenden Sie `upgrade instance %1 --to` mit ihrem aktuellen AMI.</translation>
+    </message>
+    <message>
+        <source>Instance %1 will not be replaced.</source>
+        <translation>Instanz %1 wird nicht ersetzt.</translation>
+    </message>
+    <message>
+        <source>The next apply replaces instance %1. Its storages are kept; its root volume, including home directories, is not.</source>
+        <translation>Das nächste Anwenden ersetzt Instanz %1. Ihre Speicher bleiben erhalten; ihr Root-Volume samt Home-Verzeichnissen geht verloren.</translation>
+    </message>
+    <message>
+        <source>a build of image &apos;%1&apos;</source>
+        <translation>ein Build von Image „%1“</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos; is not declared. Declared %2: %3</source>
+        <translation>„%1“ ist nicht deklariert. Deklarierte %2: %3</translation>
+    </message>
+    <message>
+        <source>Meta-state still has a resource named &apos;%1&apos;. Apply its removal first, or choose another name.</source>
+        <translation>Der Meta-Zustand enthält noch eine Ressource namens „%1“. Wenden Sie zuerst ihre Entfernung an oder wählen Sie einen anderen Namen.</translation>
+    </message>
+    <message>
+        <source>Renamed &apos;%1&apos; to &apos;%2&apos; in %3. The next apply keeps the resource.</source>
+        <translation>„%1“ heißt in %3 jetzt „%2“. Beim nächsten Anwenden bleibt die Ressource erhalten.</translation>
+    </message>
+    <message>
+        <source>Cannot rename &apos;%1&apos;: %2</source>
+        <translation>„%1“ lässt sich nicht umbenennen: %2</translation>
+    </message>
+    <message>
+        <source>Meta-state has no destroyed storage named &apos;%1&apos;. Check the name and --target.</source>
+        <translation>Der Meta-Zustand enthält keinen gelöschten Speicher namens „%1“. Prüfen Sie den Namen und --target.</translation>
+    </message>
+    <message>
+        <source>Storage &apos;%1&apos; was destroyed without `final_snapshot: true`, so there is no snapshot to restore.</source>
+        <translation>Speicher „%1“ wurde ohne `final_snapshot: true` gelöscht, daher gibt es keinen Snapshot zum Wiederherstellen.</translation>
+    </message>
+    <message>
+        <source>Storage &apos;%1&apos; is declared again. The next apply restores it from snapshot %2 of %3.</source>
+        <translation>Speicher „%1“ ist wieder deklariert. Das nächste Anwenden stellt ihn aus Snapshot %2 von %3 wieder her.</translation>
+    </message>
+    <message>
+        <source>runtime &apos;%1&apos; has no session_mechanism, so its instances cannot be reached</source>
+        <translation>Laufzeit „%1“ hat keinen session_mechanism, daher sind ihre Instanzen nicht erreichbar</translation>
+    </message>
+    <message>
+        <source>Cannot write %1</source>
+        <translation>%1 kann nicht geschrieben werden</translation>
+    </message>
+    <message>
+        <source>%1: you approved the same changes earlier</source>
+        <translation>%1: Sie haben dieselben Änderungen bereits genehmigt</translation>
+    </message>
+    <message>
+        <source>%1 is not applied: the answer was no</source>
+        <translation>%1 wird nicht angewendet: die Antwort war nein</translation>
+    </message>
+    <message>
+        <source>release refused: meta-state has image tests that the sandbox simulated. Run `sandbox move-records` first.</source>
+        <translation>Freigabe abgelehnt: Der Meta-Zustand enthält von der Sandbox simulierte Image-Tests. Führen Sie zuerst `sandbox move-records` aus.</translation>
+    </message>
+    <message>
+        <source>%1 was not changed: it cannot be read (%2)</source>
+        <translation>%1 wurde nicht geändert: nicht lesbar (%2)</translation>
+    </message>
+    <message>
+        <source>%1 was not changed: %2</source>
+        <translation>%1 wurde nicht geändert: %2</translation>
+    </message>
+    <message>
+        <source>already initialized</source>
+        <translation>bereits initialisiert</translation>
+    </message>
+    <message>
+        <source>no changes</source>
+        <translation>keine Änderungen</translation>
+    </message>
+    <message>
+        <source>%1 is not applied: its plan changed after it passed the gate</source>
+        <translation>%1 wird nicht angewendet: der Plan änderte sich, nachdem er das Gate bestanden hatte</translation>
+    </message>
+    <message>
+        <source>the plan is not the one that passed the gate</source>
+        <translation>der Plan ist nicht der, der das Gate bestanden hat</translation>
+    </message>
+    <message>
+        <source>%1 is not applied: the configuration changed after it was planned. Plan again.</source>
+        <translation>%1 wird nicht angewendet: Die Konfiguration wurde nach dem Planen geändert. Planen Sie erneut.</translation>
+    </message>
+    <message>
+        <source>%1: the plan at the new location shows changes, so the migration is not recorded; the old state is untouched</source>
+        <translation>%1: der Plan am neuen Ort zeigt Änderungen, daher wird die Migration nicht erfasst; der alte Zustand ist unverändert</translation>
+    </message>
+    <message>
+        <source>%1 reads the state of %2, which no run has applied yet; apply that first</source>
+        <translation>%1 liest den Zustand von %2, das noch kein Lauf angewendet hat; wenden Sie das zuerst an</translation>
+    </message>
+    <message>
+        <source>not applied, because another root module did not succeed</source>
+        <translation>nicht angewendet, weil ein anderes Root-Modul nicht erfolgreich war</translation>
+    </message>
+    <message>
+        <source>%1 was applied but not recorded: %2</source>
+        <translation>%1 wurde angewendet, aber nicht verzeichnet: %2</translation>
+    </message>
+    <message>
+        <source>Cannot remove the used unmount receipts in %1</source>
+        <translation>Die verwendeten Aushängebelege in %1 lassen sich nicht entfernen</translation>
+    </message>
+    <message>
+        <source>%1 can be planned only after applying %2</source>
+        <translation>%1 lässt sich erst nach dem Anwenden von %2 planen</translation>
+    </message>
+    <message>
+        <source>waits for %1</source>
+        <translation>wartet auf %1</translation>
+    </message>
+    <message>
+        <source>Renamed &apos;%1&apos; to &apos;%2&apos; in meta-state; the resource is kept.</source>
+        <translation>„%1“ wurde im Meta-Zustand in „%2“ umbenannt; die Ressource bleibt erhalten.</translation>
+    </message>
+    <message>
+        <source>Storage &apos;%1&apos; is still mounted on %2. Apply instance-image first, or in the same run.</source>
+        <translation>Speicher „%1“ ist noch auf %2 eingehängt. Wenden Sie instance-image vorher oder im selben Lauf an.</translation>
+    </message>
+    <message>
+        <source>warning: %1</source>
+        <translation>Warnung: %1</translation>
+    </message>
+    <message>
+        <source>The credentials of runtime &apos;%1&apos; switched to another AWS account after the plan. Plan again.</source>
+        <translation>Die Zugangsdaten der Laufzeit „%1“ haben nach dem Planen zu einem anderen AWS-Konto gewechselt. Planen Sie erneut.</translation>
+    </message>
+    <message>
+        <source>warning: cannot confirm the AWS account of runtime &apos;%1&apos;: %2</source>
+        <translation>Warnung: das AWS-Konto der Laufzeit „%1“ lässt sich nicht bestätigen: %2</translation>
+    </message>
+    <message>
+        <source>meta-state has no records from sandbox runs.</source>
+        <translation>Der Meta-Zustand enthält keine Einträge aus Sandbox-Läufen.</translation>
+    </message>
+    <message>
+        <source>Cannot move %1. Check the permissions of its directory.</source>
+        <translation>%1 lässt sich nicht verschieben. Prüfen Sie die Berechtigungen des Verzeichnisses.</translation>
+    </message>
+    <message>
+        <source>Moved the sandbox&apos;s records out of %1. The original files are in %2.</source>
+        <translation>Die Einträge der Sandbox wurden aus %1 verschoben. Die Originaldateien liegen in %2.</translation>
+    </message>
+    <message>
+        <source>States outside a local backend were not moved. Check them for sandbox resources before a real run, and run `sandbox reset`.</source>
+        <translation>Zustände außerhalb eines lokalen Backends wurden nicht verschoben. Prüfen Sie sie vor einem echten Lauf auf Sandbox-Ressourcen und führen Sie `sandbox reset` aus.</translation>
+    </message>
+    <message>
+        <source>The plan cannot be read. Plan again.</source>
+        <translation>Der Plan ist nicht lesbar. Planen Sie erneut.</translation>
+    </message>
+    <message>
+        <source>Side effect: %1</source>
+        <translation>Nebenwirkung: %1</translation>
+    </message>
+    <message>
+        <source>Several snapshots are named %1 (%2). A restore uses the newest, and none is deleted.</source>
+        <translation>Mehrere Snapshots heißen %1 (%2). Zum Wiederherstellen dient der neueste; keiner wird gelöscht.</translation>
+    </message>
+    <message>
+        <source>No side effects were listed for this plan. Start the runner script from the beginning.</source>
+        <translation>Für diesen Plan wurden keine Nebenwirkungen aufgelistet. Starten Sie das Runner-Skript von vorn.</translation>
+    </message>
+    <message>
+        <source>This plan does not need &apos;%1&apos; for %2.</source>
+        <translation>Dieser Plan braucht „%1“ für %2 nicht.</translation>
+    </message>
+    <message>
+        <source>Storage &apos;%1&apos; is still mounted on %2. Apply instance-image first.</source>
+        <translation>Speicher „%1“ ist noch auf %2 eingehängt. Wenden Sie zuerst instance-image an.</translation>
+    </message>
+    <message>
+        <source>Started snapshot %1</source>
+        <translation>Snapshot %1 gestartet</translation>
+    </message>
+    <message>
+        <source>The project has no AWS builder named &apos;%1&apos;. Generate the runner script again.</source>
+        <translation>Das Projekt hat keinen AWS-Builder namens „%1“. Erzeugen Sie das Runner-Skript neu.</translation>
+    </message>
+    <message>
+        <source>the recorded location has encrypted values; run this in the decrypted working copy (`materialize` prints its path)</source>
+        <translation>der erfasste Ort enthält verschlüsselte Werte; führen Sie dies in der entschlüsselten Arbeitskopie aus (`materialize` nennt ihren Pfad)</translation>
+    </message>
+    <message>
+        <source>the configuration binds workspace &apos;%1&apos; to %2 and not to %3; generate again</source>
+        <translation>die Konfiguration bindet Workspace „%1“ an %2 und nicht an %3; erzeugen Sie die Dateien neu</translation>
+    </message>
+    <message>
+        <source>the state was not moved because the backup failed: %1</source>
+        <translation>der Zustand wurde nicht verschoben, weil die Sicherung fehlschlug: %1</translation>
+    </message>
+    <message>
+        <source>no migration of workspace &apos;%1&apos; is in progress (%2 is missing); run `state-migration begin` first</source>
+        <translation>für Workspace „%1“ läuft keine Migration (%2 fehlt); führen Sie zuerst `state-migration begin` aus</translation>
+    </message>
+    <message>
+        <source>%1 belongs to workspace &apos;%2&apos;</source>
+        <translation>%1 gehört zu Workspace „%2“</translation>
+    </message>
+    <message>
+        <source>%1 does not contain the migrated state; nothing is recorded, the old state is untouched</source>
+        <translation>%1 enthält den migrierten Zustand nicht; nichts wird erfasst, der alte Zustand ist unverändert</translation>
+    </message>
+    <message>
+        <source>the list of file systems has too many pages</source>
+        <translation>die Liste der Dateisysteme hat zu viele Seiten</translation>
+    </message>
+    <message>
+        <source>its runtime is not declared in this project</source>
+        <translation>die Laufzeit ist in diesem Projekt nicht deklariert</translation>
+    </message>
+    <message>
+        <source>runtime &apos;%1&apos; declares account %2, but its credentials belong to account %3; sign in to the declared account</source>
+        <translation>Laufzeit „%1“ deklariert Konto %2, ihre Zugangsdaten gehören aber zu Konto %3; melden Sie sich beim deklarierten Konto an</translation>
+    </message>
+    <message>
+        <source>the image was deleted, but these snapshots remain: %1; delete them in the account</source>
+        <translation>das Image wurde gelöscht, diese Snapshots bleiben aber: %1; löschen Sie sie im Konto</translation>
+    </message>
+    <message>
+        <source>the sandbox is not running; start it with `sandbox start`</source>
+        <translation>die Sandbox läuft nicht; starten Sie sie mit `sandbox start`</translation>
+    </message>
+    <message>
+        <source>%1 cannot be created</source>
+        <translation>%1 kann nicht erstellt werden</translation>
+    </message>
+    <message>
+        <source>unmount: &apos;%1&apos; and &apos;%2&apos; are not valid instance and storage names</source>
+        <translation>unmount: „%1“ und „%2“ sind keine gültigen Instanz- und Speichernamen</translation>
+    </message>
+    <message>
+        <source>a bucket is not mounted: %1 needs no unmount for %2</source>
+        <translation>ein Bucket wird nicht eingehängt: %1 muss %2 nicht aushängen</translation>
+    </message>
+    <message>
+        <source>unmount of %1 on %2 failed: %3; if it is already unmounted, run `unmount storage --confirm`</source>
+        <translation>das Aushängen von %1 auf %2 ist fehlgeschlagen: %3; ist es bereits ausgehängt, führen Sie `unmount storage --confirm` aus</translation>
+    </message>
+    <message>
+        <source>the instance is %1</source>
+        <translation>die Instanz ist %1</translation>
+    </message>
+    <message>
+        <source>%1: these checks are simulated; the sandbox boots no instance</source>
+        <translation>%1: diese Prüfungen sind simuliert; die Sandbox startet keine Instanz</translation>
+    </message>
+    <message>
+        <source>instance %1 passed a simulated verification at %2</source>
+        <translation>Instanz %1 hat am %2 eine simulierte Überprüfung bestanden</translation>
     </message>
 </context>
 <context>
@@ -5399,16 +6847,8 @@ Nachher:
         <translation>Die Prüfung des Baums schlug mit %1 Fehler(n) fehl</translation>
     </message>
     <message>
-        <source>dry run, nothing is asked of it</source>
-        <translation>Probelauf, nichts wird danach gefragt</translation>
-    </message>
-    <message>
         <source>Generation failed</source>
         <translation>Das Erzeugen schlug fehl</translation>
-    </message>
-    <message>
-        <source>--migrate-state: &apos;%1&apos; is no root of this run</source>
-        <translation>--migrate-state: „%1“ ist keine Wurzel dieses Laufs</translation>
     </message>
     <message>
         <source>Write the generated files</source>
@@ -5431,210 +6871,134 @@ Nachher:
         <translation>[%1] Nacharbeiten schlugen für %2 fehl</translation>
     </message>
     <message>
-        <source>%1 is of an earlier run and is not executed</source>
-        <translation>%1 ist von einem früheren Lauf und wird nicht ausgeführt</translation>
-    </message>
-    <message>
         <source>The gate was not passed in lifecycle %1</source>
-        <translation>Die Prüfung wurde im Lebenszyklus %1 nicht bestanden</translation>
+        <translation>Das Gate wurde im Lebenszyklus %1 nicht bestanden</translation>
     </message>
     <message>
         <source>Apply failed for lifecycle %1</source>
         <translation>Das Anwenden schlug für Lebenszyklus %1 fehl</translation>
     </message>
     <message>
-        <source>Every command works on what the configuration says now.</source>
-        <translation>Jeder Befehl arbeitet mit dem, was die Konfiguration jetzt sagt.</translation>
-    </message>
-    <message>
         <source>%1: %2</source>
         <translation>%1: %2</translation>
-    </message>
-    <message>
-        <source>The configuration lets it be applied.</source>
-        <translation>Die Konfiguration lässt sie anwenden.</translation>
-    </message>
-    <message>
-        <source>The configuration does not let it be applied: it ends at the gate.</source>
-        <translation>Die Konfiguration lässt sie nicht anwenden: sie endet an der Prüfung.</translation>
     </message>
     <message>
         <source>It reads the state of %1.</source>
         <translation>Sie liest den Zustand von %1.</translation>
     </message>
     <message>
-        <source>%1 waits: it reads %2, which is not applied yet</source>
-        <translation>%1 wartet: sie liest %2, und das ist noch nicht angewendet</translation>
-    </message>
-    <message>
-        <source>waits for %1</source>
-        <translation>wartet auf %1</translation>
-    </message>
-    <message>
-        <source>the plan is not the one that passed the gate</source>
-        <translation>der Plan ist nicht der, der die Prüfung bestanden hat</translation>
-    </message>
-    <message>
-        <source>%1: the plan at the new place is not clean, so the move is not recorded; the old state is untouched</source>
-        <translation>%1: der Plan am neuen Ort ist nicht sauber, also wird der Umzug nicht verzeichnet; der alte Zustand ist unberührt</translation>
-    </message>
-    <message>
-        <source>%1 reads the state of %2, which no run has applied yet; apply that first</source>
-        <translation>%1 liest den Zustand von %2, das noch kein Lauf angewendet hat; wenden Sie das zuerst an</translation>
-    </message>
-    <message>
-        <source>%1 cannot be written</source>
-        <translation>%1 kann nicht geschrieben werden</translation>
-    </message>
-    <message>
-        <source>%1 was approved before, and its plan means the same</source>
-        <translation>%1 wurde vorher gebilligt, und der Plan bedeutet dasselbe</translation>
-    </message>
-    <message>
-        <source>%1 is not applied: the answer was no</source>
-        <translation>%1 wird nicht angewendet: die Antwort war nein</translation>
-    </message>
-    <message>
-        <source>%1 is not applied: its plan changed after it passed the gate</source>
-        <translation>%1 wird nicht angewendet: der Plan änderte sich, nachdem er die Prüfung bestanden hatte</translation>
-    </message>
-    <message>
-        <source>`state pull` ended with %1</source>
-        <translation>`state pull` endete mit %1</translation>
-    </message>
-    <message>
-        <source>%1: its state could not be read after the apply (%2); what depends on it is not recorded</source>
-        <translation>%1: der Zustand konnte nach dem Anwenden nicht gelesen werden (%2); was davon abhängt, wird nicht verzeichnet</translation>
-    </message>
-    <message>
         <source>the run could not be added to meta-state/runs.yaml: %1</source>
         <translation>der Lauf konnte nicht in meta-state/runs.yaml eingetragen werden: %1</translation>
-    </message>
-    <message>
-        <source>%1 was applied but not recorded: %2</source>
-        <translation>%1 wurde angewendet, aber nicht verzeichnet: %2</translation>
     </message>
     <message>
         <source>state query: %1</source>
         <translation>Zustandsabfrage: %1</translation>
     </message>
     <message>
-        <source>state query: the records alone; no account is asked</source>
-        <translation>Zustandsabfrage: nur die Aufzeichnungen; kein Konto wird gefragt</translation>
+        <source>dry run, not contacted</source>
+        <translation>Probelauf, keine Verbindung</translation>
     </message>
     <message>
-        <source>names that no machine was launched under are free again</source>
-        <translation>Namen, unter denen keine Maschine gestartet wurde, sind wieder frei</translation>
+        <source>warning: meta-state has records that sandbox runs of an older version wrote. Move them with `cs-image-system sandbox move-records`.</source>
+        <translation>Warnung: Der Meta-Zustand enthält Einträge aus Sandbox-Läufen einer älteren Version. Verschieben Sie sie mit `cs-image-system sandbox move-records`.</translation>
     </message>
     <message>
-        <source>%1 cannot be removed; what it holds is of detaches that are done</source>
-        <translation>%1 kann nicht entfernt werden; was darin liegt, gehört zu einem Abhängen, das erledigt ist</translation>
+        <source>--migrate-state: &apos;%1&apos; is not a root module of this run</source>
+        <translation>--migrate-state: „%1“ ist kein Root-Modul dieses Laufs</translation>
     </message>
     <message>
-        <source>until the gate no machine lets go of anything</source>
-        <translation>bis zur Prüfung gibt keine Maschine etwas frei</translation>
+        <source>%1 is left over from an earlier run and is not executed</source>
+        <translation>%1 stammt aus einem früheren Lauf und wird nicht ausgeführt</translation>
+    </message>
+    <message>
+        <source>state query: checking meta-state only; the account is not contacted</source>
+        <translation>state query: nur der Meta-Zustand wird geprüft; das Konto wird nicht abgefragt</translation>
+    </message>
+    <message>
+        <source>unused aliases were returned to the pool</source>
+        <translation>ungenutzte Aliasse sind wieder verfügbar</translation>
+    </message>
+    <message>
+        <source>Brings the generated files up to date with the configuration.</source>
+        <translation>Bringt die erzeugten Dateien auf den Stand der Konfiguration.</translation>
+    </message>
+    <message>
+        <source>The configuration allows it to be applied.</source>
+        <translation>Die Konfiguration erlaubt das Anwenden.</translation>
+    </message>
+    <message>
+        <source>The configuration does not allow it to be applied, so it stops after the gate.</source>
+        <translation>Die Konfiguration erlaubt das Anwenden nicht, daher endet es nach dem Gate.</translation>
     </message>
 </context>
 <context>
-    <name>csis::runs::Gate</name>
-    <message>
-        <source>gate-plan: pass a plan JSON file or --planfile, not both</source>
-        <translation>gate-plan: geben Sie eine Plan-JSON-Datei oder --planfile an, nicht beides</translation>
-    </message>
-    <message>
-        <source>gate-plan: %1 cannot be written</source>
-        <translation>gate-plan: %1 kann nicht geschrieben werden</translation>
-    </message>
-    <message>
-        <source>%1 cannot be read</source>
-        <translation>%1 kann nicht gelesen werden</translation>
-    </message>
-    <message>
-        <source>%1 changed while it was judged</source>
-        <translation>%1 änderte sich, während es beurteilt wurde</translation>
-    </message>
-</context>
-<context>
-    <name>csis::runs::Git</name>
-    <message>
-        <source>`%1` ended with %2: %3</source>
-        <translation>`%1` endete mit %2: %3</translation>
-    </message>
-    <message>
-        <source>%1 lies in no git repository; nothing is committed</source>
-        <translation>%1 liegt in keinem git-Repository; es gibt keinen Commit</translation>
-    </message>
-</context>
-<context>
-    <name>csis::runs::RecordStore</name>
-    <message>
-        <source>%1 is left as it is: it cannot be read (%2)</source>
-        <translation>%1 bleibt, wie es ist: es kann nicht gelesen werden (%2)</translation>
-    </message>
-    <message>
-        <source>%1 is left as it is: %2</source>
-        <translation>%1 bleibt, wie es ist: %2</translation>
-    </message>
-</context>
-<context>
-    <name>csis::runs::StepRunner</name>
+    <name>csis::runs::RunningStep</name>
     <message>
         <source>Stopping %1: %2</source>
         <translation>%1 wird angehalten: %2</translation>
     </message>
     <message>
+        <source>Waiting for the apply to save its state. Stopping again forces it to exit, which can leave resources untracked.</source>
+        <translation>Warte auf das Speichern des Zustands. Erneutes Stoppen erzwingt das Ende; dabei können nicht erfasste Ressourcen zurückbleiben.</translation>
+    </message>
+    <message>
         <source>%1: no output for %2 s</source>
         <translation>%1: seit %2 s keine Ausgabe</translation>
+    </message>
+    <message>
+        <source>stopped</source>
+        <translation>angehalten</translation>
+    </message>
+    <message>
+        <source>ended by signal %1</source>
+        <translation>durch Signal %1 beendet</translation>
     </message>
 </context>
 <context>
     <name>csis::sandbox</name>
     <message>
-        <source>the sandbox at %1 did not answer: %2</source>
-        <translation>die Sandbox unter %1 antwortete nicht: %2</translation>
+        <source>the sandbox at %1 did not respond: %2</source>
+        <translation>die Sandbox unter %1 antwortet nicht: %2</translation>
     </message>
     <message>
-        <source>the sandbox&apos;s launcher is not at %1; set CSIS_SANDBOX_LAUNCHER</source>
-        <translation>der Starter der Sandbox liegt nicht unter %1; setzen Sie CSIS_SANDBOX_LAUNCHER</translation>
+        <source>Cannot remove %1: %2</source>
+        <translation>%1 kann nicht entfernt werden: %2</translation>
     </message>
     <message>
-        <source>no Python for the sandbox: %1; set CSIS_SANDBOX_PYTHON</source>
-        <translation>kein Python für die Sandbox: %1; setzen Sie CSIS_SANDBOX_PYTHON</translation>
-    </message>
-</context>
-<context>
-    <name>csis::sandbox::Sandbox</name>
-    <message>
-        <source>%1 cannot be made</source>
-        <translation>%1 kann nicht angelegt werden</translation>
+        <source>Cannot find the sandbox launcher at %1. Set CSIS_SANDBOX_LAUNCHER to its path.</source>
+        <translation>Das Startprogramm der Sandbox wurde unter %1 nicht gefunden. Setzen Sie CSIS_SANDBOX_LAUNCHER auf seinen Pfad.</translation>
     </message>
     <message>
-        <source>another start of this sandbox is under way (%1)</source>
-        <translation>diese Sandbox wird gerade schon gestartet (%1)</translation>
+        <source>The sandbox needs Python: %1. Install Python 3 or set CSIS_SANDBOX_PYTHON.</source>
+        <translation>Die Sandbox braucht Python: %1. Installieren Sie Python 3 oder setzen Sie CSIS_SANDBOX_PYTHON.</translation>
+    </message>
+    <message>
+        <source>Cannot create %1</source>
+        <translation>%1 kann nicht erstellt werden</translation>
+    </message>
+    <message>
+        <source>cancelled</source>
+        <translation>abgebrochen</translation>
+    </message>
+    <message>
+        <source>Another process is starting this sandbox (%1). Try again when it has finished.</source>
+        <translation>Ein anderer Prozess startet diese Sandbox (%1). Versuchen Sie es danach erneut.</translation>
     </message>
     <message>
         <source>%1 could not be started: %2</source>
         <translation>%1 konnte nicht gestartet werden: %2</translation>
     </message>
     <message>
-        <source>the sandbox ended at once: %1</source>
-        <translation>die Sandbox endete sofort: %1</translation>
+        <source>The sandbox failed to start: %1 (log: %2)</source>
+        <translation>Die Sandbox ließ sich nicht starten: %1 (Protokoll: %2)</translation>
     </message>
     <message>
         <source>the sandbox was not ready within %1 s; see %2</source>
         <translation>die Sandbox war nach %1 s nicht bereit; siehe %2</translation>
     </message>
     <message>
-        <source>the sandbox (process %1) does not end</source>
-        <translation>die Sandbox (Prozess %1) endet nicht</translation>
-    </message>
-    <message>
-        <source>%1 cannot be removed</source>
-        <translation>%1 kann nicht entfernt werden</translation>
-    </message>
-    <message>
-        <source>cancelled</source>
-        <translation>abgebrochen</translation>
+        <source>Cannot stop the sandbox (process %1)</source>
+        <translation>Die Sandbox lässt sich nicht stoppen (Prozess %1)</translation>
     </message>
 </context>
 <context>
@@ -5662,14 +7026,6 @@ Nachher:
     <message>
         <source>true or false</source>
         <translation>true oder false</translation>
-    </message>
-    <message>
-        <source>list of texts</source>
-        <translation>Liste von Texten</translation>
-    </message>
-    <message>
-        <source>map of texts</source>
-        <translation>Zuordnung von Texten</translation>
     </message>
     <message>
         <source>one of %1</source>
@@ -5700,28 +7056,8 @@ Nachher:
         <translation>Ändert erzeugte Dateien</translation>
     </message>
     <message>
-        <source>Changes what is checked, sanctioned or applied</source>
-        <translation>Ändert, was geprüft, erlaubt oder angewendet wird</translation>
-    </message>
-    <message>
         <source>Changes groups, users and accounts</source>
         <translation>Ändert Gruppen, Benutzer und Konten</translation>
-    </message>
-    <message>
-        <source>Read when images are built</source>
-        <translation>Wird gelesen, wenn Abbilder gebaut werden</translation>
-    </message>
-    <message>
-        <source>For people</source>
-        <translation>Für Menschen</translation>
-    </message>
-    <message>
-        <source>Changes how the tree is read</source>
-        <translation>Ändert, wie der Baum gelesen wird</translation>
-    </message>
-    <message>
-        <source>Retired; it is refused.</source>
-        <translation>Abgeschafft; es wird abgelehnt.</translation>
     </message>
     <message>
         <source>Required</source>
@@ -5788,32 +7124,12 @@ Nachher:
         <translation>In Anführungszeichen setzen</translation>
     </message>
     <message>
-        <source>%1: `%2` is a text, but %3 without quotes is a truth value; quote it</source>
-        <translation>%1: `%2` ist ein Text, aber %3 ohne Anführungszeichen ist ein Wahrheitswert; setzen Sie es in Anführungszeichen</translation>
-    </message>
-    <message>
-        <source>%1: `%2` is read as the text &apos;%3&apos;; other readers of YAML take it for a truth value, so quote it</source>
-        <translation>%1: `%2` wird als Text „%3“ gelesen; andere YAML-Leser halten es für einen Wahrheitswert, also setzen Sie es in Anführungszeichen</translation>
-    </message>
-    <message>
-        <source>%1: `%2` is read as the text &apos;%3&apos;; other readers of YAML take it for a number, and not all for the same one, so quote it</source>
-        <translation>%1: `%2` wird als Text „%3“ gelesen; andere YAML-Leser halten es für eine Zahl, und nicht alle für dieselbe, also setzen Sie es in Anführungszeichen</translation>
-    </message>
-    <message>
-        <source>%1: `%2` is a truth value; write %3 instead of %4</source>
-        <translation>%1: `%2` ist ein Wahrheitswert; schreiben Sie %3 statt %4</translation>
-    </message>
-    <message>
         <source>Write %1</source>
         <translation>%1 schreiben</translation>
     </message>
     <message>
         <source>a whole number</source>
         <translation>eine ganze Zahl</translation>
-    </message>
-    <message>
-        <source>%1: `%2` is %3, which not every reader of YAML takes for %4; write that</source>
-        <translation>%1: `%2` ist %3, was nicht jeder YAML-Leser für %4 hält; schreiben Sie das</translation>
     </message>
     <message>
         <source>%1: `%2` is %3, a form of number that readers of YAML understand differently; write it in decimal</source>
@@ -5828,20 +7144,8 @@ Nachher:
         <translation>Eine Liste daraus machen</translation>
     </message>
     <message>
-        <source>%1: `%2` has no value; write a text, or &apos;&apos; for an empty one</source>
-        <translation>%1: `%2` hat keinen Wert; schreiben Sie einen Text, oder &apos;&apos; für einen leeren</translation>
-    </message>
-    <message>
         <source>Make it an empty text</source>
         <translation>Einen leeren Text daraus machen</translation>
-    </message>
-    <message>
-        <source>A template, or an encrypted value: known only when the tree is read.</source>
-        <translation>Eine Vorlage oder ein verschlüsselter Wert: bekannt erst, wenn der Baum gelesen wird.</translation>
-    </message>
-    <message>
-        <source>Other keys are refused.</source>
-        <translation>Andere Schlüssel werden abgelehnt.</translation>
     </message>
     <message>
         <source>Other keys are kept as written.</source>
@@ -5860,83 +7164,91 @@ Nachher:
         <translation>was es ist</translation>
     </message>
     <message>
-        <source>Made from the program&apos;s own description of each key. A key with * must be written.</source>
-        <translation>Aus der Beschreibung gemacht, die das Programm selbst von jedem Schlüssel hat. Ein Schlüssel mit * muss geschrieben werden.</translation>
+        <source>%1: `%2` must be a string, but %3 without quotes is a boolean; quote it</source>
+        <translation>%1: `%2` muss eine Zeichenkette sein, %3 ist aber ein Wahrheitswert; setzen Sie Anführungszeichen</translation>
+    </message>
+    <message>
+        <source>%1: `%2` is read as the string &apos;%3&apos;; other YAML parsers read it as a boolean, so quote it</source>
+        <translation>%1: `%2` wird als Zeichenkette „%3“ gelesen, von anderen YAML-Parsern aber als Wahrheitswert; setzen Sie Anführungszeichen</translation>
+    </message>
+    <message>
+        <source>%1: `%2` is read as the string &apos;%3&apos;; other YAML parsers read it as a number, so quote it</source>
+        <translation>%1: `%2` wird als Zeichenkette „%3“ gelesen, von anderen YAML-Parsern aber als Zahl; setzen Sie Anführungszeichen</translation>
+    </message>
+    <message>
+        <source>%1: `%2` is a boolean; write %3 instead of %4</source>
+        <translation>%1: `%2` ist ein Wahrheitswert; schreiben Sie %3 statt %4</translation>
+    </message>
+    <message>
+        <source>%1: `%2` is %3, which not every YAML parser reads as %4; write it in decimal</source>
+        <translation>%1: `%2` ist %3, was nicht jeder YAML-Parser als %4 liest; schreiben Sie die Zahl dezimal</translation>
+    </message>
+    <message>
+        <source>%1: `%2` has no value; write a string, or &apos;&apos; for an empty one</source>
+        <translation>%1: `%2` hat keinen Wert; schreiben Sie eine Zeichenkette oder &apos;&apos; für eine leere</translation>
+    </message>
+    <message>
+        <source>list of strings</source>
+        <translation>Liste von Zeichenketten</translation>
+    </message>
+    <message>
+        <source>map of strings</source>
+        <translation>Zuordnung von Zeichenketten</translation>
+    </message>
+    <message>
+        <source>Changes what is checked, allowed or applied</source>
+        <translation>Ändert, was geprüft, erlaubt oder angewendet wird</translation>
+    </message>
+    <message>
+        <source>Used for baking, which CSIS Studio does not do</source>
+        <translation>Für den Image-Bau, den CSIS Studio nicht ausführt</translation>
+    </message>
+    <message>
+        <source>Informational</source>
+        <translation>Zur Information</translation>
+    </message>
+    <message>
+        <source>Changes how the configuration is read</source>
+        <translation>Ändert, wie die Konfiguration gelesen wird</translation>
+    </message>
+    <message>
+        <source>Retired; no longer accepted.</source>
+        <translation>Entfallen; wird nicht mehr akzeptiert.</translation>
+    </message>
+    <message>
+        <source>A template or an encrypted value, evaluated when the project is loaded.</source>
+        <translation>Eine Vorlage oder ein verschlüsselter Wert; wird beim Laden des Projekts ausgewertet.</translation>
+    </message>
+    <message>
+        <source>Other keys are rejected.</source>
+        <translation>Andere Schlüssel werden abgelehnt.</translation>
+    </message>
+    <message>
+        <source>Generated from the schema. Keys marked * are required.</source>
+        <translation>Aus dem Schema erzeugt. Schlüssel mit * sind erforderlich.</translation>
     </message>
 </context>
 <context>
     <name>csis::secrets</name>
     <message>
-        <source>the cryptographic library refused; is X25519 or ChaCha20-Poly1305 switched off?</source>
-        <translation>die Kryptobibliothek weigert sich; sind X25519 oder ChaCha20-Poly1305 abgeschaltet?</translation>
-    </message>
-    <message>
         <source>the payload of the age file is damaged: %1</source>
         <translation>der Inhalt der age-Datei ist beschädigt: %1</translation>
-    </message>
-    <message>
-        <source>no identity opens this file</source>
-        <translation>keine Identität öffnet diese Datei</translation>
     </message>
     <message>
         <source>its end is missing</source>
         <translation>ihr Ende fehlt</translation>
     </message>
     <message>
-        <source>a part is forged or cut off</source>
-        <translation>ein Teil ist gefälscht oder abgeschnitten</translation>
-    </message>
-    <message>
-        <source>its last part is empty</source>
-        <translation>ihr letzter Teil ist leer</translation>
-    </message>
-    <message>
-        <source>something stands behind its end</source>
-        <translation>hinter ihrem Ende steht etwas</translation>
-    </message>
-    <message>
-        <source>the header of the age file is forged</source>
-        <translation>der Kopf der age-Datei ist gefälscht</translation>
-    </message>
-    <message>
-        <source>the age file ends behind its header</source>
-        <translation>die age-Datei endet hinter ihrem Kopf</translation>
-    </message>
-    <message>
-        <source>there is nobody to encrypt to</source>
-        <translation>es gibt niemanden, für den verschlüsselt wird</translation>
-    </message>
-    <message>
         <source>the armor is damaged: %1</source>
         <translation>die Textform ist beschädigt: %1</translation>
-    </message>
-    <message>
-        <source>it does not begin as one</source>
-        <translation>sie beginnt nicht als eine</translation>
     </message>
     <message>
         <source>only its last line may be short</source>
         <translation>nur ihre letzte Zeile darf kurz sein</translation>
     </message>
     <message>
-        <source>a line is no base64 of 64 characters</source>
-        <translation>eine Zeile ist kein Base64 von 64 Zeichen</translation>
-    </message>
-    <message>
-        <source>it is no age v1 file</source>
-        <translation>es ist keine age-Datei der Fassung 1</translation>
-    </message>
-    <message>
         <source>the header of the age file is damaged</source>
         <translation>der Kopf der age-Datei ist beschädigt</translation>
-    </message>
-    <message>
-        <source>this is no age recipient (age1…)</source>
-        <translation>das ist kein age-Empfänger (age1…)</translation>
-    </message>
-    <message>
-        <source>this is no age identity (AGE-SECRET-KEY-1…)</source>
-        <translation>das ist keine age-Identität (AGE-SECRET-KEY-1…)</translation>
     </message>
     <message>
         <source>invalid Bech32 %1</source>
@@ -5947,12 +7259,64 @@ Nachher:
         <translation>Empfänger „%1“: %2</translation>
     </message>
     <message>
-        <source>not an ENC[age:...] marker: what is in it is no base64</source>
-        <translation>kein Wert der Form ENC[age:...]: was darin steht, ist kein Base64</translation>
-    </message>
-    <message>
         <source>this encrypted value is damaged: %1</source>
         <translation>dieser verschlüsselte Wert ist beschädigt: %1</translation>
+    </message>
+    <message>
+        <source>the cryptographic library failed; check that X25519 and ChaCha20-Poly1305 are enabled</source>
+        <translation>Fehler in der Kryptobibliothek; prüfen Sie, ob X25519 und ChaCha20-Poly1305 aktiviert sind</translation>
+    </message>
+    <message>
+        <source>no identity can decrypt this file</source>
+        <translation>keine Identität kann diese Datei entschlüsseln</translation>
+    </message>
+    <message>
+        <source>a chunk was modified or truncated</source>
+        <translation>ein Block wurde verändert oder abgeschnitten</translation>
+    </message>
+    <message>
+        <source>its last chunk is empty</source>
+        <translation>der letzte Block ist leer</translation>
+    </message>
+    <message>
+        <source>it has trailing data</source>
+        <translation>nach dem Ende folgen weitere Daten</translation>
+    </message>
+    <message>
+        <source>the header of the age file failed authentication</source>
+        <translation>der Header der age-Datei ließ sich nicht authentifizieren</translation>
+    </message>
+    <message>
+        <source>the age file ends after its header</source>
+        <translation>die age-Datei endet nach ihrem Header</translation>
+    </message>
+    <message>
+        <source>no recipients were given</source>
+        <translation>es wurden keine Empfänger angegeben</translation>
+    </message>
+    <message>
+        <source>the BEGIN line is missing</source>
+        <translation>die BEGIN-Zeile fehlt</translation>
+    </message>
+    <message>
+        <source>a line is not 64 characters of base64</source>
+        <translation>eine Zeile besteht nicht aus 64 Base64-Zeichen</translation>
+    </message>
+    <message>
+        <source>it is not an age v1 file</source>
+        <translation>es ist keine age-v1-Datei</translation>
+    </message>
+    <message>
+        <source>this is not an age recipient (age1…)</source>
+        <translation>dies ist kein age-Empfänger (age1…)</translation>
+    </message>
+    <message>
+        <source>this is not an age identity (AGE-SECRET-KEY-1…)</source>
+        <translation>dies ist keine age-Identität (AGE-SECRET-KEY-1…)</translation>
+    </message>
+    <message>
+        <source>not an ENC[age:...] marker: its content is not base64</source>
+        <translation>kein Wert der Form ENC[age:...]: der Inhalt ist kein Base64</translation>
     </message>
 </context>
 <context>
@@ -5978,10 +7342,6 @@ Nachher:
         <translation>Tasten</translation>
     </message>
     <message>
-        <source>Shared with</source>
-        <translation>Geteilt mit</translation>
-    </message>
-    <message>
         <source>Actions and their keys</source>
         <translation>Aktionen und ihre Tasten</translation>
     </message>
@@ -5990,22 +7350,26 @@ Nachher:
         <translation>Neue Taste</translation>
     </message>
     <message>
-        <source>The key that the program comes with</source>
-        <translation>Die Taste, mit der das Programm kommt</translation>
-    </message>
-    <message>
         <source>New &amp;key</source>
         <translation>Neue &amp;Taste</translation>
     </message>
     <message>
-        <source>Changed; standard: %1</source>
+        <source>Conflicts with</source>
+        <translation>Konflikt mit</translation>
+    </message>
+    <message>
+        <source>Restore the default shortcut</source>
+        <translation>Standardkürzel wiederherstellen</translation>
+    </message>
+    <message>
+        <source>Changed; default: %1</source>
         <translation>Geändert; Standard: %1</translation>
     </message>
     <message numerus="yes">
-        <source>%n action(s) share a key with another one; such a key does nothing.</source>
+        <source>Actions with conflicting shortcuts: %n. These shortcuts do nothing.</source>
         <translation>
-            <numerusform>%n Aktion teilt eine Taste mit einer anderen; eine solche Taste tut nichts.</numerusform>
-            <numerusform>%n Aktionen teilen eine Taste mit einer anderen; eine solche Taste tut nichts.</numerusform>
+            <numerusform>Aktionen mit mehrfach belegten Kürzeln: %n. Diese Kürzel sind wirkungslos.</numerusform>
+            <numerusform>Aktionen mit mehrfach belegten Kürzeln: %n. Diese Kürzel sind wirkungslos.</numerusform>
         </translation>
     </message>
 </context>
@@ -6016,40 +7380,8 @@ Nachher:
         <translation>Werkzeuge</translation>
     </message>
     <message>
-        <source>What runs are made with. Empty fields are found by themselves.</source>
-        <translation>Womit Läufe gemacht werden. Was leer ist, findet sich von selbst.</translation>
-    </message>
-    <message>
-        <source>&amp;Tofu or terraform</source>
-        <translation>&amp;Tofu oder Terraform</translation>
-    </message>
-    <message>
-        <source>Empty: the one that the tree declares, looked for on PATH. Never taken from the tree&apos;s own folder.</source>
-        <translation>Leer: das vom Baum deklarierte, auf PATH gesucht. Nie aus dem Ordner des Baums selbst.</translation>
-    </message>
-    <message>
-        <source>as the tree declares it</source>
-        <translation>wie der Baum es deklariert</translation>
-    </message>
-    <message>
-        <source>The tool that was found</source>
-        <translation>Das gefundene Werkzeug</translation>
-    </message>
-    <message>
-        <source>Not asked yet</source>
-        <translation>Noch nicht gefragt</translation>
-    </message>
-    <message>
         <source>T&amp;est</source>
         <translation>&amp;Prüfen</translation>
-    </message>
-    <message>
-        <source>Starts the tool and asks it for its version</source>
-        <translation>Startet das Werkzeug und fragt nach seiner Version</translation>
-    </message>
-    <message>
-        <source>Test the tool: path, version, how it was found</source>
-        <translation>Das Werkzeug prüfen: Pfad, Version, wie es gefunden wurde</translation>
     </message>
     <message>
         <source>Found</source>
@@ -6064,24 +7396,12 @@ Nachher:
         <translation>&amp;Provider-Spiegel</translation>
     </message>
     <message>
-        <source>A folder that contains registry.terraform.io. Empty: CSIS_PROVIDER_MIRROR, or the tool downloads what it needs.</source>
-        <translation>Ein Ordner, der registry.terraform.io enthält. Leer: CSIS_PROVIDER_MIRROR, oder das Werkzeug lädt, was es braucht.</translation>
-    </message>
-    <message>
-        <source>The provider mirror that was found</source>
-        <translation>Der gefundene Provider-Spiegel</translation>
-    </message>
-    <message>
         <source>Appearance</source>
         <translation>Aussehen</translation>
     </message>
     <message>
         <source>Takes effect at once, in every window.</source>
         <translation>Wirkt sofort, in jedem Fenster.</translation>
-    </message>
-    <message>
-        <source>As the system</source>
-        <translation>Wie das System</translation>
     </message>
     <message>
         <source>Light</source>
@@ -6096,10 +7416,6 @@ Nachher:
         <translation>&amp;Farben</translation>
     </message>
     <message>
-        <source>As the system: follows it, also while the window is open.</source>
-        <translation>Wie das System: folgt ihm, auch während das Fenster offen ist.</translation>
-    </message>
-    <message>
         <source>Editor</source>
         <translation>Editor</translation>
     </message>
@@ -6108,16 +7424,8 @@ Nachher:
         <translation>Wie Text, erzeugte Dateien und Protokolle gezeigt werden.</translation>
     </message>
     <message>
-        <source>The system&apos;s fixed font</source>
-        <translation>Die feste Schrift des Systems</translation>
-    </message>
-    <message>
         <source>&amp;Font</source>
         <translation>&amp;Schrift</translation>
-    </message>
-    <message>
-        <source>The system&apos;s size</source>
-        <translation>Die Größe des Systems</translation>
     </message>
     <message>
         <source> pt</source>
@@ -6126,10 +7434,6 @@ Nachher:
     <message>
         <source>&amp;Size</source>
         <translation>&amp;Größe</translation>
-    </message>
-    <message>
-        <source>Ctrl and the wheel change it for one view.</source>
-        <translation>Strg und das Rad ändern sie für eine Ansicht.</translation>
     </message>
     <message>
         <source>&amp;Wrap long lines</source>
@@ -6144,10 +7448,6 @@ Nachher:
         <translation>Läufe</translation>
     </message>
     <message>
-        <source>What runs leave behind in .csis/runs of a tree, and how you hear of their end.</source>
-        <translation>Was Läufe in .csis/runs eines Baums zurücklassen, und wie Sie von ihrem Ende hören.</translation>
-    </message>
-    <message>
         <source>All</source>
         <translation>Alle</translation>
     </message>
@@ -6156,32 +7456,12 @@ Nachher:
         <translation>Läufe &amp;behalten</translation>
     </message>
     <message>
-        <source>Older ones are removed when a run ends: logs, plans and verdicts. meta-state/ is never touched.</source>
-        <translation>Ältere werden entfernt, wenn ein Lauf endet: Protokolle, Pläne und Urteile. meta-state/ wird nie berührt.</translation>
-    </message>
-    <message>
         <source>&amp;Notify me</source>
         <translation>&amp;Benachrichtigen</translation>
     </message>
     <message>
-        <source>When a run ends or asks while another window is in front, this one calls for attention.</source>
-        <translation>Wenn ein Lauf endet oder fragt, während ein anderes Fenster vorn ist, macht dieses auf sich aufmerksam.</translation>
-    </message>
-    <message>
         <source>Sandbox</source>
         <translation>Sandbox</translation>
-    </message>
-    <message>
-        <source>An AWS on this computer. No real cloud hears of what is done in it.</source>
-        <translation>Ein AWS auf diesem Rechner. Keine echte Cloud erfährt, was darin geschieht.</translation>
-    </message>
-    <message>
-        <source>State of the sandbox</source>
-        <translation>Zustand der Sandbox</translation>
-    </message>
-    <message>
-        <source>No tree is open</source>
-        <translation>Kein Baum ist offen</translation>
     </message>
     <message>
         <source>State</source>
@@ -6192,80 +7472,16 @@ Nachher:
         <translation>&amp;Starten</translation>
     </message>
     <message>
-        <source>Runs start it by themselves</source>
-        <translation>Läufe starten sie von selbst</translation>
-    </message>
-    <message>
         <source>St&amp;op</source>
         <translation>&amp;Anhalten</translation>
-    </message>
-    <message>
-        <source>What was made in it is kept</source>
-        <translation>Was darin gemacht wurde, bleibt</translation>
-    </message>
-    <message>
-        <source>Forget &amp;everything</source>
-        <translation>&amp;Alles vergessen</translation>
-    </message>
-    <message>
-        <source>Removes what was made in it</source>
-        <translation>Entfernt, was darin gemacht wurde</translation>
     </message>
     <message>
         <source>Working…</source>
         <translation>In Arbeit …</translation>
     </message>
     <message>
-        <source>Start, stop, forget</source>
-        <translation>Starten, anhalten, vergessen</translation>
-    </message>
-    <message>
-        <source>&amp;Python of the emulator</source>
-        <translation>&amp;Python des Emulators</translation>
-    </message>
-    <message>
-        <source>Empty: CSIS_SANDBOX_PYTHON, or the one that was set up with this program.</source>
-        <translation>Leer: CSIS_SANDBOX_PYTHON, oder das mit diesem Programm eingerichtete.</translation>
-    </message>
-    <message>
-        <source>Stop it when the tree is &amp;closed</source>
-        <translation>Anhalten, wenn der Baum &amp;geschlossen wird</translation>
-    </message>
-    <message>
-        <source>Otherwise it stays for the next time and for scripts.</source>
-        <translation>Sonst bleibt sie für das nächste Mal und für Skripte.</translation>
-    </message>
-    <message>
         <source>Privacy</source>
         <translation>Privates</translation>
-    </message>
-    <message>
-        <source>Nothing is sent anywhere: no usage data, no crash reports, no look for updates. What is remembered stays on this computer.</source>
-        <translation>Nichts wird irgendwohin gesendet: keine Nutzungsdaten, keine Absturzberichte, keine Suche nach Neuem. Was gemerkt wird, bleibt auf diesem Rechner.</translation>
-    </message>
-    <message>
-        <source>Remember the &amp;trees I opened</source>
-        <translation>Geöffnete &amp;Bäume merken</translation>
-    </message>
-    <message>
-        <source>Remember &amp;layout and open files of a tree</source>
-        <translation>&amp;Anordnung und offene Dateien eines Baums merken</translation>
-    </message>
-    <message>
-        <source>&amp;Forget all of it now</source>
-        <translation>Alles jetzt &amp;vergessen</translation>
-    </message>
-    <message>
-        <source>Opened trees, layouts, what the palette learnt. Trees themselves are not touched.</source>
-        <translation>Geöffnete Bäume, Anordnungen, was die Palette gelernt hat. Die Bäume selbst bleiben unberührt.</translation>
-    </message>
-    <message>
-        <source>None: the tool downloads its providers</source>
-        <translation>Keiner: das Werkzeug lädt seine Provider herunter</translation>
-    </message>
-    <message>
-        <source>As %1 says</source>
-        <translation>Wie %1 sagt</translation>
     </message>
     <message numerus="yes">
         <source>%n provider(s) in %1</source>
@@ -6273,18 +7489,6 @@ Nachher:
             <numerusform>%n Provider in %1</numerusform>
             <numerusform>%n Provider in %1</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>%1 holds no providers</source>
-        <translation>%1 enthält keine Provider</translation>
-    </message>
-    <message>
-        <source>%1 is not there</source>
-        <translation>%1 ist nicht da</translation>
-    </message>
-    <message>
-        <source>Runs at %1</source>
-        <translation>Läuft auf %1</translation>
     </message>
     <message>
         <source>Ready; the next run starts it</source>
@@ -6297,10 +7501,6 @@ Nachher:
     <message>
         <source>chosen here</source>
         <translation>hier gewählt</translation>
-    </message>
-    <message>
-        <source>found on PATH, stands in for tofu in the sandbox</source>
-        <translation>auf PATH gefunden, vertritt tofu in der Sandbox</translation>
     </message>
     <message>
         <source>found on PATH</source>
@@ -6331,14 +7531,6 @@ Nachher:
         <translation>Tastatur</translation>
     </message>
     <message>
-        <source>Choose an action, press a new key, set it.</source>
-        <translation>Eine Aktion wählen, eine neue Taste drücken, setzen.</translation>
-    </message>
-    <message>
-        <source>No setting fits.</source>
-        <translation>Keine Einstellung passt.</translation>
-    </message>
-    <message>
         <source>Close</source>
         <translation>Schließen</translation>
     </message>
@@ -6350,6 +7542,178 @@ Nachher:
         <source>Choose: %1</source>
         <translation>Wählen: %1</translation>
     </message>
+    <message>
+        <source>The programs that runs use. Leave a field empty to detect it automatically.</source>
+        <translation>Die Programme, die Läufe verwenden. Leere Felder werden automatisch ermittelt.</translation>
+    </message>
+    <message>
+        <source>Open&amp;Tofu or Terraform</source>
+        <translation>Open&amp;Tofu oder Terraform</translation>
+    </message>
+    <message>
+        <source>If empty, the program that the project declares is looked up on PATH, never in the project directory.</source>
+        <translation>Ohne Angabe wird das im Projekt deklarierte Programm im PATH gesucht, nie im Projektverzeichnis.</translation>
+    </message>
+    <message>
+        <source>as declared by the project</source>
+        <translation>wie im Projekt deklariert</translation>
+    </message>
+    <message>
+        <source>Detected program</source>
+        <translation>Erkanntes Programm</translation>
+    </message>
+    <message>
+        <source>Not checked yet</source>
+        <translation>Noch nicht geprüft</translation>
+    </message>
+    <message>
+        <source>Runs the program to check its version</source>
+        <translation>Startet das Programm, um seine Version zu prüfen</translation>
+    </message>
+    <message>
+        <source>Test the program</source>
+        <translation>Programm testen</translation>
+    </message>
+    <message>
+        <source>A directory of provider packages. If empty, CSIS_PROVIDER_MIRROR is used or providers are downloaded.</source>
+        <translation>Ein Verzeichnis mit Provider-Paketen. Ohne Angabe gilt CSIS_PROVIDER_MIRROR, oder die Provider werden heruntergeladen.</translation>
+    </message>
+    <message>
+        <source>Detected provider mirror</source>
+        <translation>Erkannter Provider-Spiegel</translation>
+    </message>
+    <message>
+        <source>System</source>
+        <translation>System</translation>
+    </message>
+    <message>
+        <source>System follows your desktop&apos;s light or dark setting.</source>
+        <translation>„System“ folgt der Hell-Dunkel-Einstellung Ihres Desktops.</translation>
+    </message>
+    <message>
+        <source>System monospace font</source>
+        <translation>Festbreitenschrift des Systems</translation>
+    </message>
+    <message>
+        <source>System size</source>
+        <translation>Systemgröße</translation>
+    </message>
+    <message>
+        <source>Ctrl+wheel zooms a single view.</source>
+        <translation>Strg+Mausrad zoomt eine einzelne Ansicht.</translation>
+    </message>
+    <message>
+        <source>Run history in .csis/runs, and notifications.</source>
+        <translation>Frühere Läufe in .csis/runs und Benachrichtigungen.</translation>
+    </message>
+    <message>
+        <source>The logs, plans and gate results of older runs are deleted. Meta-state is kept.</source>
+        <translation>Protokolle, Pläne und Gate-Ergebnisse älterer Läufe werden gelöscht. Der Meta-Zustand bleibt erhalten.</translation>
+    </message>
+    <message>
+        <source>Alerts you when a run finishes or needs approval while Studio is in the background.</source>
+        <translation>Benachrichtigt Sie, wenn ein Lauf endet oder eine Genehmigung braucht, während Studio im Hintergrund ist.</translation>
+    </message>
+    <message>
+        <source>An AWS emulator on your computer. It never contacts a real account.</source>
+        <translation>Ein AWS-Emulator auf Ihrem Computer. Er greift nie auf ein echtes Konto zu.</translation>
+    </message>
+    <message>
+        <source>Sandbox status</source>
+        <translation>Status der Sandbox</translation>
+    </message>
+    <message>
+        <source>No project is open</source>
+        <translation>Kein Projekt geöffnet</translation>
+    </message>
+    <message>
+        <source>Runs start the sandbox automatically</source>
+        <translation>Läufe starten die Sandbox automatisch</translation>
+    </message>
+    <message>
+        <source>Emulated resources are kept</source>
+        <translation>Emulierte Ressourcen bleiben erhalten</translation>
+    </message>
+    <message>
+        <source>R&amp;eset sandbox</source>
+        <translation>Sandbox &amp;zurücksetzen</translation>
+    </message>
+    <message>
+        <source>Deletes all emulated resources</source>
+        <translation>Löscht alle emulierten Ressourcen</translation>
+    </message>
+    <message>
+        <source>Start, stop, reset</source>
+        <translation>Starten, stoppen, zurücksetzen</translation>
+    </message>
+    <message>
+        <source>&amp;Python for the emulator</source>
+        <translation>&amp;Python für den Emulator</translation>
+    </message>
+    <message>
+        <source>If empty, CSIS_SANDBOX_PYTHON or the Python installed with Studio is used.</source>
+        <translation>Ohne Angabe gilt CSIS_SANDBOX_PYTHON oder das mit Studio installierte Python.</translation>
+    </message>
+    <message>
+        <source>Stop it when the project is &amp;closed</source>
+        <translation>&amp;Beim Schließen des Projekts stoppen</translation>
+    </message>
+    <message>
+        <source>Otherwise it keeps running for scripts and later use.</source>
+        <translation>Andernfalls läuft sie für Skripte und spätere Nutzung weiter.</translation>
+    </message>
+    <message>
+        <source>Studio sends no usage data or crash reports and does not check for updates. Its history stays on your computer.</source>
+        <translation>Studio sendet weder Nutzungsdaten noch Absturzberichte und sucht nicht nach Updates. Der Verlauf bleibt auf Ihrem Computer.</translation>
+    </message>
+    <message>
+        <source>Remember recen&amp;t projects</source>
+        <translation>&amp;Zuletzt geöffnete Projekte merken</translation>
+    </message>
+    <message>
+        <source>Remember each project&apos;s &amp;layout, open files and target</source>
+        <translation>&amp;Layout, offene Dateien und Ziel je Projekt merken</translation>
+    </message>
+    <message>
+        <source>&amp;Clear history</source>
+        <translation>&amp;Verlauf löschen</translation>
+    </message>
+    <message>
+        <source>Clears recent projects, layouts and palette history. Your projects are not changed.</source>
+        <translation>Löscht die Liste der letzten Projekte, Layouts und den Palettenverlauf. Ihre Projekte bleiben unverändert.</translation>
+    </message>
+    <message>
+        <source>None: providers are downloaded</source>
+        <translation>Keiner: Provider werden heruntergeladen</translation>
+    </message>
+    <message>
+        <source>Configured in %1</source>
+        <translation>Konfiguriert in %1</translation>
+    </message>
+    <message>
+        <source>%1 contains no providers</source>
+        <translation>%1 enthält keine Provider</translation>
+    </message>
+    <message>
+        <source>%1 does not exist</source>
+        <translation>%1 gibt es nicht</translation>
+    </message>
+    <message>
+        <source>Running at %1</source>
+        <translation>Läuft unter %1</translation>
+    </message>
+    <message>
+        <source>found on PATH, used instead of tofu in the sandbox</source>
+        <translation>im PATH gefunden, ersetzt tofu in der Sandbox</translation>
+    </message>
+    <message>
+        <source>Select an action, then press its new shortcut.</source>
+        <translation>Wählen Sie eine Aktion und drücken Sie ihr neues Kürzel.</translation>
+    </message>
+    <message>
+        <source>No matching settings.</source>
+        <translation>Keine passenden Einstellungen.</translation>
+    </message>
 </context>
 <context>
     <name>csis::shell::Actions</name>
@@ -6359,19 +7723,158 @@ Nachher:
     </message>
 </context>
 <context>
+    <name>csis::shell::CommandDialog</name>
+    <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
+    </message>
+    <message>
+        <source>Command output</source>
+        <translation>Befehlsausgabe</translation>
+    </message>
+    <message>
+        <source>The command is running</source>
+        <translation>Der Befehl läuft</translation>
+    </message>
+    <message>
+        <source>Stop</source>
+        <translation>Stopp</translation>
+    </message>
+    <message>
+        <source>Apply</source>
+        <translation>Anwenden</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>Schließen</translation>
+    </message>
+    <message>
+        <source>Stopped.</source>
+        <translation>Gestoppt.</translation>
+    </message>
+    <message>
+        <source>Finished.</source>
+        <translation>Fertig.</translation>
+    </message>
+    <message>
+        <source>The command exited with code %1. The output above gives the cause.</source>
+        <translation>Der Befehl endete mit Exit-Code %1. Die Ursache steht in der Ausgabe oben.</translation>
+    </message>
+</context>
+<context>
+    <name>csis::shell::ContextHelp</name>
+    <message>
+        <source>&amp;Context help</source>
+        <translation>&amp;Kontexthilfe</translation>
+    </message>
+    <message>
+        <source>&amp;Manual</source>
+        <translation>&amp;Handbuch</translation>
+    </message>
+</context>
+<context>
+    <name>csis::shell::EditPage</name>
+    <message>
+        <source>Studio messages</source>
+        <translation>Meldungen von Studio</translation>
+    </message>
+    <message>
+        <source>Outline</source>
+        <translation>Gliederung</translation>
+    </message>
+    <message>
+        <source>Item</source>
+        <translation>Eintrag</translation>
+    </message>
+    <message>
+        <source>Preview</source>
+        <translation>Vorschau</translation>
+    </message>
+    <message>
+        <source>Effect</source>
+        <translation>Wirkung</translation>
+    </message>
+    <message>
+        <source>Help</source>
+        <translation>Hilfe</translation>
+    </message>
+    <message>
+        <source>Problems</source>
+        <translation>Probleme</translation>
+    </message>
+    <message>
+        <source>Log</source>
+        <translation>Protokoll</translation>
+    </message>
+    <message>
+        <source>Find</source>
+        <translation>Suchen</translation>
+    </message>
+    <message>
+        <source>References</source>
+        <translation>Verweise</translation>
+    </message>
+    <message>
+        <source>&amp;Find</source>
+        <translation>&amp;Suchen</translation>
+    </message>
+    <message>
+        <source>Re&amp;name item…</source>
+        <translation>Objekt um&amp;benennen …</translation>
+    </message>
+    <message>
+        <source>Find in projec&amp;t</source>
+        <translation>Im Projek&amp;t suchen</translation>
+    </message>
+    <message>
+        <source>Fi&amp;x…</source>
+        <translation>&amp;Beheben …</translation>
+    </message>
+    <message>
+        <source>&amp;References</source>
+        <translation>V&amp;erweise</translation>
+    </message>
+    <message>
+        <source>Editor</source>
+        <translation>Editor</translation>
+    </message>
+    <message>
+        <source>Next view</source>
+        <translation>Nächste Ansicht</translation>
+    </message>
+    <message>
+        <source>Reset layout</source>
+        <translation>Anordnung zurücksetzen</translation>
+    </message>
+    <message>
+        <source>Problems %1</source>
+        <translation>Probleme %1</translation>
+    </message>
+    <message>
+        <source>replace %1 with %2</source>
+        <translation>%1 durch %2 ersetzen</translation>
+    </message>
+    <message>
+        <source>Nothing was edited: the file has changed or is read-only.</source>
+        <translation>Nichts wurde bearbeitet: Die Datei wurde geändert oder ist schreibgeschützt.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Replaced in %1: %n place(s). Nothing is saved yet.</source>
+        <translation>
+            <numerusform>Ersetzt in %1: %n Stelle. Noch ist nichts gespeichert.</numerusform>
+            <numerusform>Ersetzt in %1: %n Stellen. Noch ist nichts gespeichert.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n file(s)</source>
+        <translation>
+            <numerusform>%n Datei</numerusform>
+            <numerusform>%n Dateien</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>csis::shell::EditSheet</name>
-    <message>
-        <source>none; several with commas between</source>
-        <translation>keine; mehrere mit Kommas dazwischen</translation>
-    </message>
-    <message>
-        <source>Choose from what is declared</source>
-        <translation>Aus dem Deklarierten wählen</translation>
-    </message>
-    <message>
-        <source>the default one</source>
-        <translation>das vorgegebene</translation>
-    </message>
     <message>
         <source>not set</source>
         <translation>nicht gesetzt</translation>
@@ -6379,14 +7882,6 @@ Nachher:
     <message>
         <source>%1 (default)</source>
         <translation>%1 (Vorgabe)</translation>
-    </message>
-    <message>
-        <source>What to know before</source>
-        <translation>Was man vorher wissen sollte</translation>
-    </message>
-    <message>
-        <source>What changes in the text</source>
-        <translation>Was sich im Text ändert</translation>
     </message>
     <message>
         <source>Cancel</source>
@@ -6415,12 +7910,123 @@ Nachher:
         </translation>
     </message>
     <message>
-        <source>Not done:</source>
-        <translation>Nicht getan:</translation>
+        <source>none; separate several with commas</source>
+        <translation>keine; mehrere durch Kommas trennen</translation>
     </message>
     <message>
-        <source>Not yet:</source>
-        <translation>Noch nicht:</translation>
+        <source>Choose a declared item</source>
+        <translation>Deklarierten Eintrag wählen</translation>
+    </message>
+    <message>
+        <source>default</source>
+        <translation>Vorgabe</translation>
+    </message>
+    <message>
+        <source>Notes</source>
+        <translation>Hinweise</translation>
+    </message>
+    <message>
+        <source>Preview of the edit</source>
+        <translation>Vorschau der Änderung</translation>
+    </message>
+    <message>
+        <source>Not applied:</source>
+        <translation>Nicht angewendet:</translation>
+    </message>
+    <message>
+        <source>Cannot apply yet:</source>
+        <translation>Noch nicht anwendbar:</translation>
+    </message>
+</context>
+<context>
+    <name>csis::shell::EditorActions</name>
+    <message>
+        <source>&amp;Save</source>
+        <translation>&amp;Speichern</translation>
+    </message>
+    <message>
+        <source>Save a&amp;ll</source>
+        <translation>A&amp;lles speichern</translation>
+    </message>
+    <message>
+        <source>&amp;Undo</source>
+        <translation>&amp;Rückgängig</translation>
+    </message>
+    <message>
+        <source>&amp;Redo</source>
+        <translation>&amp;Wiederholen</translation>
+    </message>
+    <message>
+        <source>R&amp;eplace</source>
+        <translation>&amp;Ersetzen</translation>
+    </message>
+    <message>
+        <source>&amp;Comment or uncomment</source>
+        <translation>Aus- oder ein&amp;kommentieren</translation>
+    </message>
+    <message>
+        <source>Complete &amp;word</source>
+        <translation>W&amp;ort ergänzen</translation>
+    </message>
+    <message>
+        <source>Show the decrypted &amp;value</source>
+        <translation>Entschlüsselten &amp;Wert anzeigen</translation>
+    </message>
+    <message>
+        <source>Duplicate line</source>
+        <translation>Zeile verdoppeln</translation>
+    </message>
+    <message>
+        <source>Move line up</source>
+        <translation>Zeile nach oben</translation>
+    </message>
+    <message>
+        <source>Move line down</source>
+        <translation>Zeile nach unten</translation>
+    </message>
+    <message>
+        <source>Fold</source>
+        <translation>Einklappen</translation>
+    </message>
+    <message>
+        <source>Unfold</source>
+        <translation>Ausklappen</translation>
+    </message>
+    <message>
+        <source>Larger text</source>
+        <translation>Größere Schrift</translation>
+    </message>
+    <message>
+        <source>Smaller text</source>
+        <translation>Kleinere Schrift</translation>
+    </message>
+    <message>
+        <source>Reset text size</source>
+        <translation>Textgröße zurücksetzen</translation>
+    </message>
+    <message>
+        <source>Tab leaves the editor</source>
+        <translation>Tab verlässt den Editor</translation>
+    </message>
+    <message>
+        <source>Go to &amp;line…</source>
+        <translation>Gehe zu &amp;Zeile …</translation>
+    </message>
+    <message>
+        <source>Close &amp;file</source>
+        <translation>&amp;Datei schließen</translation>
+    </message>
+    <message>
+        <source>Cut</source>
+        <translation>Ausschneiden</translation>
+    </message>
+    <message>
+        <source>C&amp;opy</source>
+        <translation>&amp;Kopieren</translation>
+    </message>
+    <message>
+        <source>&amp;Paste</source>
+        <translation>E&amp;infügen</translation>
     </message>
 </context>
 <context>
@@ -6442,19 +8048,24 @@ Nachher:
         <translation>Keine Datei ist offen</translation>
     </message>
     <message>
-        <source>Choose an item or a file in the outline: its text stands here.</source>
-        <translation>Wählen Sie ein Objekt oder eine Datei in der Gliederung: hier steht dann der Text.</translation>
+        <source>Select an item or a file in the outline to edit it.</source>
+        <translation>Wählen Sie in der Gliederung einen Eintrag oder eine Datei zum Bearbeiten.</translation>
+    </message>
+    <message>
+        <source>This file is larger than 4 MB, so only its beginning is shown. Split it, or edit it in another program.</source>
+        <translation>Diese Datei ist größer als 4 MB, daher wird nur ihr Anfang angezeigt. Teilen Sie sie auf oder bearbeiten Sie sie in einem anderen Programm.</translation>
+    </message>
+    <message>
+        <source>This file is not valid UTF-8. It is read-only, because saving it would lose characters.</source>
+        <translation>Diese Datei ist kein gültiges UTF-8. Sie ist schreibgeschützt, weil beim Speichern Zeichen verloren gingen.</translation>
+    </message>
+    <message>
+        <source>Convert from Latin-1</source>
+        <translation>Aus Latin-1 konvertieren</translation>
     </message>
 </context>
 <context>
     <name>csis::shell::EffectView</name>
-    <message numerus="yes">
-        <source>A run would be refused before it starts: %n error(s).</source>
-        <translation>
-            <numerusform>Ein Lauf würde abgelehnt, bevor er beginnt: %n Fehler.</numerusform>
-            <numerusform>Ein Lauf würde abgelehnt, bevor er beginnt: %n Fehler.</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Storage %1 will be created.</source>
         <translation>Speicher %1 wird angelegt.</translation>
@@ -6462,10 +8073,6 @@ Nachher:
     <message>
         <source>Storage %1 will move from %2 to %3.</source>
         <translation>Speicher %1 geht von %2 nach %3.</translation>
-    </message>
-    <message>
-        <source>Storage %1 is recorded but no longer declared: it would be destroyed, if the gate lets it.</source>
-        <translation>Speicher %1 ist verzeichnet, aber nicht mehr deklariert: er würde zerstört, wenn die Prüfung es zulässt.</translation>
     </message>
     <message>
         <source>Instance %1 will be created.</source>
@@ -6477,46 +8084,15 @@ Nachher:
     </message>
     <message>
         <source>image %1 → %2</source>
-        <translation>Abbild %1 → %2</translation>
+        <translation>Image %1 → %2</translation>
     </message>
     <message>
         <source>storages attached</source>
         <translation>angehängte Speicher</translation>
     </message>
     <message>
-        <source>start script</source>
-        <translation>Startskript</translation>
-    </message>
-    <message>
-        <source>Instance %1 differs from its record: %2.</source>
-        <translation>Instanz %1 weicht vom Verzeichneten ab: %2.</translation>
-    </message>
-    <message>
-        <source>Instance %1 is recorded but no longer declared: it would be destroyed, if the gate lets it.</source>
-        <translation>Instanz %1 ist verzeichnet, aber nicht mehr deklariert: sie würde zerstört, wenn die Prüfung es zulässt.</translation>
-    </message>
-    <message>
-        <source>%1 reads the state of %2, so it waits for it.</source>
-        <translation>%1 liest den Zustand von %2 und wartet darauf.</translation>
-    </message>
-    <message>
         <source>What a run would do</source>
         <translation>Was ein Lauf täte</translation>
-    </message>
-    <message>
-        <source>Nothing would change</source>
-        <translation>Nichts würde sich ändern</translation>
-    </message>
-    <message>
-        <source>The configuration says what the records say. What a run would do stands here, without asking any cloud.</source>
-        <translation>Die Konfiguration sagt, was verzeichnet ist. Was ein Lauf täte, steht hier, ohne eine Cloud zu fragen.</translation>
-    </message>
-    <message numerus="yes">
-        <source>By the records, not by asking the cloud: %n sentence(s)</source>
-        <translation>
-            <numerusform>Nach den Verzeichnissen, ohne die Cloud zu fragen: %n Satz</numerusform>
-            <numerusform>Nach den Verzeichnissen, ohne die Cloud zu fragen: %n Sätze</numerusform>
-        </translation>
     </message>
     <message numerus="yes">
         <source>… and %n more</source>
@@ -6534,8 +8110,150 @@ Nachher:
         <translation>Rechnername</translation>
     </message>
     <message>
-        <source>way in</source>
-        <translation>Zugang</translation>
+        <source>launch script</source>
+        <translation>Startskript</translation>
+    </message>
+    <message>
+        <source>session type</source>
+        <translation>Sitzungstyp</translation>
+    </message>
+    <message>
+        <source>%1 will be renamed to %2 and keep its data.</source>
+        <translation>%1 wird in %2 umbenannt; die Daten bleiben erhalten.</translation>
+    </message>
+    <message>
+        <source>Storage %1 would have to be replaced (%2: %3 → %4). The gate blocks that.</source>
+        <translation>Speicher %1 müsste ersetzt werden (%2: %3 → %4). Das Gate blockiert das.</translation>
+    </message>
+    <message>
+        <source>Storage %1 will be resized from %2 GB to %3 GB.</source>
+        <translation>Speicher %1 wird von %2 GB auf %3 GB vergrößert.</translation>
+    </message>
+    <message>
+        <source>Storage %1 would shrink from %2 GB to %3 GB, which EBS does not support.</source>
+        <translation>Speicher %1 würde von %2 GB auf %3 GB verkleinert, was EBS nicht unterstützt.</translation>
+    </message>
+    <message>
+        <source>Storage %1 is no longer declared and will be removed if the gate allows it.</source>
+        <translation>Speicher %1 ist nicht mehr deklariert und wird entfernt, wenn das Gate es erlaubt.</translation>
+    </message>
+    <message>
+        <source>Instance %1 will be replaced. Its root volume is lost; its storages are kept.</source>
+        <translation>Instanz %1 wird ersetzt. Ihr Root-Volume geht verloren; ihre Speicher bleiben erhalten.</translation>
+    </message>
+    <message>
+        <source>Instance %1 will change: %2.</source>
+        <translation>Instanz %1 wird geändert: %2.</translation>
+    </message>
+    <message>
+        <source>Instance %1 will be stopped and resized: %2.</source>
+        <translation>Instanz %1 wird gestoppt und in der Größe geändert: %2.</translation>
+    </message>
+    <message>
+        <source>Instance %1 is no longer declared and will be removed if the gate allows it.</source>
+        <translation>Instanz %1 ist nicht mehr deklariert und wird entfernt, wenn das Gate es erlaubt.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Fix %n error(s) before you run.</source>
+        <translation>
+            <numerusform>Beheben Sie vor dem Lauf %n Fehler.</numerusform>
+            <numerusform>Beheben Sie vor dem Lauf %n Fehler.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Instance %1 must be replaced for this edit to take effect.</source>
+        <translation>Instanz %1 muss ersetzt werden, damit diese Änderung wirkt.</translation>
+    </message>
+    <message>
+        <source>%1 is planned after %2, whose state it reads.</source>
+        <translation>%1 wird nach %2 geplant, dessen Zustand es liest.</translation>
+    </message>
+    <message>
+        <source>No changes expected</source>
+        <translation>Keine Änderungen erwartet</translation>
+    </message>
+    <message>
+        <source>The configuration matches the meta-state. Run a plan to compare every setting with the deployed resources.</source>
+        <translation>Die Konfiguration entspricht dem Meta-Zustand. Ein Plan vergleicht jede Einstellung mit den bereitgestellten Ressourcen.</translation>
+    </message>
+    <message>
+        <source>Estimated from the meta-state. A plan gives the exact changes.</source>
+        <translation>Aus dem Meta-Zustand geschätzt. Ein Plan zeigt die genauen Änderungen.</translation>
+    </message>
+</context>
+<context>
+    <name>csis::shell::FilePrompts</name>
+    <message>
+        <source>Save</source>
+        <translation>Speichern</translation>
+    </message>
+    <message>
+        <source>Discard</source>
+        <translation>Verwerfen</translation>
+    </message>
+    <message>
+        <source>This file is not saved. Save it or discard the changes, then close it.</source>
+        <translation>Diese Datei ist nicht gespeichert. Speichern Sie sie oder verwerfen Sie die Änderungen, dann schließen Sie sie.</translation>
+    </message>
+    <message>
+        <source>This edit spans several files. Undo your later changes in %1 first.</source>
+        <translation>Diese Änderung betrifft mehrere Dateien. Machen Sie zuerst Ihre späteren Änderungen in %1 rückgängig.</translation>
+    </message>
+    <message>
+        <source>The restored text conflicts with later changes to %1 on disk.</source>
+        <translation>Der wiederhergestellte Text steht im Konflikt mit später gespeicherten Änderungen an %1.</translation>
+    </message>
+    <message>
+        <source>%1 saved %2</source>
+        <translation>%1 gespeichert %2</translation>
+    </message>
+    <message>
+        <source>Try again</source>
+        <translation>Erneut versuchen</translation>
+    </message>
+    <message>
+        <source>%1 changed on disk while you have unsaved edits.</source>
+        <translation>%1 wurde extern geändert, und Sie haben ungespeicherte Änderungen.</translation>
+    </message>
+    <message>
+        <source>Not saved: %1 was changed on disk by someone else.</source>
+        <translation>Nicht gespeichert: %1 wurde auf der Platte von anderen geändert.</translation>
+    </message>
+    <message>
+        <source>Reload</source>
+        <translation>Neu laden</translation>
+    </message>
+    <message>
+        <source>Load the file from disk. You can undo this.</source>
+        <translation>Lädt die gespeicherte Datei. Das lässt sich rückgängig machen.</translation>
+    </message>
+    <message>
+        <source>Compare</source>
+        <translation>Vergleichen</translation>
+    </message>
+    <message>
+        <source>Overwrite</source>
+        <translation>Überschreiben</translation>
+    </message>
+    <message>
+        <source>Replace the file on disk with your version</source>
+        <translation>Die gespeicherte Datei durch Ihre Version ersetzen</translation>
+    </message>
+    <message>
+        <source>%1 has changed since it was compared; compare again.</source>
+        <translation>%1 hat sich seit dem Vergleich geändert; vergleichen Sie noch einmal.</translation>
+    </message>
+    <message>
+        <source>merge with the disk</source>
+        <translation>mit der Platte zusammenführen</translation>
+    </message>
+    <message>
+        <source>Restore</source>
+        <translation>Wiederherstellen</translation>
+    </message>
+    <message>
+        <source>The last session ended without saving: %1.</source>
+        <translation>Die letzte Sitzung endete ohne zu speichern: %1.</translation>
     </message>
 </context>
 <context>
@@ -6556,38 +8274,6 @@ Nachher:
         <source>Replace &amp;all</source>
         <translation>Alle &amp;ersetzen</translation>
     </message>
-    <message>
-        <source>Find in every file of the tree</source>
-        <translation>In jeder Datei des Baums suchen</translation>
-    </message>
-    <message>
-        <source>What to find</source>
-        <translation>Was gesucht wird</translation>
-    </message>
-    <message>
-        <source>Replace by</source>
-        <translation>Ersetzen durch</translation>
-    </message>
-    <message>
-        <source>What to put in its place</source>
-        <translation>Was an seine Stelle kommt</translation>
-    </message>
-    <message>
-        <source>With a regular expression, \1 to \9 stand for its groups</source>
-        <translation>Bei einem regulären Ausdruck stehen \1 bis \9 für seine Gruppen</translation>
-    </message>
-    <message>
-        <source>What was found</source>
-        <translation>Was gefunden wurde</translation>
-    </message>
-    <message>
-        <source>Find in the tree</source>
-        <translation>Im Baum suchen</translation>
-    </message>
-    <message>
-        <source>Every place in every file stands here as you type; Enter goes to it.</source>
-        <translation>Jede Stelle in jeder Datei steht hier, während Sie tippen; Enter führt hin.</translation>
-    </message>
     <message numerus="yes">
         <source>more than %n place(s)</source>
         <translation>
@@ -6603,23 +8289,58 @@ Nachher:
         </translation>
     </message>
     <message>
-        <source>One step to undo in all files; nothing is saved by it</source>
-        <translation>Ein Schritt zum Rückgängigmachen in allen Dateien; gespeichert wird dabei nichts</translation>
+        <source>Find in every file of the project</source>
+        <translation>In allen Dateien des Projekts suchen</translation>
+    </message>
+    <message>
+        <source>Search text</source>
+        <translation>Suchtext</translation>
+    </message>
+    <message>
+        <source>Replace with</source>
+        <translation>Ersetzen durch</translation>
+    </message>
+    <message>
+        <source>Replacement text</source>
+        <translation>Ersatztext</translation>
+    </message>
+    <message>
+        <source>With a regular expression, \1 to \9 insert its groups</source>
+        <translation>Bei einem regulären Ausdruck fügen \1 bis \9 seine Gruppen ein</translation>
+    </message>
+    <message>
+        <source>Replaces in all files as one undo step, without saving</source>
+        <translation>Ersetzt in allen Dateien, ohne zu speichern; in einem Schritt widerrufbar</translation>
+    </message>
+    <message>
+        <source>Search results</source>
+        <translation>Suchergebnisse</translation>
+    </message>
+    <message>
+        <source>Find in the project</source>
+        <translation>Im Projekt suchen</translation>
+    </message>
+    <message>
+        <source>Matches appear here as you type. Press Enter to open one.</source>
+        <translation>Treffer erscheinen hier während der Eingabe. Die Eingabetaste öffnet einen Treffer.</translation>
+    </message>
+</context>
+<context>
+    <name>csis::shell::FormBinding</name>
+    <message>
+        <source>Nothing was edited: %1 has changed in the editor.</source>
+        <translation>Nichts wurde bearbeitet: %1 wurde im Editor geändert.</translation>
+    </message>
+    <message>
+        <source>Nothing was edited: the file has changed or is read-only.</source>
+        <translation>Nichts wurde bearbeitet: Die Datei wurde geändert oder ist schreibgeschützt.</translation>
     </message>
 </context>
 <context>
     <name>csis::shell::FoundBar</name>
     <message>
-        <source>%1 (%2), in the sandbox it stands in for tofu</source>
-        <translation>%1 (%2), vertritt in der Sandbox tofu</translation>
-    </message>
-    <message>
         <source>%1 (%2)</source>
         <translation>%1 (%2)</translation>
-    </message>
-    <message>
-        <source>providers as %1 says</source>
-        <translation>Provider wie %1 sagt</translation>
     </message>
     <message numerus="yes">
         <source>%n provider(s) in %1</source>
@@ -6652,40 +8373,52 @@ Nachher:
         <translation>Cloud-Profil %1</translation>
     </message>
     <message>
-        <source>No %1: files are written and judged, but nothing can be planned. Install tofu or terraform, or choose one under Settings, Tools.</source>
-        <translation>Kein %1: Dateien werden geschrieben und geprüft, aber nichts kann geplant werden. Installieren Sie tofu oder terraform, oder wählen Sie eines unter Einstellungen, Werkzeuge.</translation>
-    </message>
-    <message>
-        <source>No provider mirror: the tool downloads its providers at the first run. A folder with providers can be chosen under Settings, Tools.</source>
-        <translation>Kein Provider-Spiegel: das Werkzeug lädt seine Provider beim ersten Lauf herunter. Ein Ordner mit Providern kann unter Einstellungen, Werkzeuge gewählt werden.</translation>
-    </message>
-    <message>
-        <source>The provider mirror %1 holds no providers. Choose another one under Settings, Tools.</source>
-        <translation>Der Provider-Spiegel %1 enthält keine Provider. Wählen Sie einen anderen unter Einstellungen, Werkzeuge.</translation>
-    </message>
-    <message>
-        <source>No modules in %1: module_source_base in cfg/ leads there. Copy the modules to it, or change the key.</source>
-        <translation>Keine Module in %1: module_source_base in cfg/ führt dorthin. Kopieren Sie die Module hin, oder ändern Sie den Schlüssel.</translation>
-    </message>
-    <message>
-        <source>No sandbox: %1 is not there. Choose its Python under Settings, Sandbox.</source>
-        <translation>Keine Sandbox: %1 ist nicht da. Wählen Sie ihr Python unter Einstellungen, Sandbox.</translation>
-    </message>
-    <message>
         <source>No sandbox: %1.</source>
         <translation>Keine Sandbox: %1.</translation>
     </message>
     <message>
-        <source>No profile %1 in %2: only runs against the cloud need it. “aws configure --profile %1” makes it.</source>
-        <translation>Kein Profil %1 in %2: nur Läufe gegen die Cloud brauchen es. „aws configure --profile %1“ macht es.</translation>
-    </message>
-    <message>
-        <source>Found for this tree: %1.</source>
-        <translation>Für diesen Baum gefunden: %1.</translation>
-    </message>
-    <message>
         <source>Cloud profile %1 is not known: %2.</source>
         <translation>Cloud-Profil %1 ist nicht bekannt: %2.</translation>
+    </message>
+    <message>
+        <source>%1 (%2), used instead of tofu in the sandbox</source>
+        <translation>%1 (%2), ersetzt tofu in der Sandbox</translation>
+    </message>
+    <message>
+        <source>providers configured in %1</source>
+        <translation>Provider konfiguriert in %1</translation>
+    </message>
+    <message>
+        <source>No %1 found (you can choose one under Settings, Tools): %2</source>
+        <translation>%1 nicht gefunden (wählbar unter Einstellungen, Werkzeuge): %2</translation>
+    </message>
+    <message>
+        <source>No %1: you can edit and validate, but not plan. Install OpenTofu or Terraform, or choose one under Settings, Tools.</source>
+        <translation>%1 fehlt: Sie können bearbeiten und validieren, aber nicht planen. Installieren Sie OpenTofu oder Terraform oder wählen Sie eines unter Einstellungen, Werkzeuge.</translation>
+    </message>
+    <message>
+        <source>No provider mirror: the first run downloads the providers. You can choose a mirror under Settings, Tools.</source>
+        <translation>Kein Provider-Spiegel: Der erste Lauf lädt die Provider herunter. Einen Spiegel wählen Sie unter Einstellungen, Werkzeuge.</translation>
+    </message>
+    <message>
+        <source>The provider mirror %1 contains no providers. Choose another one under Settings, Tools.</source>
+        <translation>Der Provider-Spiegel %1 enthält keine Provider. Wählen Sie unter Einstellungen, Werkzeuge einen anderen.</translation>
+    </message>
+    <message>
+        <source>No modules in %1. Copy them there, or change module_source_base in cfg/.</source>
+        <translation>Keine Module in %1. Kopieren Sie sie dorthin oder ändern Sie module_source_base in cfg/.</translation>
+    </message>
+    <message>
+        <source>No sandbox: %1 does not exist. Choose its Python under Settings, Sandbox.</source>
+        <translation>Keine Sandbox: %1 existiert nicht. Wählen Sie ihr Python unter Einstellungen, Sandbox.</translation>
+    </message>
+    <message>
+        <source>No profile %1 in %2. Only cloud runs need it; create it with “aws configure --profile %1”.</source>
+        <translation>Kein Profil %1 in %2. Nur Cloud-Läufe brauchen es; erstellen Sie es mit „aws configure --profile %1“.</translation>
+    </message>
+    <message>
+        <source>Found for this project: %1.</source>
+        <translation>Für dieses Projekt gefunden: %1.</translation>
     </message>
 </context>
 <context>
@@ -6703,20 +8436,36 @@ Nachher:
         <translation>Wiederherstellen …</translation>
     </message>
     <message>
-        <source>Replace by another build…</source>
-        <translation>Durch anderen Stand ersetzen …</translation>
-    </message>
-    <message>
         <source>Forget…</source>
         <translation>Vergessen …</translation>
     </message>
     <message>
-        <source>A run would be refused: %1</source>
-        <translation>Ein Lauf würde abgelehnt: %1</translation>
+        <source>Upgrade to another build…</source>
+        <translation>Auf anderen Build aktualisieren …</translation>
     </message>
     <message>
-        <source>The gate lets go of %1: %2.</source>
-        <translation>Die Prüfung gibt %1 frei: %2.</translation>
+        <source>Attach a storage…</source>
+        <translation>Speicher anbinden …</translation>
+    </message>
+    <message>
+        <source>Replace the instance…</source>
+        <translation>Instanz ersetzen …</translation>
+    </message>
+    <message>
+        <source>Cancel the replacement…</source>
+        <translation>Ersetzung zurücknehmen …</translation>
+    </message>
+    <message>
+        <source>Verify</source>
+        <translation>Überprüfen</translation>
+    </message>
+    <message>
+        <source>Validation would fail: %1</source>
+        <translation>Die Validierung würde fehlschlagen: %1</translation>
+    </message>
+    <message>
+        <source>The gate will allow destroying %1: %2.</source>
+        <translation>Das Gate wird das Löschen von %1 erlauben: %2.</translation>
     </message>
 </context>
 <context>
@@ -6746,91 +8495,320 @@ Nachher:
         <translation>Andere Regeln zu %1</translation>
     </message>
     <message>
-        <source>This window</source>
-        <translation>Dieses Fenster</translation>
-    </message>
-    <message>
-        <source>The text is the truth: forms, fixes and what is done with whole items are edits of it, and each can be undone.</source>
-        <translation>Der Text ist die Wahrheit: Formulare, Abhilfen und was mit ganzen Objekten geschieht, sind Änderungen an ihm, und jede lässt sich rückgängig machen.</translation>
-    </message>
-    <message>
-        <source>Problems and Preview follow every key. Effect says what a run would do, by the records alone.</source>
-        <translation>Probleme und Vorschau folgen jeder Taste. Wirkung sagt, was ein Lauf täte, allein nach dem Verzeichneten.</translation>
-    </message>
-    <message>
-        <source>A dry run writes and checks. A run plans, the gate judges the plan, and only then it asks whether to apply that very plan.</source>
-        <translation>Ein Probelauf schreibt und prüft. Ein Lauf plant, die Prüfung beurteilt den Plan, und erst dann wird gefragt, ob genau dieser Plan angewendet werden soll.</translation>
-    </message>
-    <message>
-        <source>F1 in the text, in a form or on a problem explains what stands there.</source>
-        <translation>F1 im Text, in einem Formular oder auf einem Problem erklärt, was dort steht.</translation>
-    </message>
-    <message>
         <source>Keys</source>
         <translation>Tasten</translation>
+    </message>
+    <message>
+        <source>Studio</source>
+        <translation>Studio</translation>
+    </message>
+    <message>
+        <source>Forms, quick fixes and item operations all edit your YAML files, and each edit can be undone.</source>
+        <translation>Formulare, Schnellkorrekturen und Aktionen an Einträgen bearbeiten Ihre YAML-Dateien. Jede Änderung lässt sich rückgängig machen.</translation>
+    </message>
+    <message>
+        <source>Problems and Preview update as you type. Effect estimates what a run would do from the meta-state.</source>
+        <translation>Probleme und Vorschau werden während der Eingabe aktualisiert. „Wirkung“ schätzt anhand des Meta-Zustands, was ein Lauf täte.</translation>
+    </message>
+    <message>
+        <source>A dry run generates and validates files. Plan and apply shows the changes and the gate result, then asks for approval.</source>
+        <translation>Ein Probelauf erzeugt und validiert Dateien. „Planen und anwenden“ zeigt die Änderungen und das Gate-Ergebnis und bittet dann um Genehmigung.</translation>
+    </message>
+    <message>
+        <source>Press F1 in the editor, in a form or on a problem for an explanation.</source>
+        <translation>F1 zeigt im Editor, in einem Formular oder bei einem Problem eine Erklärung.</translation>
     </message>
 </context>
 <context>
     <name>csis::shell::ItemEdits</name>
     <message>
-        <source>%1 is not in the tree any more</source>
-        <translation>%1 ist nicht mehr im Baum</translation>
-    </message>
-    <message>
-        <source>It needs a name</source>
-        <translation>Es braucht einen Namen</translation>
-    </message>
-    <message>
         <source>The name %1 is taken</source>
         <translation>Der Name %1 ist vergeben</translation>
     </message>
     <message>
-        <source>%1 cannot be without its %2; give it another one, or delete it first</source>
-        <translation>%1 kann nicht ohne %2 sein; geben Sie ihm ein anderes, oder löschen Sie es zuerst</translation>
+        <source>%1 is no longer in the project</source>
+        <translation>%1 ist nicht mehr im Projekt</translation>
     </message>
     <message>
-        <source>%1 is no other file in which %2 may stand</source>
-        <translation>%1 ist keine andere Datei, in der %2 stehen darf</translation>
+        <source>Enter a name</source>
+        <translation>Geben Sie einen Namen ein</translation>
     </message>
     <message>
-        <source>No file of the tree can hold this</source>
-        <translation>Keine Datei des Baums kann das aufnehmen</translation>
+        <source>%1 requires its %2. Choose another one, or delete that item first</source>
+        <translation>%1 braucht die Angabe %2. Wählen Sie etwas anderes oder löschen Sie zuerst diesen Eintrag</translation>
     </message>
     <message>
-        <source>%1 has to be filled in</source>
-        <translation>%1 muss ausgefüllt werden</translation>
+        <source>%1 has no entry of its own that mounts %2</source>
+        <translation>%1 hat keinen eigenen Eintrag, der %2 einhängt</translation>
     </message>
     <message>
-        <source>%1 does not mount %2 by a text of its own</source>
-        <translation>%1 bindet %2 nicht mit einem eigenen Text ein</translation>
+        <source>Cannot move %2 to %1</source>
+        <translation>%2 lässt sich nicht nach %1 verschieben</translation>
+    </message>
+    <message>
+        <source>The project has no file for this kind of item</source>
+        <translation>Das Projekt hat keine Datei für diese Art von Eintrag</translation>
+    </message>
+    <message>
+        <source>%1 is required</source>
+        <translation>%1 ist erforderlich</translation>
+    </message>
+</context>
+<context>
+    <name>csis::shell::ItemOperations</name>
+    <message numerus="yes">
+        <source> and %n more</source>
+        <translation>
+            <numerusform> und %n weiteres</numerusform>
+            <numerusform> und %n weitere</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Update these template references by hand: %1</source>
+        <translation>Passen Sie diese Verweise in Vorlagen von Hand an: %1</translation>
+    </message>
+    <message>
+        <source>%1 → none</source>
+        <translation>%1 → keine</translation>
+    </message>
+    <message>
+        <source>%1 → %2</source>
+        <translation>%1 → %2</translation>
+    </message>
+    <message>
+        <source>These references will use the default: %1.</source>
+        <translation>Diese Verweise verwenden dann den Standard: %1.</translation>
+    </message>
+    <message numerus="yes">
+        <source>References in %n place(s) are kept and become errors, because removing them would select the default.</source>
+        <translation>
+            <numerusform>Verweise an %n Stelle bleiben erhalten und werden zu Fehlern, weil ohne sie der Standard gälte.</numerusform>
+            <numerusform>Verweise an %n Stellen bleiben erhalten und werden zu Fehlern, weil ohne sie der Standard gälte.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 (%2:%3)</source>
+        <translation>%1 (%2:%3)</translation>
+    </message>
+    <message>
+        <source>delete %1</source>
+        <translation>%1 löschen</translation>
+    </message>
+    <message>
+        <source>Nothing in the project refers to it.</source>
+        <translation>Nichts im Projekt verweist darauf.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n place(s) refer to it: %1.</source>
+        <translation>
+            <numerusform>%n Stelle verweist darauf: %1.</numerusform>
+            <numerusform>%n Stellen verweisen darauf: %1.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Delete</source>
+        <translation>Löschen</translation>
+    </message>
+    <message>
+        <source>Delete with references</source>
+        <translation>Mit Verweisen löschen</translation>
+    </message>
+    <message>
+        <source>References to it are kept and become errors.</source>
+        <translation>Verweise darauf bleiben erhalten und werden zu Fehlern.</translation>
+    </message>
+    <message>
+        <source>It is recorded in %1. The next apply removes the deployed resource if the gate allows it.</source>
+        <translation>Der Eintrag ist in %1 erfasst. Das nächste Anwenden entfernt die bereitgestellte Ressource, wenn das Gate es erlaubt.</translation>
+    </message>
+    <message>
+        <source>Nothing was edited: the file has changed or is read-only. Check the updated preview and try again.</source>
+        <translation>Nichts wurde bearbeitet: Die Datei wurde geändert oder ist schreibgeschützt. Prüfen Sie die neue Vorschau und versuchen Sie es erneut.</translation>
+    </message>
+    <message>
+        <source>Rename…</source>
+        <translation>Umbenennen …</translation>
+    </message>
+    <message>
+        <source>Duplicate…</source>
+        <translation>Verdoppeln …</translation>
+    </message>
+    <message>
+        <source>Move to another file…</source>
+        <translation>In eine andere Datei verschieben …</translation>
+    </message>
+    <message>
+        <source>Delete…</source>
+        <translation>Löschen …</translation>
+    </message>
+    <message>
+        <source>Add %1…</source>
+        <translation>%1 hinzufügen …</translation>
+    </message>
+    <message>
+        <source>Rename %1 %2</source>
+        <translation>%1 %2 umbenennen</translation>
+    </message>
+    <message>
+        <source>Updates every reference in the project as one undo step. References by alias are not changed.</source>
+        <translation>Passt alle Verweise im Projekt an; in einem Schritt widerrufbar. Verweise über Aliasse bleiben unverändert.</translation>
+    </message>
+    <message>
+        <source>New name</source>
+        <translation>Neuer Name</translation>
+    </message>
+    <message>
+        <source>rename %1 to %2</source>
+        <translation>%1 in %2 umbenennen</translation>
+    </message>
+    <message>
+        <source>Rename</source>
+        <translation>Umbenennen</translation>
+    </message>
+    <message>
+        <source>The old name is recorded in %1. With moved_from, the next apply renames the deployed resource and keeps its data.</source>
+        <translation>Der alte Name ist in %1 erfasst. Mit moved_from benennt das nächste Anwenden die Ressource um und behält ihre Daten.</translation>
+    </message>
+    <message>
+        <source>The old name is recorded in %1. A run treats the renamed item as a new one.</source>
+        <translation>Der alte Name ist in %1 erfasst. Ein Lauf behandelt den umbenannten Eintrag als neu.</translation>
+    </message>
+    <message>
+        <source>The project has no file for a %1 yet.</source>
+        <translation>Das Projekt hat noch keine Datei für Einträge der Art %1.</translation>
+    </message>
+    <message>
+        <source>Add: %1</source>
+        <translation>Hinzufügen: %1</translation>
+    </message>
+    <message>
+        <source>Omitted fields use their defaults. The Item tab shows all fields.</source>
+        <translation>Für fehlende Felder gelten die Standardwerte. Der Reiter „Eintrag“ zeigt alle Felder.</translation>
+    </message>
+    <message>
+        <source>File</source>
+        <translation>Datei</translation>
+    </message>
+    <message>
+        <source>The file to add it to</source>
+        <translation>Die Zieldatei</translation>
+    </message>
+    <message>
+        <source>add %1</source>
+        <translation>%1 hinzufügen</translation>
+    </message>
+    <message>
+        <source>Add %1</source>
+        <translation>%1 hinzufügen</translation>
+    </message>
+    <message>
+        <source>Duplicate %1 %2</source>
+        <translation>%1 %2 verdoppeln</translation>
+    </message>
+    <message>
+        <source>Adds a copy under a new name. Problems then lists any values that must be unique.</source>
+        <translation>Fügt eine Kopie unter neuem Namen hinzu. „Probleme“ nennt danach die Werte, die eindeutig sein müssen.</translation>
+    </message>
+    <message>
+        <source>Name of the copy</source>
+        <translation>Name der Kopie</translation>
+    </message>
+    <message>
+        <source>duplicate %1</source>
+        <translation>%1 verdoppeln</translation>
+    </message>
+    <message>
+        <source>Delete %1 %2</source>
+        <translation>%1 %2 löschen</translation>
+    </message>
+    <message>
+        <source>Searching for references…</source>
+        <translation>Verweise werden gesucht …</translation>
+    </message>
+    <message>
+        <source>Also remove references to it</source>
+        <translation>Auch Verweise darauf entfernen</translation>
+    </message>
+    <message>
+        <source>Use the default where a reference is optional</source>
+        <translation>Bei optionalen Verweisen den Standard verwenden</translation>
+    </message>
+    <message>
+        <source>There is no other file that %1 can move to.</source>
+        <translation>Es gibt keine andere Datei, in die sich %1 verschieben lässt.</translation>
+    </message>
+    <message>
+        <source>Cannot move %1 to %2.</source>
+        <translation>%1 lässt sich nicht nach %2 verschieben.</translation>
+    </message>
+    <message>
+        <source>Move %1 %2</source>
+        <translation>%1 %2 verschieben</translation>
+    </message>
+    <message>
+        <source>Moves the entry and its comments. The generated files do not change.</source>
+        <translation>Verschiebt den Eintrag samt Kommentaren. Die erzeugten Dateien ändern sich nicht.</translation>
+    </message>
+    <message>
+        <source>To file</source>
+        <translation>In Datei</translation>
+    </message>
+    <message>
+        <source>move %1 to %2</source>
+        <translation>%1 nach %2 verschieben</translation>
+    </message>
+    <message>
+        <source>Move</source>
+        <translation>Verschieben</translation>
+    </message>
+</context>
+<context>
+    <name>csis::shell::MainToolBar</name>
+    <message>
+        <source>Toolbar</source>
+        <translation>Werkzeugleiste</translation>
+    </message>
+    <message>
+        <source>Open</source>
+        <translation>Öffnen</translation>
+    </message>
+    <message>
+        <source>Show the problems</source>
+        <translation>Die Probleme zeigen</translation>
+    </message>
+    <message>
+        <source>Sandbox, no real cloud</source>
+        <translation>Sandbox, keine echte Cloud</translation>
+    </message>
+    <message>
+        <source>Cloud</source>
+        <translation>Cloud</translation>
+    </message>
+    <message>
+        <source>Target: %1</source>
+        <translation>Ziel: %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n error(s)</source>
+        <translation>
+            <numerusform>%n Fehler</numerusform>
+            <numerusform>%n Fehler</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n warning(s)</source>
+        <translation>
+            <numerusform>%n Warnung</numerusform>
+            <numerusform>%n Warnungen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No problems</source>
+        <translation>Keine Probleme</translation>
     </message>
 </context>
 <context>
     <name>csis::shell::MainWindow</name>
-    <message>
-        <source>Show the encrypted &amp;value</source>
-        <translation>Verschlüsselten &amp;Wert zeigen</translation>
-    </message>
-    <message>
-        <source>Encr&amp;ypt this value</source>
-        <translation>Diesen Wert &amp;verschlüsseln</translation>
-    </message>
-    <message>
-        <source>Put the caret on the value that is to be encrypted.</source>
-        <translation>Setzen Sie die Schreibmarke auf den Wert, der verschlüsselt werden soll.</translation>
-    </message>
-    <message>
-        <source>This value is encrypted already.</source>
-        <translation>Dieser Wert ist schon verschlüsselt.</translation>
-    </message>
-    <message>
-        <source>encrypt %1</source>
-        <translation>%1 verschlüsseln</translation>
-    </message>
-    <message>
-        <source>A run is active. Closing the window stops it: the tool is asked to end and to release its locks.</source>
-        <translation>Ein Lauf ist aktiv. Wird das Fenster geschlossen, hält er an: das Werkzeug wird gebeten, zu enden und seine Sperren freizugeben.</translation>
-    </message>
     <message>
         <source>Unsaved: %1</source>
         <translation>Nicht gespeichert: %1</translation>
@@ -6860,218 +8838,28 @@ Nachher:
         <translation>Schließen ohne zu speichern</translation>
     </message>
     <message>
-        <source>Messages of this window</source>
-        <translation>Meldungen dieses Fensters</translation>
-    </message>
-    <message>
-        <source>Outline</source>
-        <translation>Gliederung</translation>
-    </message>
-    <message>
-        <source>Item</source>
-        <translation>Objekt</translation>
-    </message>
-    <message>
-        <source>Preview</source>
-        <translation>Vorschau</translation>
-    </message>
-    <message>
-        <source>Effect</source>
-        <translation>Wirkung</translation>
-    </message>
-    <message>
-        <source>Problems</source>
-        <translation>Probleme</translation>
-    </message>
-    <message>
         <source>Runs</source>
         <translation>Läufe</translation>
-    </message>
-    <message>
-        <source>Gate</source>
-        <translation>Prüfung</translation>
     </message>
     <message>
         <source>State</source>
         <translation>Zustand</translation>
     </message>
     <message>
-        <source>Log</source>
-        <translation>Protokoll</translation>
-    </message>
-    <message>
-        <source>Place in the text</source>
-        <translation>Stelle im Text</translation>
-    </message>
-    <message>
-        <source>Encoding and line ends</source>
-        <translation>Kodierung und Zeilenenden</translation>
-    </message>
-    <message>
-        <source>Saved or not</source>
-        <translation>Gespeichert oder nicht</translation>
-    </message>
-    <message>
-        <source>State of the verdict</source>
-        <translation>Stand des Urteils</translation>
-    </message>
-    <message>
-        <source>State of the run</source>
-        <translation>Zustand des Laufs</translation>
-    </message>
-    <message>
-        <source>%1 saved %2</source>
-        <translation>%1 gespeichert %2</translation>
-    </message>
-    <message>
         <source>%1[*] · %2 · CSIS Studio</source>
         <translation>%1[*] · %2 · CSIS Studio</translation>
-    </message>
-    <message>
-        <source>mixed line ends</source>
-        <translation>gemischte Zeilenenden</translation>
-    </message>
-    <message>
-        <source>not saved</source>
-        <translation>nicht gespeichert</translation>
-    </message>
-    <message>
-        <source>saved</source>
-        <translation>gespeichert</translation>
-    </message>
-    <message>
-        <source>validating…</source>
-        <translation>prüft …</translation>
-    </message>
-    <message>
-        <source>validated in %1 ms</source>
-        <translation>geprüft in %1 ms</translation>
-    </message>
-    <message>
-        <source>Verdict %1, of the text as it stands now</source>
-        <translation>Urteil %1 über den Text, wie er jetzt steht</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n error(s)</source>
-        <translation>
-            <numerusform>%n Fehler</numerusform>
-            <numerusform>%n Fehler</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n warning(s)</source>
-        <translation>
-            <numerusform>%n Warnung</numerusform>
-            <numerusform>%n Warnungen</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>No problems</source>
-        <translation>Keine Probleme</translation>
-    </message>
-    <message>
-        <source>Problems %1</source>
-        <translation>Probleme %1</translation>
-    </message>
-    <message>
-        <source>Save</source>
-        <translation>Speichern</translation>
-    </message>
-    <message>
-        <source>Discard</source>
-        <translation>Verwerfen</translation>
-    </message>
-    <message>
-        <source>This file is not saved. Save it or discard the changes, then close it.</source>
-        <translation>Diese Datei ist nicht gespeichert. Speichern Sie sie oder verwerfen Sie die Änderungen, dann schließen Sie sie.</translation>
-    </message>
-    <message>
-        <source>The text has changed meanwhile; nothing was edited.</source>
-        <translation>Der Text hat sich inzwischen geändert; nichts wurde bearbeitet.</translation>
-    </message>
-    <message>
-        <source>No definition here</source>
-        <translation>Hier ist keine Definition</translation>
-    </message>
-    <message>
-        <source>What to do</source>
-        <translation>Was zu tun ist</translation>
     </message>
     <message>
         <source>Item or file</source>
         <translation>Objekt oder Datei</translation>
     </message>
     <message>
-        <source>Reload</source>
-        <translation>Neu laden</translation>
-    </message>
-    <message>
-        <source>Take what lies on disk; can be undone</source>
-        <translation>Den Stand der Platte nehmen; lässt sich rückgängig machen</translation>
-    </message>
-    <message>
-        <source>Compare</source>
-        <translation>Vergleichen</translation>
-    </message>
-    <message>
-        <source>Save mine over it</source>
-        <translation>Meine Fassung darüber speichern</translation>
-    </message>
-    <message>
-        <source>Write my text over what lies on disk</source>
-        <translation>Meinen Text über den der Platte schreiben</translation>
-    </message>
-    <message>
-        <source>%1 changed on disk while it has unsaved text here.</source>
-        <translation>%1 hat sich auf der Platte geändert und hat hier ungespeicherten Text.</translation>
-    </message>
-    <message>
-        <source>Not saved: %1 was changed on disk by someone else.</source>
-        <translation>Nicht gespeichert: %1 wurde auf der Platte von anderen geändert.</translation>
-    </message>
-    <message>
-        <source>Try again</source>
-        <translation>Erneut versuchen</translation>
-    </message>
-    <message>
-        <source>Restore</source>
-        <translation>Wiederherstellen</translation>
-    </message>
-    <message>
-        <source>The last session ended without saving: %1.</source>
-        <translation>Die letzte Sitzung endete ohne zu speichern: %1.</translation>
-    </message>
-    <message>
-        <source>&amp;Open a tree…</source>
-        <translation>Baum ö&amp;ffnen …</translation>
-    </message>
-    <message>
-        <source>Open a tree</source>
-        <translation>Baum öffnen</translation>
-    </message>
-    <message>
         <source>Start from a &amp;template…</source>
         <translation>Mit einer &amp;Vorlage beginnen …</translation>
     </message>
     <message>
-        <source>Folder for the new tree</source>
-        <translation>Ordner für den neuen Baum</translation>
-    </message>
-    <message>
         <source>Try the sand&amp;box</source>
         <translation>Die Sand&amp;box ausprobieren</translation>
-    </message>
-    <message>
-        <source>&amp;Save</source>
-        <translation>&amp;Speichern</translation>
-    </message>
-    <message>
-        <source>Save a&amp;ll</source>
-        <translation>A&amp;lles speichern</translation>
-    </message>
-    <message>
-        <source>&amp;Close the tree</source>
-        <translation>Baum s&amp;chließen</translation>
     </message>
     <message>
         <source>&amp;Quit</source>
@@ -7086,88 +8874,12 @@ Nachher:
         <translation>&amp;Wiederholen</translation>
     </message>
     <message>
-        <source>&amp;Find</source>
-        <translation>&amp;Suchen</translation>
-    </message>
-    <message>
-        <source>R&amp;eplace</source>
-        <translation>&amp;Ersetzen</translation>
-    </message>
-    <message>
-        <source>&amp;Comment or uncomment</source>
-        <translation>Aus- oder ein&amp;kommentieren</translation>
-    </message>
-    <message>
-        <source>Complete &amp;word</source>
-        <translation>W&amp;ort ergänzen</translation>
-    </message>
-    <message>
-        <source>Fi&amp;x…</source>
-        <translation>&amp;Beheben …</translation>
-    </message>
-    <message>
-        <source>Move line up</source>
-        <translation>Zeile nach oben</translation>
-    </message>
-    <message>
-        <source>Move line down</source>
-        <translation>Zeile nach unten</translation>
-    </message>
-    <message>
-        <source>Tab leaves the editor</source>
-        <translation>Tab verlässt den Editor</translation>
-    </message>
-    <message>
         <source>&amp;Go to item or file…</source>
         <translation>&amp;Gehe zu Objekt oder Datei …</translation>
     </message>
     <message>
-        <source>Go to &amp;line…</source>
-        <translation>Gehe zu &amp;Zeile …</translation>
-    </message>
-    <message>
-        <source>&amp;Next problem</source>
-        <translation>&amp;Nächstes Problem</translation>
-    </message>
-    <message>
-        <source>&amp;Previous problem</source>
-        <translation>&amp;Voriges Problem</translation>
-    </message>
-    <message>
-        <source>&amp;Definition</source>
-        <translation>&amp;Definition</translation>
-    </message>
-    <message>
-        <source>&amp;Back</source>
-        <translation>&amp;Zurück</translation>
-    </message>
-    <message>
-        <source>&amp;Forward</source>
-        <translation>&amp;Vor</translation>
-    </message>
-    <message>
         <source>&amp;Command palette…</source>
         <translation>&amp;Befehlspalette …</translation>
-    </message>
-    <message>
-        <source>&amp;Dry run</source>
-        <translation>&amp;Probelauf</translation>
-    </message>
-    <message>
-        <source>&amp;Run…</source>
-        <translation>&amp;Lauf …</translation>
-    </message>
-    <message>
-        <source>&amp;Stop</source>
-        <translation>&amp;Halt</translation>
-    </message>
-    <message>
-        <source>Target: &amp;sandbox</source>
-        <translation>Ziel: &amp;Sandbox</translation>
-    </message>
-    <message>
-        <source>Target: &amp;cloud</source>
-        <translation>Ziel: &amp;Cloud</translation>
     </message>
     <message>
         <source>&amp;Validate again</source>
@@ -7182,42 +8894,8 @@ Nachher:
         <translation>Über CSIS Studio</translation>
     </message>
     <message>
-        <source>CSIS Studio %1
-Machines and storage on AWS from one YAML tree.</source>
-        <translation>CSIS Studio %1
-Maschinen und Speicher auf AWS aus einem YAML-Baum.</translation>
-    </message>
-    <message>
-        <source>Editor</source>
-        <translation>Editor</translation>
-    </message>
-    <message>
-        <source>Next view</source>
-        <translation>Nächste Ansicht</translation>
-    </message>
-    <message>
-        <source>Reset layout</source>
-        <translation>Anordnung zurücksetzen</translation>
-    </message>
-    <message>
-        <source>Colours of the system</source>
-        <translation>Farben des Systems</translation>
-    </message>
-    <message>
-        <source>Light colours</source>
-        <translation>Helle Farben</translation>
-    </message>
-    <message>
-        <source>Dark colours</source>
-        <translation>Dunkle Farben</translation>
-    </message>
-    <message>
         <source>&amp;File</source>
         <translation>&amp;Datei</translation>
-    </message>
-    <message>
-        <source>Opened &amp;lately</source>
-        <translation>&amp;Zuletzt geöffnet</translation>
     </message>
     <message>
         <source>&amp;Edit</source>
@@ -7244,176 +8922,8 @@ Maschinen und Speicher auf AWS aus einem YAML-Baum.</translation>
         <translation>&amp;Hilfe</translation>
     </message>
     <message>
-        <source>Main bar</source>
-        <translation>Hauptleiste</translation>
-    </message>
-    <message>
-        <source>Open</source>
-        <translation>Öffnen</translation>
-    </message>
-    <message>
-        <source>Dry run</source>
-        <translation>Probelauf</translation>
-    </message>
-    <message>
-        <source>Run…</source>
-        <translation>Lauf …</translation>
-    </message>
-    <message>
-        <source>Stop</source>
-        <translation>Halt</translation>
-    </message>
-    <message>
-        <source>Lifecycles of the run</source>
-        <translation>Lebenszyklen des Laufs</translation>
-    </message>
-    <message>
-        <source>Show the problems</source>
-        <translation>Die Probleme zeigen</translation>
-    </message>
-    <message>
-        <source>Sandbox, no real cloud</source>
-        <translation>Sandbox, keine echte Cloud</translation>
-    </message>
-    <message>
-        <source>Cloud</source>
-        <translation>Cloud</translation>
-    </message>
-    <message>
-        <source>Target: %1</source>
-        <translation>Ziel: %1</translation>
-    </message>
-    <message>
-        <source>No lifecycle</source>
-        <translation>Kein Lebenszyklus</translation>
-    </message>
-    <message>
         <source>run: %1</source>
         <translation>Lauf: %1</translation>
-    </message>
-    <message>
-        <source>The run failed with exit code %1; its log says why.</source>
-        <translation>Der Lauf schlug mit Code %1 fehl; sein Protokoll sagt, warum.</translation>
-    </message>
-    <message>
-        <source>Save all and run</source>
-        <translation>Alles speichern und starten</translation>
-    </message>
-    <message numerus="yes">
-        <source>A run reads what is saved; %n file(s) are not.</source>
-        <translation>
-            <numerusform>Ein Lauf liest, was gespeichert ist; %n Datei ist es nicht.</numerusform>
-            <numerusform>Ein Lauf liest, was gespeichert ist; %n Dateien sind es nicht.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Open a tree first</source>
-        <translation>Öffnen Sie zuerst einen Baum</translation>
-    </message>
-    <message numerus="yes">
-        <source>The tree has %n error(s); a run would refuse it</source>
-        <translation>
-            <numerusform>Der Baum hat %n Fehler; ein Lauf würde ihn ablehnen</numerusform>
-            <numerusform>Der Baum hat %n Fehler; ein Lauf würde ihn ablehnen</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The configuration changed since these plans were made. Plan again before anything is applied.</source>
-        <translation>Die Konfiguration hat sich seit diesen Plänen geändert. Planen Sie neu, bevor etwas angewendet wird.</translation>
-    </message>
-    <message>
-        <source>Gate %1</source>
-        <translation>Prüfung %1</translation>
-    </message>
-    <message>
-        <source>Re&amp;name item…</source>
-        <translation>Objekt um&amp;benennen …</translation>
-    </message>
-    <message>
-        <source>&amp;References</source>
-        <translation>V&amp;erweise</translation>
-    </message>
-    <message>
-        <source>Delete</source>
-        <translation>Löschen</translation>
-    </message>
-    <message>
-        <source>add %1</source>
-        <translation>%1 hinzufügen</translation>
-    </message>
-    <message>
-        <source>Name of the copy</source>
-        <translation>Name der Kopie</translation>
-    </message>
-    <message>
-        <source>duplicate %1</source>
-        <translation>%1 verdoppeln</translation>
-    </message>
-    <message>
-        <source>delete %1</source>
-        <translation>%1 löschen</translation>
-    </message>
-    <message>
-        <source>The text is still being validated; try again.</source>
-        <translation>Der Text wird noch geprüft; versuchen Sie es erneut.</translation>
-    </message>
-    <message>
-        <source>rename %1 to %2</source>
-        <translation>%1 in %2 umbenennen</translation>
-    </message>
-    <message>
-        <source>Find</source>
-        <translation>Suchen</translation>
-    </message>
-    <message>
-        <source>Find in the &amp;tree</source>
-        <translation>Im &amp;Baum suchen</translation>
-    </message>
-    <message>
-        <source>&amp;Settings…</source>
-        <translation>&amp;Einstellungen …</translation>
-    </message>
-    <message>
-        <source>&amp;Keyboard…</source>
-        <translation>&amp;Tastatur …</translation>
-    </message>
-    <message>
-        <source>What was &amp;found here</source>
-        <translation>Was hier &amp;gefunden wurde</translation>
-    </message>
-    <message>
-        <source>Settings…</source>
-        <translation>Einstellungen …</translation>
-    </message>
-    <message>
-        <source>replace %1 by %2</source>
-        <translation>%1 durch %2 ersetzen</translation>
-    </message>
-    <message numerus="yes">
-        <source>Replaced in %1: %n place(s). Nothing is saved yet.</source>
-        <translation>
-            <numerusform>Ersetzt in %1: %n Stelle. Noch ist nichts gespeichert.</numerusform>
-            <numerusform>Ersetzt in %1: %n Stellen. Noch ist nichts gespeichert.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n file(s)</source>
-        <translation>
-            <numerusform>%n Datei</numerusform>
-            <numerusform>%n Dateien</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>the plan was not kept</source>
-        <translation>der Plan wurde nicht aufgehoben</translation>
-    </message>
-    <message>
-        <source>%1 is not declared any more.</source>
-        <translation>%1 ist nicht mehr deklariert.</translation>
-    </message>
-    <message>
-        <source>These plans are of a run of the past. Plan again before anything is applied.</source>
-        <translation>Diese Pläne sind von einem früheren Lauf. Planen Sie neu, bevor etwas angewendet wird.</translation>
     </message>
     <message>
         <source>Start from a template</source>
@@ -7424,364 +8934,120 @@ Maschinen und Speicher auf AWS aus einem YAML-Baum.</translation>
         <translation>Vorlage:</translation>
     </message>
     <message>
-        <source>Help</source>
-        <translation>Hilfe</translation>
-    </message>
-    <message>
-        <source>References</source>
-        <translation>Verweise</translation>
-    </message>
-    <message>
-        <source>The text of %1 has changed meanwhile; nothing was edited.</source>
-        <translation>Der Text von %1 hat sich inzwischen geändert; nichts wurde bearbeitet.</translation>
-    </message>
-    <message>
-        <source>%1 has changed since it was compared; compare again.</source>
-        <translation>%1 hat sich seit dem Vergleich geändert; vergleichen Sie noch einmal.</translation>
-    </message>
-    <message>
-        <source>merge with the disk</source>
-        <translation>mit der Platte zusammenführen</translation>
-    </message>
-    <message>
-        <source>Duplicate line</source>
-        <translation>Zeile verdoppeln</translation>
-    </message>
-    <message>
-        <source>Fold</source>
-        <translation>Einklappen</translation>
-    </message>
-    <message>
-        <source>Unfold</source>
-        <translation>Ausklappen</translation>
-    </message>
-    <message>
-        <source>Larger text</source>
-        <translation>Größere Schrift</translation>
-    </message>
-    <message>
-        <source>Smaller text</source>
-        <translation>Kleinere Schrift</translation>
-    </message>
-    <message>
-        <source>Text as large as it was</source>
-        <translation>Schrift wie zuvor</translation>
-    </message>
-    <message>
-        <source>Show &amp;spaces and tabs</source>
-        <translation>&amp;Leerzeichen und Tabulatoren zeigen</translation>
-    </message>
-    <message>
         <source>Check against the &amp;account</source>
         <translation>Mit dem &amp;Konto vergleichen</translation>
     </message>
     <message>
-        <source>&amp;What is this</source>
-        <translation>&amp;Was ist das</translation>
+        <source>Open &amp;recent</source>
+        <translation>&amp;Zuletzt geöffnet</translation>
     </message>
-    <message numerus="yes">
-        <source> and %n more</source>
-        <translation>
-            <numerusform> und %n weiteres</numerusform>
-            <numerusform> und %n weitere</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 → none</source>
-        <translation>%1 → keine</translation>
-    </message>
-    <message>
-        <source>%1 → %2</source>
-        <translation>%1 → %2</translation>
-    </message>
-    <message>
-        <source>Without it the default stands, and a run makes that of it: %1.</source>
-        <translation>Ohne das gilt die Vorgabe, und ein Lauf macht daraus: %1.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n place(s) would take the default without it. They stay as they are and become errors.</source>
-        <translation>
-            <numerusform>%n Stelle nähme ohne das die Vorgabe. Sie bleibt, wie sie ist, und wird zum Fehler.</numerusform>
-            <numerusform>%n Stellen nähmen ohne das die Vorgabe. Sie bleiben, wie sie sind, und werden zu Fehlern.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 (%2:%3)</source>
-        <translation>%1 (%2:%3)</translation>
-    </message>
-    <message>
-        <source>Nothing in the tree refers to it.</source>
-        <translation>Nichts im Baum verweist darauf.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n place(s) refer to it: %1.</source>
-        <translation>
-            <numerusform>%n Stelle verweist darauf: %1.</numerusform>
-            <numerusform>%n Stellen verweisen darauf: %1.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Delete with references</source>
-        <translation>Mit Verweisen löschen</translation>
-    </message>
-    <message>
-        <source>What refers to it stays as it is and becomes an error.</source>
-        <translation>Was darauf verweist, bleibt, wie es ist, und wird zum Fehler.</translation>
-    </message>
-    <message>
-        <source>%1 know it: the next run would destroy what is there, if the gate lets it.</source>
-        <translation>%1 kennen es: der nächste Lauf würde zerstören, was da ist, wenn die Prüfung es zulässt.</translation>
-    </message>
-    <message>
-        <source>This step was made in several files and goes in all of them or in none. %1 has changed since: go back there first.</source>
-        <translation>Dieser Schritt wurde in mehreren Dateien gemacht und geht in allen oder in keiner. %1 hat sich seither geändert: gehen Sie zuerst dort zurück.</translation>
-    </message>
-    <message numerus="yes">
-        <source>Done in %n file(s); one undo takes all of it back</source>
-        <translation>
-            <numerusform>Fertig in %n Datei; ein Rückgängig nimmt alles zurück</numerusform>
-            <numerusform>Fertig in %n Dateien; ein Rückgängig nimmt alles zurück</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The text has changed since this was proposed; nothing was edited. Choose it again.</source>
-        <translation>Der Text hat sich geändert, seit das vorgeschlagen wurde; nichts wurde bearbeitet. Wählen Sie es noch einmal.</translation>
-    </message>
-    <message>
-        <source>The text has changed meanwhile; nothing was edited. Look at what would change now, and apply it.</source>
-        <translation>Der Text hat sich inzwischen geändert; nichts wurde bearbeitet. Sehen Sie, was sich jetzt ändern würde, und wenden Sie es an.</translation>
-    </message>
-    <message>
-        <source>Rename %1 %2</source>
-        <translation>%1 %2 umbenennen</translation>
-    </message>
-    <message>
-        <source>Every reference in the tree is written anew, as one step. References by an alias still hold and stay.</source>
-        <translation>Jeder Verweis im Baum wird neu geschrieben, als ein Schritt. Verweise über einen Alias gelten weiter und bleiben.</translation>
-    </message>
-    <message>
-        <source>New name</source>
-        <translation>Neuer Name</translation>
-    </message>
-    <message>
-        <source>Rename</source>
-        <translation>Umbenennen</translation>
-    </message>
-    <message>
-        <source>%1 still say the old name: for a run the old item is gone and the new one has to be made.</source>
-        <translation>%1 nennen noch den alten Namen: für einen Lauf ist das Alte weg, und das Neue muss angelegt werden.</translation>
-    </message>
-    <message>
-        <source>No file of this tree may hold %1 yet.</source>
-        <translation>Noch keine Datei dieses Baums darf %1 enthalten.</translation>
-    </message>
-    <message>
-        <source>Add: %1</source>
-        <translation>Hinzufügen: %1</translation>
-    </message>
-    <message>
-        <source>What is left out has its default; the Item view shows every key.</source>
-        <translation>Was leer bleibt, hat seine Vorgabe; die Ansicht „Objekt“ zeigt jeden Schlüssel.</translation>
-    </message>
-    <message>
-        <source>File</source>
-        <translation>Datei</translation>
-    </message>
-    <message>
-        <source>Where it is written</source>
-        <translation>Wohin es geschrieben wird</translation>
-    </message>
-    <message>
-        <source>Add %1</source>
-        <translation>%1 hinzufügen</translation>
-    </message>
-    <message>
-        <source>Duplicate %1 %2</source>
-        <translation>%1 %2 verdoppeln</translation>
-    </message>
-    <message>
-        <source>A copy with every key, under another name, at the end of the same list. What must be there once only has to be changed in the copy: Problems names it.</source>
-        <translation>Eine Kopie mit jedem Schlüssel, unter anderem Namen, am Ende derselben Liste. Was es nur einmal geben darf, muss in der Kopie geändert werden: Probleme nennt es.</translation>
-    </message>
-    <message>
-        <source>Delete %1 %2</source>
-        <translation>%1 %2 löschen</translation>
-    </message>
-    <message>
-        <source>Looking for what refers to it…</source>
-        <translation>Es wird gesucht, was darauf verweist …</translation>
-    </message>
-    <message>
-        <source>Remove what refers to it too</source>
-        <translation>Auch entfernen, was darauf verweist</translation>
-    </message>
-    <message>
-        <source>Let the default stand where a reference may be left out</source>
-        <translation>Wo ein Verweis fehlen darf, die Vorgabe gelten lassen</translation>
-    </message>
-    <message>
-        <source>There is no other file in which %1 may stand.</source>
-        <translation>Es gibt keine andere Datei, in der %1 stehen darf.</translation>
-    </message>
-    <message>
-        <source>%1 cannot stand in %2.</source>
-        <translation>%1 kann nicht in %2 stehen.</translation>
-    </message>
-    <message>
-        <source>Move %1 %2</source>
-        <translation>%1 %2 verschieben</translation>
-    </message>
-    <message>
-        <source>To file</source>
-        <translation>In Datei</translation>
-    </message>
-    <message>
-        <source>move %1 to %2</source>
-        <translation>%1 nach %2 verschieben</translation>
-    </message>
-    <message>
-        <source>Move</source>
-        <translation>Verschieben</translation>
-    </message>
-    <message>
-        <source>No item here</source>
-        <translation>Hier ist kein Objekt</translation>
-    </message>
-    <message>
-        <source>declared here</source>
-        <translation>hier deklariert</translation>
-    </message>
-    <message>
-        <source>%1 %2</source>
-        <translation>%1 %2</translation>
-    </message>
-    <message>
-        <source>%1 is encrypted. The steps before it, in every open file, cannot be undone any more: they may hold the value in clear.</source>
-        <translation>%1 ist verschlüsselt. Die Schritte davor lassen sich in keiner offenen Datei mehr rückgängig machen: sie können den Wert im Klartext enthalten.</translation>
-    </message>
-    <message>
-        <source>The file on disk still holds it until you save.</source>
-        <translation>Die Datei auf der Platte enthält ihn noch, bis Sie speichern.</translation>
-    </message>
-    <message>
-        <source>A template names it and stays as it is; change it by hand: %1</source>
-        <translation>Eine Vorlage nennt es und bleibt, wie sie ist; ändern Sie sie von Hand: %1</translation>
-    </message>
-    <message>
-        <source>The same text in another file, with its comments: it means the same.</source>
-        <translation>Derselbe Text in einer anderen Datei, mit seinen Kommentaren: er bedeutet dasselbe.</translation>
-    </message>
-    <message>
-        <source>%1, by a template</source>
-        <translation>%1, durch eine Vorlage</translation>
-    </message>
-    <message>
-        <source>A dry run shows what the next run would do.</source>
-        <translation>Ein Probelauf zeigt, was der nächste Lauf täte.</translation>
-    </message>
-    <message>
-        <source>Detach a storage from %1</source>
-        <translation>Einen Speicher von %1 abhängen</translation>
-    </message>
     <message>
-        <source>The mount leaves the text. The next run asks the machine to let go of it, and the gate then allows this one attachment to go; the storage itself stays.</source>
-        <translation>Die Einbindung verschwindet aus dem Text. Der nächste Lauf lässt die Maschine den Speicher freigeben, und die Prüfung erlaubt dann, dass genau diese Verbindung endet; der Speicher selbst bleibt.</translation>
+        <source>A run is active. Studio stops it and closes once its locks are released.</source>
+        <translation>Ein Lauf ist aktiv. Studio stoppt ihn und schließt sich, sobald seine Sperren freigegeben sind.</translation>
     </message>
     <message>
-        <source>Storage</source>
-        <translation>Speicher</translation>
+        <source>&amp;Open project…</source>
+        <translation>Projekt ö&amp;ffnen …</translation>
     </message>
     <message>
-        <source>detach %1 from %2</source>
-        <translation>%1 von %2 abhängen</translation>
+        <source>Open project</source>
+        <translation>Projekt öffnen</translation>
     </message>
     <message>
-        <source>Detach %1</source>
-        <translation>%1 abhängen</translation>
+        <source>CSIS Studio %1
+AWS instances and storage, described in YAML.</source>
+        <translation>CSIS Studio %1
+AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
     </message>
     <message>
-        <source>%1 is to lose a storage.</source>
-        <translation>%1 soll einen Speicher abgeben.</translation>
+        <source>&amp;New project…</source>
+        <translation>&amp;Neues Projekt …</translation>
     </message>
     <message>
-        <source>Archive %1</source>
-        <translation>%1 archivieren</translation>
+        <source>&amp;Close project</source>
+        <translation>Projekt s&amp;chließen</translation>
     </message>
     <message>
-        <source>Restore %1</source>
-        <translation>%1 wiederherstellen</translation>
+        <source>Pages</source>
+        <translation>Seiten</translation>
     </message>
     <message>
-        <source>It takes two runs. It is still mounted by %1, and a storage that is mounted takes no step: this first step takes the mounts away. After the run that detaches it, choose Archive again.</source>
-        <translation>Das braucht zwei Läufe. Noch wird er von %1 eingebunden, und ein eingebundener Speicher geht keinen Schritt: Dieser erste Schritt nimmt die Einbindungen weg. Wählen Sie nach dem Lauf, der ihn abhängt, noch einmal Archivieren.</translation>
+        <source>Edit</source>
+        <translation>Bearbeiten</translation>
     </message>
     <message>
-        <source>The next run keeps a snapshot of the volume, and only then lets the volume go. Restore makes it again from there.</source>
-        <translation>Der nächste Lauf legt einen Schnappschuss des Datenträgers an und gibt erst dann den Datenträger auf. Wiederherstellen macht ihn daraus neu.</translation>
+        <source>Map</source>
+        <translation>Karte</translation>
     </message>
     <message>
-        <source>The next run makes the volume again from its snapshot, and then deletes the snapshot.</source>
-        <translation>Der nächste Lauf macht den Datenträger aus seinem Schnappschuss neu und löscht dann den Schnappschuss.</translation>
+        <source>Folder for the new project</source>
+        <translation>Ordner für das neue Projekt</translation>
     </message>
     <message>
-        <source>detach %1</source>
-        <translation>%1 abhängen</translation>
+        <source>Type a command</source>
+        <translation>Befehl eingeben</translation>
     </message>
+</context>
+<context>
+    <name>csis::shell::ManualWindow</name>
     <message>
-        <source>Detach first</source>
-        <translation>Erst abhängen</translation>
+        <source>Manual</source>
+        <translation>Handbuch</translation>
     </message>
     <message>
-        <source>archive %1</source>
-        <translation>%1 archivieren</translation>
+        <source>Sections</source>
+        <translation>Abschnitte</translation>
     </message>
+</context>
+<context>
+    <name>csis::shell::MapPage</name>
     <message>
-        <source>restore %1</source>
-        <translation>%1 wiederherstellen</translation>
+        <source>Try again</source>
+        <translation>Erneut versuchen</translation>
     </message>
     <message>
-        <source>Archive</source>
-        <translation>Archivieren</translation>
+        <source>Map</source>
+        <translation>Karte</translation>
     </message>
     <message>
-        <source>%1 is to be detached.</source>
-        <translation>%1 soll abgehängt werden.</translation>
+        <source>Click an item to edit it. Drag a storage onto an instance to attach it.</source>
+        <translation>Klicken Sie zum Bearbeiten auf einen Eintrag. Ziehen Sie einen Speicher auf eine Instanz, um ihn anzubinden.</translation>
     </message>
     <message>
-        <source>%1 is to take its step.</source>
-        <translation>%1 soll seinen Schritt gehen.</translation>
+        <source>Drawing the map…</source>
+        <translation>Karte wird gezeichnet …</translation>
     </message>
     <message>
-        <source>Replace %1 by another build</source>
-        <translation>%1 durch einen anderen Stand ersetzen</translation>
+        <source>Zoom out</source>
+        <translation>Verkleinern</translation>
     </message>
     <message>
-        <source>Forget %1</source>
-        <translation>%1 vergessen</translation>
+        <source>Zoom in</source>
+        <translation>Vergrößern</translation>
     </message>
     <message>
-        <source>Its pin moves in meta-state/pins.yaml. The next run destroys the machine and launches another one from that build; disks and file systems stay.</source>
-        <translation>Seine Festlegung in meta-state/pins.yaml ändert sich. Der nächste Lauf zerstört die Maschine und startet eine andere von diesem Stand; Datenträger und Dateisysteme bleiben.</translation>
+        <source>Reset view</source>
+        <translation>Ansicht zurücksetzen</translation>
     </message>
     <message>
-        <source>For a machine that is gone and is still recorded: its pin and what it was launched with leave meta-state/. Where it still stands, run instead, and its destroy is planned.</source>
-        <translation>Für eine Maschine, die fort ist und noch verzeichnet: Ihre Festlegung und ihre Startparameter verschwinden aus meta-state/. Steht sie noch, dann starten Sie stattdessen einen Lauf, der ihr Ende plant.</translation>
+        <source>Export SVG…</source>
+        <translation>SVG exportieren …</translation>
     </message>
     <message>
-        <source>Build</source>
-        <translation>Stand</translation>
+        <source>Open the map before you export it.</source>
+        <translation>Öffnen Sie die Karte, bevor Sie sie exportieren.</translation>
     </message>
     <message>
-        <source>The newest stands first</source>
-        <translation>Der neueste steht oben</translation>
+        <source>Cannot draw the map</source>
+        <translation>Die Karte lässt sich nicht zeichnen</translation>
     </message>
     <message>
-        <source>Replace</source>
-        <translation>Ersetzen</translation>
+        <source>No instances or storages</source>
+        <translation>Keine Instanzen oder Speicher</translation>
     </message>
     <message>
-        <source>Forget</source>
-        <translation>Vergessen</translation>
+        <source>Add one on the Edit page, or fix the errors that prevent the project from loading.</source>
+        <translation>Fügen Sie auf der Seite „Bearbeiten“ welche hinzu oder beheben Sie die Fehler, die das Laden des Projekts verhindern.</translation>
     </message>
 </context>
 <context>
@@ -7807,20 +9073,8 @@ Maschinen und Speicher auf AWS aus einem YAML-Baum.</translation>
         <translation>Diesen Text nehmen</translation>
     </message>
     <message>
-        <source>%1: yours and what lies on disk</source>
-        <translation>%1: Ihres und was auf der Platte liegt</translation>
-    </message>
-    <message>
-        <source>Places that differ</source>
-        <translation>Stellen, die sich unterscheiden</translation>
-    </message>
-    <message>
         <source>Yours, not saved</source>
         <translation>Ihres, nicht gespeichert</translation>
-    </message>
-    <message>
-        <source>Where both began</source>
-        <translation>Wo beide begannen</translation>
     </message>
     <message>
         <source>On disk now</source>
@@ -7829,10 +9083,6 @@ Maschinen und Speicher auf AWS aus einem YAML-Baum.</translation>
     <message>
         <source>All &amp;mine</source>
         <translation>Alles &amp;meins</translation>
-    </message>
-    <message>
-        <source>All of the &amp;disk</source>
-        <translation>Alles von der &amp;Platte</translation>
     </message>
     <message>
         <source>Close</source>
@@ -7851,20 +9101,8 @@ Maschinen und Speicher auf AWS aus einem YAML-Baum.</translation>
         <translation>meins</translation>
     </message>
     <message>
-        <source>the disk&apos;s</source>
-        <translation>das der Platte</translation>
-    </message>
-    <message>
         <source>both, mine first</source>
         <translation>beides, meins zuerst</translation>
-    </message>
-    <message>
-        <source>as it was</source>
-        <translation>wie es war</translation>
-    </message>
-    <message>
-        <source>What to take at line %1</source>
-        <translation>Was in Zeile %1 zu nehmen ist</translation>
     </message>
     <message numerus="yes">
         <source>%n place(s) differ.</source>
@@ -7878,26 +9116,97 @@ Maschinen und Speicher auf AWS aus einem YAML-Baum.</translation>
         <translation>Beide Texte sind gleich.</translation>
     </message>
     <message>
-        <source>The text made of your choices is one step that can be undone; nothing is saved by it.</source>
-        <translation>Der Text nach Ihrer Wahl ist ein Schritt, der sich rückgängig machen lässt; gespeichert wird dabei nichts.</translation>
+        <source>%1: your version and the file on disk</source>
+        <translation>%1: Ihre Version und die gespeicherte Datei</translation>
+    </message>
+    <message>
+        <source>Differences</source>
+        <translation>Unterschiede</translation>
+    </message>
+    <message>
+        <source>Common base</source>
+        <translation>Gemeinsame Basis</translation>
+    </message>
+    <message>
+        <source>All from &amp;disk</source>
+        <translation>Alles aus der &amp;Datei</translation>
+    </message>
+    <message>
+        <source>from disk</source>
+        <translation>aus der Datei</translation>
+    </message>
+    <message>
+        <source>original</source>
+        <translation>Original</translation>
+    </message>
+    <message>
+        <source>Version to use at line %1</source>
+        <translation>Version für Zeile %1</translation>
+    </message>
+    <message>
+        <source>The merge is one undo step and is not saved automatically.</source>
+        <translation>Das Zusammenführen ist in einem Schritt widerrufbar und wird nicht automatisch gespeichert.</translation>
     </message>
     <message numerus="yes">
-        <source>%n of them changed on both sides: choose whose it is.</source>
+        <source>%n of them changed on both sides: choose a version.</source>
         <translation>
-            <numerusform>%n davon wurde auf beiden Seiten geändert: wählen Sie, wessen sie ist.</numerusform>
-            <numerusform>%n davon wurden auf beiden Seiten geändert: wählen Sie, wessen sie sind.</numerusform>
+            <numerusform>%n davon wurde auf beiden Seiten geändert: Wählen Sie eine Version.</numerusform>
+            <numerusform>%n davon wurden auf beiden Seiten geändert: Wählen Sie eine Version.</numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>csis::shell::Navigator</name>
+    <message>
+        <source>&amp;Next problem</source>
+        <translation>&amp;Nächstes Problem</translation>
+    </message>
+    <message>
+        <source>&amp;Previous problem</source>
+        <translation>&amp;Voriges Problem</translation>
+    </message>
+    <message>
+        <source>&amp;Definition</source>
+        <translation>&amp;Definition</translation>
+    </message>
+    <message>
+        <source>&amp;Back</source>
+        <translation>&amp;Zurück</translation>
+    </message>
+    <message>
+        <source>&amp;Forward</source>
+        <translation>&amp;Vor</translation>
+    </message>
+    <message>
+        <source>No definition here</source>
+        <translation>Hier ist keine Definition</translation>
+    </message>
+    <message>
+        <source>No item here</source>
+        <translation>Hier ist kein Objekt</translation>
+    </message>
+    <message>
+        <source>%1, by a template</source>
+        <translation>%1, durch eine Vorlage</translation>
+    </message>
+    <message>
+        <source>declared here</source>
+        <translation>hier deklariert</translation>
+    </message>
+    <message>
+        <source>%1 %2</source>
+        <translation>%1 %2</translation>
     </message>
 </context>
 <context>
     <name>csis::shell::Palette</name>
     <message>
-        <source>What to do or where to go</source>
-        <translation>Was zu tun ist oder wohin</translation>
+        <source>Search commands, items or files</source>
+        <translation>Befehle, Einträge oder Dateien suchen</translation>
     </message>
     <message>
-        <source>What fits</source>
-        <translation>Was passt</translation>
+        <source>Matches</source>
+        <translation>Treffer</translation>
     </message>
 </context>
 <context>
@@ -7911,18 +9220,159 @@ Maschinen und Speicher auf AWS aus einem YAML-Baum.</translation>
     </message>
 </context>
 <context>
+    <name>csis::shell::PreferencesUi</name>
+    <message>
+        <source>Show &amp;spaces and tabs</source>
+        <translation>&amp;Leerzeichen und Tabulatoren zeigen</translation>
+    </message>
+    <message>
+        <source>&amp;Settings…</source>
+        <translation>&amp;Einstellungen …</translation>
+    </message>
+    <message>
+        <source>&amp;Keyboard…</source>
+        <translation>&amp;Tastatur …</translation>
+    </message>
+    <message>
+        <source>&amp;Environment check</source>
+        <translation>&amp;Umgebung prüfen</translation>
+    </message>
+    <message>
+        <source>System theme</source>
+        <translation>Systemdesign</translation>
+    </message>
+    <message>
+        <source>Light theme</source>
+        <translation>Helles Design</translation>
+    </message>
+    <message>
+        <source>Dark theme</source>
+        <translation>Dunkles Design</translation>
+    </message>
+    <message>
+        <source>Settings…</source>
+        <translation>Einstellungen …</translation>
+    </message>
+</context>
+<context>
+    <name>csis::shell::ProjectWizard</name>
+    <message>
+        <source>New project</source>
+        <translation>Neues Projekt</translation>
+    </message>
+    <message>
+        <source>the profile&apos;s region</source>
+        <translation>die Region des Profils</translation>
+    </message>
+    <message>
+        <source>the default VPC</source>
+        <translation>die Standard-VPC</translation>
+    </message>
+    <message>
+        <source>Step 1 of 2: AWS account</source>
+        <translation>Schritt 1 von 2: AWS-Konto</translation>
+    </message>
+    <message>
+        <source>Studio reads the account, VPC and subnets of an AWS profile. Nothing is created in the account.</source>
+        <translation>Studio liest Konto, VPC und Subnetze eines AWS-Profils. Im Konto wird nichts erstellt.</translation>
+    </message>
+    <message>
+        <source>&amp;Profile</source>
+        <translation>&amp;Profil</translation>
+    </message>
+    <message>
+        <source>&amp;Region</source>
+        <translation>&amp;Region</translation>
+    </message>
+    <message>
+        <source>&amp;VPC</source>
+        <translation>&amp;VPC</translation>
+    </message>
+    <message>
+        <source>a new or empty directory</source>
+        <translation>ein neues oder leeres Verzeichnis</translation>
+    </message>
+    <message>
+        <source>optional: the first user&apos;s login name</source>
+        <translation>optional: Anmeldename des ersten Benutzers</translation>
+    </message>
+    <message>
+        <source>optional: a file ending in .pub</source>
+        <translation>optional: eine Datei mit der Endung .pub</translation>
+    </message>
+    <message>
+        <source>Step 2 of 2: Project</source>
+        <translation>Schritt 2 von 2: Projekt</translation>
+    </message>
+    <message>
+        <source>&amp;Directory</source>
+        <translation>V&amp;erzeichnis</translation>
+    </message>
+    <message>
+        <source>&amp;User</source>
+        <translation>&amp;Benutzer</translation>
+    </message>
+    <message>
+        <source>SSH &amp;key</source>
+        <translation>&amp;SSH-Schlüssel</translation>
+    </message>
+    <message>
+        <source>Public keys (*.pub)</source>
+        <translation>Öffentliche Schlüssel (*.pub)</translation>
+    </message>
+    <message>
+        <source>Reading the account</source>
+        <translation>Konto wird gelesen</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
+    </message>
+    <message>
+        <source>Browse…</source>
+        <translation>Durchsuchen …</translation>
+    </message>
+    <message>
+        <source>No AWS profile was found. Create one with “aws configure sso”, or try the sandbox, which needs no account.</source>
+        <translation>Kein AWS-Profil gefunden. Erstellen Sie eines mit „aws configure sso“ oder probieren Sie die Sandbox, die kein Konto braucht.</translation>
+    </message>
+    <message>
+        <source>Found account %1 and %2, with subnets in %3.</source>
+        <translation>Konto %1 und %2 gefunden, mit Subnetzen in %3.</translation>
+    </message>
+    <message>
+        <source>Next</source>
+        <translation>Weiter</translation>
+    </message>
+    <message>
+        <source>Create project</source>
+        <translation>Projekt erstellen</translation>
+    </message>
+    <message>
+        <source>Back</source>
+        <translation>Zurück</translation>
+    </message>
+</context>
+<context>
+    <name>csis::shell::QuickFixes</name>
+    <message>
+        <source>Replace instance %1…</source>
+        <translation>Instanz %1 ersetzen …</translation>
+    </message>
+    <message>
+        <source>Migrate the state of %1…</source>
+        <translation>Zustand von %1 migrieren …</translation>
+    </message>
+    <message>
+        <source>Nothing was edited: the file has changed since this fix was offered. Choose it again.</source>
+        <translation>Nichts wurde bearbeitet: Die Datei wurde geändert, seit diese Korrektur angeboten wurde. Wählen Sie sie erneut.</translation>
+    </message>
+</context>
+<context>
     <name>csis::shell::ReferencesView</name>
     <message>
         <source>Find references</source>
         <translation>Verweise finden</translation>
-    </message>
-    <message>
-        <source>Shift+F12 on an item or on what names it lists every place in the tree that refers to it.</source>
-        <translation>Umschalt+F12 auf einem Objekt, oder auf dem, was es nennt, listet jede Stelle im Baum auf, die darauf verweist.</translation>
-    </message>
-    <message>
-        <source>Who refers to it</source>
-        <translation>Wer darauf verweist</translation>
     </message>
     <message>
         <source>Nothing refers to %1</source>
@@ -7934,6 +9384,445 @@ Maschinen und Speicher auf AWS aus einem YAML-Baum.</translation>
             <numerusform>%n Stelle verweist auf %1</numerusform>
             <numerusform>%n Stellen verweisen auf %1</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Press Shift+F12 on an item to list every reference to it.</source>
+        <translation>Umschalt+F12 auf einem Eintrag listet alle Verweise darauf auf.</translation>
+    </message>
+    <message>
+        <source>References</source>
+        <translation>Verweise</translation>
+    </message>
+</context>
+<context>
+    <name>csis::shell::ResourceOperations</name>
+    <message>
+        <source>Verify instance %1</source>
+        <translation>Instanz %1 überprüfen</translation>
+    </message>
+    <message>
+        <source>Sandbox instances do not boot, so this check is simulated. It does not count toward a release.</source>
+        <translation>Sandbox-Instanzen starten nicht, daher ist diese Prüfung simuliert. Sie zählt nicht für eine Freigabe.</translation>
+    </message>
+    <message>
+        <source>Checks that the instance booted the expected build and finished its launch script.</source>
+        <translation>Prüft, ob die Instanz den erwarteten Build gestartet und ihr Startskript abgeschlossen hat.</translation>
+    </message>
+    <message>
+        <source>There is no other storage to attach to %1.</source>
+        <translation>Es gibt keinen weiteren Speicher, der sich an %1 anbinden lässt.</translation>
+    </message>
+    <message>
+        <source>Cannot attach %1 to %2: it is already attached, or one of them is no longer declared.</source>
+        <translation>%1 lässt sich nicht an %2 anbinden: Die Anbindung besteht bereits, oder einer der Einträge ist nicht mehr deklariert.</translation>
+    </message>
+    <message>
+        <source>Attach a storage to %1</source>
+        <translation>Speicher an %1 anbinden</translation>
+    </message>
+    <message>
+        <source>Instances mount their storages at first boot. This one is already deployed, so it must be replaced to get the new mount.</source>
+        <translation>Instanzen hängen ihre Speicher beim ersten Start ein. Diese ist bereits bereitgestellt und muss dafür ersetzt werden.</translation>
+    </message>
+    <message>
+        <source>The instance mounts the storage when it first boots.</source>
+        <translation>Die Instanz hängt den Speicher beim ersten Start ein.</translation>
+    </message>
+    <message>
+        <source>Storage</source>
+        <translation>Speicher</translation>
+    </message>
+    <message>
+        <source>Mount point</source>
+        <translation>Einhängepunkt</translation>
+    </message>
+    <message>
+        <source>attach %1 to %2</source>
+        <translation>%1 an %2 anbinden</translation>
+    </message>
+    <message>
+        <source>Attach</source>
+        <translation>Anbinden</translation>
+    </message>
+    <message>
+        <source>Keep instance %1</source>
+        <translation>Instanz %1 behalten</translation>
+    </message>
+    <message>
+        <source>Removes the mark that makes the next apply replace this instance.</source>
+        <translation>Hebt die Vormerkung auf, diese Instanz beim nächsten Anwenden zu ersetzen.</translation>
+    </message>
+    <message>
+        <source>Keep the instance</source>
+        <translation>Instanz behalten</translation>
+    </message>
+    <message>
+        <source>Replace instance %1</source>
+        <translation>Instanz %1 ersetzen</translation>
+    </message>
+    <message>
+        <source>The next apply terminates the instance and launches a new one from the same image. Its root volume is lost; its storages are kept. You review the plan first.</source>
+        <translation>Das nächste Anwenden löscht die Instanz und startet eine neue aus demselben Image. Ihr Root-Volume geht verloren; ihre Speicher bleiben erhalten. Sie prüfen den Plan vorher.</translation>
+    </message>
+    <message>
+        <source>Mark for replacement</source>
+        <translation>Zum Ersetzen vormerken</translation>
+    </message>
+    <message>
+        <source>%1 is no longer being detached from %2. Plan again.</source>
+        <translation>%1 wird nicht mehr von %2 getrennt. Planen Sie erneut.</translation>
+    </message>
+    <message>
+        <source>Confirm that %1 is unmounted</source>
+        <translation>Bestätigen, dass %1 ausgehängt ist</translation>
+    </message>
+    <message>
+        <source>Confirm only if %1 is stopped or you unmounted %2 yourself. Detaching a mounted volume can corrupt its data. Afterwards, plan again.</source>
+        <translation>Bestätigen Sie nur, wenn %1 gestoppt ist oder Sie %2 selbst ausgehängt haben. Das Trennen eines eingehängten Volumes kann seine Daten beschädigen. Planen Sie danach erneut.</translation>
+    </message>
+    <message>
+        <source>It is unmounted</source>
+        <translation>Ist ausgehängt</translation>
+    </message>
+    <message>
+        <source>Detach a storage from %1</source>
+        <translation>Einen Speicher von %1 abhängen</translation>
+    </message>
+    <message>
+        <source>Removes the mount from the YAML. The next apply unmounts and detaches the storage, and keeps its data.</source>
+        <translation>Entfernt die Anbindung aus dem YAML. Das nächste Anwenden hängt den Speicher aus und trennt ihn; seine Daten bleiben erhalten.</translation>
+    </message>
+    <message>
+        <source>detach %1 from %2</source>
+        <translation>%1 von %2 abhängen</translation>
+    </message>
+    <message>
+        <source>Detach %1</source>
+        <translation>%1 abhängen</translation>
+    </message>
+    <message>
+        <source>The next apply detaches the storage from %1.</source>
+        <translation>Das nächste Anwenden trennt den Speicher von %1.</translation>
+    </message>
+    <message>
+        <source>Archive %1</source>
+        <translation>%1 archivieren</translation>
+    </message>
+    <message>
+        <source>Restore %1</source>
+        <translation>%1 wiederherstellen</translation>
+    </message>
+    <message>
+        <source>Archiving takes two runs because the storage is still mounted by %1. This step removes the mounts. Apply it, then choose Archive again.</source>
+        <translation>Das Archivieren braucht zwei Läufe, weil der Speicher noch auf %1 eingehängt ist. Dieser Schritt entfernt die Anbindungen. Wenden Sie ihn an und wählen Sie dann erneut „Archivieren“.</translation>
+    </message>
+    <message>
+        <source>The next apply takes a snapshot and then deletes the volume. Restore re-creates it from the snapshot.</source>
+        <translation>Das nächste Anwenden erstellt einen Snapshot und löscht dann das Volume. „Wiederherstellen“ erstellt es aus dem Snapshot neu.</translation>
+    </message>
+    <message>
+        <source>The next apply re-creates the volume from its snapshot and then deletes the snapshot.</source>
+        <translation>Das nächste Anwenden erstellt das Volume aus seinem Snapshot neu und löscht dann den Snapshot.</translation>
+    </message>
+    <message>
+        <source>detach %1</source>
+        <translation>%1 abhängen</translation>
+    </message>
+    <message>
+        <source>Detach first</source>
+        <translation>Erst abhängen</translation>
+    </message>
+    <message>
+        <source>archive %1</source>
+        <translation>%1 archivieren</translation>
+    </message>
+    <message>
+        <source>restore %1</source>
+        <translation>%1 wiederherstellen</translation>
+    </message>
+    <message>
+        <source>Archive</source>
+        <translation>Archivieren</translation>
+    </message>
+    <message>
+        <source>Restore</source>
+        <translation>Wiederherstellen</translation>
+    </message>
+    <message>
+        <source>The next apply detaches %1.</source>
+        <translation>Das nächste Anwenden trennt %1.</translation>
+    </message>
+    <message>
+        <source>The next apply changes the state of %1.</source>
+        <translation>Das nächste Anwenden ändert den Zustand von %1.</translation>
+    </message>
+    <message>
+        <source>Upgrade %1 to another build</source>
+        <translation>%1 auf einen anderen Build aktualisieren</translation>
+    </message>
+    <message>
+        <source>Forget %1</source>
+        <translation>%1 vergessen</translation>
+    </message>
+    <message>
+        <source>Pins the instance to that build. The next apply terminates it and launches a new one; its storages are kept.</source>
+        <translation>Legt die Instanz auf diesen Build fest. Das nächste Anwenden löscht sie und startet eine neue; ihre Speicher bleiben erhalten.</translation>
+    </message>
+    <message>
+        <source>Removes an instance that no longer exists from the meta-state. If it still exists, apply instead to terminate it.</source>
+        <translation>Entfernt eine nicht mehr vorhandene Instanz aus dem Meta-Zustand. Existiert sie noch, löschen Sie sie stattdessen durch Anwenden.</translation>
+    </message>
+    <message>
+        <source>Build</source>
+        <translation>Build</translation>
+    </message>
+    <message>
+        <source>Newest first</source>
+        <translation>Neueste zuerst</translation>
+    </message>
+    <message>
+        <source>Replace</source>
+        <translation>Ersetzen</translation>
+    </message>
+    <message>
+        <source>Forget</source>
+        <translation>Vergessen</translation>
+    </message>
+    <message>
+        <source>Nothing was edited: the file has changed or is read-only. Check the updated preview and try again.</source>
+        <translation>Nichts wurde bearbeitet: Die Datei wurde geändert oder ist schreibgeschützt. Prüfen Sie die neue Vorschau und versuchen Sie es erneut.</translation>
+    </message>
+</context>
+<context>
+    <name>csis::shell::RunOptionsButton</name>
+    <message>
+        <source>Commit generated files and meta-state after cloud runs</source>
+        <translation>Erzeugte Dateien und Meta-Zustand nach Cloud-Läufen committen</translation>
+    </message>
+    <message>
+        <source>Add overlay…</source>
+        <translation>Overlay hinzufügen …</translation>
+    </message>
+    <message>
+        <source>All runtimes</source>
+        <translation>Alle Laufzeiten</translation>
+    </message>
+    <message>
+        <source>Only runtime %1</source>
+        <translation>Nur Laufzeit %1</translation>
+    </message>
+    <message>
+        <source>Overlay %1</source>
+        <translation>Overlay %1</translation>
+    </message>
+    <message>
+        <source>commit</source>
+        <translation>Commit</translation>
+    </message>
+    <message>
+        <source>overlay</source>
+        <translation>Overlay</translation>
+    </message>
+    <message>
+        <source>Options</source>
+        <translation>Optionen</translation>
+    </message>
+    <message>
+        <source>Options: %1</source>
+        <translation>Optionen: %1</translation>
+    </message>
+</context>
+<context>
+    <name>csis::shell::RunsPage</name>
+    <message>
+        <source>Latest plan: %1</source>
+        <translation>Letzter Plan: %1</translation>
+    </message>
+    <message>
+        <source>%1 changed outside this project.</source>
+        <translation>%1 wurde außerhalb dieses Projekts geändert.</translation>
+    </message>
+    <message>
+        <source>Review</source>
+        <translation>Übersicht</translation>
+    </message>
+    <message>
+        <source>Gate details</source>
+        <translation>Gate-Details</translation>
+    </message>
+    <message>
+        <source>&amp;Dry run</source>
+        <translation>&amp;Probelauf</translation>
+    </message>
+    <message>
+        <source>&amp;Plan</source>
+        <translation>P&amp;lanen</translation>
+    </message>
+    <message>
+        <source>Plan and &amp;apply…</source>
+        <translation>Planen und an&amp;wenden …</translation>
+    </message>
+    <message>
+        <source>Set &amp;up a run</source>
+        <translation>Lauf &amp;einrichten</translation>
+    </message>
+    <message>
+        <source>&amp;Stop</source>
+        <translation>&amp;Stopp</translation>
+    </message>
+    <message>
+        <source>Show &amp;review</source>
+        <translation>Ü&amp;bersicht anzeigen</translation>
+    </message>
+    <message>
+        <source>Target: &amp;sandbox</source>
+        <translation>Ziel: &amp;Sandbox</translation>
+    </message>
+    <message>
+        <source>Target: &amp;cloud</source>
+        <translation>Ziel: &amp;Cloud</translation>
+    </message>
+    <message>
+        <source>A plan is waiting for your approval.</source>
+        <translation>Ein Plan wartet auf Ihre Genehmigung.</translation>
+    </message>
+    <message>
+        <source>Run result: %1.</source>
+        <translation>Ergebnis des Laufs: %1.</translation>
+    </message>
+    <message>
+        <source>the plan was not kept</source>
+        <translation>der Plan wurde nicht aufgehoben</translation>
+    </message>
+    <message>
+        <source>%1 is no longer declared.</source>
+        <translation>%1 ist nicht mehr deklariert.</translation>
+    </message>
+    <message>
+        <source>Save all and run</source>
+        <translation>Alles speichern und starten</translation>
+    </message>
+    <message>
+        <source>A run uses the saved files. Not saved: %1</source>
+        <translation>Ein Lauf verwendet die gespeicherten Dateien. Nicht gespeichert: %1</translation>
+    </message>
+    <message>
+        <source>Migrate state</source>
+        <translation>Zustand migrieren</translation>
+    </message>
+    <message>
+        <source>This backs up the state of %1 and copies it to the new backend. The move is recorded only if a plan there shows no changes.</source>
+        <translation>Sichert den Zustand von %1 und kopiert ihn in das neue Backend. Die Migration wird nur erfasst, wenn ein Plan dort keine Änderungen zeigt.</translation>
+    </message>
+    <message>
+        <source>This is an earlier run. Plan again to see what would change now.</source>
+        <translation>Dies ist ein früherer Lauf. Planen Sie erneut, um zu sehen, was sich jetzt ändern würde.</translation>
+    </message>
+    <message>
+        <source>The configuration changed after this plan was made. Plan again to include your edits.</source>
+        <translation>Die Konfiguration wurde nach diesem Plan geändert. Planen Sie erneut, um Ihre Änderungen einzubeziehen.</translation>
+    </message>
+    <message>
+        <source>Fix the errors in the project first</source>
+        <translation>Beheben Sie zuerst die Fehler im Projekt</translation>
+    </message>
+</context>
+<context>
+    <name>csis::shell::SecretEditing</name>
+    <message>
+        <source>Encr&amp;ypt this value</source>
+        <translation>Diesen Wert &amp;verschlüsseln</translation>
+    </message>
+    <message>
+        <source>Put the cursor on the value to encrypt.</source>
+        <translation>Setzen Sie den Cursor auf den zu verschlüsselnden Wert.</translation>
+    </message>
+    <message>
+        <source>This value is already encrypted.</source>
+        <translation>Dieser Wert ist bereits verschlüsselt.</translation>
+    </message>
+    <message>
+        <source>encrypt %1</source>
+        <translation>%1 verschlüsseln</translation>
+    </message>
+    <message>
+        <source>Nothing was edited: the file has changed or is read-only.</source>
+        <translation>Nichts wurde bearbeitet: Die Datei wurde geändert oder ist schreibgeschützt.</translation>
+    </message>
+    <message>
+        <source>%1 is encrypted. The undo history of all open files was cleared because it may contain the plaintext.</source>
+        <translation>%1 ist verschlüsselt. Der Rückgängig-Verlauf aller offenen Dateien wurde gelöscht, weil er den Klartext enthalten kann.</translation>
+    </message>
+    <message>
+        <source>The file on disk contains the plaintext until you save.</source>
+        <translation>Die Datei enthält den Klartext, bis Sie speichern.</translation>
+    </message>
+</context>
+<context>
+    <name>csis::shell::StatePage</name>
+    <message>
+        <source>Check for drift</source>
+        <translation>Abweichungen suchen</translation>
+    </message>
+    <message>
+        <source>Compares the meta-state with the resources in the account. No resource is changed.</source>
+        <translation>Vergleicht den Meta-Zustand mit den Ressourcen im Konto. Keine Ressource wird geändert.</translation>
+    </message>
+    <message>
+        <source>Import</source>
+        <translation>Importieren</translation>
+    </message>
+    <message>
+        <source>Adds this project&apos;s images and storages that exist in the account but are missing from the meta-state. No resource is changed.</source>
+        <translation>Erfasst Images und Speicher dieses Projekts, die im Konto existieren, aber im Meta-Zustand fehlen. Keine Ressource wird geändert.</translation>
+    </message>
+    <message>
+        <source>Reset sandbox</source>
+        <translation>Sandbox zurücksetzen</translation>
+    </message>
+    <message>
+        <source>Deletes the sandbox&apos;s emulated resources, states and meta-state. Your configuration and your AWS account are not affected.</source>
+        <translation>Löscht die emulierten Ressourcen, die Zustände und den Meta-Zustand der Sandbox. Ihre Konfiguration und Ihr AWS-Konto sind nicht betroffen.</translation>
+    </message>
+    <message>
+        <source>Reset</source>
+        <translation>Zurücksetzen</translation>
+    </message>
+    <message>
+        <source>Move old sandbox records</source>
+        <translation>Alte Sandbox-Einträge verschieben</translation>
+    </message>
+    <message>
+        <source>Earlier versions wrote the results of sandbox runs to the real meta-state. This moves them to the sandbox. Nothing is deleted.</source>
+        <translation>Frühere Versionen schrieben die Ergebnisse von Sandbox-Läufen in den echten Meta-Zustand. Sie werden in die Sandbox verschoben. Nichts wird gelöscht.</translation>
+    </message>
+    <message>
+        <source>Move</source>
+        <translation>Verschieben</translation>
+    </message>
+    <message>
+        <source>Prepare the AWS account</source>
+        <translation>AWS-Konto vorbereiten</translation>
+    </message>
+    <message>
+        <source>Plans what the account lacks: a state bucket, an instance profile, a security group and a route to Systems Manager. You approve the plan before anything is created.</source>
+        <translation>Plant, was dem Konto fehlt: Zustands-Bucket, Instanzprofil, Sicherheitsgruppe und eine Route zu Systems Manager. Sie genehmigen den Plan, bevor etwas erstellt wird.</translation>
+    </message>
+    <message>
+        <source>Plan</source>
+        <translation>Planen</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>Zustand</translation>
+    </message>
+    <message>
+        <source>Meta-state</source>
+        <translation>Meta-Zustand</translation>
+    </message>
+    <message>
+        <source>%1 target, recorded in %2meta-state/</source>
+        <translation>Ziel %1, erfasst in %2meta-state/</translation>
     </message>
 </context>
 <context>
@@ -7956,7 +9845,7 @@ Maschinen und Speicher auf AWS aus einem YAML-Baum.</translation>
     </message>
     <message>
         <source>Builder</source>
-        <translation>Ersteller</translation>
+        <translation>Builder</translation>
     </message>
     <message>
         <source>Last run</source>
@@ -7968,11 +9857,11 @@ Maschinen und Speicher auf AWS aus einem YAML-Baum.</translation>
     </message>
     <message>
         <source>Image</source>
-        <translation>Abbild</translation>
+        <translation>Image</translation>
     </message>
     <message>
         <source>Build</source>
-        <translation>Stand</translation>
+        <translation>Build</translation>
     </message>
     <message>
         <source>Machine type</source>
@@ -8007,10 +9896,6 @@ Maschinen und Speicher auf AWS aus einem YAML-Baum.</translation>
         <translation>Noch nichts verzeichnet</translation>
     </message>
     <message>
-        <source>After the first applied run, storages, instances and runs are recorded in meta-state/ and stand here.</source>
-        <translation>Nach dem ersten angewendeten Lauf werden Speicher, Instanzen und Läufe in meta-state/ verzeichnet und stehen hier.</translation>
-    </message>
-    <message>
         <source>yes</source>
         <translation>ja</translation>
     </message>
@@ -8029,10 +9914,6 @@ Maschinen und Speicher auf AWS aus einem YAML-Baum.</translation>
     <message>
         <source>not declared</source>
         <translation>nicht deklariert</translation>
-    </message>
-    <message>
-        <source>%1: %2 → %3, generation %4 (%5)</source>
-        <translation>%1: %2 → %3, Generation %4 (%5)</translation>
     </message>
     <message>
         <source>nothing</source>
@@ -8071,10 +9952,6 @@ Maschinen und Speicher auf AWS aus einem YAML-Baum.</translation>
         <translation>Rechnername</translation>
     </message>
     <message>
-        <source>start script</source>
-        <translation>Startskript</translation>
-    </message>
-    <message>
         <source>Generations</source>
         <translation>Generationen</translation>
     </message>
@@ -8084,7 +9961,7 @@ Maschinen und Speicher auf AWS aus einem YAML-Baum.</translation>
     </message>
     <message>
         <source>Launch parameters</source>
-        <translation>Startwerte</translation>
+        <translation>Startparameter</translation>
     </message>
     <message>
         <source>Instance</source>
@@ -8135,10 +10012,6 @@ Maschinen und Speicher auf AWS aus einem YAML-Baum.</translation>
         <translation>Orte der Zustände</translation>
     </message>
     <message>
-        <source>Root</source>
-        <translation>Wurzel</translation>
-    </message>
-    <message>
         <source>Backend</source>
         <translation>Backend</translation>
     </message>
@@ -8179,56 +10052,12 @@ Maschinen und Speicher auf AWS aus einem YAML-Baum.</translation>
         <translation>Wann</translation>
     </message>
     <message>
-        <source>What failed</source>
-        <translation>Was fehlschlug</translation>
-    </message>
-    <message>
-        <source>Show in the text</source>
-        <translation>Im Text zeigen</translation>
-    </message>
-    <message>
-        <source>The chosen row in full</source>
-        <translation>Die gewählte Zeile im Ganzen</translation>
-    </message>
-    <message>
         <source>%1 %2</source>
         <translation>%1 %2</translation>
     </message>
     <message>
         <source> or </source>
         <translation> oder </translation>
-    </message>
-    <message>
-        <source>Nothing: it is gone, and its record is kept.</source>
-        <translation>Nichts: er ist weg, und was verzeichnet ist, bleibt.</translation>
-    </message>
-    <message>
-        <source>It is no longer declared: the next run would destroy it, if the gate lets it. Declare it again to keep it.</source>
-        <translation>Er ist nicht mehr deklariert: der nächste Lauf würde ihn zerstören, wenn die Prüfung es zulässt. Deklarieren Sie ihn wieder, um ihn zu behalten.</translation>
-    </message>
-    <message>
-        <source>The next run would move it from %1 to %2. Set `state: %1` in the text to leave it as it is.</source>
-        <translation>Der nächste Lauf brächte ihn von %1 nach %2. Setzen Sie `state: %1` im Text, damit er bleibt, wie er ist.</translation>
-    </message>
-    <message>
-        <source>It is as declared. To move it, set `state:` in the text to %1; the preview and Effect show what a run would do.</source>
-        <translation>Er ist wie deklariert. Um ihn zu bewegen, setzen Sie `state:` im Text auf %1; Vorschau und Wirkung zeigen, was ein Lauf täte.</translation>
-    </message>
-    <message>
-        <source>Change it in the text; &quot;Launch parameters&quot; lists what differs from the record and so what a run would change.</source>
-        <translation>Ändern Sie es im Text; „Startwerte“ zeigt, was vom Verzeichneten abweicht und was ein Lauf also ändern würde.</translation>
-    </message>
-    <message>
-        <source>The next run brings the machine to what is declared. Set the value back in the text to leave it as it is.</source>
-        <translation>Der nächste Lauf bringt die Maschine auf das Deklarierte. Setzen Sie den Wert im Text zurück, damit sie bleibt, wie sie ist.</translation>
-    </message>
-    <message>
-        <source>What may be done</source>
-        <translation>Was getan werden kann</translation>
-    </message>
-    <message>
-        <source>Drift: not asked. This is what runs recorded; whether the cloud still agrees, a plan asks and the gate shows.</source>
-        <translation>Abweichung: nicht gefragt. Dies haben Läufe verzeichnet; ob die Cloud noch zustimmt, fragt ein Plan, und die Prüfung zeigt es.</translation>
     </message>
     <message numerus="yes">
         <source> and %n more</source>
@@ -8242,16 +10071,127 @@ Maschinen und Speicher auf AWS aus einem YAML-Baum.</translation>
         <translation>außerhalb geändert: %1</translation>
     </message>
     <message>
-        <source>gone: %1</source>
-        <translation>weg: %1</translation>
+        <source>This storage was destroyed. Only its history remains.</source>
+        <translation>Dieser Speicher wurde gelöscht. Nur sein Verlauf bleibt.</translation>
     </message>
     <message>
-        <source>Drift: none, by the plans in Gate (%1).</source>
-        <translation>Abweichung: keine, nach den Plänen in der Prüfung (%1).</translation>
+        <source>It is no longer declared. The next apply removes it if the gate allows it. Declare it again to keep it.</source>
+        <translation>Die Ressource ist nicht mehr deklariert. Das nächste Anwenden entfernt sie, wenn das Gate es erlaubt. Deklarieren Sie sie erneut, um sie zu behalten.</translation>
     </message>
     <message>
-        <source>Drift, by the plans in Gate: %1.</source>
-        <translation>Abweichung, nach den Plänen in der Prüfung: %1.</translation>
+        <source>The next apply changes it from %1 to %2. Set `state: %1` to prevent that.</source>
+        <translation>Das nächste Anwenden ändert den Zustand von %1 zu %2. `state: %1` verhindert das.</translation>
+    </message>
+    <message>
+        <source>Its state matches the configuration. To change it, set `state:` to %1.</source>
+        <translation>Der Zustand entspricht der Konfiguration. Zum Ändern setzen Sie `state:` auf %1.</translation>
+    </message>
+    <message>
+        <source>%1: %2 → %3, generation %4</source>
+        <translation>%1: %2 → %3, Generation %4</translation>
+    </message>
+    <message>
+        <source>launch script</source>
+        <translation>Startskript</translation>
+    </message>
+    <message>
+        <source>The Launch parameters tab lists any differences from the configuration.</source>
+        <translation>Der Reiter „Startparameter“ zeigt Unterschiede zur Konfiguration.</translation>
+    </message>
+    <message>
+        <source>This value differs from the deployed instance. Revert it to leave the instance unchanged.</source>
+        <translation>Dieser Wert weicht von der bereitgestellten Instanz ab. Setzen Sie ihn zurück, damit sie unverändert bleibt.</translation>
+    </message>
+    <message>
+        <source>Root module</source>
+        <translation>Root-Modul</translation>
+    </message>
+    <message>
+        <source>Failed checks</source>
+        <translation>Fehlgeschlagene Prüfungen</translation>
+    </message>
+    <message>
+        <source>%1 (simulated)</source>
+        <translation>%1 (simuliert)</translation>
+    </message>
+    <message>
+        <source>Show in YAML</source>
+        <translation>In YAML anzeigen</translation>
+    </message>
+    <message>
+        <source>Details of the selected row</source>
+        <translation>Details der gewählten Zeile</translation>
+    </message>
+    <message>
+        <source>Next steps</source>
+        <translation>Nächste Schritte</translation>
+    </message>
+    <message>
+        <source>Storages, instances and runs appear here after the first apply to this target.</source>
+        <translation>Speicher, Instanzen und Läufe erscheinen hier nach dem ersten Anwenden auf dieses Ziel.</translation>
+    </message>
+    <message>
+        <source>To compare these records with the account, choose Check for drift or run a plan.</source>
+        <translation>Zum Vergleich dieser Einträge mit dem Konto wählen Sie „Abweichungen suchen“ oder erstellen einen Plan.</translation>
+    </message>
+    <message>
+        <source>deleted: %1</source>
+        <translation>gelöscht: %1</translation>
+    </message>
+    <message>
+        <source>The latest plan found no drift in %1.</source>
+        <translation>Der letzte Plan fand keine Abweichungen in %1.</translation>
+    </message>
+    <message>
+        <source>The latest plan found drift: %1.</source>
+        <translation>Der letzte Plan fand Abweichungen: %1.</translation>
+    </message>
+</context>
+<context>
+    <name>csis::shell::StatusLine</name>
+    <message>
+        <source>Cursor position</source>
+        <translation>Cursorposition</translation>
+    </message>
+    <message>
+        <source>Encoding and line endings</source>
+        <translation>Kodierung und Zeilenenden</translation>
+    </message>
+    <message>
+        <source>Save status</source>
+        <translation>Speicherstatus</translation>
+    </message>
+    <message>
+        <source>Validation status</source>
+        <translation>Validierungsstatus</translation>
+    </message>
+    <message>
+        <source>Run status</source>
+        <translation>Status des Laufs</translation>
+    </message>
+    <message>
+        <source>mixed line endings</source>
+        <translation>gemischte Zeilenenden</translation>
+    </message>
+    <message>
+        <source>read-only</source>
+        <translation>schreibgeschützt</translation>
+    </message>
+    <message>
+        <source>not saved</source>
+        <translation>nicht gespeichert</translation>
+    </message>
+    <message>
+        <source>saved</source>
+        <translation>gespeichert</translation>
+    </message>
+    <message>
+        <source>validating…</source>
+        <translation>prüft …</translation>
+    </message>
+    <message>
+        <source>validated in %1 ms</source>
+        <translation>geprüft in %1 ms</translation>
     </message>
 </context>
 <context>
@@ -8261,36 +10201,20 @@ Maschinen und Speicher auf AWS aus einem YAML-Baum.</translation>
         <translation>Vorlage</translation>
     </message>
     <message>
-        <source>becomes a text with an encrypted value in it</source>
-        <translation>wird ein Text mit einem verschlüsselten Wert darin</translation>
+        <source>evaluates to a string that contains an encrypted value</source>
+        <translation>ergibt eine Zeichenkette mit einem verschlüsselten Wert</translation>
     </message>
     <message>
-        <source>becomes: %1</source>
-        <translation>wird: %1</translation>
+        <source>evaluates to: %1</source>
+        <translation>ergibt: %1</translation>
     </message>
     <message>
-        <source>from this machine&apos;s environment: %1</source>
-        <translation>aus der Umgebung dieses Rechners: %1</translation>
+        <source>from your environment: %1</source>
+        <translation>aus Ihrer Umgebung: %1</translation>
     </message>
 </context>
 <context>
     <name>csis::shell::Welcome</name>
-    <message>
-        <source>Opened lately</source>
-        <translation>Zuletzt geöffnet</translation>
-    </message>
-    <message>
-        <source>&amp;Open a tree…</source>
-        <translation>Baum ö&amp;ffnen …</translation>
-    </message>
-    <message>
-        <source>Machines and storage, from one tree of text</source>
-        <translation>Maschinen und Speicher aus einem Baum von Text</translation>
-    </message>
-    <message>
-        <source>Open a tree to edit it, see its mistakes as you make them and the generated files as they change, then run it in a sandbox before any cloud hears of it.</source>
-        <translation>Öffnen Sie einen Baum: bearbeiten Sie ihn, sehen Sie Fehler im Entstehen und erzeugte Dateien im Wandel, und führen Sie ihn in einer Sandbox aus, bevor eine Cloud davon hört.</translation>
-    </message>
     <message>
         <source>Start from a &amp;template…</source>
         <translation>Mit einer &amp;Vorlage beginnen …</translation>
@@ -8300,12 +10224,737 @@ Maschinen und Speicher auf AWS aus einem YAML-Baum.</translation>
         <translation>Die &amp;Sandbox ausprobieren</translation>
     </message>
     <message>
-        <source>Opens a copy of the example tree; its runs go to a sandbox on this computer</source>
-        <translation>Öffnet eine Kopie des Beispielbaums; seine Läufe gehen in eine Sandbox auf diesem Rechner</translation>
-    </message>
-    <message>
         <source>Templates</source>
         <translation>Vorlagen</translation>
+    </message>
+    <message>
+        <source>Recent projects</source>
+        <translation>Zuletzt geöffnete Projekte</translation>
+    </message>
+    <message>
+        <source>&amp;Open project…</source>
+        <translation>Projekt ö&amp;ffnen …</translation>
+    </message>
+    <message>
+        <source>AWS instances and storage, described in YAML</source>
+        <translation>AWS-Instanzen und Speicher, in YAML beschrieben</translation>
+    </message>
+    <message>
+        <source>Edit with live validation, review every change before it is applied, and try it all in a local sandbox first.</source>
+        <translation>Mit sofortiger Validierung bearbeiten, jede Änderung vor dem Anwenden prüfen und alles zuerst in einer lokalen Sandbox ausprobieren.</translation>
+    </message>
+    <message>
+        <source>Opens a copy of the example project; its runs go to a sandbox on this computer</source>
+        <translation>Öffnet eine Kopie des Beispielprojekts; seine Läufe verwenden eine Sandbox auf diesem Computer</translation>
+    </message>
+    <message>
+        <source>&amp;New project…</source>
+        <translation>&amp;Neues Projekt …</translation>
+    </message>
+</context>
+<context>
+    <name>csis::shell::Workspace</name>
+    <message>
+        <source>%1 is no longer declared.</source>
+        <translation>%1 ist nicht mehr deklariert.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Edited %n file(s). One Undo reverts them all.</source>
+        <translation>
+            <numerusform>%n Datei bearbeitet. „Rückgängig“ nimmt das zurück.</numerusform>
+            <numerusform>%n Dateien bearbeitet. Einmal „Rückgängig“ nimmt alles zurück.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The text is still being validated; try again.</source>
+        <translation>Der Text wird noch geprüft; versuchen Sie es erneut.</translation>
+    </message>
+</context>
+<context>
+    <name>csis::stateless</name>
+    <message>
+        <source>it has no tofu-address tag</source>
+        <translation>das Tag tofu-address fehlt</translation>
+    </message>
+    <message>
+        <source>its tofu-address tag is &apos;%1&apos;, but it is an %2</source>
+        <translation>das Tag tofu-address lautet „%1“, der Typ ist aber %2</translation>
+    </message>
+    <message>
+        <source>%1 %2 belongs to this estate, but its address is unknown: %3. Fix the tag, or remove the tofu-estate tag.</source>
+        <translation>%1 %2 gehört zu diesem Bestand, die Adresse ist aber unbekannt: %3. Korrigieren Sie das Tag oder entfernen Sie das Tag tofu-estate.</translation>
+    </message>
+    <message>
+        <source>%1 and %2 are both tagged as %3. Delete one, or remove its tofu-estate and tofu-address tags.</source>
+        <translation>%1 und %2 sind beide als %3 markiert. Löschen Sie eine Ressource oder entfernen Sie ihre Tags tofu-estate und tofu-address.</translation>
+    </message>
+    <message>
+        <source>%1: AWS lists %2, but the provider cannot find it. It was just deleted, or the provider uses another region or account.</source>
+        <translation>%1: AWS listet %2 auf, der Provider findet die Ressource aber nicht. Sie wurde gerade gelöscht, oder er verwendet eine andere Region oder ein anderes Konto.</translation>
+    </message>
+    <message>
+        <source>%1: cannot adopt %2 because it does not exist</source>
+        <translation>%1: %2 existiert nicht und lässt sich nicht übernehmen</translation>
+    </message>
+    <message>
+        <source>%1: adopting %2</source>
+        <translation>%1: %2 wird übernommen</translation>
+    </message>
+    <message>
+        <source>%1: %2 already exists and has no ownership tags. Use another name, or pass --adopt &apos;%1&apos;.</source>
+        <translation>%1: %2 existiert bereits und hat keine Besitz-Tags. Verwenden Sie einen anderen Namen oder --adopt &apos;%1&apos;.</translation>
+    </message>
+    <message>
+        <source>%1: %2 belongs to estate %3. Use another name.</source>
+        <translation>%1: %2 gehört zu Bestand %3. Verwenden Sie einen anderen Namen.</translation>
+    </message>
+    <message>
+        <source>%1: %2: %3</source>
+        <translation>%1: %2: %3</translation>
+    </message>
+    <message>
+        <source>%1: %2 is tagged as %3. If you renamed the block, add a moved block or run `stateless mv`.</source>
+        <translation>%1: %2 ist als %3 markiert. Haben Sie den Block umbenannt, ergänzen Sie einen moved-Block oder führen Sie `stateless mv` aus.</translation>
+    </message>
+    <message>
+        <source>%1 (%2) is not in the configuration and is kept</source>
+        <translation>%1 (%2) steht nicht in der Konfiguration und bleibt erhalten</translation>
+    </message>
+    <message>
+        <source>%1 is uploaded again because its content cannot be compared: %2</source>
+        <translation>%1 wird erneut hochgeladen, weil sich der Inhalt nicht vergleichen lässt: %2</translation>
+    </message>
+    <message>
+        <source>%1: stateless mode does not support this type</source>
+        <translation>%1: der zustandslose Modus unterstützt diesen Typ nicht</translation>
+    </message>
+    <message>
+        <source>%1 is in %2, but its provider is for %3. Use a provider alias for %2.</source>
+        <translation>%1 liegt in %2, der Provider gilt aber für %3. Verwenden Sie einen Provider-Alias für %2.</translation>
+    </message>
+    <message>
+        <source>%1: this value of `%2` cannot be verified in AWS; pass --records</source>
+        <translation>%1: dieser Wert von `%2` lässt sich in AWS nicht prüfen; geben Sie --records an</translation>
+    </message>
+    <message>
+        <source>Discovery of %1 is untested. After applying, check that the next plan is empty.</source>
+        <translation>Die Erkennung von %1 ist ungetestet. Prüfen Sie nach dem Anwenden, ob der nächste Plan leer ist.</translation>
+    </message>
+    <message>
+        <source>Without --records, these stay in AWS unnoticed if you remove their blocks later: %1</source>
+        <translation>Ohne --records bleiben diese Ressourcen unbemerkt in AWS, wenn Sie ihre Blöcke später entfernen: %1</translation>
+    </message>
+    <message>
+        <source>Could not check for removed resources of these types: %1. First error: %2</source>
+        <translation>Diese Typen ließen sich nicht auf entfernte Ressourcen prüfen: %1. Erster Fehler: %2</translation>
+    </message>
+    <message>
+        <source>Cannot tell whether %1 exists: %2</source>
+        <translation>Es lässt sich nicht feststellen, ob %1 existiert: %2</translation>
+    </message>
+    <message>
+        <source>%1 and %2 both describe %3. Remove one of them.</source>
+        <translation>%1 und %2 beschreiben beide %3. Entfernen Sie einen der Blöcke.</translation>
+    </message>
+    <message>
+        <source> (if %1 is not yours, pass --foreign &apos;%1&apos;)</source>
+        <translation> (gehört %1 nicht Ihnen, geben Sie --foreign &apos;%1&apos; an)</translation>
+    </message>
+    <message>
+        <source>Ownership tags cannot be added to a file in JSON syntax; convert it to native syntax</source>
+        <translation>In einer Datei mit JSON-Syntax lassen sich keine Besitz-Tags ergänzen; wandeln Sie sie in native Syntax um</translation>
+    </message>
+    <message>
+        <source>An override file could replace the ownership tags; move the change into the original block</source>
+        <translation>Eine Override-Datei könnte die Besitz-Tags ersetzen; verschieben Sie die Änderung in den ursprünglichen Block</translation>
+    </message>
+    <message>
+        <source>If this block has instances: %1</source>
+        <translation>Falls dieser Block Instanzen hat: %1</translation>
+    </message>
+    <message>
+        <source>The variable name %1 is reserved; rename the variable</source>
+        <translation>Der Variablenname %1 ist reserviert; benennen Sie die Variable um</translation>
+    </message>
+    <message>
+        <source>A removed block needs a state; delete it and remove the resource&apos;s tofu-estate and tofu-address tags</source>
+        <translation>Ein removed-Block braucht einen Zustand; löschen Sie ihn und entfernen Sie die Tags tofu-estate und tofu-address der Ressource</translation>
+    </message>
+    <message>
+        <source>There are more than %1 module calls or %2 levels; check for a module that calls itself</source>
+        <translation>Es gibt mehr als %1 Modulaufrufe oder %2 Ebenen; prüfen Sie, ob ein Modul sich selbst aufruft</translation>
+    </message>
+    <message>
+        <source>%1module.%2 is not installed and was not checked; run `tofu get` first, or `stateless plan`</source>
+        <translation>%1module.%2 ist nicht installiert und wurde nicht geprüft; führen Sie zuerst `tofu get` oder `stateless plan` aus</translation>
+    </message>
+    <message>
+        <source>This backend is ignored: stateless mode does not read or write state</source>
+        <translation>Dieses Backend wird ignoriert: Der zustandslose Modus liest und schreibt keinen Zustand</translation>
+    </message>
+    <message>
+        <source>State and plan encryption is ignored: both stay in memory. Records and exported state are not encrypted.</source>
+        <translation>Die Verschlüsselung von Zustand und Plan wird ignoriert: Beide bleiben im Arbeitsspeicher. Datensätze und exportierte Zustände sind unverschlüsselt.</translation>
+    </message>
+    <message>
+        <source>Discovery does not use a provider configured in a child module; pass one from the root module with `providers`</source>
+        <translation>Die Erkennung verwendet keinen in einem Untermodul konfigurierten Provider; übergeben Sie einen mit `providers` aus dem Root-Modul</translation>
+    </message>
+    <message>
+        <source>The provider&apos;s region, profile or role is not known yet; it may depend on variables, locals and functions, but not on resources or data sources</source>
+        <translation>Region, Profil oder Rolle des Providers sind noch unbekannt; sie dürfen von Variablen, lokalen Werten und Funktionen abhängen, nicht aber von Ressourcen oder Datenquellen</translation>
+    </message>
+    <message>
+        <source>Discovery cannot use assume_role_with_web_identity; configure the role in an AWS profile or the environment</source>
+        <translation>Die Erkennung kann assume_role_with_web_identity nicht verwenden; konfigurieren Sie die Rolle in einem AWS-Profil oder der Umgebung</translation>
+    </message>
+    <message>
+        <source>This hides the ownership tags from the provider; remove the tofu- keys from ignore_tags</source>
+        <translation>Das verbirgt die Besitz-Tags vor dem Provider; entfernen Sie die Schlüssel mit tofu- aus ignore_tags</translation>
+    </message>
+    <message>
+        <source>Discovery does not read credentials from the provider block; use a profile or environment variables</source>
+        <translation>Die Erkennung liest keine Zugangsdaten aus dem Provider-Block; verwenden Sie ein Profil oder Umgebungsvariablen</translation>
+    </message>
+    <message>
+        <source>AWS does not know whether a provisioner succeeded; pass --records, or use user data</source>
+        <translation>AWS weiß nicht, ob ein Provisioner erfolgreich war; verwenden Sie --records oder User Data</translation>
+    </message>
+    <message>
+        <source>Stateless mode does not support %1; move it to a root module with a state</source>
+        <translation>Der zustandslose Modus unterstützt %1 nicht; verschieben Sie es in ein Root-Modul mit Zustand</translation>
+    </message>
+    <message>
+        <source>%1 cannot be discovered in AWS; pass --records to keep it in a record store</source>
+        <translation>%1 lässt sich in AWS nicht erkennen; mit --records wird es in einer Datensatzablage geführt</translation>
+    </message>
+    <message>
+        <source>Discovery of %1 is untested; omit --strict to use it</source>
+        <translation>Die Erkennung von %1 ist ungetestet; lassen Sie --strict weg, um sie zu verwenden</translation>
+    </message>
+    <message>
+        <source>Removing %1 would go unnoticed; pass --records, or omit --strict</source>
+        <translation>Das Entfernen von %1 bliebe unbemerkt; geben Sie --records an oder lassen Sie --strict weg</translation>
+    </message>
+    <message>
+        <source>A resource is only discovered in its provider&apos;s region; for another region, use a provider alias</source>
+        <translation>Eine Ressource wird nur in der Region ihres Providers erkannt; verwenden Sie für andere Regionen einen Provider-Alias</translation>
+    </message>
+    <message>
+        <source>This value of `%1` cannot be verified in AWS; pass --records</source>
+        <translation>Dieser Wert von `%1` lässt sich in AWS nicht prüfen; geben Sie --records an</translation>
+    </message>
+    <message>
+        <source>Depending on its value, `%1` needs --records</source>
+        <translation>Je nach Wert braucht `%1` die Option --records</translation>
+    </message>
+    <message>
+        <source>The deployed code cannot be compared; set source_code_hash with filebase64sha256(), or pass --records</source>
+        <translation>Der bereitgestellte Code lässt sich nicht vergleichen; setzen Sie source_code_hash mit filebase64sha256() oder geben Sie --records an</translation>
+    </message>
+    <message>
+        <source>This would ignore changes to the ownership tags; list single keys, such as tags[&quot;Owner&quot;]</source>
+        <translation>Das würde Änderungen der Besitz-Tags ignorieren; nennen Sie einzelne Schlüssel, etwa tags[&quot;Owner&quot;]</translation>
+    </message>
+    <message>
+        <source>it is nested too deeply</source>
+        <translation>zu tief verschachtelt</translation>
+    </message>
+    <message>
+        <source>%1: the response is incomplete or has an unexpected format</source>
+        <translation>%1: die Antwort ist unvollständig oder hat ein unerwartetes Format</translation>
+    </message>
+    <message>
+        <source>Cannot read the response: %1</source>
+        <translation>Die Antwort ist nicht lesbar: %1</translation>
+    </message>
+    <message>
+        <source>%1: the response has too many pages</source>
+        <translation>%1: die Antwort hat zu viele Seiten</translation>
+    </message>
+    <message>
+        <source>%1: the key &apos;%2&apos; cannot be stored in a tag; use a key that is not empty and has no quotes, backslashes, brackets, &apos;$&apos;, &apos;%&apos; or control characters</source>
+        <translation>%1: der Schlüssel „%2“ lässt sich nicht in einem Tag speichern; verwenden Sie einen nicht leeren Schlüssel ohne Anführungszeichen, Backslashes, Klammern, „$“, „%“ oder Steuerzeichen</translation>
+    </message>
+    <message>
+        <source>%1: the address is longer than the %2 characters that fit in the tags; shorten names or keys</source>
+        <translation>%1: die Adresse ist länger als die %2 Zeichen, die in die Tags passen; kürzen Sie Namen oder Schlüssel</translation>
+    </message>
+    <message>
+        <source>the tag before %1 is missing</source>
+        <translation>das Tag vor %1 fehlt</translation>
+    </message>
+    <message>
+        <source>%1 is &apos;%2&apos;, which is not an address</source>
+        <translation>%1 ist „%2“ und damit keine Adresse</translation>
+    </message>
+    <message>
+        <source>%1 is &apos;%2&apos;, which is not a slot number</source>
+        <translation>%1 ist „%2“ und damit keine Slot-Nummer</translation>
+    </message>
+    <message>
+        <source>the plan cannot be read: %1</source>
+        <translation>der Plan ist nicht lesbar: %1</translation>
+    </message>
+    <message>
+        <source>Unknown policy &apos;%1&apos; for undeclared resources. Use delete or keep.</source>
+        <translation>Unbekannte Richtlinie „%1“ für nicht deklarierte Ressourcen. Verwenden Sie delete oder keep.</translation>
+    </message>
+    <message>
+        <source>Cannot read the outputs</source>
+        <translation>Die Ausgaben sind nicht lesbar</translation>
+    </message>
+    <message>
+        <source>This is not an unencrypted version 4 state. Create one with `tofu state pull`.</source>
+        <translation>Dies ist kein unverschlüsselter Zustand der Version 4. Erstellen Sie einen mit `tofu state pull`.</translation>
+    </message>
+    <message>
+        <source>%1/records.json in the record store is damaged, belongs to another estate or was written by a newer version. Restore it from a backup, or upgrade.</source>
+        <translation>%1/records.json in der Datensatzablage ist beschädigt, gehört zu einem anderen Bestand oder stammt von einer neueren Version. Stellen Sie die Datei aus einer Sicherung wieder her oder aktualisieren Sie das Programm.</translation>
+    </message>
+    <message>
+        <source>%1 has no tofu-slot tag, unlike other instances of its block. Tag it with an unused number.</source>
+        <translation>%1 hat anders als andere Instanzen des Blocks kein Tag tofu-slot. Vergeben Sie eine freie Nummer.</translation>
+    </message>
+    <message>
+        <source>%1 belongs to a block with `count` but has no index or slot. Add a tofu-slot tag.</source>
+        <translation>%1 gehört zu einem Block mit `count`, hat aber weder Index noch Slot. Ergänzen Sie ein Tag tofu-slot.</translation>
+    </message>
+    <message>
+        <source>%1 and %2 are both tagged with index %3. Delete one, or remove its ownership tags.</source>
+        <translation>%1 und %2 sind beide mit Index %3 markiert. Löschen Sie eine Ressource oder entfernen Sie ihre Besitz-Tags.</translation>
+    </message>
+    <message>
+        <source>%1 and %2 both have slot %3. Delete one, or tag it with an unused number.</source>
+        <translation>%1 und %2 haben beide Slot %3. Löschen Sie eine Ressource oder geben Sie ihr eine freie Nummer.</translation>
+    </message>
+    <message>
+        <source>No slot numbers are left. Remove the tofu-slot tag from all instances of the block.</source>
+        <translation>Es sind keine Slot-Nummern mehr frei. Entfernen Sie das Tag tofu-slot von allen Instanzen des Blocks.</translation>
+    </message>
+    <message>
+        <source>No valid region is configured. Set `region` in the provider block, or AWS_REGION.</source>
+        <translation>Es ist keine gültige Region konfiguriert. Setzen Sie `region` im Provider-Block oder AWS_REGION.</translation>
+    </message>
+    <message>
+        <source>No AWS credentials were found. Set AWS_PROFILE, or `profile` in the provider block.</source>
+        <translation>Keine AWS-Zugangsdaten gefunden. Setzen Sie AWS_PROFILE oder `profile` im Provider-Block.</translation>
+    </message>
+    <message>
+        <source>HTTP status %1</source>
+        <translation>HTTP-Status %1</translation>
+    </message>
+    <message>
+        <source>The root module does not configure provider aws.%1</source>
+        <translation>Das Root-Modul konfiguriert den Provider aws.%1 nicht</translation>
+    </message>
+    <message>
+        <source>Cannot read %1</source>
+        <translation>%1 kann nicht gelesen werden</translation>
+    </message>
+    <message>
+        <source>%1 in the record store is damaged. Delete it when no apply is running.</source>
+        <translation>%1 in der Datensatzablage ist beschädigt. Löschen Sie die Datei, wenn kein Lauf aktiv ist.</translation>
+    </message>
+    <message>
+        <source>Another apply holds the lease on this estate (%1). Try again when it has finished. If it was killed, the lease expires at %2.</source>
+        <translation>Ein anderer Lauf hält die Sperre dieses Bestands (%1). Versuchen Sie es danach erneut. Wurde er zwangsweise beendet, verfällt die Sperre um %2.</translation>
+    </message>
+    <message>
+        <source>Another apply holds the lease on this estate. Try again when it has finished.</source>
+        <translation>Ein anderer Lauf hält die Sperre dieses Bestands. Versuchen Sie es danach erneut.</translation>
+    </message>
+    <message>
+        <source>%1 is not a directory</source>
+        <translation>%1 ist kein Verzeichnis</translation>
+    </message>
+    <message>
+        <source>%1 calls too many modules</source>
+        <translation>%1 ruft zu viele Module auf</translation>
+    </message>
+    <message>
+        <source>%1: module %2 does not exist</source>
+        <translation>%1: Modul %2 existiert nicht</translation>
+    </message>
+    <message>
+        <source>%1 contains no .tf files</source>
+        <translation>%1 enthält keine .tf-Dateien</translation>
+    </message>
+    <message>
+        <source>Cannot create %1</source>
+        <translation>%1 kann nicht erstellt werden</translation>
+    </message>
+    <message>
+        <source>Cannot copy %1 to %2</source>
+        <translation>%1 lässt sich nicht nach %2 kopieren</translation>
+    </message>
+    <message>
+        <source>Other runs keep changing %1 in the record store. Use --lease for every apply.</source>
+        <translation>Andere Läufe ändern %1 in der Datensatzablage fortlaufend. Verwenden Sie bei jedem Anwenden --lease.</translation>
+    </message>
+    <message>
+        <source>Cannot read %1: %2</source>
+        <translation>%1 kann nicht gelesen werden: %2</translation>
+    </message>
+    <message>
+        <source>Cannot read the record store in bucket %1: %2</source>
+        <translation>Die Datensatzablage in Bucket %1 ist nicht lesbar: %2</translation>
+    </message>
+    <message>
+        <source>The record store %1 does not exist. Create the directory, or use s3://BUCKET/PREFIX.</source>
+        <translation>Die Datensatzablage %1 existiert nicht. Erstellen Sie das Verzeichnis oder verwenden Sie s3://BUCKET/PREFIX.</translation>
+    </message>
+    <message>
+        <source>known after the apply</source>
+        <translation>nach dem Anwenden bekannt</translation>
+    </message>
+    <message>
+        <source>sensitive</source>
+        <translation>vertraulich</translation>
+    </message>
+    <message>
+        <source> (forces a replacement)</source>
+        <translation> (erzwingt Ersetzung)</translation>
+    </message>
+    <message>
+        <source>moved from %1</source>
+        <translation>verschoben von %1</translation>
+    </message>
+    <message>
+        <source>Waiting for another run of this estate on this computer</source>
+        <translation>Warte auf einen anderen Lauf dieses Bestands auf diesem Computer</translation>
+    </message>
+    <message>
+        <source>The apply failed. Fix the cause and run it again; it continues with the resources that were created.</source>
+        <translation>Das Anwenden ist fehlgeschlagen. Beheben Sie die Ursache und wiederholen Sie den Lauf; er setzt mit den erstellten Ressourcen fort.</translation>
+    </message>
+    <message>
+        <source>The refresh failed:
+%1</source>
+        <translation>Das Aktualisieren ist fehlgeschlagen:
+%1</translation>
+    </message>
+    <message>
+        <source>Stopped. The next run continues with the resources that exist.</source>
+        <translation>Gestoppt. Der nächste Lauf setzt mit den vorhandenen Ressourcen fort.</translation>
+    </message>
+    <message>
+        <source>No estate is named. Pass --estate, or set the tag tofu-estate in the provider&apos;s default_tags.</source>
+        <translation>Es ist kein Bestand genannt. Geben Sie --estate an oder setzen Sie das Tag tofu-estate in default_tags des Providers.</translation>
+    </message>
+    <message>
+        <source>Several estates are named: %1. A root module can have only one.</source>
+        <translation>Mehrere Bestände sind genannt: %1. Ein Root-Modul kann nur einen haben.</translation>
+    </message>
+    <message>
+        <source>Invalid estate name &apos;%1&apos;. Use up to 128 lowercase letters, digits and hyphens, starting with a letter.</source>
+        <translation>Ungültiger Bestandsname „%1“. Erlaubt sind bis zu 128 Kleinbuchstaben, Ziffern und Bindestriche, beginnend mit einem Buchstaben.</translation>
+    </message>
+    <message>
+        <source>The plan uses another region, profile or role than discovery did. Pass their variables with --var.</source>
+        <translation>Region, Profil oder Rolle des Plans weichen von der Erkennung ab. Übergeben Sie deren Variablen mit --var.</translation>
+    </message>
+    <message>
+        <source>This root module cannot run in stateless mode.</source>
+        <translation>Dieses Root-Modul eignet sich nicht für den zustandslosen Modus.</translation>
+    </message>
+    <message>
+        <source>Cannot plan because of the errors above.</source>
+        <translation>Wegen der obigen Fehler ist kein Plan möglich.</translation>
+    </message>
+    <message>
+        <source>The lease on this estate could not be renewed. Stopping.</source>
+        <translation>Die Sperre dieses Bestands ließ sich nicht verlängern. Der Lauf wird gestoppt.</translation>
+    </message>
+    <message>
+        <source>Discovery was tested with AWS provider %1, but this root module uses %2.</source>
+        <translation>Die Erkennung wurde mit AWS-Provider %1 getestet, dieses Root-Modul verwendet aber %2.</translation>
+    </message>
+    <message>
+        <source>Cannot evaluate the provider&apos;s region, profile or role; give its variables values, and do not use resources or data sources. %1</source>
+        <translation>Region, Profil oder Rolle des Providers lassen sich nicht auswerten; geben Sie den Variablen Werte und verwenden Sie keine Ressourcen oder Datenquellen. %1</translation>
+    </message>
+    <message>
+        <source>The plan failed:
+%1</source>
+        <translation>Das Planen ist fehlgeschlagen:
+%1</translation>
+    </message>
+    <message>
+        <source>Discovery did not finish after %1 plans. Check for names that change in every plan.</source>
+        <translation>Die Erkennung war nach %1 Plänen nicht abgeschlossen. Suchen Sie nach Namen, die sich in jedem Plan ändern.</translation>
+    </message>
+    <message>
+        <source>The estate changed after the plan was made. Nothing was applied; run the command again.</source>
+        <translation>Der Bestand wurde nach dem Planen geändert. Nichts wurde angewendet; führen Sie den Befehl erneut aus.</translation>
+    </message>
+    <message>
+        <source>Before the next run, copy %1 to %2/records.json in the store.</source>
+        <translation>Kopieren Sie vor dem nächsten Lauf %1 nach %2/records.json in der Ablage.</translation>
+    </message>
+    <message>
+        <source>Cannot store the records of this apply: %1. %2</source>
+        <translation>Die Datensätze dieses Laufs lassen sich nicht speichern: %1. %2</translation>
+    </message>
+    <message>
+        <source>Created, but not listed by AWS with their ownership tags: %1. Do not apply again while a plan still wants to create them.</source>
+        <translation>Erstellt, aber von AWS nicht mit Besitz-Tags aufgelistet: %1. Wenden Sie nicht erneut an, solange ein Plan sie noch erstellen will.</translation>
+    </message>
+    <message>
+        <source>Waiting for AWS to list %1</source>
+        <translation>Warte, bis AWS %1 auflistet</translation>
+    </message>
+    <message>
+        <source>Plans contain secrets and are kept in memory only. Make /dev/shm writable, or set XDG_RUNTIME_DIR to a tmpfs directory.</source>
+        <translation>Pläne enthalten Geheimnisse und bleiben im Arbeitsspeicher. Machen Sie /dev/shm beschreibbar oder setzen Sie XDG_RUNTIME_DIR auf ein tmpfs-Verzeichnis.</translation>
+    </message>
+    <message>
+        <source>Cannot copy module %1: %2</source>
+        <translation>Modul %1 lässt sich nicht kopieren: %2</translation>
+    </message>
+    <message>
+        <source>%1 init failed: %2</source>
+        <translation>%1 init ist fehlgeschlagen: %2</translation>
+    </message>
+    <message>
+        <source>%1 does not use the hashicorp/aws provider, which stateless mode requires</source>
+        <translation>%1 verwendet nicht den Provider hashicorp/aws, den der zustandslose Modus braucht</translation>
+    </message>
+    <message>
+        <source>%1 is a link to a module outside the working copy. Call the module by its real path.</source>
+        <translation>%1 ist ein Link auf ein Modul außerhalb der Arbeitskopie. Rufen Sie das Modul über seinen echten Pfad auf.</translation>
+    </message>
+    <message>
+        <source>Cannot write %1: %2</source>
+        <translation>%1 kann nicht geschrieben werden: %2</translation>
+    </message>
+</context>
+<context>
+    <name>csis::stateserver::LoginForm</name>
+    <message>
+        <source>Server</source>
+        <translation>Server</translation>
+    </message>
+    <message>
+        <source>User</source>
+        <translation>Benutzer</translation>
+    </message>
+    <message>
+        <source>Password</source>
+        <translation>Passwort</translation>
+    </message>
+    <message>
+        <source>Certificates</source>
+        <translation>Zertifikate</translation>
+    </message>
+    <message>
+        <source>Connect</source>
+        <translation>Verbinden</translation>
+    </message>
+    <message>
+        <source>Path to a PEM file</source>
+        <translation>Pfad einer PEM-Datei</translation>
+    </message>
+    <message>
+        <source>CA certificate</source>
+        <translation>CA-Zertifikat</translation>
+    </message>
+    <message>
+        <source>Client certificate</source>
+        <translation>Client-Zertifikat</translation>
+    </message>
+    <message>
+        <source>Client key</source>
+        <translation>Client-Schlüssel</translation>
+    </message>
+</context>
+<context>
+    <name>csis::stateserver::StateServerController</name>
+    <message>
+        <source>The server may already have made the change. Refresh to check.</source>
+        <translation>Der Server hat die Änderung möglicherweise schon ausgeführt. Aktualisieren Sie zur Kontrolle die Ansicht.</translation>
+    </message>
+    <message>
+        <source>Restored %1 as serial %2. Run a plan to compare it with your infrastructure.</source>
+        <translation>%1 wurde mit Seriennummer %2 wiederhergestellt. Ein Plan vergleicht den Zustand mit Ihrer Infrastruktur.</translation>
+    </message>
+    <message>
+        <source>Unlocked %1.</source>
+        <translation>%1 wurde entsperrt.</translation>
+    </message>
+</context>
+<context>
+    <name>csis::stateserver::StateServerPanel</name>
+    <message>
+        <source>Not connected</source>
+        <translation>Nicht verbunden</translation>
+    </message>
+    <message>
+        <source>Connect to a csis-state-server to see its states, locks and version history.</source>
+        <translation>Verbinden Sie sich mit einem csis-state-server, um Zustände, Sperren und Versionen zu sehen.</translation>
+    </message>
+    <message>
+        <source>Filter</source>
+        <translation>Filter</translation>
+    </message>
+    <message>
+        <source>Filter states</source>
+        <translation>Zustände filtern</translation>
+    </message>
+    <message>
+        <source>Refresh</source>
+        <translation>Aktualisieren</translation>
+    </message>
+    <message>
+        <source>Force Unlock…</source>
+        <translation>Entsperren erzwingen …</translation>
+    </message>
+    <message>
+        <source>Roll Back…</source>
+        <translation>Zurücksetzen …</translation>
+    </message>
+    <message>
+        <source>Make the selected earlier version current. The state must be unlocked.</source>
+        <translation>Macht die gewählte frühere Version zur aktuellen. Der Zustand muss entsperrt sein.</translation>
+    </message>
+    <message>
+        <source>Changes</source>
+        <translation>Änderungen</translation>
+    </message>
+    <message>
+        <source>States</source>
+        <translation>Zustände</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>Zustand</translation>
+    </message>
+    <message>
+        <source>Serial</source>
+        <translation>Seriennummer</translation>
+    </message>
+    <message>
+        <source>Written</source>
+        <translation>Geschrieben</translation>
+    </message>
+    <message>
+        <source>By</source>
+        <translation>Von</translation>
+    </message>
+    <message>
+        <source>Lock</source>
+        <translation>Sperre</translation>
+    </message>
+    <message>
+        <source>Versions</source>
+        <translation>Versionen</translation>
+    </message>
+    <message>
+        <source>Select one version to compare it with the newest, or two to compare them.</source>
+        <translation>Wählen Sie eine Version zum Vergleich mit der neuesten oder zwei zum Vergleich miteinander.</translation>
+    </message>
+    <message>
+        <source>Change</source>
+        <translation>Änderung</translation>
+    </message>
+    <message>
+        <source>Address</source>
+        <translation>Adresse</translation>
+    </message>
+    <message>
+        <source>Before</source>
+        <translation>Vorher</translation>
+    </message>
+    <message>
+        <source>After</source>
+        <translation>Nachher</translation>
+    </message>
+    <message>
+        <source>Waiting for the server</source>
+        <translation>Warte auf den Server</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
+    </message>
+    <message>
+        <source>Deleted</source>
+        <translation>Gelöscht</translation>
+    </message>
+    <message>
+        <source>%1 since %2 (%3)</source>
+        <translation>%1 seit %2 (%3)</translation>
+    </message>
+    <message>
+        <source>The server has no states that this user can read.</source>
+        <translation>Der Server hat keine Zustände, die dieser Benutzer lesen darf.</translation>
+    </message>
+    <message>
+        <source>%1 (current)</source>
+        <translation>%1 (aktuell)</translation>
+    </message>
+    <message>
+        <source>Added</source>
+        <translation>Hinzugefügt</translation>
+    </message>
+    <message>
+        <source>Removed</source>
+        <translation>Entfernt</translation>
+    </message>
+    <message>
+        <source>Changed</source>
+        <translation>Geändert</translation>
+    </message>
+    <message>
+        <source>No differences in resources or outputs.</source>
+        <translation>Keine Unterschiede bei Ressourcen oder Ausgaben.</translation>
+    </message>
+    <message>
+        <source>The list is truncated. Run csis-state-server diff to see every change.</source>
+        <translation>Die Liste ist gekürzt. csis-state-server diff zeigt alle Änderungen.</translation>
+    </message>
+    <message>
+        <source>Undelete…</source>
+        <translation>Wiederherstellen …</translation>
+    </message>
+    <message>
+        <source>Changes from serial %1 to serial %2</source>
+        <translation>Änderungen von Seriennummer %1 zu %2</translation>
+    </message>
+    <message>
+        <source>Undelete</source>
+        <translation>Wiederherstellen</translation>
+    </message>
+    <message>
+        <source>Roll Back</source>
+        <translation>Zurücksetzen</translation>
+    </message>
+    <message>
+        <source>Make serial %1 the current state of %2?
+
+This does not change any infrastructure. Resources created after that version will no longer be tracked. Newer versions stay in the history.</source>
+        <translation>Seriennummer %1 zum aktuellen Zustand von %2 machen?
+
+Die Infrastruktur wird nicht geändert. Nach dieser Version erstellte Ressourcen werden nicht mehr erfasst. Neuere Versionen bleiben im Verlauf.</translation>
+    </message>
+    <message>
+        <source>Force Unlock</source>
+        <translation>Entsperren erzwingen</translation>
+    </message>
+    <message>
+        <source>Release the lock that %1 holds on %2?
+
+Make sure that the operation has stopped. If it is still running, it will not be able to save its state.</source>
+        <translation>Die Sperre von %1 auf %2 aufheben?
+
+Stellen Sie sicher, dass der Vorgang beendet ist. Läuft er noch, kann er seinen Zustand nicht speichern.</translation>
+    </message>
+</context>
+<context>
+    <name>csis::studio::CommandController</name>
+    <message>
+        <source>Cannot start cs-image-system: %1</source>
+        <translation>cs-image-system lässt sich nicht starten: %1</translation>
     </message>
 </context>
 <context>
@@ -8313,10 +10962,6 @@ Maschinen und Speicher auf AWS aus einem YAML-Baum.</translation>
     <message>
         <source>The run could not start: %1</source>
         <translation>Der Lauf konnte nicht starten: %1</translation>
-    </message>
-    <message>
-        <source>cs-image-system was found neither beside this program nor on PATH, so nothing can run.</source>
-        <translation>cs-image-system wurde weder neben diesem Programm noch auf PATH gefunden; es kann nichts laufen.</translation>
     </message>
     <message>
         <source>Save as</source>
@@ -8327,24 +10972,40 @@ Maschinen und Speicher auf AWS aus einem YAML-Baum.</translation>
         <translation>%1 wurde nicht gespeichert: %2</translation>
     </message>
     <message>
-        <source>A run that was started elsewhere is still going on; it is followed here.</source>
-        <translation>Ein anderswo gestarteter Lauf ist noch im Gang; er wird hier verfolgt.</translation>
+        <source>Add overlay</source>
+        <translation>Overlay hinzufügen</translation>
     </message>
     <message>
-        <source>The account is being asked…</source>
-        <translation>Das Konto wird gefragt …</translation>
+        <source>YAML files (*.yaml *.yml)</source>
+        <translation>YAML-Dateien (*.yaml *.yml)</translation>
     </message>
     <message>
-        <source>The account was asked. What it says is among the problems.</source>
-        <translation>Das Konto wurde gefragt. Was es sagt, steht unter den Problemen.</translation>
+        <source>State server</source>
+        <translation>Zustandsserver</translation>
+    </message>
+    <message>
+        <source>A run is active. Stop it, or wait for it to finish, before you leave this project.</source>
+        <translation>Ein Lauf ist aktiv. Stoppen Sie ihn oder warten Sie sein Ende ab, bevor Sie dieses Projekt verlassen.</translation>
+    </message>
+    <message>
+        <source>Cannot find cs-image-system. Install it next to Studio or on PATH.</source>
+        <translation>cs-image-system wurde nicht gefunden. Installieren Sie es neben Studio oder im PATH.</translation>
+    </message>
+    <message>
+        <source>Checking the account…</source>
+        <translation>Konto wird geprüft …</translation>
+    </message>
+    <message>
+        <source>The account check has finished. See Problems for the results.</source>
+        <translation>Die Kontoprüfung ist abgeschlossen. Die Ergebnisse stehen unter „Probleme“.</translation>
+    </message>
+    <message>
+        <source>Following a run that was started outside this window.</source>
+        <translation>Ein außerhalb dieses Fensters gestarteter Lauf wird verfolgt.</translation>
     </message>
 </context>
 <context>
     <name>csis::templates</name>
-    <message>
-        <source>this template makes too much, or takes too many steps; make it shorter</source>
-        <translation>diese Vorlage ergibt zu viel oder braucht zu viele Schritte; kürzen Sie sie</translation>
-    </message>
     <message>
         <source>`%1` leads back to this text; the text is left as it is written</source>
         <translation>`%1` führt zu diesem Text zurück; der Text bleibt, wie er geschrieben ist</translation>
@@ -8352,14 +11013,6 @@ Maschinen und Speicher auf AWS aus einem YAML-Baum.</translation>
     <message>
         <source>%1 names nothing here; the text is left as it is written</source>
         <translation>%1 nennt hier nichts; der Text bleibt, wie er geschrieben ist</translation>
-    </message>
-    <message>
-        <source>an encrypted value cannot say which part is meant</source>
-        <translation>ein verschlüsselter Wert kann nicht sagen, welcher Teil gemeint ist</translation>
-    </message>
-    <message>
-        <source>no part of an encrypted value can be taken</source>
-        <translation>von einem verschlüsselten Wert kann kein Teil genommen werden</translation>
     </message>
     <message>
         <source>a key of a mapping must be a text</source>
@@ -8372,10 +11025,6 @@ Maschinen und Speicher auf AWS aus einem YAML-Baum.</translation>
     <message>
         <source>the filter `%1` needs %2, and this is %3</source>
         <translation>der Filter `%1` braucht %2, und dies ist %3</translation>
-    </message>
-    <message>
-        <source>this makes a text that is too large</source>
-        <translation>das ergibt einen zu großen Text</translation>
     </message>
     <message>
         <source>this number is too large</source>
@@ -8418,10 +11067,6 @@ Maschinen und Speicher auf AWS aus einem YAML-Baum.</translation>
         <translation>das Argument `count` des Filters `replace` muss eine Zahl sein</translation>
     </message>
     <message>
-        <source>`%1` has no `%2`; a text that is no template writes it as {{ &apos;%1&apos; }}</source>
-        <translation>`%1` hat kein `%2`; ein Text, der keine Vorlage ist, schreibt es als {{ &apos;%1&apos; }}</translation>
-    </message>
-    <message>
         <source>`{% raw %}` is not understood; write {{ &apos;{{&apos; }} for two braces</source>
         <translation>`{% raw %}` wird nicht verstanden; schreiben Sie {{ &apos;{{&apos; }} für zwei Klammern</translation>
     </message>
@@ -8458,14 +11103,6 @@ Maschinen und Speicher auf AWS aus einem YAML-Baum.</translation>
         <translation>; `| int` macht aus einem Text eine Zahl</translation>
     </message>
     <message>
-        <source>this power is no real number</source>
-        <translation>diese Potenz ist keine reelle Zahl</translation>
-    </message>
-    <message>
-        <source>this value is encrypted, and stands as its marker in generated files: it can be written out, or joined with other texts, and nothing else can be made of it</source>
-        <translation>dieser Wert ist verschlüsselt und steht in erzeugten Dateien als seine Marke: er kann ausgegeben oder mit anderen Texten zusammengefügt werden, und sonst kann nichts daraus gemacht werden</translation>
-    </message>
-    <message>
         <source>filling in a text with `%` is not understood; join texts with `~`</source>
         <translation>das Füllen eines Textes mit `%` wird nicht verstanden; fügen Sie Texte mit `~` zusammen</translation>
     </message>
@@ -8476,10 +11113,6 @@ Maschinen und Speicher auf AWS aus einem YAML-Baum.</translation>
     <message>
         <source>`%1` cannot take %2</source>
         <translation>`%1` kann %2 nicht nehmen</translation>
-    </message>
-    <message>
-        <source>this expression is too deep; cut it into several texts</source>
-        <translation>dieser Ausdruck ist zu tief; teilen Sie ihn auf mehrere Texte auf</translation>
     </message>
     <message>
         <source>something is missing before `%1`</source>
@@ -8550,10 +11183,6 @@ Maschinen und Speicher auf AWS aus einem YAML-Baum.</translation>
         <translation>eine Schleife braucht eine Liste, und dies ist %1</translation>
     </message>
     <message>
-        <source>`{{ }}` holds nothing; write a name in it, or take it out</source>
-        <translation>`{{ }}` enthält nichts; schreiben Sie einen Namen hinein, oder nehmen Sie es heraus</translation>
-    </message>
-    <message>
         <source>a statement begins with a word: `{% if … %}`, `{% for … %}`</source>
         <translation>eine Anweisung beginnt mit einem Wort: `{% if … %}`, `{% for … %}`</translation>
     </message>
@@ -8574,16 +11203,8 @@ Maschinen und Speicher auf AWS aus einem YAML-Baum.</translation>
         <translation>; es gibt `if` und `for`</translation>
     </message>
     <message>
-        <source>statements stand too deep inside of each other</source>
-        <translation>Anweisungen stehen zu tief ineinander</translation>
-    </message>
-    <message>
         <source>`{% %1 %}` has no `{% %2 %}`</source>
         <translation>`{% %1 %}` hat kein `{% %2 %}`</translation>
-    </message>
-    <message>
-        <source>nothing but `{% endif %}` comes behind the part of `{% else %}`</source>
-        <translation>hinter dem Teil von `{% else %}` kommt nur `{% endif %}`</translation>
     </message>
     <message>
         <source>`loop` is the loop&apos;s own word; give the entry another name</source>
@@ -8618,10 +11239,6 @@ Maschinen und Speicher auf AWS aus einem YAML-Baum.</translation>
         <translation>none</translation>
     </message>
     <message>
-        <source>a truth value</source>
-        <translation>ein Wahrheitswert</translation>
-    </message>
-    <message>
         <source>a number</source>
         <translation>eine Zahl</translation>
     </message>
@@ -8641,12 +11258,156 @@ Maschinen und Speicher auf AWS aus einem YAML-Baum.</translation>
         <source>`%1` leads through too many texts that are templates themselves; the text is left as it is written</source>
         <translation>`%1` führt durch zu viele Texte, die selbst Vorlagen sind; der Text bleibt, wie er geschrieben ist</translation>
     </message>
+    <message>
+        <source>this template exceeds the output or step limit; make it shorter</source>
+        <translation>diese Vorlage überschreitet das Ausgabe- oder Schrittlimit; kürzen Sie sie</translation>
+    </message>
+    <message>
+        <source>an encrypted value cannot be used as an index</source>
+        <translation>ein verschlüsselter Wert kann nicht als Index dienen</translation>
+    </message>
+    <message>
+        <source>an encrypted value cannot be indexed or sliced</source>
+        <translation>ein verschlüsselter Wert lässt sich nicht indizieren oder zerteilen</translation>
+    </message>
+    <message>
+        <source>the resulting string is too large</source>
+        <translation>die entstehende Zeichenkette ist zu groß</translation>
+    </message>
+    <message>
+        <source>`%1` has no `%2`; for literal braces, write {{ &apos;%1&apos; }}</source>
+        <translation>`%1` hat kein `%2`; für wörtliche Klammern schreiben Sie {{ &apos;%1&apos; }}</translation>
+    </message>
+    <message>
+        <source>the result of this power is not a real number</source>
+        <translation>das Ergebnis dieser Potenz ist keine reelle Zahl</translation>
+    </message>
+    <message>
+        <source>this value is encrypted: a template can only output or concatenate it</source>
+        <translation>dieser Wert ist verschlüsselt: eine Vorlage kann ihn nur ausgeben oder verketten</translation>
+    </message>
+    <message>
+        <source>this expression is too deep; split it</source>
+        <translation>dieser Ausdruck ist zu tief verschachtelt; teilen Sie ihn auf</translation>
+    </message>
+    <message>
+        <source>`{{ }}` is empty; add an expression or remove it</source>
+        <translation>`{{ }}` ist leer; ergänzen Sie einen Ausdruck oder entfernen Sie es</translation>
+    </message>
+    <message>
+        <source>statements are nested too deeply</source>
+        <translation>die Anweisungen sind zu tief verschachtelt</translation>
+    </message>
+    <message>
+        <source>only `{% endif %}` can follow the `{% else %}` branch</source>
+        <translation>auf den Zweig `{% else %}` darf nur `{% endif %}` folgen</translation>
+    </message>
+    <message>
+        <source>a boolean</source>
+        <translation>ein Wahrheitswert</translation>
+    </message>
 </context>
 <context>
     <name>csis::terraform</name>
     <message>
         <source>has a part in it</source>
         <translation>hat einen Teil darin</translation>
+    </message>
+    <message>
+        <source>%1 more</source>
+        <translation>%1 weitere</translation>
+    </message>
+    <message>
+        <source>Saves the plan to a file, so that the gate and the apply use the same plan.</source>
+        <translation>Speichert den Plan in einer Datei, damit derselbe Plan geprüft und angewendet wird.</translation>
+    </message>
+    <message>
+        <source>The plan must show no changes at the new state location.</source>
+        <translation>Am neuen Ort des Zustands darf der Plan keine Änderungen zeigen.</translation>
+    </message>
+    <message>
+        <source>Replacement requested for: %1.</source>
+        <translation>Ersetzung angefordert für: %1.</translation>
+    </message>
+    <message>
+        <source>Blocks any destroy that the configuration does not request.</source>
+        <translation>Blockiert jede Löschung, die die Konfiguration nicht anfordert.</translation>
+    </message>
+    <message>
+        <source>Requested: %1.</source>
+        <translation>Angefordert: %1.</translation>
+    </message>
+    <message>
+        <source>A volume is detached only after it has been unmounted.</source>
+        <translation>Ein Volume wird erst nach dem Aushängen getrennt.</translation>
+    </message>
+    <message>
+        <source>Work outside the plan is listed with its resource IDs before anything is changed.</source>
+        <translation>Arbeiten außerhalb des Plans werden mit ihren Ressourcen-IDs aufgelistet, bevor etwas geändert wird.</translation>
+    </message>
+    <message>
+        <source>Acts on the resource ID that was listed with the plan.</source>
+        <translation>Wirkt auf die mit dem Plan aufgelistete Ressourcen-ID.</translation>
+    </message>
+    <message>
+        <source>Checks both locations and backs up the state before moving it to %1.</source>
+        <translation>Prüft beide Orte und sichert den Zustand vor dem Verschieben nach %1.</translation>
+    </message>
+    <message>
+        <source>Copies the state to its new location.</source>
+        <translation>Kopiert den Zustand an seinen neuen Ort.</translation>
+    </message>
+    <message>
+        <source>The next step removes entries from the state; the backup lets you undo that.</source>
+        <translation>Der nächste Schritt entfernt Einträge aus dem Zustand; mit der Sicherung lässt sich das rückgängig machen.</translation>
+    </message>
+    <message>
+        <source>Updates the state before planning.</source>
+        <translation>Aktualisiert den Zustand vor dem Planen.</translation>
+    </message>
+    <message>
+        <source>Initializes the directory with the current backend settings.</source>
+        <translation>Initialisiert das Verzeichnis mit den aktuellen Backend-Einstellungen.</translation>
+    </message>
+    <message>
+        <source>Prevents the gate from reading an old plan if planning fails.</source>
+        <translation>Verhindert, dass das Gate einen alten Plan liest, falls das Planen fehlschlägt.</translation>
+    </message>
+    <message>
+        <source>The plan at the new location showed no changes, so the migration is complete.</source>
+        <translation>Der Plan am neuen Ort zeigte keine Änderungen, daher ist die Migration abgeschlossen.</translation>
+    </message>
+    <message>
+        <source>Checks apply_%1 again, in case the configuration has changed.</source>
+        <translation>Prüft apply_%1 erneut, falls sich die Konfiguration geändert hat.</translation>
+    </message>
+    <message>
+        <source>Applies exactly the plan that passed the gate.</source>
+        <translation>Wendet genau den Plan an, der das Gate bestanden hat.</translation>
+    </message>
+    <message>
+        <source>Decrypts values into a directory that is never committed.</source>
+        <translation>Entschlüsselt Werte in ein Verzeichnis, das nie committet wird.</translation>
+    </message>
+    <message>
+        <source>This step reads decrypted values.</source>
+        <translation>Dieser Schritt liest entschlüsselte Werte.</translation>
+    </message>
+    <message>
+        <source>Formats the generated files.</source>
+        <translation>Formatiert die erzeugten Dateien.</translation>
+    </message>
+    <message>
+        <source>Installs providers and modules. A dry run does not access the state.</source>
+        <translation>Installiert Provider und Module. Ein Probelauf greift nicht auf den Zustand zu.</translation>
+    </message>
+    <message>
+        <source>Installs providers and modules, and configures the backend.</source>
+        <translation>Installiert Provider und Module und konfiguriert das Backend.</translation>
+    </message>
+    <message>
+        <source>Checks the generated files for errors before planning.</source>
+        <translation>Prüft die erzeugten Dateien vor dem Planen auf Fehler.</translation>
     </message>
 </context>
 <context>
@@ -8660,49 +11421,55 @@ Maschinen und Speicher auf AWS aus einem YAML-Baum.</translation>
         <translation>%1 kann nicht geschrieben werden</translation>
     </message>
     <message>
-        <source>%1 holds no providers (CSIS_PROVIDER_MIRROR)</source>
-        <translation>%1 enthält keine Provider (CSIS_PROVIDER_MIRROR)</translation>
-    </message>
-    <message>
         <source>could not read its version (`%1`): %2</source>
         <translation>die Fassung war nicht zu lesen (`%1`): %2</translation>
-    </message>
-    <message>
-        <source>it ended with %1</source>
-        <translation>es endete mit %1</translation>
     </message>
     <message>
         <source>%1 could not parse a version from `%2`</source>
         <translation>%1 konnte aus `%2` keine Fassung lesen</translation>
     </message>
-</context>
-<context>
-    <name>csis::tools::CacheLock</name>
     <message>
         <source>--locked: another tofu-using command holds %1 (pid %2) -- one tofu process at a time fills a plugin cache; wait for it, or end it</source>
         <translation>--locked: ein anderer Befehl, der tofu benutzt, hält %1 (pid %2) -- nur ein tofu-Prozess zugleich füllt einen Cache; warten Sie auf ihn, oder beenden Sie ihn</translation>
     </message>
-</context>
-<context>
-    <name>live</name>
     <message>
-        <source>keys carry no expiry</source>
-        <translation>Schlüssel tragen kein Ende</translation>
+        <source>Cannot run %1: %2</source>
+        <translation>%1 lässt sich nicht ausführen: %2</translation>
+    </message>
+    <message>
+        <source>The installation was cancelled.</source>
+        <translation>Die Installation wurde abgebrochen.</translation>
+    </message>
+    <message>
+        <source>Set-up failed: %1</source>
+        <translation>Die Einrichtung ist fehlgeschlagen: %1</translation>
+    </message>
+    <message>
+        <source>%1 contains no providers (CSIS_PROVIDER_MIRROR)</source>
+        <translation>%1 enthält keine Provider (CSIS_PROVIDER_MIRROR)</translation>
+    </message>
+    <message>
+        <source>it exited with code %1</source>
+        <translation>es endete mit Exit-Code %1</translation>
+    </message>
+    <message>
+        <source>OpenTofu is not installed yet. The first run downloads it.</source>
+        <translation>OpenTofu ist noch nicht installiert. Der erste Lauf lädt es herunter.</translation>
     </message>
 </context>
 <context>
     <name>main</name>
     <message>
-        <source>Edits a CSIS tree, shows what it generates, and runs it.</source>
-        <translation>Bearbeitet einen CSIS-Baum, zeigt, was er erzeugt, und führt ihn aus.</translation>
+        <source>Edits a CSIS project, shows what it generates, and runs it.</source>
+        <translation>Bearbeitet ein CSIS-Projekt, zeigt die erzeugten Dateien und führt es aus.</translation>
     </message>
     <message>
-        <source>Root folder of the tree to open</source>
-        <translation>Wurzelordner des Baums, der geöffnet werden soll</translation>
+        <source>Project directory to open</source>
+        <translation>Zu öffnendes Projektverzeichnis</translation>
     </message>
     <message>
-        <source>A file laid over the tree; may be given again</source>
-        <translation>Eine Datei, die über den Baum gelegt wird; darf mehrmals stehen</translation>
+        <source>Overlay file to apply to the project (repeatable)</source>
+        <translation>Overlay-Datei für das Projekt (mehrfach möglich)</translation>
     </message>
 </context>
 </TS>

@@ -83,17 +83,17 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>Gone outside: %n</source>
+        <source>Deleted outside: %n</source>
         <translation>
-            <numerusform>Gone outside: %n</numerusform>
-            <numerusform>Gone outside: %n</numerusform>
+            <numerusform>Deleted outside: %n</numerusform>
+            <numerusform>Deleted outside: %n</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>Checks that do not hold: %n</source>
+        <source>Failed checks: %n</source>
         <translation>
-            <numerusform>Checks that do not hold: %n</numerusform>
-            <numerusform>Checks that do not hold: %n</numerusform>
+            <numerusform>Failed checks: %n</numerusform>
+            <numerusform>Failed checks: %n</numerusform>
         </translation>
     </message>
 </context>
@@ -110,20 +110,6 @@
 <context>
     <name>csis::gate::GateView</name>
     <message numerus="yes">
-        <source>%n change(s) would destroy what nothing sanctions.</source>
-        <translation>
-            <numerusform>%n change would destroy what nothing sanctions.</numerusform>
-            <numerusform>%n changes would destroy what nothing sanctions.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Judged: %n root(s).</source>
-        <translation>
-            <numerusform>Judged: %n root.</numerusform>
-            <numerusform>Judged: %n roots.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%n change(s)</source>
         <translation>
             <numerusform>%n change</numerusform>
@@ -138,10 +124,24 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n change(s) would lose or expose something, and nothing sanctions that.</source>
+        <source>Root modules evaluated: %n.</source>
         <translation>
-            <numerusform>%n change would lose or expose something, and nothing sanctions that.</numerusform>
-            <numerusform>%n changes would lose or expose something, and nothing sanctions that.</numerusform>
+            <numerusform>Root modules evaluated: %n.</numerusform>
+            <numerusform>Root modules evaluated: %n.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n change(s) would destroy resources without your request.</source>
+        <translation>
+            <numerusform>%n change would destroy resources without your request.</numerusform>
+            <numerusform>%n changes would destroy resources without your request.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n change(s) would lose or expose data without an allow rule.</source>
+        <translation>
+            <numerusform>%n change would lose or expose data without an allow rule.</numerusform>
+            <numerusform>%n changes would lose or expose data without an allow rule.</numerusform>
         </translation>
     </message>
 </context>
@@ -240,10 +240,10 @@
 <context>
     <name>csis::rules</name>
     <message numerus="yes">
-        <source>Mend all %n of this kind</source>
+        <source>Fix all %n of this kind</source>
         <translation>
-            <numerusform>Mend all %n of this kind</numerusform>
-            <numerusform>Mend all %n of this kind</numerusform>
+            <numerusform>Fix the one of this kind</numerusform>
+            <numerusform>Fix all %n of this kind</numerusform>
         </translation>
     </message>
 </context>
@@ -260,10 +260,10 @@
 <context>
     <name>csis::settings::KeyboardPage</name>
     <message numerus="yes">
-        <source>%n action(s) share a key with another one; such a key does nothing.</source>
+        <source>Actions with conflicting shortcuts: %n. These shortcuts do nothing.</source>
         <translation>
-            <numerusform>%n action shares a key with another one; such a key does nothing.</numerusform>
-            <numerusform>%n actions share a key with another one; such a key does nothing.</numerusform>
+            <numerusform>Actions with conflicting shortcuts: %n. These shortcuts do nothing.</numerusform>
+            <numerusform>Actions with conflicting shortcuts: %n. These shortcuts do nothing.</numerusform>
         </translation>
     </message>
 </context>
@@ -274,6 +274,23 @@
         <translation>
             <numerusform>%n provider in %1</numerusform>
             <numerusform>%n providers in %1</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>csis::shell::EditPage</name>
+    <message numerus="yes">
+        <source>Replaced in %1: %n place(s). Nothing is saved yet.</source>
+        <translation>
+            <numerusform>Replaced in %1: %n place. Nothing is saved yet.</numerusform>
+            <numerusform>Replaced in %1: %n places. Nothing is saved yet.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n file(s)</source>
+        <translation>
+            <numerusform>%n file</numerusform>
+            <numerusform>%n files</numerusform>
         </translation>
     </message>
 </context>
@@ -297,24 +314,17 @@
 <context>
     <name>csis::shell::EffectView</name>
     <message numerus="yes">
-        <source>A run would be refused before it starts: %n error(s).</source>
-        <translation>
-            <numerusform>A run would be refused before it starts: %n error.</numerusform>
-            <numerusform>A run would be refused before it starts: %n errors.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>By the records, not by asking the cloud: %n sentence(s)</source>
-        <translation>
-            <numerusform>By the records, not by asking the cloud: %n sentence</numerusform>
-            <numerusform>By the records, not by asking the cloud: %n sentences</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>… and %n more</source>
         <translation>
             <numerusform>… and %n more</numerusform>
             <numerusform>… and %n more</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Fix %n error(s) before you run.</source>
+        <translation>
+            <numerusform>Fix %n error before you run.</numerusform>
+            <numerusform>Fix %n errors before you run.</numerusform>
         </translation>
     </message>
 </context>
@@ -353,7 +363,31 @@
     </message>
 </context>
 <context>
-    <name>csis::shell::MainWindow</name>
+    <name>csis::shell::ItemOperations</name>
+    <message numerus="yes">
+        <source> and %n more</source>
+        <translation>
+            <numerusform> and %n more</numerusform>
+            <numerusform> and %n more</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>References in %n place(s) are kept and become errors, because removing them would select the default.</source>
+        <translation>
+            <numerusform>References in %n place are kept and become errors, because removing them would select the default.</numerusform>
+            <numerusform>References in %n places are kept and become errors, because removing them would select the default.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n place(s) refer to it: %1.</source>
+        <translation>
+            <numerusform>%n place refers to it: %1.</numerusform>
+            <numerusform>%n places refer to it: %1.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>csis::shell::MainToolBar</name>
     <message numerus="yes">
         <source>%n error(s)</source>
         <translation>
@@ -368,62 +402,6 @@
             <numerusform>%n warnings</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>A run reads what is saved; %n file(s) are not.</source>
-        <translation>
-            <numerusform>A run reads what is saved; %n file is not.</numerusform>
-            <numerusform>A run reads what is saved; %n files are not.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>The tree has %n error(s); a run would refuse it</source>
-        <translation>
-            <numerusform>The tree has %n error; a run would refuse it</numerusform>
-            <numerusform>The tree has %n errors; a run would refuse it</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Replaced in %1: %n place(s). Nothing is saved yet.</source>
-        <translation>
-            <numerusform>Replaced in %1: %n place. Nothing is saved yet.</numerusform>
-            <numerusform>Replaced in %1: %n places. Nothing is saved yet.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n file(s)</source>
-        <translation>
-            <numerusform>%n file</numerusform>
-            <numerusform>%n files</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source> and %n more</source>
-        <translation>
-            <numerusform> and %n more</numerusform>
-            <numerusform> and %n more</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n place(s) would take the default without it. They stay as they are and become errors.</source>
-        <translation>
-            <numerusform>%n place would take the default without it. It stays as it is and becomes an error.</numerusform>
-            <numerusform>%n places would take the default without it. They stay as they are and become errors.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n place(s) refer to it: %1.</source>
-        <translation>
-            <numerusform>%n place refers to it: %1.</numerusform>
-            <numerusform>%n places refer to it: %1.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Done in %n file(s); one undo takes all of it back</source>
-        <translation>
-            <numerusform>Done in %n file; one undo takes all of it back</numerusform>
-            <numerusform>Done in %n files; one undo takes all of it back</numerusform>
-        </translation>
-    </message>
 </context>
 <context>
     <name>csis::shell::MergeWindow</name>
@@ -435,10 +413,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n of them changed on both sides: choose whose it is.</source>
+        <source>%n of them changed on both sides: choose a version.</source>
         <translation>
-            <numerusform>%n of them changed on both sides: choose whose it is.</numerusform>
-            <numerusform>%n of them changed on both sides: choose whose they are.</numerusform>
+            <numerusform>%n of them changed on both sides: choose a version.</numerusform>
+            <numerusform>%n of them changed on both sides: choose a version.</numerusform>
         </translation>
     </message>
 </context>
@@ -469,6 +447,16 @@
         <translation>
             <numerusform> and %n more</numerusform>
             <numerusform> and %n more</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>csis::shell::Workspace</name>
+    <message numerus="yes">
+        <source>Edited %n file(s). One Undo reverts them all.</source>
+        <translation>
+            <numerusform>Edited %n file. One Undo reverts it.</numerusform>
+            <numerusform>Edited %n files. One Undo reverts them all.</numerusform>
         </translation>
     </message>
 </context>
