@@ -36,7 +36,7 @@ FakeMachine::FakeMachine()
     program(u"findmnt"_s, "grep -qxF -- \"$LAST\" mounts\n");
     program(u"umount"_s, "grep -qxF -- \"$LAST\" busy stubborn 2>/dev/null && { echo \"umount: $LAST: target is busy.\" >&2; exit 32; }\n"
                          "grep -vxF -- \"$LAST\" mounts > left; mv left mounts\n");
-    program(u"fuser"_s, "grep -vxF -- \"$LAST\" busy > left 2>/dev/null; mv left busy\n");
+    program(u"fuser"_s, "printf ' 892'; grep -vxF -- \"$LAST\" busy > left 2>/dev/null; mv left busy\n");
     program(u"sleep"_s, "true\n");
     program(u"sync"_s, "true\n");
     program(u"rmdir"_s, "echo \"$LAST\" >> removed\n");
