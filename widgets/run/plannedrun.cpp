@@ -46,6 +46,7 @@ QString whyOf(lifecycle::StepKind kind)
     case StepKind::Apply: return PlanWords::tr("Applies the plan that passed the gate.");
     case StepKind::Unmount: return PlanWords::tr("Unmounts a storage before it is detached.");
     case StepKind::Transition: return PlanWords::tr("Saves or restores a storage's data when its state changes.");
+    case StepKind::ListEffects: // carries its own explanation
     case StepKind::Other: break;
     }
     return {};
