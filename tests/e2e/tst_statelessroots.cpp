@@ -31,7 +31,7 @@ private Q_SLOTS:
     void rootsOfATree()
     {
         QFETCH(QString, folder);
-        const QString root = m_tree + u"/.csis/sandbox/generated/"_s + folder;
+        const QString root = m_tree + u"/generated/"_s + folder;
         if (!QFile::exists(root)) {
             const Printed generated =
                 runProgram({u"--root-dir"_s, m_tree, u"generate"_s, u"storage"_s, u"instance-image"_s, u"--no-tool"_s}, m_folder.path(), m_variables);
@@ -42,7 +42,7 @@ private Q_SLOTS:
         const auto ask = [&](const QString &action, const QStringList &more) {
             return runProgram(QStringList{u"stateless"_s, action, root} + more + estate, m_folder.path(), {}, {}, 600000);
         };
-        const Printed applied = ask(u"apply"_s, {u"--yes"_s, u"--outputs"_s, m_tree + u"/.csis/sandbox/state/%1.tfstate"_s.arg(builder)});
+        const Printed applied = ask(u"apply"_s, {u"--yes"_s, u"--outputs"_s, m_tree + u"/state/%1.tfstate"_s.arg(builder)});
         CSIS_ENDS_WITH(applied, 0);
         const Printed plan = ask(u"plan"_s, {u"--detailed-exitcode"_s});
         CSIS_ENDS_WITH(plan, 0);

@@ -58,6 +58,15 @@ class Upgrade(EstateTest):
         self.assertEqual(changes, {"aws_ebs_volume.pool[1]": "create"})
 
 
+class SandboxRecords(EstateTest):
+    def test_real_records_are_not_touched(self):
+        self.write(PROVIDER)
+        self.environment["CSIS_TARGET"] = "sandbox"
+        # The lease is written before the run fails at init.
+        self.stateless("apply", "--lease", f"--records={self.folder}", "--tofu=false", code=1)
+        self.assertEqual(list(self.folder.rglob("lease.json")), [self.folder / ".sandbox" / self.estate / "lease.json"])
+
+
 class Types(EstateTest):
     def test_create_plan_update_remove(self):
         fixtures = "".join(path.read_text() for path in sorted(DATA.glob("*.tf")))

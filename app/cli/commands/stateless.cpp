@@ -273,6 +273,11 @@ int planOrApply(const StatelessOptions &arguments, const Arguments &global)
     const Result<QProcessEnvironment> environment = statelessEnvironment(global);
     if (!environment)
         return giveUp(environment.error());
+    // A sandbox run must not overwrite the records of the real estate.
+    if (global.target == "sandbox"_L1 && QFileInfo(request->records).isDir()) {
+        request->records += u"/.sandbox"_s;
+        QDir().mkpath(request->records);
+    }
     request->environment = *environment;
     request->tool = statelessTool(arguments.tool, *environment);
     stateless::Run run(*request, {complain, complainRaw, [](const Diagnostic &finding) { complain(formatDiagnostic(finding)); }});
