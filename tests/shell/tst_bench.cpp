@@ -71,7 +71,7 @@ int beStarted(double asked, const QString &tree)
         watch = std::make_unique<LoopWatch>();
     });
     const auto usable = [&] { return controller.session()->verdict() && isShown(controller); };
-    QObject::connect(controller.window(), &shell::MainWindow::verdictShown, controller.window(), [&] {
+    QObject::connect(controller.window()->workspace()->refresher(), &shell::Refresher::shown, controller.window(), [&] {
         if (!usable())
             return;
         controller.window()->repaint();
@@ -127,7 +127,7 @@ private:
         };
         // A key is told with the next turn of the loop; what tells of the verdict comes after that.
         QEventLoop loop;
-        QObject::connect(controller.window(), &shell::MainWindow::verdictShown, &loop, [&] {
+        QObject::connect(controller.window()->workspace()->refresher(), &shell::Refresher::shown, &loop, [&] {
             if (settled())
                 loop.quit();
         });
