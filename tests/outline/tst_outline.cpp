@@ -95,7 +95,7 @@ private Q_SLOTS:
         shown.pending = {u"storages:data_vol"_s};
         model.setContent(shown);
         QCOMPARE(printed(model), u"Storages\n"
-                                 "  data_vol, aws-ebs, differs from its record\n"
+                                 "  data_vol, aws-ebs, has pending changes\n"
                                  "  site, aws-ebs, 2 error(s), 1 warning(s)\n"
                                  "Instances\n"
                                  "  web, t3.small, not saved, from an overlay only\n"

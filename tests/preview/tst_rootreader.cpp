@@ -68,7 +68,7 @@ private Q_SLOTS:
         const QString root = u"generated/instances/machines/instance-generation/root.tf"_s;
         QTest::newRow("variable") << "var.name"_ba << u"variable name\ntype = string\ndefault = \"a\"\nroot.tf, line 1"_s << root + u":0-3"_s;
         QTest::newRow("local") << "local.size"_ba << u"local size\nsize = 3\nroot.tf, line 6"_s << root + u":5-5"_s;
-        QTest::newRow("argument") << "name   ="_ba << u"variable name: string\nName of it.\nIt must be given."_s << folder + u"/variables.tf:1-4"_s;
+        QTest::newRow("argument") << "name   ="_ba << u"variable name: string\nName of it.\nIt is required."_s << folder + u"/variables.tf:1-4"_s;
         QTest::newRow("argument with default") << "size   ="_ba << u"variable size\nDefault: 1"_s << folder + u"/variables.tf:5-7"_s;
         QTest::newRow("argument that is none") << "wrong "_ba << u"The module has no variable \"wrong\"."_s << QString();
         QTest::newRow("meta argument") << "source"_ba << QString() << QString();
