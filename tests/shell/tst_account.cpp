@@ -89,7 +89,7 @@ private Q_SLOTS:
         check->trigger();
         QTRY_COMPARE_WITH_TIMEOUT(messages(studio.session(), u"account"_s),
                                   QStringList{u"warning: runtime 'aws-ohio': identity, VPC, subnets, security groups, availability zones not checked -- the account "
-                        "could not be queried: the sandbox does not run; start it first"_s},
+                        "could not be queried: the sandbox is not running; start it first"_s},
                                   20'000);
         QVERIFY(service.requests().isEmpty());
 
