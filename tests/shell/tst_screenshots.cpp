@@ -320,8 +320,9 @@ private Q_SLOTS:
         for (const preview::PreviewFile &one : window.editPage()->preview()->model()->files()) {
             if (one.state == preview::FileState::Gone)
                 continue;
-            QDir().mkpath(studio.path(one.path).section(u'/', 0, -2));
-            studio.write(one.path, QByteArray(one.bytes).replace("quickstart-example-archive", "quickstart-archive"));
+            const QString stored = one.path.startsWith("meta-state/"_L1) ? u".csis/sandbox/"_s + one.path : one.path;
+            QDir().mkpath(studio.path(stored).section(u'/', 0, -2));
+            studio.write(stored, QByteArray(one.bytes).replace("quickstart-example-archive", "quickstart-archive"));
             if (one.path.endsWith(".tf"_L1) && one.bytes.contains("quickstart-example-archive"))
                 roots = one.path;
         }
