@@ -95,6 +95,7 @@ class SignIn(ProjectTest):
     def test_instance_role(self):
         self.profile("region=us-east-2\n")
         self.env["AWS_EC2_METADATA_DISABLED"] = "false"
+        self.env["AWS_EC2_METADATA_SERVICE_ENDPOINT"] += "/"  # older versions of the CLI require it
         self.check("INSTANCE")
 
     def test_single_quotes_in_credential_process(self):

@@ -53,7 +53,7 @@ private Q_SLOTS:
         QVERIFY(QFile::exists(tree + u"/README.md"_s) && QFile::exists(tree + u"/tfmodules/aws_storage_ebs/main.tf"_s));
         // A tool that meets what the trees require, so that only the tree is judged.
         const QString tool = folder.filePath(u"bin/tofu"_s);
-        QVERIFY(writeBytes(tool, "#!/bin/sh\necho '{\"terraform_version\": \"1.9.1\"}'\n"));
+        QVERIFY(writeBytes(tool, "#!/bin/sh\necho '{\"terraform_version\": \"1.10.0\"}'\n"));
         QVERIFY(QFile::setPermissions(tool, QFile::ReadOwner | QFile::WriteOwner | QFile::ExeOwner));
         const QMap<QString, QString> variables{{u"PATH"_s, folder.filePath(u"bin"_s) + u":/usr/bin:/bin"_s}};
         const Printed judged = runProgram({u"--root-dir"_s, tree, u"validate"_s}, folder.path(), variables);

@@ -192,7 +192,7 @@ private Q_SLOTS:
         QVERIFY2(printed.exit == exit, qPrintable(printed.all()));
         QVERIFY2((u'\n' + printed.out).contains(u'\n' + line), qPrintable(printed.out));
         QCOMPARE(printed.err.trimmed(), trouble);
-        for (const QString &other : {u"tool: "_s, u"executable: tofu 1.9.1 meets >=1.6,<2\n"_s, u"providers: "_s, u"modules: 4 in "_s, u"sandbox: "_s, u"git: "_s,
+        for (const QString &other : {u"tool: "_s, u"executable: tofu 1.9.1 meets >=1.6,<2\n"_s, u"providers: "_s, u"modules: 5 in "_s, u"sandbox: "_s, u"git: "_s,
                                      u"identity: none -- "_s})
             QVERIFY2((u'\n' + printed.out).contains(u'\n' + other), qPrintable(other + u" among\n"_s + printed.out));
         const Printed json = call(QStringList{u"--json"_s} + command);

@@ -264,7 +264,7 @@ private Q_SLOTS:
         QVERIFY(!files::copyTemplate(data.path(), u"huge"_s, tree, false));
         const auto copied = files::copyTemplate(data.path(), u"small"_s, tree, false);
         QVERIFY(copied.has_value());
-        QCOMPARE(*copied, (QStringList{u"cfg/_config.yml"_s, u"tfmodules/aws_instance/main.tf"_s}));
+        QCOMPARE(*copied, (QStringList{u".gitignore"_s, u"cfg/_config.yml"_s, u"tfmodules/aws_instance/main.tf"_s}));
         QCOMPARE(read(tree + u"/cfg/_config.yml"_s), "id: x\r\nconfig:\r\n  # module_source_base: no\r\n  module_source_base: 'tfmodules' # here\r\n");
 
         QVERIFY(write(tree + u"/cfg/_config.yml"_s, "mine"));
