@@ -155,7 +155,7 @@ private Q_SLOTS:
         writeBytes(path(u"guards.json"_s), R"({"version":1,"lineage":"l","serial":3,"addresses":1})");
         const Printed blind = call({u"gate-plan"_s, plan, u"--guards"_s, u"guards.json"_s, u"--json"_s});
         QCOMPARE(blind.exit, 3);
-        QVERIFY2(blind.err.contains(u"NOT EVALUATED: serial and lineage"_s), qPrintable(blind.err));
+        QVERIFY2(blind.err.contains(u"NOT EVALUATED: the state's serial and lineage"_s), qPrintable(blind.err));
         writeBytes(path(u"guards.json"_s), R"({"version":7})");
         QCOMPARE(call({u"gate-plan"_s, plan, u"--guards"_s, u"guards.json"_s}).exit, 2);
     }
