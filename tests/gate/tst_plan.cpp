@@ -65,7 +65,7 @@ private Q_SLOTS:
         row(R"(["create","delete"])", PlanAction::Replace);
         row(R"(["forget"])", PlanAction::Forget);
         row(R"(["create","forget"])", PlanAction::ReplaceForget);
-        row(R"(["forget","create"])", PlanAction::Unknown);
+        row(R"(["forget","create"])", PlanAction::ReplaceForget);
         row(R"(["delete","delete"])", PlanAction::Unknown);
         row(R"(["create","delete","create"])", PlanAction::Unknown);
         row(R"(["vanish"])", PlanAction::Unknown);
