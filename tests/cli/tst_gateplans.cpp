@@ -210,10 +210,12 @@ private Q_SLOTS:
         QCOMPARE(refuses(two, u"STATE LOST: the plan was made without a state"_s), QString());
         QVERIFY(plan(two));
         QVERIFY2(gate().err.contains(u"would re-create every resource"_s), qPrintable(gate().all()));
-        QJsonObject older = state;
-        older.insert(u"serial"_s, 1);
-        writeBytes(root + u"/terraform.tfstate"_s, QJsonDocument(older).toJson());
-        QCOMPARE(refuses(two, u"STATE LOST: the plan was made from a state at serial 1"_s), QString());
+        // The serial after one apply depends on the program, so record the next one.
+        const qint64 serial = state["serial"_L1].toInteger();
+        writeBytes(root + u"/terraform.tfstate"_s, sound);
+        guards(",\"lineage\":\"" + state["lineage"_L1].toString().toUtf8() + "\",\"serial\":" + QByteArray::number(serial + 1) + R"(,"addresses":2)");
+        QCOMPARE(refuses(two, u"STATE LOST: the plan was made from a state at serial %1,"_s.arg(serial)), QString());
+        guards(recorded);
         QJsonObject other = state;
         other.insert(u"lineage"_s, u"11111111-2222-3333-4444-555555555555"_s);
         writeBytes(root + u"/terraform.tfstate"_s, QJsonDocument(other).toJson());

@@ -38,7 +38,7 @@ echo "$1" >> "$CSIS_STUB_LOG"
 case "$1" in
 state) [ "$CSIS_STUB_STATE" ] && cat "$CSIS_STUB_STATE" ;;
 plan) [ "$CSIS_STUB_PLAN" = fails ] && exit 1; echo plan > tfplan; case " $* " in *" -detailed-exitcode "*) exit 2 ;; esac ;;
-show) printf '%s' '{"format_version":"1.2","resource_changes":[]}' ;;
+show) pwd >> "$CSIS_STUB_LOG.shown"; printf '%s' '{"format_version":"1.2","resource_changes":[]}' ;;
 --version) printf '%s' '{"terraform_version":"1.11.4"}' ;;
 esac
 exit 0
@@ -82,6 +82,7 @@ private Q_SLOTS:
     void init()
     {
         QFile::remove(log());
+        QFile::remove(log() + u".shown"_s);
         m_tree = m_folder.filePath(u"tree-%1"_s.arg(++m_trees));
         QCOMPARE(runProgram({u"init-config"_s, m_tree}, m_folder.path()).exit, 0);
     }
@@ -204,7 +205,9 @@ private Q_SLOTS:
         QVERIFY2(moved.exit == 1, qPrintable(moved.all()));
         QVERIFY2(moved.err.contains("disks: the plan at the new location shows changes, so the migration is not recorded; the old state is untouched"_L1), qPrintable(moved.err));
         // The plan is the last that is done there: neither gate nor apply comes after it.
-        QVERIFY2(verbs().constLast() == "plan"_L1 && !verbs().contains(u"apply"_s), qPrintable(verbs().join(u' ')));
+        const QByteArray gated = fileBytes(log() + u".shown"_s);
+        QVERIFY2(gated.contains("/shares/") && !gated.contains("/disks/"), gated.constData());
+        QVERIFY2(!verbs().contains(u"apply"_s), qPrintable(verbs().join(u' ')));
         QVERIFY2(fileBytes(records).contains("local://state/disks.tfstate"), fileBytes(records).constData());
     }
 };
