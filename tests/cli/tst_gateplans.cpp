@@ -200,9 +200,7 @@ private Q_SLOTS:
         QCOMPARE(refuses(imported, u"EXPOSURE NOT SANCTIONED: terraform_data.d"_s), QString());
         const QByteArray checked = two + "check \"c\" {\n  assert {\n    condition     = terraform_data.a.input == \"w\"\n    error_message = \"no\"\n  }\n}\n";
         QCOMPARE(refuses(checked, u"CHECK DOES NOT HOLD: check.c"_s), QString());
-        if (QFileInfo(tool).fileName() == "terraform"_L1) { // tofu does not say whether a plan is whole
-            QCOMPARE(refuses(changed, u"NOT EVALUATED: the plan is not complete"_s, {u"-target=terraform_data.a"_s}), QString());
-        }
+        QCOMPARE(refuses(changed, u"NOT EVALUATED: the plan is not complete"_s, {u"-target=terraform_data.a"_s}), QString());
 
         // A state that is not the one of the last apply.
         const QByteArray sound = fileBytes(root + u"/terraform.tfstate"_s);

@@ -127,7 +127,7 @@ bool stateIsSound(const QByteArray &plan, const Records &records, const State &s
     const bool knows = records.addresses > 0 || !records.standing.isEmpty();
     if (!knows || made == 0)
         return true;
-    return found > 0 && found + vanished.size() + anew >= records.addresses;
+    return (found > 0 || !vanished.isEmpty()) && found + vanished.size() + anew >= records.addresses;
 }
 
 QStringList meaning(const QByteArray &plan)

@@ -238,8 +238,9 @@ private Q_SLOTS:
             u"  foreign storage  homes: efs fs-1 exists but meta-state has no record of it"_s,
             u"  stale   storage  old: recorded destroyed but vol-3 still exists"_s,
             u"  missing storage  results: recorded active but not found in reality [HARD]"_s,
-            u"  changed instance notebook: booted image ami-2 != pinned build ami-1 (replace the instance: upgrade instance notebook, then run instance-image)"_s,
-            u"  changed instance probe: ephemeral instance is STANDING (booted ami-1) -- the next run verifies it again and tears it down"_s};
+            u"  changed instance notebook: booted image ami-2 != pinned build ami-1 (to keep the instance as it is: upgrade instance notebook --to ami-2)"_s,
+            u"  changed instance probe: ephemeral instance is STANDING (booted ami-1) -- the next run verifies it again and tears it down"_s,
+            u"  Check the account and the region of results. If it is gone for good, apply with --allow-change module.storage_results=recreate to create it again, empty."_s};
         QCOMPARE(driftLines(report), expected);
         QVERIFY(report.isHard());
         QCOMPARE(report.count(u"missing"_s), 3);

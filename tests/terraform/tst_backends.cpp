@@ -101,7 +101,6 @@ bucket = "b"
 key = "states/demo/machines.tfstate"
 region = "us-east-2"
 encrypt = false
-use_lockfile = false
 allowed_account_ids = ["123456789012"]
 no_proxy = "a.example.org,b.example.org"
 max_retries = 7
