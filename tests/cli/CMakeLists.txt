@@ -25,7 +25,7 @@ csis_test(cli_config_drift SOURCES tst_configdrift.cpp ENVIRONMENT "CSIS_PROGRAM
 add_dependencies(tst_cli_config_drift cs-image-system)
 csis_test(appendix_b SOURCES tst_appendixb.cpp ENVIRONMENT "CSIS_PROGRAM=$<TARGET_FILE:cs-image-system>" TIMEOUT 300)
 add_dependencies(tst_appendix_b cs-image-system)
-csis_test(terraform_failures SOURCES tst_terraformfailures.cpp ENVIRONMENT "CSIS_PROGRAM=$<TARGET_FILE:cs-image-system>" TIMEOUT 300)
+csis_test(terraform_failures SOURCES tst_terraformfailures.cpp ../cloud/standin.cpp ENVIRONMENT "CSIS_PROGRAM=$<TARGET_FILE:cs-image-system>" TIMEOUT 300)
 add_dependencies(tst_terraform_failures cs-image-system)
 
 find_package(Python3 COMPONENTS Interpreter)

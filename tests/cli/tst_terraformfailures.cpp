@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // What goes wrong with roots, providers and states, as a person sees it: the text and the exit code of the command.
 // docs/guides/troubleshooting.md explains these messages.
+#include "tests/cloud/standin.h"
 #include "tests/support/wholerun.h"
 
 #include <QCoreApplication>
@@ -200,8 +201,10 @@ private Q_SLOTS:
         // A profile with keys of its own: nothing can be said of how long they last.
         const QString profiles = m_folder.filePath(u"profiles"_s);
         QVERIFY(writeBytes(profiles, "[profile quickstart]\naws_access_key_id = AKIATEST\naws_secret_access_key = test\n"));
+        const StandIn service([](const QByteArray &) { return ec2Fault(403, "AccessDenied", "denied by the test"); });
         const Printed moved = call({u"run"_s, u"storage"_s, u"--no-dry-run"_s, u"--migrate-state"_s, u"disks"_s},
-                                   {{u"CSIS_STUB_STATE"_s, m_folder.filePath(u"state.json"_s)}, {u"AWS_CONFIG_FILE"_s, profiles}});
+                                   {{u"CSIS_STUB_STATE"_s, m_folder.filePath(u"state.json"_s)}, {u"AWS_CONFIG_FILE"_s, profiles},
+                                    {u"AWS_ENDPOINT_URL"_s, service.url()}});
         QVERIFY2(moved.exit == 1, qPrintable(moved.all()));
         QVERIFY2(moved.err.contains("disks: the plan at the new location shows changes, so the migration is not recorded; the old state is untouched"_L1), qPrintable(moved.err));
         // The plan is the last that is done there: neither gate nor apply comes after it.
