@@ -87,6 +87,8 @@ void recordStorages(const config::Configuration &configuration, const meta::Meta
         if (storage.type != root.name)
             continue;
         const bool existed = records.contains(storage.name);
+        if (!existed && storage.state != active)
+            continue; // nothing was created
         const QMap<QString, QString> facts = storageFacts(configuration, storage);
         const QString reached = reachedState(meta, run, storage.name, facts.value(u"type"_s), storage.state);
         if (reached.isEmpty())

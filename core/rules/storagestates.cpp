@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
+#include "core/config/sandboxsources.h"
 #include "core/rules/areas.h"
 #include "core/rules/facts.h"
 #include "core/rules/findings.h"
@@ -40,7 +41,9 @@ void judgeStates(const Subject &subject, Findings &findings)
             continue;
         }
         if (!applied) {
-            add(u"storage '%1' has never been applied; a new storage must start 'active', not '%2'"_s.arg(storage.name, storage.state));
+            // A storage that was deployed for real is not new, even if the sandbox has never had it.
+            if (subject.meta.files.value(config::cloudStorageState)[u"storages"_s][storage.name].isNull())
+                add(u"storage '%1' has never been applied; a new storage must start 'active', not '%2'"_s.arg(storage.name, storage.state));
         } else if (!isLegal(current, storage.state)) {
             add(u"storage '%1': transition %2 -> %3 is not legal"_s.arg(storage.name, current, storage.state));
             continue;

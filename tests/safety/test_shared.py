@@ -18,7 +18,14 @@ class Buckets(ProjectTest):
 
     def test_01_apply(self):
         self.set("storages", "raw-data", type="buckets", bucket_name=BUCKET, groups=["research", "operators"])
+        # A storage that was retired in AWS does not keep the project out of the sandbox.
+        self.set("storages", "retired", type="buckets", bucket_name="retired", groups=["research"], state="destroyed")
+        self.assertIn("has never been applied", self.cli("validate", code=1).stderr)
+        (self.root / "meta-state").mkdir(exist_ok=True)
+        (self.root / "meta-state/storage-state.yaml").write_text("storages:\n  retired: {state: destroyed, generation: 1}\n")
         self.apply()
+        self.assertNotIn("retired", self.record("storage-state")["storages"])
+        self.remove("storages", "retired")
         self.s3.put_bucket_versioning(Bucket=BUCKET, VersioningConfiguration={"Status": "Enabled"})
         for key in [*KEYS, *KEYS, "deleted"]:
             self.s3.put_object(Bucket=BUCKET, Key=key, Body=b"data")

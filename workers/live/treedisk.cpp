@@ -3,6 +3,7 @@
 #include "workers/live/treedisk.h"
 
 #include "core/base/text.h"
+#include "core/config/sandboxsources.h"
 #include "workers/files/atomic.h"
 #include "workers/files/diskfiles.h"
 #include "workers/files/storedfiles.h"
@@ -90,21 +91,6 @@ void forgetText(const QString &folder, QMap<QString, QByteArray> &kept, const QS
 
 constexpr auto sandboxFolder = ".csis/sandbox"_L1;
 
-bool belongsToTarget(const QString &file)
-{
-    return file.section(u'/', 0, 0) == "meta-state"_L1 || file == config::stateReportFile;
-}
-
-template<class Value>
-void replaceTargetFiles(QMap<QString, Value> &files, const QMap<QString, Value> &replacements)
-{
-    files.removeIf([](const typename QMap<QString, Value>::iterator &file) { return belongsToTarget(file.key()); });
-    for (const auto &[file, value] : replacements.asKeyValueRange()) {
-        if (belongsToTarget(file))
-            files.insert(file, value);
-    }
-}
-
 } // namespace
 
 TreeDisk::TreeDisk() = default;
@@ -163,11 +149,8 @@ void TreeDisk::read(bool first)
         }
         return;
     }
-    if (m_sandbox) {
-        const config::SourceTree sandbox = config::readTree(disk, m_root + u'/' + sandboxFolder).value_or(config::SourceTree());
-        replaceTargetFiles(tree->files, sandbox.files);
-        replaceTargetFiles(tree->unreadable, sandbox.unreadable);
-    }
+    if (m_sandbox)
+        config::useSandboxRecords(*tree, config::readTree(disk, m_root + u'/' + sandboxFolder).value_or(config::SourceTree()));
     Q_EMIT treeRead(*tree, readStored(), first);
     watch();
     if (!first)
@@ -183,8 +166,8 @@ StoredFiles TreeDisk::readStored() const
     lifecycle::OnDisk stored = files::storedFiles(m_root, {u"generated"_s, u"meta-state"_s}, largestStored);
     if (m_sandbox) {
         const lifecycle::OnDisk sandbox = files::storedFiles(m_root + u'/' + sandboxFolder, {u"meta-state"_s}, largestStored);
-        replaceTargetFiles(stored.files, sandbox.files);
-        replaceTargetFiles(stored.unreadable, sandbox.unreadable);
+        config::replaceTargetFiles(stored.files, sandbox.files);
+        config::replaceTargetFiles(stored.unreadable, sandbox.unreadable);
     }
     return std::make_shared<const lifecycle::OnDisk>(std::move(stored));
 }

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/runs/tree.h"
 
+#include "core/config/sandboxsources.h"
 #include "core/lifecycle/moves.h"
 #include "core/rules/finish.h"
 #include "workers/files/diskfiles.h"
@@ -20,18 +21,6 @@ QMap<QString, QString> textsOf(const config::ConfigurationPtr &configuration)
     return configuration && configuration->opened ? configuration->opened->texts : QMap<QString, QString>();
 }
 
-// Replaces the project's meta-state and state report with those of the sandbox.
-void useSandboxRecords(config::SourceTree &tree, const Files &disk)
-{
-    const auto isRecord = [](const auto &entry) { return entry.key().startsWith("meta-state"_L1) || entry.key() == config::stateReportFile; };
-    tree.files.removeIf(isRecord);
-    tree.unreadable.removeIf(isRecord);
-    if (const auto sandbox = config::readTree(disk, QDir(tree.root).filePath(targetPath(Target::Sandbox, {})))) {
-        tree.files.insert(sandbox->files);
-        tree.unreadable.insert(sandbox->unreadable);
-    }
-}
-
 } // namespace
 
 Result<LoadedTree> loadTree(const TreeOptions &options, Clock::Instant started)
@@ -40,8 +29,10 @@ Result<LoadedTree> loadTree(const TreeOptions &options, Clock::Instant started)
     Result<config::SourceTree> source = config::readTree(disk, options.root, options.overlays);
     if (!source)
         return std::unexpected(source.error());
-    if (options.target == Target::Sandbox)
-        useSandboxRecords(*source, disk);
+    if (options.target == Target::Sandbox) {
+        const QString folder = QDir(source->root).filePath(targetPath(Target::Sandbox, {}));
+        config::useSandboxRecords(*source, config::readTree(disk, folder).value_or(config::SourceTree()));
+    }
     const files::SystemEnvironment environment;
     config::LoadOptions load;
     load.overlays = options.overlays;
