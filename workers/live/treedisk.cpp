@@ -135,7 +135,7 @@ void TreeDisk::setBase(const QString &file, const QByteArray &base)
 
 QString TreeDisk::pathOf(const QString &file) const
 {
-    return QDir(m_sandbox && belongsToTarget(file) ? m_root + u'/' + sandboxFolder : m_root).filePath(file);
+    return QDir(m_sandbox && config::belongsToTarget(file) ? m_root + u'/' + sandboxFolder : m_root).filePath(file);
 }
 
 void TreeDisk::read(bool first)
