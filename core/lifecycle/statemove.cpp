@@ -111,11 +111,14 @@ MoveCase moveCase(const RootState &before, const RootState &after, const KnownSt
     if (before.empty)
         return ours ? MoveCase::Moved : MoveCase::Collision;
     // Whoever went on at the old place after an interrupted move has the newer state there.
-    if (after.lineage == before.lineage)
-        return after.serial >= before.serial ? MoveCase::Moved : MoveCase::Move;
+    // OpenTofu gives the copy the next serial, so contents are compared before serials.
     if (after.content == before.content)
-        return MoveCase::Moved;
-    return !known.content.isEmpty() && after.content == known.content ? MoveCase::Move : MoveCase::Collision;
+        return after.lineage == before.lineage && after.serial < before.serial ? MoveCase::Move : MoveCase::Moved;
+    if (!known.content.isEmpty() && after.content == known.content)
+        return MoveCase::Move;
+    if (after.lineage != before.lineage || after.serial == before.serial)
+        return MoveCase::Collision;
+    return after.serial > before.serial ? MoveCase::Moved : MoveCase::Move;
 }
 
 Record declaredLocation(const config::Configuration &configuration, const meta::MetaState &meta, const QString &workspace)

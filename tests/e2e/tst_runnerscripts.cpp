@@ -151,7 +151,7 @@ private Q_SLOTS:
         if (const QByteArray lacks = missing(); !lacks.isEmpty())
             QSKIP(lacks.constData());
         const QByteArray storages = fileBytes(m_tree + u"/storages/storages.yaml"_s);
-        const qsizetype rest = storages.indexOf("  # Mounted by as many");
+        const qsizetype rest = storages.indexOf("  # Any number of instances");
         QVERIFY(rest > 0);
         QVERIFY(writeBytes(m_tree + u"/storages/storages.yaml"_s, storages.first(rest)));
         QVERIFY(writeBytes(m_tree + u"/instances/instances.yaml"_s, "instances: []\n"));

@@ -127,7 +127,7 @@ private Q_SLOTS:
     {
         QByteArray storages = fileBytes(m_tree + u"/storages/storages.yaml"_s);
         const qsizetype from = storages.indexOf("  - name: scratch");
-        const qsizetype to = storages.indexOf("  # Mounted by as many", from);
+        const qsizetype to = storages.indexOf("  # Any number of instances", from);
         QVERIFY(from > 0 && to > from);
         QVERIFY(writeBytes(m_tree + u"/storages/storages.yaml"_s, storages.remove(from, to - from)));
         const Printed printed = real({u"storage"_s});

@@ -347,7 +347,7 @@ private Q_SLOTS:
         QVERIFY(QDir(m_tree + u"/_private"_s).removeRecursively() && QDir(m_tree + u"/state"_s).removeRecursively());
         QVERIFY(declare("state"));
         const QByteArray storages = fileBytes(m_tree + u"/storages/storages.yaml"_s);
-        const qsizetype rest = storages.indexOf("  # Mounted by as many");
+        const qsizetype rest = storages.indexOf("  # Any number of instances");
         QVERIFY(rest > 0 && writeBytes(m_tree + u"/storages/storages.yaml"_s, storages.first(rest)));
         QVERIFY(writeBytes(m_tree + u"/instances/instances.yaml"_s, "instances: []\n"));
         const auto real = [&](const QStringList &more) {

@@ -100,6 +100,8 @@ private Q_SLOTS:
         row("nothing old, unknown new", false, u"a"_s, 5, u"now"_s, {}, {}, MoveCase::Collision);
         row("nothing old, known line", false, u"a"_s, 5, u"now"_s, u"a"_s, {}, MoveCase::Moved);
         row("nothing old, known content", false, u"b"_s, 1, u"now"_s, u"a"_s, u"now"_s, MoveCase::Moved);
+        row("outdated copy, same serial", true, u"a"_s, 5, u"then"_s, u"a"_s, u"then"_s, MoveCase::Move);
+        row("both changed, same serial", true, u"a"_s, 5, u"other"_s, u"a"_s, u"then"_s, MoveCase::Collision);
         row("nothing old, foreign new", false, u"b"_s, 5, u"foreign"_s, u"a"_s, u"now"_s, MoveCase::Collision);
     }
 
