@@ -68,6 +68,7 @@ def tidy_batch(batch: list[Path], options: list[str]) -> str:
             lines += [f"#define testMain testMain{number}", f"#define testRegistered testRegistered{number}"]
             lines += [f'#include "{file}"', "#undef testMain", "#undef testRegistered"]
             Path(folder, f"{file.stem}.moc").touch()
+            Path(folder, f"moc_{file.stem}.cpp").touch()
         unit.write_text("\n".join(lines) + "\n")
         done = subprocess.run(["clang-tidy-19", unit, *options, f"-I{folder}"], capture_output=True, text=True, check=False)
     if "clang-diagnostic-error" in done.stdout and len(batch) > 1:  # two files may use the same private name
