@@ -17,6 +17,21 @@ QByteArray slow(const QByteArray &name, int seconds)
 {
     return "resource \"terraform_data\" \"" + name + "\" {\n  provisioner \"local-exec\" {\n    command = \"sleep " + QByteArray::number(seconds) + "\"\n  }\n}\n";
 }
+// A resource whose creation lasts until release(), or until the test's folder is gone.
+const QByteArray held = R"(resource "terraform_data" "web" {
+  provisioner "local-exec" {
+    command = "touch creating; while [ -e creating ]; do sleep 0.1; done"
+  }
+}
+)";
+bool isHeld(const QString &folder)
+{
+    return QTest::qWaitFor([&] { return QFile::exists(folder + u"/creating"_s); }, 120000);
+}
+bool release(const QString &folder)
+{
+    return QFile::remove(folder + u"/creating"_s);
+}
 QByteArray quick(const QByteArray &name, const QByteArray &input)
 {
     return "resource \"terraform_data\" \"" + name + "\" {\n  input = \"" + input + "\"\n}\noutput \"" + name + "\" {\n  value = terraform_data." + name + ".output\n}\n";
@@ -107,13 +122,14 @@ private Q_SLOTS:
 
     void aSecondApply()
     {
-        const QString first = root(u"first"_s, slow("web", 4), "cd", "team/web");
-        const QString second = root(u"second"_s, slow("web", 4), "workstation-ada", "team/web");
+        const QString first = root(u"first"_s, held, "cd", "team/web");
+        const QString second = root(u"second"_s, held, "workstation-ada", "team/web");
         const auto running = startApply(first, "cd", "team/web");
-        QTRY_VERIFY_WITH_TIMEOUT(isLocked("team/web"), 20000);
+        QVERIFY(isHeld(first) && isLocked("team/web"));
         const Printed refused = apply(second, "workstation-ada", "team/web");
         QCOMPARE(refused.exit, 1);
         QVERIFY2(refused.err.contains("Error acquiring the state lock"_L1) && refused.err.contains("already locked"_L1), qPrintable(refused.all()));
+        QVERIFY(release(first));
         const Printed waited = apply(second, "workstation-ada", "team/web", {u"-lock-timeout=60s"_s});
         QVERIFY2(waited.exit == 0 && waited.out.contains("No changes"_L1), qPrintable(waited.all())); // it sees what the first made
         QVERIFY(running->waitForFinished(60000));
@@ -123,11 +139,12 @@ private Q_SLOTS:
     // A client that dies keeps its lock. Only a person can say that it is dead.
     void aDeadClient()
     {
-        const QString folder = root(u"root"_s, slow("web", 30), "cd", "team/web");
+        const QString folder = root(u"root"_s, held, "cd", "team/web");
         const auto running = startApply(folder, "cd", "team/web");
-        QTRY_VERIFY_WITH_TIMEOUT(isLocked("team/web"), 20000);
+        QVERIFY(isHeld(folder) && isLocked("team/web"));
         running->kill();
         running->waitForFinished();
+        QVERIFY(release(folder));
         QVERIFY(writeBytes(folder + u"/main.tf"_s, backend + quick("web", "after")));
         const Printed refused = apply(folder, "cd", "team/web");
         QCOMPARE(refused.exit, 1);
@@ -141,13 +158,14 @@ private Q_SLOTS:
     // The server is killed in the middle of an apply and comes back: the apply goes on, with its lock.
     void aServerThatIsKilled()
     {
-        const QString folder = root(u"root"_s, slow("web", 5) + quick("other", "x"), "cd", "team/web");
+        const QString folder = root(u"root"_s, held + quick("other", "x"), "cd", "team/web");
         const auto running = startApply(folder, "cd", "team/web");
-        QTRY_VERIFY_WITH_TIMEOUT(isLocked("team/web"), 20000);
+        QVERIFY(isHeld(folder) && isLocked("team/web"));
         m_stand->kill();
         QTest::qWait(1000);
         QVERIFY2(m_stand->start(), m_stand->said().constData());
         QVERIFY(isLocked("team/web"));
+        QVERIFY(release(folder));
         QVERIFY(running->waitForFinished(60000));
         const QByteArray said = running->readAll();
         QVERIFY2(running->exitCode() == 0, said.constData());
@@ -159,10 +177,11 @@ private Q_SLOTS:
     // A server that stays away longer than the tool tries: the apply stops, keeps its lock, and its state can be pushed.
     void aServerThatStaysAway()
     {
-        const QString folder = root(u"root"_s, slow("web", 3), "cd", "team/web");
+        const QString folder = root(u"root"_s, held, "cd", "team/web");
         const auto running = startApply(folder, "cd", "team/web");
-        QTRY_VERIFY_WITH_TIMEOUT(isLocked("team/web"), 20000);
+        QVERIFY(isHeld(folder) && isLocked("team/web"));
         m_stand->kill();
+        QVERIFY(release(folder));
         QVERIFY(running->waitForFinished(60000));
         QCOMPARE(running->exitCode(), 1);
         QVERIFY(m_stand->start());
@@ -177,10 +196,11 @@ private Q_SLOTS:
     // Somebody takes the lock away from an apply that lives: nothing of it is written, and its state is not lost.
     void aLockThatWasTakenAway()
     {
-        const QString folder = root(u"root"_s, slow("web", 4), "cd", "team/web");
+        const QString folder = root(u"root"_s, held, "cd", "team/web");
         const auto running = startApply(folder, "cd", "team/web");
-        QTRY_VERIFY_WITH_TIMEOUT(isLocked("team/web"), 20000);
+        QVERIFY(isHeld(folder) && isLocked("team/web"));
         QCOMPARE(m_stand->run({u"unlock"_s, u"team/web"_s}).exit, 0);
+        QVERIFY(release(folder));
         QVERIFY(running->waitForFinished(60000));
         QCOMPARE(running->exitCode(), 1);
         QCOMPARE(m_stand->cd("GET", "team/web").status, 404);
