@@ -13,6 +13,23 @@ using namespace csis;
 
 namespace {
 
+const QByteArray resource = R"(
+    created_as: old
+    file: entries.yaml
+    final_snapshot: true
+    groups: [team]
+    id: vol-1
+    moved_from: [old]
+    moved_mounts: {data: [old]}
+    parts: {volume: vol-1}
+    protect: true
+    retain: false
+    retained: false
+    root: disks
+    share_mode: '2770'
+    snapshot: {id: snap-1, name: first, volume: vol-1, complete: true, keep: true}
+)";
+
 // One whole record of each kind, every known key in it.
 const QMap<QString, QByteArray> good{
     {u"storage-state.yaml"_s, R"(storages:
@@ -148,22 +165,7 @@ releases:
 )"},
     {u"mod-tests.yaml"_s, "results:\n  '00': {status: pass, idempotent: true}\n"},
     {u"login-proofs.yaml"_s, "proofs:\n- {user: probe, ok: true}\n"},
-    {u"resources.yaml"_s, R"(instances:
-  web: {root: machines, id: i-1, moved_mounts: {data: [old]}}
-storages:
-  data:
-    created_as: old
-    file: storages/data.yaml
-    final_snapshot: true
-    groups: [team]
-    moved_from: [old]
-    parts: {aws_ebs_volume.this: vol-1}
-    protect: true
-    retain: false
-    retained: false
-    share_mode: '2770'
-    snapshot: {id: snap-1, name: n, volume: vol-1, complete: true, keep: true}
-)"},
+    {u"resources.yaml"_s, "instances:\n  web:" + resource + "storages:\n  data:" + resource},
     {u"applied.yaml"_s, "roots:\n  disks: {account: '1', lineage: l, serial: 3, addresses: 2, run: r1}\n"}};
 
 // A value of each type that does not fit, for every place of a shape, with the words that name it.
