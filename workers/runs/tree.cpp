@@ -94,6 +94,10 @@ meta::Read readRecords(const QString &project, const config::ConfigurationPtr &c
                 tell(path, bytes.error());
         }
     }
+    if (target == Target::Sandbox) {
+        if (const Result<QByteArray> storages = disk.read(QDir(project).absoluteFilePath(u"meta-state/storage-state.yaml"_s)))
+            files.insert(u"meta-state/"_s + config::cloudStorageState, *storages);
+    }
     meta::Read read = meta::read(files, textsOf(configuration));
     read.diagnostics += unreadable;
     return read;
