@@ -17,7 +17,7 @@ config:
   module_source_base: tfmodules
   csis_config_tag: true
   admin_public_keys:
-    - ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIEz5j7pF8Dx5H3Y0ILQGtxDJHRPDui7bWMs6y1zeIJpG admin@example.org
+    - ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIAAAAAAAAAAAAAAAAAAAtxDJHRPDui7bWMs6y1zeIJpG admin@example.org
 )";
 
 const char *const builders = R"(executables:
