@@ -197,6 +197,7 @@ def reference_page(types: Json, version: str) -> str:
         "",
         f"[Stateless mode](../stateless.md) supports {len(types)} AWS resource types, of which {recorded} need a record store.",
         f"{sum('tested' in row for row in types.values())} were tested with AWS provider {version} in the emulator (simulated).",
+        "The test covers creation, an empty plan and tag updates. Its removal step does not pass in the emulator.",
         "None was tested in a real account. The requests for untested types were only checked against AWS's service models.",
         "",
         "**Removal detected** tells whether a plan without a record store notices that you deleted the block.",
