@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
-// The life of a root without a state, with the real tool against the sandbox: made from nothing and known again.
+// Stateless mode with real OpenTofu in the sandbox: creates resources and finds them again.
 #include "tests/e2e/statelessstand.h"
 
 #include <QCoreApplication>

@@ -98,7 +98,7 @@ resource "aws_ebs_volume" "pool" {
             aws(u"print(sorted(v['VolumeId'] for v in ec2.describe_volumes()['Volumes']))"_s);
         QVERIFY(edit(m_root + u"/main.tf"_s, "\"data\" {", "\"renamed\" {"));
         const Printed planned = call(u"plan"_s);
-        CSIS_ENDS_WITH(planned, 3); // as it stands, the one would go and another come
+        CSIS_ENDS_WITH(planned, 3); // this would destroy one resource and create another
         QVERIFY2(planned.err.contains(u"stateless mv 'aws_ebs_volume.data' 'aws_ebs_volume.renamed'"_s),
                  ending(planned.err).constData());
         const Printed moved = call(u"mv"_s, {u"aws_ebs_volume.data"_s, u"aws_ebs_volume.renamed"_s});
@@ -130,7 +130,7 @@ resource "aws_ebs_volume" "pool" {
                  ending(refused.err).constData());
         aws(u"ec2.delete_tags(Resources=['%1'], Tags=[{'Key': 'tofu-estate'}, {'Key': 'tofu-address'}])"_s
                 .arg(foreign));
-        // A name that stands already is nobody's either.
+        // An existing name is not adopted automatically either.
         aws(u"s3.create_bucket(Bucket='somebody-elses', CreateBucketConfiguration={'LocationConstraint': 'us-east-2'})"_s);
         QVERIFY(writeBytes(m_root + u"/more.tf"_s,
                            "resource \"aws_s3_bucket\" \"more\" {\n  bucket = \"somebody-elses\"\n}\n"));

@@ -4,6 +4,7 @@
 
 #include "core/base/text.h"
 #include "core/config/sandboxsources.h"
+#include "core/lifecycle/sandboxed.h"
 #include "workers/files/atomic.h"
 #include "workers/files/diskfiles.h"
 #include "workers/files/storedfiles.h"
@@ -89,8 +90,6 @@ void forgetText(const QString &folder, QMap<QString, QByteArray> &kept, const QS
         QFile::remove(journalPath(folder, file));
 }
 
-constexpr auto sandboxFolder = ".csis/sandbox"_L1;
-
 } // namespace
 
 TreeDisk::TreeDisk() = default;
@@ -135,7 +134,7 @@ void TreeDisk::setBase(const QString &file, const QByteArray &base)
 
 QString TreeDisk::pathOf(const QString &file) const
 {
-    return QDir(m_sandbox && config::belongsToTarget(file) ? m_root + u'/' + sandboxFolder : m_root).filePath(file);
+    return QDir(m_sandbox && config::belongsToTarget(file) ? m_root + u'/' + lifecycle::sandboxFolder : m_root).filePath(file);
 }
 
 void TreeDisk::read(bool first)
@@ -150,7 +149,7 @@ void TreeDisk::read(bool first)
         return;
     }
     if (m_sandbox)
-        config::useSandboxRecords(*tree, config::readTree(disk, m_root + u'/' + sandboxFolder).value_or(config::SourceTree()));
+        config::useSandboxRecords(*tree, config::readTree(disk, m_root + u'/' + lifecycle::sandboxFolder).value_or(config::SourceTree()));
     Q_EMIT treeRead(*tree, readStored(), first);
     watch();
     if (!first)
@@ -165,7 +164,7 @@ StoredFiles TreeDisk::readStored() const
 {
     lifecycle::OnDisk stored = files::storedFiles(m_root, {u"generated"_s, u"meta-state"_s}, largestStored);
     if (m_sandbox) {
-        const lifecycle::OnDisk sandbox = files::storedFiles(m_root + u'/' + sandboxFolder, {u"meta-state"_s}, largestStored);
+        const lifecycle::OnDisk sandbox = files::storedFiles(m_root + u'/' + lifecycle::sandboxFolder, {u"meta-state"_s}, largestStored);
         config::replaceTargetFiles(stored.files, sandbox.files);
         config::replaceTargetFiles(stored.unreadable, sandbox.unreadable);
     }
