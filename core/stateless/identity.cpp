@@ -38,6 +38,10 @@ Listing readListing(const QJsonValue &json)
     listing.where = json["where"_L1].toObject();
     listing.implicit = json["implicit"_L1].toObject();
     listing.unique = json["unique"_L1].toObject();
+    listing.match = json["match"_L1].toObject();
+    listing.automatic = json["automatic"_L1].toObject();
+    listing.indexId = json["indexId"_L1].toString();
+    listing.isFallback = json["fallback"_L1].toBool();
     listing.inlineArgument = json["inline"_L1].toString();
     listing.blocksParent = json["blocking"_L1].toBool();
     return listing;
@@ -49,6 +53,8 @@ TypeRow readTypeRow(const QString &type, const QJsonValue &json)
     TypeRow row;
     row.type = type;
     row.family = json["like"_L1].toString(type);
+    row.service = json["service"_L1].toString();
+    row.untagRequest = json["untag"_L1].toObject();
     row.finding = findings.value(json["found"_L1].toString(), Finding::Record);
     row.layer = json["layer"_L1].toInt();
     row.schemaVersion = json["version"_L1].toInt();
@@ -76,7 +82,8 @@ TypeRow readTypeRow(const QString &type, const QJsonValue &json)
 Catalog readCatalog(const QByteArray &bytes)
 {
     const QJsonObject json = QJsonDocument::fromJson(bytes).object();
-    Catalog read{json["provider"_L1].toString(), json["services"_L1].toObject(), readListing(json["index"_L1]), {}};
+    Catalog read{json["provider"_L1].toString(), json["services"_L1].toObject(), readListing(json["index"_L1]),
+                 readListing(json["globalIndex"_L1]), readListing(json["ec2Index"_L1]), {}};
     const QJsonObject types = json["types"_L1].toObject();
     for (auto one = types.begin(); one != types.end(); ++one)
         read.types.insert(one.key(), readTypeRow(one.key(), one.value()));
@@ -109,6 +116,16 @@ const TypeRow *rowOf(const QString &type)
 {
     const auto found = catalog().types.constFind(type);
     return found == catalog().types.constEnd() ? nullptr : &*found;
+}
+
+QString serviceOf(const TypeRow &row)
+{
+    return row.service;
+}
+
+bool isGlobalService(const QString &service)
+{
+    return hasValue(catalog().services[service]["global"_L1]);
 }
 
 bool isLogical(const QString &type)

@@ -33,14 +33,19 @@ struct Listing {
     QJsonObject where;
     QJsonObject implicit;   ///< conditions for items that another resource created
     QJsonObject unique;     ///< arguments that no two resources share
+    QJsonObject match;      ///< arguments that make a resource a candidate for adoption
+    QJsonObject automatic;  ///< conditions, any of which shows that nobody created the item directly
+    QString indexId;        ///< the item's ID in its service's tag index, if that is not `id`
     QString inlineArgument; ///< the parent's argument that manages the same items
     bool blocksParent = false;
+    bool isFallback = false; ///< used only if the listing before it fails
 };
 
 /// How the resources of one type are discovered.
 struct TypeRow {
     QString type;
     QString family; ///< shared by types that manage the same kind of resource
+    QString service;
     Finding finding = Finding::Marker;
     int layer = 0; ///< higher layers are destroyed first
     int schemaVersion = 0;
@@ -57,6 +62,7 @@ struct TypeRow {
     QString parentAttribute;
     QString peerArgument;
     QList<Listing> listings;
+    QJsonObject untagRequest;
     bool needsLookup = false;
     bool hasTagBlocks = false;
     bool copiesTags = false;
@@ -69,6 +75,8 @@ struct Catalog {
     QString providerVersion;
     QJsonObject services;
     Listing tagIndex;
+    Listing globalTagIndex; ///< covers Route 53 and CloudFront
+    Listing ec2TagIndex;
     QMap<QString, TypeRow> types;
 };
 const Catalog &catalog();
@@ -77,6 +85,10 @@ bool useCatalog(const QByteArray &json);
 
 /// Returns null for a type that is not in the catalog.
 const TypeRow *rowOf(const QString &type);
+/// The service that a taggable type belongs to: a key of Catalog::services.
+QString serviceOf(const TypeRow &row);
+/// True if the resources of a service belong to no region.
+bool isGlobalService(const QString &service);
 /// True for types that exist only in state, such as random_id.
 bool isLogical(const QString &type);
 

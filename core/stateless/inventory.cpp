@@ -15,16 +15,6 @@ namespace {
 // With more items than this, tags are read only for those that the tag index reports.
 constexpr qsizetype maxUnindexedReads = 50;
 
-QString serviceOf(const TypeRow &row)
-{
-    return row.listings.value(0).request.value("service"_L1).toString();
-}
-
-bool isGlobalService(const QString &service)
-{
-    return hasValue(catalog().services[service]["global"_L1]);
-}
-
 class Discovery
 {
 public:

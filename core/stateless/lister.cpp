@@ -33,7 +33,7 @@ QJsonValue readXmlElement(QXmlStreamReader &reader, int depth)
         }
     }
     if (children.isEmpty())
-        return text.trimmed().isEmpty() ? QString() : text;
+        return text.contains(u'\n') && text.trimmed().isEmpty() ? QString() : text;
     QJsonObject object;
     for (auto child = children.cbegin(); child != children.cend(); ++child)
         object.insert(child.key(), child->size() == 1 ? child->first() : QJsonValue(*child));
@@ -43,28 +43,12 @@ QJsonValue readXmlElement(QXmlStreamReader &reader, int depth)
 QByteArray formEncoded(const QJsonObject &parameters)
 {
     QByteArrayList pairs;
-    for (auto one = parameters.begin(); one != parameters.end(); ++one)
-        pairs.append(QUrl::toPercentEncoding(one.key()) + '=' +
-                     QUrl::toPercentEncoding(one.value().toVariant().toString()));
+    for (auto one = parameters.begin(); one != parameters.end(); ++one) {
+        for (const QJsonValue &value : valuesAt(one.value(), {}))
+            pairs.append(QUrl::toPercentEncoding(one.key()) + '=' +
+                         QUrl::toPercentEncoding(value.toVariant().toString()));
+    }
     return pairs.join('&');
-}
-
-ApiRequest buildRequest(const QJsonObject &spec, const QJsonObject &context)
-{
-    const auto expanded = [&](QLatin1StringView key) { return expandAll(spec[key].toObject(), context); };
-    ApiRequest request{spec["service"_L1].toString(),
-                       spec["action"_L1].toString(),
-                       spec["method"_L1].toString().toLatin1(),
-                       expand(spec["path"_L1].toString(), context, true).value_or(QString()),
-                       formEncoded(expanded("form"_L1)),
-                       spec["contentType"_L1].toString().toLatin1(),
-                       spec["target"_L1].toString().toLatin1()};
-    if (const QByteArray query = formEncoded(expanded("query"_L1));
-        !query.isEmpty() && !request.path.isEmpty())
-        request.path += (request.path.contains(u'?') ? u'&' : u'?') + QString::fromLatin1(query);
-    if (spec.contains("body"_L1))
-        request.body = QJsonDocument(expanded("body"_L1)).toJson(QJsonDocument::Compact);
-    return request;
 }
 
 std::unexpected<Error> unexpectedResponse(const QJsonObject &spec)
@@ -91,6 +75,31 @@ Result<QJsonObject> parseResponse(const QJsonObject &spec, const QByteArray &bod
 }
 
 } // namespace
+
+ApiRequest buildRequest(const QJsonObject &spec, const QJsonObject &context)
+{
+    const auto expanded = [&](QLatin1StringView key) {
+        QJsonObject parameters = expandAll(spec[key].toObject(), context);
+        if (!context.contains("@estate"_L1)) {
+            for (const QJsonValue &name : spec["estateFilter"_L1].toArray())
+                parameters.remove(name.toString());
+        }
+        return parameters;
+    };
+    ApiRequest request{spec["service"_L1].toString(),
+                       spec["action"_L1].toString(),
+                       spec["method"_L1].toString().toLatin1(),
+                       expand(spec["path"_L1].toString(), context, true).value_or(QString()),
+                       formEncoded(expanded("form"_L1)),
+                       spec["contentType"_L1].toString().toLatin1(),
+                       spec["target"_L1].toString().toLatin1()};
+    if (const QByteArray query = formEncoded(expanded("query"_L1));
+        !query.isEmpty() && !request.path.isEmpty())
+        request.path += (request.path.contains(u'?') ? u'&' : u'?') + QString::fromLatin1(query);
+    if (spec.contains("body"_L1))
+        request.body = QJsonDocument(expanded("body"_L1)).toJson(QJsonDocument::Compact);
+    return request;
+}
 
 Result<QJsonObject> xmlToJson(const QByteArray &xml, QString *rootName)
 {
@@ -197,10 +206,24 @@ Result<QList<ListedItem>> Lister::list(const Listing &listing, const QJsonObject
     return all;
 }
 
+QList<Listing> Lister::usableListings(const TypeRow &row)
+{
+    QList<Listing> usable;
+    for (const Listing &listing : row.listings) {
+        if (!listing.isFallback || usable.isEmpty())
+            usable.append(listing);
+        else if (!list(usable.last()))
+            usable.last() = listing;
+    }
+    return usable;
+}
+
 Result<bool> Lister::readDetails(const Listing &listing, ListedItem &item)
 {
     for (const QJsonObject &detail : listing.details) {
         const Result<QJsonValue> response = pages(detail, item.fields);
+        if (!response && response.error().message.contains(noBucketTags))
+            continue;
         if (!response)
             return response.error().id == notFoundError ? Result<bool>(false)
                                                         : std::unexpected(response.error());

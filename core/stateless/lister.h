@@ -20,10 +20,16 @@ struct ApiRequest
     QByteArray body;
     QByteArray contentType;
     QByteArray target;
+    QByteArrayList headers = {};
 };
+
+/// Fills in a request of the catalog. The path is empty if one of its placeholders has no value.
+ApiRequest buildRequest(const QJsonObject &spec, const QJsonObject &context);
 
 /// The error that a Transport returns when the resource named in a request does not exist.
 inline constexpr QLatin1StringView notFoundError("aws.not-found");
+/// The code in the message of the error that S3 returns for a bucket without tags.
+inline constexpr QLatin1StringView noBucketTags("NoSuchTagSet");
 /// Sends a request and returns the body of a successful response.
 using Transport = std::function<Result<QByteArray>(const ApiRequest &)>;
 
@@ -47,6 +53,8 @@ public:
 
     /// All items of all pages. If `scope` names a parent that does not exist, the list is empty.
     Result<QList<ListedItem>> list(const Listing &listing, const QJsonObject &scope = {});
+    /// The listings of a type, with each one that fails replaced by its fallback, if it has one.
+    QList<Listing> usableListings(const TypeRow &row);
     /// Adds the per-item responses to `item`. Returns false if they show that it is gone or is not wanted.
     Result<bool> readDetails(const Listing &listing, ListedItem &item);
 

@@ -21,9 +21,13 @@ CATALOG = ROOT / "core/stateless/catalog"
 PLACEHOLDER = re.compile(r"\{([^}!?]+)([^}]*)\}")
 PROVIDER_ONLY = re.compile(r"(force|skip|wait_for|bypass)_.*|.*_on_delete|apply_immediately|auto_accept")
 TAG_MEMBERS = ("Tags", "tags", "TagList", "TagSet")
+ESTATE_FILTER = re.compile(r"tofu-estate|\{@estate\}")
+ITEM_KEYS = ("unique", "match", "automatic")  # keys of a type that apply to each of its listings
 CHILD_LAYER = 9
 SESSION = importlib.import_module("botocore.session").get_session()
 SERIALIZE = importlib.import_module("botocore.serialize")
+YAML = importlib.import_module("yaml")
+UNTAG = YAML.safe_load((CATALOG / "untag.yaml").read_text())
 
 
 def arguments_in(template: str) -> list[str]:
@@ -86,7 +90,7 @@ class Operation:
             paginator = SESSION.get_paginator_model(self.service).get_paginator(self.name)
             inputs, outputs = paginator["input_token"], paginator["output_token"]
         except ValueError:
-            inputs = outputs = [name for name in ("NextToken", "nextToken") if name in self.output.members]
+            inputs = outputs = [name for name in ("NextToken", "nextToken") if name in getattr(self.output, "members", {})]
         pairs = [(inputs, outputs)] if isinstance(inputs, str) else zip(inputs, outputs, strict=True)
         return {name: "{page." + self.resolve(self.output, path)[0] + "}" for name, path in pairs}
 
@@ -103,12 +107,17 @@ class Operation:
         request = {key: value for key, value in request.items() if value}
         if isinstance(sent["body"], dict):
             request["form"] = sent["body"]
+        elif sent["body"] and self.is_xml:
+            request["xmlBody"] = sent["body"].decode()
         elif sent["body"]:
             request["body"] = json.loads(sent["body"])
+        sent_parameters = request.get("form") or request.get("body", {})
+        if estate_filter := [name for name, value in sent_parameters.items() if ESTATE_FILTER.search(json.dumps(value))]:
+            request["estateFilter"] = estate_filter
         return request
 
 
-def compile_listing(source: Json, tagged: bool, unique: Json) -> Json:
+def compile_listing(source: Json, tagged: bool) -> Json:
     if "state" in source:
         return source
     service, name = source["call"].split(".")
@@ -130,12 +139,12 @@ def compile_listing(source: Json, tagged: bool, unique: Json) -> Json:
     if tagged and service == "ec2":
         member = "Filters" if "Filters" in operation.model.input_shape.members else "Filter"
         parameters[member] = [{"Name": "tag:tofu-estate", "Values": ["{@estate}"]}]
-    listing = {key: source[key] for key in ("within", "inline", "blocking", "document") if key in source}
-    listing |= {key: rewrite(source[key], translate) for key in ("id", "set") if key in source}
-    listing |= {"request": operation.request(parameters), "items": items, "unique": rewrite(unique, translate)}
+    listing = {key: source[key] for key in ("within", "inline", "blocking", "document", "fallback") if key in source}
+    listing |= {key: rewrite(source[key], translate) for key in ("id", "indexId", "set", "unique", "match") if key in source}
+    listing |= {"request": operation.request(parameters), "items": items}
     if items and service in ("ec2", "efs") and source.get("id"):  # other services omit an empty list
         listing["request"]["requires"] = items.split(".")[0]
-    for key in ("where", "implicit"):
+    for key in ("where", "implicit", "automatic"):
         listing[key] = {rewrite(template, translate): pattern for template, pattern in source.get(key, {}).items()}
     listing["then"] = [one.request(rewrite(source["then"][name], translate)) for name, one in details.items()]
     if tagged and details:
@@ -146,11 +155,20 @@ def compile_listing(source: Json, tagged: bool, unique: Json) -> Json:
     return {key: value for key, value in listing.items() if value}
 
 
+def compile_untag(service: str, source: Json, attributes: Json) -> Json:
+    ((name, parameters),) = source.items()
+    needed = sorted(set(re.findall(r"\{(\w+)\}", json.dumps(parameters))))
+    if unknown := set(needed) - set(attributes):
+        raise KeyError(f"the provider's schema has no {unknown}")
+    other_service, _, name = name.rpartition(".")
+    return Operation(other_service or service, name).request(parameters) | {"needs": needed}
+
+
 def compile_type(source: Json, schema: Json) -> Json:
     attributes = schema["block"]["attributes"]
     known = attributes | schema["block"].get("block_types", {})
     tagged = "list" in source and ("tags" in known or "tag" in known)
-    row = {key: value for key, value in source.items() if key != "unique"}
+    row = {key: value for key, value in source.items() if key not in ITEM_KEYS}
     by_tags = "name" if "name" in source else "tags"
     row["found"] = "record" if row.pop("recorded", False) else by_tags if tagged else "parent"
     row["tagBlocks"] = tagged and "tags" not in known
@@ -164,12 +182,15 @@ def compile_type(source: Json, schema: Json) -> Json:
     row["needsRecords"] = source.get("needsRecords", {}) | {name: ".+" for name in settable if name.endswith("_wo_version")}
     listings = source.get("list", [])
     listings = [listings] if isinstance(listings, dict) else listings
-    row["list"] = [compile_listing(one, tagged, source.get("unique", {})) for one in listings]
+    row["list"] = [compile_listing({key: source[key] for key in ITEM_KEYS if key in source} | one, tagged) for one in listings]
+    if tagged:
+        row.setdefault("service", row["list"][0]["request"]["service"])
+        row["untag"] = compile_untag(row["service"], source.get("untag") or UNTAG[row["service"]], known)
     if "parent" in source:
         row["parent"] = dict(zip(("argument", "type", "attribute"), re.split(r" = |\.", source["parent"]), strict=True))
     if "like" in source:
         row["settings"] = [name for name in row["settings"] if name in known]
-    used = {*row["seeds"], *row["settings"], *row["needsRecords"], *source.get("evidence", {})}
+    used = {*row["seeds"], *row["settings"], *row["needsRecords"], *source.get("evidence", {}), *source.get("match", {})}
     used |= {name for one in listings for name in one.get("set", {})}
     if unknown := used - set(known):
         raise KeyError(f"the provider's schema has no {unknown}")
@@ -225,7 +246,7 @@ def main() -> None:
     options = parser.parse_args()
     providers = json.loads(options.schema.read_text())["provider_schemas"]
     schemas = next(one for name, one in providers.items() if name.endswith("/aws"))["resource_schemas"]
-    sources = importlib.import_module("yaml").safe_load((CATALOG / "types.yaml").read_text())
+    sources = YAML.safe_load((CATALOG / "types.yaml").read_text())
     fixtures = "".join(path.read_text() for path in (ROOT / "tests/data/stateless").glob("*.tf"))
     types = {}
     for name, source in sorted(sources.items()):
@@ -235,7 +256,7 @@ def main() -> None:
         except (KeyError, ValueError) as error:
             raise SystemExit(f"types.yaml: {name}: {error!r}") from error
     estate = {"TagFilters": [{"Key": "tofu-estate", "Values": ["{@estate}"]}]}
-    index = compile_listing({"call": "resourcegroupstaggingapi.GetResources", "with": estate, "id": "{ResourceARN}"}, True, {})
+    index = compile_listing({"call": "resourcegroupstaggingapi.GetResources", "with": estate, "id": "{ResourceARN}"}, True)
     listings = [index, *(one for row in types.values() for one in row.get("list", []) if "request" in one)]
     services = {name: describe_service(name) for name in sorted({one["request"]["service"] for one in listings})}
     (CATALOG / "catalog.json").write_text(

@@ -104,7 +104,7 @@ Result<cloud::HttpAnswer> AwsSite::send(const ApiRequest &request, const QByteAr
                              request.body,
                              request.contentType,
                              request.target,
-                             headers};
+                             request.headers + headers};
     Result<cloud::HttpAnswer> response = client(service).call(call, stop);
     if (!response && response.error().id == "aws.session"_L1 && renew(stop))
         response = client(service).call(call, stop);

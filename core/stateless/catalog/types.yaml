@@ -3,27 +3,55 @@
 # How each resource type is discovered. docs/dev/stateless.md describes the keys and how to regenerate catalog.json.
 
 # ---- VPC
-aws_vpc: {layer: 1, version: 1, settings: ipv4_ipam_pool_id ipv4_netmask_length ipv6_netmask_length, list: {call: ec2.DescribeVpcs, id: "{VpcId}"}}
+aws_vpc:
+  layer: 1
+  version: 1
+  settings: ipv4_ipam_pool_id ipv4_netmask_length ipv6_netmask_length
+  list: {call: ec2.DescribeVpcs, id: "{VpcId}"}
+  match: {cidr_block: "{CidrBlock}"}
+  automatic: {"{IsDefault}": "true"}
 aws_default_vpc: {like: aws_vpc}
-aws_subnet: {layer: 3, version: 1, list: {call: ec2.DescribeSubnets, id: "{SubnetId}"}}
+aws_subnet:
+  layer: 3
+  version: 1
+  list: {call: ec2.DescribeSubnets, id: "{SubnetId}"}
+  match: {cidr_block: "{CidrBlock}", availability_zone: "{AvailabilityZone}"}
+  automatic: {"{DefaultForAz}": "true"}
 aws_default_subnet: {like: aws_subnet}
-aws_internet_gateway: {layer: 2, list: {call: ec2.DescribeInternetGateways, id: "{InternetGatewayId}"}}
+aws_internet_gateway:
+  layer: 2
+  list: {call: ec2.DescribeInternetGateways, id: "{InternetGatewayId}"}
+  automatic: {"{Attachments.VpcId} {@defaultVpc}": '(\S+) \1'}
 aws_egress_only_internet_gateway: {layer: 2, list: {call: ec2.DescribeEgressOnlyInternetGateways, id: "{EgressOnlyInternetGatewayId}"}}
-aws_eip: {layer: 3, settings: associate_with_private_ip, list: {call: ec2.DescribeAddresses, id: "{AllocationId}"}}
+aws_eip:
+  layer: 3
+  settings: associate_with_private_ip
+  list: {call: ec2.DescribeAddresses, id: "{AllocationId}"}
+  automatic: {"{ServiceManaged}": .+}
 aws_eip_association:
   name: "{allocation_id}"
   lookup: true
   settings: allow_reassociation
   list: {call: ec2.DescribeAddresses, with: {AllocationIds: ["{arg.allocation_id}"]}, id: "{AssociationId}", where: {"{AssociationId}": .+}, set: {allocation_id: "{AllocationId}"}}
 aws_nat_gateway: {layer: 5, list: {call: ec2.DescribeNatGateways, id: "{NatGatewayId}", where: {"{State}": pending|available}}}
-aws_network_interface: {layer: 4, settings: private_ip_list_enabled ipv6_address_list_enabled, list: {call: ec2.DescribeNetworkInterfaces, id: "{NetworkInterfaceId}"}}
-aws_vpc_endpoint: {layer: 5, list: {call: ec2.DescribeVpcEndpoints, id: "{VpcEndpointId}", where: {"{State}": &alive "(?i)(?!delet|expired).*"}}}
+aws_network_interface:
+  layer: 4
+  settings: private_ip_list_enabled ipv6_address_list_enabled
+  list: {call: ec2.DescribeNetworkInterfaces, id: "{NetworkInterfaceId}"}
+  automatic: {"{RequesterManaged}": "true", "{Attachment.DeviceIndex}": "0", "{Attachment.DeleteOnTermination}": "true", "{InterfaceType}": "(?!interface|efa).+"}
+aws_vpc_endpoint:
+  layer: 5
+  list: {call: ec2.DescribeVpcEndpoints, id: "{VpcEndpointId}", where: {"{State}": &alive "(?i)(?!delet|expired).*"}}
+  automatic: {"{RequesterManaged}": "true"}
 aws_vpc_endpoint_route_table_association: {name: "{vpc_endpoint_id}/{route_table_id}"}
 aws_vpc_endpoint_subnet_association: {name: "{vpc_endpoint_id}/{subnet_id}"}
 aws_vpc_peering_connection:
   layer: 2
   list: {call: ec2.DescribeVpcPeeringConnections, id: "{VpcPeeringConnectionId}", where: {"{Status.Code}": active|provisioning|pending-acceptance|initiating-request}}
-aws_route_table: {layer: 3, list: {call: ec2.DescribeRouteTables, id: "{RouteTableId}"}}
+aws_route_table:
+  layer: 3
+  list: {call: ec2.DescribeRouteTables, id: "{RouteTableId}"}
+  automatic: {"{Associations.Main}": .*true.*}
 aws_default_route_table:
   like: aws_route_table
   list: {call: ec2.DescribeRouteTables, id: "{RouteTableId}", set: {default_route_table_id: "{RouteTableId}", vpc_id: "{VpcId}"}}
@@ -46,10 +74,21 @@ aws_route_table_association:
     where: {"{SubnetId|GatewayId}": .+}
     set: {subnet_id: "{SubnetId}", gateway_id: "{GatewayId}"}
     blocking: true
-aws_security_group: {layer: 3, version: 1, list: {call: ec2.DescribeSecurityGroups, id: "{GroupId}"}}
+aws_security_group:
+  layer: 3
+  version: 1
+  list: {call: ec2.DescribeSecurityGroups, id: "{GroupId}"}
+  match: {name: "{GroupName}"}
+  automatic: {"{GroupName}": default}
 aws_default_security_group: {like: aws_security_group}
-aws_vpc_security_group_ingress_rule: {layer: 4, list: {call: ec2.DescribeSecurityGroupRules, id: "{SecurityGroupRuleId}", where: {"{IsEgress}": "false"}}}
-aws_vpc_security_group_egress_rule: {layer: 4, list: {call: ec2.DescribeSecurityGroupRules, id: "{SecurityGroupRuleId}", where: {"{IsEgress}": "true"}}}
+aws_vpc_security_group_ingress_rule:
+  layer: 4
+  list: {call: ec2.DescribeSecurityGroupRules, id: "{SecurityGroupRuleId}", where: {"{IsEgress}": "false"}}
+  automatic: {"{Tags.Key}": ""}
+aws_vpc_security_group_egress_rule:
+  layer: 4
+  list: {call: ec2.DescribeSecurityGroupRules, id: "{SecurityGroupRuleId}", where: {"{IsEgress}": "true"}}
+  automatic: {"{Tags.Key}": ""}
 aws_security_group_rule:
   name: "{security_group_id}_{type}_{protocol}_{from_port}_{to_port}"
   seeds: security_group_id type protocol from_port to_port cidr_blocks ipv6_cidr_blocks prefix_list_ids source_security_group_id self
@@ -71,7 +110,10 @@ aws_security_group_rule:
         prefix_list_ids: ["{PrefixListId}"]
         source_security_group_id: "{ReferencedGroupInfo.GroupId}"
     - {<<: *rules, where: {"{IsEgress}": "true", "{Tags.Key}": *untagged}, inline: egress, set: {<<: *rule, type: egress}}
-aws_network_acl: {layer: 4, list: {call: ec2.DescribeNetworkAcls, id: "{NetworkAclId}"}}
+aws_network_acl:
+  layer: 4
+  list: {call: ec2.DescribeNetworkAcls, id: "{NetworkAclId}"}
+  automatic: {"{IsDefault}": "true"}
 aws_default_network_acl: {like: aws_network_acl, list: {call: ec2.DescribeNetworkAcls, id: "{NetworkAclId}", set: {default_network_acl_id: "{NetworkAclId}"}}}
 aws_network_acl_rule:
   name: "{network_acl_id}:{rule_number}:{egress}"
@@ -79,7 +121,10 @@ aws_network_acl_rule:
   list:
     - {state: ingress, inline: ingress, set: {rule_number: "{rule_no}", egress: false}}
     - {state: egress, inline: egress, set: {rule_number: "{rule_no}", egress: true}}
-aws_vpc_dhcp_options: {layer: 0, list: {call: ec2.DescribeDhcpOptions, id: "{DhcpOptionsId}"}}
+aws_vpc_dhcp_options:
+  layer: 0
+  list: {call: ec2.DescribeDhcpOptions, id: "{DhcpOptionsId}"}
+  automatic: {"{DhcpConfigurations.Values.Value}{Tags.Key?,}": '((ec2|[^,]*compute)\.internal,)?AmazonProvidedDNS'}
 aws_vpc_dhcp_options_association: {name: "{dhcp_options_id}-{vpc_id}"}
 aws_vpc_ipv4_cidr_block_association:
   layer: 2
@@ -106,13 +151,19 @@ aws_vpn_gateway_route_propagation:
   list: {state: propagating_vgws, inline: propagating_vgws, set: {vpn_gateway_id: "{value}"}}
 aws_vpn_connection: {layer: 4, list: {call: ec2.DescribeVpnConnections, id: "{VpnConnectionId}", where: {"{State}": *alive}}}
 aws_flow_log: {layer: 5, list: {call: ec2.DescribeFlowLogs, id: "{FlowLogId}"}}
-aws_ec2_managed_prefix_list: {layer: 0, list: {call: ec2.DescribeManagedPrefixLists, id: "{PrefixListId}", where: {"{State}": *alive}}}
+aws_ec2_managed_prefix_list:
+  layer: 0
+  list: {call: ec2.DescribeManagedPrefixLists, id: "{PrefixListId}", where: {"{State}": *alive}}
+  automatic: {"{OwnerId}": AWS|aws}
 aws_ec2_managed_prefix_list_entry:
   name: "{prefix_list_id},{cidr}"
   parent: prefix_list_id = aws_ec2_managed_prefix_list.id
   list: {state: entry, inline: entry, set: {cidr: "{cidr}"}}
 aws_ec2_transit_gateway: {layer: 0, list: {call: ec2.DescribeTransitGateways, id: "{TransitGatewayId}", where: {"{State}": *alive}}}
-aws_ec2_transit_gateway_route_table: {layer: 1, list: {call: ec2.DescribeTransitGatewayRouteTables, id: "{TransitGatewayRouteTableId}", where: {"{State}": *alive}}}
+aws_ec2_transit_gateway_route_table:
+  layer: 1
+  list: {call: ec2.DescribeTransitGatewayRouteTables, id: "{TransitGatewayRouteTableId}", where: {"{State}": *alive}}
+  automatic: {"{DefaultAssociationRouteTable}": "true", "{DefaultPropagationRouteTable}": "true"}
 aws_ec2_transit_gateway_vpc_attachment: {layer: 4, list: {call: ec2.DescribeTransitGatewayVpcAttachments, id: "{TransitGatewayAttachmentId}", where: {"{State}": *alive}}}
 
 # ---- EC2 and Auto Scaling
@@ -126,7 +177,13 @@ aws_ebs_volume:
   layer: 1
   settings: final_snapshot
   list: {call: ec2.DescribeVolumes, id: "{VolumeId}", where: {"{State}": *alive}, implicit: {"{Attachments.DeleteOnTermination}": ".*true.*"}}
-aws_ebs_snapshot: {layer: 2, copiesTags: true, settings: permanent_restore temporary_restore_days, list: {call: ec2.DescribeSnapshots, with: {OwnerIds: [self]}, id: "{SnapshotId}"}}
+  automatic: {"{Attachments.DeleteOnTermination}": .*true.*}
+aws_ebs_snapshot:
+  layer: 2
+  copiesTags: true
+  settings: permanent_restore temporary_restore_days
+  list: {call: ec2.DescribeSnapshots, with: {OwnerIds: [self]}, id: "{SnapshotId}"}
+  automatic: {"{Description}": (Created by CreateImage|Copied for DestinationAmi|Auto-created snapshot for AMI).*}
 aws_volume_attachment:
   name: "{device_name}:{volume_id}:{instance_id}"
   key: "{volume_id}:{instance_id}"
@@ -147,8 +204,18 @@ aws_key_pair:
   version: 1
   evidence: {public_key: same-key public_key}
   list: {call: ec2.DescribeKeyPairs, with: {IncludePublicKey: true}, id: "{KeyName}", set: {public_key: "{PublicKey}"}}
-aws_launch_template: {layer: 4, settings: update_default_version, list: {call: ec2.DescribeLaunchTemplates, id: "{LaunchTemplateId}"}}
-aws_placement_group: {layer: 0, name: "{name}", list: {call: ec2.DescribePlacementGroups, id: "{GroupName}", where: {"{State}": *alive}}}
+  untag: {DeleteTags: {Resources: ["{key_pair_id}"], Tags: [{Key: "{@key}"}]}}
+aws_launch_template:
+  layer: 4
+  settings: update_default_version
+  list: {call: ec2.DescribeLaunchTemplates, id: "{LaunchTemplateId}"}
+  match: {name: "{LaunchTemplateName}"}
+  automatic: {"{Tags.Key}": .*eks:nodegroup-name.*}
+aws_placement_group:
+  layer: 0
+  name: "{name}"
+  list: {call: ec2.DescribePlacementGroups, id: "{GroupName}", where: {"{State}": *alive}}
+  untag: {DeleteTags: {Resources: ["{placement_group_id}"], Tags: [{Key: "{@key}"}]}}
 aws_ec2_capacity_reservation: {layer: 1, list: {call: ec2.DescribeCapacityReservations, id: "{CapacityReservationId}", where: {"{State}": active|pending}}}
 aws_ec2_tag: {name: "{resource_id},{key}"}
 aws_autoscaling_group:
@@ -156,6 +223,7 @@ aws_autoscaling_group:
   name: "{name}"
   settings: min_elb_capacity ignore_failed_scaling_activities instance_refresh initial_lifecycle_hook
   list: {call: autoscaling.DescribeAutoScalingGroups, id: "{AutoScalingGroupName}", where: {"{Status}": *alive}}
+  automatic: {"{Tags.Key}": .*eks:nodegroup-name.*}
 aws_autoscaling_schedule:
   name: "{scheduled_action_name}"
   key: "{autoscaling_group_name}/{scheduled_action_name}"
@@ -173,10 +241,12 @@ aws_autoscaling_attachment: {name: "{autoscaling_group_name}/{lb_target_group_ar
 aws_lb:
   layer: 5
   list: {call: elbv2.DescribeLoadBalancers, id: "{LoadBalancerArn}", then: &elbTags {DescribeTags: {ResourceArns: ["{@id}"]}}}
+  match: {name: "{LoadBalancerName}"}
 aws_lb_target_group:
   layer: 2
   settings: lambda_multi_value_headers_enabled proxy_protocol_v2 slow_start deregistration_delay
   list: {call: elbv2.DescribeTargetGroups, id: "{TargetGroupArn}", then: *elbTags}
+  match: {name: "{TargetGroupName}"}
 aws_lb_listener:
   layer: 6
   settings: default_action
@@ -204,6 +274,8 @@ aws_iam_role:
   layer: 1
   name: "{name}"
   list: {call: iam.ListRoles, id: "{RoleName}", where: {"{Path}": "(?!/aws-service-role/|/aws-reserved/).*"}, then: {ListRoleTags: {RoleName: "{@id}"}}}
+  automatic: {"{RoleName}": OrganizationAccountAccessRole|AWSControlTowerExecution|aws-controltower-.*|stacksets-exec-.*}
+  untag: {UntagRole: {RoleName: "{id}", TagKeys: ["{@key}"]}}
 aws_iam_role_policy:
   name: "{role}:{name}"
   generated: name
@@ -217,12 +289,18 @@ aws_iam_instance_profile:
   layer: 2
   name: "{name}"
   list: {call: iam.ListInstanceProfiles, id: "{InstanceProfileName}", then: {GetInstanceProfile: {InstanceProfileName: "{@id}"}}}
+  untag: {UntagInstanceProfile: {InstanceProfileName: "{id}", TagKeys: ["{@key}"]}}
 aws_iam_policy:
   layer: 0
   name: "arn:{@partition}:iam::{@account}:policy{path}{name}"
   settings: delay_after_policy_creation_in_ms
   list: {call: iam.ListPolicies, with: {Scope: Local}, id: "{Arn}", then: {ListPolicyTags: {PolicyArn: "{@id}"}}}
-aws_iam_user: {layer: 1, name: "{name}", list: {call: iam.ListUsers, id: "{UserName}", then: {ListUserTags: {UserName: "{@id}"}}}}
+  untag: {UntagPolicy: {PolicyArn: "{id}", TagKeys: ["{@key}"]}}
+aws_iam_user:
+  layer: 1
+  name: "{name}"
+  list: {call: iam.ListUsers, id: "{UserName}", then: {ListUserTags: {UserName: "{@id}"}}}
+  untag: {UntagUser: {UserName: "{id}", TagKeys: ["{@key}"]}}
 aws_iam_user_policy:
   name: "{user}:{name}"
   generated: name
@@ -237,7 +315,12 @@ aws_iam_group_policy_attachment: {name: "{group}/{policy_arn}"}
 aws_iam_openid_connect_provider:
   layer: 0
   list: {call: iam.ListOpenIDConnectProviders, id: "{Arn}", then: {ListOpenIDConnectProviderTags: {OpenIDConnectProviderArn: "{@id}"}}}
-aws_iam_saml_provider: {layer: 0, list: {call: iam.ListSAMLProviders, id: "{Arn}", then: {ListSAMLProviderTags: {SAMLProviderArn: "{@id}"}}}}
+  untag: {UntagOpenIDConnectProvider: {OpenIDConnectProviderArn: "{id}", TagKeys: ["{@key}"]}}
+aws_iam_saml_provider:
+  layer: 0
+  list: {call: iam.ListSAMLProviders, id: "{Arn}", then: {ListSAMLProviderTags: {SAMLProviderArn: "{@id}"}}}
+  automatic: {"{@id!last}": AWSSSO_.*}
+  untag: {UntagSAMLProvider: {SAMLProviderArn: "{id}", TagKeys: ["{@key}"]}}
 aws_iam_account_password_policy: {name: iam-account-password-policy}
 
 # ---- KMS, Secrets Manager, Systems Manager, ACM
@@ -290,6 +373,7 @@ aws_acm_certificate:
     with: {Includes: {keyTypes: [RSA_1024, RSA_2048, RSA_3072, RSA_4096, EC_prime256v1, EC_secp384r1, EC_secp521r1]}}
     id: "{CertificateArn}"
     then: {ListTagsForCertificate: {CertificateArn: "{@id}"}}
+  match: {domain_name: "{DomainName}"}
 aws_acm_certificate_validation: {name: "{certificate_arn}", settings: validation_record_fqdns}
 
 # ---- S3
@@ -385,6 +469,7 @@ aws_db_subnet_group:
   layer: 4
   name: "{name}"
   list: {call: rds.DescribeDBSubnetGroups, id: "{DBSubnetGroupName}", then: {ListTagsForResource: {ResourceName: "{DBSubnetGroupArn}"}}}
+  automatic: {"{@id}": default|default-vpc-.*}
 aws_db_parameter_group:
   layer: 0
   name: "{name}"
@@ -404,7 +489,12 @@ aws_elasticache_subnet_group:
   layer: 4
   name: "{name}"
   list: {call: elasticache.DescribeCacheSubnetGroups, id: "{CacheSubnetGroupName}", then: {ListTagsForResource: {ResourceName: "{ARN}"}}}
-aws_redshift_subnet_group: {layer: 4, name: "{name}", list: {call: redshift.DescribeClusterSubnetGroups, id: "{ClusterSubnetGroupName}"}}
+  automatic: {"{@id}": default}
+aws_redshift_subnet_group:
+  layer: 4
+  name: "{name}"
+  list: {call: redshift.DescribeClusterSubnetGroups, id: "{ClusterSubnetGroupName}"}
+  automatic: {"{@id}": default}
 
 # ---- Lambda and containers
 aws_lambda_function:
@@ -465,6 +555,7 @@ aws_sns_topic:
   layer: 1
   name: "arn:{@partition}:sns:{@region}:{@account}:{name}"
   list: {call: sns.ListTopics, id: "{TopicArn}", then: {ListTagsForResource: {ResourceArn: "{@id}"}}}
+  match: {name: "{@id!last}"}
 aws_sns_topic_policy: {name: "{arn}", parent: arn = aws_sns_topic.id, list: {<<: *policy, where: {"{value}": "(?!.*__default_policy_ID).*"}}}
 aws_sns_topic_subscription:
   name: "{topic_arn}/{protocol}/{endpoint}"
@@ -489,12 +580,14 @@ aws_sfn_state_machine:
   name: "arn:{@partition}:states:{@region}:{@account}:stateMachine:{name}"
   settings: publish
   list: {call: stepfunctions.ListStateMachines, id: "{stateMachineArn}", then: {ListTagsForResource: {resourceArn: "{@id}"}}}
+  match: {name: "{name}"}
 
 # ---- CloudWatch and EventBridge
 aws_cloudwatch_log_group:
   layer: 1
   name: "{name}"
   list: {call: logs.DescribeLogGroups, id: "{logGroupName}", then: {ListTagsForResource: {resourceArn: "arn:{@partition}:logs:{@region}:{@account}:log-group:{@id}"}}}
+  automatic: {"{@id}": '/aws/\S*|RDSOSMetrics'}
 aws_cloudwatch_log_stream: {name: "{name}", key: "{log_group_name}:{name}"}
 aws_cloudwatch_log_metric_filter:
   name: "{name}"
@@ -506,17 +599,23 @@ aws_cloudwatch_metric_alarm:
   layer: 7
   name: "{alarm_name}"
   list: {call: cloudwatch.DescribeAlarms, items: MetricAlarms, id: "{AlarmName}", then: &alarmTags {ListTagsForResource: {ResourceARN: "{AlarmArn}"}}}
+  automatic: {"{@id}": TargetTracking-.*}
 aws_cloudwatch_composite_alarm:
   layer: 8
   name: "{alarm_name}"
   list: {call: cloudwatch.DescribeAlarms, with: {AlarmTypes: [CompositeAlarm]}, items: CompositeAlarms, id: "{AlarmName}", then: *alarmTags}
-aws_cloudwatch_event_bus: {layer: 1, name: "{name}", list: {call: events.ListEventBuses, id: "{Name}", then: &eventTags {ListTagsForResource: {ResourceARN: "{Arn}"}}}}
+aws_cloudwatch_event_bus:
+  layer: 1
+  name: "{name}"
+  list: {call: events.ListEventBuses, id: "{Name}", then: &eventTags {ListTagsForResource: {ResourceARN: "{Arn}"}}}
+  automatic: {"{@id}": default}
 aws_cloudwatch_event_rule:
   layer: 2
   unique: {name: "{Name}", event_bus_name: "{@outer}"}
   list:
     - &eventRules {within: aws_cloudwatch_event_bus, call: events.ListRules, with: {EventBusName: "{@outer}"}, id: "{Name}", where: {"{@outer}": default}, then: *eventTags}
     - {<<: *eventRules, id: "{@outer}/{Name}", where: {"{@outer}": "(?!default$).*"}}
+  automatic: {"{ManagedBy}": .+}
 aws_cloudwatch_event_target:
   name: "{rule}-{target_id}"
   key: "{event_bus_name!last}/{rule}/{target_id}"
@@ -532,10 +631,15 @@ aws_cloudwatch_event_target:
 aws_route53_zone:
   layer: 2
   list: {call: route53.ListHostedZones, id: "{Id!last}", then: {ListTagsForResource: {ResourceType: hostedzone, ResourceId: "{@id}"}}}
+  match: {name: "{Name!dns}"}
+  automatic: {"{LinkedService.ServicePrincipal}": .+}
+  untag: {ChangeTagsForResource: {ResourceType: hostedzone, ResourceId: "{id}", RemoveTagKeys: ["{@key}"]}}
 aws_route53_health_check:
   layer: 0
   settings: reference_name
   list: {call: route53.ListHealthChecks, id: "{Id}", then: {ListTagsForResource: {ResourceType: healthcheck, ResourceId: "{@id}"}}}
+  automatic: {"{LinkedService.ServicePrincipal}": .+}
+  untag: {ChangeTagsForResource: {ResourceType: healthcheck, ResourceId: "{id}", RemoveTagKeys: ["{@key}"]}}
 aws_route53_record:
   name: "{zone_id}_{name?}_{type}{set_identifier?_}"
   key: "{zone_id}_{fqdn|name|zone_id!dns}_{type}{set_identifier?_}"

@@ -1,0 +1,31 @@
+# SPDX-FileCopyrightText: CSIS Studio contributors
+# SPDX-License-Identifier: Apache-2.0
+# The operation that removes tags in each service, unless a type has its own `untag`. Placeholders are the provider's
+# attributes. The list element that holds {@key} is repeated for each tag key.
+acm: {RemoveTagsFromCertificate: {CertificateArn: "{arn}", Tags: &pairs [{Key: "{@key}"}]}}
+autoscaling: {DeleteTags: {Tags: [{ResourceType: auto-scaling-group, ResourceId: "{id}", Key: "{@key}"}]}}
+cloudfront: {UntagResource: {Resource: "{arn}", TagKeys: {Items: &keys ["{@key}"]}}}
+cloudwatch: {UntagResource: {ResourceARN: "{arn}", TagKeys: *keys}}
+dynamodb: {UntagResource: {ResourceArn: "{arn}", TagKeys: *keys}}
+ec2: {DeleteTags: {Resources: ["{id}"], Tags: *pairs}}
+ecr: {UntagResource: {resourceArn: "{arn}", tagKeys: *keys}}
+ecs: {UntagResource: {resourceArn: "{id}", tagKeys: *keys}}
+efs: {UntagResource: {ResourceId: "{id}", TagKeys: *keys}}
+eks: {UntagResource: {resourceArn: "{arn}", tagKeys: *keys}}
+elasticache: {RemoveTagsFromResource: {ResourceName: "{arn}", TagKeys: *keys}}
+elb: {RemoveTags: {LoadBalancerNames: ["{id}"], Tags: *pairs}}
+elbv2: {RemoveTags: {ResourceArns: ["{id}"], TagKeys: *keys}}
+events: {UntagResource: {ResourceARN: "{arn}", TagKeys: *keys}}
+kinesis: {RemoveTagsFromStream: {StreamName: "{name}", TagKeys: *keys}}
+kms: {UntagResource: {KeyId: "{id}", TagKeys: *keys}}
+lambda: {UntagResource: {Resource: "{arn}", TagKeys: *keys}}
+logs: {UntagResource: {resourceArn: "{arn}", tagKeys: *keys}}
+rds: {RemoveTagsFromResource: {ResourceName: "{arn}", TagKeys: *keys}}
+redshift: {DeleteTags: {ResourceName: "{arn}", TagKeys: *keys}}
+# S3 can only replace all tags of a bucket, so untag.cpp reads them and writes back the others.
+s3: {GetBucketTagging: {Bucket: "{id}"}}
+secretsmanager: {UntagResource: {SecretId: "{id}", TagKeys: *keys}}
+sns: {UntagResource: {ResourceArn: "{id}", TagKeys: *keys}}
+sqs: {UntagQueue: {QueueUrl: "{id}", TagKeys: *keys}}
+ssm: {RemoveTagsFromResource: {ResourceType: Parameter, ResourceId: "{id}", TagKeys: *keys}}
+stepfunctions: {UntagResource: {resourceArn: "{id}", tagKeys: *keys}}
