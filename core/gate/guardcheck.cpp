@@ -3,6 +3,8 @@
 // What a verdict with guards adds: what cannot be judged, what loses or exposes something, and a state that was lost.
 #include "core/gate/guards.h"
 
+#include "core/gate/projectedstate.h"
+
 #include <QSet>
 
 #include <algorithm>
@@ -19,6 +21,9 @@ public:
 
     void judge(const std::optional<Result<PlanState>> &state)
     {
+        m_isStateless = state && *state && (*state)->lineage == projectedLineage;
+        if (m_isStateless) // that state holds little more than IDs, so every resource differs from it
+            m_verdict.plan.facts->drifted.clear();
         const GuardFacts &facts = *m_verdict.plan.facts;
         for (const QString &sentence : facts.notEvaluated)
             notEvaluated(sentence);
@@ -118,13 +123,15 @@ private:
             notEvaluated(u"the state's serial and lineage are only in the plan file; pass it with --planfile"_s);
         } else if (!*state) {
             notEvaluated(u"serial and lineage of the state: %1"_s.arg(state->error().message));
+        } else if (m_isStateless != (m_guards.lineage == projectedLineage)) {
+            lost(u"the root module was switched to or from stateless mode; move it with --migrate-state (in the sandbox, run `sandbox reset`)"_s);
         } else if ((*state)->isAbsent()) {
             lost(u"the plan was made without a state, but meta-state records %1 object(s) of lineage %2 at serial %3; restore the"
                    " state in the backend and plan again"_s.arg(m_guards.addresses).arg(m_guards.lineage).arg(m_guards.serial));
         } else if ((*state)->lineage != m_guards.lineage) {
             lost(u"the plan was made from a state of lineage %1, but meta-state records lineage %2; point the backend to this "
                    "root module's state and plan again"_s.arg((*state)->lineage, m_guards.lineage));
-        } else if ((*state)->serial < m_guards.serial) {
+        } else if (!m_isStateless && (*state)->serial < m_guards.serial) {
             lost(u"the plan was made from a state at serial %1, older than the recorded %2; restore the newer state and plan again"_s
                      .arg((*state)->serial).arg(m_guards.serial));
         }
@@ -166,7 +173,7 @@ private:
             return;
         }
         const qsizetype missing = m_guards.addresses - facts.standing - facts.vanished.size() - m_recreated;
-        if (missing > 0)
+        if (missing > 0 && !m_isStateless)
             lost(u"the state has %1 object(s) fewer than after the last apply, and the plan would create new ones; restore the "
                    "state or `import` the objects, and plan again"_s.arg(missing));
     }
@@ -184,6 +191,7 @@ private:
     const Guards &m_guards;
     QStringList m_shown;
     qsizetype m_recreated = 0;
+    bool m_isStateless = false;
 };
 
 } // namespace

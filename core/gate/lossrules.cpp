@@ -99,6 +99,28 @@ void actionLosses(const Change &change, QList<Loss> &losses)
         losses.append({u"import"_s, LossClass::Exposure, u"imports an existing resource into this root module"_s, {}, {}});
 }
 
+// The value of tofu-estate in a resource's attributes. An Auto Scaling group has tag blocks instead of a map.
+std::optional<std::string_view> estateIn(const std::optional<dom::element> &attributes)
+{
+    constexpr std::string_view key = "tofu-estate";
+    for (const std::string_view map : {"tags", "tags_all"}) {
+        if (const auto estate = json::text(step(step(attributes, map), key)))
+            return estate;
+    }
+    const std::optional<dom::element> blocks = step(attributes, "tag");
+    for (std::size_t i = 0; blocks && i < json::length(*blocks); ++i) {
+        if (json::text(step(json::item(*blocks, i), "key")) == key)
+            return json::text(step(json::item(*blocks, i), "value"));
+    }
+    return std::nullopt;
+}
+
+bool stripsOwnership(const Triple &values)
+{
+    const std::optional<std::string_view> estate = estateIn(values.before);
+    return estate && estate != estateIn(values.after) && !json::isTrue(step(values.unknown, "tags")) && !json::isTrue(step(values.unknown, "tag"));
+}
+
 /// Which member of what says something of a standing thing names it.
 struct Owner {
     std::string_view type;   ///< of what is owned, or its beginning
@@ -141,6 +163,8 @@ QList<Loss> lossesOf(const Change &change, const dom::object &object)
         return object[key].get(value) == simdjson::SUCCESS ? std::optional(value) : std::nullopt;
     };
     const Triple values{part("before"), part("after"), part("after_unknown")};
+    if (change.action == PlanAction::Update && stripsOwnership(values))
+        losses.append({u"ownership-tags"_s, LossClass::Loss, u"its ownership tags would be removed, so stateless mode would no longer find it"_s, {}, {}});
     for (const LossRule *rule : rulesOf(change.type)) {
         // A new object computes many values; one that is only updated keeps what it has.
         if (!(changes || rule->onCreate) || !meets(*rule, rule->path, values, change.action != PlanAction::Replace))
@@ -188,7 +212,7 @@ void dropCompanions(Plan &plan)
 
 QStringList sanctionableRules()
 {
-    QStringList names{u"check"_s, u"forget"_s, u"import"_s, u"recreate"_s};
+    QStringList names{u"check"_s, u"forget"_s, u"import"_s, u"ownership-tags"_s, u"recreate"_s};
     for (const LossRule &rule : lossRules) {
         const QString name = json::toText(rule.id);
         if (!names.contains(name))

@@ -76,6 +76,9 @@ private Q_SLOTS:
         row("aws_instance", "source-dest-check", exposure, R"({"source_dest_check":true})", R"({"source_dest_check":false})");
         row("aws_volume_attachment", "force-detach", loss, R"({"force_detach":null})", R"({"force_detach":true})");
         row("aws_volume_attachment", "stop-before-detach", loss, R"({"stop_instance_before_detaching":true})", R"({"stop_instance_before_detaching":false})");
+        row("aws_vpc", "ownership-tags", loss, R"({"tags":{"tofu-estate":"a"}})", R"({"tags":{}})", R"({"tags_all":true})");
+        row("aws_vpc", "ownership-tags", loss, R"({"tags_all":{"tofu-estate":"a"}})", R"({"tags_all":{"tofu-estate":"b"}})");
+        row("aws_autoscaling_group", "ownership-tags", loss, R"({"tag":[{"key":"x"},{"key":"tofu-estate","value":"a"}]})", R"({"tag":[]})");
         row("aws_ebs_volume", "final-snapshot", loss, R"({"final_snapshot":true})", R"({"final_snapshot":false})");
         row("aws_ebs_volume", "volume-size", loss, R"({"size":20})", R"({"size":19})");
         row("aws_efs_file_system", "overwrite-protection", loss, R"({"protection":[{"replication_overwrite":"ENABLED"}]})", R"({"protection":[{"replication_overwrite":"DISABLED"}]})");
@@ -261,13 +264,13 @@ private Q_SLOTS:
         row("machine type", updateOf("aws_instance", R"({"instance_type":"t3.micro"})", R"({"instance_type":"t3.large"})"), "stopped and started");
         row("user data", updateOf("aws_instance", R"({"user_data":"a"})", R"({"user_data":"b"})"), "stopped and started");
         row("user data in base 64", updateOf("aws_instance", R"({"user_data_base64":"a"})", R"({"user_data_base64":"b"})"), "stopped and started");
-        row("group gone", updateOf("aws_instance", R"({"vpc_security_group_ids":["a","b"]})", R"({"vpc_security_group_ids":["a"]})"), "would be gone");
-        row("no recovery", updateOf("aws_instance", R"({"maintenance_options":[{"auto_recovery":"default"}]})", R"({"maintenance_options":[{"auto_recovery":"disabled"}]})"), "stay down");
+        row("group gone", updateOf("aws_instance", R"({"vpc_security_group_ids":["a","b"]})", R"({"vpc_security_group_ids":["a"]})"), "allows access would be removed");
+        row("no recovery", updateOf("aws_instance", R"({"maintenance_options":[{"auto_recovery":"default"}]})", R"({"maintenance_options":[{"auto_recovery":"disabled"}]})"), "not recover from a host failure");
         row("slower disk", updateOf("aws_ebs_volume", R"({"iops":4000})", R"({"iops":3000})"), "slower");
         row("slower file system", updateOf("aws_efs_file_system", R"({"provisioned_throughput_in_mibps":20})", R"({"provisioned_throughput_in_mibps":10})"), "slower");
-        row("clients lose it", updateOf("aws_efs_mount_target", R"({"security_groups":["a","b"]})", R"({"security_groups":["a"]})"), "lose it");
-        row("lets in less", updateOf("aws_security_group", R"({"ingress":[{"a":1},{"a":2}]})", R"({"ingress":[{"a":1}]})"), "let in what");
-        row("lets out less", updateOf("aws_security_group", R"({"egress":[{"a":1}]})", R"({"egress":[]})"), "let out what");
+        row("clients lose it", updateOf("aws_efs_mount_target", R"({"security_groups":["a","b"]})", R"({"security_groups":["a"]})"), "would lose access");
+        row("lets in less", updateOf("aws_security_group", R"({"ingress":[{"a":1},{"a":2}]})", R"({"ingress":[{"a":1}]})"), "inbound traffic would be blocked");
+        row("lets out less", updateOf("aws_security_group", R"({"egress":[{"a":1}]})", R"({"egress":[]})"), "outbound traffic would be blocked");
     }
     void outagesAreShown()
     {
