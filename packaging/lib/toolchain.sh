@@ -5,7 +5,7 @@
 # The versions of OpenTofu, Terraform, the providers and Vault that ./run and ./test use.
 
 CSIS_AWS_PROVIDER_VERSION=6.46.0
-CSIS_EXTERNAL_PROVIDER_VERSION=2.4.0
+CSIS_PROVIDERS=("aws=$CSIS_AWS_PROVIDER_VERSION" external=2.4.0 null=3.3.0 random=3.9.0)
 CSIS_CURRENT_TOOLS=(terraform=1.15.5 vault=2.0.1)
 CSIS_OLDEST_TOOLS=(terraform=1.11.2 terraform-provider-aws=5.100.0)
 
@@ -37,7 +37,8 @@ csis_ensure_toolchain() {
 csis_tool_runs() { CHECKPOINT_DISABLE=1 env -C "$2" "$1" version >/dev/null 2>&1 </dev/null; }
 
 csis_ensure_providers() {
-    local name=providers-$CSIS_AWS_PROVIDER_VERSION-$CSIS_EXTERNAL_PROVIDER_VERSION
+    local name
+    name=providers-$(csis_hash <<<"${CSIS_PROVIDERS[*]}")
     [ -z "${CSIS_PROVIDER_MIRROR:-}" ] || return 0
     if ! csis_install_once "$name" "AWS provider $CSIS_AWS_PROVIDER_VERSION" csis_fetch_providers; then
         csis_say "cannot install the pinned providers; looking for a provider mirror on this computer"
@@ -48,10 +49,9 @@ csis_ensure_providers() {
 
 # csis_fetch_providers FOLDER: FOLDER/plugins becomes a filesystem mirror for both OpenTofu and Terraform.
 csis_fetch_providers() {
-    local plugins=$1/plugins file
+    local plugins=$1/plugins file provider
     if csis_has_micromamba; then
-        csis_conda_create "$1" "terraform-provider-aws=$CSIS_AWS_PROVIDER_VERSION" \
-            "terraform-provider-external=$CSIS_EXTERNAL_PROVIDER_VERSION" || return
+        csis_conda_create "$1" "${CSIS_PROVIDERS[@]/#/terraform-provider-}" || return
         # Every tofu command hashes the provider, and debug symbols are a quarter of it.
         for file in "$plugins"/*/hashicorp/aws/*/*/terraform-provider-*; do
             if strip -o "$1/stripped" "$file"; then mv -f -- "$1/stripped" "$file"; fi
@@ -59,8 +59,11 @@ csis_fetch_providers() {
         cp -al -- "$plugins/registry.terraform.io" "$plugins/registry.opentofu.org"
     else
         mkdir -p -- "$1" || return
-        printf '{"terraform": {"required_providers": {"aws": {"version": "%s"}, "external": {"version": "%s"}}}}\n' \
-            "$CSIS_AWS_PROVIDER_VERSION" "$CSIS_EXTERNAL_PROVIDER_VERSION" >"$1/main.tf.json"
+        {
+            printf 'terraform {\nrequired_providers {\n'
+            for provider in "${CSIS_PROVIDERS[@]}"; do printf '%s = { version = "%s" }\n' "${provider%=*}" "${provider#*=}"; done
+            printf '}\n}\n'
+        } >"$1/main.tf"
         env -u TF_DATA_DIR tofu -chdir="$1" init -input=false -no-color || return
         cp -rL -- "$1/.terraform/providers" "$plugins" && rm -rf -- "$1/.terraform" &&
             cp -al -- "$plugins/registry.opentofu.org" "$plugins/registry.terraform.io"
