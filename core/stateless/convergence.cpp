@@ -3,6 +3,7 @@
 #include "core/stateless/convergence.h"
 
 #include "core/stateless/children.h"
+#include "core/stateless/planchecks.h"
 #include "core/stateless/readback.h"
 #include "core/stateless/say.h"
 #include "core/stateless/templates.h"
@@ -81,6 +82,17 @@ void Convergence::rename(LiveObject &object) const
         object.tags = *tags;
 }
 
+void Convergence::remember(const QList<Seed> &known)
+{
+    m_known.emplace();
+    for (Seed seed : known) {
+        const TypeRow &row = *rowOf(seed.address.type);
+        seed.attributes = initialAttributes(row, {row.type, seed.id, {}, {}, {}, false, seed.attributes});
+        m_known->insert(seed.address.text(), seed);
+        add({seed, row.isTaggable() ? Standing::Named : Standing::Owned, true});
+    }
+}
+
 void Convergence::start(Inventory inventory, const std::optional<Records> &records)
 {
     m_inventory = std::move(inventory);
@@ -107,6 +119,10 @@ QList<Seed> Convergence::seeds() const
     QList<Seed> seeds;
     for (const Entry &entry : m_entries)
         seeds.append(entry.seed);
+    for (const Seed &seed : m_vanished) {
+        if (!m_entries.contains(seed.address.text()))
+            seeds.append(seed);
+    }
     return seeds;
 }
 
@@ -152,16 +168,27 @@ bool Convergence::keeps(Entry &entry, const PlannedInstance *instance)
         }
         if (m_policy.adoptIds.value(address) == entry.seed.id && !entry.seed.id.isEmpty())
             problem(u"stateless.adopt"_s, tr("%1: cannot adopt %2 because it does not exist").arg(address, entry.seed.id));
+        if (m_known && m_known->value(address).id == entry.seed.id)
+            m_vanished.append(entry.seed);
         if (entry.isLeftover) // AWS lists it, but the provider cannot read it
             keep(entry.seed);
         return false;
     }
     if (entry.standing == Standing::Named && !isOurs(entry, *instance))
         return false;
-    if (!instance->isDeclared() && m_policy.undeclaredTagged == Policy::Undeclared::Keep) {
+    const auto release = [&] { m_released.insert(address, {entry.seed.address, entry.seed.id, entry.seed.provider, 0, instance->before, {}}); };
+    const bool isUndeclared = !instance->isDeclared() && !entry.isLeftover;
+    if (instance->forgets() || (isUndeclared && m_policy.undeclaredTagged == Policy::Undeclared::Untag)) {
+        release();
+        return instance->forgets();
+    }
+    if (isUndeclared && (m_policy.undeclaredTagged == Policy::Undeclared::Keep || m_policy.preserves(tagsIn(instance->before)))) {
         keep(entry.seed);
         return false;
     }
+    // The provider leaves a default VPC, route table or security group in place, with its tags.
+    if (isUndeclared && entry.seed.address.type.startsWith("aws_default_"_L1))
+        release();
     complete(entry, *instance);
     return true;
 }
@@ -178,7 +205,9 @@ bool Convergence::isOurs(const Entry &entry, const PlannedInstance &instance)
         note(tr("%1: adopting %2").arg(address, entry.seed.id));
         return true;
     }
-    if (marker.kind == Marker::Kind::None) {
+    if (marker.kind == Marker::Kind::None && m_policy.declaredUntagged == Policy::Taken::Report) {
+        m_obstacles.append({address, entry.seed.id, rowOf(entry.seed.address.type)->seeds, true});
+    } else if (marker.kind == Marker::Kind::None) {
         problem(u"stateless.unowned"_s, tr("%1: %2 already exists and has no ownership tags. Use another name, or pass --adopt '%1'.")
                                             .arg(address, entry.seed.id));
     } else if (marker.kind == Marker::Kind::OtherEstate) {
@@ -219,23 +248,14 @@ void Convergence::complete(Entry &entry, const PlannedInstance &instance)
     }
 }
 
-// Checks the planned values that the configuration alone did not show.
-void Convergence::validate(const PlannedInstance &instance, const PlanView &view)
+void Convergence::deleteForeign(const QList<LiveObject> &resources, const PlanView &view)
 {
-    const QString address = instance.address.text();
-    const TypeRow *row = rowOf(instance.address.type);
-    if (!row) {
-        if (!m_hasRecords || !isLogical(instance.address.type))
-            problem(u"stateless.unadmitted-type"_s, tr("%1: stateless mode does not support this type").arg(address));
-        return;
+    for (const LiveObject &object : resources) {
+        const TypeRow &row = *rowOf(object.type);
+        const Address address{{}, row.type, QString::fromLatin1(foreignName), object.id};
+        add({{address, object.id, object.provider, row.schemaVersion, initialAttributes(row, object), {}}, Standing::Owned, false, true});
     }
-    const QString region = instance.after["region"_L1].toString();
-    const QString searched = m_cloud.places.value(view.blocks.value(instance.address.declaration()).provider).region;
-    if (!region.isEmpty() && region != searched)
-        problem(u"stateless.resource-region"_s, tr("%1 is in %2, but its provider is for %3. Use a provider alias for %2.").arg(address, region, searched));
-    const QStringList names = unverifiableArguments(*row, instance, m_blocks.value(instance.address.declaration()).written);
-    if (!m_hasRecords && !names.isEmpty())
-        problem(u"stateless.needs-records"_s, tr("%1: this value of `%2` cannot be verified in AWS; pass --records").arg(address, names.first()));
+    orderDestroys(view);
 }
 
 void Convergence::sweep(const TypeRow &row, const Entry &parent, const PlannedInstance &instance, const QSet<QString> &managed)
@@ -256,7 +276,7 @@ void Convergence::sweep(const TypeRow &row, const Entry &parent, const PlannedIn
                 || m_entries.contains(address.text()) || m_policy.isForeign(address.text()))
                 continue;
             const Seed seed{address, child.id, parent.seed.provider, row.schemaVersion, child.attributes, {}};
-            if (m_policy.undeclaredTagged == Policy::Undeclared::Keep)
+            if (m_known || (m_policy.undeclaredTagged != Policy::Undeclared::Delete && !parent.isLeftover))
                 keep(seed);
             else
                 add({seed, Standing::Owned, false, true});
@@ -274,7 +294,7 @@ void Convergence::noteLimits(const PlanView &view, const QSet<QString> &managed)
         if (!row->isTested && row->finding != Finding::Record)
             note(tr("Discovery of %1 is untested. After applying, check that the next plan is empty.").arg(row->type));
         const QString parent = instance.after[row->parentArgument].toString();
-        if (!m_hasRecords && !row->isTaggable() && (row->parentType.isEmpty() || (!parent.isEmpty() && !managed.contains(parent))))
+        if (!m_hasRecords && !m_known && !row->isTaggable() && (row->parentType.isEmpty() || (!parent.isEmpty() && !managed.contains(parent))))
             unnoticed.append(instance.address.text());
     }
     if (!unnoticed.isEmpty())
@@ -285,10 +305,9 @@ void Convergence::noteLimits(const PlanView &view, const QSet<QString> &managed)
 
 bool Convergence::settle(const PlanView &view)
 {
+    m_problems += checkPlannedValues(view, {m_scope.estate, m_policy, m_cloud.places, m_blocks, m_hasRecords});
     QSet<QString> managed; // IDs and names of resources, and typed keys of children
     for (const PlannedInstance &instance : view.instances) {
-        if (instance.isDeclared())
-            validate(instance, view);
         const TypeRow *row = rowOf(instance.address.type);
         if (!row)
             continue;
@@ -298,11 +317,15 @@ bool Convergence::settle(const PlanView &view)
         for (const QString &key : childKeys(*row, instance.before))
             managed.insert(typed(row->type, key));
     }
+    managed.remove({});
     const QMap<QString, Entry> parents = m_entries;
     for (const Entry &parent : parents) {
         const PlannedInstance *instance = view.find(parent.seed.address.text());
+        const TypeRow *parentRow = rowOf(parent.seed.address.type);
+        if (!instance || !parentRow || instance->forgets())
+            continue;
         for (const TypeRow &row : catalog().types) {
-            if (instance && row.parentType == parent.seed.address.type)
+            if (row.parentType == parentRow->family)
                 sweep(row, parent, *instance, managed);
         }
     }
@@ -335,13 +358,18 @@ void Convergence::lookUp(const TypeRow &row, const PlannedInstance &instance, Se
         const auto children = listChildren(lister(seed.provider), row, listing, instance.after);
         if (!children)
             return problem(u"stateless.discovery"_s, tr("Cannot tell whether %1 exists: %2").arg(instance.address.text(), children.error().message));
+        QMap<QString, QJsonObject> matches; // by ID
         for (const ChildResource &child : *children) {
-            if (childKeys(row, child.attributes) != childKeys(row, instance.after))
-                continue;
-            seed.id = child.id;
-            seed.attributes = merged(seed.attributes, child.attributes);
-            return add({seed, Standing::Owned});
+            if (childKeys(row, child.attributes) == childKeys(row, instance.after))
+                matches.insert(child.id, child.attributes);
         }
+        if (matches.size() > 1)
+            return problem(u"stateless.ambiguous"_s, tr("Several resources match %1: %2. Delete or rename all but one.").arg(instance.address.text(), matches.keys().join(u", "_s)));
+        if (matches.isEmpty())
+            continue;
+        seed.id = matches.firstKey();
+        seed.attributes = merged(seed.attributes, matches.first());
+        return add({seed, Standing::Owned});
     }
 }
 
@@ -428,6 +456,30 @@ void Convergence::findTwins()
     }
 }
 
+// OpenTofu does not move a module to an address that has resources already, and untagged resources are found under the new
+// address. In that case the move is made here.
+void Convergence::followModuleMoves(const PlanView &view)
+{
+    const auto isBlocked = [this](const PlannedInstance &instance) {
+        const QString from = parseAddress(instance.previousAddress).value_or(Address()).module;
+        const QString call = instance.address.declaration().section(u'.', 0, 1) + u'.';
+        return !from.isEmpty() && from != instance.address.module
+            && std::ranges::any_of(std::as_const(m_entries), [&call](const Entry &entry) { return entry.seed.address.declaration().startsWith(call); });
+    };
+    if (std::ranges::none_of(view.instances, isBlocked))
+        return;
+    for (const PlannedInstance &instance : view.instances) {
+        if (!m_entries.contains(instance.previousAddress))
+            continue;
+        Entry entry = m_entries.take(instance.previousAddress);
+        entry.seed.address = instance.address;
+        add(entry);
+        m_policy.moves.append({instance.previousAddress, instance.address.text()});
+    }
+    for (LiveObject &object : m_inventory.owned)
+        rename(object);
+}
+
 bool Convergence::learn(const PlanView &view)
 {
     const QMap<QString, Entry> entriesBefore = m_entries;
@@ -439,7 +491,8 @@ bool Convergence::learn(const PlanView &view)
             ++one;
             continue;
         }
-        leftOut = leftOut || (instance && instance->stands());
+        // A name that was only tried must not show as a vanished resource in a project's plan.
+        leftOut = leftOut || (instance && instance->stands()) || (m_known && m_known->value(one.key()).id != one->seed.id);
         m_passed.insert(trace(one->seed.address, one->seed.id));
         one = m_entries.erase(one);
     }
@@ -457,6 +510,7 @@ bool Convergence::learn(const PlanView &view)
     }
     mark(view);
     orderDestroys(view);
+    followModuleMoves(view);
     findTwins();
     // A resource that turned out not to exist does not change the plan.
     const auto isNew = [&entriesBefore](const Entry &entry) { return entriesBefore.value(entry.seed.address.text()).seed != entry.seed; };

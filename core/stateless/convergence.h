@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/stateless/foreign.h"
 #include "core/stateless/inventory.h"
 #include "core/stateless/lint.h"
 #include "core/stateless/planview.h"
@@ -14,16 +15,10 @@
 
 namespace csis::stateless {
 
-/// How Convergence reads from AWS. `provider` is the alias of a provider configuration.
-struct CloudAccess {
-    QMap<QString, CloudPlace> places;
-    std::function<Transport(const QString &provider)> transport = {};
-    /// Compares an S3 object with its configured content.
-    std::function<Result<bool>(const QString &provider, const PlannedInstance &object)> hasSameBody = {};
-};
-
 /// The block name under which a plan shows untagged resources that the configuration does not declare.
 inline constexpr char undeclaredName[] = "undeclared";
+/// The same for foreign resources that the policy deletes.
+inline constexpr char foreignName[] = "foreign";
 
 /// Finds out, plan by plan, which objects of the cloud are the instances of a root. Each plan tells more: the instances, then
 /// the names that hang on what was found, until nothing new comes. Holds no connection and starts nothing.
@@ -32,12 +27,15 @@ class Convergence
 public:
     Convergence(BindingScope scope, Policy policy, CloudAccess cloud, QHash<QString, BlockFacts> blocks = {});
 
+    /// Call before start(), with the resources that a project's meta-state records. The plan then treats them as a state would:
+    /// those that no longer exist show as vanished, and no other rule, route or policy is deleted.
+    void remember(const QList<Seed> &known);
     /// Call once, before the first plan. `records` has a value if there is a record store.
     void start(Inventory inventory, const std::optional<Records> &records = {});
 
     /// What the next plan is to be made from.
     QList<Seed> seeds() const;
-    QMap<QString, Tags> markers() const { return m_markers; }
+    QMap<QString, Tags> markers() const { return m_policy.untagsDeclared ? QMap<QString, Tags>() : m_markers; }
 
     /// Takes what the last plan said. True: another one is needed.
     bool learn(const PlanView &view);
@@ -46,6 +44,13 @@ public:
     /// next plan destroys them. True: there are some.
     bool settle(const PlanView &view);
 
+    /// Makes the next plan destroy resources that are not the estate's.
+    void deleteForeign(const QList<LiveObject> &resources, const PlanView &view);
+
+    /// Resources that leave the estate after the apply, with their current attributes.
+    QList<Seed> released() const { return m_released.values(); }
+    /// Resources without ownership tags that have a name which the plan needs.
+    const QList<AdoptionCandidate> &obstacles() const { return m_obstacles; }
     /// Undeclared resources that stay because of the policy.
     const QStringList &kept() const { return m_kept; }
     /// False if a request failed that could have shown an undeclared resource.
@@ -76,7 +81,7 @@ private:
     bool isMarkedAs(const Marker &marker, const PlannedInstance &instance) const;
     void rename(LiveObject &object) const;
     void complete(Entry &entry, const PlannedInstance &instance);
-    void validate(const PlannedInstance &instance, const PlanView &view);
+    void followModuleMoves(const PlanView &view);
     void lookUp(const TypeRow &row, const PlannedInstance &instance, Seed seed);
     QString existingId(const TypeRow &row, const PlannedInstance &instance, const QString &provider) const;
     void sweep(const TypeRow &row, const Entry &parent, const PlannedInstance &instance, const QSet<QString> &managed);
@@ -103,6 +108,10 @@ private:
     QMap<QString, Entry> m_entries; ///< by address
     QSet<QString> m_passed; ///< objects that are left out: they are gone, or the policy keeps them
     QMap<QString, Tags> m_markers;
+    std::optional<QMap<QString, Seed>> m_known; ///< by address
+    QList<Seed> m_vanished;
+    QMap<QString, Seed> m_released; ///< by address
+    QList<AdoptionCandidate> m_obstacles;
     QStringList m_kept;
     QList<Error> m_problems;
     QStringList m_notes;

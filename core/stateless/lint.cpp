@@ -120,8 +120,6 @@ private:
             readProvider(block);
         else if (block.type == "variable" && block.labels == QStringList{QString::fromLatin1(pathVariable)})
             report(u"reserved-name"_s, block.node, tr("The variable name %1 is reserved; rename the variable").arg(QString::fromLatin1(pathVariable)));
-        else if (block.type == "removed")
-            report(u"removed-block"_s, block.node, tr("A removed block needs a state; delete it and remove the resource's tofu-estate and tofu-address tags"));
         else if (block.type == "terraform" && m_calls.isEmpty())
             readSettings(block);
     }
@@ -217,8 +215,8 @@ private:
     {
         const QString type = block.labels.first();
         const LintOptions &options = m_run.options;
-        if (!row && !isLogical(type))
-            reject(u"unadmitted-type"_s, block.node, tr("Stateless mode does not support %1; move it to a root module with a state").arg(type));
+        if (!row && !isLogical(type) && (!options.hasRecords || options.strict))
+            reject(u"unadmitted-type"_s, block.node, tr("Stateless mode cannot discover %1; pass --records without --strict, or move it to a root module with a state").arg(type));
         else if (!options.hasRecords && (!row || row->finding == Finding::Record))
             reject(row ? u"needs-records"_s : u"logical-resource"_s, block.node, tr("%1 cannot be discovered in AWS; pass --records to keep it in a record store").arg(type));
         else if (row && options.strict && !row->isTested)

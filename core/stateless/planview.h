@@ -25,6 +25,8 @@ struct PlannedInstance {
     bool stands() const { return !before.isEmpty(); }
     bool isDeclared() const { return !after.isEmpty() || actions.contains(QStringLiteral("create")); }
     bool destroys() const { return actions.contains(QStringLiteral("delete")); }
+    bool forgets() const { return actions.contains(QStringLiteral("forget")); }
+    bool isNew() const { return isDeclared() && !stands(); }
     bool isNoOp() const { return actions == QStringList{QStringLiteral("no-op")}; }
 };
 

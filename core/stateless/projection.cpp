@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/stateless/projection.h"
 
+#include "core/gate/projectedstate.h"
 #include "core/stateless/say.h"
 
 #include <QJsonArray>
@@ -28,13 +29,12 @@ QJsonObject instanceOf(const Seed &seed)
     return instance;
 }
 
-// Its lineage and serial mean nothing: no other state is ever compared with it.
 QByteArray stateWith(const QJsonObject &outputs, const QJsonArray &resources)
 {
     return QJsonDocument(QJsonObject{{u"version"_s, 4},
                                      {u"terraform_version"_s, u"1.0.0"_s},
                                      {u"serial"_s, 1},
-                                     {u"lineage"_s, u"00000000-0000-4000-8000-000000000000"_s},
+                                     {u"lineage"_s, gate::projectedLineage},
                                      {u"outputs"_s, outputs},
                                      {u"resources"_s, resources},
                                      {u"check_results"_s, QJsonValue()}})

@@ -57,8 +57,11 @@ void stampName(const hcl::Syntax &file, const Block &block, const QByteArray &ar
     const hcl::NodeId name = argumentOf(file, block.body, argument);
     const hcl::NodeId prefix = argumentOf(file, block.body, QByteArray(argument + "_prefix"));
     const auto source = [&file](hcl::NodeId node) -> QByteArray { return node ? QByteArray(file.textOf(node).toByteArray() + '\n') : "null"_ba; };
-    const QByteArray value = "coalesce(" + source(name) + ", format(\"%s%s\", coalesce(" + source(prefix) + ", \"terraform-\"), substr(sha256("
-        + addressTemplate(file, block, block.labels.join(u'.').toUtf8()) + ' ' + estate.toUtf8() + "\"), 0, 26)))";
+    const QByteArray suffix = "substr(sha256(" + addressTemplate(file, block, block.labels.join(u'.').toUtf8()) + ' ' + estate.toUtf8() + "\"), 0, 26)";
+    QByteArray value = "coalesce(" + source(name) + ", format(\"%s%s\", coalesce(" + source(prefix) + ", \"terraform-\"), " + suffix + "))";
+    // A resource that is created before its predecessor is destroyed needs a new name each time, so only its prefix is fixed.
+    if (argument == "name_prefix")
+        value = '(' + source(argumentOf(file, block.body, "name")) + ") != null ? null : format(\"%s%s-\", coalesce(" + source(name) + ", \"terraform-\"), " + suffix + ')';
     if (name)
         into.append(replacement(file, name, value));
     else

@@ -18,7 +18,7 @@ inline constexpr char pathVariable[] = "csis_stateless_path";
 inline constexpr char markersLocal[] = "csis_stateless_markers";
 
 /// A file of a module, changed so that each taggable resource carries the tags that the markers file has for its address, on
-/// top of its own, and each call of a module tells that module where it stands. Untaggable resources that the provider would name
+/// top of its own, and each call of a module passes its own address to the module. Untaggable resources that the provider would name
 /// at random get a name derived from `estate` and their address. State and plan encryption is removed.
 QByteArray stamped(const hcl::Syntax &file, const QString &estate = {});
 

@@ -13,8 +13,8 @@ namespace {
 
 bool isAutomatic(const Listing &listing, const QJsonObject &fields)
 {
-    // Only AWS can write these tags: CloudFormation, Auto Scaling and others put them on what they manage. The
-    // launch template tags are also on instances that were launched directly.
+    // Only AWS can write these tags: CloudFormation, Auto Scaling and others put them on what they manage.
+    // The launch template tags are also on instances that were launched directly.
     const auto showsManager = [](const QString &key) {
         return key.startsWith("aws:"_L1) && !key.startsWith("aws:ec2launchtemplate:"_L1) &&
                key != "aws:elasticfilesystem:default-backup"_L1;
@@ -59,9 +59,10 @@ Result<QList<UnownedResource>> listUnowned(Lister &lister, const TypeRow &row, c
                 continue;
             item.fields.insert("@defaultVpc"_L1, *defaultVpc);
             const QJsonObject match = expandAll(listing.match, item.fields);
-            found.append({{row.type, item.id, {}, {}, tags, false, expandAll(listing.attributes, item.fields)},
-                          match.size() == listing.match.size() ? match : QJsonObject(),
-                          isAutomatic(listing, item.fields)});
+            found.append(
+                {{row.type, item.id, {}, {}, tags, false, expandAll(listing.attributes, item.fields)},
+                 match.size() == listing.match.size() ? match : QJsonObject(),
+                 isAutomatic(listing, item.fields)});
         }
     }
     return found;

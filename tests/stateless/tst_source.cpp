@@ -66,7 +66,7 @@ private Q_SLOTS:
     {
         QTest::addColumn<QByteArray>("text");
         QTest::addColumn<QString>("rule");
-        QTest::newRow("unadmitted-type") << QByteArray("resource \"aws_iam_access_key\" \"a\" {\n}\n") << u"stateless.unadmitted-type"_s;
+        QTest::newRow("unadmitted-type") << QByteArray("resource \"aws_not_in_the_catalog\" \"a\" {\n}\n") << u"stateless.unadmitted-type"_s;
         QTest::newRow("logical-resource") << QByteArray("resource \"random_id\" \"a\" {\n}\n") << u"stateless.logical-resource"_s;
         QTest::newRow("provisioner") << QByteArray("resource \"aws_vpc\" \"a\" {\n  provisioner \"local-exec\" {\n  }\n}\n") << u"stateless.provisioner"_s;
         QTest::newRow("all changes ignored") << QByteArray("resource \"aws_vpc\" \"a\" {\n  lifecycle {\n    ignore_changes = all\n  }\n}\n")
@@ -82,7 +82,7 @@ private Q_SLOTS:
         QTest::newRow("files of keys") << QByteArray("provider \"aws\" {\n  shared_config_files = [\"x\"]\n}\n") << u"stateless.provider-keys"_s;
         QTest::newRow("a region of its own") << QByteArray("resource \"aws_vpc\" \"a\" {\n  region = \"eu-west-1\"\n}\nprovider \"aws\" {\n  region = \"us-east-2\"\n}\n") << u"stateless.resource-region"_s;
         QTest::newRow("what a state would forget") << QByteArray("removed {\n  from = aws_vpc.a\n  lifecycle {\n    destroy = false\n  }\n}\n")
-                                                   << u"stateless.removed-block"_s;
+                                                   << QString();
         QTest::newRow("a reserved name") << QByteArray("variable \"csis_stateless_path\" {\n}\n") << u"stateless.reserved-name"_s;
         QTest::newRow("sound") << QByteArray("resource \"aws_vpc\" \"a\" {\n}\n") << QString();
     }

@@ -181,6 +181,12 @@ Result<std::shared_ptr<RecordStore>> RecordStore::open(const QString &location, 
         *site, url.host(), (url.path().split(u'/', Qt::SkipEmptyParts) << QString()).join(u'/'));
 }
 
+QString RecordStore::locate(const QString &location, const QString &base)
+{
+    return location.isEmpty() || location.contains("://"_L1) ? location
+                                                             : QDir(base).absoluteFilePath(location);
+}
+
 Result<Records> RecordStore::load(const QString &estate)
 {
     return recordsIn(get(recordsKey(estate)), estate);

@@ -27,6 +27,9 @@ public:
     static Result<std::shared_ptr<RecordStore>> open(const QString &location, ProviderPlace provider,
                                                      const QProcessEnvironment &environment, int attempts);
 
+    /// Makes a directory that is relative to `base` absolute. Any other location is returned as it is.
+    static QString locate(const QString &location, const QString &base);
+
     virtual ~RecordStore() = default;
     virtual Result<Value> get(const QString &key) = 0;
     /// Writes only if the key still has `version`. Returns false if it does not.

@@ -2,21 +2,22 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/stateless/run.h"
 
-#include "core/gate/attributes.h"
+#include "core/stateless/planchecks.h"
 #include "core/stateless/statefile.h"
+#include "core/stateless/unowned.h"
 #include "workers/files/atomic.h"
-#include "workers/stateless/cloudreader.h"
+#include "workers/runs/planinputs.h"
+#include "workers/stateless/aside.h"
 #include "workers/stateless/lease.h"
+#include "workers/stateless/pendingapply.h"
 #include "workers/stateless/say.h"
 #include "workers/stateless/scratch.h"
 #include "workers/stateless/workspace.h"
 
 #include <QDir>
-#include <QEventLoop>
-#include <QJsonArray>
 #include <QJsonDocument>
 #include <QSet>
-#include <QThread>
+#include <QTimer>
 #include <QUuid>
 
 using namespace Qt::StringLiterals;
@@ -25,99 +26,8 @@ namespace csis::stateless {
 namespace {
 
 constexpr int mostPlans = 12; // a chain of owners is short; what does not end by then never would
-constexpr int listingRetries = 30;
-constexpr std::chrono::seconds listingPause{3};
+constexpr std::chrono::seconds checkpointInterval{2};
 const QString planFile = u"csis-stateless.plan"_s;
-
-// Questions to services wait; signals must not.
-template<class Ask> auto aside(const Ask &ask)
-{
-    std::optional<decltype(ask())> answer;
-    QEventLoop loop;
-    const std::unique_ptr<QThread> thread(QThread::create([&] { answer.emplace(ask()); }));
-    QObject::connect(thread.get(), &QThread::finished, &loop, &QEventLoop::quit);
-    thread->start();
-    loop.exec();
-    thread->wait();
-    return std::move(*answer);
-}
-
-QString verbOf(const PlannedInstance &instance)
-{
-    const bool destroys = instance.destroys();
-    if (instance.actions.contains("create"_L1))
-        return destroys ? u"replace"_s : u"create"_s;
-    return destroys ? u"destroy"_s : instance.actions.value(0);
-}
-
-QString oneLine(QString text)
-{
-    constexpr qsizetype widest = 80;
-    text.replace(u'\n', u' ');
-    for (qsizetype i = std::min(text.size(), widest) - 1; i >= 0; --i) {
-        if (text[i].category() == QChar::Other_Control)
-            text.replace(i, 1, u"\\x%1"_s.arg(int(text[i].unicode()), 2, 16, QChar(u'0')));
-    }
-    return text.size() > widest ? text.first(widest) + u'…' : text.isEmpty() ? u"nothing"_s : text;
-}
-
-QJsonArray ownTagBlocks(const QJsonObject &attributes)
-{
-    QJsonArray blocks;
-    for (const QJsonValue &block : attributes["tag"_L1].toArray()) {
-        if (!isMarkerTag(block["key"_L1].toString()))
-            blocks.append(block);
-    }
-    return blocks;
-}
-
-PlannedChange changeOf(const PlannedInstance &instance)
-{
-    PlannedChange change{instance.address.text(), instance.before["id"_L1].toString(), true, verbOf(instance), {}, {}};
-    change.onlyMarks = change.verb == "update"_L1 || change.verb == "no-op"_L1;
-    QJsonArray attributes;
-    const QList<gate::Attribute> differing = gate::attributesOf(instance.entry);
-    // The provider repeats a resource's own tags among all of them.
-    const auto isRepeated = [&differing](const gate::Attribute &one) {
-        return one.path.startsWith("tags_all."_L1)
-            && std::ranges::any_of(differing, [&one](const gate::Attribute &other) { return other.path == "tags."_L1 + one.path.sliced(9); });
-    };
-    for (const gate::Attribute &one : differing) {
-        if (isRepeated(one))
-            continue;
-        const bool isTag = one.path.startsWith("tags."_L1) || one.path.startsWith("tags_all."_L1);
-        const bool isMarkerBlock = one.path.section(u'[', 0, 0) == "tag"_L1 && ownTagBlocks(instance.before) == ownTagBlocks(instance.after);
-        change.onlyMarks = change.onlyMarks && (isMarkerBlock || (isTag && isMarkerTag(one.path.section(u'.', 1))));
-        const QString after = one.unknown ? say("known after the apply") : oneLine(one.after);
-        const QString values = one.sensitive ? say("sensitive") : oneLine(one.before) + u" → "_s + after;
-        if (change.verb == "update"_L1 || one.replaces)
-            change.details.append(one.path + u": "_s + values + (one.replaces ? say(" (forces a replacement)") : QString()));
-        QJsonObject attribute{{u"path"_s, one.path}};
-        if (one.sensitive)
-            attribute.insert(u"sensitive"_s, true);
-        else
-            attribute.insert(u"before"_s, one.before);
-        if (!one.sensitive && !one.unknown)
-            attribute.insert(u"after"_s, one.after);
-        if (change.verb == "update"_L1 || change.verb == "replace"_L1)
-            attributes.append(attribute);
-    }
-    if (!instance.previousAddress.isEmpty())
-        change.details.prepend(say("moved from %1").arg(instance.previousAddress));
-    change.json = {{u"address"_s, change.address}, {u"id"_s, change.id}, {u"action"_s, change.verb}, {u"attributes"_s, attributes}};
-    return change;
-}
-
-// The resources in `inventory`, without the types that it or `other` lists only in part.
-QSet<QString> marked(const Inventory &inventory, const Inventory &other)
-{
-    QSet<QString> found;
-    for (const LiveObject &one : inventory.owned) {
-        if (!inventory.indexedOnly.contains(one.type) && !other.indexedOnly.contains(one.type))
-            found.insert(one.type + u' ' + one.id + u' ' + one.tags.value(QString::fromLatin1(addressTag)));
-    }
-    return found;
-}
 
 QSet<QString> createdTypes(const PlanView &view)
 {
@@ -134,7 +44,13 @@ QSet<QString> createdTypes(const PlanView &view)
 class Run::Work
 {
 public:
-    Work(RunRequest request, Voice voice) : m_request(std::move(request)), m_voice(std::move(voice)) {}
+    Work(RunRequest request, Voice voice) : m_request(std::move(request)), m_voice(std::move(voice))
+    {
+        if (m_request.attempts > 0)
+            m_request.environment.insert(u"AWS_MAX_ATTEMPTS"_s, QString::number(m_request.attempts));
+        if (!m_request.retryMode.isEmpty())
+            m_request.environment.insert(u"AWS_RETRY_MODE"_s, m_request.retryMode);
+    }
 
     Result<Planned> plan()
     {
@@ -144,7 +60,7 @@ public:
             return std::unexpected(surveyed.error());
         if (const auto admitted = report(surveyed->inspection.findings); !admitted)
             return std::unexpected(admitted.error());
-        const Result<QString> estate = estateOf(*surveyed);
+        const Result<QString> estate = estateOf(*surveyed, m_request.estate);
         if (!estate)
             return std::unexpected(estate.error());
         m_planned.estate = *estate;
@@ -158,6 +74,7 @@ public:
         if (!scratch)
             return std::unexpected(scratch.error());
         m_scratch.emplace(std::move(*scratch));
+        m_voice.say(say("Initializing"));
         const Result<Workspace> workspace = Workspace::make(*surveyed, *estate, m_scratch->path(), m_request.tool, m_request.environment,
                                                       [this](const std::shared_ptr<Tool> &tool) { m_tool = tool; });
         if (!workspace)
@@ -175,16 +92,31 @@ public:
         if (const auto same = stillStands(); !same)
             return same;
         const QByteArray projection = m_workspace->state();
+        // OpenTofu saves its state during a long apply. Storing that limits what a crash can lose; a failure is reported at the end.
+        QTimer checkpoints;
+        checkpoints.callOnTimeout(&m_ownThread, [this, stored = projection]() mutable {
+            if (const QByteArray state = m_workspace->state(); state != stored && storeRecords(currentRecords()))
+                stored = state;
+        });
+        if (m_store)
+            checkpoints.start(checkpointInterval);
         const Tool::Ended ended = m_tool->run({u"apply"_s, u"-input=false"_s, u"-no-color"_s, u"-lock=false"_s,
                                                u"-parallelism=%1"_s.arg(m_request.parallelism), planFile}, m_voice.output);
+        checkpoints.stop();
         const bool hasRun = ended.ok() || m_workspace->state() != projection;
         if (const auto saved = hasRun ? saveRecords() : Result<void>(); !saved)
             return saved;
         if (ended.ok())
-            return aside([this] { return awaitListed(); });
+            return aside([this] { return m_pending.finish(*m_reader, m_voice.say, m_stop.get_token()); });
         if (const auto why = stopped())
             return std::unexpected(*why);
         return failure(u"stateless.tool"_s, say("The apply failed. Fix the cause and run it again; it continues with the resources that were created."));
+    }
+
+    SavedPlan savedPlan() const
+    {
+        const QDir folder(m_workspace->folder());
+        return {runs::contentsOf(folder.filePath(planFile)), m_workspace->state(), runs::contentsOf(folder.filePath(QLatin1StringView(markersFile))), m_pending.encode()};
     }
 
     Result<QByteArray> outputs() const { return outputsOf(m_workspace ? m_workspace->state() : QByteArray()); }
@@ -213,21 +145,6 @@ private:
     {
         return m_stop.stop_requested() ? std::optional(Error{u"stateless.stopped"_s, say("Stopped. The next run continues with the resources that exist.")})
                                        : std::nullopt;
-    }
-
-    // The name must not differ between two runs: what carries another one is not ours.
-    Result<QString> estateOf(const Survey &surveyed) const
-    {
-        QStringList names = surveyed.estates;
-        if (!m_request.estate.isEmpty() && !names.contains(m_request.estate))
-            names.append(m_request.estate);
-        if (names.isEmpty())
-            return failure(u"stateless.estate"_s, say("No estate is named. Pass --estate, or set the tag tofu-estate in the provider's default_tags."));
-        if (names.size() > 1)
-            return failure(u"stateless.estate"_s, say("Several estates are named: %1. A root module can have only one.").arg(names.join(u", "_s)));
-        if (!isEstateName(names.first()))
-            return failure(u"stateless.estate"_s, say("Invalid estate name '%1'. Use up to 128 lowercase letters, digits and hyphens, starting with a letter.").arg(names.first()));
-        return names.first();
     }
 
     QStringList variableArguments() const
@@ -274,7 +191,7 @@ private:
         const ProviderPlace provider = *std::ranges::min_element(places, {}, &ProviderPlace::alias);
         if (m_store || m_request.records.isEmpty() || !provider.isKnown)
             return {};
-        const auto store = aside([&] { return RecordStore::open(m_request.records, provider, m_request.environment, m_request.attempts); });
+        const auto store = aside([&] { return RecordStore::open(m_request.records, provider, m_request.environment, m_request.discoveryAttempts()); });
         if (!store)
             return std::unexpected(store.error());
         m_store = *store;
@@ -299,6 +216,8 @@ private:
             m_planned.notes.append(warning);
         }
         QList<ProviderPlace> places = surveyed.places;
+        if (m_request.known) // a generated root module never uses the default credentials
+            places.removeIf([](const ProviderPlace &place) { return place.alias.isEmpty(); });
         for (ProviderPlace &place : places) {
             const Result<ProviderPlace> evaluated = place.isKnown ? place : m_workspace->evaluate(place, variableArguments());
             if (!evaluated || !evaluated->isKnown) {
@@ -307,7 +226,7 @@ private:
             }
             place = *evaluated;
         }
-        Result<CloudReader> opened = aside([&] { return CloudReader::open(places, m_request.environment, m_request.attempts, m_stop.get_token()); });
+        Result<CloudReader> opened = aside([&] { return CloudReader::open(places, m_request.environment, m_request.discoveryAttempts(), m_stop.get_token()); });
         if (!opened)
             return std::unexpected(opened.error());
         m_reader.emplace(std::move(*opened));
@@ -316,6 +235,7 @@ private:
 
     Result<Convergence> discoverEstate()
     {
+        m_voice.say(say("Discovering the resources of estate %1").arg(m_planned.estate));
         Result<Inventory> inventory = m_reader->inventory(m_discovery);
         if (!inventory)
             return std::unexpected(inventory.error());
@@ -340,6 +260,8 @@ private:
         }
         const Inspection &inspection = m_workspace->inspection();
         Convergence convergence({m_planned.estate, inspection.sets, {}}, m_request.policy, m_reader->access(m_workspace->folder()), inspection.blocks);
+        if (m_request.known)
+            convergence.remember(*m_request.known);
         convergence.start(*inventory, records);
         return convergence;
     }
@@ -348,7 +270,9 @@ private:
     {
         if (const auto written = m_workspace->write(convergence.seeds(), convergence.markers()); !written)
             return written;
-        const Tool::Ended ended = m_tool->ask(QStringList{u"plan"_s, u"-input=false"_s, u"-no-color"_s, u"-lock=false"_s, u"-out="_s + planFile} + variableArguments());
+        m_voice.say(say("Planning (pass %1)").arg(++m_passes));
+        const Tool::Ended ended = m_tool->ask(QStringList{u"plan"_s, u"-input=false"_s, u"-no-color"_s, u"-lock=false"_s, u"-out="_s + planFile} + variableArguments()
+                                              + m_request.planArguments);
         if (!ended.ok()) {
             const qsizetype firstError = std::max<qsizetype>(0, ended.said.indexOf("\nError: "_L1)); // the plan before it is provisional
             return failure(u"stateless.tool"_s, say("The plan failed:\n%1").arg(ended.said.sliced(firstError).trimmed() + ended.outcome.message));
@@ -379,10 +303,32 @@ private:
         return wasPartial;
     }
 
+    // Returns true if the policy deletes foreign resources, which takes another plan.
+    Result<bool> reviewForeign(Convergence &convergence)
+    {
+        const Policy &policy = m_request.policy;
+        m_planned.reportsForeign = policy.undeclaredUntagged != Policy::Foreign::Keep;
+        QSet<QString> types = typesInScope(m_planned.reportsForeign ? policy.scope : PolicyScope());
+        for (const PlannedInstance &instance : std::as_const(m_view.instances)) {
+            if (const TypeRow *row = rowOf(instance.address.type); row && (m_planned.reportsForeign || (instance.isNew() && canMatch(*row) && !m_request.known)))
+                types.insert(row->type);
+        }
+        m_planned.foreign = findForeign(m_reader->access({}), m_planned.estate, types, m_view);
+        for (const AdoptionCandidate &obstacle : convergence.obstacles()) {
+            m_planned.foreign.candidates.removeIf([&obstacle](const AdoptionCandidate &one) { return one.address == obstacle.address; });
+            m_planned.foreign.candidates.append(obstacle);
+        }
+        return foreignToDelete(m_planned.foreign, policy, m_json).transform([&](const QList<LiveObject> &resources) {
+            convergence.deleteForeign(resources, m_view);
+            return !resources.isEmpty();
+        });
+    }
+
     Result<void> converge(const Survey &surveyed)
     {
         m_discovery = {m_planned.estate, m_workspace->inspection().types, {}, m_request.policy.foreign, m_request.allServices};
         Result<Convergence> convergence = aside([this] { return discoverEstate(); });
+        bool hasSeenForeign = false;
         for (int round = 0; round < mostPlans; ++round) {
             if (!convergence)
                 return std::unexpected(convergence.error());
@@ -394,6 +340,17 @@ private:
             }
             if (aside([&] { return convergence->learn(m_view) || convergence->settle(m_view); }) || !convergence->problems().isEmpty())
                 continue;
+            const Result<bool> deletesForeign = std::exchange(hasSeenForeign, true) ? false : aside([&] { return reviewForeign(*convergence); });
+            if (!deletesForeign)
+                return std::unexpected(deletesForeign.error());
+            if (*deletesForeign)
+                continue;
+            m_pending = {m_discovery, m_inventory, m_view, convergence->released()};
+            for (const Seed &seed : convergence->released()) {
+                if (const PlannedInstance *instance = m_view.find(seed.address.text()); !instance || !instance->destroys())
+                    m_planned.released.insert(seed.address.text(), seed.id);
+            }
+            m_planned.targets = m_reader->access({}).places.values();
             m_planned.notes += convergence->notes();
             m_planned.known = convergence->seeds().size();
             m_planned.kept = convergence->kept();
@@ -408,23 +365,18 @@ private:
     // Between a plan and a yes lies time, and another may have made the same meanwhile.
     Result<void> stillStands()
     {
-        const Result<Inventory> now = aside([this] { return m_reader->inventory(m_discovery); });
-        const Result<Records> records = m_store ? m_store->load(m_planned.estate) : m_records;
-        if (!now || !records)
-            return std::unexpected(now ? records.error() : now.error());
-        if (marked(*now, m_inventory) != marked(m_inventory, *now) || *records != m_records)
-            return failure(u"stateless.changed"_s, say("The estate changed after the plan was made. Nothing was applied; run the command again."));
+        if (const auto unchanged = aside([this] { return m_pending.checkUnchanged(*m_reader); }); !unchanged)
+            return unchanged;
+        if (const Result<Records> records = m_store ? m_store->load(m_planned.estate) : m_records; records != m_records)
+            return std::unexpected(records.error_or(estateChanged()));
         // A store that cannot be written must fail before the apply, not after it.
         if (const auto writable = m_store ? m_store->save(m_planned.estate, {}, {}) : Result<void>(); !writable)
             return writable;
         return m_lease ? m_lease->renew() : Result<void>();
     }
 
-    // Also after a failed apply, which may have created resources.
-    Result<void> saveRecords()
+    Result<Records> currentRecords() const
     {
-        if (!m_store)
-            return {};
         Result<Records> records = recordsInState(m_workspace->state());
         if (!records)
             return std::unexpected(records.error());
@@ -436,38 +388,27 @@ private:
             if (m_records.contains(address))
                 records->insert(address, m_records.value(address));
         }
-        const Result<void> saved = aside([&] { return m_store->save(m_planned.estate, m_records, *records); });
-        if (saved)
+        return records;
+    }
+
+    Result<void> storeRecords(const Result<Records> &records)
+    {
+        return records.and_then([this](const Records &now) { return m_store->save(m_planned.estate, m_records, now).transform([&] { m_records = now; }); });
+    }
+
+    // Also after a failed apply, which may have created resources.
+    Result<void> saveRecords()
+    {
+        if (!m_store)
             return {};
+        const Result<Records> records = currentRecords();
+        const Result<void> saved = aside([&] { return storeRecords(records); });
+        if (saved || !records)
+            return saved;
         const QString rescue = QDir::current().filePath(u"%1-%2.records.json"_s.arg(m_planned.estate).arg(QDateTime::currentSecsSinceEpoch()));
         const auto rescued = files::replaceFile(rescue, encodeRecords(*records, m_planned.estate), {.root = {}, .mode = 0600});
         const QString advice = rescued ? say("Before the next run, copy %1 to %2/records.json in the store.").arg(rescue, m_planned.estate) : rescued.error().message;
         return failure(u"stateless.records"_s, say("Cannot store the records of this apply: %1. %2").arg(saved.error().message, advice));
-    }
-
-    // Listings are eventually consistent. An apply only succeeds once the next run would find what it created.
-    Result<void> awaitListed()
-    {
-        QMap<QString, QString> missing; // address by its tag value
-        for (const PlannedInstance &instance : std::as_const(m_view.instances)) {
-            const TypeRow *row = rowOf(instance.address.type);
-            if (row && row->isTaggable() && !instance.stands() && instance.isDeclared() && !m_inventory.gaps.contains(row->type))
-                missing.insert(escaped(instance.address).value_or(QString()), instance.address.text());
-        }
-        for (int attempt = 0; !missing.isEmpty(); ++attempt) {
-            if (attempt > listingRetries || (attempt > 0 && !cloud::waitFor(listingPause, m_stop.get_token()))) {
-                return failure(u"stateless.not-listed"_s, say("Created, but not listed by AWS with their ownership tags: %1. Do not apply again while a plan "
-                                                              "still wants to create them.").arg(missing.values().join(u", "_s)));
-            }
-            const Result<Inventory> now = m_reader->inventory(m_discovery);
-            if (!now)
-                return std::unexpected(now.error());
-            for (const LiveObject &object : now->owned)
-                missing.remove(readMarker(object.tags, m_planned.estate).address);
-            if (attempt == 1 && !missing.isEmpty())
-                m_voice.say(say("Waiting for AWS to list %1").arg(missing.values().join(u", "_s)));
-        }
-        return {};
     }
 
     // What carries tags already needs no state to say whose it is.
@@ -491,13 +432,9 @@ private:
         if (!terms || !plan)
             return std::unexpected(terms ? plan.error() : terms.error());
         m_planned.terms = *terms;
-        // The tool was told of ids alone: that it found more is no change outside, and what is gone was judged before.
-        plan->facts->drifted.clear();
-        plan->facts->vanished.clear();
-        m_planned.verdict = gate::judge(std::move(*plan), m_request.whitelist);
-        gate::Guards guards;
-        guards.sanctions = m_request.allowedChanges;
-        gate::applyGuards(m_planned.verdict, guards, std::nullopt);
+        for (const auto &[address, id] : std::as_const(m_planned.released).asKeyValueRange())
+            m_planned.terms.insert(u"%1 (%2)"_s.arg(address, id), {{u"untag"_s}, {}});
+        m_planned.verdict = gateEstate(std::move(*plan), m_request.whitelist, m_request.allowedChanges, m_request.policy, m_planned.foreign.candidates);
         for (const PlannedInstance &instance : std::as_const(m_view.instances)) {
             if (!instance.isNoOp() || !instance.previousAddress.isEmpty())
                 m_planned.changes.append(changeOf(instance));
@@ -518,14 +455,21 @@ private:
     DiscoveryScope m_discovery;
     Inventory m_inventory; ///< as listed before the plan
     Records m_records;     ///< as stored before the plan
+    PendingApply m_pending;
+    int m_passes = 0;
     PlanView m_view;
     QByteArray m_json;
     Planned m_planned;
 };
 
+bool Planned::hasChanges() const
+{
+    return !released.isEmpty() || std::ranges::any_of(changes, [](const PlannedChange &change) { return change.verb != "no-op"_L1; });
+}
+
 bool Planned::onlyMarks() const
 {
-    return std::ranges::all_of(changes, &PlannedChange::onlyMarks);
+    return released.isEmpty() && std::ranges::all_of(changes, &PlannedChange::onlyMarks);
 }
 
 Run::Run(RunRequest request, Voice voice) : m_work(std::make_unique<Work>(std::move(request), std::move(voice))) {}
@@ -535,6 +479,11 @@ Run::~Run() = default;
 Result<Planned> Run::plan()
 {
     return m_work->plan();
+}
+
+SavedPlan Run::savedPlan() const
+{
+    return m_work->savedPlan();
 }
 
 Result<void> Run::apply()

@@ -6,6 +6,8 @@
 #include "core/gate/fingerprint.h"
 #include "core/gate/guards.h"
 #include "core/stateless/convergence.h"
+#include "core/stateless/settings.h"
+#include "workers/stateless/plannedchange.h"
 
 #include <QProcessEnvironment>
 
@@ -14,33 +16,21 @@
 namespace csis::stateless {
 
 /// What a run without a state was asked to do.
-struct RunRequest {
+struct RunRequest : EstateSettings {
     QString root;
-    QString estate; ///< empty: the one that the source names
     QString tool;   ///< a program
     QProcessEnvironment environment;
     QMap<QString, QString> variables;
     QStringList valueFiles; ///< absolute
-    Policy policy;
+    QStringList planArguments;
+    std::optional<QList<Seed>> known; ///< for a builder's root module: the resources in meta-state
     std::optional<QByteArray> state; ///< a state whose objects are this estate's from now on
     gate::Whitelist whitelist;
     QList<gate::GuardSanction> allowedChanges;
-    QString records; ///< location of the record store; empty: none
-    bool takesLease = false;
-    bool strict = false;
     bool allServices = false;
     int parallelism = 10;
-    int attempts = 4; ///< of each discovery request
-};
 
-/// One thing that the plan would do.
-struct PlannedChange {
-    QString address;
-    QString id;      ///< of the object that stands
-    bool onlyMarks = false; ///< nothing but tags of ours changes
-    QString verb;    ///< "create", "update", "replace", "destroy", "forget"
-    QStringList details; ///< "size: 3 → 5"; nothing sensitive
-    QJsonObject json;
+    int discoveryAttempts() const { return attempts > 0 ? attempts : 4; }
 };
 
 /// A plan that was made from nothing but the source and the cloud.
@@ -55,8 +45,22 @@ struct Planned {
     bool movesRecords = false; ///< a move changes the address of a record
     bool isComplete = true; ///< false: some types could not be checked for undeclared resources
 
+    QMap<QString, QString> released; ///< IDs of the resources that leave the estate, by address
+    QList<CloudPlace> targets;
+    ForeignReport foreign;
+    bool reportsForeign = false; ///< false: `foreign` covers only the types that the plan might duplicate
+
+    bool hasChanges() const;
     /// True when it writes tags of ours and changes nothing else.
     bool onlyMarks() const;
+};
+
+/// What another process needs in order to apply a plan. It contains secrets.
+struct SavedPlan {
+    QByteArray plan;
+    QByteArray state;
+    QByteArray markers;
+    QByteArray pending; ///< for PendingApply::decode
 };
 
 /// What a run says while it works.
@@ -76,6 +80,7 @@ public:
 
     /// Makes a plan. Errors: "stateless.…", those of the services and of the tool; several are said first.
     Result<Planned> plan();
+    SavedPlan savedPlan() const;
     /// Applies what `plan` made. Errors: "stateless.tool", "stateless.stopped".
     Result<void> apply();
     /// The outputs after the apply, as a state without objects that other roots can read. Errors: "stateless.state".

@@ -55,6 +55,9 @@ Tool::Ended Tool::run(const QStringList &arguments, const std::function<void(con
         ended.outcome = outcome;
         loop.quit();
     });
+    // An apply that is killed loses track of what it was creating, so only the user escalates a stop.
+    if (arguments.startsWith(u"apply"_s))
+        m_process.setPatience(process::unlimitedPatience, process::unlimitedPatience);
     m_process.start(command(arguments));
     loop.exec();
     disconnect(printed);

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/stateless/workspace.h"
 
+#include "core/terraform/backendstateless.h"
+#include "workers/stateless/recordstore.h"
 #include "workers/stateless/say.h"
 #include "workers/tools/providers.h"
 
@@ -18,7 +20,7 @@ using namespace Qt::StringLiterals;
 namespace csis::stateless {
 namespace {
 
-const QString stateFile = u"csis-stateless.tfstate"_s;
+const QString stateFile = terraform::statelessStateFile;
 
 // Settings of a user's own work in that root, which would lead the tool out of the copy or secrets out of the memory.
 void dropForeign(QProcessEnvironment &environment)
@@ -141,6 +143,35 @@ Result<Survey> survey(const QString &root, const QMap<QString, QString> &variabl
     return survey;
 }
 
+// The name must not differ between two runs: what carries another one is not ours.
+Result<QString> estateOf(const Survey &survey, const QString &requested)
+{
+    QStringList names = survey.estates;
+    if (!requested.isEmpty() && !names.contains(requested))
+        names.append(requested);
+    if (names.isEmpty())
+        return failure(u"stateless.estate"_s, say("No estate is named. Pass --estate, or set `estate` in estate.csis.hcl."));
+    if (names.size() > 1)
+        return failure(u"stateless.estate"_s, say("Several estates are named: %1. A root module can have only one.").arg(names.join(u", "_s)));
+    if (!isEstateName(names.first()))
+        return failure(u"stateless.estate"_s, say("Invalid estate name '%1'. Use up to 128 lowercase letters, digits and hyphens, starting with a letter.").arg(names.first()));
+    return names.first();
+}
+
+Result<EstateSettings> loadSettings(const QString &root)
+{
+    constexpr qint64 maxSize = 1 << 20;
+    const QFileInfo file(root + u'/' + settingsFile);
+    if (!file.exists() && !file.isSymLink())
+        return {};
+    if (!file.isFile() || !file.isReadable() || file.size() > maxSize)
+        return failure(u"stateless.file"_s, say("%1 must be a readable file of at most 1 MiB").arg(file.filePath()));
+    Result<EstateSettings> settings = readSettings(hcl::parse(file.filePath(), fileText(file.filePath())));
+    if (settings)
+        settings->records = RecordStore::locate(settings->records, root);
+    return settings;
+}
+
 Result<Workspace> Workspace::make(const Survey &survey, const QString &estate, const QString &scratch, const QString &tool, QProcessEnvironment environment,
                                   const std::function<void(const std::shared_ptr<Tool> &)> &started)
 {
@@ -241,6 +272,15 @@ Result<void> Workspace::write(const QList<Seed> &seeds, const QMap<QString, Tags
 {
     if (const auto written = put(stateFile, writeProjection(seeds, m_provider)); !written)
         return written;
+    // A record may need a provider that the configuration no longer uses.
+    const auto lacksProvider = [this](const Seed &seed) {
+        const QString source = seed.record["provider"_L1].toString().section(u'"', 1, 1);
+        return !seed.address.type.startsWith("aws_"_L1) && !source.contains("/builtin/"_L1) && !QFileInfo::exists(m_folder + u"/.terraform/providers/"_s + source);
+    };
+    if (std::ranges::any_of(seeds, lacksProvider)) {
+        if (const Tool::Ended ended = m_tool->ask({u"init"_s, u"-input=false"_s, u"-no-color"_s, u"-get=false"_s}); !ended.ok())
+            return failure(u"stateless.tool"_s, say("Cannot install a provider that the records need: %1").arg(lastLines(ended.said + ended.outcome.message)));
+    }
     return put(QString::fromLatin1(markersFile), encodeMarkers(markers));
 }
 

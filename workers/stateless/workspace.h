@@ -4,6 +4,7 @@
 
 #include "core/stateless/lint.h"
 #include "core/stateless/projection.h"
+#include "core/stateless/settings.h"
 #include "core/stateless/source.h"
 #include "core/stateless/stamping.h"
 #include "workers/stateless/mirror.h"
@@ -27,6 +28,12 @@ struct Survey {
 Result<Survey> survey(const QString &root, const QMap<QString, QString> &variables, const QStringList &valueFiles, const QProcessEnvironment &environment,
                       const LintOptions &options, bool readsInstalled);
 
+/// The estate that `requested` or the configuration's tags name. Errors: "stateless.estate".
+Result<QString> estateOf(const Survey &survey, const QString &requested);
+
+/// Reads the settings file of a root module, if it has one. Errors: "stateless.file", those of readSettings.
+Result<EstateSettings> loadSettings(const QString &root);
+
 /// A root as the tool gets it: a copy with markers in it, and a state that lives as long as the copy.
 class Workspace
 {
@@ -42,7 +49,7 @@ public:
     const Inspection &inspection() const { return m_inspection; }
     /// Has OpenTofu evaluate a provider configuration. Errors: "stateless.copy", "stateless.tool".
     Result<ProviderPlace> evaluate(const ProviderPlace &place, const QStringList &variableArguments) const;
-    /// Writes what the next plan is made from. Errors: "stateless.copy".
+    /// Writes what the next plan is made from. Errors: "stateless.copy", "stateless.tool".
     Result<void> write(const QList<Seed> &seeds, const QMap<QString, Tags> &markers) const;
     /// The state as the tool left it.
     QByteArray state() const;

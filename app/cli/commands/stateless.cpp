@@ -4,17 +4,19 @@
 
 #include "app/cli/command.h"
 #include "app/cli/commands/commands.h"
+#include "app/cli/commands/statelessreport.h"
 #include "app/cli/console.h"
-#include "core/gate/explain.h"
+#include "core/stateless/onboarding.h"
 #include "workers/files/atomic.h"
 #include "workers/files/largefile.h"
 #include "workers/files/system.h"
 #include "workers/process/signals.h"
 #include "workers/runs/answers.h"
 #include "workers/runs/events.h"
-#include "workers/runs/gatereport.h"
 #include "workers/runs/target.h"
+#include "workers/stateless/recordstore.h"
 #include "workers/stateless/workspace.h"
+#include "workers/tools/installer.h"
 #include "workers/tools/providers.h"
 
 #include <QDir>
@@ -43,13 +45,15 @@ struct StatelessOptions {
     QStringList allowChange;
     QStringList adopt;
     QStringList foreign;
-    QString undeclared = u"delete"_s;
+    QString undeclared;
+    QStringList policy;
     QString approvalOut;
     QString approved;
     QString outputs;
     QString records;
     int parallelism = 10;
-    int attempts = 4;
+    int attempts = 0;
+    bool reportForeign = false;
     bool lease = false;
     bool strict = false;
     bool allServices = false;
@@ -64,9 +68,13 @@ int giveUp(const Error &error)
     return exitFailed;
 }
 
-QString statelessTool(const QString &asked, const QProcessEnvironment &environment)
+Result<QString> statelessTool(const QString &asked, const QProcessEnvironment &environment)
 {
-    return asked == "tofu"_L1 && !process::resolveProgram(asked, environment) ? u"terraform"_s : asked;
+    if (asked != "tofu"_L1 || process::resolveProgram(asked, environment))
+        return asked;
+    if (process::resolveProgram(u"terraform"_s, environment) || !tools::canInstall())
+        return u"terraform"_s;
+    return tools::install(tools::Download::OpenTofu);
 }
 
 // The cloud as it is, or the sandbox of a tree.
@@ -88,19 +96,51 @@ Result<QProcessEnvironment> statelessEnvironment(const Arguments &arguments)
     return target->environment;
 }
 
+// Options take precedence over the settings file, except that they cannot name another estate.
+Result<stateless::EstateSettings> withOptions(stateless::EstateSettings settings, const StatelessOptions &arguments)
+{
+    if (settings.estate.isEmpty())
+        settings.estate = arguments.estate;
+    else if (!arguments.estate.isEmpty() && arguments.estate != settings.estate)
+        return failure(u"stateless.estate"_s, tr("%1 names the estate %2. Omit --estate, or remove it from that file.").arg(stateless::settingsFile, settings.estate));
+    if (!arguments.records.isEmpty())
+        settings.records = stateless::RecordStore::locate(arguments.records, QDir::currentPath());
+    settings.takesLease = settings.takesLease || arguments.lease;
+    if (settings.takesLease && settings.records.isEmpty())
+        return failure(u"stateless.usage"_s, tr("--lease requires --records, because the lease is kept in the record store"));
+    settings.strict = settings.strict || arguments.strict;
+    if (arguments.attempts > 0)
+        settings.attempts = arguments.attempts;
+    QStringList cells = arguments.policy;
+    if (!arguments.undeclared.isEmpty())
+        cells.append(u"undeclared_tagged="_s + arguments.undeclared);
+    for (const QString &cell : std::as_const(cells)) {
+        if (const auto set = settings.policy.set(cell.section(u'=', 0, 0), cell.section(u'=', 1)); !set)
+            return std::unexpected(set.error());
+    }
+    return settings.policy.validate().transform([&] { return settings; });
+}
+
 Result<stateless::RunRequest> statelessRequest(const StatelessOptions &arguments, const QString &root)
 {
+    const Result<stateless::EstateSettings> settings =
+        stateless::loadSettings(absolutePath(root)).and_then([&](const stateless::EstateSettings &read) { return withOptions(read, arguments); });
+    if (!settings)
+        return std::unexpected(settings.error());
     stateless::RunRequest request;
+    static_cast<stateless::EstateSettings &>(request) = *settings;
     request.root = absolutePath(root);
-    request.estate = arguments.estate;
-    if (arguments.lease && arguments.records.isEmpty())
-        return failure(u"stateless.usage"_s, tr("--lease requires --records, because the lease is kept in the record store"));
-    request.records = arguments.records.isEmpty() || arguments.records.contains("://"_L1) ? arguments.records : absolutePath(arguments.records);
-    request.takesLease = arguments.lease && arguments.action != "plan"_L1;
-    request.strict = arguments.strict;
+    request.takesLease = request.takesLease && arguments.action != "plan"_L1 && arguments.action != "foreign"_L1;
     request.allServices = arguments.allServices;
     request.parallelism = arguments.parallelism;
-    request.attempts = arguments.attempts;
+    using stateless::Policy;
+    const bool reports = arguments.reportForeign || arguments.action == "foreign"_L1;
+    if (reports && request.policy.declaredUntagged == Policy::Taken::Refuse)
+        request.policy.declaredUntagged = Policy::Taken::Report;
+    if (arguments.action == "foreign"_L1 || (reports && request.policy.undeclaredUntagged == Policy::Foreign::Keep))
+        request.policy.undeclaredUntagged = Policy::Foreign::Report;
+    else if (arguments.action != "plan"_L1 && arguments.action != "apply"_L1)
+        request.policy.undeclaredUntagged = Policy::Foreign::Keep;
     request.policy.foreign = arguments.foreign;
     for (const QString &entry : arguments.adopt) {
         if (const qsizetype equals = entry.indexOf(u'=', entry.lastIndexOf(u']') + 1); equals > 0)
@@ -108,10 +148,6 @@ Result<stateless::RunRequest> statelessRequest(const StatelessOptions &arguments
         else
             request.policy.adopt.append(entry);
     }
-    const Result<stateless::Policy::Undeclared> undeclared = stateless::undeclaredPolicy(arguments.undeclared);
-    if (!undeclared)
-        return std::unexpected(undeclared.error());
-    request.policy.undeclaredTagged = *undeclared;
     for (const QString &variable : arguments.variables) {
         if (!variable.contains(u'='))
             return failure(u"stateless.variable"_s, tr("--var '%1' must have the form NAME=VALUE").arg(variable));
@@ -135,74 +171,17 @@ Result<stateless::RunRequest> statelessRequest(const StatelessOptions &arguments
     return request;
 }
 
-QString signOf(const QString &verb)
-{
-    static const QMap<QString, QString> signs{{u"create"_s, u"+"_s}, {u"update"_s, u"~"_s}, {u"replace"_s, u"-/+"_s}, {u"destroy"_s, u"-"_s}};
-    return signs.value(verb, u"."_s);
-}
+constexpr auto targetTerm = "accounts and regions"_L1;
 
-bool isRealChange(const stateless::PlannedChange &change)
+// A plan that only creates resources looks the same in every account.
+gate::PlanTerms approvalOf(const stateless::Planned &planned)
 {
-    return change.verb != "no-op"_L1;
-}
-
-// What goes while one of its type comes was perhaps only given another name.
-QString renamedTo(const gate::Change &gone, const gate::Plan &plan)
-{
-    QStringList made;
-    for (const gate::Change &change : plan.changes) {
-        if (change.action == gate::PlanAction::Create && change.type == gone.type)
-            made.append(change.address);
-    }
-    return gone.action == gate::PlanAction::Delete && made.size() == 1 ? made.first() : QString();
-}
-
-void showPlanned(const stateless::Planned &planned)
-{
-    for (const QString &note : planned.notes)
-        complain(note);
-    for (const stateless::PlannedChange &change : planned.changes) {
-        printLine(u"%1 %2%3"_s.arg(signOf(change.verb).rightJustified(3), change.address, change.id.isEmpty() ? QString() : u" ("_s + change.id + u')'));
-        for (const QString &detail : change.details)
-            printLine(u"      "_s + detail);
-    }
-    const gate::Plan &plan = planned.verdict.plan;
-    const bool isUnchanged = std::ranges::none_of(planned.changes, isRealChange);
-    if (isUnchanged && !planned.kept.isEmpty())
-        printLine(tr("Nothing to apply, but estate %1 has resources that are not in the configuration (%2 kept).").arg(planned.estate).arg(planned.kept.size()));
-    else if (isUnchanged && !planned.isComplete)
-        printLine(tr("Nothing to apply, but estate %1 could not be fully checked for removed resources.").arg(planned.estate));
-    else if (isUnchanged)
-        printLine(tr("No changes: estate %1 matches the configuration (%2 resources).").arg(planned.estate).arg(planned.known));
-    else
-        printLine(tr("Estate %1: %2 to create, %3 to change, %4 to replace, %5 to destroy.")
-                      .arg(planned.estate).arg(plan.creates).arg(plan.updates).arg(plan.replaces).arg(plan.destroys));
-    for (const QString &line : planned.verdict.errors)
-        complain(line);
-    for (const gate::Change &change : plan.changes) {
-        if (change.sanction != gate::Sanction::Refused)
-            continue;
-        complain(tr("To destroy it, pass --allow-destroy '%1'.").arg(change.address));
-        if (change.address.startsWith(change.type + u'.' + QLatin1StringView(stateless::undeclaredName) + u'['))
-            complain(tr("If someone else manages it, pass --foreign '%1'.").arg(change.address));
-        else if (const QString renamed = renamedTo(change, plan); !renamed.isEmpty())
-            complain(tr("If you renamed it, run: stateless mv '%1' '%2'").arg(change.address, renamed));
-    }
-}
-
-void printPlanned(const stateless::Planned &planned, bool applied)
-{
-    QJsonArray list;
-    for (const stateless::PlannedChange &change : planned.changes)
-        list.append(change.json);
-    printJson(QJsonObject{{u"estate"_s, planned.estate},
-                          {u"known"_s, planned.known},
-                          {u"changes"_s, list},
-                          {u"notes"_s, QJsonArray::fromStringList(planned.notes)},
-                          {u"kept"_s, QJsonArray::fromStringList(planned.kept)},
-                          {u"complete"_s, planned.isComplete},
-                          {u"gate"_s, runs::gateReport(planned.verdict)},
-                          {u"applied"_s, applied}});
+    QStringList targets;
+    for (const stateless::CloudPlace &place : planned.targets)
+        targets.append(place.account + u' ' + place.region);
+    gate::PlanTerms terms = planned.terms;
+    terms.insert(targetTerm, {targets, {}});
+    return terms;
 }
 
 // What was approved and what would happen now, where they differ.
@@ -214,7 +193,8 @@ Result<QStringList> strayed(const QString &approved, const stateless::Planned &p
     const Result<gate::PlanTerms> terms = gate::decodeTerms(*bytes);
     if (!terms)
         return std::unexpected(terms.error());
-    return gate::fingerprintOf(*terms) == gate::fingerprintOf(planned.terms) ? QStringList() : gate::differences(*terms, planned.terms);
+    // The first release did not write the target.
+    return gate::differences(*terms, terms->contains(targetTerm) ? approvalOf(planned) : planned.terms);
 }
 
 bool answersYes(const process::StopSignals &signals, const QString &question)
@@ -279,7 +259,10 @@ int planOrApply(const StatelessOptions &arguments, const Arguments &global)
         QDir().mkpath(request->records);
     }
     request->environment = *environment;
-    request->tool = statelessTool(arguments.tool, *environment);
+    const Result<QString> tool = statelessTool(arguments.tool, *environment);
+    if (!tool)
+        return giveUp(tool.error());
+    request->tool = *tool;
     stateless::Run run(*request, {complain, complainRaw, [](const Diagnostic &finding) { complain(formatDiagnostic(finding)); }});
     process::StopSignals signals;
     QObject::connect(&signals, &process::StopSignals::arrived, &run, &stateless::Run::stop);
@@ -288,17 +271,21 @@ int planOrApply(const StatelessOptions &arguments, const Arguments &global)
         return giveUp(planned.error());
     if (arguments.action == "export-state"_L1)
         return exportState(run, *planned, arguments);
+    if (arguments.action == "foreign"_L1) {
+        arguments.json ? printJson(foreignJson(planned->foreign)) : showForeign(planned->foreign);
+        return 0;
+    }
     const bool applies = arguments.action != "plan"_L1;
-    const bool hasChanges = std::ranges::any_of(planned->changes, isRealChange);
+    const bool hasChanges = planned->hasChanges();
     if (!arguments.json)
         showPlanned(*planned);
     const auto ended = [&](int code, bool applied = false) {
         if (arguments.json)
-            printPlanned(*planned, applied);
+            printJson(plannedJson(*planned, applied));
         return code;
     };
     if (!arguments.approvalOut.isEmpty()) {
-        const auto written = files::replaceFile(absolutePath(arguments.approvalOut), gate::encodeTerms(planned->terms), {.root = {}, .mode = 0600});
+        const auto written = files::replaceFile(absolutePath(arguments.approvalOut), gate::encodeTerms(approvalOf(*planned)), {.root = {}, .mode = 0600});
         if (!written)
             return giveUp(written.error());
     }
@@ -326,7 +313,7 @@ int planOrApply(const StatelessOptions &arguments, const Arguments &global)
         return ended(exitFailed);
     }
     // Outputs and records are made by an apply, though nothing else is.
-    if (!hasChanges && arguments.outputs.isEmpty() && arguments.records.isEmpty())
+    if (!hasChanges && arguments.outputs.isEmpty() && request->records.isEmpty())
         return ended(0);
     if (hasChanges && arguments.approved.isEmpty() && !arguments.yes && !answersYes(signals, tr("Apply these changes? Enter 'yes' to continue.")))
         return ended(exitRefused);
@@ -345,13 +332,50 @@ int planOrApply(const StatelessOptions &arguments, const Arguments &global)
     return ended(0, hasChanges);
 }
 
+Result<stateless::Survey> surveyOffline(const stateless::RunRequest &request)
+{
+    return stateless::survey(request.root, request.variables, request.valueFiles, QProcessEnvironment::systemEnvironment(),
+                             {!request.records.isEmpty(), request.strict}, true);
+}
+
+// Prints the edit instead of making it, because the state must be pulled while the backend is still configured.
+int onboard(const StatelessOptions &arguments)
+{
+    const Result<stateless::RunRequest> request = statelessRequest(arguments, arguments.operands.value(0, u"."_s));
+    const Result<stateless::Survey> found = request.and_then(surveyOffline);
+    if (!found)
+        return giveUp(found.error());
+    if (hasErrors(found->inspection.findings))
+        return giveUp({u"stateless.lint"_s, tr("This root module cannot run in stateless mode yet. Run `stateless check` to see why.")});
+    stateless::EstateSettings settings = *request;
+    // A directory name such as "prod" is rarely unique in an account.
+    const QString suggested = found->estates.isEmpty() ? stateless::estateNameFor(found->source.root.section(u'/', -3)) : QString();
+    const Result<QString> estate = stateless::estateOf(*found, settings.estate.isEmpty() ? suggested : settings.estate);
+    if (!estate)
+        return giveUp(estate.error());
+    settings.estate = *estate;
+    if (!arguments.records.isEmpty() && settings.records != arguments.records)
+        settings.records = QDir(request->root).relativeFilePath(settings.records);
+    QByteArray patch = stateless::backendRemovalPatch(found->source.modules.value(found->source.root));
+    if (!QDir(request->root).exists(stateless::settingsFile))
+        patch += stateless::settingsPatch(settings);
+    if (arguments.json) {
+        printJson(QJsonObject{{u"estate"_s, *estate}, {u"status"_s, patch.isEmpty() ? u"already-onboarded"_s : u"edited"_s}, {u"patch"_s, QString::fromUtf8(patch)}});
+    } else if (patch.isEmpty()) {
+        complain(tr("This root module is already set up for stateless mode."));
+    } else {
+        print(QString::fromUtf8(patch));
+        complain(tr("Nothing was changed. In the root module's directory:\n  1. Save the state: tofu state pull >old.tfstate\n"
+                    "  2. Apply this patch with `patch -p1 --binary`.\n  3. Tag the resources: cs-image-system stateless import-state old.tfstate"));
+    }
+    return 0;
+}
+
 // What the source alone shows: no credentials, no tool.
 int checkSource(const StatelessOptions &arguments)
 {
-    const Result<stateless::Survey> found = statelessRequest(arguments, arguments.operands.value(0, u"."_s)).and_then([](const stateless::RunRequest &request) {
-        return stateless::survey(request.root, request.variables, request.valueFiles, QProcessEnvironment::systemEnvironment(),
-                                 {!request.records.isEmpty(), request.strict}, true);
-    });
+    const Result<stateless::RunRequest> request = statelessRequest(arguments, arguments.operands.value(0, u"."_s));
+    const Result<stateless::Survey> found = request.and_then(surveyOffline);
     if (!found)
         return giveUp(found.error());
     const auto listed = [&arguments](const QList<Diagnostic> &diagnostics) {
@@ -369,12 +393,13 @@ int checkSource(const StatelessOptions &arguments)
     const QJsonArray undecided = listed(found->inspection.undecided);
     const bool sound = !hasErrors(found->inspection.findings);
     if (arguments.json)
-        printJson(QJsonObject{{u"sound"_s, sound}, {u"modules"_s, found->source.modules.size()}, {u"findings"_s, findings}, {u"undecided"_s, undecided}});
+        printJson(QJsonObject{{u"sound"_s, sound}, {u"modules"_s, found->source.modules.size()}, {u"findings"_s, findings}, {u"undecided"_s, undecided},
+                              {u"estate"_s, stateless::estateOf(*found, request->estate).value_or(QString())}, {u"records"_s, request->records}});
     else if (sound && !undecided.isEmpty())
         printLine(tr("No errors, %1 undecided. Run `stateless plan` to decide.").arg(undecided.size()));
     else
         printLine(sound ? tr("This root module can run in stateless mode.") : tr("This root module cannot run in stateless mode."));
-    return sound && (undecided.isEmpty() || !arguments.strict) ? 0 : exitFailed;
+    return sound && (undecided.isEmpty() || !request->strict) ? 0 : exitFailed;
 }
 
 class StatelessCommand : public Command
@@ -389,8 +414,8 @@ public:
     void declare(OptionSet &options) override
     {
         using enum OptionSet::Presence;
-        options.text("action", m_options.action, "plan, apply, check, mv, import-state or export-state", Required,
-                     {u"plan"_s, u"apply"_s, u"check"_s, u"mv"_s, u"import-state"_s, u"export-state"_s});
+        options.text("action", m_options.action, "plan, apply, check, foreign, onboard, mv, import-state or export-state", Required,
+                     {u"plan"_s, u"apply"_s, u"check"_s, u"foreign"_s, u"onboard"_s, u"mv"_s, u"import-state"_s, u"export-state"_s});
         options.list("operands", m_options.operands, "[ROOT] (default: the current directory); mv: OLD NEW [ROOT]; import-state, export-state: FILE [ROOT]");
         options.text("--estate", m_options.estate, "The name in the ownership tags of this root module's resources");
         options.text("--tofu", m_options.tool, "The program to run (default: tofu, else terraform)");
@@ -400,8 +425,11 @@ public:
         options.list("--allow-destroy-from", m_options.allowDestroyFrom, "Read such addresses from this file, one per line");
         options.list("--allow-change", m_options.allowChange, "ADDRESS=RULE: allow a change that this gate rule blocks");
         options.list("--adopt", m_options.adopt, "ADDRESS[=ID]: adopt an existing resource that has no ownership tags");
-        options.list("--foreign", m_options.foreign, "Ignore an undeclared rule, route or policy (address) or an unreadable resource (ID)");
-        options.text("--undeclared", m_options.undeclared, "Delete or keep resources that are no longer in the configuration", Optional, {u"delete"_s, u"keep"_s});
+        options.list("--foreign", m_options.foreign, "Ignore an undeclared rule, route or policy (address) or someone else's resource (ID)");
+        options.text("--undeclared", m_options.undeclared, "What happens to resources that are no longer in the configuration (default: delete)", Optional,
+                     {u"delete"_s, u"keep"_s, u"report"_s, u"untag"_s});
+        options.list("--policy", m_options.policy, "CASE=ACTION: override the ownership policy, such as declared_untagged=adopt");
+        options.flag("--report-foreign", m_options.reportForeign, "Also list resources that no estate owns, and those that can be adopted");
         options.text("--out", m_options.approvalOut, "plan: write an approval file for `apply --approved`");
         options.text("--approved", m_options.approved, "apply: proceed only if the plan matches this approval file");
         options.text("--outputs", m_options.outputs, "apply: write the outputs to this file, for terraform_remote_state");
@@ -409,7 +437,7 @@ public:
         options.flag("--lease", m_options.lease, "Take a lease in the record store, so that only one apply runs at a time");
         options.flag("--strict", m_options.strict, "Treat untested types, undecided checks and incomplete discovery as errors");
         options.flag("--all-services", m_options.allServices, "Look for removed resources in every supported service, without the tag index");
-        options.number("--attempts", m_options.attempts, "How often to try each discovery request (default: 4)", 1, 20);
+        options.number("--attempts", m_options.attempts, "How often to try each AWS request (default for discovery: 4)", 1, stateless::maxAttempts);
         options.number("--parallelism", m_options.parallelism, "apply: how many resources to change at once (default: 10)", 1, 256);
         options.flag("--yes", m_options.yes, "Apply without asking; the gate still runs");
         options.flag("--detailed-exitcode", m_options.detailedExit, "plan: exit with code 2 if there are changes");
@@ -425,6 +453,8 @@ public:
         Arguments project = global;
         if (!m_options.target.isEmpty())
             project.target = m_options.target;
+        if (m_options.action == "onboard"_L1)
+            return onboard(m_options);
         return m_options.action == "check"_L1 ? checkSource(m_options) : planOrApply(m_options, project);
     }
 

@@ -1,0 +1,157 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "core/stateless/planchecks.h"
+
+#include "core/stateless/readback.h"
+#include "core/stateless/say.h"
+#include "core/stateless/templates.h"
+
+#include <QJsonArray>
+
+#include <algorithm>
+
+using namespace Qt::StringLiterals;
+
+namespace csis::stateless {
+namespace {
+
+// `mask` has the shape of `value`, with true where it is sensitive. A value that is missing is known only
+// after the apply.
+bool holdsSecret(const QJsonValue &mask, const QJsonValue &value)
+{
+    const QJsonArray elements = mask.toArray();
+    for (qsizetype i = 0; i < elements.size(); ++i) {
+        if (holdsSecret(elements[i], value[i]))
+            return true;
+    }
+    if (mask.isObject())
+        return std::ranges::any_of(mask.toObject().keys(),
+                                   [&](const QString &key) { return holdsSecret(mask[key], value[key]); });
+    return mask.toBool() && (value.isUndefined() || hasValue(value));
+}
+
+Result<void> checkDiscoverable(const PlannedInstance &instance, const PlanView &view,
+                               const PlanCheckContext &context)
+{
+    const QString address = instance.address.text();
+    const TypeRow *row = rowOf(instance.address.type);
+    if (!row)
+        return context.hasRecords
+                   ? Result<void>()
+                   : failure(u"stateless.unadmitted-type"_s,
+                             tr("%1: stateless mode cannot discover this type; pass --records").arg(address));
+    const QString region = instance.after["region"_L1].toString();
+    const QString searched =
+        context.places.value(view.blocks.value(instance.address.declaration()).provider).region;
+    if (!region.isEmpty() && region != searched)
+        return failure(u"stateless.resource-region"_s,
+                       tr("%1 is in %2, but its provider is for %3. Use a provider alias for %2.")
+                           .arg(address, region, searched));
+    const QStringList names =
+        unverifiableArguments(*row, instance, context.blocks.value(instance.address.declaration()).written);
+    if (!context.hasRecords && !names.isEmpty())
+        return failure(u"stateless.needs-records"_s,
+                       tr("%1: this value of `%2` cannot be verified in AWS; pass --records")
+                           .arg(address, names.first()));
+    return {};
+}
+
+Result<void> checkOwnership(const PlannedInstance &instance, const PlanCheckContext &context)
+{
+    const QString address = instance.address.text();
+    const QJsonValue change = instance.entry["change"_L1];
+    const Marker marker = readMarker(tagsIn(instance.before), context.estate);
+    const bool isTaggedOtherwise =
+        marker.kind == Marker::Kind::OtherEstate ||
+        (!marker.address.isEmpty() && !spellings(instance.address).contains(marker.address));
+    if (change["importing"_L1].isObject() && isTaggedOtherwise)
+        return failure(
+            u"stateless.other-estate"_s,
+            tr("%1: the imported resource is already managed in estate %2. Release it there first.")
+                .arg(address, marker.estate));
+    if (context.policy.untagsDeclared && instance.actions.contains("create"_L1))
+        return failure(u"stateless.policy"_s,
+                       tr("%1 would be created without ownership tags, and no later run would find it. Do "
+                          "not use declared_tagged = \"untag\" for this plan.")
+                           .arg(address));
+    if (context.policy.untagsDeclared && tagsIn(instance.after).contains(QLatin1StringView(estateTag)))
+        return failure(u"stateless.policy"_s, tr("%1 cannot be untagged because the configuration sets "
+                                                 "tofu-estate. Remove that tag and pass --estate.")
+                                                  .arg(address));
+    if (context.policy.refusesSecrets && context.hasRecords &&
+        holdsSecret(change["after_sensitive"_L1], instance.after))
+        return failure(u"stateless.strict-secrets"_s, tr("%1 has a sensitive value that the record store "
+                                                         "would keep. Remove it, or set secrets = \"store\".")
+                                                          .arg(address));
+    return {};
+}
+
+void blockPlan(gate::Verdict &verdict, const QString &rule, const QString &message)
+{
+    if (verdict.outcome != gate::Outcome::Refused)
+        verdict.rule = rule;
+    verdict.outcome = gate::Outcome::Refused;
+    verdict.errors.append(message);
+    verdict.notes.clear();
+}
+
+} // namespace
+
+QList<Error> checkPlannedValues(const PlanView &view, const PlanCheckContext &context)
+{
+    QList<Error> errors;
+    QMap<QString, QString> unadopted = context.policy.adoptIds;
+    for (const PlannedInstance &instance : view.instances) {
+        if (!instance.isDeclared())
+            continue;
+        if (instance.before["id"_L1] == unadopted.value(instance.address.text()))
+            unadopted.remove(instance.address.text());
+        if (const Result<void> checked = checkDiscoverable(instance, view, context).and_then([&] {
+                return checkOwnership(instance, context);
+            });
+            !checked)
+            errors.append(checked.error());
+    }
+    for (const auto &[address, id] : unadopted.asKeyValueRange())
+        errors.append({u"stateless.adopt"_s, tr("Cannot adopt %2 as %1. Give the address of a taggable "
+                                                "resource that the plan would otherwise create.")
+                                                 .arg(address, id)});
+    return errors;
+}
+
+gate::Verdict gateEstate(gate::Plan plan, const gate::Whitelist &whitelist,
+                         const QList<gate::GuardSanction> &allowed, const Policy &policy,
+                         const QList<AdoptionCandidate> &candidates)
+{
+    // The prior state holds little more than IDs, some of them guesses, so differences from it are not drift.
+    if (plan.facts) {
+        plan.facts->drifted.clear();
+        plan.facts->vanished.clear();
+    }
+    gate::Guards guards;
+    guards.sanctions = allowed;
+    for (gate::Change &change : plan.changes) {
+        const TypeRow *row = rowOf(change.type);
+        if (policy.untagsDeclared)
+            guards.sanctions.append({change.address, u"ownership-tags"_s, u"declared_tagged = \"untag\""_s});
+        if (policy.refusesUnrecorded && change.action == gate::PlanAction::Create &&
+            (!row || row->finding == Finding::Record))
+            change.losses.append({u"recreate"_s,
+                                  gate::LossClass::Loss,
+                                  tr("it has no record, so it may exist already"),
+                                  {},
+                                  {}});
+    }
+    gate::Verdict verdict = gate::judge(std::move(plan), whitelist);
+    gate::applyGuards(verdict, guards, std::nullopt);
+    for (const AdoptionCandidate &candidate : candidates) {
+        if (candidate.blocks)
+            blockPlan(
+                verdict, u"unowned"_s,
+                tr("%1: %2 already exists and has no ownership tags. Use another name, or pass --adopt '%1'.")
+                    .arg(candidate.address, candidate.id));
+    }
+    return verdict;
+}
+
+} // namespace csis::stateless
