@@ -5,6 +5,7 @@
 #include "core/aws/addresses.h"
 #include "core/aws/imagevariables.h"
 #include "core/aws/securitygroup.h"
+#include "core/aws/statelesssteps.h"
 #include "core/aws/transitions.h"
 #include "core/base/names.h"
 
@@ -355,6 +356,7 @@ std::optional<InstanceRoot> instanceRoot(const Scope &scope, const InstanceOwner
     result.deferred = terraform::gatedSequence(gated);
     if (gated.mayApply)
         result.deferred += ephemeralSteps(scope, root, gated);
+    adaptToStatelessMode(result, scope, gated);
     finish(result, root.view.place, root.view.runtime, gated, scope.dryRun);
     return root;
 }

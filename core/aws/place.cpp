@@ -138,6 +138,9 @@ std::optional<terraform::RemoteState> identityState(const config::Configuration 
         return {};
     terraform::RemoteState state{builder->name, terraform::bindWorkspace(configuration, *builder, nullptr),
                                  gidSources(identity), {}};
+    // An externally managed root module cannot be discovered, so it counts as having no backend.
+    if (state.binding && state.binding.backend->type == "stateless"_L1)
+        state.binding.kind = nullptr;
     return state;
 }
 

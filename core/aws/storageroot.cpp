@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/aws/storageroot.h"
 
+#include "core/aws/statelesssteps.h"
 #include "core/aws/transitions.h"
 
 #include <algorithm>
@@ -151,6 +152,7 @@ std::optional<StorageRoot> storageRoot(const Scope &scope, const StorageOwner &o
     }
     changes.addTo(result, root.view.place.path(u"-state-changes.tf"_s));
     result.deferred = terraform::gatedSequence(gated);
+    adaptToStatelessMode(result, scope, gated);
     finish(result, root.view.place, root.view.runtime, gated, scope.dryRun);
     return root;
 }

@@ -4,6 +4,7 @@
 
 #include "core/aws/addresses.h"
 #include "core/lifecycle/emit.h"
+#include "core/gate/projectedstate.h"
 #include "core/lifecycle/resourcerecording.h"
 #include "core/meta/applied.h"
 #include "core/meta/resources.h"
@@ -303,7 +304,7 @@ void recordState(const config::Configuration &configuration, const meta::MetaSta
     else
         now.raw.remove(u"tainted"_s);
     now.lineage = run.state->lineage;
-    now.serial = run.state->serial;
+    now.serial = now.lineage == gate::projectedLineage ? 0 : run.state->serial;
     now.addresses = run.state->addresses;
     if (now == before)
         return; // nothing new: the run that left it so stays named

@@ -13,6 +13,8 @@ config::ConfigurationPtr sandboxed(const config::Configuration &configuration)
     auto copy = std::make_shared<config::Configuration>(configuration);
     copy->settings.generationDirectory = sandboxFolder + u"/generated"_s;
     for (config::BuilderPtr &backend : copy->builders[config::BuilderClass::StateBackend]) {
+        if (backend->type == "stateless"_L1)
+            continue;
         auto local = std::make_shared<model::LocalBackend>();
         static_cast<model::Builder &>(*local) = *backend;
         local->type = u"local"_s;

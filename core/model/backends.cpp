@@ -3,6 +3,7 @@
 #include "core/model/backends.h"
 
 #include "core/model/describecommon.h"
+#include "core/model/statelessbackend.h"
 
 #include <QUrl>
 
@@ -15,7 +16,7 @@ namespace {
 
 QStringList backendTypes()
 {
-    return {u"s3"_s, u"local"_s, u"gcs"_s, u"http"_s};
+    return {u"s3"_s, u"local"_s, u"gcs"_s, u"http"_s, u"stateless"_s};
 }
 
 Field text(const QString &name, const QString &doc, bool required = false)
@@ -309,6 +310,22 @@ const Kind &localBackendKind()
         d.custom({.name = u"path"_s, .defaultText = u"state"_s,
                   .doc = Say::tr("Directory of the state files, absolute or relative to the project."), .check = pathFault},
                  readPath);
+        return d.done();
+    }();
+    return kind;
+}
+
+const Kind &statelessBackendKind()
+{
+    static const Kind kind = [] {
+        Describe<StatelessBackend> d({.key = u"state_backends"_s, .singular = Say::tr("state backend"), .type = u"stateless"_s, .where = u"cfg"_s,
+                                      .doc = Say::tr("Stores no state. Each run finds the resources by their ownership tags.")});
+        describeBuilder(d, BuilderKeys::Plain, backendTypes());
+        d.add(&StatelessBackend::estatePrefix,
+              text(u"estate_prefix"_s, Say::tr("Resources are tagged with this prefix and the builder's name. Must be unique in the AWS account. Defaults to the project's ID.")))
+            .add(&StatelessBackend::leaseStore,
+                 {.name = u"lease_store"_s, .effect = Effect::Gate,
+                  .doc = Say::tr("A shared directory or `s3://BUCKET/PREFIX`. A lease stored there lets only one apply run at a time.")});
         return d.done();
     }();
     return kind;

@@ -9,6 +9,7 @@
 #include "core/model/instances.h"
 #include "core/model/people.h"
 #include "core/model/settings.h"
+#include "core/model/statelessbackend.h"
 #include "core/model/storages.h"
 
 #include <algorithm>
@@ -64,6 +65,7 @@ const QList<BuilderModel> &builderModels()
             row<LocalBackend, localBackendKind>(u"state_backends"_s, u"local"_s),
             row<GcsBackend, gcsBackendKind>(u"state_backends"_s, u"gcs"_s),
             row<HttpBackend, httpBackendKind>(u"state_backends"_s, u"http"_s),
+            row<StatelessBackend, statelessBackendKind>(u"state_backends"_s, u"stateless"_s),
             row<ModBuilder, modBuilderKind>(u"mod_builders"_s, u"bash-remote"_s),
             row<ModBuilder, modBuilderKind>(u"mod_builders"_s, u"ansible"_s),
             row<EbsBuilder, ebsBuilderKind>(u"storage_builders"_s, u"tf-aws-ebs"_s),

@@ -3,6 +3,8 @@
 #include "core/terraform/backend.h"
 
 #include "core/base/names.h"
+#include "core/model/statelessbackend.h"
+#include "core/terraform/backendstateless.h"
 
 using namespace Qt::StringLiterals;
 
@@ -23,6 +25,8 @@ const BackendKind *backendKind(const model::Builder &backend)
         return &gcsBackendKind();
     if (dynamic_cast<const model::HttpBackend *>(&backend))
         return &httpBackendKind();
+    if (dynamic_cast<const model::StatelessBackend *>(&backend))
+        return &statelessBackendKind();
     return nullptr;
 }
 

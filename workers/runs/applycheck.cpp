@@ -47,6 +47,8 @@ std::optional<QByteArray> fileBytes(const QString &path)
     return file.open(QIODevice::ReadOnly) ? std::optional(file.readAll()) : std::nullopt;
 }
 
+} // namespace
+
 // A plan that lies ready is applied only on the gate's word about this very file.
 std::optional<QString> planNotJudged()
 {
@@ -62,8 +64,6 @@ std::optional<QString> planNotJudged()
         return u"STALE PLANFILE: "_s + tr("a file of the root module or of a module it calls changed after the gate. Plan again.");
     return std::nullopt;
 }
-
-} // namespace
 
 ApplyCheckAnswer applyCheck(const ApplyCheckRequest &request)
 {

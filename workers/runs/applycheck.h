@@ -4,6 +4,8 @@
 
 #include <QStringList>
 
+#include <optional>
+
 namespace csis::runs {
 
 /// What `apply-check` was asked.
@@ -24,5 +26,8 @@ struct ApplyCheckAnswer {
 /// Reads the configuration as a load does and says whether the root may apply now. Where a file tfplan lies in the working
 /// folder, tfplan.gate.json beside it must say that this very plan passed.
 ApplyCheckAnswer applyCheck(const ApplyCheckRequest &request);
+
+/// Why the saved plan in the current directory may not be applied. Nothing if it passed the gate, or if there is none.
+std::optional<QString> planNotJudged();
 
 } // namespace csis::runs

@@ -4,6 +4,7 @@
 
 #include "core/aws/addresses.h"
 #include "core/gate/planfile.h"
+#include "core/terraform/backendstateless.h"
 #include "workers/files/atomic.h"
 #include "workers/runs/machines.h"
 #include "workers/runs/planinputs.h"
@@ -74,6 +75,12 @@ Result<void> ApplyRecorder::recover()
             tr("%1: saved the state that the last apply could not write.").arg(m_root.name));
     }
     return record(Outcome::Partial);
+}
+
+void ApplyRecorder::discardTemporaryState() const
+{
+    if (!QFile::exists(m_folder + applyMarker))
+        QDir(m_folder).remove(terraform::statelessStateFile);
 }
 
 // A state holds secrets, so the output goes into no log.

@@ -28,6 +28,9 @@ public:
     /// Records the result of an apply that an earlier run did not finish, after saving a state that it could
     /// not write.
     Result<void> recover();
+    /// Removes the state that stateless mode built for this run, unless an apply has yet to be recorded from
+    /// it.
+    void discardTemporaryState() const;
 
 private:
     Result<void> lock();

@@ -3,6 +3,7 @@
 #include "workers/runs/planreview.h"
 
 #include "core/base/text.h"
+#include "core/terraform/backendstateless.h"
 #include "workers/runs/approvals.h"
 #include "workers/runs/planinputs.h"
 #include "workers/runs/say.h"
@@ -62,6 +63,9 @@ void PlanReview::readGateResult(const process::Outcome &outcome)
         m_report.insert(u"verdict"_s, outcome.ok() ? u"passed"_s : u"not-evaluated"_s);
     if (Result<gate::PlanTerms> terms = gate::readTerms(contentsOf(keptPlanPath())); terms && outcome.ok())
         m_terms = std::move(*terms);
+    // Without a state, every output is new in every plan.
+    if (m_terms && !terraform::estateAt(m_planned.root->location).isEmpty())
+        m_terms->removeIf([](const auto &term) { return term.key().startsWith("output."_L1); });
 }
 
 void PlanReview::readSideEffects(const process::Outcome &outcome, const QString &log)

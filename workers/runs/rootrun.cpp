@@ -189,6 +189,7 @@ void RootRun::close()
         m_context.runner->progress(m_planned.parent, m_next, m_next, {});
     if (m_outcome)
         record();
+    m_recorder.discardTemporaryState();
     if (m_status == Status::Skipped)
         m_context.runner->skip(m_planned.parent,
                                tr("not applied, because another root module did not succeed"));

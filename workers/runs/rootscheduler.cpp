@@ -4,6 +4,7 @@
 
 #include "core/aws/addresses.h"
 #include "core/lifecycle/intent.h"
+#include "core/terraform/backendstateless.h"
 #include "workers/runs/say.h"
 
 #include <algorithm>
@@ -45,8 +46,13 @@ QList<QList<const PlannedRoot *>> RootScheduler::batches() const
 {
     QList<QList<const PlannedRoot *>> batches(3);
     for (const PlannedRoot &planned : m_roots) {
+        // Planning a stateless root module also finds its outputs, which would otherwise be discovered twice.
+        const bool readsStateless = std::ranges::any_of(m_roots, [&planned](const PlannedRoot &other) {
+            return planned.root->dependsOn.contains(other.root->name) &&
+                   !terraform::estateAt(other.root->location).isEmpty();
+        });
         if (m_context.request.untilGate)
-            batches[0].append(&planned);
+            batches[readsStateless ? 1 : 0].append(&planned);
         else if (planned.root->lifecycle != "storage"_L1)
             batches[1].append(&planned);
         else
@@ -59,7 +65,7 @@ QList<QList<const PlannedRoot *>> RootScheduler::batches() const
 void RootScheduler::run()
 {
     for (const QList<const PlannedRoot *> &batch : batches()) {
-        if (!hasFailed())
+        if (m_context.request.untilGate ? !m_context.stopped() : !hasFailed())
             runBatch(batch);
     }
 }

@@ -3,6 +3,8 @@
 #include "workers/runs/runcontext.h"
 
 #include "core/base/text.h"
+#include "core/stateless/stamping.h"
+#include "core/terraform/backendstateless.h"
 #include "core/terraform/gated.h"
 #include "workers/files/materialize.h"
 #include "workers/runs/accountcheck.h"
@@ -59,6 +61,10 @@ process::Command RunContext::commandOf(const lifecycle::Root &root, const lifecy
     if (const auto *runtime =
             emitted->builderAs<model::AwsRuntime>(config::BuilderClass::Runtime, root.runtime))
         command.environment = withDeclaredKeys(command.environment, *runtime);
+    if (const QString name = u"TF_ENCRYPTION"_s;
+        command.environment.contains(name) && !terraform::estateAt(root.location).isEmpty())
+        command.environment.insert(
+            name, QString::fromUtf8(stateless::withoutEncryption(command.environment.value(name).toUtf8())));
     return command;
 }
 

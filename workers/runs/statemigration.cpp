@@ -6,6 +6,7 @@
 #include "core/meta/applied.h"
 #include "core/secrets/opener.h"
 #include "core/secrets/reveal.h"
+#include "core/terraform/backendstateless.h"
 #include "workers/files/atomic.h"
 #include "workers/files/diskfiles.h"
 #include "workers/files/system.h"
@@ -122,8 +123,11 @@ QString previousFile(const MigrationRequest &request)
 
 // The settings of the old place as the tool takes them. A record holds encrypted values; their plaintext is written into
 // the private mirror alone.
-Result<QByteArray> previousSettings(const MigrationRequest &request, const yaml::Record &from)
+Result<QByteArray> previousSettings(const MigrationRequest &request, yaml::Record from)
 {
+    // An earlier step exported the state into the working copy, and it is read from another directory.
+    if (!terraform::estateAt(from[u"location"_s].text()).isEmpty())
+        from.set(u"path"_s, QDir(request.folder).absoluteFilePath(terraform::statelessStateFile));
     const QByteArray recorded = lifecycle::backendFileOf(request.workspace, from);
     const files::SystemEnvironment environment;
     const files::DiskFiles disk;
@@ -158,6 +162,9 @@ MigrationAnswer beginMigration(const MigrationRequest &request, const LoadedTree
         return ended(2, who + tr("the configuration binds workspace '%1' to %2 and not to %3; generate again")
                                   .arg(request.workspace, move.to.isMap() ? place(move.to) : tr("no place"), request.location));
     }
+
+    if (place(move.from) != place(move.to) && !terraform::estateAt(place(move.from)).isEmpty() && !terraform::estateAt(place(move.to)).isEmpty())
+        return ended(2, who + tr("an estate cannot be renamed; set `estate_prefix` so that workspace '%1' stays at %2").arg(request.workspace, place(move.from)));
 
     const Result<QByteArray> opened = previousSettings(request, move.from);
     if (!opened)
@@ -224,7 +231,7 @@ MigrationAnswer finishMigration(const MigrationRequest &request)
     const Result<Pulled> now = Tool(move->tool, request.folder).pull(request.folder);
     if (!now)
         return ended(1, who + tr("the new location %1 cannot be read: %2").arg(place(move->to), now.error().message));
-    if (now->state.content != move->content)
+    if (now->state.content != move->content && terraform::estateAt(place(move->to)).isEmpty())
         return ended(1, who + tr("%1 does not contain the migrated state; nothing is recorded, the old state is untouched").arg(place(move->to)));
 
     const QString at = QDateTime::currentDateTimeUtc().toString(u"yyyy-MM-dd'T'HH:mm:ss'+00:00'"_s);
