@@ -36,6 +36,8 @@ QStringList planInputs(const QString &folder)
         while (files.hasNext())
             paths.append(files.next());
     }
+    // A state migration removes this file between the gate and the apply.
+    paths.removeIf([](const QString &path) { return path.endsWith(".tfbackend.previous.hcl"_L1); });
     paths.removeDuplicates();
     paths.sort();
     return paths;
