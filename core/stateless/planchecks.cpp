@@ -102,6 +102,12 @@ QList<Error> checkPlannedValues(const PlanView &view, const PlanCheckContext &co
     QList<Error> errors;
     QMap<QString, QString> unadopted = context.policy.adoptIds;
     for (const PlannedInstance &instance : view.instances) {
+        // The provider's read is more recent than the listing that selected the resource.
+        const Marker owner = readMarker(tagsIn(instance.before), context.estate);
+        if (instance.destroys() && owner.kind == Marker::Kind::OtherEstate)
+            errors.append({u"stateless.other-estate"_s,
+                           tr("%1 now belongs to estate %2 and cannot be destroyed here. Plan again.")
+                               .arg(instance.address.text(), owner.estate)});
         if (!instance.isDeclared())
             continue;
         if (instance.before["id"_L1] == unadopted.value(instance.address.text()))

@@ -229,6 +229,13 @@ private Q_SLOTS:
         QVERIFY(!foreign.settle(planned({change(u"aws_ebs_volume.a"_s, same, volume, volume)})));
     }
 
+    void aResourceThatAnotherEstateJustAdoptedIsNotDestroyed()
+    {
+        Convergence one = begun({});
+        one.settle(planned({change(u"aws_vpc.foreign"_s, destroy, object(R"({"id":"vpc-1","tags":{"tofu-estate":"other"}})"), {})}));
+        QCOMPARE(problemsOf(one), QStringList{u"stateless.other-estate"_s});
+    }
+
     void twoInstancesOfOneObjectStopTheRun()
     {
         Convergence one = begun({});
