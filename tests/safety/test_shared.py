@@ -62,6 +62,8 @@ class Buckets(ProjectTest):
 
 
 class Shares(ProjectTest):
+    rewritten_markers = 1  # the bucket's prefix marker is not imported
+
     def file_systems(self):
         return [entry["FileSystemId"] for entry in self.efs.describe_file_systems()["FileSystems"]]
 
@@ -85,7 +87,7 @@ class Shares(ProjectTest):
         for name, entry in entries.items():
             self.set("storages", name, **entry)
         run = self.apply()
-        self.assertEqual((run.count("replace", "destroy"), run.count("create")), (0, 1))  # the bucket's prefix marker
+        self.assertEqual((run.count("replace", "destroy"), run.count("create")), (0, self.rewritten_markers))
         self.assertEqual(self.file_systems(), before)
 
     def test_04_a_runner_script_empties_and_destroys_a_bucket(self):

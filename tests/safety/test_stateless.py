@@ -129,7 +129,7 @@ class Buckets(WithoutState, test_shared.Buckets):
 
 
 class Shares(WithoutState, test_shared.Shares):
-    pass
+    rewritten_markers = 0  # it is discovered
 
 
 class Instances(WithoutState, test_volumes.Instances):

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Compares an unchanged stateless plan with an ordinary plan, in the emulator. Usage: benchmark.py [SIZE...]"""
 
+import statistics
 import sys
 import time
 
@@ -30,16 +31,22 @@ def measure(estate, size):
     estate.stateless("export-state", "terraform.tfstate", records)
     plans = {"stateless": estate.assert_converged, "with --records": lambda: estate.assert_converged(records)}
 
-    def timed(name, plan):
-        requests, start = estate.request_count(), time.monotonic()
-        plan()
-        print(f"{size} resources, {name}: {estate.request_count() - requests} requests, {time.monotonic() - start:.1f} s", flush=True)
+    def cost(plan):
+        """The median number of requests and seconds."""
+        runs = []
+        for _ in range(3):
+            requests, start = estate.request_count(), time.monotonic()
+            plan()
+            runs.append((estate.request_count() - requests, time.monotonic() - start))
+        return [statistics.median(values) for values in zip(*runs, strict=True)]
 
-    for name, plan in plans.items():
-        timed(name, plan)
+    costs = {name: cost(plan) for name, plan in plans.items()}
     estate.write('provider "aws" {\nignore_tags { key_prefixes = ["tofu-"] }\n}\n' + ROOT % (size // 5))
     estate.tofu_init()
-    timed("tofu plan", lambda: estate.execute("tofu", "plan", "-detailed-exitcode"))
+    stock = costs["tofu plan"] = cost(lambda: estate.execute("tofu", "plan", "-detailed-exitcode"))
+    for name, (requests, seconds) in costs.items():
+        ratios = f"{requests / stock[0]:.2f}x, {seconds / stock[1]:.2f}x"
+        print(f"{size} resources, {name}: {requests} requests, {seconds:.1f} s ({ratios})", flush=True)
 
 
 if __name__ == "__main__":

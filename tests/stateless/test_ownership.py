@@ -151,9 +151,10 @@ class Records(EstateTest):
         self.assertTrue(self.report("apply", "--yes", "--allow-change=random_pet.a=recreate")["applied"])
 
     def test_a_killed_apply_keeps_its_earlier_records(self):
-        # OpenTofu saves its state at the first change that comes 20 seconds after the last save.
+        # OpenTofu saves its state at a change that comes at least 20 seconds after the first.
         step = 'resource "null_resource" "%s" {\ndepends_on = [%s]\nprovisioner "local-exec" { command = "sleep %d" }\n}\n'
-        self.write(PROVIDER + step % ("first", "", 21) + step % ("second", "null_resource.first", 60))
+        steps = (("start", "", 0), ("first", "null_resource.start", 21), ("second", "null_resource.first", 60))
+        self.write(PROVIDER + "".join(step % one for one in steps))
         with subprocess.Popen(self.command("apply", "--yes"), cwd=self.root, env=self.environment) as process:
             while not (self.records.exists() and "null_resource.first" in self.records.read_text()):
                 self.assertIsNone(process.poll())
