@@ -4,6 +4,8 @@
 
 #include "core/stateless/templates.h"
 
+#include <algorithm>
+
 using namespace Qt::StringLiterals;
 
 namespace csis::stateless {
@@ -41,12 +43,19 @@ Result<QList<ChildResource>> listChildren(Lister &lister, const TypeRow &row, co
     QList<ChildResource> children;
     for (const ListedItem &item : *items) {
         QJsonObject attributes = expandAll(listing.attributes, item.fields);
-        if (!row.parentArgument.isEmpty())
+        if (hasValue(arguments[row.parentArgument]))
             attributes.insert(row.parentArgument, arguments[row.parentArgument]);
         children.append(
             {item.id.isEmpty() ? expand(row.id, attributes).value_or(QString()) : item.id, attributes});
     }
     return children;
+}
+
+bool isManagedElsewhere(const Listing &listing, const QSet<QString> &written, const QSet<QString> &declaredTypes)
+{
+    return written.contains(listing.inlineArgument) || std::ranges::any_of(listing.alternatives, [&](const QString &name) {
+        return written.contains(name) || declaredTypes.contains(name);
+    });
 }
 
 QStringList childKeys(const TypeRow &row, const QJsonObject &attributes)

@@ -43,6 +43,7 @@ Listing readListing(const QJsonValue &json)
     listing.indexId = json["indexId"_L1].toString();
     listing.isFallback = json["fallback"_L1].toBool();
     listing.inlineArgument = json["inline"_L1].toString();
+    listing.alternatives = json["unless"_L1].toString().split(u' ', Qt::SkipEmptyParts);
     listing.blocksParent = json["blocking"_L1].toBool();
     return listing;
 }

@@ -37,6 +37,7 @@ struct Listing {
     QJsonObject automatic;  ///< conditions, any of which shows that nobody created the item directly
     QString indexId;        ///< the item's ID in its service's tag index, if that is not `id`
     QString inlineArgument; ///< the parent's argument that manages the same items
+    QStringList alternatives; ///< further such arguments, and resource types that manage the same items
     bool blocksParent = false;
     bool isFallback = false; ///< used only if the listing before it fails
 };

@@ -26,31 +26,73 @@ public:
 
     Result<void> run()
     {
-        QSet<QString> services{u"ec2"_s, u"efs"_s, u"autoscaling"_s};
-        for (const QString &type : m_scope.types) {
-            if (const TypeRow *row = rowOf(type))
-                services.insert(serviceOf(*row));
-        }
-        for (const ListedItem &item : m_index.value_or(QList<ListedItem>()))
-            services.insert(item.id.section(u':', 2, 2));
+        const QSet<QString> services = servicesInUse();
+        QList<const TypeRow *> undeclaredEc2;
         for (const TypeRow &row : catalog().types) {
-            const QString service = serviceOf(row);
-            const bool inUse = services.contains(service) ||
-                               services.contains(catalog().services[service]["signingName"_L1].toString());
-            // A regional tag index does not cover global services.
-            const bool wanted =
-                isGlobalService(service) ? m_site.includesGlobal : inUse || m_scope.allServices || !m_index;
-            if (!row.isTaggable() || !wanted)
+            if (!row.isTaggable() || !isWanted(row, services))
                 continue;
-            for (const Listing &listing : row.listings)
-                scan(row, listing);
-            if (m_fatal)
-                return std::unexpected(*m_fatal);
+            if (row.service == "ec2"_L1 && !m_scope.types.contains(row.type) && !m_scope.allServices)
+                undeclaredEc2.append(&row);
+            else
+                scan(row);
         }
-        return {};
+        scanUntilAccountedFor(undeclaredEc2);
+        return m_fatal ? std::unexpected(*m_fatal) : Result<void>();
     }
 
 private:
+    // The indexes only decide where to look for removed resources. Declared types are always listed.
+    QSet<QString> servicesInUse()
+    {
+        // The tag index does not cover all of these.
+        QSet<QString> services{u"ec2"_s, u"autoscaling"_s, u"iam"_s};
+        for (const QString &type : m_scope.types) {
+            if (const TypeRow *row = rowOf(type))
+                services.insert(row->service);
+        }
+        for (const ListedItem &item : m_index.value_or(QList<ListedItem>()))
+            services.insert(item.id.section(u':', 2, 2));
+        return services;
+    }
+
+    bool isWanted(const TypeRow &row, const QSet<QString> &services)
+    {
+        const QString nameInArns = catalog().services[row.service]["signingName"_L1].toString();
+        const bool inUse = m_scope.allServices || services.contains(row.service) || services.contains(nameInArns);
+        if (!isGlobalService(row.service))
+            return inUse || !m_index;
+        return m_site.includesGlobal && (inUse || mayHaveGlobalResources(nameInArns));
+    }
+
+    bool mayHaveGlobalResources(const QString &service)
+    {
+        if (!m_index || !m_lister.appliesHere(catalog().globalTagIndex))
+            return true;
+        const Result<QList<ListedItem>> index = m_lister.list(catalog().globalTagIndex);
+        return !index || std::ranges::any_of(*index, [&](const ListedItem &item) { return item.id.section(u':', 2, 2) == service; });
+    }
+
+    // Lists further EC2 types only while EC2 reports the estate's tag on a resource that has not been seen.
+    void scanUntilAccountedFor(const QList<const TypeRow *> &rows)
+    {
+        if (rows.isEmpty() || m_fatal)
+            return;
+        const Result<QList<ListedItem>> tagged = m_lister.list(catalog().ec2TagIndex);
+        const auto isSeen = [this](const ListedItem &item) { return m_seen.contains(item.id); };
+        for (const TypeRow *row : rows) {
+            if (!tagged || !std::ranges::all_of(*tagged, isSeen))
+                scan(*row);
+        }
+    }
+
+    void scan(const TypeRow &row)
+    {
+        if (m_fatal)
+            return;
+        for (const Listing &listing : m_lister.usableListings(row))
+            scan(row, listing);
+    }
+
     void addGap(const TypeRow &row, const Error &error, const QString &hint = {})
     {
         if (error.id == "aws.session"_L1 || error.id == "cloud.cancelled"_L1)
@@ -99,7 +141,10 @@ private:
             unescaped(marked).or_else([&] { return parseAddress(marked); });
         const TypeRow *markedRow = address ? rowOf(address->type) : nullptr;
         const bool inFamily = markedRow && markedRow->family == row.family;
-        if (row.type != (inFamily ? markedRow->type : row.family) || (address && !inFamily && row.copiesTags))
+        if (row.type != (inFamily ? markedRow->type : row.family))
+            return;
+        m_seen.insert(expand(listing.indexId, item.fields).value_or(item.id));
+        if (address && !inFamily && row.copiesTags)
             return;
         // default_tags also reach volumes that an instance creates, and named resources before their first
         // apply.
@@ -115,6 +160,7 @@ private:
     const DiscoveryScope &m_scope;
     Inventory &m_inventory;
     Result<QList<ListedItem>> m_index;
+    QSet<QString> m_seen; ///< IDs of the listed resources that have the estate's tag
     std::optional<Error> m_fatal;
 };
 

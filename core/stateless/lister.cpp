@@ -120,7 +120,7 @@ Tags tagsAt(const QJsonObject &fields, const QString &path)
         const QJsonObject object = value.toObject();
         const std::optional<QString> key = expand(u"{Key|key|TagKey}"_s, object);
         // A map of tags can have a tag named "key".
-        if (key && !object.contains(QLatin1StringView(estateTag))) {
+        if (key && !object.contains(QLatin1StringView(estateTag)) && (object.size() == 1 || !object.keys().filter(u"value"_s, Qt::CaseInsensitive).isEmpty())) {
             tags.insert(*key, expand(u"{Value|value|TagValue}"_s, object).value_or(QString()));
             continue;
         }
@@ -152,6 +152,8 @@ Result<QJsonValue> Lister::pages(const QJsonObject &spec, QJsonObject context)
             return std::unexpected(response.error());
         if (spec.contains("requires"_L1) && !response->contains(spec["requires"_L1].toString()))
             return unexpectedResponse(spec);
+        if (spec.contains("requiresValue"_L1) && !expand(spec["requiresValue"_L1].toString(), *response))
+            return unexpectedResponse(spec);
         all.append(*response);
         context.insert("page"_L1, *response);
         if (!expand(spec["next"_L1].toString(), context))
@@ -164,10 +166,14 @@ Result<QJsonValue> Lister::pages(const QJsonObject &spec, QJsonObject context)
 Result<QList<ListedItem>> Lister::listIn(const Listing &listing, const QJsonObject &scope)
 {
     const QJsonObject context = merged(m_context, scope);
+    if (!appliesHere(listing, scope))
+        return QList<ListedItem>();
     Result<QJsonValue> source = listing.request.isEmpty()
                                     ? Result<QJsonValue>(scope["parent"_L1][listing.parentAttribute])
                                     : pages(listing.request, context);
-    if (!source && (scope.isEmpty() || source.error().id != notFoundError))
+    // Cloud Control does not find a type in a region that lacks its service.
+    const bool mayBeAbsent = !scope.isEmpty() || (!source && source.error().message.contains("TypeNotFoundException"_L1));
+    if (!source && (!mayBeAbsent || source.error().id != notFoundError))
         return std::unexpected(source.error());
     QList<ListedItem> items;
     if (!source)
@@ -204,6 +210,11 @@ Result<QList<ListedItem>> Lister::list(const Listing &listing, const QJsonObject
         all += *items;
     }
     return all;
+}
+
+bool Lister::appliesHere(const Listing &listing, const QJsonObject &scope) const
+{
+    return satisfies(listing.request["if"_L1].toObject(), merged(m_context, scope));
 }
 
 QList<Listing> Lister::usableListings(const TypeRow &row)

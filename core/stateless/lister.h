@@ -53,6 +53,8 @@ public:
 
     /// All items of all pages. If `scope` names a parent that does not exist, the list is empty.
     Result<QList<ListedItem>> list(const Listing &listing, const QJsonObject &scope = {});
+    /// False if the `if` conditions of a listing rule it out. Its list is then empty.
+    bool appliesHere(const Listing &listing, const QJsonObject &scope = {}) const;
     /// The listings of a type, with each one that fails replaced by its fallback, if it has one.
     QList<Listing> usableListings(const TypeRow &row);
     /// Adds the per-item responses to `item`. Returns false if they show that it is gone or is not wanted.

@@ -3,6 +3,7 @@
 #include "core/stateless/templates.h"
 
 #include <QJsonArray>
+#include <QJsonDocument>
 #include <QRegularExpression>
 #include <QUrl>
 
@@ -17,6 +18,8 @@ void collectValues(const QJsonValue &value, const QStringList &steps, qsizetype 
     if (value.isArray()) {
         for (const QJsonValue &element : value.toArray())
             collectValues(element, steps, depth, into);
+    } else if (depth < steps.size() && value.isString()) { // a JSON document in a string
+        collectValues(QJsonDocument::fromJson(value.toString().toUtf8()).object(), steps, depth, into);
     } else if (depth < steps.size()) {
         collectValues(value[steps[depth]], steps, depth + 1, into);
     } else if (hasValue(value)) {

@@ -117,15 +117,7 @@ Result<void> removeTags(const Transport &transport, const CloudPlace &place, con
     const ApiRequest request = buildUntagRequest(row.untagRequest, merged(attributes, place.context()), wanted);
     if (request.action == "GetBucketTagging"_L1)
         return removeBucketTags(transport, request, wanted);
-    const Result<QByteArray> response = transport(request);
-    if (!response)
-        return std::unexpected(response.error());
-    // The tagging API reports failures in a successful response.
-    const QJsonObject failed = QJsonDocument::fromJson(*response)["FailedResourcesMap"_L1].toObject();
-    if (failed.isEmpty())
-        return {};
-    const QString reason = expand(u"{ErrorCode?}{ErrorMessage? }"_s, failed.begin().value().toObject()).value_or(QString());
-    return failure(u"stateless.untag"_s, tr("Cannot remove the tags of %1: %2").arg(failed.begin().key(), reason));
+    return transport(request).transform([](const QByteArray &) {});
 }
 
 } // namespace csis::stateless

@@ -16,6 +16,10 @@ def moto(path: str) -> Any:
     return getattr(importlib.import_module("moto." + module), name)
 
 
+def action_result(body: dict[str, Any]) -> Any:
+    return moto("core.responses.ActionResult")(body)
+
+
 def wraps(path: str) -> Callable[[Callable[..., Any]], None]:
     """Replaces the method of the same name in a moto class. The replacement gets the original as its first argument."""
 
@@ -41,6 +45,32 @@ def fix_ec2() -> None:
         created.result["DhcpOptions"].add_tags(response._parse_tag_specification().get("dhcp-options", {}))
         return created
 
+    @wraps("ec2.models.vpcs.VPCBackend")
+    def delete_vpc(original: Any, backend: Any, vpc_id: str) -> Any:
+        # moto deletes the DHCP options with the VPC and keeps the default network ACL. AWS does the opposite.
+        options = dict(backend.dhcp_options_sets)
+        vpc = original(backend, vpc_id)
+        backend.dhcp_options_sets.update(options)
+        backend.network_acls = {key: acl for key, acl in backend.network_acls.items() if acl.vpc_id != vpc_id}
+        return vpc
+
+    @wraps("ec2.responses.transit_gateway_attachments.TransitGatewayAttachment")
+    def create_transit_gateway_vpc_attachment(original: Any, response: Any) -> Any:
+        created = original(response)
+        created.result["TransitGatewayVpcAttachment"].add_tags(response._parse_tag_specification().get("transit-gateway-attachment", {}))
+        return created
+
+    @wraps("ec2.models.transit_gateway_attachments.TransitGatewayAttachmentBackend")
+    def delete_transit_gateway_vpc_attachment(original: Any, backend: Any, **arguments: Any) -> Any:
+        deleted = original(backend, **arguments)
+        backend.transit_gateway_attachments[deleted.id] = deleted  # the provider waits for the state "deleted"
+        return deleted
+
+    @wraps("ec2.models.managed_prefixes.ManagedPrefixListBackend")
+    def modify_managed_prefix_list(original: Any, backend: Any, prefix_list_name: str | None = None, **arguments: Any) -> Any:
+        name = prefix_list_name or backend.managed_prefix_lists[arguments["prefix_list_id"]].prefix_list_name
+        return original(backend, prefix_list_name=name, **arguments)
+
     @wraps("ec2.models.launch_templates.LaunchTemplateBackend")
     def create_launch_template(original: Any, backend: Any, name: str, description: str, data: Any, tags: Any) -> Any:
         # The template's own tags are not part of what it launches.
@@ -48,7 +78,89 @@ def fix_ec2() -> None:
         return original(backend, name, description, data | {"TagSpecifications": launched}, tags)
 
 
+def fix_application_autoscaling() -> None:
+    responses = moto("applicationautoscaling.responses.ApplicationAutoScalingResponse")
+
+    def tags_of(response: Any, arn: str | None = None) -> Any:
+        by_arn = vars(response.applicationautoscaling_backend).setdefault("tags", {})
+        return by_arn.setdefault(arn or response._get_param("ResourceARN"), {})
+
+    responses.list_tags_for_resource = lambda response: json.dumps({"Tags": tags_of(response)})
+    responses.tag_resource = lambda response: tags_of(response).update(response._get_param("Tags")) or "{}"
+
+    @wraps("applicationautoscaling.responses.ApplicationAutoScalingResponse")
+    def register_scalable_target(original: Any, response: Any) -> Any:
+        registered = original(response)
+        tags_of(response, json.loads(registered)["ScalableTargetARN"]).update(response._get_param("Tags") or {})
+        return registered
+
+
+def fix_backup() -> None:
+    @wraps("backup.responses.BackupResponse")
+    def list_tags(original: Any, response: Any) -> Any:
+        response.path = response.path.rstrip("/") + "/"
+        return original(response)
+
+    paths = moto("backup.urls.url_paths")
+    paths["{0}/backup-vaults$"] = paths["{0}/backup-vaults/$"]
+
+
+def fix_eks() -> None:
+    vars(importlib.import_module("moto.eks.models"))["DEFAULT_REMOTE_ACCESS"] = None
+
+
+def fix_elasticache() -> None:
+    @wraps("elasticache.responses.ElastiCacheResponse")
+    def delete_cache_subnet_group(_: Any, response: Any) -> Any:
+        response.elasticache_backend.cache_subnet_groups.pop(response._get_param("CacheSubnetGroupName"), None)
+        return action_result({})
+
+
+def fix_elb() -> None:
+    @wraps("elb.models.ELBBackend")
+    def create_load_balancer(original: Any, backend: Any, **arguments: Any) -> Any:
+        created = original(backend, **arguments)
+        # The provider crashes without the default health check.
+        backend.configure_health_check(created.name, timeout=5, healthy_threshold=10, unhealthy_threshold=2, interval=30, target="TCP:80")
+        return created
+
+    @wraps("elb.responses.ELBResponse")
+    def describe_load_balancer_attributes(original: Any, response: Any) -> Any:
+        attributes = original(response).result["LoadBalancerAttributes"]
+        pairs = [{"Key": key, "Value": value} for key, value in dict(attributes["additional_attributes"]).items()]
+        return action_result({"LoadBalancerAttributes": attributes | {"additional_attributes": pairs}})
+
+
+def fix_iam() -> None:
+    def saml_tags(response: Any, arn: str | None = None) -> Any:
+        provider = response.backend.get_saml_provider(arn or response._get_param("SAMLProviderArn"))
+        return vars(provider).setdefault("tags", [])
+
+    def change_saml_tags(response: Any, arn: str | None = None) -> Any:
+        tags, added = saml_tags(response, arn), response._get_param("Tags", [])
+        dropped = [*response._get_param("TagKeys", []), *(tag["Key"] for tag in added)]
+        tags[:] = [tag for tag in tags if tag["Key"] not in dropped] + added
+        return action_result({})
+
+    responses = moto("iam.responses.IamResponse")
+    responses.tag_saml_provider = responses.untag_saml_provider = change_saml_tags
+    responses.list_saml_provider_tags = lambda response: action_result({"Tags": saml_tags(response)})
+
+    @wraps("iam.responses.IamResponse")
+    def create_saml_provider(original: Any, response: Any) -> Any:
+        created = original(response)
+        change_saml_tags(response, created.result["SAMLProviderArn"])
+        return created
+
+
 def fix_autoscaling() -> None:
+    @wraps("autoscaling.responses.AutoScalingResponse")
+    def put_lifecycle_hook(original: Any, response: Any) -> Any:
+        result, given = original(response), response._get_param
+        for hook in response.autoscaling_backend.describe_lifecycle_hooks(given("AutoScalingGroupName"), [given("LifecycleHookName")]):
+            hook.role_arn, hook.notification_target_arn = given("RoleARN"), given("NotificationTargetARN")
+        return result
+
     @wraps("autoscaling.models.AutoScalingBackend")
     def put_scaling_policy(original: Any, backend: Any, **arguments: Any) -> Any:
         policy = original(backend, **arguments)
@@ -108,6 +220,11 @@ def fix_events() -> None:
         original(backend, arn, [])
         backend.tagger.tag_resource(arn, tags)
 
+    @wraps("events.models.EventsBackend")
+    def untag_resource(original: Any, backend: Any, arn: str, keys: Any) -> None:
+        original(backend, arn, [])
+        backend.tagger.untag_resource_using_names(arn, keys)
+
 
 def fix_kinesis() -> None:
     @wraps("kinesis.responses.KinesisResponse")
@@ -123,6 +240,12 @@ def fix_rds() -> None:
         return original(backend, arguments) if arguments.get("option_group_name") else list(backend.option_groups.values())
 
 
+def fix_stepfunctions() -> None:
+    responses = moto("stepfunctions.responses.StepFunctionResponse")
+    responses.validate_state_machine_definition = lambda _: json.dumps({"result": "OK", "diagnostics": []})
+    responses.list_state_machine_versions = lambda _: json.dumps({"stateMachineVersions": []})
+
+
 def support_discovery() -> None:
     """Applies the fixes for a service when it is first used, because importing a service is slow."""
     fixes = {name: functools.cache(fix) for name, fix in FIXES.items()}
@@ -136,11 +259,18 @@ def support_discovery() -> None:
 
 
 FIXES = {
+    "applicationautoscaling": fix_application_autoscaling,
     "autoscaling": fix_autoscaling,
+    "backup": fix_backup,
     "ec2": fix_ec2,
     "efs": fix_efs,
+    "eks": fix_eks,
+    "elasticache": fix_elasticache,
+    "elb": fix_elb,
     "events": fix_events,
+    "iam": fix_iam,
     "kinesis": fix_kinesis,
     "rds": fix_rds,
     "sqs": fix_sqs,
+    "stepfunctions": fix_stepfunctions,
 }

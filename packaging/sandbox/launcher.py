@@ -27,6 +27,7 @@ sys.dont_write_bytecode = True  # what is installed, or checked out, stays as it
 
 from discovery_fixes import support_discovery  # noqa: E402
 from mending import mend_moto, profiles_on_demand, steady_backends  # noqa: E402
+from missing_apis import MissingApis  # noqa: E402
 from s3_control import foreign_host, keep_creation_tags, use_path_style  # noqa: E402
 from seeding import SeedError, Seeder, read_seed  # noqa: E402
 
@@ -85,6 +86,8 @@ class Journal:
 def is_read(environ, body):
     """Whether a request asks without changing anything."""
     target = environ.get("HTTP_X_AMZ_TARGET", "")
+    if "HTTP_SMITHY_PROTOCOL" in environ:
+        target = environ["PATH_INFO"].rpartition("/")[2]
     if target:
         return bool(READS.match(target.rpartition(".")[2]))
     if environ.get("REQUEST_METHOD") == "POST" and environ.get("CONTENT_TYPE", "").startswith("application/x-www-form-urlencoded"):
@@ -118,7 +121,7 @@ class Sandbox:
         from moto.moto_server.werkzeug_app import DomainDispatcherApplication, create_backend_app
 
         self._seed_path, self._journal, self._say = seed_path, journal, say
-        self._moto = DomainDispatcherApplication(create_backend_app)
+        self._moto = MissingApis(DomainDispatcherApplication(create_backend_app))
         self._one_at_a_time = threading.RLock()
         self._account = str(read_seed(seed_path)["account_id"])
         self._started = datetime.datetime.now(datetime.timezone.utc).isoformat(timespec="seconds")

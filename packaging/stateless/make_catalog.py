@@ -23,6 +23,7 @@ PROVIDER_ONLY = re.compile(r"(force|skip|wait_for|bypass)_.*|.*_on_delete|apply_
 TAG_MEMBERS = ("Tags", "tags", "TagList", "TagSet")
 ESTATE_FILTER = re.compile(r"tofu-estate|\{@estate\}")
 ITEM_KEYS = ("unique", "match", "automatic")  # keys of a type that apply to each of its listings
+TAGGING, GLOBAL_TAGGING = "resourcegroupstaggingapi", "globaltagging"
 CHILD_LAYER = 9
 SESSION = importlib.import_module("botocore.session").get_session()
 SERIALIZE = importlib.import_module("botocore.serialize")
@@ -89,8 +90,12 @@ class Operation:
         try:
             paginator = SESSION.get_paginator_model(self.service).get_paginator(self.name)
             inputs, outputs = paginator["input_token"], paginator["output_token"]
-        except ValueError:
+        except (ValueError, importlib.import_module("botocore.exceptions").DataNotFoundError):
             inputs = outputs = [name for name in ("NextToken", "nextToken") if name in getattr(self.output, "members", {})]
+            if "NextContinuationToken" in getattr(self.output, "members", {}):
+                inputs, outputs = "ContinuationToken", "NextContinuationToken"
+            elif self.service == "cloudfront" and "Marker" in self.model.input_shape.members:
+                inputs, outputs = "Marker", self.output.serialization["payload"] + ".NextMarker"
         pairs = [(inputs, outputs)] if isinstance(inputs, str) else zip(inputs, outputs, strict=True)
         return {name: "{page." + self.resolve(self.output, path)[0] + "}" for name, path in pairs}
 
@@ -120,6 +125,8 @@ class Operation:
 def compile_listing(source: Json, tagged: bool) -> Json:
     if "state" in source:
         return source
+    if "cloudControl" in source:
+        return compile_cloud_control(source)
     service, name = source["call"].split(".")
     operation = Operation(service, name)
     details = {name: Operation(service, name) for name in source.get("then", {})}
@@ -139,11 +146,13 @@ def compile_listing(source: Json, tagged: bool) -> Json:
     if tagged and service == "ec2":
         member = "Filters" if "Filters" in operation.model.input_shape.members else "Filter"
         parameters[member] = [{"Name": "tag:tofu-estate", "Values": ["{@estate}"]}]
-    listing = {key: source[key] for key in ("within", "inline", "blocking", "document", "fallback") if key in source}
+    listing = {key: source[key] for key in ("within", "inline", "blocking", "document", "fallback", "unless") if key in source}
     listing |= {key: rewrite(source[key], translate) for key in ("id", "indexId", "set", "unique", "match") if key in source}
     listing |= {"request": operation.request(parameters), "items": items}
     if items and service in ("ec2", "efs") and source.get("id"):  # other services omit an empty list
         listing["request"]["requires"] = items.split(".")[0]
+    if "if" in source:
+        listing["request"]["if"] = source["if"]
     for key in ("where", "implicit", "automatic"):
         listing[key] = {rewrite(template, translate): pattern for template, pattern in source.get(key, {}).items()}
     listing["then"] = [one.request(rewrite(source["then"][name], translate)) for name, one in details.items()]
@@ -155,13 +164,41 @@ def compile_listing(source: Json, tagged: bool) -> Json:
     return {key: value for key, value in listing.items() if value}
 
 
+def compile_cloud_control(source: Json) -> Json:
+    """Lists a type through Cloud Control. Its CloudFormation schema, which cfn-lint provides, locates the tags."""
+    name = source["cloudControl"]
+    schema = importlib.import_module("cfnlint.schema").PROVIDER_SCHEMA_MANAGER.get_resource_schema("us-east-1", name).schema
+    tags = schema["tagging"]["tagProperty"]
+    if "handlerSchema" in schema["handlers"]["list"] or tags in schema.get("writeOnlyProperties", []):
+        raise ValueError(f"Cloud Control cannot list {name} with its tags")
+    calls = {"call": "cloudcontrol.ListResources", "with": {"TypeName": name}, "id": "{Identifier}"}
+    calls["then"] = {"GetResource": {"TypeName": name, "Identifier": "{Identifier}"}}
+    listing = compile_listing(calls | {key: value for key, value in source.items() if key != "cloudControl"}, False)
+    properties = "ResourceDescription.Properties."
+    listing["request"]["requires"] = "ResourceDescriptions"
+    listing["then"][0]["requiresValue"] = "{" + properties + schema["primaryIdentifier"][0].removeprefix("/properties/") + "}"
+    return listing | {"tags": "GetResource." + properties + tags.removeprefix("/properties/")}
+
+
+def compile_indexes() -> Json:
+    estate = {"TagFilters": [{"Key": "tofu-estate", "Values": ["{@estate}"]}]}
+    tagging = {"call": f"{TAGGING}.GetResources", "with": estate, "id": "{ResourceARN}"}
+    filters = [{"Name": "key", "Values": ["tofu-estate"]}, {"Name": "value", "Values": ["{@estate}"]}]
+    indexes = {
+        "index": compile_listing(tagging, True),
+        "globalIndex": compile_listing(tagging | {"if": {"{@partition}": "aws"}}, True),
+        "ec2Index": compile_listing({"call": "ec2.DescribeTags", "with": {"Filters": filters}, "id": "{ResourceId}"}, False),
+    }
+    indexes["globalIndex"]["request"]["service"] = GLOBAL_TAGGING
+    return indexes
+
+
 def compile_untag(service: str, source: Json, attributes: Json) -> Json:
     ((name, parameters),) = source.items()
     needed = sorted(set(re.findall(r"\{(\w+)\}", json.dumps(parameters))))
     if unknown := set(needed) - set(attributes):
         raise KeyError(f"the provider's schema has no {unknown}")
-    other_service, _, name = name.rpartition(".")
-    return Operation(other_service or service, name).request(parameters) | {"needs": needed}
+    return Operation(service, name).request(parameters) | {"needs": needed}
 
 
 def compile_type(source: Json, schema: Json) -> Json:
@@ -198,6 +235,8 @@ def compile_type(source: Json, schema: Json) -> Json:
 
 
 def describe_service(name: str) -> Json:
+    if name == GLOBAL_TAGGING:  # Route 53 and CloudFront resources are in the tag index of this region
+        return describe_service(TAGGING) | {"global": {"aws": {"host": "tagging.us-east-1.amazonaws.com", "region": "us-east-1"}}}
     model = SESSION.get_service_model(name)
     endpoints = {}
     for partition in SESSION.get_data("endpoints")["partitions"]:
@@ -218,7 +257,7 @@ def reference_page(types: Json, version: str) -> str:
         "",
         f"[Stateless mode](../stateless.md) supports {len(types)} AWS resource types, of which {recorded} need a record store.",
         f"{sum('tested' in row for row in types.values())} were tested with AWS provider {version} in the emulator (simulated).",
-        "The test covers creation, an empty plan and tag updates. Its removal step does not pass in the emulator.",
+        "The test covers creation, an empty plan, tag updates and removal.",
         "None was tested in a real account. The requests for untested types were only checked against AWS's service models.",
         "",
         "**Removal detected** tells whether a plan without a record store notices that you deleted the block.",
@@ -231,7 +270,8 @@ def reference_page(types: Json, version: str) -> str:
         if "parent" in row:
             removal = f"if the estate owns the `{row['parent']['type']}`"
         arguments = ", ".join(f"`{one}`" for one in row.get("needsRecords", {}))
-        lines.append(f"| `{name}` | {found_by[row['found']]} | {removal} | {arguments} | {'tested' if 'tested' in row else 'untested'} |")
+        route = found_by[row["found"]] + (", through Cloud Control" if '"cloudcontrol"' in json.dumps(row) else "")
+        lines.append(f"| `{name}` | {route} | {removal} | {arguments} | {'tested' if 'tested' in row else 'untested'} |")
     return "\n".join(lines) + "\n"
 
 
@@ -247,7 +287,8 @@ def main() -> None:
     providers = json.loads(options.schema.read_text())["provider_schemas"]
     schemas = next(one for name, one in providers.items() if name.endswith("/aws"))["resource_schemas"]
     sources = YAML.safe_load((CATALOG / "types.yaml").read_text())
-    fixtures = "".join(path.read_text() for path in (ROOT / "tests/data/stateless").glob("*.tf"))
+    data = ROOT / "tests/data/stateless"
+    fixtures = "".join(path.read_text() for path in [*data.glob("*.tf"), *data.glob("recorded/*.tf")])
     types = {}
     for name, source in sorted(sources.items()):
         try:
@@ -255,12 +296,12 @@ def main() -> None:
             types[name] = compile_type(complete, schemas[name])
         except (KeyError, ValueError) as error:
             raise SystemExit(f"types.yaml: {name}: {error!r}") from error
-    estate = {"TagFilters": [{"Key": "tofu-estate", "Values": ["{@estate}"]}]}
-    index = compile_listing({"call": "resourcegroupstaggingapi.GetResources", "with": estate, "id": "{ResourceARN}"}, True)
-    listings = [index, *(one for row in types.values() for one in row.get("list", []) if "request" in one)]
-    services = {name: describe_service(name) for name in sorted({one["request"]["service"] for one in listings})}
+    indexes = compile_indexes()
+    listings = [*indexes.values(), *(one for row in types.values() for one in row.get("list", []) if "request" in one)]
+    used = {one["request"]["service"] for one in listings} | {row["service"] for row in types.values() if "service" in row}
+    services = {name: describe_service(name) for name in sorted(used)}
     (CATALOG / "catalog.json").write_text(
-        f'{{"provider": "{options.version}",\n"index": {json.dumps(index)},\n'
+        f'{{"provider": "{options.version}",{one_per_line(indexes)[1:-2]},\n'
         f'"services": {one_per_line(services)},\n"types": {one_per_line(types)}}}\n'
     )
     (ROOT / "docs/reference/stateless-types.md").write_text(reference_page(types, options.version))

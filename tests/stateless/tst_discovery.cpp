@@ -4,10 +4,13 @@
 #include "core/live/awsxml.h"
 #include "core/stateless/children.h"
 #include "core/stateless/inventory.h"
+#include "core/stateless/unowned.h"
+#include "core/stateless/untag.h"
 #include "tests/support/testmain.h"
 #include "workers/stateless/lease.h"
 
 #include <QJsonArray>
+#include <QJsonDocument>
 #include <QTemporaryDir>
 #include <QTest>
 
@@ -17,6 +20,58 @@ using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
 using namespace csis;
 using namespace csis::stateless;
+
+namespace {
+
+// Responds by action name. Any other request is denied.
+struct SimulatedAws
+{
+    QMap<QString, Result<QByteArray>> responses{{u"GetResources"_s, "{}"_ba}};
+    QMultiMap<QString, ApiRequest> sent;
+
+    void xml(const QByteArray &action, const QByteArray &contents)
+    {
+        responses[QString::fromLatin1(action)] = QByteArray('<' + action + "Response>" + contents + "</" + action + "Response>");
+    }
+
+    Transport transport()
+    {
+        return [this](const ApiRequest &request) {
+            sent.insert(request.action, request);
+            return responses.value(request.action, failure(u"aws.fault"_s, u"AccessDenied"_s));
+        };
+    }
+
+    Inventory inventory(const QSet<QString> &declared)
+    {
+        sent.clear();
+        Lister lister(transport(), {{u"@estate"_s, u"lab"_s}, {u"@partition"_s, u"aws"_s}});
+        Inventory found;
+        return discover(lister, {}, {u"lab"_s, declared, {}, {}}, found) ? found : Inventory();
+    }
+
+    QList<UnownedResource> unowned(const QString &type)
+    {
+        Lister lister(transport(), {});
+        return listUnowned(lister, *rowOf(type), u"lab"_s).value_or(QList<UnownedResource>());
+    }
+
+    QList<ChildResource> children(const QString &type, const QJsonObject &arguments, const QJsonObject &parent = {})
+    {
+        Lister lister(transport(), {});
+        QList<ChildResource> all;
+        for (const Listing &listing : rowOf(type)->listings)
+            all += listChildren(lister, *rowOf(type), listing, arguments, parent).value();
+        return all;
+    }
+};
+
+QByteArray ec2Tags(const QByteArray &estate, const QByteArray &address)
+{
+    return "<tagSet><item><key>tofu-estate</key><value>" + estate + "</value></item><item><key>tofu-address</key><value>" + address + "</value></item></tagSet>";
+}
+
+} // namespace
 
 class TestDiscovery : public QObject
 {
@@ -99,6 +154,145 @@ private Q_SLOTS:
         const QSet<QString> queues{u"aws_sqs_queue"_s};
         QCOMPARE(discovered(lagging).indexedOnly, queues);
         QCOMPARE(discovered(lagging, queues).owned.value(0).id, u"q59"_s);
+    }
+
+    void ec2TagsOnlyDecideAboutUndeclaredTypes()
+    {
+        SimulatedAws aws;
+        aws.xml("DescribeVpcs", "<vpcSet><item><vpcId>vpc-1</vpcId>" + ec2Tags("lab", "aws_vpc.a") + "</item></vpcSet>");
+        QCOMPARE(aws.inventory({}).owned.size(), 1); // DescribeTags is denied
+        aws.xml("DescribeTags", "<tagSet/>");        // it lags
+        QCOMPARE(aws.inventory({u"aws_vpc"_s}).owned.size(), 1);
+        aws.xml("DescribeTags", "<tagSet><item><resourceId>vpc-1</resourceId></item></tagSet>");
+        QCOMPARE(aws.inventory({u"aws_vpc"_s}).owned.size(), 1);
+        QVERIFY(!aws.sent.contains(u"DescribeSubnets"_s));
+        QCOMPARE(aws.inventory({}).owned.size(), 1);
+        QCOMPARE(aws.inventory({u"aws_default_vpc"_s}).owned.value(0).type, u"aws_vpc"_s);
+    }
+
+    void globalServicesAreListedIfDeclaredOrIndexed()
+    {
+        SimulatedAws aws;
+        const QString zone = u"aws_route53_zone"_s; // its listing is denied, so an attempt leaves a gap
+        QVERIFY(!aws.inventory({}).gaps.contains(zone));
+        QVERIFY(aws.inventory({zone}).gaps.contains(zone));
+        aws.responses[u"GetResources"_s] = "{\"ResourceTagMappingList\":[{\"ResourceARN\":\"arn:aws:route53:::hostedzone/Z\"}]}"_ba;
+        QVERIFY(aws.inventory({}).gaps.contains(zone));
+        aws.responses.clear();
+        QVERIFY(aws.inventory({}).gaps.contains(zone));
+    }
+
+    void rolesAreReadOneByOneOnlyIfTheSummaryIsDenied()
+    {
+        const QByteArray tags = "<Tags><member><Key>tofu-estate</Key><Value>lab</Value></member>"
+                                "<member><Key>tofu-address</Key><Value>aws_iam_role.a</Value></member></Tags>";
+        SimulatedAws aws;
+        aws.xml("ListRoles", "<Roles><member><RoleName>a</RoleName></member></Roles>");
+        aws.xml("ListRoleTags", tags);
+        QCOMPARE(aws.inventory({}).owned.size(), 1);
+        QVERIFY(!aws.inventory({}).gaps.contains(u"aws_iam_role"_s));
+        aws.xml("GetAccountAuthorizationDetails", "<RoleDetailList><member><RoleName>a</RoleName>" + tags + "</member></RoleDetailList>");
+        QCOMPARE(aws.inventory({}).owned.size(), 1);
+        QCOMPARE(aws.sent.count(u"GetAccountAuthorizationDetails"_s), 1);
+        QVERIFY(!aws.sent.contains(u"ListRoles"_s));
+    }
+
+    void cloudControlPropertiesMustBeReadable()
+    {
+        const QString type = u"aws_backup_plan"_s;
+        SimulatedAws aws;
+        const auto describe = [&aws](const QString &properties) {
+            aws.responses[u"GetResource"_s] = QJsonDocument(QJsonObject{{u"ResourceDescription"_s, QJsonObject{{u"Properties"_s, properties}}}}).toJson();
+        };
+        aws.responses[u"ListResources"_s] = "{\"ResourceDescriptions\":[{\"Identifier\":\"p\"}]}"_ba;
+        describe(u"{\"BackupPlanId\":\"p\",\"BackupPlanTags\":{\"tofu-estate\":\"lab\",\"tofu-address\":\"aws_backup_plan.a\"}}"_s);
+        QCOMPARE(aws.inventory({type}).owned.value(0).id, u"p"_s);
+        describe(u"{\"BackupPlanId\":"_s);
+        QVERIFY(aws.inventory({type}).gaps.contains(type));
+    }
+
+    void aUniqueNameIsFoundOnAnyPage()
+    {
+        Lister lister([](const ApiRequest &request) -> QByteArray {
+            const QByteArray page = request.path.contains("Marker=next"_L1) ? "2" : "1";
+            return "<CachePolicyList><Items><CachePolicySummary><CachePolicy><Id>id" + page + "</Id><CachePolicyConfig><Name>name" + page +
+                   "</Name></CachePolicyConfig></CachePolicy></CachePolicySummary></Items>" + (page == "1" ? "<NextMarker>next</NextMarker>" : "") + "</CachePolicyList>";
+        }, {});
+        const TypeRow &row = *rowOf(u"aws_cloudfront_cache_policy"_s);
+        const QList<ChildResource> found = listChildren(lister, row, row.listings.first(), {}).value();
+        QCOMPARE(found.size(), 2);
+        QCOMPARE(found.last().id, u"id2"_s);
+        QCOMPARE(childKeys(row, found.last().attributes), QStringList{u"name2"_s});
+    }
+
+    void defaultsAreNotUndeclaredChildren()
+    {
+        SimulatedAws aws;
+        const auto count = [&aws](const QString &type, const QByteArray &parent) {
+            return aws.children(type, {{rowOf(type)->parentArgument, u"x"_s}}, QJsonDocument::fromJson(parent).object()).size();
+        };
+        const auto encryption = [](const QByteArray &algorithm) -> QByteArray {
+            return "{\"server_side_encryption_configuration\":[{\"rule\":[{\"apply_server_side_encryption_by_default\":[{\"sse_algorithm\":\"" + algorithm + "\"}]}]}]}";
+        };
+        QCOMPARE(count(u"aws_s3_bucket_server_side_encryption_configuration"_s, encryption("AES256")), 0);
+        QCOMPARE(count(u"aws_s3_bucket_server_side_encryption_configuration"_s, encryption("aws:kms")), 1);
+        QCOMPARE(count(u"aws_efs_backup_policy"_s, "{\"availability_zone_name\":\"us-east-2a\"}"), 0);
+        QCOMPARE(count(u"aws_eip_association"_s, "{\"id\":\"x\",\"network_interface\":\"eni-1\"}"), 0);
+        QCOMPARE(count(u"aws_launch_configuration"_s, "{\"id\":\"x\",\"launch_configuration\":\"shared\"}"), 0);
+        for (const QByteArray &value : {"true"_ba, "false"_ba}) {
+            aws.xml("GetPublicAccessBlock", "<BlockPublicAcls>" + value + "</BlockPublicAcls>");
+            QCOMPARE(count(u"aws_s3_bucket_public_access_block"_s, "{}"), value == "true" ? 0 : 1);
+        }
+    }
+
+    void unownedResourcesAreClassified()
+    {
+        SimulatedAws aws;
+        aws.xml("DescribeVpcs", "<vpcSet><item><vpcId>vpc-1</vpcId><isDefault>true</isDefault></item>"
+                                "<item><vpcId>vpc-2</vpcId><cidrBlock>10.0.0.0/16</cidrBlock>" + ec2Tags("other", "aws_vpc.a") +
+                                "</item><item><vpcId>vpc-3</vpcId>" + ec2Tags("lab", "aws_vpc.a") + "</item></vpcSet>");
+        const QList<UnownedResource> vpcs = aws.unowned(u"aws_vpc"_s);
+        QCOMPARE(aws.sent.first().body, "Action=DescribeVpcs&Version=2016-11-15");
+        QCOMPARE(vpcs.size(), 2);
+        QVERIFY(vpcs[0].isImplicit && !vpcs[1].isImplicit);
+        QCOMPARE(vpcs[1].match, (QJsonObject{{u"cidr_block"_s, u"10.0.0.0/16"_s}}));
+
+        aws.xml("DescribeInternetGateways", "<internetGatewaySet><item><internetGatewayId>igw-1</internetGatewayId>"
+                                            "<attachmentSet><item><vpcId>vpc-1</vpcId></item></attachmentSet></item></internetGatewaySet>");
+        QVERIFY(aws.unowned(u"aws_internet_gateway"_s).value(0).isImplicit);
+
+        aws.xml("ListBuckets", "<Buckets><Bucket><Name>plain</Name></Bucket></Buckets>");
+        aws.responses[u"GetBucketTagging"_s] = failure(QString(notFoundError), u"s3:GetBucketTagging: NoSuchTagSet"_s);
+        QCOMPARE(aws.unowned(u"aws_s3_bucket"_s).size(), 1);
+    }
+
+    void untaggingNamesEveryKeyInOneRequest()
+    {
+        for (const TypeRow &row : catalog().types) {
+            if (!row.isTaggable() || row.type == "aws_s3_bucket"_L1)
+                continue;
+            QJsonObject attributes;
+            for (const QJsonValue &name : row.untagRequest["needs"_L1].toArray())
+                attributes.insert(name.toString(), u"target"_s);
+            SimulatedAws aws;
+            aws.responses[row.untagRequest["action"_L1].toString()] = ""_ba;
+            QVERIFY(removeTags(aws.transport(), {}, row, attributes, {}));
+            QVERIFY(!removeTags(aws.transport(), {}, row, {}, {u"first"_s}));
+            QVERIFY(removeTags(aws.transport(), {}, row, attributes, {u"first"_s, u"second"_s}));
+            QCOMPARE(aws.sent.size(), 1);
+            const QByteArray text = aws.sent.first().path.toUtf8() + aws.sent.first().body;
+            QVERIFY2(text.contains("target") && text.count("first") == 1 && text.count("second") == 1, text.constData());
+        }
+    }
+
+    void untaggingABucketKeepsItsOtherTags()
+    {
+        const QByteArray others = "<Tag><Key>a&amp;b</Key><Value> </Value></Tag><Tag><Key>empty</Key><Value></Value></Tag>";
+        SimulatedAws aws;
+        aws.xml("GetBucketTagging", "<TagSet>" + others + "<Tag><Key>tofu-estate</Key><Value>lab</Value></Tag></TagSet>");
+        aws.xml("PutBucketTagging", {});
+        QVERIFY(removeTags(aws.transport(), {}, *rowOf(u"aws_s3_bucket"_s), {{u"id"_s, u"files"_s}}, {u"tofu-estate"_s}));
+        QCOMPARE(aws.sent.value(u"PutBucketTagging"_s).body, QByteArray("<Tagging><TagSet>" + others + "</TagSet></Tagging>"));
     }
 
     void aRuleHasOneKeyForEachSource()

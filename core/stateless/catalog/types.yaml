@@ -32,7 +32,18 @@ aws_eip_association:
   name: "{allocation_id}"
   lookup: true
   settings: allow_reassociation
-  list: {call: ec2.DescribeAddresses, with: {AllocationIds: ["{arg.allocation_id}"]}, id: "{AssociationId}", where: {"{AssociationId}": .+}, set: {allocation_id: "{AllocationId}"}}
+  parent: allocation_id = aws_eip.id
+  peer: instance_id
+  list:
+    call: ec2.DescribeAddresses
+    # An address of a NAT gateway or load balancer has no instance.
+    if: {"{parent.id?}{parent.instance? }": '|\S+ \S+'}
+    with: {AllocationIds: ["{arg.allocation_id}"]}
+    id: "{AssociationId}"
+    where: {"{AssociationId}": .+}
+    set: {instance_id: "{InstanceId}"}
+    inline: instance
+    unless: network_interface
 aws_nat_gateway: {layer: 5, list: {call: ec2.DescribeNatGateways, id: "{NatGatewayId}", where: {"{State}": pending|available}}}
 aws_network_interface:
   layer: 4
@@ -43,8 +54,14 @@ aws_vpc_endpoint:
   layer: 5
   list: {call: ec2.DescribeVpcEndpoints, id: "{VpcEndpointId}", where: {"{State}": &alive "(?i)(?!delet|expired).*"}}
   automatic: {"{RequesterManaged}": "true"}
-aws_vpc_endpoint_route_table_association: {name: "{vpc_endpoint_id}/{route_table_id}"}
-aws_vpc_endpoint_subnet_association: {name: "{vpc_endpoint_id}/{subnet_id}"}
+aws_vpc_endpoint_route_table_association:
+  name: "{vpc_endpoint_id}/{route_table_id}"
+  parent: vpc_endpoint_id = aws_vpc_endpoint.id
+  list: {state: route_table_ids, inline: route_table_ids, set: {route_table_id: "{value}"}}
+aws_vpc_endpoint_subnet_association:
+  name: "{vpc_endpoint_id}/{subnet_id}"
+  parent: vpc_endpoint_id = aws_vpc_endpoint.id
+  list: {state: subnet_ids, inline: subnet_ids, set: {subnet_id: "{value}"}}
 aws_vpc_peering_connection:
   layer: 2
   list: {call: ec2.DescribeVpcPeeringConnections, id: "{VpcPeeringConnectionId}", where: {"{Status.Code}": active|provisioning|pending-acceptance|initiating-request}}
@@ -125,7 +142,11 @@ aws_vpc_dhcp_options:
   layer: 0
   list: {call: ec2.DescribeDhcpOptions, id: "{DhcpOptionsId}"}
   automatic: {"{DhcpConfigurations.Values.Value}{Tags.Key?,}": '((ec2|[^,]*compute)\.internal,)?AmazonProvidedDNS'}
-aws_vpc_dhcp_options_association: {name: "{dhcp_options_id}-{vpc_id}"}
+aws_vpc_dhcp_options_association:
+  name: "{dhcp_options_id}-{vpc_id}"
+  parent: vpc_id = aws_vpc.id
+  peer: dhcp_options_id
+  list: {state: dhcp_options_id, set: {dhcp_options_id: "{value}"}}
 aws_vpc_ipv4_cidr_block_association:
   layer: 2
   name: "{vpc_id}/{cidr_block}"
@@ -136,15 +157,19 @@ aws_vpc_ipv4_cidr_block_association:
     with: {VpcIds: ["{arg.vpc_id}"]}
     items: Vpcs.CidrBlockAssociationSet
     id: "{AssociationId}"
-    where: {"{CidrBlockState.State}": associat.*}
+    where: {"{CidrBlockState.State}": associat.*, "{CidrBlock} {parent.cidr_block}": '(?!(\S+) \1$).*'}
     set: {vpc_id: "{arg.vpc_id}", cidr_block: "{CidrBlock}"}
+  parent: vpc_id = aws_vpc.id
 aws_vpc_block_public_access_exclusion:
   layer: 4
   list: {call: ec2.DescribeVpcBlockPublicAccessExclusions, with: {MaxResults: 100}, id: "{ExclusionId}", where: {"{State}": *alive}}
 aws_vpc_block_public_access_options: {name: "{@region}"}
 aws_customer_gateway: {layer: 0, list: {call: ec2.DescribeCustomerGateways, id: "{CustomerGatewayId}", where: {"{State}": *alive}}}
 aws_vpn_gateway: {layer: 2, list: {call: ec2.DescribeVpnGateways, id: "{VpnGatewayId}", where: {"{State}": *alive}}}
-aws_vpn_gateway_attachment: {name: "{vpn_gateway_id}/{vpc_id}"}
+aws_vpn_gateway_attachment:
+  name: "{vpn_gateway_id}/{vpc_id}"
+  parent: vpn_gateway_id = aws_vpn_gateway.id
+  list: {state: vpc_id, inline: vpc_id, set: {vpc_id: "{value}"}}
 aws_vpn_gateway_route_propagation:
   name: "{vpn_gateway_id}_{route_table_id}"
   parent: route_table_id = aws_route_table.id
@@ -203,7 +228,7 @@ aws_key_pair:
   name: "{key_name}"
   version: 1
   evidence: {public_key: same-key public_key}
-  list: {call: ec2.DescribeKeyPairs, with: {IncludePublicKey: true}, id: "{KeyName}", set: {public_key: "{PublicKey}"}}
+  list: {call: ec2.DescribeKeyPairs, with: {IncludePublicKey: true}, id: "{KeyName}", indexId: "{KeyPairId}", set: {public_key: "{PublicKey}"}}
   untag: {DeleteTags: {Resources: ["{key_pair_id}"], Tags: [{Key: "{@key}"}]}}
 aws_launch_template:
   layer: 4
@@ -211,10 +236,29 @@ aws_launch_template:
   list: {call: ec2.DescribeLaunchTemplates, id: "{LaunchTemplateId}"}
   match: {name: "{LaunchTemplateName}"}
   automatic: {"{Tags.Key}": .*eks:nodegroup-name.*}
+aws_launch_configuration:
+  layer: 4
+  # A replacement needs a new name, so only the prefix is derived from the address.
+  name: "{name_prefix|name}"
+  generated: name_prefix
+  lookup: true
+  evidence: {user_data_base64: present user_data}
+  parent: name = aws_autoscaling_group.launch_configuration
+  list:
+    - call: autoscaling.DescribeLaunchConfigurations
+      if: {"{arg.name_prefix}": .+}
+      id: "{LaunchConfigurationName}"
+      where: {"{@id} {arg.name_prefix}": '(.+)[0-9a-f]{26} \1'}
+      set: {name_prefix: "{arg.name_prefix}"}
+    - call: autoscaling.DescribeLaunchConfigurations
+      if: {"{arg.name}": .+, "{parent.id}": ""}
+      with: {LaunchConfigurationNames: ["{arg.name}"]}
+      id: "{LaunchConfigurationName}"
+    - {state: launch_configuration, id: "{value}", where: {"{value}": ".*[0-9a-f]{26}-[0-9a-f]{26}"}, blocking: true}
 aws_placement_group:
   layer: 0
   name: "{name}"
-  list: {call: ec2.DescribePlacementGroups, id: "{GroupName}", where: {"{State}": *alive}}
+  list: {call: ec2.DescribePlacementGroups, id: "{GroupName}", indexId: "{GroupId}", where: {"{State}": *alive}}
   untag: {DeleteTags: {Resources: ["{placement_group_id}"], Tags: [{Key: "{@key}"}]}}
 aws_ec2_capacity_reservation: {layer: 1, list: {call: ec2.DescribeCapacityReservations, id: "{CapacityReservationId}", where: {"{State}": active|pending}}}
 aws_ec2_tag: {name: "{resource_id},{key}"}
@@ -234,8 +278,22 @@ aws_autoscaling_policy:
   key: "{autoscaling_group_name}/{name}"
   parent: *group
   list: {call: autoscaling.DescribePolicies, with: *ofGroup, where: {"{PolicyName}": "(?!ECSManaged).*"}, set: {name: "{PolicyName}"}}
-aws_autoscaling_lifecycle_hook: {name: "{name}", key: "{autoscaling_group_name}/{name}"}
-aws_autoscaling_attachment: {name: "{autoscaling_group_name}/{lb_target_group_arn|elb}"}
+aws_autoscaling_lifecycle_hook:
+  name: "{name}"
+  key: "{autoscaling_group_name}/{name}"
+  parent: *group
+  list:
+    call: autoscaling.DescribeLifecycleHooks
+    with: *ofGroup
+    where: {"{LifecycleHookName}": "(?!ecs-managed-|CodeDeploy-managed-).*"}
+    set: {name: "{LifecycleHookName}"}
+    inline: initial_lifecycle_hook
+aws_autoscaling_attachment:
+  name: "{autoscaling_group_name}/{lb_target_group_arn|elb}"
+  parent: *group
+  list:
+    - {state: target_group_arns, inline: target_group_arns, unless: &traffic traffic_source aws_autoscaling_traffic_source_attachment, set: {lb_target_group_arn: "{value}"}}
+    - {state: load_balancers, inline: load_balancers, unless: *traffic, set: {elb: "{value}"}}
 
 # ---- Load balancers
 aws_lb:
@@ -261,8 +319,27 @@ aws_lb_listener_rule:
     id: "{RuleArn}"
     where: {"{IsDefault}": "(?!true).*"}
     then: *elbTags
-aws_lb_target_group_attachment: {name: "{target_group_arn},{target_id}{port?,}{availability_zone?,}"}
-aws_lb_listener_certificate: {name: "{listener_arn}_{certificate_arn}"}
+aws_lb_target_group_attachment:
+  name: "{target_group_arn},{target_id}{port?,}{availability_zone?,}"
+  key: "{target_group_arn},{target_id}"
+  parent: target_group_arn = aws_lb_target_group.id
+  peer: target_id
+  list:
+    call: elbv2.DescribeTargetHealth
+    with: {TargetGroupArn: "{arg.target_group_arn}"}
+    where: {"{TargetHealth.State}": "(?!.*draining).*"}
+    set: {target_id: "{Target.Id}", port: "{Target.Port}"}
+    unless: aws_alb_target_group_attachment
+aws_lb_listener_certificate:
+  name: "{listener_arn}_{certificate_arn}"
+  parent: listener_arn = aws_lb_listener.id
+  list:
+    call: elbv2.DescribeListenerCertificates
+    if: {"{parent.certificate_arn}": .+}
+    with: {ListenerArn: "{arg.listener_arn}"}
+    where: {"{CertificateArn} {parent.certificate_arn}": '(?!(\S+) \1$).*'}
+    set: {certificate_arn: "{CertificateArn}"}
+    unless: aws_alb_listener_certificate
 aws_alb: {like: aws_lb}
 aws_alb_target_group: {like: aws_lb_target_group}
 aws_alb_listener: {like: aws_lb_listener}
@@ -273,7 +350,13 @@ aws_elb: {layer: 5, name: "{name}", list: {call: elb.DescribeLoadBalancers, id: 
 aws_iam_role:
   layer: 1
   name: "{name}"
-  list: {call: iam.ListRoles, id: "{RoleName}", where: {"{Path}": "(?!/aws-service-role/|/aws-reserved/).*"}, then: {ListRoleTags: {RoleName: "{@id}"}}}
+  list:
+    - call: iam.GetAccountAuthorizationDetails
+      with: &principals {Filter: [Role, User], MaxItems: 1000}
+      items: RoleDetailList
+      id: "{RoleName}"
+      where: &ownRoles {"{Path}": "(?!/aws-service-role/|/aws-reserved/).*"}
+    - {fallback: true, call: iam.ListRoles, id: "{RoleName}", where: *ownRoles, then: {ListRoleTags: {RoleName: "{@id}"}}}
   automatic: {"{RoleName}": OrganizationAccountAccessRole|AWSControlTowerExecution|aws-controltower-.*|stacksets-exec-.*}
   untag: {UntagRole: {RoleName: "{id}", TagKeys: ["{@key}"]}}
 aws_iam_role_policy:
@@ -284,7 +367,7 @@ aws_iam_role_policy:
 aws_iam_role_policy_attachment:
   name: "{role}/{policy_arn}"
   parent: role = aws_iam_role.id
-  list: {state: managed_policy_arns, inline: managed_policy_arns, set: {policy_arn: "{value}"}, blocking: true}
+  list: {state: managed_policy_arns, inline: managed_policy_arns, unless: aws_iam_policy_attachment aws_iam_role_policy_attachments_exclusive, set: {policy_arn: "{value}"}, blocking: true}
 aws_iam_instance_profile:
   layer: 2
   name: "{name}"
@@ -299,7 +382,9 @@ aws_iam_policy:
 aws_iam_user:
   layer: 1
   name: "{name}"
-  list: {call: iam.ListUsers, id: "{UserName}", then: {ListUserTags: {UserName: "{@id}"}}}
+  list:
+    - {call: iam.GetAccountAuthorizationDetails, with: *principals, items: UserDetailList, id: "{UserName}"}
+    - {fallback: true, call: iam.ListUsers, id: "{UserName}", then: {ListUserTags: {UserName: "{@id}"}}}
   untag: {UntagUser: {UserName: "{id}", TagKeys: ["{@key}"]}}
 aws_iam_user_policy:
   name: "{user}:{name}"
@@ -309,7 +394,7 @@ aws_iam_user_policy:
 aws_iam_user_policy_attachment:
   name: "{user}/{policy_arn}"
   parent: user = aws_iam_user.id
-  list: {call: iam.ListAttachedUserPolicies, with: {UserName: "{arg.user}"}, set: {policy_arn: "{PolicyArn}"}, blocking: true}
+  list: {call: iam.ListAttachedUserPolicies, unless: aws_iam_policy_attachment aws_iam_user_policy_attachments_exclusive, with: {UserName: "{arg.user}"}, set: {policy_arn: "{PolicyArn}"}, blocking: true}
 aws_iam_group_policy: {name: "{group}:{name}", generated: name}
 aws_iam_group_policy_attachment: {name: "{group}/{policy_arn}"}
 aws_iam_openid_connect_provider:
@@ -339,7 +424,11 @@ aws_kms_alias:
   needsRecords: {name: ""}
   parent: target_key_id = aws_kms_key.id
   list: {call: kms.ListAliases, with: {KeyId: "{arg.target_key_id}"}, set: {name: "{AliasName}"}, blocking: true}
-aws_kms_key_policy: {name: "{key_id}"}
+aws_kms_key_policy:
+  name: "{key_id}"
+  key: "{key_id!last}"
+  parent: key_id = aws_kms_key.id
+  list: {state: policy, inline: policy, where: {"{value.Id} {value.Statement.Action}": '(?!(key-default-1|default) kms:\*$).*'}}
 aws_secretsmanager_secret:
   layer: 1
   settings: recovery_window_in_days
@@ -387,19 +476,66 @@ aws_s3_bucket_lifecycle_configuration: {name: "{bucket}", parent: *bucket, list:
 aws_s3_bucket_website_configuration: {name: "{bucket}", parent: *bucket, list: {state: website, inline: website}}
 aws_s3_bucket_logging: {name: "{bucket}", parent: *bucket, list: {state: logging, inline: logging}}
 aws_s3_bucket_replication_configuration: {name: "{bucket}", parent: *bucket, list: {state: replication_configuration, inline: replication_configuration}}
-aws_s3_bucket_notification: {name: "{bucket}"}
-aws_s3_bucket_ownership_controls: {name: "{bucket}"}
-aws_s3_bucket_public_access_block: {name: "{bucket}"}
-aws_s3_bucket_server_side_encryption_configuration: {name: "{bucket}"}
-aws_s3_bucket_versioning: {name: "{bucket}"}
-aws_s3_bucket_accelerate_configuration: {name: "{bucket}"}
-aws_s3_bucket_object_lock_configuration: {name: "{bucket}"}
-aws_s3_bucket_request_payment_configuration: {name: "{bucket}"}
+aws_s3_bucket_notification:
+  name: "{bucket}"
+  parent: *bucket
+  list:
+    call: s3.GetBucketNotificationConfiguration
+    with: &ofBucket {Bucket: "{arg.bucket}"}
+    items: ""
+    where: {"{TopicConfigurations.TopicArn|QueueConfigurations.QueueArn|LambdaFunctionConfigurations.LambdaFunctionArn}": .+}
+aws_s3_bucket_ownership_controls:
+  name: "{bucket}"
+  parent: *bucket
+  list: {call: s3.GetBucketOwnershipControls, with: *ofBucket, items: OwnershipControls.Rules, where: {"{ObjectOwnership}": ObjectWriter|BucketOwnerPreferred}}
+aws_s3_bucket_public_access_block:
+  name: "{bucket}"
+  parent: *bucket
+  list:
+    call: s3.GetPublicAccessBlock
+    with: *ofBucket
+    items: PublicAccessBlockConfiguration
+    where: {"{BlockPublicAcls?}{BlockPublicPolicy?}{IgnorePublicAcls?}{RestrictPublicBuckets?}": .*false.*}
+aws_s3_bucket_server_side_encryption_configuration:
+  name: "{bucket}"
+  parent: *bucket
+  list:
+    state: server_side_encryption_configuration
+    inline: server_side_encryption_configuration
+    where: {"{rule.apply_server_side_encryption_by_default.sse_algorithm}": "aws:kms.*"}
+aws_s3_bucket_versioning:
+  name: "{bucket}"
+  parent: *bucket
+  list: {state: versioning, inline: versioning, where: {"{enabled}": "true", "{parent.object_lock_enabled}": "(?!true).*"}}
+aws_s3_bucket_accelerate_configuration:
+  name: "{bucket}"
+  parent: *bucket
+  list: {state: acceleration_status, inline: acceleration_status, where: {"{value}": Enabled}}
+aws_s3_bucket_object_lock_configuration:
+  name: "{bucket}"
+  parent: *bucket
+  list: {state: object_lock_configuration, inline: object_lock_configuration, where: {"{rule.default_retention.mode}": .+}}
+aws_s3_bucket_request_payment_configuration:
+  name: "{bucket}"
+  parent: *bucket
+  list: {state: request_payer, inline: request_payer, where: {"{value}": Requester}}
 aws_s3_bucket_metadata_configuration: {name: "{bucket}"}
-aws_s3_bucket_analytics_configuration: {name: "{bucket}:{name}"}
-aws_s3_bucket_intelligent_tiering_configuration: {name: "{bucket}:{name}"}
-aws_s3_bucket_inventory: {name: "{bucket}:{name}"}
-aws_s3_bucket_metric: {name: "{bucket}:{name}"}
+aws_s3_bucket_analytics_configuration:
+  name: "{bucket}:{name}"
+  parent: *bucket
+  list: {call: s3.ListBucketAnalyticsConfigurations, with: *ofBucket, set: {name: "{Id}"}}
+aws_s3_bucket_intelligent_tiering_configuration:
+  name: "{bucket}:{name}"
+  parent: *bucket
+  list: {call: s3.ListBucketIntelligentTieringConfigurations, with: *ofBucket, set: {name: "{Id}"}}
+aws_s3_bucket_inventory:
+  name: "{bucket}:{name}"
+  parent: *bucket
+  list: {call: s3.ListBucketInventoryConfigurations, with: *ofBucket, set: {name: "{Id}"}}
+aws_s3_bucket_metric:
+  name: "{bucket}:{name}"
+  parent: *bucket
+  list: {call: s3.ListBucketMetricsConfigurations, with: *ofBucket, set: {name: "{Id}"}}
 aws_s3_bucket_acl:
   # The provider takes a canned ACL from the ID without checking it, so it is recognized by its grants.
   name: "{bucket}{acl?,}"
@@ -434,8 +570,19 @@ aws_efs_mount_target:
     set: {subnet_id: "{SubnetId}"}
     blocking: true
 aws_efs_file_system_policy: {name: "{file_system_id}", parent: *fileSystem, list: {call: efs.DescribeFileSystemPolicy, with: *ofFileSystem, items: Policy}}
-aws_efs_backup_policy: {name: "{file_system_id}"}
-aws_efs_replication_configuration: {name: "{source_file_system_id}"}
+aws_efs_backup_policy:
+  name: "{file_system_id}"
+  parent: *fileSystem
+  # One Zone file systems have backups by default.
+  list: {call: efs.DescribeBackupPolicy, if: {"{parent.availability_zone_name}": ""}, with: *ofFileSystem, items: BackupPolicy, where: {"{Status}": ENABL.*}}
+aws_efs_replication_configuration:
+  name: "{source_file_system_id}"
+  parent: source_file_system_id = aws_efs_file_system.id
+  list:
+    call: efs.DescribeReplicationConfigurations
+    with: {FileSystemId: "{arg.source_file_system_id}"}
+    where: {"{SourceFileSystemId} {parent.id}": '(\S+) \1'}
+    blocking: true
 
 # ---- Databases
 aws_dynamodb_table:
@@ -514,8 +661,16 @@ aws_lambda_alias:
   lookup: true
   parent: *function
   list: {call: lambda.ListAliases, with: *ofFunction, id: "{AliasArn}", set: {name: "{Name}"}}
-aws_lambda_function_event_invoke_config: {name: "{function_name}{qualifier?:}"}
-aws_lambda_function_url: {name: "{function_name}{qualifier?/}"}
+aws_lambda_function_event_invoke_config:
+  name: "{function_name}{qualifier?:}"
+  key: "{function_name!last}"
+  parent: *function
+  list: {call: lambda.GetFunctionEventInvokeConfig, with: *ofFunction, items: ""}
+aws_lambda_function_url:
+  name: "{function_name}{qualifier?/}"
+  key: "{function_name!last}{qualifier?:}"
+  parent: *function
+  list: {call: lambda.GetFunctionUrlConfig, with: *ofFunction, items: ""}
 aws_lambda_event_source_mapping:
   layer: 7
   list: {call: lambda.ListEventSourceMappings, id: "{UUID}", where: {"{State}": *alive}, then: {ListTags: {Resource: "{EventSourceMappingArn}"}}}
@@ -594,7 +749,10 @@ aws_cloudwatch_log_metric_filter:
   key: "{log_group_name}:{name}"
   parent: log_group_name = aws_cloudwatch_log_group.id
   list: {call: logs.DescribeMetricFilters, with: {logGroupName: "{arg.log_group_name}"}, set: {name: "{filterName}"}}
-aws_cloudwatch_log_subscription_filter: {name: "{log_group_name}|{name}"}
+aws_cloudwatch_log_subscription_filter:
+  name: "{log_group_name}|{name}"
+  parent: log_group_name = aws_cloudwatch_log_group.id
+  list: {call: logs.DescribeSubscriptionFilters, with: {logGroupName: "{arg.log_group_name}"}, set: {name: "{filterName}"}}
 aws_cloudwatch_metric_alarm:
   layer: 7
   name: "{alarm_name}"
@@ -656,9 +814,56 @@ aws_route53_zone_association: {name: "{zone_id}:{vpc_id}:{vpc_region|@region}"}
 aws_cloudfront_distribution:
   layer: 7
   list: {call: cloudfront.ListDistributions, items: DistributionList.Items, id: "{Id}", then: {ListTagsForResource: {Resource: "{ARN}"}}}
+# These have no tags, and AWS keeps their names unique.
+aws_cloudfront_cache_policy:
+  layer: 0
+  name: "{name}"
+  lookup: true
+  list: {call: cloudfront.ListCachePolicies, with: {Type: custom}, items: CachePolicyList.Items.CachePolicy, id: "{Id}", set: {name: "{CachePolicyConfig.Name}"}}
+aws_cloudfront_origin_request_policy:
+  layer: 0
+  name: "{name}"
+  lookup: true
+  list: {call: cloudfront.ListOriginRequestPolicies, with: {Type: custom}, items: OriginRequestPolicyList.Items.OriginRequestPolicy, id: "{Id}", set: {name: "{OriginRequestPolicyConfig.Name}"}}
+aws_cloudfront_response_headers_policy:
+  layer: 0
+  name: "{name}"
+  lookup: true
+  list: {call: cloudfront.ListResponseHeadersPolicies, with: {Type: custom}, items: ResponseHeadersPolicyList.Items.ResponseHeadersPolicy, id: "{Id}", set: {name: "{ResponseHeadersPolicyConfig.Name}"}}
+aws_cloudfront_origin_access_control:
+  layer: 0
+  name: "{name}"
+  lookup: true
+  list: {call: cloudfront.ListOriginAccessControls, items: OriginAccessControlList.Items, id: "{Id}", set: {name: "{Name}"}}
+aws_route53_cidr_collection:
+  layer: 0
+  name: "{name}"
+  lookup: true
+  list: {call: route53.ListCidrCollections, id: "{Id}", set: {name: "{Name}"}}
+
+# ---- Listed through Cloud Control
+aws_apigatewayv2_api:
+  layer: 5
+  service: apigatewayv2
+  needsRecords: {body: .+, target: .+, route_key: .+, credentials_arn: .+}
+  settings: fail_on_warnings
+  list: {cloudControl: "AWS::ApiGatewayV2::Api"}
+aws_appconfig_application: {layer: 1, service: appconfig, list: {cloudControl: "AWS::AppConfig::Application"}}
+aws_athena_workgroup: {layer: 2, service: athena, name: "{name}", automatic: {"{@id}": primary}, list: {cloudControl: "AWS::Athena::WorkGroup"}}
+aws_backup_vault:
+  layer: 1
+  service: backup
+  name: "{name}"
+  automatic: {"{@id}": Default}
+  list: {cloudControl: "AWS::Backup::BackupVault", where: {"{@id}": "(?!aws/).*"}}
+aws_backup_plan: {layer: 2, service: backup, list: {cloudControl: "AWS::Backup::BackupPlan", where: {"{@id}": "(?!aws/).*"}}}
+aws_codeartifact_domain: {layer: 1, service: codeartifact, list: {cloudControl: "AWS::CodeArtifact::Domain"}}
+aws_codeartifact_repository: {layer: 2, service: codeartifact, list: {cloudControl: "AWS::CodeArtifact::Repository"}}
+aws_prometheus_workspace: {layer: 2, service: amp, list: {cloudControl: "AWS::APS::Workspace", id: "{Identifier!last}"}}
+aws_scheduler_schedule_group: {layer: 1, service: scheduler, name: "{name}", automatic: {"{@id}": default}, list: {cloudControl: "AWS::Scheduler::ScheduleGroup"}}
+aws_xray_group: {layer: 1, service: xray, automatic: {"{@id!last}": Default}, list: {cloudControl: "AWS::XRay::Group"}}
 
 # ---- Types with no reliable sign of ownership in AWS. They need a record store.
-aws_launch_configuration: {recorded: true}
 aws_spot_instance_request: {recorded: true}
 aws_ecs_task_definition: {recorded: true}
 aws_appautoscaling_target: {recorded: true}
@@ -672,5 +877,4 @@ aws_iam_account_alias: {recorded: true}
 aws_lambda_layer_version: {recorded: true}
 aws_s3_directory_bucket: {recorded: true}
 aws_cloudwatch_dashboard: {recorded: true}
-aws_cloudfront_origin_access_control: {recorded: true}
 aws_cloudfront_origin_access_identity: {recorded: true}

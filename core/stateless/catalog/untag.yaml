@@ -29,3 +29,13 @@ sns: {UntagResource: {ResourceArn: "{id}", TagKeys: *keys}}
 sqs: {UntagQueue: {QueueUrl: "{id}", TagKeys: *keys}}
 ssm: {RemoveTagsFromResource: {ResourceType: Parameter, ResourceId: "{id}", TagKeys: *keys}}
 stepfunctions: {UntagResource: {resourceArn: "{id}", tagKeys: *keys}}
+
+# Services that are listed through Cloud Control
+amp: {UntagResource: {resourceArn: "{arn}", tagKeys: *keys}}
+apigatewayv2: {UntagResource: {ResourceArn: "{arn}", TagKeys: *keys}}
+appconfig: {UntagResource: {ResourceArn: "{arn}", TagKeys: *keys}}
+athena: {UntagResource: {ResourceARN: "{arn}", TagKeys: *keys}}
+backup: {UntagResource: {ResourceArn: "{arn}", TagKeyList: *keys}}
+codeartifact: {UntagResource: {resourceArn: "{arn}", tagKeys: *keys}}
+scheduler: {UntagResource: {ResourceArn: "{arn}", TagKeys: *keys}}
+xray: {UntagResource: {ResourceARN: "{arn}", TagKeys: *keys}}
