@@ -258,12 +258,16 @@ void Convergence::deleteForeign(const QList<LiveObject> &resources, const PlanVi
     orderDestroys(view);
 }
 
-void Convergence::sweep(const TypeRow &row, const Entry &parent, const PlannedInstance &instance, const QSet<QString> &managed)
+void Convergence::sweep(const TypeRow &row, const Entry &parent, const PlannedInstance &instance, const QSet<QString> &managed, const QSet<QString> &declaredTypes)
 {
     const QSet<QString> written = m_blocks.value(instance.address.declaration()).written;
     const QJsonObject arguments{{row.parentArgument, instance.before[row.parentAttribute]}};
+    if (managed.contains(typed(row.type, childKeys(row, arguments).value(0))))
+        return; // the parent can have only one, and it is declared
+    // A launch configuration cannot be deleted before its group has stopped using it.
+    const bool isInUse = row.layer < layerOf(instance.address) && !instance.destroys();
     for (const Listing &listing : row.listings) {
-        if (instance.destroys() ? !listing.blocksParent : written.contains(listing.inlineArgument))
+        if ((instance.destroys() && !listing.blocksParent) || isManagedElsewhere(listing, instance.destroys() ? QSet<QString>() : written, declaredTypes))
             continue;
         const auto children = listChildren(lister(parent.seed.provider), row, listing, arguments, instance.before);
         if (!children)
@@ -276,7 +280,7 @@ void Convergence::sweep(const TypeRow &row, const Entry &parent, const PlannedIn
                 || m_entries.contains(address.text()) || m_policy.isForeign(address.text()))
                 continue;
             const Seed seed{address, child.id, parent.seed.provider, row.schemaVersion, child.attributes, {}};
-            if (m_known || (m_policy.undeclaredTagged != Policy::Undeclared::Delete && !parent.isLeftover))
+            if (m_known || isInUse || (m_policy.undeclaredTagged != Policy::Undeclared::Delete && !parent.isLeftover))
                 keep(seed);
             else
                 add({seed, Standing::Owned, false, true});
@@ -307,7 +311,10 @@ bool Convergence::settle(const PlanView &view)
 {
     m_problems += checkPlannedValues(view, {m_scope.estate, m_policy, m_cloud.places, m_blocks, m_hasRecords});
     QSet<QString> managed; // IDs and names of resources, and typed keys of children
+    QSet<QString> declaredTypes;
     for (const PlannedInstance &instance : view.instances) {
+        if (instance.isDeclared())
+            declaredTypes.insert(instance.address.type);
         const TypeRow *row = rowOf(instance.address.type);
         if (!row)
             continue;
@@ -326,7 +333,7 @@ bool Convergence::settle(const PlanView &view)
             continue;
         for (const TypeRow &row : catalog().types) {
             if (row.parentType == parentRow->family)
-                sweep(row, parent, *instance, managed);
+                sweep(row, parent, *instance, managed, declaredTypes);
         }
     }
     if (m_entries.size() == parents.size()) {

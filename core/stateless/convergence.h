@@ -84,7 +84,7 @@ private:
     void followModuleMoves(const PlanView &view);
     void lookUp(const TypeRow &row, const PlannedInstance &instance, Seed seed);
     QString existingId(const TypeRow &row, const PlannedInstance &instance, const QString &provider) const;
-    void sweep(const TypeRow &row, const Entry &parent, const PlannedInstance &instance, const QSet<QString> &managed);
+    void sweep(const TypeRow &row, const Entry &parent, const PlannedInstance &instance, const QSet<QString> &managed, const QSet<QString> &declaredTypes);
     void keep(const Seed &seed);
     void noteLimits(const PlanView &view, const QSet<QString> &managed);
     Lister &lister(const QString &provider);

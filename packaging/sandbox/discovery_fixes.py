@@ -105,6 +105,14 @@ def fix_backup() -> None:
     paths["{0}/backup-vaults$"] = paths["{0}/backup-vaults/$"]
 
 
+def fix_ecs() -> None:
+    @wraps("ecs.models.EC2ContainerServiceBackend")
+    def create_service(original: Any, *arguments: Any, **options: Any) -> Any:
+        service = original(*arguments, **options)
+        service.network_configuration = service.network_configuration or None  # the provider crashes on an empty one
+        return service
+
+
 def fix_eks() -> None:
     vars(importlib.import_module("moto.eks.models"))["DEFAULT_REMOTE_ACCESS"] = None
 
@@ -123,12 +131,6 @@ def fix_elb() -> None:
         # The provider crashes without the default health check.
         backend.configure_health_check(created.name, timeout=5, healthy_threshold=10, unhealthy_threshold=2, interval=30, target="TCP:80")
         return created
-
-    @wraps("elb.responses.ELBResponse")
-    def describe_load_balancer_attributes(original: Any, response: Any) -> Any:
-        attributes = original(response).result["LoadBalancerAttributes"]
-        pairs = [{"Key": key, "Value": value} for key, value in dict(attributes["additional_attributes"]).items()]
-        return action_result({"LoadBalancerAttributes": attributes | {"additional_attributes": pairs}})
 
 
 def fix_iam() -> None:
@@ -263,6 +265,7 @@ FIXES = {
     "autoscaling": fix_autoscaling,
     "backup": fix_backup,
     "ec2": fix_ec2,
+    "ecs": fix_ecs,
     "efs": fix_efs,
     "eks": fix_eks,
     "elasticache": fix_elasticache,

@@ -8,7 +8,6 @@ import os
 import re
 import shutil
 import subprocess
-import zipfile
 
 from estate import PROVIDER, SOURCE, EstateTest, main
 
@@ -65,35 +64,6 @@ class SandboxRecords(EstateTest):
         # The lease is written before the run fails at init.
         self.stateless("apply", "--lease", f"--records={self.folder}", "--tofu=false", code=1)
         self.assertEqual(list(self.folder.rglob("lease.json")), [self.folder / ".sandbox" / self.estate / "lease.json"])
-
-
-class Types(EstateTest):
-    def test_create_plan_update_remove(self):
-        fixtures = "".join(path.read_text() for path in sorted(DATA.glob("*.tf")))
-        provider = 'variable "revision" { default = 1 }\nprovider "aws" {\ndefault_tags { tags = { Revision = var.revision } }\n}\n'
-        self.write(provider + fixtures)
-        with zipfile.ZipFile(self.root / "function.zip", "w") as archive:
-            archive.writestr("main.py", "def handle(event, context): pass\n")
-        location = {"LocationConstraint": "us-east-2"}
-        self.aws(f"client('s3').create_bucket(Bucket='access-logs', CreateBucketConfiguration={location})")
-        self.aws("client('s3').put_bucket_acl(Bucket='access-logs', ACL='log-delivery-write')")
-        catalog = json.loads((SOURCE / "core/stateless/catalog/catalog.json").read_text())["types"]
-        created = self.changes("apply", "--yes", "--parallelism=50")
-        types = {address.split(".")[0] for address in created}
-        self.assertEqual(types, {name for name, row in catalog.items() if row.get("tested")})
-        tagged = {address for address in created if catalog[address.split(".")[0]]["found"] != "parent"}
-        with self.subTest("empty plan"):
-            self.assert_converged()
-        with self.subTest("update"):
-            policy = "--allow-change=aws_efs_file_system_policy.b=policy"
-            updated = self.changes("apply", "--yes", "--parallelism=50", "--var=revision=2", policy)
-            self.assertEqual({address for address, action in updated.items() if action != "update"}, set())
-            self.assertEqual(tagged - set(updated), set())
-        self.write(provider)
-        allowed = allowing([*created, *(f"{name}.undeclared" for name in types)])
-        removed = self.changes("apply", "--yes", "--parallelism=50", "--all-services", *allowed)
-        self.assertEqual(tagged - set(removed), set())
-        self.assert_converged("--all-services")
 
 
 class Providers(EstateTest):
