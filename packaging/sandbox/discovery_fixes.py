@@ -3,6 +3,7 @@
 """Operations and response fields that stateless mode relies on, and that moto 5.2.1 lacks."""
 
 import functools
+import hashlib
 import importlib
 import json
 from collections.abc import Callable
@@ -236,7 +237,32 @@ def fix_kinesis() -> None:
         return result
 
 
+def fix_route53() -> None:
+    @wraps("route53.responses.Route53")
+    def create_hosted_zone(original: Any, response: Any) -> Any:
+        if response._get_param("VPC.VPCId"):  # this alone makes a zone private
+            response.params["HostedZoneConfig"] = response.params.get("HostedZoneConfig", {}) | {"PrivateZone": True}
+        return original(response)
+
+
+def fix_s3() -> None:
+    @wraps("s3.responses.S3Response")
+    def _bucket_response_delete(original: Any, response: Any, bucket_name: str, query: Any) -> Any:
+        if "inventory" not in query:
+            return original(response, bucket_name, query)
+        response.backend.get_bucket(bucket_name).inventory_configs.pop(query["id"][0], None)  # moto would delete the bucket
+        return 204, {}, ""
+
+
 def fix_rds() -> None:
+    @wraps("rds.models.RDSBackend")
+    def create_db_instance(original: Any, backend: Any, arguments: Any) -> Any:
+        taken = {database.dbi_resource_id for database in backend.databases.values()}
+        created = original(backend, arguments)
+        if created.dbi_resource_id in taken:  # moto gives every instance the same ID
+            created.dbi_resource_id = "db-" + hashlib.sha256(created.db_instance_identifier.encode()).hexdigest()[:26].upper()
+        return created
+
     @wraps("rds.models.RDSBackend")
     def describe_option_groups(original: Any, backend: Any, arguments: Any) -> Any:
         return original(backend, arguments) if arguments.get("option_group_name") else list(backend.option_groups.values())
@@ -274,6 +300,8 @@ FIXES = {
     "iam": fix_iam,
     "kinesis": fix_kinesis,
     "rds": fix_rds,
+    "route53": fix_route53,
+    "s3": fix_s3,
     "sqs": fix_sqs,
     "stepfunctions": fix_stepfunctions,
 }

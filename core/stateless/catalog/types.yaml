@@ -146,7 +146,7 @@ aws_vpc_dhcp_options_association:
   name: "{dhcp_options_id}-{vpc_id}"
   parent: vpc_id = aws_vpc.id
   peer: dhcp_options_id
-  list: {state: dhcp_options_id, set: {dhcp_options_id: "{value}"}}
+  list: {state: dhcp_options_id, where: {"{value}": dopt-.*}, set: {dhcp_options_id: "{value}"}}
 aws_vpc_ipv4_cidr_block_association:
   layer: 2
   name: "{vpc_id}/{cidr_block}"
