@@ -110,6 +110,10 @@ class Migration(ProjectTest):
         with self.edited("cfg/aws.yml", LOCAL, STATELESS + "    estate_prefix: lab\n    lease_store: leases\n"):
             self.assertIn("Another apply holds the lease", self.apply("storage", code=1).text)
             self.assertEqual(self.volumes("logs"), [])
+            # The instances are planned against the storages that exist.
+            run = self.plan()
+            self.assertEqual([gate["unchanged"] for gate in run.named("gate")], [False, True])
+            self.assertIn("module.storage_logs.aws_ebs_volume.this will be created", run.text)
             lease.unlink()
             self.apply("storage")
         self.assertEqual(tags(self.volume("logs"))["tofu-estate"], "lab-disks")

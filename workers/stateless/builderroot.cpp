@@ -115,8 +115,8 @@ Result<void> BuilderRoot::plan()
     }
     for (const QString &note : planned->notes)
         m_voice.say(note);
-    for (const PlannedChange &change : planned->changes)
-        m_voice.say((QStringList{change.verb + u' ' + change.address} + change.details).join(u"\n    "_s));
+    // The short form of a change may cut a decrypted value, which the run could then no longer conceal.
+    m_voice.say(planned->hasChanges() ? planned->toolOutput : say("No changes."));
     if (!m_request.importedState.isEmpty() && !planned->onlyMarks())
         return failure(u"stateless.migration"_s,
                        say("A move to stateless mode may only add ownership tags. Revert the other changes, "

@@ -283,6 +283,8 @@ private:
             return std::unexpected(view.error());
         m_view = *view;
         m_json = *json;
+        // What comes before them is the difference from the temporary state, and is not drift.
+        m_planned.toolOutput = ended.said.section(u"will perform the following actions:"_s, -1).section(u"\nSaved the plan to:"_s, 0, 0);
         QHash<QString, BlockFacts> blocks = m_workspace->inspection().blocks;
         QList<Diagnostic> rejected;
         for (const PlannedInstance &instance : view->instances) {

@@ -47,6 +47,7 @@ struct Planned {
 
     QMap<QString, QString> released; ///< IDs of the resources that leave the estate, by address
     QList<CloudPlace> targets;
+    QString toolOutput; ///< the changes, as `tofu plan` printed them
     ForeignReport foreign;
     bool reportsForeign = false; ///< false: `foreign` covers only the types that the plan might duplicate
 
