@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Operations and response fields that stateless mode relies on, and that moto 5.2.1 lacks."""
 
+import copy
 import functools
 import hashlib
 import importlib
@@ -34,6 +35,8 @@ def wraps(path: str) -> Callable[[Callable[..., Any]], None]:
 def fix_ec2() -> None:
     moto("ec2.models.nat_gateways.NatGateway").availability_mode = "zonal"
     moto("ec2.models.instances.Instance").enclave_options = {"Enabled": False}
+    # moto keeps reporting the tags that a template was created with.
+    moto("ec2.models.launch_templates.LaunchTemplate").tags = property(lambda template: template.get_tags(), lambda *_: None)
     # The emulator cannot create these, so their lists are always empty.
     responses, result = moto("ec2.responses.EC2Response"), moto("core.responses.ActionResult")
     responses.describe_capacity_reservations = lambda _: result({"CapacityReservations": []})
@@ -117,6 +120,25 @@ def fix_ecs() -> None:
 def fix_eks() -> None:
     vars(importlib.import_module("moto.eks.models"))["DEFAULT_REMOTE_ACCESS"] = None
 
+    def node_group(backend: Any, arn: str) -> Any:  # moto can only tag clusters
+        return next((group for cluster in backend.clusters.values() for group in cluster.nodegroups.values() if group.arn == arn), None)
+
+    @wraps("eks.models.EKSBackend")
+    def tag_resource(original: Any, backend: Any, arn: str, tags: Any) -> None:
+        if group := node_group(backend, arn):
+            group.tags.update(tags)
+        else:
+            original(backend, arn, tags)
+
+    @wraps("eks.responses.EKSResponse")
+    def untag_resource(_: Any, response: Any) -> Any:  # moto reads only the first key
+        backend, arn, keys = response.eks_backend, response._extract_arn_from_path(), response.querystring["tagKeys"]
+        if group := node_group(backend, arn):
+            group.tags = {key: value for key, value in group.tags.items() if key not in keys}
+        else:
+            backend.untag_resource(arn, keys)
+        return action_result({})
+
 
 def fix_elasticache() -> None:
     @wraps("elasticache.responses.ElastiCacheResponse")
@@ -126,6 +148,14 @@ def fix_elasticache() -> None:
 
 
 def fix_elb() -> None:
+    @wraps("elbv2.responses.ELBV2Response")
+    def describe_listeners(original: Any, response: Any) -> Any:
+        page = original(response).result
+        listeners = [copy.copy(listener) for listener in page["Listeners"]]
+        for listener in listeners:  # AWS reports only the default certificate here
+            listener.certificates = listener.certificates[:1]
+        return action_result(page | {"Listeners": listeners})
+
     @wraps("elb.models.ELBBackend")
     def create_load_balancer(original: Any, backend: Any, **arguments: Any) -> Any:
         created = original(backend, **arguments)
@@ -246,6 +276,8 @@ def fix_route53() -> None:
 
 
 def fix_s3() -> None:
+    moto("s3.exceptions.MissingInventoryConfig").code = "NoSuchConfiguration"
+
     @wraps("s3.responses.S3Response")
     def _bucket_response_delete(original: Any, response: Any, bucket_name: str, query: Any) -> Any:
         if "inventory" not in query:
@@ -255,6 +287,10 @@ def fix_s3() -> None:
 
 
 def fix_rds() -> None:
+    cluster = moto("rds.models.DBCluster")
+    read_scaling = cluster.scaling_configuration_info.fget
+    cluster.scaling_configuration_info = property(lambda one: read_scaling(one) if one.scaling_configuration else None)
+
     @wraps("rds.models.RDSBackend")
     def create_db_instance(original: Any, backend: Any, arguments: Any) -> Any:
         taken = {database.dbi_resource_id for database in backend.databases.values()}
