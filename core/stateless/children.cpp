@@ -51,11 +51,13 @@ Result<QList<ChildResource>> listChildren(Lister &lister, const TypeRow &row, co
     return children;
 }
 
-bool isManagedElsewhere(const Listing &listing, const QSet<QString> &written, const QSet<QString> &declaredTypes)
+bool isManagedElsewhere(const Listing &listing, const QSet<QString> &written,
+                        const QSet<QString> &declaredTypes)
 {
-    return written.contains(listing.inlineArgument) || std::ranges::any_of(listing.alternatives, [&](const QString &name) {
-        return written.contains(name) || declaredTypes.contains(name);
-    });
+    return written.contains(listing.inlineArgument) ||
+           std::ranges::any_of(listing.alternatives, [&](const QString &name) {
+               return written.contains(name) || declaredTypes.contains(name);
+           });
 }
 
 QStringList childKeys(const TypeRow &row, const QJsonObject &attributes)

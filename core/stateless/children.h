@@ -19,9 +19,10 @@ struct ChildResource
 Result<QList<ChildResource>> listChildren(Lister &lister, const TypeRow &row, const Listing &listing,
                                           const QJsonObject &arguments, const QJsonObject &parent = {});
 
-/// True if something else manages the items of a listing: one of the arguments that the parent's block sets, or a
-/// resource of one of the declared types.
-bool isManagedElsewhere(const Listing &listing, const QSet<QString> &written, const QSet<QString> &declaredTypes);
+/// True if something else manages the items of a listing: one of the arguments that the parent's block sets,
+/// or a resource of one of the declared types.
+bool isManagedElsewhere(const Listing &listing, const QSet<QString> &written,
+                        const QSet<QString> &declaredTypes);
 
 /// Keys of the live items that a resource with these attributes manages. A security group rule has one per
 /// source.

@@ -58,7 +58,8 @@ private:
     bool isWanted(const TypeRow &row, const QSet<QString> &services)
     {
         const QString nameInArns = catalog().services[row.service]["signingName"_L1].toString();
-        const bool inUse = m_scope.allServices || services.contains(row.service) || services.contains(nameInArns);
+        const bool inUse =
+            m_scope.allServices || services.contains(row.service) || services.contains(nameInArns);
         if (!isGlobalService(row.service))
             return inUse || !m_index;
         return m_site.includesGlobal && (inUse || mayHaveGlobalResources(nameInArns));
@@ -69,7 +70,9 @@ private:
         if (!m_index || !m_lister.appliesHere(catalog().globalTagIndex))
             return true;
         const Result<QList<ListedItem>> index = m_lister.list(catalog().globalTagIndex);
-        return !index || std::ranges::any_of(*index, [&](const ListedItem &item) { return item.id.section(u':', 2, 2) == service; });
+        return !index || std::ranges::any_of(*index, [&](const ListedItem &item) {
+            return item.id.section(u':', 2, 2) == service;
+        });
     }
 
     // Lists further EC2 types only while EC2 reports the estate's tag on a resource that has not been seen.

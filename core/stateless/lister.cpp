@@ -120,7 +120,8 @@ Tags tagsAt(const QJsonObject &fields, const QString &path)
         const QJsonObject object = value.toObject();
         const std::optional<QString> key = expand(u"{Key|key|TagKey}"_s, object);
         // A map of tags can have a tag named "key".
-        if (key && !object.contains(QLatin1StringView(estateTag)) && (object.size() == 1 || !object.keys().filter(u"value"_s, Qt::CaseInsensitive).isEmpty())) {
+        if (key && !object.contains(QLatin1StringView(estateTag)) &&
+            (object.size() == 1 || !object.keys().filter(u"value"_s, Qt::CaseInsensitive).isEmpty())) {
             tags.insert(*key, expand(u"{Value|value|TagValue}"_s, object).value_or(QString()));
             continue;
         }
@@ -172,7 +173,8 @@ Result<QList<ListedItem>> Lister::listIn(const Listing &listing, const QJsonObje
                                     ? Result<QJsonValue>(scope["parent"_L1][listing.parentAttribute])
                                     : pages(listing.request, context);
     // Cloud Control does not find a type in a region that lacks its service.
-    const bool mayBeAbsent = !scope.isEmpty() || (!source && source.error().message.contains("TypeNotFoundException"_L1));
+    const bool mayBeAbsent =
+        !scope.isEmpty() || (!source && source.error().message.contains("TypeNotFoundException"_L1));
     if (!source && (!mayBeAbsent || source.error().id != notFoundError))
         return std::unexpected(source.error());
     QList<ListedItem> items;

@@ -80,7 +80,8 @@ Result<void> removeBucketTags(const Transport &transport, ApiRequest request, co
         return current.error().message.contains(noBucketTags) ? Result<void>()
                                                               : std::unexpected(current.error());
     if (!current->contains("TagSet"_L1))
-        return failure(u"aws.answer"_s, tr("%1: the response is incomplete or has an unexpected format").arg(request.action));
+        return failure(u"aws.answer"_s,
+                       tr("%1: the response is incomplete or has an unexpected format").arg(request.action));
     Tags tags = tagsAt(*current, u"TagSet.Tag"_s);
     if (tags.removeIf([&keys](const Tags::iterator &tag) { return keys.contains(tag.key()); }) == 0)
         return {};
@@ -89,10 +90,12 @@ Result<void> removeBucketTags(const Transport &transport, ApiRequest request, co
     if (!tags.isEmpty()) {
         QString elements;
         for (auto tag = tags.cbegin(); tag != tags.cend(); ++tag)
-            elements += u"<Tag><Key>%1</Key><Value>%2</Value></Tag>"_s.arg(tag.key().toHtmlEscaped(), tag->toHtmlEscaped());
+            elements += u"<Tag><Key>%1</Key><Value>%2</Value></Tag>"_s.arg(tag.key().toHtmlEscaped(),
+                                                                           tag->toHtmlEscaped());
         request.body = u"<Tagging><TagSet>%1</TagSet></Tagging>"_s.arg(elements).toUtf8();
         request.contentType = "application/xml";
-        request.headers.append("Content-MD5: " + QCryptographicHash::hash(request.body, QCryptographicHash::Md5).toBase64());
+        request.headers.append("Content-MD5: " +
+                               QCryptographicHash::hash(request.body, QCryptographicHash::Md5).toBase64());
     }
     return transport(request).transform([](const QByteArray &) {});
 }
@@ -112,9 +115,12 @@ Result<void> removeTags(const Transport &transport, const CloudPlace &place, con
         return failure(u"stateless.untag"_s, tr("Resources of type %1 have no ownership tags").arg(row.type));
     for (const QJsonValue &name : row.untagRequest["needs"_L1].toArray()) {
         if (!hasValue(attributes[name.toString()]))
-            return failure(u"stateless.untag"_s, tr("Cannot remove the tags of this %1: the provider did not report its `%2`").arg(row.type, name.toString()));
+            return failure(u"stateless.untag"_s,
+                           tr("Cannot remove the tags of this %1: the provider did not report its `%2`")
+                               .arg(row.type, name.toString()));
     }
-    const ApiRequest request = buildUntagRequest(row.untagRequest, merged(attributes, place.context()), wanted);
+    const ApiRequest request =
+        buildUntagRequest(row.untagRequest, merged(attributes, place.context()), wanted);
     if (request.action == "GetBucketTagging"_L1)
         return removeBucketTags(transport, request, wanted);
     return transport(request).transform([](const QByteArray &) {});

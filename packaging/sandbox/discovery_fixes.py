@@ -75,6 +75,13 @@ def fix_ec2() -> None:
         name = prefix_list_name or backend.managed_prefix_lists[arguments["prefix_list_id"]].prefix_list_name
         return original(backend, prefix_list_name=name, **arguments)
 
+    @wraps("ec2.models.network_acls.NetworkAclBackend")
+    def describe_network_acls(original: Any, *arguments: Any, **options: Any) -> Any:
+        try:
+            return original(*arguments, **options)
+        except moto("ec2.exceptions.InvalidRouteTableIdError") as error:
+            raise moto("ec2.exceptions.EC2ClientError")("InvalidNetworkAclID.NotFound", "The network ACL does not exist") from error
+
     @wraps("ec2.models.launch_templates.LaunchTemplateBackend")
     def create_launch_template(original: Any, backend: Any, name: str, description: str, data: Any, tags: Any) -> Any:
         # The template's own tags are not part of what it launches.
@@ -217,6 +224,11 @@ def fix_efs() -> None:
         return (json.dumps({"BackupPolicy": policy}), dict(JSON_HEADERS)) if policy else original(response)
 
     @wraps("efs.responses.EFSResponse")
+    def describe_file_system_policy(original: Any, response: Any) -> Any:
+        file_system(response)  # raises the right error if it is gone
+        return original(response)
+
+    @wraps("efs.responses.EFSResponse")
     def delete_file_system_policy(_: Any, response: Any) -> Any:
         file_system(response).file_system_policy = None
         return "{}", dict(JSON_HEADERS)
@@ -304,6 +316,19 @@ def fix_rds() -> None:
         return original(backend, arguments) if arguments.get("option_group_name") else list(backend.option_groups.values())
 
 
+def fix_secrets_manager() -> None:
+    @wraps("secretsmanager.responses.SecretsManagerResponse")
+    def get_secret_value(original: Any, response: Any) -> Any:
+        invalid = moto("secretsmanager.exceptions.InvalidRequestException")
+        try:
+            return original(response)
+        except invalid as error:
+            if "marked deleted" not in error.message:
+                raise
+            # The provider recognizes a deleted secret by AWS's wording.
+            raise invalid("You can't perform this operation on the secret because it was marked for deletion.") from error
+
+
 def fix_stepfunctions() -> None:
     responses = moto("stepfunctions.responses.StepFunctionResponse")
     responses.validate_state_machine_definition = lambda _: json.dumps({"result": "OK", "diagnostics": []})
@@ -338,6 +363,7 @@ FIXES = {
     "rds": fix_rds,
     "route53": fix_route53,
     "s3": fix_s3,
+    "secretsmanager": fix_secrets_manager,
     "sqs": fix_sqs,
     "stepfunctions": fix_stepfunctions,
 }

@@ -3,7 +3,6 @@
 """APIs that moto 5.2.1 lacks, simulated on top of those it has: Cloud Control, parts of the tag index, and CBOR."""
 
 import importlib
-import io
 import json
 import re
 from collections.abc import Callable, Iterator
@@ -168,7 +167,7 @@ class MissingApis:
         operation = client.meta.service_model.operation_model(action)
         parser = importlib.import_module("botocore.parsers").RpcV2CBORParser()
         serializer = importlib.import_module("botocore.serialize").RpcV2CBORSerializer()
-        parameters = parser.parse_data_item(io.BufferedReader(io.BytesIO(body))) if body else {}
+        parameters = parser.parse_data_item(parser.get_peekable_stream_from_bytes(body)) if body else {}
         encoded, status, headers = bytearray(), 200, {"smithy-protocol": "rpc-v2-cbor"}
         try:
             result, shape = client._make_api_call(action, parameters), operation.output_shape

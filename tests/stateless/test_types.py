@@ -24,6 +24,7 @@ SURVIVORS = {
     "aws_default_subnet.c",
     "aws_default_vpc.c",
     "aws_cloudfront_origin_access_control.c",
+    "aws_ec2_tag.c",
     "aws_iam_account_password_policy.c",
     "aws_launch_configuration.named",
     "aws_s3_account_public_access_block.c",
@@ -68,7 +69,7 @@ class TypesTest(EstateTest):
         (witness / "main.tf").write_text('provider "aws" {}\n')
         state = shutil.copy(self.folder / "exported.tfstate", witness / "terraform.tfstate")
         self.execute("tofu", f"-chdir={witness}", "init", "-plugin-dir=" + os.environ["CSIS_PROVIDER_MIRROR"])
-        self.execute("tofu", f"-chdir={witness}", "apply", "-refresh-only", "-auto-approve", "-no-color", "-concise")
+        self.execute("tofu", f"-chdir={witness}", "apply", "-refresh-only", "-auto-approve", "-no-color", "-concise", "-parallelism=60")
         resources = json.loads(state.read_text())["resources"]
         return {f"{one['type']}.{one['name']}": instance["attributes"] for one in resources for instance in one["instances"]}
 
@@ -82,6 +83,7 @@ class Discovered(TypesTest):
         self.update()
         self.export()
         self.untag()
+        self.report_foreign()
         self.tag_again()
         self.remove_children()
         self.remove_all()
@@ -94,7 +96,9 @@ class Discovered(TypesTest):
 
     def update(self):
         replaced = {"aws_launch_configuration.c"}
-        updated = self.apply("--allow-change=aws_efs_file_system_policy.b=policy", "--allow-change=aws_s3_object.c=object-content", destroy=replaced)
+        updated = self.apply(
+            "--allow-change=aws_efs_file_system_policy.b=policy", "--allow-change=aws_s3_object.c=object-content", destroy=replaced
+        )
         self.assertEqual({address for address, action in updated.items() if action != "update"}, replaced)
         self.assertEqual(self.tagged - blocks_of(updated), set())
 
@@ -106,6 +110,14 @@ class Discovered(TypesTest):
         tags = {block: existing[block].get("tags_all", existing[block].get("tag")) for block in self.tagged}
         expected = {block: [] if CATALOG[type_of(block)].get("tagBlocks") else {"Revision": "2"} for block in self.tagged}
         self.assertEqual({block: found for block, found in tags.items() if found != expected[block]}, {})
+
+    def report_foreign(self):
+        types = {CATALOG[type_of(block)].get("like", type_of(block)) for block in self.tagged}
+        self.write(f"policy {{\nscope {{ types = {json.dumps(sorted(types))} }}\n}}\n", "estate.csis.hcl")
+        report = self.report("foreign")
+        (self.root / "estate.csis.hcl").unlink()
+        self.assertEqual(report["notSearched"], {})
+        self.assertEqual({one["type"] for one in report["resources"]}, types)
 
     def tag_again(self):
         self.configure()
@@ -123,7 +135,11 @@ class Discovered(TypesTest):
         removed = self.apply("--all-services", destroy=[*self.tagged, "aws_launch_configuration.undeclared"])
         self.assertEqual(self.tagged - blocks_of(removed), set())
         self.assert_converged("--all-services")
-        self.assertEqual(set(self.existing()), SURVIVORS)
+        existing = self.existing()
+        # The provider can still read these two after their deletion.
+        self.assertFalse(existing.pop("aws_secretsmanager_secret_policy.b")["policy"])
+        self.assertNotIn(existing.pop("aws_backup_plan.c")["id"], self.aws("str(client('backup').list_backup_plans())"))
+        self.assertEqual(set(existing), SURVIVORS)
 
 
 class Recorded(TypesTest):

@@ -31,7 +31,8 @@ struct SimulatedAws
 
     void xml(const QByteArray &action, const QByteArray &contents)
     {
-        responses[QString::fromLatin1(action)] = QByteArray('<' + action + "Response>" + contents + "</" + action + "Response>");
+        responses[QString::fromLatin1(action)] =
+            QByteArray('<' + action + "Response>" + contents + "</" + action + "Response>");
     }
 
     Transport transport()
@@ -56,7 +57,8 @@ struct SimulatedAws
         return listUnowned(lister, *rowOf(type), u"lab"_s).value_or(QList<UnownedResource>());
     }
 
-    QList<ChildResource> children(const QString &type, const QJsonObject &arguments, const QJsonObject &parent = {})
+    QList<ChildResource> children(const QString &type, const QJsonObject &arguments,
+                                  const QJsonObject &parent = {})
     {
         Lister lister(transport(), {});
         QList<ChildResource> all;
@@ -68,7 +70,8 @@ struct SimulatedAws
 
 QByteArray ec2Tags(const QByteArray &estate, const QByteArray &address)
 {
-    return "<tagSet><item><key>tofu-estate</key><value>" + estate + "</value></item><item><key>tofu-address</key><value>" + address + "</value></item></tagSet>";
+    return "<tagSet><item><key>tofu-estate</key><value>" + estate +
+           "</value></item><item><key>tofu-address</key><value>" + address + "</value></item></tagSet>";
 }
 
 } // namespace
@@ -159,7 +162,8 @@ private Q_SLOTS:
     void ec2TagsOnlyDecideAboutUndeclaredTypes()
     {
         SimulatedAws aws;
-        aws.xml("DescribeVpcs", "<vpcSet><item><vpcId>vpc-1</vpcId>" + ec2Tags("lab", "aws_vpc.a") + "</item></vpcSet>");
+        aws.xml("DescribeVpcs",
+                "<vpcSet><item><vpcId>vpc-1</vpcId>" + ec2Tags("lab", "aws_vpc.a") + "</item></vpcSet>");
         QCOMPARE(aws.inventory({}).owned.size(), 1); // DescribeTags is denied
         aws.xml("DescribeTags", "<tagSet/>");        // it lags
         QCOMPARE(aws.inventory({u"aws_vpc"_s}).owned.size(), 1);
@@ -176,7 +180,8 @@ private Q_SLOTS:
         const QString zone = u"aws_route53_zone"_s; // its listing is denied, so an attempt leaves a gap
         QVERIFY(!aws.inventory({}).gaps.contains(zone));
         QVERIFY(aws.inventory({zone}).gaps.contains(zone));
-        aws.responses[u"GetResources"_s] = "{\"ResourceTagMappingList\":[{\"ResourceARN\":\"arn:aws:route53:::hostedzone/Z\"}]}"_ba;
+        aws.responses[u"GetResources"_s] =
+            "{\"ResourceTagMappingList\":[{\"ResourceARN\":\"arn:aws:route53:::hostedzone/Z\"}]}"_ba;
         QVERIFY(aws.inventory({}).gaps.contains(zone));
         aws.responses.clear();
         QVERIFY(aws.inventory({}).gaps.contains(zone));
@@ -184,14 +189,16 @@ private Q_SLOTS:
 
     void rolesAreReadOneByOneOnlyIfTheSummaryIsDenied()
     {
-        const QByteArray tags = "<Tags><member><Key>tofu-estate</Key><Value>lab</Value></member>"
-                                "<member><Key>tofu-address</Key><Value>aws_iam_role.a</Value></member></Tags>";
+        const QByteArray tags =
+            "<Tags><member><Key>tofu-estate</Key><Value>lab</Value></member>"
+            "<member><Key>tofu-address</Key><Value>aws_iam_role.a</Value></member></Tags>";
         SimulatedAws aws;
         aws.xml("ListRoles", "<Roles><member><RoleName>a</RoleName></member></Roles>");
         aws.xml("ListRoleTags", tags);
         QCOMPARE(aws.inventory({}).owned.size(), 1);
         QVERIFY(!aws.inventory({}).gaps.contains(u"aws_iam_role"_s));
-        aws.xml("GetAccountAuthorizationDetails", "<RoleDetailList><member><RoleName>a</RoleName>" + tags + "</member></RoleDetailList>");
+        aws.xml("GetAccountAuthorizationDetails",
+                "<RoleDetailList><member><RoleName>a</RoleName>" + tags + "</member></RoleDetailList>");
         QCOMPARE(aws.inventory({}).owned.size(), 1);
         QCOMPARE(aws.sent.count(u"GetAccountAuthorizationDetails"_s), 1);
         QVERIFY(!aws.sent.contains(u"ListRoles"_s));
@@ -202,10 +209,14 @@ private Q_SLOTS:
         const QString type = u"aws_backup_plan"_s;
         SimulatedAws aws;
         const auto describe = [&aws](const QString &properties) {
-            aws.responses[u"GetResource"_s] = QJsonDocument(QJsonObject{{u"ResourceDescription"_s, QJsonObject{{u"Properties"_s, properties}}}}).toJson();
+            aws.responses[u"GetResource"_s] =
+                QJsonDocument(
+                    QJsonObject{{u"ResourceDescription"_s, QJsonObject{{u"Properties"_s, properties}}}})
+                    .toJson();
         };
         aws.responses[u"ListResources"_s] = "{\"ResourceDescriptions\":[{\"Identifier\":\"p\"}]}"_ba;
-        describe(u"{\"BackupPlanId\":\"p\",\"BackupPlanTags\":{\"tofu-estate\":\"lab\",\"tofu-address\":\"aws_backup_plan.a\"}}"_s);
+        describe(
+            u"{\"BackupPlanId\":\"p\",\"BackupPlanTags\":{\"tofu-estate\":\"lab\",\"tofu-address\":\"aws_backup_plan.a\"}}"_s);
         QCOMPARE(aws.inventory({type}).owned.value(0).id, u"p"_s);
         describe(u"{\"BackupPlanId\":"_s);
         QVERIFY(aws.inventory({type}).gaps.contains(type));
@@ -213,11 +224,15 @@ private Q_SLOTS:
 
     void aUniqueNameIsFoundOnAnyPage()
     {
-        Lister lister([](const ApiRequest &request) -> QByteArray {
-            const QByteArray page = request.path.contains("Marker=next"_L1) ? "2" : "1";
-            return "<CachePolicyList><Items><CachePolicySummary><CachePolicy><Id>id" + page + "</Id><CachePolicyConfig><Name>name" + page +
-                   "</Name></CachePolicyConfig></CachePolicy></CachePolicySummary></Items>" + (page == "1" ? "<NextMarker>next</NextMarker>" : "") + "</CachePolicyList>";
-        }, {});
+        Lister lister(
+            [](const ApiRequest &request) -> QByteArray {
+                const QByteArray page = request.path.contains("Marker=next"_L1) ? "2" : "1";
+                return "<CachePolicyList><Items><CachePolicySummary><CachePolicy><Id>id" + page +
+                       "</Id><CachePolicyConfig><Name>name" + page +
+                       "</Name></CachePolicyConfig></CachePolicy></CachePolicySummary></Items>" +
+                       (page == "1" ? "<NextMarker>next</NextMarker>" : "") + "</CachePolicyList>";
+            },
+            {});
         const TypeRow &row = *rowOf(u"aws_cloudfront_cache_policy"_s);
         const QList<ChildResource> found = listChildren(lister, row, row.listings.first(), {}).value();
         QCOMPARE(found.size(), 2);
@@ -229,16 +244,22 @@ private Q_SLOTS:
     {
         SimulatedAws aws;
         const auto count = [&aws](const QString &type, const QByteArray &parent) {
-            return aws.children(type, {{rowOf(type)->parentArgument, u"x"_s}}, QJsonDocument::fromJson(parent).object()).size();
+            return aws
+                .children(type, {{rowOf(type)->parentArgument, u"x"_s}},
+                          QJsonDocument::fromJson(parent).object())
+                .size();
         };
         const auto encryption = [](const QByteArray &algorithm) -> QByteArray {
-            return "{\"server_side_encryption_configuration\":[{\"rule\":[{\"apply_server_side_encryption_by_default\":[{\"sse_algorithm\":\"" + algorithm + "\"}]}]}]}";
+            return "{\"server_side_encryption_configuration\":[{\"rule\":[{\"apply_server_side_encryption_by_"
+                   "default\":[{\"sse_algorithm\":\"" +
+                   algorithm + "\"}]}]}]}";
         };
         QCOMPARE(count(u"aws_s3_bucket_server_side_encryption_configuration"_s, encryption("AES256")), 0);
         QCOMPARE(count(u"aws_s3_bucket_server_side_encryption_configuration"_s, encryption("aws:kms")), 1);
         QCOMPARE(count(u"aws_efs_backup_policy"_s, "{\"availability_zone_name\":\"us-east-2a\"}"), 0);
         QCOMPARE(count(u"aws_eip_association"_s, "{\"id\":\"x\",\"network_interface\":\"eni-1\"}"), 0);
-        QCOMPARE(count(u"aws_launch_configuration"_s, "{\"id\":\"x\",\"launch_configuration\":\"shared\"}"), 0);
+        QCOMPARE(count(u"aws_launch_configuration"_s, "{\"id\":\"x\",\"launch_configuration\":\"shared\"}"),
+                 0);
         for (const QByteArray &value : {"true"_ba, "false"_ba}) {
             aws.xml("GetPublicAccessBlock", "<BlockPublicAcls>" + value + "</BlockPublicAcls>");
             QCOMPARE(count(u"aws_s3_bucket_public_access_block"_s, "{}"), value == "true" ? 0 : 1);
@@ -249,20 +270,24 @@ private Q_SLOTS:
     {
         SimulatedAws aws;
         aws.xml("DescribeVpcs", "<vpcSet><item><vpcId>vpc-1</vpcId><isDefault>true</isDefault></item>"
-                                "<item><vpcId>vpc-2</vpcId><cidrBlock>10.0.0.0/16</cidrBlock>" + ec2Tags("other", "aws_vpc.a") +
-                                "</item><item><vpcId>vpc-3</vpcId>" + ec2Tags("lab", "aws_vpc.a") + "</item></vpcSet>");
+                                "<item><vpcId>vpc-2</vpcId><cidrBlock>10.0.0.0/16</cidrBlock>" +
+                                    ec2Tags("other", "aws_vpc.a") + "</item><item><vpcId>vpc-3</vpcId>" +
+                                    ec2Tags("lab", "aws_vpc.a") + "</item></vpcSet>");
         const QList<UnownedResource> vpcs = aws.unowned(u"aws_vpc"_s);
         QCOMPARE(aws.sent.first().body, "Action=DescribeVpcs&Version=2016-11-15");
         QCOMPARE(vpcs.size(), 2);
         QVERIFY(vpcs[0].isImplicit && !vpcs[1].isImplicit);
         QCOMPARE(vpcs[1].match, (QJsonObject{{u"cidr_block"_s, u"10.0.0.0/16"_s}}));
 
-        aws.xml("DescribeInternetGateways", "<internetGatewaySet><item><internetGatewayId>igw-1</internetGatewayId>"
-                                            "<attachmentSet><item><vpcId>vpc-1</vpcId></item></attachmentSet></item></internetGatewaySet>");
+        aws.xml(
+            "DescribeInternetGateways",
+            "<internetGatewaySet><item><internetGatewayId>igw-1</internetGatewayId>"
+            "<attachmentSet><item><vpcId>vpc-1</vpcId></item></attachmentSet></item></internetGatewaySet>");
         QVERIFY(aws.unowned(u"aws_internet_gateway"_s).value(0).isImplicit);
 
         aws.xml("ListBuckets", "<Buckets><Bucket><Name>plain</Name></Bucket></Buckets>");
-        aws.responses[u"GetBucketTagging"_s] = failure(QString(notFoundError), u"s3:GetBucketTagging: NoSuchTagSet"_s);
+        aws.responses[u"GetBucketTagging"_s] =
+            failure(QString(notFoundError), u"s3:GetBucketTagging: NoSuchTagSet"_s);
         QCOMPARE(aws.unowned(u"aws_s3_bucket"_s).size(), 1);
     }
 
@@ -281,18 +306,23 @@ private Q_SLOTS:
             QVERIFY(removeTags(aws.transport(), {}, row, attributes, {u"first"_s, u"second"_s}));
             QCOMPARE(aws.sent.size(), 1);
             const QByteArray text = aws.sent.first().path.toUtf8() + aws.sent.first().body;
-            QVERIFY2(text.contains("target") && text.count("first") == 1 && text.count("second") == 1, text.constData());
+            QVERIFY2(text.contains("target") && text.count("first") == 1 && text.count("second") == 1,
+                     text.constData());
         }
     }
 
     void untaggingABucketKeepsItsOtherTags()
     {
-        const QByteArray others = "<Tag><Key>a&amp;b</Key><Value> </Value></Tag><Tag><Key>empty</Key><Value></Value></Tag>";
+        const QByteArray others =
+            "<Tag><Key>a&amp;b</Key><Value> </Value></Tag><Tag><Key>empty</Key><Value></Value></Tag>";
         SimulatedAws aws;
-        aws.xml("GetBucketTagging", "<TagSet>" + others + "<Tag><Key>tofu-estate</Key><Value>lab</Value></Tag></TagSet>");
+        aws.xml("GetBucketTagging",
+                "<TagSet>" + others + "<Tag><Key>tofu-estate</Key><Value>lab</Value></Tag></TagSet>");
         aws.xml("PutBucketTagging", {});
-        QVERIFY(removeTags(aws.transport(), {}, *rowOf(u"aws_s3_bucket"_s), {{u"id"_s, u"files"_s}}, {u"tofu-estate"_s}));
-        QCOMPARE(aws.sent.value(u"PutBucketTagging"_s).body, QByteArray("<Tagging><TagSet>" + others + "</TagSet></Tagging>"));
+        QVERIFY(removeTags(aws.transport(), {}, *rowOf(u"aws_s3_bucket"_s), {{u"id"_s, u"files"_s}},
+                           {u"tofu-estate"_s}));
+        QCOMPARE(aws.sent.value(u"PutBucketTagging"_s).body,
+                 QByteArray("<Tagging><TagSet>" + others + "</TagSet></Tagging>"));
     }
 
     void aRuleHasOneKeyForEachSource()

@@ -44,7 +44,7 @@ resource "aws_ec2_managed_prefix_list_entry" "c" {
 }
 
 resource "aws_ec2_tag" "c" {
-  resource_id = aws_vpc.c.default_security_group_id
+  resource_id = aws_default_vpc.c.default_security_group_id
   key         = "Revision"
   value       = var.revision
 }
