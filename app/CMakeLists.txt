@@ -16,7 +16,7 @@ csis_program(cs-image-system cli csis_workers_stateless csis_workers_runs csis_w
 file(GLOB studio_sources CONFIGURE_DEPENDS studio/*.cpp studio/*.h)
 list(FILTER studio_sources EXCLUDE REGEX "/main\\.cpp$")
 add_library(csis_app_studio STATIC ${studio_sources})
-target_link_libraries(csis_app_studio PUBLIC csis_flags csis_workers_desk csis_workers_live csis_widgets_shell csis_app_serverpanel)
+target_link_libraries(csis_app_studio PUBLIC csis_flags csis_workers_desk csis_workers_live csis_widgets_shell csis_widgets_stateless csis_app_serverpanel)
 add_executable(cs-image-studio studio/main.cpp)
 target_link_libraries(cs-image-studio PRIVATE csis_app_studio)
 if(CSIS_QM_FILES)

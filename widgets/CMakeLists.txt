@@ -11,6 +11,7 @@ csis_room(widgets preview USES csis_widgets_editor csis_core_lifecycle)
 csis_room(widgets log USES csis_widgets_look)
 csis_room(widgets run USES csis_widgets_log csis_core_lifecycle csis_core_desk)
 csis_room(widgets gate USES csis_widgets_look csis_core_gate)
+csis_room(widgets stateless USES csis_widgets_gate csis_widgets_run)
 csis_room(widgets map USES csis_widgets_look csis_core_desk)
 csis_room(widgets settings USES csis_widgets_look csis_core_desk)
 csis_room(widgets shell USES csis_widgets_editor csis_widgets_forms csis_widgets_outline csis_widgets_problems

@@ -4,6 +4,7 @@
 
 #include "app/serverpanel/stateservercontroller.h"
 #include "app/studio/commandcontroller.h"
+#include "app/studio/statelesscontroller.h"
 #include "app/studio/wizardcontroller.h"
 #include "widgets/preview/previewview.h"
 #include "widgets/run/runfollower.h"
@@ -156,6 +157,7 @@ void Controller::connectWindow()
         connect(new WizardController(wizard, commandLine()), &WizardController::created, &m_window, &MainWindow::openAsked, Qt::QueuedConnection);
         wizard->open();
     });
+    connect(m_window.actions()->action(u"file.stateless"_s), &QAction::triggered, this, &Controller::showTerraformFolder);
     constexpr int layoutPauseMs = 1000;
     m_layoutTimer.setSingleShot(true);
     m_layoutTimer.setInterval(layoutPauseMs);
@@ -281,6 +283,30 @@ void Controller::addStateServerTab()
     });
 }
 
+void Controller::showTerraformFolder()
+{
+    if (!m_stateless) {
+        m_stateless = std::make_unique<StatelessController>(StatelessController::Context{
+            [this] { return commandLine(); }, [this] { return m_window.preferencesUi()->preferences(); }, m_stateFile});
+        stateless::FolderWindow *created = m_stateless->window();
+        const shell::Workspace *workspace = m_window.workspace();
+        const auto offerSandbox = [created, workspace] { created->form()->setProject(workspace->root()); };
+        offerSandbox();
+        connect(workspace, &shell::Workspace::projectChanged, created, offerSandbox);
+        connect(created->logPanel(), &log::LogPanel::saveAsked, this, &Controller::saveBytes);
+        connect(m_window.preferencesUi(), &shell::PreferencesUi::forgetAsked, m_stateless.get(), &StatelessController::loadFolders);
+        // During an apply the window stays open, and because it has no parent, Studio keeps running.
+        connect(&m_window, &shell::MainWindow::closing, created, &QWidget::close);
+    }
+    stateless::FolderWindow *shown = m_stateless->window();
+    if (shown->isHidden() && m_session.isOpen() && isSandbox())
+        shown->form()->selectSandbox();
+    shown->setWindowState(shown->windowState() & ~Qt::WindowMinimized);
+    shown->show();
+    shown->raise();
+    shown->activateWindow();
+}
+
 bool Controller::isSandbox() const
 {
     return m_window.workspace()->target() == run::Target::Sandbox;
@@ -316,7 +342,7 @@ void Controller::runCommand(const shell::CommandRequest &request)
 
 void Controller::leaveProject(const std::function<void()> &leave)
 {
-    if (m_runner.isRunning() || m_starting) {
+    if (m_runner.isRunning() || m_starting || (m_stateless && m_stateless->isUsingSandbox())) {
         m_window.workspace()->showMessage(look::MessageBar::Kind::Warning, tr("A run is active. Stop it, or wait for it to finish, before you leave this project."));
         return;
     }

@@ -18,6 +18,8 @@
 
 namespace csis::studio {
 
+class StatelessController;
+
 /// Ties the window to the session and to the runs. It decides nothing; what it keeps is window state.
 class Controller : public QObject
 {
@@ -60,6 +62,7 @@ private:
     void connectDesk();
     void connectRunsPage();
     void addStateServerTab();
+    void showTerraformFolder();
     void runCommand(const shell::CommandRequest &request);
     /// Calls `leave` once the user has saved or discarded the project's unsaved files.
     void leaveProject(const std::function<void()> &leave);
@@ -95,6 +98,7 @@ private:
     live::RunClient m_runner;
     shell::MainWindow m_window;
     MapController m_map{m_window.mapPage()};
+    std::unique_ptr<StatelessController> m_stateless; ///< created on first use
     std::function<void()> m_afterSaving;
     QString m_commandLine;
     QString m_examples;

@@ -12,8 +12,6 @@
 
 namespace csis::studio {
 
-namespace {
-
 Result<QStringList> awsProfileNames()
 {
     return cloud::readSettings(cloud::awsHome(QProcessEnvironment::systemEnvironment()))
@@ -23,8 +21,6 @@ Result<QStringList> awsProfileNames()
             return names;
         });
 }
-
-} // namespace
 
 WizardController::WizardController(shell::ProjectWizard *wizard, const QString &commandLine) : QObject(wizard)
 {

@@ -3,6 +3,7 @@
 #include "core/desk/reviewbuilder.h"
 
 #include "core/base/names.h"
+#include "core/desk/gatejson.h"
 
 #include <QDateTime>
 #include <QJsonValue>
@@ -18,11 +19,6 @@ namespace {
 
 constexpr qsizetype errorOutputLimit = 2000;
 constexpr int gateBlockedExitCode = 3;
-
-QStringList jsonStrings(const QJsonValue &array)
-{
-    return array.toVariant().toStringList();
-}
 
 std::optional<ReviewAction> reviewActionOf(const QJsonValue &change)
 {

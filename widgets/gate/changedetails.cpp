@@ -4,6 +4,7 @@
 
 #include "widgets/look/icons.h"
 #include "widgets/look/look.h"
+#include "widgets/look/tooltip.h"
 
 #include <QAction>
 #include <QApplication>
@@ -201,13 +202,15 @@ void ChangeDetails::setChange(const QString &root, const Change &change)
     m_attributes->clear();
     m_value->hide();
     m_title->setText(change.address);
-    m_title->setToolTip(u"%1 · %2"_s.arg(root, change.address));
-    QStringList parts{howToSanction(change), remarks(change)};
+    m_title->setToolTip(look::plainToolTip(u"%1 · %2"_s.arg(root, change.address)));
+    QStringList parts{m_projectAdvice ? howToSanction(change) : QString(), remarks(change)};
     parts.removeAll(QString());
     const QString text = parts.join(u'\n');
     m_text->setText(text);
+    if (!m_projectAdvice)
+        m_scroll->setMaximumHeight(fontMetrics().lineSpacing() * int(text.count(u'\n') + 2));
     m_scroll->setVisible(!text.isEmpty());
-    m_toItem->setVisible(!itemOf(change.address).kind.isEmpty());
+    m_toItem->setVisible(m_projectAdvice && !itemOf(change.address).kind.isEmpty());
     m_count->setText(tr("reading the plan…"));
 }
 

@@ -32,6 +32,8 @@ class ChangeDetails : public QWidget
 public:
     explicit ChangeDetails(QWidget *parent = nullptr);
 
+    /// For root modules that are not generated from a project: leaves out everything about YAML items.
+    void hideProjectAdvice() { m_projectAdvice = false; }
     /// Shows a change; its attributes come later.
     void setChange(const QString &root, const Change &change);
     void setAttributes(const QList<Attribute> &attributes, const QString &error);
@@ -48,6 +50,7 @@ private:
     void copy() const;
 
     Change m_change;
+    bool m_projectAdvice = true;
     QList<Attribute> m_shown;
     QLabel *m_title;
     QLabel *m_text;

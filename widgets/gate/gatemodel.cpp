@@ -3,6 +3,7 @@
 #include "widgets/gate/gatemodel.h"
 
 #include "widgets/look/icons.h"
+#include "widgets/look/tooltip.h"
 
 #include <algorithm>
 #include <tuple>
@@ -220,9 +221,9 @@ QVariant GateModel::data(const QModelIndex &index, int role) const
         return {};
     case Qt::ToolTipRole:
         if (index.column() == Why && !row.change.reason.isEmpty())
-            return row.change.reason;
+            return look::plainToolTip(row.change.reason);
         if (index.column() == Address && !row.change.previousAddress.isEmpty())
-            return tr("moved from %1").arg(row.change.previousAddress);
+            return look::plainToolTip(tr("moved from %1").arg(row.change.previousAddress));
         return {};
     case Qt::AccessibleTextRole:
         if (index.column() == ActionColumn)

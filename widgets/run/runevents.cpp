@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "widgets/run/runevents.h"
 
+#include "core/desk/gatejson.h"
+
 #include <QHash>
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -51,41 +53,6 @@ Counts counts(const QJsonValue &value)
             either(object, {"destroy"_L1, "destroys"_L1, "delete"_L1, "remove"_L1})};
 }
 
-gate::Loss loss(const QJsonObject &object)
-{
-    gate::Loss loss{text(object, "rule"_L1), gate::LossClass::Loss, text(object, "text"_L1), text(object, "sanctionedBy"_L1), text(object, "why"_L1)};
-    // A class that nobody knows counts as the worst.
-    for (const gate::LossClass one : {gate::LossClass::Harmless, gate::LossClass::Outage, gate::LossClass::Exposure}) {
-        if (gate::lossClassName(one) == text(object, "class"_L1))
-            loss.lossClass = one;
-    }
-    return loss;
-}
-
-gate::Change change(const QJsonObject &object)
-{
-    gate::Change change;
-    change.address = text(object, "address"_L1);
-    change.type = text(object, "type"_L1);
-    change.actions = texts(object.value("actions"_L1));
-    change.actionReason = text(object, "actionReason"_L1);
-    change.replacePaths = texts(object.value("replacePaths"_L1));
-    change.previousAddress = text(object, "previousAddress"_L1);
-    // Why an entry sanctions says more than the entry, which repeats the address.
-    change.sanctionedBy = object.contains("declaredBy"_L1) ? text(object, "declaredBy"_L1) : text(object, "sanctionedBy"_L1);
-    const QString sanction = text(object, "sanction"_L1);
-    change.sanction = sanction == "refused"_L1      ? gate::Sanction::Refused
-                      : sanction == "sanctioned"_L1 ? gate::Sanction::Sanctioned
-                                                    : gate::Sanction::None;
-    change.reason = text(object, "reason"_L1);
-    change.isImported = object.value("imported"_L1).toBool();
-    change.isDeposed = object.value("deposed"_L1).toBool();
-    const QJsonArray losses = object.value("losses"_L1).toArray();
-    for (const QJsonValue &entry : losses)
-        change.losses.append(loss(entry.toObject()));
-    return change;
-}
-
 GateJudged judgedGate(const QJsonObject &object)
 {
     GateJudged gate;
@@ -95,7 +62,7 @@ GateJudged judgedGate(const QJsonObject &object)
     gate.errors = texts(object.value("errors"_L1));
     const QJsonArray changes = object.value("changes"_L1).toArray();
     for (const QJsonValue &entry : changes)
-        gate.changes.append(change(entry.toObject()));
+        gate.changes.append(desk::parseGateChange(entry.toObject()));
     gate.drifted = texts(object["drift"_L1]["changed"_L1]);
     gate.vanished = texts(object["drift"_L1]["vanished"_L1]);
     const QJsonArray checks = object.value("checks"_L1).toArray();

@@ -36,6 +36,7 @@ QMenu *fillMenuBar(QMenuBar *bar, Workspace *workspace)
         return made;
     };
     QMenu *file = menu(MenuText::tr("&File"), {{"file.new", "file.open", "file.template", "file.sandbox"},
+                                               {"file.stateless"},
                                                {"file.save", "file.save-all"},
                                                {"file.close", "file.close-tree", "file.quit"}});
     const QMenu *edit =

@@ -109,6 +109,7 @@ void MainWindow::makeActions()
     always(actions->add(u"file.template"_s, u"template"_s, tr("Start from a &template…"), {},
                         [this] { startFromTemplate({}); }));
     always(actions->add(u"file.sandbox"_s, u"sandbox"_s, tr("Try the sand&box"), {}, {}));
+    always(actions->add(u"file.stateless"_s, u"folder"_s, tr("Terraform &folder (stateless)…"), {}, {}));
     always(actions->add(u"file.quit"_s, {}, tr("&Quit"), {QKeySequence(Qt::CTRL | Qt::Key_Q)},
                         [this] { close(); }));
 
@@ -182,6 +183,7 @@ void MainWindow::connectPages()
     connect(m_welcome, &Welcome::openAsked, m_workspace->action(u"file.open"_s), &QAction::trigger);
     connect(m_welcome, &Welcome::templateAsked, this, &MainWindow::startFromTemplate);
     connect(m_welcome, &Welcome::sandboxAsked, m_workspace->action(u"file.sandbox"_s), &QAction::trigger);
+    connect(m_welcome, &Welcome::statelessAsked, m_workspace->action(u"file.stateless"_s), &QAction::trigger);
     connect(m_welcome, &Welcome::treeChosen, this, &MainWindow::openAsked);
     connect(m_welcome, &Welcome::newAsked, m_workspace->action(u"file.new"_s), &QAction::trigger);
     for (const auto signal :

@@ -31,7 +31,12 @@ Welcome::Welcome(QWidget *parent)
     sandbox->setToolTip(tr("Opens a copy of the example project; its runs go to a sandbox on this computer"));
     auto *create = new QPushButton(look::icon(u"add"_s), tr("&New project…"));
     connect(create, &QPushButton::clicked, this, &Welcome::newAsked);
-    for (QPushButton *button : {m_open, create, m_template, sandbox})
+    auto *terraform = new QPushButton(look::icon(u"folder"_s), tr("Terrafor&m folder…"));
+    connect(terraform, &QPushButton::clicked, this, &Welcome::statelessAsked);
+    auto *terraformHint = new QLabel(tr("Check, plan and adopt in any Terraform folder, without a state file."));
+    terraformHint->setWordWrap(true);
+    terraformHint->setForegroundRole(QPalette::PlaceholderText);
+    for (QPushButton *button : {m_open, create, m_template, sandbox, terraform})
         button->setAutoDefault(true);
     m_recentTitle->setFont(look::Look::heading(font()));
     m_recentTitle->setBuddy(m_recent);
@@ -55,6 +60,10 @@ Welcome::Welcome(QWidget *parent)
     buttons->addWidget(sandbox);
     buttons->addStretch(1);
     layout->addLayout(buttons);
+    auto *terraformRow = new QHBoxLayout;
+    terraformRow->addWidget(terraform);
+    terraformRow->addWidget(terraformHint, 1);
+    layout->addLayout(terraformRow);
     layout->addSpacing(look::spaceSmall);
     layout->addWidget(m_recentTitle);
     layout->addWidget(m_recent);

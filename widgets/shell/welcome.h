@@ -30,6 +30,7 @@ Q_SIGNALS:
     /// With one of the templates.
     void templateAsked(const QString &name);
     void sandboxAsked();
+    void statelessAsked();
 
 private:
     QListWidget *m_recent;

@@ -74,9 +74,21 @@ void WindowState::setPaletteRecent(const QStringList &ids)
     m_settings.setValue(u"palette"_s, ids);
 }
 
+QVariantMap WindowState::terraformFolders() const
+{
+    return m_settings.value(u"terraformFolders"_s).toMap();
+}
+
+void WindowState::setTerraformFolder(const QString &folder, const QVariantMap &settings)
+{
+    QVariantMap folders = terraformFolders();
+    folders.insert(folder, settings);
+    m_settings.setValue(u"terraformFolders"_s, folders);
+}
+
 void WindowState::forget()
 {
-    for (const QString &key : {u"recent"_s, u"layout"_s, u"found"_s, u"palette"_s})
+    for (const QString &key : {u"recent"_s, u"layout"_s, u"found"_s, u"palette"_s, u"terraformFolders"_s})
         m_settings.remove(key);
 }
 

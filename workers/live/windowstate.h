@@ -24,6 +24,9 @@ public:
     void setFoundSeen(const QString &root, const QString &mark);
     QStringList paletteRecent() const;
     void setPaletteRecent(const QStringList &ids);
+    /// The settings last used for each Terraform folder, by path.
+    QVariantMap terraformFolders() const;
+    void setTerraformFolder(const QString &folder, const QVariantMap &settings);
     /// Everything above, gone.
     void forget();
     int theme() const;

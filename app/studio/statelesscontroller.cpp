@@ -1,0 +1,103 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "app/studio/statelesscontroller.h"
+
+#include "app/studio/wizardcontroller.h"
+#include "workers/desk/statelessenvironment.h"
+#include "workers/live/windowstate.h"
+
+#include <QApplication>
+#include <QtConcurrentRun>
+
+using namespace Qt::StringLiterals;
+
+namespace csis::studio {
+
+StatelessController::StatelessController(Context context) : m_context(std::move(context))
+{
+    using live::RunClient;
+    using stateless::FolderWindow;
+    connect(&m_window, &FolderWindow::runAsked, this, &StatelessController::start);
+    connect(&m_window, &FolderWindow::stopAsked, this, [this] {
+        m_stopAsked = true;
+        m_client.stop();
+    });
+    connect(&m_client, &RunClient::started, this, [this] {
+        if (m_stopAsked)
+            m_client.stop();
+    });
+    connect(&m_client, &RunClient::output, this, [this](const QByteArray &bytes) { m_output += bytes; });
+    connect(&m_client, &RunClient::errorOutput, this, [this](const QByteArray &bytes) {
+        m_log += bytes;
+        m_window.logDocument()->feed(bytes);
+    });
+    connect(&m_client, &RunClient::finished, this, &StatelessController::finish);
+    connect(&m_client, &RunClient::failedToStart, this,
+            [this](const QString &message) { fail(tr("Cannot start cs-image-system: %1").arg(message)); });
+    loadFolders();
+    QtConcurrent::run(awsProfileNames).then(this, [this](const Result<QStringList> &names) {
+        m_window.form()->setProfiles(names.value_or(QStringList()));
+    });
+}
+
+void StatelessController::loadFolders()
+{
+    m_folders = live::WindowState(m_context.stateFile).terraformFolders();
+    m_window.form()->setKnownFolders(m_folders);
+}
+
+void StatelessController::start(desk::StatelessAction action, const desk::StatelessOptions &options)
+{
+    m_options = options;
+    m_stopAsked = false;
+    if (action == desk::StatelessAction::Apply)
+        rememberFolder();
+    QtConcurrent::run(desk::statelessEnvironment, options, m_context.preferences())
+        .then(this, [this, action](const Result<QProcessEnvironment> &environment) {
+            const QString program = m_context.program();
+            if (m_stopAsked)
+                fail({});
+            else if (!environment)
+                fail(environment.error().message);
+            else if (program.isEmpty())
+                fail(tr("Cannot find cs-image-system. Install it next to Studio or on PATH."));
+            else if (!m_approvalDirectory.isValid())
+                fail(tr("Cannot create a temporary directory: %1").arg(m_approvalDirectory.errorString()));
+            else
+                m_client.start(program,
+                               m_options.arguments(action, m_approvalDirectory.filePath(u"approval"_s)),
+                               m_options.folder, *environment);
+        });
+}
+
+void StatelessController::finish(int exitCode)
+{
+    QtConcurrent::run(desk::parseStatelessReport, std::exchange(m_output, {}), std::exchange(m_log, {}))
+        .then(this, [this, exitCode](desk::StatelessReport report) {
+            if (exitCode <= 0 || report.error.isEmpty())
+                report.error = tr("cs-image-system ended without a result.");
+            // A mistyped estate finds no resources, and must not replace the remembered name.
+            if (report.plan && (report.plan->known > 0 || !m_folders.contains(m_options.folder)))
+                rememberFolder();
+            m_window.finishRun(exitCode, report);
+            if (!m_window.isBusy() && m_context.preferences().notify)
+                QApplication::alert(&m_window);
+        });
+}
+
+void StatelessController::fail(const QString &message)
+{
+    m_window.finishRun(1, {{}, {}, message});
+}
+
+void StatelessController::rememberFolder()
+{
+    m_folders.insert(m_options.folder, m_options.toSettings());
+    m_window.form()->setKnownFolders(m_folders);
+    if (m_context.preferences().rememberTrees)
+        live::WindowState(m_context.stateFile).setTerraformFolder(m_options.folder, m_options.toSettings());
+}
+
+} // namespace csis::studio
+
+#include "moc_statelesscontroller.cpp"

@@ -1,0 +1,132 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "app/studio/languages.h"
+#include "tests/shell/userinput.h"
+#include "tests/support/wholerun.h"
+#include "widgets/stateless/applydialog.h"
+#include "widgets/stateless/folderwindow.h"
+
+#include <QTemporaryDir>
+
+namespace csis::test {
+
+/// Studio and an empty folder, with the steps that a user takes in the Terraform folder window.
+struct FolderUser
+{
+    QTemporaryDir folder{QDir::tempPath() + u"/csis network-XXXXXX"_s};
+    Studio studio;
+    stateless::FolderWindow *window = nullptr;
+
+    FolderUser()
+    {
+        csis::studio::installLanguages(QLocale(QLocale::English));
+        look::Look::instance().install(*qApp);
+        studio.controller().setSurveying(false);
+        studio.controller().setCommandLine(environment("CSIS_PROGRAM"));
+        studio.controller().show();
+    }
+
+    void open()
+    {
+        if (studio.session().isOpen())
+            runFromPalette(studio, u"Terraform folder"_s);
+        else
+            click(studio.window(), u"Terraform folder…"_s);
+        for (QWidget *widget : QApplication::topLevelWidgets())
+            window = window ? window : qobject_cast<stateless::FolderWindow *>(widget);
+        QVERIFY(window);
+        activate(*window);
+        QCOMPARE(window->focusWidget(), named(u"Folder"_s));
+        type(u"Folder"_s, folder.path());
+    }
+
+    void write(const QByteArray &resources) const
+    {
+        QVERIFY(writeBytes(folder.filePath(u"main.tf"_s),
+                           "provider \"aws\" { region = \"us-east-2\" }\n" + resources));
+    }
+
+    template<class Widget = QWidget> Widget *named(const QString &name) const
+    {
+        for (Widget *widget : window->findChildren<Widget *>()) {
+            if (widget->accessibleName() == name)
+                return widget;
+        }
+        qFatal("No widget is named %s", qPrintable(name));
+    }
+
+    void type(const QString &name, const QString &text) const
+    {
+        QTest::keyClick(named(name), Qt::Key_A, Qt::ControlModifier);
+        QTest::keyClicks(named(name), text);
+    }
+
+    /// The rows of a list, with "|" between the cells.
+    QStringList rows(const QString &name) const
+    {
+        const QAbstractItemModel *model = named<QTreeView>(name)->model();
+        QStringList lines(model->rowCount());
+        for (int row = 0; row < model->rowCount(); ++row) {
+            for (int column = 0; column < model->columnCount(); ++column)
+                lines[row] += (column > 0 ? u"|"_s : QString()) + model->index(row, column).data().toString();
+        }
+        return lines;
+    }
+
+    void toggle(const QString &name, const QString &text) const
+    {
+        auto *list = named<QTreeWidget>(name);
+        const QStringList all = rows(name);
+        QVERIFY2(list->isVisible() && all.filter(text).size() == 1, qPrintable(all.join(u'\n')));
+        list->setCurrentItem(list->topLevelItem(int(all.indexOf(all.filter(text).first()))));
+        QTest::keyClick(list, Qt::Key_Space);
+    }
+
+    bool canApply() const { return button(*window, u"Apply…"_s)->isEnabled(); }
+    QString logText() const { return window->logDocument()->plainText(); }
+
+    void expect(const QString &message) const
+    {
+        QTRY_VERIFY_WITH_TIMEOUT(!window->isBusy(), 400'000);
+        const QString shown = window->findChild<look::MessageBar *>()->text();
+        QVERIFY2(shown.contains(message), qPrintable(shown + u'\n' + logText().right(800)));
+    }
+
+    void plan(const QString &message) const
+    {
+        click(*window, u"Plan"_s);
+        expect(message);
+    }
+
+    void apply(const QString &summary) const
+    {
+        click(*window, u"Apply…"_s);
+        click(*window, u"Apply: "_s + summary);
+    }
+};
+
+/// A project's sandbox, queried independently of the program under test.
+struct RunningSandbox
+{
+    QString project;
+    QMap<QString, QString> variables = startSandbox(project);
+
+    ~RunningSandbox() { runProgram({u"sandbox"_s, u"stop"_s}, project); }
+
+    /// Evaluates a Python expression that uses the clients `ec2` and `iam`.
+    QString query(const QString &expression) const
+    {
+        const QString code =
+            u"import boto3\nec2, iam = (boto3.client(s, 'us-east-2', endpoint_url='%1') for s in ('ec2', 'iam'))\nprint(%2)"_s;
+        return runCommand(environment("CSIS_SANDBOX_PYTHON"), {u"-c"_s, code.arg(endpoint(), expression)},
+                          project, variables)
+            .all()
+            .trimmed();
+    }
+
+    QString endpoint() const { return variables.value(u"AWS_ENDPOINT_URL"_s); }
+};
+
+} // namespace csis::test

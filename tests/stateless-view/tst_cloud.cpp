@@ -1,0 +1,69 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "tests/stateless-view/folderuser.h"
+
+using namespace csis;
+using namespace csis::test;
+
+/// Uses the Cloud target without a project. The emulator simulates the account of a profile.
+class TestFolderCloud : public QObject
+{
+    Q_OBJECT
+private Q_SLOTS:
+    void onlyTheReviewedPlanIsApplied()
+    {
+        if (const QByteArray lacks = missing(); !lacks.isEmpty())
+            QSKIP(lacks.constData());
+        const QTest::ThrowOnFailEnabler stopAtFirstFailure;
+        FolderUser user;
+        const RunningSandbox aws{user.studio.tree()};
+        QVERIFY(aws.endpoint().startsWith("http://127.0.0.1:"_L1));
+        user.studio.write(u"aws-config"_s,
+                          "[profile lab]\naws_access_key_id = test\naws_secret_access_key = test\n");
+        for (const auto &[name, value] : aws.variables.asKeyValueRange())
+            qputenv(qPrintable(name), value.toUtf8());
+        qputenv("AWS_CONFIG_FILE", user.studio.path(u"aws-config"_s).toUtf8());
+        qputenv("AWS_SHARED_CREDENTIALS_FILE", user.studio.path(u"no-credentials"_s).toUtf8());
+        const auto declareVolumes = [&user](int count) {
+            user.write("resource \"aws_ebs_volume\" \"data\" {\n  availability_zone = \"us-east-2a\"\n  size "
+                       "= 7\n  encrypted = true\n  count = " +
+                       QByteArray::number(count) + "\n}\n");
+        };
+        const QString tagged =
+            u"[bool(v.get('Tags')) for v in ec2.describe_volumes()['Volumes'] if v['Size'] == 7]"_s;
+        declareVolumes(1);
+        user.open();
+        user.type(u"Estate"_s, u"disks"_s);
+        user.type(u"AWS profile"_s, u"lab"_s);
+        user.plan(u"create 1."_s);
+        QCOMPARE(user.window->findChild<run::TargetStrip *>()->text(), u"Cloud · 123456789012 (us-east-2)"_s);
+        declareVolumes(2);
+        user.apply(u"create 1"_s);
+        user.expect(u"Nothing was applied"_s);
+        QCOMPARE(aws.query(tagged), u"[]"_s);
+        user.plan(u"create 2."_s);
+        user.apply(u"create 2"_s);
+        user.expect(u"Applied"_s);
+
+        declareVolumes(1);
+        user.plan(u"The gate blocked"_s);
+        keepPictures(user.window, u"folder-destroy"_s);
+        user.toggle(u"Blocked changes"_s, u"Allow destroy|aws_ebs_volume.data[1]"_s);
+        user.plan(u"passed this plan: destroy 1."_s);
+        click(*user.window, u"Apply…"_s);
+        user.type(u"Name of the estate"_s, u"disks"_s);
+        click(*user.window, u"Apply: destroy 1"_s);
+        user.expect(u"Applied"_s);
+        QCOMPARE(aws.query(tagged), u"[True]"_s);
+
+        declareVolumes(0);
+        QTest::keyClick(user.named(u"Resources no longer declared"_s), Qt::Key_End);
+        user.plan(u"passed this plan: release 1."_s);
+        user.apply(u"release 1"_s);
+        user.expect(u"Applied"_s);
+        QCOMPARE(aws.query(tagged), u"[False]"_s);
+    }
+};
+
+CSIS_WIDGET_TEST_MAIN(TestFolderCloud)
+#include "tst_cloud.moc"
