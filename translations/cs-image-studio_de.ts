@@ -1839,6 +1839,48 @@
     </message>
 </context>
 <context>
+    <name>csis::desk::StatelessOptions</name>
+    <message>
+        <source>Choose a folder, or enter its full path.</source>
+        <translation>Wählen Sie einen Ordner oder geben Sie seinen vollständigen Pfad ein.</translation>
+    </message>
+    <message>
+        <source>Variable %1 must have the form NAME=VALUE.</source>
+        <translation>Variable %1 muss die Form NAME=WERT haben.</translation>
+    </message>
+    <message>
+        <source>Cannot open the folder %1. Check its path and permissions.</source>
+        <translation>Der Ordner %1 lässt sich nicht öffnen. Prüfen Sie Pfad und Berechtigungen.</translation>
+    </message>
+</context>
+<context>
+    <name>csis::desk::StatelessPlan</name>
+    <message>
+        <source>create %1</source>
+        <translation>anlegen %1</translation>
+    </message>
+    <message>
+        <source>change %1</source>
+        <translation>ändern %1</translation>
+    </message>
+    <message>
+        <source>replace %1</source>
+        <translation>ersetzen %1</translation>
+    </message>
+    <message>
+        <source>destroy %1</source>
+        <translation>zerstören %1</translation>
+    </message>
+    <message>
+        <source>move %1</source>
+        <translation>verschieben %1</translation>
+    </message>
+    <message>
+        <source>release %1</source>
+        <translation>freigeben %1</translation>
+    </message>
+</context>
+<context>
     <name>csis::editor::CompletionPopup</name>
     <message>
         <source>Proposals</source>
@@ -5190,6 +5232,10 @@ Nachher:
     <message>
         <source>Same as the file on disk.</source>
         <translation>Wie die gespeicherte Datei.</translation>
+    </message>
+    <message>
+        <source>against sandbox</source>
+        <translation>gegen die Sandbox</translation>
     </message>
 </context>
 <context>
@@ -8987,6 +9033,10 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <source>Type a command</source>
         <translation>Befehl eingeben</translation>
     </message>
+    <message>
+        <source>Terraform &amp;folder (stateless)…</source>
+        <translation>Terra&amp;form-Ordner (zustandslos)…</translation>
+    </message>
 </context>
 <context>
     <name>csis::shell::ManualWindow</name>
@@ -10251,6 +10301,14 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <source>&amp;New project…</source>
         <translation>&amp;Neues Projekt …</translation>
     </message>
+    <message>
+        <source>Terrafor&amp;m folder…</source>
+        <translation>Terrafor&amp;m-Ordner…</translation>
+    </message>
+    <message>
+        <source>Check, plan and adopt in any Terraform folder, without a state file.</source>
+        <translation>In jedem Terraform-Ordner prüfen, planen und übernehmen, ohne Zustandsdatei.</translation>
+    </message>
 </context>
 <context>
     <name>csis::shell::Workspace</name>
@@ -10730,6 +10788,544 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
     </message>
 </context>
 <context>
+    <name>csis::stateless::AdoptionTab</name>
+    <message>
+        <source>Adoption candidates</source>
+        <translation>Kandidaten zur Übernahme</translation>
+    </message>
+    <message>
+        <source>Adopt as</source>
+        <translation>Übernehmen als</translation>
+    </message>
+    <message>
+        <source>Existing resource</source>
+        <translation>Vorhandene Ressource</translation>
+    </message>
+    <message>
+        <source>Match</source>
+        <translation>Übereinstimmung</translation>
+    </message>
+    <message>
+        <source>Select the existing resources that this folder should manage instead of creating new ones, then plan again. The apply tags them and changes them to match the configuration.</source>
+        <translation>Wählen Sie die vorhandenen Ressourcen, die dieser Ordner verwalten soll, statt neue zu erstellen, und planen Sie erneut. Beim Anwenden erhalten sie Tags und werden an die Konfiguration angepasst.</translation>
+    </message>
+    <message>
+        <source>Filter</source>
+        <translation>Filter</translation>
+    </message>
+    <message>
+        <source>Resources without an estate</source>
+        <translation>Ressourcen ohne Bestand</translation>
+    </message>
+    <message>
+        <source>Type</source>
+        <translation>Typ</translation>
+    </message>
+    <message>
+        <source>ID</source>
+        <translation>ID</translation>
+    </message>
+    <message>
+        <source>Region</source>
+        <translation>Region</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>Name</translation>
+    </message>
+    <message>
+        <source>Address</source>
+        <translation>Adresse</translation>
+    </message>
+    <message>
+        <source>Address, such as aws_vpc.main</source>
+        <translation>Adresse, etwa aws_vpc.main</translation>
+    </message>
+    <message>
+        <source>ID, or select a resource below</source>
+        <translation>ID, oder unten eine Ressource wählen</translation>
+    </message>
+    <message>
+        <source>Add</source>
+        <translation>Hinzufügen</translation>
+    </message>
+    <message>
+        <source>Entered by you</source>
+        <translation>Von Ihnen eingegeben</translation>
+    </message>
+    <message>
+        <source>The name is taken: adopt it, or use another name</source>
+        <translation>Der Name ist vergeben: übernehmen oder anderen Namen verwenden</translation>
+    </message>
+    <message>
+        <source>Resources without an estate: not searched</source>
+        <translation>Ressourcen ohne Bestand: nicht gesucht</translation>
+    </message>
+    <message>
+        <source>Resources without an estate, of the searched types (%1)</source>
+        <translation>Ressourcen ohne Bestand, nur durchsuchte Typen (%1)</translation>
+    </message>
+    <message>
+        <source>Use the filter to see more</source>
+        <translation>Filtern Sie, um weitere zu sehen</translation>
+    </message>
+</context>
+<context>
+    <name>csis::stateless::ApplyDialog</name>
+    <message>
+        <source>Destroyed or replaced</source>
+        <translation>Wird gelöscht oder ersetzt</translation>
+    </message>
+    <message>
+        <source>Loss or exposure of data</source>
+        <translation>Verlust oder Offenlegung von Daten</translation>
+    </message>
+    <message>
+        <source>Outages</source>
+        <translation>Ausfälle</translation>
+    </message>
+    <message>
+        <source>Released from the estate</source>
+        <translation>Wird aus dem Bestand freigegeben</translation>
+    </message>
+    <message>
+        <source>Adopted</source>
+        <translation>Wird übernommen</translation>
+    </message>
+    <message>
+        <source>Created, although a similar resource exists</source>
+        <translation>Wird erstellt, obwohl eine ähnliche Ressource existiert</translation>
+    </message>
+    <message>
+        <source>Apply the plan</source>
+        <translation>Plan anwenden</translation>
+    </message>
+    <message>
+        <source>Apply this plan to estate %1 in the sandbox?</source>
+        <translation>Diesen Plan auf Bestand %1 in der Sandbox anwenden?</translation>
+    </message>
+    <message>
+        <source>Apply this plan to estate %1 in AWS account %2?</source>
+        <translation>Diesen Plan auf Bestand %1 im AWS-Konto %2 anwenden?</translation>
+    </message>
+    <message>
+        <source>This estate has no resources yet. If the folder was applied before, with a state or under another estate name, this creates duplicates.</source>
+        <translation>Dieser Bestand hat noch keine Ressourcen. Wurde der Ordner schon mit einer Zustandsdatei oder unter einem anderen Bestandsnamen angewendet, entstehen Duplikate.</translation>
+    </message>
+    <message>
+        <source>Consequences</source>
+        <translation>Folgen</translation>
+    </message>
+    <message>
+        <source>Apply: %1</source>
+        <translation>Anwenden: %1</translation>
+    </message>
+    <message>
+        <source>Name of the estate</source>
+        <translation>Name des Bestands</translation>
+    </message>
+    <message>
+        <source>This cannot be undone. To confirm, type: %1</source>
+        <translation>Das lässt sich nicht rückgängig machen. Geben Sie zur Bestätigung ein: %1</translation>
+    </message>
+</context>
+<context>
+    <name>csis::stateless::ChangesTab</name>
+    <message>
+        <source>Blocked changes</source>
+        <translation>Blockierte Änderungen</translation>
+    </message>
+    <message>
+        <source>Your decision</source>
+        <translation>Ihre Entscheidung</translation>
+    </message>
+    <message>
+        <source>Resource</source>
+        <translation>Ressource</translation>
+    </message>
+    <message>
+        <source>Consequence</source>
+        <translation>Folge</translation>
+    </message>
+    <message>
+        <source>Planned changes</source>
+        <translation>Geplante Änderungen</translation>
+    </message>
+    <message>
+        <source>It is deleted with its data, and created again</source>
+        <translation>Sie wird samt Daten gelöscht und neu erstellt</translation>
+    </message>
+    <message>
+        <source>It is deleted with its data</source>
+        <translation>Sie wird samt Daten gelöscht</translation>
+    </message>
+    <message>
+        <source>Allow destroy</source>
+        <translation>Löschen erlauben</translation>
+    </message>
+    <message>
+        <source>Ignore</source>
+        <translation>Ignorieren</translation>
+    </message>
+    <message>
+        <source>It stays; someone else manages it</source>
+        <translation>Sie bleibt; jemand anderes verwaltet sie</translation>
+    </message>
+    <message>
+        <source>Allow change</source>
+        <translation>Änderung erlauben</translation>
+    </message>
+    <message>
+        <source>Allow failed check</source>
+        <translation>Fehlgeschlagene Prüfung erlauben</translation>
+    </message>
+    <message>
+        <source>Its condition is not met</source>
+        <translation>Ihre Bedingung ist nicht erfüllt</translation>
+    </message>
+</context>
+<context>
+    <name>csis::stateless::FolderForm</name>
+    <message>
+        <source>A folder with .tf files</source>
+        <translation>Ein Ordner mit .tf-Dateien</translation>
+    </message>
+    <message>
+        <source>The name in the ownership tags. Always use the same name for this folder.</source>
+        <translation>Der Name in den Besitz-Tags. Verwenden Sie für diesen Ordner immer denselben Namen.</translation>
+    </message>
+    <message>
+        <source>Cloud: your AWS account</source>
+        <translation>Cloud: Ihr AWS-Konto</translation>
+    </message>
+    <message>
+        <source>Choose a target</source>
+        <translation>Ziel wählen</translation>
+    </message>
+    <message>
+        <source>Default credentials</source>
+        <translation>Standard-Zugangsdaten</translation>
+    </message>
+    <message>
+        <source>Used by provider blocks that name no profile</source>
+        <translation>Gilt für Provider-Blöcke, die kein Profil nennen</translation>
+    </message>
+    <message>
+        <source>Lets only one apply run at a time. Requires a record store.</source>
+        <translation>Verhindert gleichzeitiges Anwenden. Erfordert eine Datensatzablage.</translation>
+    </message>
+    <message>
+        <source>NAME=VALUE, one per line</source>
+        <translation>NAME=WERT, eine pro Zeile</translation>
+    </message>
+    <message>
+        <source>One per line</source>
+        <translation>Eine pro Zeile</translation>
+    </message>
+    <message>
+        <source>Folder setting, or destroy</source>
+        <translation>Ordnereinstellung, sonst löschen</translation>
+    </message>
+    <message>
+        <source>Destroy, if allowed</source>
+        <translation>Löschen, falls erlaubt</translation>
+    </message>
+    <message>
+        <source>Keep</source>
+        <translation>Behalten</translation>
+    </message>
+    <message>
+        <source>Keep and report</source>
+        <translation>Behalten und melden</translation>
+    </message>
+    <message>
+        <source>Release from the estate</source>
+        <translation>Aus dem Bestand freigeben</translation>
+    </message>
+    <message>
+        <source>&amp;Folder</source>
+        <translation>&amp;Ordner</translation>
+    </message>
+    <message>
+        <source>&amp;Estate</source>
+        <translation>&amp;Bestand</translation>
+    </message>
+    <message>
+        <source>&amp;Target</source>
+        <translation>&amp;Ziel</translation>
+    </message>
+    <message>
+        <source>A&amp;WS profile</source>
+        <translation>A&amp;WS-Profil</translation>
+    </message>
+    <message>
+        <source>&amp;Record store (optional)</source>
+        <translation>&amp;Datensatzablage (optional)</translation>
+    </message>
+    <message>
+        <source>&amp;Variables</source>
+        <translation>&amp;Variablen</translation>
+    </message>
+    <message>
+        <source>Varia&amp;ble files</source>
+        <translation>Variablenda&amp;teien</translation>
+    </message>
+    <message>
+        <source>Resources &amp;no longer declared</source>
+        <translation>&amp;Nicht mehr deklarierte Ressourcen</translation>
+    </message>
+    <message>
+        <source>Browse: %1</source>
+        <translation>Auswählen: %1</translation>
+    </message>
+    <message>
+        <source>Sandbox of %1</source>
+        <translation>Sandbox von %1</translation>
+    </message>
+    <message>
+        <source>%1 (set in the folder)</source>
+        <translation>%1 (im Ordner festgelegt)</translation>
+    </message>
+    <message>
+        <source>A name for these resources</source>
+        <translation>Ein Name für diese Ressourcen</translation>
+    </message>
+    <message>
+        <source>Directory or s3://BUCKET/PREFIX</source>
+        <translation>Verzeichnis oder s3://BUCKET/PREFIX</translation>
+    </message>
+    <message>
+        <source>Take a lease while applying</source>
+        <translation>Beim Anwenden sperren</translation>
+    </message>
+    <message>
+        <source>Search for resources to adopt</source>
+        <translation>Ressourcen zur Übernahme suchen</translation>
+    </message>
+</context>
+<context>
+    <name>csis::stateless::FolderWindow</name>
+    <message>
+        <source>Problems</source>
+        <translation>Probleme</translation>
+    </message>
+    <message>
+        <source>Notes</source>
+        <translation>Hinweise</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>Schließen</translation>
+    </message>
+    <message>
+        <source>The command is running</source>
+        <translation>Der Befehl läuft</translation>
+    </message>
+    <message>
+        <source>Check reads the folder and lists what stateless mode does not support. It needs no credentials.</source>
+        <translation>„Prüfen“ liest den Ordner und listet auf, was der zustandslose Modus nicht unterstützt. Zugangsdaten sind nicht nötig.</translation>
+    </message>
+    <message>
+        <source>Log</source>
+        <translation>Protokoll</translation>
+    </message>
+    <message>
+        <source>Checking…</source>
+        <translation>Wird geprüft…</translation>
+    </message>
+    <message>
+        <source>Planning…</source>
+        <translation>Wird geplant…</translation>
+    </message>
+    <message>
+        <source>Applying…</source>
+        <translation>Wird angewendet …</translation>
+    </message>
+    <message>
+        <source>The apply is already stopping. Forcing it can leave resources without ownership tags or records.</source>
+        <translation>Das Anwenden wird bereits gestoppt. Ein erzwungener Stopp kann Ressourcen ohne Besitz-Tags oder Datensätze hinterlassen.</translation>
+    </message>
+    <message>
+        <source>Force stop</source>
+        <translation>Stopp erzwingen</translation>
+    </message>
+    <message>
+        <source>Stopping after the current operations…</source>
+        <translation>Wird nach den laufenden Vorgängen gestoppt…</translation>
+    </message>
+    <message>
+        <source>Stopped. Nothing was changed.</source>
+        <translation>Gestoppt. Nichts wurde geändert.</translation>
+    </message>
+    <message>
+        <source>Enter an estate name. It marks the resources of this folder, so use the same name every time.</source>
+        <translation>Geben Sie einen Bestandsnamen ein. Er kennzeichnet die Ressourcen dieses Ordners; verwenden Sie daher immer denselben.</translation>
+    </message>
+    <message>
+        <source>This folder cannot run in stateless mode. Fix the errors and check again.</source>
+        <translation>Dieser Ordner eignet sich nicht für den zustandslosen Modus. Beheben Sie die Fehler und prüfen Sie erneut.</translation>
+    </message>
+    <message>
+        <source>No errors, %1 undecided. Plan to decide.</source>
+        <translation>Keine Fehler, %1 offen. Ein Plan klärt die offenen Punkte.</translation>
+    </message>
+    <message>
+        <source>This folder can run in stateless mode.</source>
+        <translation>Dieser Ordner eignet sich für den zustandslosen Modus.</translation>
+    </message>
+    <message>
+        <source>Blocked: a resource with the same name already exists. Adopt it or use another name, then plan again.</source>
+        <translation>Blockiert: Eine Ressource mit diesem Namen existiert bereits. Übernehmen Sie sie oder verwenden Sie einen anderen Namen, und planen Sie erneut.</translation>
+    </message>
+    <message>
+        <source>The gate blocked this plan. Allow each blocked change or edit the configuration, then plan again.</source>
+        <translation>Das Gate hat diesen Plan blockiert. Erlauben Sie jede blockierte Änderung oder ändern Sie die Konfiguration, und planen Sie erneut.</translation>
+    </message>
+    <message>
+        <source>The gate blocked this plan.</source>
+        <translation>Das Gate hat diesen Plan blockiert.</translation>
+    </message>
+    <message>
+        <source>The gate passed this plan: %1.</source>
+        <translation>Das Gate hat diesen Plan zugelassen: %1.</translation>
+    </message>
+    <message>
+        <source>Nothing to apply.</source>
+        <translation>Nichts anzuwenden.</translation>
+    </message>
+    <message>
+        <source>Similar resources already exist; see Adoption.</source>
+        <translation>Ähnliche Ressourcen existieren bereits; siehe „Übernahme“.</translation>
+    </message>
+    <message>
+        <source>Resources that are no longer declared are kept; see Notes.</source>
+        <translation>Nicht mehr deklarierte Ressourcen bleiben erhalten; siehe „Hinweise“.</translation>
+    </message>
+    <message>
+        <source>Some types could not be checked for removed resources; see Notes.</source>
+        <translation>Einige Typen ließen sich nicht auf entfernte Ressourcen prüfen; siehe „Hinweise“.</translation>
+    </message>
+    <message>
+        <source>No changes: estate %1 matches the configuration.</source>
+        <translation>Keine Änderungen: Bestand %1 entspricht der Konfiguration.</translation>
+    </message>
+    <message>
+        <source>Applied to estate %1: %2.</source>
+        <translation>Auf Bestand %1 angewendet: %2.</translation>
+    </message>
+    <message>
+        <source>Nothing was applied, because the folder or its resources changed after you reviewed the plan. Plan again.</source>
+        <translation>Nichts wurde angewendet, weil sich der Ordner oder seine Ressourcen seit dem geprüften Plan geändert haben. Planen Sie erneut.</translation>
+    </message>
+    <message>
+        <source>The apply did not finish. Plan again to see what remains.</source>
+        <translation>Das Anwenden wurde nicht abgeschlossen. Planen Sie erneut, um zu sehen, was noch aussteht.</translation>
+    </message>
+    <message>
+        <source>Changes</source>
+        <translation>Änderungen</translation>
+    </message>
+    <message>
+        <source>Adoption</source>
+        <translation>Übernahme</translation>
+    </message>
+    <message>
+        <source>This plan is out of date. Plan again to include your choices.</source>
+        <translation>Dieser Plan ist veraltet. Planen Sie erneut, damit Ihre Auswahl berücksichtigt wird.</translation>
+    </message>
+    <message>
+        <source>Stateless mode finds resources by their tags and ignores the folder&apos;s state. Choose a folder and an estate, then plan. Nothing changes until you confirm an apply.</source>
+        <translation>Der zustandslose Modus findet Ressourcen anhand ihrer Tags und ignoriert die Zustandsdatei des Ordners. Wählen Sie Ordner und Bestand und planen Sie dann. Nichts ändert sich, bevor Sie das Anwenden bestätigen.</translation>
+    </message>
+    <message>
+        <source>no real cloud</source>
+        <translation>keine echte Cloud</translation>
+    </message>
+    <message>
+        <source>your AWS account</source>
+        <translation>Ihr AWS-Konto</translation>
+    </message>
+    <message>
+        <source>Terraform folder</source>
+        <translation>Terraform-Ordner</translation>
+    </message>
+    <message>
+        <source>An apply is running. The window can close when it has succeeded. To end it early, use Stop.</source>
+        <translation>Ein Plan wird gerade angewendet. Das Fenster kann sich nach erfolgreichem Abschluss schließen. Mit „Stopp“ brechen Sie vorher ab.</translation>
+    </message>
+    <message>
+        <source>Close when finished</source>
+        <translation>Nach Abschluss schließen</translation>
+    </message>
+    <message>
+        <source>&amp;Check</source>
+        <translation>&amp;Prüfen</translation>
+    </message>
+    <message>
+        <source>&amp;Plan</source>
+        <translation>P&amp;lanen</translation>
+    </message>
+    <message>
+        <source>&amp;Apply…</source>
+        <translation>&amp;Anwenden…</translation>
+    </message>
+    <message>
+        <source>&amp;Stop</source>
+        <translation>&amp;Stopp</translation>
+    </message>
+</context>
+<context>
+    <name>csis::stateless::ReportView</name>
+    <message>
+        <source>Errors</source>
+        <translation>Fehler</translation>
+    </message>
+    <message>
+        <source>Warnings</source>
+        <translation>Warnungen</translation>
+    </message>
+    <message>
+        <source>Undecided until you plan</source>
+        <translation>Offen bis zum Plan</translation>
+    </message>
+    <message>
+        <source>No errors, and nothing undecided.</source>
+        <translation>Keine Fehler und keine offenen Punkte.</translation>
+    </message>
+    <message>
+        <source>Blocked by the gate</source>
+        <translation>Vom Gate blockiert</translation>
+    </message>
+    <message>
+        <source>Released: the ownership tags are removed and the resource stays</source>
+        <translation>Freigegeben: Die Besitz-Tags werden entfernt, die Ressource bleibt</translation>
+    </message>
+    <message>
+        <source>Kept, although no longer declared</source>
+        <translation>Behalten, obwohl nicht mehr deklariert</translation>
+    </message>
+    <message>
+        <source>Moved</source>
+        <translation>Verschoben</translation>
+    </message>
+    <message>
+        <source>Notes</source>
+        <translation>Hinweise</translation>
+    </message>
+    <message>
+        <source>Types not searched for resources to adopt</source>
+        <translation>Nicht nach Ressourcen zur Übernahme durchsuchte Typen</translation>
+    </message>
+    <message>
+        <source>Other estates and their resource counts</source>
+        <translation>Andere Bestände und die Anzahl ihrer Ressourcen</translation>
+    </message>
+    <message>
+        <source>Types searched for resources to adopt</source>
+        <translation>Nach Ressourcen zur Übernahme durchsuchte Typen</translation>
+    </message>
+</context>
+<context>
     <name>csis::stateserver::LoginForm</name>
     <message>
         <source>Server</source>
@@ -11002,6 +11598,25 @@ Stellen Sie sicher, dass der Vorgang beendet ist. Läuft er noch, kann er seinen
     <message>
         <source>Following a run that was started outside this window.</source>
         <translation>Ein außerhalb dieses Fensters gestarteter Lauf wird verfolgt.</translation>
+    </message>
+</context>
+<context>
+    <name>csis::studio::StatelessController</name>
+    <message>
+        <source>Cannot start cs-image-system: %1</source>
+        <translation>cs-image-system lässt sich nicht starten: %1</translation>
+    </message>
+    <message>
+        <source>Cannot find cs-image-system. Install it next to Studio or on PATH.</source>
+        <translation>cs-image-system wurde nicht gefunden. Installieren Sie es neben Studio oder im PATH.</translation>
+    </message>
+    <message>
+        <source>Cannot create a temporary directory: %1</source>
+        <translation>Temporäres Verzeichnis lässt sich nicht erstellen: %1</translation>
+    </message>
+    <message>
+        <source>cs-image-system ended without a result.</source>
+        <translation>cs-image-system wurde ohne Ergebnis beendet.</translation>
     </message>
 </context>
 <context>
