@@ -4,6 +4,7 @@
 
 #include "app/serverpanel/stateservercontroller.h"
 #include "app/studio/commandcontroller.h"
+#include "app/studio/sandboxpreview.h"
 #include "app/studio/statelesscontroller.h"
 #include "app/studio/wizardcontroller.h"
 #include "widgets/preview/previewview.h"
@@ -39,6 +40,7 @@ Controller::Controller(const QString &tree, const QStringList &overlays, const Q
     connectDesk();
     connectRunsPage();
     addStateServerTab();
+    new SandboxPreview(&m_window);
     m_window.setRecent(windowState().recentTrees());
     m_window.setTemplates(live::exampleNames(examples()));
 }

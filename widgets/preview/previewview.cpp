@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "widgets/preview/previewview.h"
 
+#include "core/lifecycle/sandboxed.h"
 #include "widgets/look/elidedlabel.h"
 #include "widgets/look/emptystate.h"
 #include "widgets/look/icons.h"
@@ -197,9 +198,38 @@ Shape PreviewView::shape() const
 void PreviewView::setBase(Base base)
 {
     m_base = base;
+    m_sandboxFiles.reset();
+    if (base == Base::Sandbox)
+        Q_EMIT sandboxFilesAsked();
     if (base == Base::Commit)
         Q_EMIT committedAsked(); // there may be a newer one than was read last
     compareAgain();
+}
+
+void PreviewView::offerSandbox(bool available)
+{
+    constexpr int index = int(Base::Sandbox);
+    if (!available) {
+        if (m_base == Base::Sandbox)
+            m_baseBox->setCurrentIndex(int(Base::Disk));
+        m_baseBox->removeItem(index);
+    } else if (m_base == Base::Sandbox) {
+        Q_EMIT sandboxFilesAsked();
+    } else if (m_baseBox->count() == index) {
+        m_baseBox->addItem(tr("against sandbox"));
+        if (m_base == Base::Disk)
+            m_baseBox->setCurrentIndex(index);
+    }
+}
+
+void PreviewView::setSandboxFiles(const ComparisonPtr &files)
+{
+    if (m_base != Base::Sandbox)
+        return;
+    const ComparisonPtr before = std::exchange(m_sandboxFiles, files);
+    compareAgain();
+    if (before && m_against && follows())
+        showEditedLines(*before);
 }
 
 void PreviewView::setCommitted(const StoredFiles &files, const QString &error)
@@ -220,13 +250,21 @@ void PreviewView::compareAgain()
 {
     if (!m_against)
         return;
+    const QString path = m_path;
     m_model->setComparison(effective());
+    // Stay on the same file when switching to or from the sandbox's copy.
+    const QString prefix = lifecycle::sandboxFolder + u"/"_s;
+    const QString counterpart = path.startsWith(prefix) ? path.sliced(prefix.size()) : QString(prefix + path);
+    if (m_model->shown()->file(counterpart))
+        showFile(counterpart);
     refreshCode();
     refreshCount();
 }
 
 ComparisonPtr PreviewView::effective() const
 {
+    if (m_sandboxFiles)
+        return m_sandboxFiles;
     return m_base == Base::Commit && m_committed ? comparison(against(*m_against, *m_committed), m_model->shown()) : m_against;
 }
 
@@ -245,6 +283,8 @@ void PreviewView::setComparison(const ComparisonPtr &comparison)
     m_code->setStale(false);
     m_tree->setEnabled(true);
     m_against = comparison;
+    if (m_base == Base::Sandbox)
+        Q_EMIT sandboxFilesAsked();
     m_model->setComparison(effective());
     m_stack->setCurrentIndex(m_model->files().isEmpty() ? 1 : 0);
     if (first) {
@@ -296,6 +336,7 @@ void PreviewView::clear()
     setEnvironment({});
     m_against.reset();
     m_committed.reset();
+    offerSandbox(false);
     m_baseBox->setCurrentIndex(int(Base::Disk));
     m_model->setFiles({});
     m_stack->setCurrentIndex(1);

@@ -29,7 +29,7 @@ class CodeView;
 class SideBySide;
 
 /// What the emission is compared with.
-enum class Base { Disk, Commit };
+enum class Base { Disk, Commit, Sandbox };
 /// How a file is shown.
 enum class Shape { Text, Unified, Sides, Blocks };
 
@@ -46,6 +46,10 @@ public:
     void setComparison(const ComparisonPtr &comparison);
     /// The files as the last commit has them; an error says why there are none. Only asked for, see committedAsked().
     void setCommitted(const StoredFiles &files, const QString &error);
+    /// Adds and selects, or removes, the last sandbox run as a comparison base.
+    void offerSandbox(bool available);
+    /// The response to sandboxFilesAsked().
+    void setSandboxFiles(const ComparisonPtr &files);
     Base base() const { return m_base; }
     QComboBox *baseBox() const { return m_baseBox; }
     QComboBox *shapeBox() const { return m_shapeBox; }
@@ -83,6 +87,7 @@ Q_SIGNALS:
     void saveAsked(const QString &name, const QByteArray &bytes);
     /// The files of the last commit are wanted.
     void committedAsked();
+    void sandboxFilesAsked();
     /// A root calls a module in this folder, relative to the tree: setModule gives its files.
     void moduleAsked(const QString &folder);
 
@@ -104,6 +109,7 @@ private:
     void choose(const QModelIndex &index);
     void lineChosen(int line);
 
+    ComparisonPtr m_sandboxFiles; ///< null unless the base is the sandbox
     PreviewModel *m_model;
     PreviewProxy *m_proxy;
     QTreeView *m_tree;

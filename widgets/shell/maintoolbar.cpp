@@ -31,7 +31,10 @@ MainToolBar::MainToolBar(Workspace *workspace) : QToolBar(tr("Toolbar")), m_work
     m_targetButton->setMenu(new QMenu(m_targetButton));
     m_targetButton->menu()->addAction(m_workspace->action(u"run.sandbox"_s));
     m_targetButton->menu()->addAction(m_workspace->action(u"run.cloud"_s));
-    addWidget(m_targetButton);
+    // Without a project, it could be mistaken for the target of the Terraform folder window.
+    connect(workspace, &Workspace::projectChanged, this, [workspace, target = addWidget(m_targetButton)] {
+        target->setVisible(!workspace->root().isEmpty());
+    });
 
     addSeparator();
     for (const QString &id : {u"run.dry"_s, u"run.plan"_s, u"run.apply"_s, u"run.stop"_s})

@@ -84,6 +84,7 @@ ApplyDialog::ApplyDialog(const desk::StatelessPlan &plan, const desk::StatelessO
         buttons->addButton(tr("Apply: %1").arg(plan.summary()), QDialogButtonBox::AcceptRole);
     look::emphasize(apply, dangerous ? look::Role::Destroy : look::Role::Accent);
     QPushButton *cancel = buttons->button(QDialogButtonBox::Cancel);
+    cancel->setIcon({});
     QWidget *first = cancel;
     if (dangerous) {
         auto *name = new QLineEdit;

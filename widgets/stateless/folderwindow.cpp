@@ -22,6 +22,7 @@ constexpr int blockedExitCode = 3;
 } // namespace
 
 FolderWindow::FolderWindow()
+    : m_problems(new ReportView(tr("Problems"))), m_notes(new ReportView(tr("Notes")))
 {
     resize(1200, 740);
     makeTabs();

@@ -70,10 +70,10 @@ private:
     run::TargetStrip *m_strip = new run::TargetStrip;
     look::MessageBar *m_result = new look::MessageBar;
     QTabWidget *m_tabs = new QTabWidget;
-    ReportView *m_problems = new ReportView(tr("Problems"));
+    ReportView *m_problems;
     ChangesTab *m_changes = new ChangesTab;
     AdoptionTab *m_adoption = new AdoptionTab;
-    ReportView *m_notes = new ReportView(tr("Notes"));
+    ReportView *m_notes;
     log::LogDocument *m_log = new log::LogDocument(this);
     log::LogPanel *m_logPanel = new log::LogPanel;
 

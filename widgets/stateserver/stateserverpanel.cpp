@@ -4,6 +4,7 @@
 
 #include "widgets/look/emptystate.h"
 #include "widgets/look/icons.h"
+#include "widgets/look/paddeddelegate.h"
 #include "widgets/stateserver/loginform.h"
 
 #include <QBoxLayout>
@@ -52,6 +53,7 @@ QTreeWidget *addSection(QSplitter *splitter, const char *name, QLabel *title, co
     for (QWidget *control : controls)
         row->addWidget(control);
     auto *table = new QTreeWidget;
+    table->setItemDelegate(new look::PaddedDelegate(table));
     table->setObjectName(name);
     table->setAccessibleName(title->text());
     table->setHeaderLabels(columns);

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
-#include "tests/stateless-view/folderuser.h"
+#include "tests/studio/folderuser.h"
 
 using namespace csis;
 using namespace csis::test;
@@ -274,4 +274,4 @@ void TestFolderWindow::settingsBelongToTheirFolder()
 }
 
 CSIS_WIDGET_TEST_MAIN(TestFolderWindow)
-#include "tst_window.moc"
+#include "tst_folderwindow.moc"

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
-#include "tests/stateless-view/folderuser.h"
+#include "tests/studio/folderuser.h"
 
 using namespace csis;
 using namespace csis::test;
@@ -60,4 +60,4 @@ private Q_SLOTS:
 };
 
 CSIS_WIDGET_TEST_MAIN(TestFolderAdopt)
-#include "tst_adopt.moc"
+#include "tst_folderadopt.moc"
