@@ -478,6 +478,29 @@
     </message>
 </context>
 <context>
+    <name>csis::aws::StatelessSteps</name>
+    <message>
+        <source>That root module has no state, so its outputs are read from AWS.</source>
+        <translation>Jenes Root-Modul hat keinen Zustand; seine Ausgaben werden daher aus AWS gelesen.</translation>
+    </message>
+    <message>
+        <source>Finds the resources by their ownership tags.</source>
+        <translation>Findet die Ressourcen anhand ihrer Besitz-Tags.</translation>
+    </message>
+    <message>
+        <source>The resources have their ownership tags, so the migration is complete.</source>
+        <translation>Die Ressourcen haben ihre Besitz-Tags; die Migration ist damit abgeschlossen.</translation>
+    </message>
+    <message>
+        <source>Builds a state from the tagged resources.</source>
+        <translation>Erstellt einen Zustand aus den Ressourcen mit Besitz-Tags.</translation>
+    </message>
+    <message>
+        <source>Plans the removal of the ownership tags.</source>
+        <translation>Plant das Entfernen der Besitz-Tags.</translation>
+    </message>
+</context>
+<context>
     <name>csis::cli</name>
     <message>
         <source>values</source>
@@ -922,6 +945,72 @@
     <message>
         <source>Log: %1</source>
         <translation>Protokoll: %1</translation>
+    </message>
+    <message>
+        <source>%1 names the estate %2. Omit --estate, or remove it from that file.</source>
+        <translation>%1 nennt den Bestand %2. Lassen Sie --estate weg oder entfernen Sie ihn aus dieser Datei.</translation>
+    </message>
+    <message>
+        <source>This root module cannot run in stateless mode yet. Run `stateless check` to see why.</source>
+        <translation>Dieses Root-Modul eignet sich noch nicht für den zustandslosen Modus. `stateless check` nennt die Gründe.</translation>
+    </message>
+    <message>
+        <source>This root module is already set up for stateless mode.</source>
+        <translation>Dieses Root-Modul ist bereits für den zustandslosen Modus eingerichtet.</translation>
+    </message>
+    <message>
+        <source>Nothing was changed. In the root module&apos;s directory:
+  1. Save the state: tofu state pull &gt;old.tfstate
+  2. Apply this patch with `patch -p1 --binary`.
+  3. Tag the resources: cs-image-system stateless import-state old.tfstate</source>
+        <translation>Nichts wurde geändert. Im Verzeichnis des Root-Moduls:
+  1. Zustand sichern: tofu state pull &gt;old.tfstate
+  2. Diesen Patch mit `patch -p1 --binary` anwenden.
+  3. Ressourcen mit Tags versehen: cs-image-system stateless import-state old.tfstate</translation>
+    </message>
+    <message>
+        <source>%1 to release.</source>
+        <translation>%1 freizugeben.</translation>
+    </message>
+    <message>
+        <source>To allow it, pass --allow-change %1.</source>
+        <translation>Zum Erlauben geben Sie --allow-change %1 an.</translation>
+    </message>
+    <message>
+        <source>%1 matches the existing %2. To adopt it, pass --adopt %3</source>
+        <translation>%1 passt zur vorhandenen Ressource %2. Übernehmen Sie sie mit --adopt %3</translation>
+    </message>
+    <message>
+        <source>Foreign resources: %1. Types searched: %2.</source>
+        <translation>Fremde Ressourcen: %1. Durchsuchte Typen: %2.</translation>
+    </message>
+    <message>
+        <source>none</source>
+        <translation>none</translation>
+    </message>
+    <message>
+        <source>Could not search %1: %2</source>
+        <translation>%1 ließ sich nicht durchsuchen: %2</translation>
+    </message>
+    <message>
+        <source>Owned by estate %2: %1</source>
+        <translation>Im Besitz von Bestand %2: %1</translation>
+    </message>
+    <message>
+        <source>%1 (%2) leaves the estate and stays in AWS</source>
+        <translation>%1 (%2) verlässt den Bestand und bleibt in AWS</translation>
+    </message>
+    <message>
+        <source>Possible duplicate: %1</source>
+        <translation>Mögliches Duplikat: %1</translation>
+    </message>
+    <message>
+        <source>stateless-step contacts AWS and needs --no-dry-run.</source>
+        <translation>stateless-step greift auf AWS zu und erfordert --no-dry-run.</translation>
+    </message>
+    <message>
+        <source>The root module of &apos;%1&apos; has not been generated. Include the storage lifecycle in this run.</source>
+        <translation>Das Root-Modul von &apos;%1&apos; wurde nicht erzeugt. Nehmen Sie den Lebenszyklus storage in diesen Lauf auf.</translation>
     </message>
 </context>
 <context>
@@ -4798,6 +4887,18 @@ Nachher:
         <source>EBS only. Takes a snapshot before the volume is destroyed, so that `undelete` can restore it.</source>
         <translation>Nur EBS. Erstellt vor dem Löschen des Volumes einen Snapshot, damit `undelete` es wiederherstellen kann.</translation>
     </message>
+    <message>
+        <source>Stores no state. Each run finds the resources by their ownership tags.</source>
+        <translation>Speichert keinen Zustand. Jeder Lauf findet die Ressourcen anhand ihrer Besitz-Tags.</translation>
+    </message>
+    <message>
+        <source>Resources are tagged with this prefix and the builder&apos;s name. Must be unique in the AWS account. Defaults to the project&apos;s ID.</source>
+        <translation>Ressourcen erhalten ein Tag aus diesem Präfix und dem Namen des Builders. Muss im AWS-Konto eindeutig sein. Standard ist die ID des Projekts.</translation>
+    </message>
+    <message>
+        <source>A shared directory or `s3://BUCKET/PREFIX`. A lease stored there lets only one apply run at a time.</source>
+        <translation>Ein gemeinsames Verzeichnis oder `s3://BUCKET/PREFIX`. Eine dort gespeicherte Sperre verhindert gleichzeitiges Anwenden.</translation>
+    </message>
 </context>
 <context>
     <name>csis::operations</name>
@@ -6880,6 +6981,10 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
     <message>
         <source>instance %1 passed a simulated verification at %2</source>
         <translation>Instanz %1 hat am %2 eine simulierte Überprüfung bestanden</translation>
+    </message>
+    <message>
+        <source>an estate cannot be renamed; set `estate_prefix` so that workspace &apos;%1&apos; stays at %2</source>
+        <translation>ein Bestand lässt sich nicht umbenennen; setzen Sie `estate_prefix` so, dass Workspace &apos;%1&apos; bei %2 bleibt</translation>
     </message>
 </context>
 <context>
@@ -9776,6 +9881,10 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <source>Fix the errors in the project first</source>
         <translation>Beheben Sie zuerst die Fehler im Projekt</translation>
     </message>
+    <message>
+        <source>This moves %1 into or out of stateless mode. Only ownership tags change, and you review the plan first.</source>
+        <translation>Dies schaltet den zustandslosen Modus für %1 ein oder aus. Nur Besitz-Tags ändern sich, und Sie prüfen zuvor den Plan.</translation>
+    </message>
 </context>
 <context>
     <name>csis::shell::SecretEditing</name>
@@ -10383,10 +10492,6 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <translation>%1 wird erneut hochgeladen, weil sich der Inhalt nicht vergleichen lässt: %2</translation>
     </message>
     <message>
-        <source>%1: stateless mode does not support this type</source>
-        <translation>%1: der zustandslose Modus unterstützt diesen Typ nicht</translation>
-    </message>
-    <message>
         <source>%1 is in %2, but its provider is for %3. Use a provider alias for %2.</source>
         <translation>%1 liegt in %2, der Provider gilt aber für %3. Verwenden Sie einen Provider-Alias für %2.</translation>
     </message>
@@ -10435,10 +10540,6 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <translation>Der Variablenname %1 ist reserviert; benennen Sie die Variable um</translation>
     </message>
     <message>
-        <source>A removed block needs a state; delete it and remove the resource&apos;s tofu-estate and tofu-address tags</source>
-        <translation>Ein removed-Block braucht einen Zustand; löschen Sie ihn und entfernen Sie die Tags tofu-estate und tofu-address der Ressource</translation>
-    </message>
-    <message>
         <source>There are more than %1 module calls or %2 levels; check for a module that calls itself</source>
         <translation>Es gibt mehr als %1 Modulaufrufe oder %2 Ebenen; prüfen Sie, ob ein Modul sich selbst aufruft</translation>
     </message>
@@ -10477,10 +10578,6 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
     <message>
         <source>AWS does not know whether a provisioner succeeded; pass --records, or use user data</source>
         <translation>AWS weiß nicht, ob ein Provisioner erfolgreich war; verwenden Sie --records oder User Data</translation>
-    </message>
-    <message>
-        <source>Stateless mode does not support %1; move it to a root module with a state</source>
-        <translation>Der zustandslose Modus unterstützt %1 nicht; verschieben Sie es in ein Root-Modul mit Zustand</translation>
     </message>
     <message>
         <source>%1 cannot be discovered in AWS; pass --records to keep it in a record store</source>
@@ -10553,10 +10650,6 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
     <message>
         <source>the plan cannot be read: %1</source>
         <translation>der Plan ist nicht lesbar: %1</translation>
-    </message>
-    <message>
-        <source>Unknown policy &apos;%1&apos; for undeclared resources. Use delete or keep.</source>
-        <translation>Unbekannte Richtlinie „%1“ für nicht deklarierte Ressourcen. Verwenden Sie delete oder keep.</translation>
     </message>
     <message>
         <source>Cannot read the outputs</source>
@@ -10697,10 +10790,6 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <translation>Gestoppt. Der nächste Lauf setzt mit den vorhandenen Ressourcen fort.</translation>
     </message>
     <message>
-        <source>No estate is named. Pass --estate, or set the tag tofu-estate in the provider&apos;s default_tags.</source>
-        <translation>Es ist kein Bestand genannt. Geben Sie --estate an oder setzen Sie das Tag tofu-estate in default_tags des Providers.</translation>
-    </message>
-    <message>
         <source>Several estates are named: %1. A root module can have only one.</source>
         <translation>Mehrere Bestände sind genannt: %1. Ein Root-Modul kann nur einen haben.</translation>
     </message>
@@ -10785,6 +10874,154 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
     <message>
         <source>Cannot write %1: %2</source>
         <translation>%1 kann nicht geschrieben werden: %2</translation>
+    </message>
+    <message>
+        <source>Several resources match %1: %2. Delete or rename all but one.</source>
+        <translation>Mehrere Ressourcen passen zu %1: %2. Löschen Sie alle bis auf eine oder benennen Sie sie um.</translation>
+    </message>
+    <message>
+        <source>The policy would delete %1 foreign resources, but its threshold is %2. Narrow the scope or raise the threshold.</source>
+        <translation>Die Richtlinie würde %1 fremde Ressourcen löschen, ihr Schwellenwert ist aber %2. Schränken Sie scope ein oder erhöhen Sie threshold.</translation>
+    </message>
+    <message>
+        <source>Stateless mode cannot discover %1; pass --records without --strict, or move it to a root module with a state</source>
+        <translation>Der zustandslose Modus kann %1 nicht erkennen; geben Sie --records ohne --strict an oder verschieben Sie es in ein Root-Modul mit Zustand</translation>
+    </message>
+    <message>
+        <source>%1: stateless mode cannot discover this type; pass --records</source>
+        <translation>%1: Der zustandslose Modus kann diesen Typ nicht erkennen; geben Sie --records an</translation>
+    </message>
+    <message>
+        <source>%1: the imported resource is already managed in estate %2. Release it there first.</source>
+        <translation>%1: Die importierte Ressource wird bereits in Bestand %2 verwaltet. Geben Sie sie zuerst dort frei.</translation>
+    </message>
+    <message>
+        <source>%1 would be created without ownership tags, and no later run would find it. Do not use declared_tagged = &quot;untag&quot; for this plan.</source>
+        <translation>%1 würde ohne Besitz-Tags erstellt und von keinem späteren Lauf gefunden. Verwenden Sie declared_tagged = &quot;untag&quot; nicht für diesen Plan.</translation>
+    </message>
+    <message>
+        <source>%1 cannot be untagged because the configuration sets tofu-estate. Remove that tag and pass --estate.</source>
+        <translation>Die Tags von %1 lassen sich nicht entfernen, weil die Konfiguration tofu-estate setzt. Entfernen Sie dieses Tag und geben Sie --estate an.</translation>
+    </message>
+    <message>
+        <source>%1 has a sensitive value that the record store would keep. Remove it, or set secrets = &quot;store&quot;.</source>
+        <translation>%1 hat einen vertraulichen Wert, den die Datensatzablage speichern würde. Entfernen Sie ihn oder setzen Sie secrets = &quot;store&quot;.</translation>
+    </message>
+    <message>
+        <source>Cannot adopt %2 as %1. Give the address of a taggable resource that the plan would otherwise create.</source>
+        <translation>%2 lässt sich nicht als %1 übernehmen. Nennen Sie die Adresse einer Ressource, die Tags unterstützt und die der Plan sonst erstellen würde.</translation>
+    </message>
+    <message>
+        <source>it has no record, so it may exist already</source>
+        <translation>sie hat keinen Datensatz und existiert daher womöglich schon</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos; is not valid for %2. Use one of: %3.</source>
+        <translation>&apos;%1&apos; ist für %2 ungültig. Möglich sind: %3.</translation>
+    </message>
+    <message>
+        <source>Unknown policy &apos;%1&apos;. Use declared_tagged, declared_untagged, undeclared_tagged or undeclared_untagged.</source>
+        <translation>Unbekannte Richtlinie &apos;%1&apos;. Verwenden Sie declared_tagged, declared_untagged, undeclared_tagged oder undeclared_untagged.</translation>
+    </message>
+    <message>
+        <source>undeclared_untagged = &quot;delete&quot; would cover the whole account. Add a scope block with services, types or regions to the policy in estate.csis.hcl.</source>
+        <translation>undeclared_untagged = &quot;delete&quot; würde das ganze Konto betreffen. Ergänzen Sie die Richtlinie in estate.csis.hcl um einen scope-Block mit services, types oder regions.</translation>
+    </message>
+    <message>
+        <source>%1 must be a literal value that is not empty</source>
+        <translation>%1 muss ein nicht leeres Literal sein</translation>
+    </message>
+    <message>
+        <source>%1 must be one of: %2</source>
+        <translation>%1 muss einer dieser Werte sein: %2</translation>
+    </message>
+    <message>
+        <source>%1 must be a whole number from 1 to %2</source>
+        <translation>%1 muss eine ganze Zahl von 1 bis %2 sein</translation>
+    </message>
+    <message>
+        <source>%1 must be a list of one or more strings</source>
+        <translation>%1 muss eine Liste mit mindestens einer Zeichenkette sein</translation>
+    </message>
+    <message>
+        <source>%1: stateless mode cannot search &apos;%2&apos;; check the spelling</source>
+        <translation>%1: Der zustandslose Modus kann &apos;%2&apos; nicht durchsuchen; prüfen Sie die Schreibweise</translation>
+    </message>
+    <message>
+        <source>Unknown setting %1. The settings are: %2</source>
+        <translation>Unbekannte Einstellung %1. Möglich sind: %2</translation>
+    </message>
+    <message>
+        <source>%1 is set twice; remove one</source>
+        <translation>%1 ist zweimal gesetzt; entfernen Sie eine Angabe</translation>
+    </message>
+    <message>
+        <source>policy.tag_value requires policy.tag_key</source>
+        <translation>policy.tag_value erfordert policy.tag_key</translation>
+    </message>
+    <message>
+        <source>Resources of type %1 have no ownership tags</source>
+        <translation>Ressourcen vom Typ %1 haben keine Besitz-Tags</translation>
+    </message>
+    <message>
+        <source>Cannot remove the tags of this %1: the provider did not report its `%2`</source>
+        <translation>Die Tags dieser Ressource vom Typ %1 lassen sich nicht entfernen: Der Provider hat `%2` nicht gemeldet</translation>
+    </message>
+    <message>
+        <source>Cannot remove the tags of %1: %2</source>
+        <translation>Die Tags von %1 lassen sich nicht entfernen: %2</translation>
+    </message>
+    <message>
+        <source>%1 is not the working copy of an AWS builder named &apos;%2&apos;. Generate the project again.</source>
+        <translation>%1 ist nicht die Arbeitskopie eines AWS-Builders namens &apos;%2&apos;. Erzeugen Sie das Projekt erneut.</translation>
+    </message>
+    <message>
+        <source>%1: %2 already exists and does not belong to this project. Use another name.</source>
+        <translation>%1: %2 existiert bereits und gehört nicht zu diesem Projekt. Verwenden Sie einen anderen Namen.</translation>
+    </message>
+    <message>
+        <source>A move to stateless mode may only add ownership tags. Revert the other changes, or apply them with the old backend first.</source>
+        <translation>Ein Wechsel in den zustandslosen Modus darf nur Besitz-Tags hinzufügen. Nehmen Sie die anderen Änderungen zurück oder wenden Sie sie zuerst mit dem alten Backend an.</translation>
+    </message>
+    <message>
+        <source>The configuration has changes that are not applied. Revert them, or apply them in stateless mode first.</source>
+        <translation>Die Konfiguration enthält nicht angewendete Änderungen. Nehmen Sie sie zurück oder wenden Sie sie zuerst im zustandslosen Modus an.</translation>
+    </message>
+    <message>
+        <source>There is no stateless plan to apply in this directory. Plan again.</source>
+        <translation>In diesem Verzeichnis gibt es keinen zustandslosen Plan zum Anwenden. Planen Sie erneut.</translation>
+    </message>
+    <message>
+        <source>%1: ownership tags removed</source>
+        <translation>%1: Besitz-Tags entfernt</translation>
+    </message>
+    <message>
+        <source>These resources are still in the estate. Apply again, or remove their tofu- tags yourself:</source>
+        <translation>Diese Ressourcen gehören noch zum Bestand. Wenden Sie erneut an oder entfernen Sie ihre tofu-Tags selbst:</translation>
+    </message>
+    <message>
+        <source>Initializing</source>
+        <translation>Initialisierung</translation>
+    </message>
+    <message>
+        <source>Discovering the resources of estate %1</source>
+        <translation>Ressourcen von Bestand %1 werden gesucht</translation>
+    </message>
+    <message>
+        <source>Planning (pass %1)</source>
+        <translation>Planung (Durchgang %1)</translation>
+    </message>
+    <message>
+        <source>No estate is named. Pass --estate, or set `estate` in estate.csis.hcl.</source>
+        <translation>Kein Bestand angegeben. Geben Sie --estate an oder setzen Sie `estate` in estate.csis.hcl.</translation>
+    </message>
+    <message>
+        <source>%1 must be a readable file of at most 1 MiB</source>
+        <translation>%1 muss eine lesbare Datei von höchstens 1 MiB sein</translation>
+    </message>
+    <message>
+        <source>Cannot install a provider that the records need: %1</source>
+        <translation>Ein für die Datensätze nötiger Provider lässt sich nicht installieren: %1</translation>
     </message>
 </context>
 <context>

@@ -21,7 +21,7 @@ QString decisionArgument(const Decision &decision)
     case Decision::Kind::AllowChange:
         return "--allow-change="_L1 + operand;
     case Decision::Kind::Ignore:
-        return "--foreign="_L1 + operand;
+        return "--foreign="_L1 + (decision.value.isEmpty() ? decision.address : decision.value);
     }
     return {};
 }

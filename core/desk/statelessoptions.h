@@ -18,7 +18,7 @@ struct Decision
     enum class Kind { Adopt, AllowDestroy, AllowChange, Ignore };
     Kind kind = Kind::Adopt;
     QString address;
-    QString value; ///< the ID to adopt, or the gate rule to allow
+    QString value; ///< the ID to adopt or ignore, or the gate rule to allow
 
     /// True if both cannot be chosen together, such as two resources for one address.
     bool conflictsWith(const Decision &other) const;

@@ -69,6 +69,10 @@ void addPlannedChanges(const QJsonObject &json, StatelessPlan &plan)
         QList<gate::Attribute> &attributes = plan.attributes[change.address];
         for (const QJsonValue &attribute : detail["attributes"_L1].toArray())
             attributes.append(parsePlannedAttribute(attribute, change));
+        attributes.removeIf([](const gate::Attribute &one) {
+            return one.before.isEmpty() && one.after.isEmpty() && !one.sensitive && !one.unknown &&
+                   !one.replaces;
+        });
         std::ranges::stable_sort(
             attributes, {}, [](const gate::Attribute &one) { return std::pair(!one.replaces, one.unknown); });
     }

@@ -19,8 +19,8 @@ struct StatelessCheck
 {
     QList<Diagnostic> problems;
     QList<Diagnostic> undecided;
-    QString estate;  ///< as configured in the folder
-    QString records; ///< as configured in the folder
+    QString estate;  ///< from the options, or else from the folder
+    QString records; ///< from the options, or else from the folder
 };
 
 /// An existing resource that no estate owns.

@@ -49,10 +49,12 @@ private Q_SLOTS:
         user.plan(u"The gate blocked"_s);
         keepPictures(user.window, u"folder-destroy"_s);
         user.toggle(u"Blocked changes"_s, u"Allow destroy|aws_ebs_volume.data[1]"_s);
-        user.plan(u"passed this plan: destroy 1."_s);
+        user.plan(u"passed this plan: change 1, destroy 1."_s);
+        QTest::keyClick(user.named(u"Planned changes"_s), Qt::Key_Down);
+        QCOMPARE(user.rows(u"Attributes of the change"_s).join(u'\n'), u"tags.tofu-slot|0|"_s);
         click(*user.window, u"Apply…"_s);
         user.type(u"Name of the estate"_s, u"disks"_s);
-        click(*user.window, u"Apply: destroy 1"_s);
+        click(*user.window, u"Apply: change 1, destroy 1"_s);
         user.expect(u"Applied"_s);
         QCOMPARE(aws.query(tagged), u"[True]"_s);
 

@@ -52,7 +52,8 @@ QByteArray destructivePlan(const QByteArray &gateResult, const QByteArray &sanct
 {
     return R"(printf %s '{"estate":"app","known":2,"complete":true,"notes":["<b>note</b>"],"kept":["aws_vpc.old"],
       "released":[{"address":"aws_vpc.free","id":"vpc-9"}],
-      "changes":[{"address":"aws_ebs_volume.a[\"<b>\"]","id":"vol-1","attributes":[{"path":"size","before":"3","after":""},{"path":"token","sensitive":true}]}],
+      "changes":[{"address":"aws_ebs_volume.a[\"<b>\"]","id":"vol-1","attributes":[{"path":"size","before":"3","after":""},
+        {"path":"unset","before":"","after":""},{"path":"token","sensitive":true}]}],
       "gate":{"verdict":")" +
            gateResult + R"(","changes":[
         {"address":"aws_ebs_volume.a[\"<b>\"]","actions":["delete"],"sanction":")" +

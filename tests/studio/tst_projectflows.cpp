@@ -7,6 +7,8 @@
 #include "widgets/preview/previewview.h"
 #include "widgets/shell/commanddialog.h"
 
+#include <QTableWidget>
+
 using namespace csis;
 using namespace csis::test;
 using Status = desk::Review::Status;
@@ -16,6 +18,7 @@ class TestProjectFlows : public QObject
 {
     Q_OBJECT
     static constexpr int runTimeout = 600'000;
+    const QProcessEnvironment m_environment = QProcessEnvironment::systemEnvironment();
     std::unique_ptr<Studio> m_studio;
     std::unique_ptr<RunningSandbox> m_aws;
 
@@ -49,6 +52,46 @@ class TestProjectFlows : public QObject
         awaitStatus(Status::Applied);
     }
 
+    void makeTheDisksStateless()
+    {
+        press(window(), Qt::Key_1, Qt::ControlModifier);
+        runFromPalette(*m_studio, u"Add state backend"_s);
+        shell::EditSheet *sheet = sheetOf(*m_studio);
+        QVERIFY(sheet && inputOf(sheet, u"type (required)"_s));
+        QTest::keyClicks(inputOf(sheet, u"type (required)"_s), u"stateless"_s);
+        retype(qobject_cast<QLineEdit *>(inputOf(sheet, u"name (required)"_s)), u"by-tag"_s);
+        keepPictures(sheet, u"builder-backend"_s);
+        apply(sheet);
+        activate(window());
+        QVERIFY(m_studio->settle());
+        choose(*m_studio, {u"storage_builders"_s, u"disks"_s});
+        clickTab(window(), u"Item"_s);
+        CSIS_SHOWS(*window().editPage()->form(), u"volume_type"_s);
+        window().editPage()->form()->setMoreShown(true);
+        const auto boxes = window().editPage()->form()->findChildren<QComboBox *>();
+        const auto box = std::ranges::find(boxes, u"state_configuration"_s, &QWidget::accessibleName);
+        QVERIFY(box != boxes.end() && (*box)->findText(u"by-tag"_s) >= 0);
+        (*box)->setFocus();
+        QTest::keyClicks(*box, u"by-tag\r"_s);
+        press(window(), Qt::Key_S, Qt::ControlModifier | Qt::ShiftModifier);
+        QTRY_VERIFY(m_studio->read(u"cfg/builders.yml"_s).contains("state_configuration: by-tag"));
+        QVERIFY(m_studio->settle());
+        keepPictures(&window(), u"builder-form"_s);
+    }
+
+    void expectTaggedAndRecordedVolumes()
+    {
+        press(window(), Qt::Key_4, Qt::ControlModifier);
+        QCOMPARE(m_aws->query(u"str(ec2.describe_volumes()).count('tofu-estate')"_s), u"2"_s);
+        QTRY_COMPARE(window().statePage()->view()->storages()->rowCount(), 2);
+    }
+
+    void simulateTheCloud()
+    {
+        for (const auto &[name, value] : m_aws->variables.asKeyValueRange())
+            qputenv(qPrintable(name), value.toUtf8());
+    }
+
 private Q_SLOTS:
     void initTestCase()
     {
@@ -74,6 +117,12 @@ private Q_SLOTS:
 
     void cleanup()
     {
+        for (const QString &name : m_aws->variables.keys()) {
+            if (m_environment.contains(name))
+                qputenv(qPrintable(name), m_environment.value(name).toUtf8());
+            else
+                qunsetenv(qPrintable(name));
+        }
         m_aws.reset();
         m_studio.reset();
     }
@@ -124,14 +173,60 @@ private Q_SLOTS:
         QCOMPARE(volumeSizes(), u"[]"_s);
     }
 
-    // The emulator simulates the account. This changes the environment, so it runs last.
+    void applyAStatelessBuilder()
+    {
+        m_studio->write(u"instances/instances.yaml"_s,
+                        "instances:\n  - {name: analysis, image: workbench, storages: [{name: results, "
+                        "mount_point: /mnt/results}]}\n");
+        QVERIFY(m_studio->open());
+        makeTheDisksStateless();
+        planAndApply(Status::AwaitingApproval);
+        QCOMPARE(review().items.size(), 2);
+        keepPictures(&window(), u"builder-review"_s);
+        click(window(), u"Apply"_s);
+        awaitStatus(Status::AwaitingApproval);
+        approve();
+        keepPictures(&window(), u"builder-applied"_s);
+        QCOMPARE(review().resources.size(), 3);
+        planAndApply(Status::NoChanges);
+        keepPictures(&window(), u"builder-unchanged"_s);
+        expectTaggedAndRecordedVolumes();
+        keepPictures(&window(), u"builder-state"_s);
+        QVERIFY2(review().drift.isEmpty(), qPrintable(desk::ReviewText::markdown(review())));
+    }
+
+    void migrateToStatelessFromTheQuickFix()
+    {
+        simulateTheCloud();
+        QVERIFY(m_studio->open(run::Target::Cloud));
+        planAndApply(Status::AwaitingApproval);
+        approve();
+        QVERIFY(m_studio->settle());
+        makeTheDisksStateless();
+        const QList<Diagnostic> problems = m_studio->session().verdict()->diagnostics;
+        const auto moved = std::ranges::find(problems, u"state.moved"_s, &Diagnostic::id);
+        QVERIFY(moved != problems.end());
+        window().workspace()->jump(moved->where);
+        acceptQuickFix(*m_studio);
+        CSIS_SHOWS(window(), u"Only ownership tags change"_s);
+        click(window(), u"Migrate state"_s);
+        awaitStatus(Status::AwaitingApproval);
+        keepPictures(&window(), u"builder-migration"_s);
+        approve();
+        expectTaggedAndRecordedVolumes();
+        const QTableWidget *locations = window().statePage()->view()->table(u"locations"_s);
+        QTRY_COMPARE(locations->findItems(u"stateless://"_s, Qt::MatchStartsWith).size(), 1);
+        QCOMPARE(volumeSizes(), u"[20, 20]"_s);
+    }
+
     void prepareTheAccount()
     {
-        for (const auto &[name, value] : m_aws->variables.asKeyValueRange())
-            qputenv(qPrintable(name), value.toUtf8());
+        simulateTheCloud();
         QVERIFY(edit(m_studio->path(u"cfg/aws.yml"_s), "type: local", "type: s3"));
         QVERIFY(edit(m_studio->path(u"cfg/aws.yml"_s), "path: state",
                      "bucket: team-state\n    key: states\n    region: us-east-2"));
+        // The sandbox has no AWS managed policies, which a new profile would need.
+        m_aws->query(u"iam.create_instance_profile(InstanceProfileName='QuickstartSession')"_s);
         m_aws->query(u"[ec2.modify_vpc_attribute(VpcId=v['VpcId'], EnableDnsHostnames={'Value': True}) "
                      "for v in ec2.describe_vpcs()['Vpcs']]"_s);
         QVERIFY(m_studio->open(run::Target::Cloud));

@@ -143,7 +143,8 @@ QList<PaletteEntry> ItemOperations::entries(const model::ItemRef &item)
 QList<PaletteEntry> ItemOperations::addEntries()
 {
     QList<PaletteEntry> entries;
-    for (const QString &kind : {u"instances"_s, u"storages"_s, u"images"_s, u"groups"_s, u"users"_s})
+    for (const QString &kind :
+         {u"instances"_s, u"storages"_s, u"images"_s, u"groups"_s, u"users"_s, u"state_backends"_s})
         entries.append({u"add."_s + kind,
                         tr("Add %1…").arg(kindWord(kind)),
                         {},
@@ -196,9 +197,12 @@ void ItemOperations::startAdd(const QString &kind)
                                  tr("The project has no file for a %1 yet.").arg(kindWord(kind)));
         return;
     }
-    EditSheet *sheet = makeEditSheet(
-        m_workspace, tr("Add: %1").arg(described->singular),
-        described->doc + u' ' + tr("Omitted fields use their defaults. The Item tab shows all fields."));
+    // The description of one type would be wrong once another is selected.
+    const QString description =
+        model::builderTypes(kind).size() > 1 ? QString() : QString(described->doc + u' ');
+    EditSheet *sheet =
+        makeEditSheet(m_workspace, tr("Add: %1").arg(described->singular),
+                      description + tr("Omitted fields use their defaults. The Item tab shows all fields."));
     const auto names = [verdict = m_workspace->verdict()](const QString &of) {
         return verdict->loaded.configuration->names(of);
     };

@@ -356,9 +356,12 @@ void RunsPage::confirmMigration(const QString &root)
     // One backend change usually moves several root modules, and a run rejects any move that it was not asked
     // to make.
     QStringList roots{root};
+    bool changesTags = false;
     for (const Diagnostic &problem : m_workspace->verdict()->diagnostics) {
-        if (problem.id == "state.moved"_L1)
-            roots.append(problem.message.section(u'\'', 1, 1));
+        if (problem.id != "state.moved"_L1)
+            continue;
+        roots.append(problem.message.section(u'\'', 1, 1));
+        changesTags |= problem.message.contains("stateless://"_L1);
     }
     roots.removeDuplicates();
     run::RunChoice choice{.mode = run::Mode::Apply, .target = m_workspace->target()};
@@ -366,10 +369,11 @@ void RunsPage::confirmMigration(const QString &root)
         choice.arguments << u"--migrate-state"_s << name;
     auto *migrate = new QAction(tr("Migrate state"), this);
     connect(migrate, &QAction::triggered, this, [this, choice] { start(choice); }, Qt::QueuedConnection);
-    m_workspace->messages()->showMessage(look::MessageBar::Kind::Warning,
-                                         tr("This backs up the state of %1 and copies it to the new backend. "
-                                            "The move is recorded only if a plan there shows no changes.")
-                                             .arg(roots.join(u", "_s)),
+    const QString text = changesTags ? tr("This moves %1 into or out of stateless mode. Only ownership tags "
+                                          "change, and you review the plan first.")
+                                     : tr("This backs up the state of %1 and copies it to the new backend. "
+                                          "The move is recorded only if a plan there shows no changes.");
+    m_workspace->messages()->showMessage(look::MessageBar::Kind::Warning, text.arg(roots.join(u", "_s)),
                                          {migrate});
 }
 

@@ -25,6 +25,7 @@ ChangesTab::ChangesTab()
     m_table->hideColumn(gate::GateModel::Root);
     m_table->hideColumn(gate::GateModel::SanctionedBy);
     m_details->hideProjectAdvice();
+    m_details->attributes()->header()->setSectionResizeMode(1, QHeaderView::Stretch);
     addWidget(m_decisions);
     addWidget(m_table);
     addWidget(m_details);
@@ -56,8 +57,9 @@ QList<DecisionList::Row> ChangesTab::blockedRows() const
             const QString effect = change.replaces() ? tr("It is deleted with its data, and created again")
                                                      : tr("It is deleted with its data");
             rows.append({{AllowDestroy, change.address, {}}, {tr("Allow destroy"), label, effect}});
-            if (change.address.startsWith(change.type + ".undeclared["_L1))
-                rows.append({{Ignore, change.address, {}},
+            const bool unowned = change.address.startsWith(change.type + ".foreign["_L1);
+            if (unowned || change.address.startsWith(change.type + ".undeclared["_L1))
+                rows.append({{Ignore, change.address, unowned ? m_plan.ids.value(change.address) : QString()},
                              {tr("Ignore"), label, tr("It stays; someone else manages it")}});
         }
         for (const gate::Loss &loss : change.losses) {

@@ -174,7 +174,8 @@ void FolderWindow::finishRun(int exitCode, const desk::StatelessReport &report)
 void FolderWindow::finishCheck(const desk::StatelessCheck &result)
 {
     m_problems->showCheck(result, m_runOptions.folder);
-    m_form->setDefaults(result.estate, result.records);
+    m_form->setDefaults(m_runOptions.estate.isEmpty() ? result.estate : QString(),
+                        m_runOptions.records.isEmpty() ? result.records : QString());
     m_checkFailed = hasErrors(result.problems);
     // Errors do not prevent a plan, because it resolves some of them by installing modules.
     if (m_planAfterCheck && (!m_runOptions.estate.isEmpty() || !result.estate.isEmpty())) {
