@@ -224,7 +224,7 @@ private Q_SLOTS:
         simulateTheCloud();
         QVERIFY(edit(m_studio->path(u"cfg/aws.yml"_s), "type: local", "type: s3"));
         QVERIFY(edit(m_studio->path(u"cfg/aws.yml"_s), "path: state",
-                     "bucket: team-state\n    key: states\n    region: us-east-2"));
+                     "bucket: team-state\n    key: states\n    region: us-east-2\n    profile: quickstart"));
         // The sandbox has no AWS managed policies, which a new profile would need.
         m_aws->query(u"iam.create_instance_profile(InstanceProfileName='QuickstartSession')"_s);
         m_aws->query(u"[ec2.modify_vpc_attribute(VpcId=v['VpcId'], EnableDnsHostnames={'Value': True}) "
@@ -239,6 +239,7 @@ private Q_SLOTS:
         click(*dialog, u"Plan"_s);
         QTRY_VERIFY_WITH_TIMEOUT(button(*dialog, u"Apply"_s) || dialog->exitCode(), runTimeout);
         QVERIFY2(!dialog->exitCode(), qPrintable(dialog->output().right(900)));
+        QVERIFY(dialog->findChild<look::MessageBar *>()->text().contains("account 123456789012"_L1));
         keepPictures(dialog, u"prepare-account"_s);
         QCOMPARE(m_aws->query(exists), u"False"_s);
         click(*dialog, u"Apply"_s);

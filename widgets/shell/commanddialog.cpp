@@ -62,6 +62,7 @@ CommandDialog::CommandDialog(const CommandRequest &request, run::Target target, 
 void CommandDialog::setRunning()
 {
     m_confirm->hide();
+    m_result->dismiss();
     m_output->show();
     m_progress->show();
     m_close->setText(tr("Stop"));
@@ -72,7 +73,10 @@ void CommandDialog::appendOutput(const QByteArray &bytes)
 {
     m_output->moveCursor(QTextCursor::End);
     m_output->insertPlainText(m_decoder.decode(bytes));
-    if (m_output->document()->lastBlock().text().endsWith("[y/N] "_L1)) {
+    m_output->ensureCursorVisible();
+    constexpr auto prompt = "[y/N] "_L1;
+    if (const QString line = m_output->document()->lastBlock().text(); line.endsWith(prompt)) {
+        m_result->showMessage(look::MessageBar::Kind::Warning, line.chopped(prompt.size()), {}, false);
         m_confirm->setText(tr("Apply"));
         m_confirm->show();
     }
