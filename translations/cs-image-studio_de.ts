@@ -478,6 +478,29 @@
     </message>
 </context>
 <context>
+    <name>csis::aws::StatelessSteps</name>
+    <message>
+        <source>That root module has no state, so its outputs are read from AWS.</source>
+        <translation>Jenes Root-Modul hat keinen Zustand; seine Ausgaben werden daher aus AWS gelesen.</translation>
+    </message>
+    <message>
+        <source>Finds the resources by their ownership tags.</source>
+        <translation>Findet die Ressourcen anhand ihrer Besitz-Tags.</translation>
+    </message>
+    <message>
+        <source>The resources have their ownership tags, so the migration is complete.</source>
+        <translation>Die Ressourcen haben ihre Besitz-Tags; die Migration ist damit abgeschlossen.</translation>
+    </message>
+    <message>
+        <source>Builds a state from the tagged resources.</source>
+        <translation>Erstellt einen Zustand aus den Ressourcen mit Besitz-Tags.</translation>
+    </message>
+    <message>
+        <source>Plans the removal of the ownership tags.</source>
+        <translation>Plant das Entfernen der Besitz-Tags.</translation>
+    </message>
+</context>
+<context>
     <name>csis::cli</name>
     <message>
         <source>values</source>
@@ -922,6 +945,72 @@
     <message>
         <source>Log: %1</source>
         <translation>Protokoll: %1</translation>
+    </message>
+    <message>
+        <source>%1 names the estate %2. Omit --estate, or remove it from that file.</source>
+        <translation>%1 nennt den Bestand %2. Lassen Sie --estate weg oder entfernen Sie ihn aus dieser Datei.</translation>
+    </message>
+    <message>
+        <source>This root module cannot run in stateless mode yet. Run `stateless check` to see why.</source>
+        <translation>Dieses Root-Modul eignet sich noch nicht für den zustandslosen Modus. `stateless check` nennt die Gründe.</translation>
+    </message>
+    <message>
+        <source>This root module is already set up for stateless mode.</source>
+        <translation>Dieses Root-Modul ist bereits für den zustandslosen Modus eingerichtet.</translation>
+    </message>
+    <message>
+        <source>Nothing was changed. In the root module&apos;s directory:
+  1. Save the state: tofu state pull &gt;old.tfstate
+  2. Apply this patch with `patch -p1 --binary`.
+  3. Tag the resources: cs-image-system stateless import-state old.tfstate</source>
+        <translation>Nichts wurde geändert. Im Verzeichnis des Root-Moduls:
+  1. Zustand sichern: tofu state pull &gt;old.tfstate
+  2. Diesen Patch mit `patch -p1 --binary` anwenden.
+  3. Ressourcen mit Tags versehen: cs-image-system stateless import-state old.tfstate</translation>
+    </message>
+    <message>
+        <source>%1 to release.</source>
+        <translation>%1 freizugeben.</translation>
+    </message>
+    <message>
+        <source>To allow it, pass --allow-change %1.</source>
+        <translation>Zum Erlauben geben Sie --allow-change %1 an.</translation>
+    </message>
+    <message>
+        <source>%1 matches the existing %2. To adopt it, pass --adopt %3</source>
+        <translation>%1 passt zur vorhandenen Ressource %2. Übernehmen Sie sie mit --adopt %3</translation>
+    </message>
+    <message>
+        <source>Foreign resources: %1. Types searched: %2.</source>
+        <translation>Fremde Ressourcen: %1. Durchsuchte Typen: %2.</translation>
+    </message>
+    <message>
+        <source>none</source>
+        <translation>none</translation>
+    </message>
+    <message>
+        <source>Could not search %1: %2</source>
+        <translation>%1 ließ sich nicht durchsuchen: %2</translation>
+    </message>
+    <message>
+        <source>Owned by estate %2: %1</source>
+        <translation>Im Besitz von Bestand %2: %1</translation>
+    </message>
+    <message>
+        <source>%1 (%2) leaves the estate and stays in AWS</source>
+        <translation>%1 (%2) verlässt den Bestand und bleibt in AWS</translation>
+    </message>
+    <message>
+        <source>Possible duplicate: %1</source>
+        <translation>Mögliches Duplikat: %1</translation>
+    </message>
+    <message>
+        <source>stateless-step contacts AWS and needs --no-dry-run.</source>
+        <translation>stateless-step greift auf AWS zu und erfordert --no-dry-run.</translation>
+    </message>
+    <message>
+        <source>The root module of &apos;%1&apos; has not been generated. Include the storage lifecycle in this run.</source>
+        <translation>Das Root-Modul von &apos;%1&apos; wurde nicht erzeugt. Nehmen Sie den Lebenszyklus storage in diesen Lauf auf.</translation>
     </message>
 </context>
 <context>
@@ -1836,6 +1925,48 @@
     <message>
         <source>Deployed resources</source>
         <translation>Bereitgestellte Ressourcen</translation>
+    </message>
+</context>
+<context>
+    <name>csis::desk::StatelessOptions</name>
+    <message>
+        <source>Choose a folder, or enter its full path.</source>
+        <translation>Wählen Sie einen Ordner oder geben Sie seinen vollständigen Pfad ein.</translation>
+    </message>
+    <message>
+        <source>Variable %1 must have the form NAME=VALUE.</source>
+        <translation>Variable %1 muss die Form NAME=WERT haben.</translation>
+    </message>
+    <message>
+        <source>Cannot open the folder %1. Check its path and permissions.</source>
+        <translation>Der Ordner %1 lässt sich nicht öffnen. Prüfen Sie Pfad und Berechtigungen.</translation>
+    </message>
+</context>
+<context>
+    <name>csis::desk::StatelessPlan</name>
+    <message>
+        <source>create %1</source>
+        <translation>anlegen %1</translation>
+    </message>
+    <message>
+        <source>change %1</source>
+        <translation>ändern %1</translation>
+    </message>
+    <message>
+        <source>replace %1</source>
+        <translation>ersetzen %1</translation>
+    </message>
+    <message>
+        <source>destroy %1</source>
+        <translation>zerstören %1</translation>
+    </message>
+    <message>
+        <source>move %1</source>
+        <translation>verschieben %1</translation>
+    </message>
+    <message>
+        <source>release %1</source>
+        <translation>freigeben %1</translation>
     </message>
 </context>
 <context>
@@ -4756,6 +4887,18 @@ Nachher:
         <source>EBS only. Takes a snapshot before the volume is destroyed, so that `undelete` can restore it.</source>
         <translation>Nur EBS. Erstellt vor dem Löschen des Volumes einen Snapshot, damit `undelete` es wiederherstellen kann.</translation>
     </message>
+    <message>
+        <source>Stores no state. Each run finds the resources by their ownership tags.</source>
+        <translation>Speichert keinen Zustand. Jeder Lauf findet die Ressourcen anhand ihrer Besitz-Tags.</translation>
+    </message>
+    <message>
+        <source>Resources are tagged with this prefix and the builder&apos;s name. Must be unique in the AWS account. Defaults to the project&apos;s ID.</source>
+        <translation>Ressourcen erhalten ein Tag aus diesem Präfix und dem Namen des Builders. Muss im AWS-Konto eindeutig sein. Standard ist die ID des Projekts.</translation>
+    </message>
+    <message>
+        <source>A shared directory or `s3://BUCKET/PREFIX`. A lease stored there lets only one apply run at a time.</source>
+        <translation>Ein gemeinsames Verzeichnis oder `s3://BUCKET/PREFIX`. Eine dort gespeicherte Sperre verhindert gleichzeitiges Anwenden.</translation>
+    </message>
 </context>
 <context>
     <name>csis::operations</name>
@@ -5190,6 +5333,10 @@ Nachher:
     <message>
         <source>Same as the file on disk.</source>
         <translation>Wie die gespeicherte Datei.</translation>
+    </message>
+    <message>
+        <source>against sandbox</source>
+        <translation>gegen die Sandbox</translation>
     </message>
 </context>
 <context>
@@ -6834,6 +6981,10 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
     <message>
         <source>instance %1 passed a simulated verification at %2</source>
         <translation>Instanz %1 hat am %2 eine simulierte Überprüfung bestanden</translation>
+    </message>
+    <message>
+        <source>an estate cannot be renamed; set `estate_prefix` so that workspace &apos;%1&apos; stays at %2</source>
+        <translation>ein Bestand lässt sich nicht umbenennen; setzen Sie `estate_prefix` so, dass Workspace &apos;%1&apos; bei %2 bleibt</translation>
     </message>
 </context>
 <context>
@@ -8987,6 +9138,10 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <source>Type a command</source>
         <translation>Befehl eingeben</translation>
     </message>
+    <message>
+        <source>Terraform &amp;folder (stateless)…</source>
+        <translation>Terra&amp;form-Ordner (zustandslos)…</translation>
+    </message>
 </context>
 <context>
     <name>csis::shell::ManualWindow</name>
@@ -9726,6 +9881,10 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <source>Fix the errors in the project first</source>
         <translation>Beheben Sie zuerst die Fehler im Projekt</translation>
     </message>
+    <message>
+        <source>This moves %1 into or out of stateless mode. Only ownership tags change, and you review the plan first.</source>
+        <translation>Dies schaltet den zustandslosen Modus für %1 ein oder aus. Nur Besitz-Tags ändern sich, und Sie prüfen zuvor den Plan.</translation>
+    </message>
 </context>
 <context>
     <name>csis::shell::SecretEditing</name>
@@ -10251,6 +10410,14 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <source>&amp;New project…</source>
         <translation>&amp;Neues Projekt …</translation>
     </message>
+    <message>
+        <source>Terrafor&amp;m folder…</source>
+        <translation>Terrafor&amp;m-Ordner…</translation>
+    </message>
+    <message>
+        <source>Check, plan and adopt in any Terraform folder, without a state file.</source>
+        <translation>In jedem Terraform-Ordner prüfen, planen und übernehmen, ohne Zustandsdatei.</translation>
+    </message>
 </context>
 <context>
     <name>csis::shell::Workspace</name>
@@ -10325,10 +10492,6 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <translation>%1 wird erneut hochgeladen, weil sich der Inhalt nicht vergleichen lässt: %2</translation>
     </message>
     <message>
-        <source>%1: stateless mode does not support this type</source>
-        <translation>%1: der zustandslose Modus unterstützt diesen Typ nicht</translation>
-    </message>
-    <message>
         <source>%1 is in %2, but its provider is for %3. Use a provider alias for %2.</source>
         <translation>%1 liegt in %2, der Provider gilt aber für %3. Verwenden Sie einen Provider-Alias für %2.</translation>
     </message>
@@ -10377,10 +10540,6 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <translation>Der Variablenname %1 ist reserviert; benennen Sie die Variable um</translation>
     </message>
     <message>
-        <source>A removed block needs a state; delete it and remove the resource&apos;s tofu-estate and tofu-address tags</source>
-        <translation>Ein removed-Block braucht einen Zustand; löschen Sie ihn und entfernen Sie die Tags tofu-estate und tofu-address der Ressource</translation>
-    </message>
-    <message>
         <source>There are more than %1 module calls or %2 levels; check for a module that calls itself</source>
         <translation>Es gibt mehr als %1 Modulaufrufe oder %2 Ebenen; prüfen Sie, ob ein Modul sich selbst aufruft</translation>
     </message>
@@ -10419,10 +10578,6 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
     <message>
         <source>AWS does not know whether a provisioner succeeded; pass --records, or use user data</source>
         <translation>AWS weiß nicht, ob ein Provisioner erfolgreich war; verwenden Sie --records oder User Data</translation>
-    </message>
-    <message>
-        <source>Stateless mode does not support %1; move it to a root module with a state</source>
-        <translation>Der zustandslose Modus unterstützt %1 nicht; verschieben Sie es in ein Root-Modul mit Zustand</translation>
     </message>
     <message>
         <source>%1 cannot be discovered in AWS; pass --records to keep it in a record store</source>
@@ -10495,10 +10650,6 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
     <message>
         <source>the plan cannot be read: %1</source>
         <translation>der Plan ist nicht lesbar: %1</translation>
-    </message>
-    <message>
-        <source>Unknown policy &apos;%1&apos; for undeclared resources. Use delete or keep.</source>
-        <translation>Unbekannte Richtlinie „%1“ für nicht deklarierte Ressourcen. Verwenden Sie delete oder keep.</translation>
     </message>
     <message>
         <source>Cannot read the outputs</source>
@@ -10639,10 +10790,6 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <translation>Gestoppt. Der nächste Lauf setzt mit den vorhandenen Ressourcen fort.</translation>
     </message>
     <message>
-        <source>No estate is named. Pass --estate, or set the tag tofu-estate in the provider&apos;s default_tags.</source>
-        <translation>Es ist kein Bestand genannt. Geben Sie --estate an oder setzen Sie das Tag tofu-estate in default_tags des Providers.</translation>
-    </message>
-    <message>
         <source>Several estates are named: %1. A root module can have only one.</source>
         <translation>Mehrere Bestände sind genannt: %1. Ein Root-Modul kann nur einen haben.</translation>
     </message>
@@ -10727,6 +10874,692 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
     <message>
         <source>Cannot write %1: %2</source>
         <translation>%1 kann nicht geschrieben werden: %2</translation>
+    </message>
+    <message>
+        <source>Several resources match %1: %2. Delete or rename all but one.</source>
+        <translation>Mehrere Ressourcen passen zu %1: %2. Löschen Sie alle bis auf eine oder benennen Sie sie um.</translation>
+    </message>
+    <message>
+        <source>The policy would delete %1 foreign resources, but its threshold is %2. Narrow the scope or raise the threshold.</source>
+        <translation>Die Richtlinie würde %1 fremde Ressourcen löschen, ihr Schwellenwert ist aber %2. Schränken Sie scope ein oder erhöhen Sie threshold.</translation>
+    </message>
+    <message>
+        <source>Stateless mode cannot discover %1; pass --records without --strict, or move it to a root module with a state</source>
+        <translation>Der zustandslose Modus kann %1 nicht erkennen; geben Sie --records ohne --strict an oder verschieben Sie es in ein Root-Modul mit Zustand</translation>
+    </message>
+    <message>
+        <source>%1: stateless mode cannot discover this type; pass --records</source>
+        <translation>%1: Der zustandslose Modus kann diesen Typ nicht erkennen; geben Sie --records an</translation>
+    </message>
+    <message>
+        <source>%1: the imported resource is already managed in estate %2. Release it there first.</source>
+        <translation>%1: Die importierte Ressource wird bereits in Bestand %2 verwaltet. Geben Sie sie zuerst dort frei.</translation>
+    </message>
+    <message>
+        <source>%1 would be created without ownership tags, and no later run would find it. Do not use declared_tagged = &quot;untag&quot; for this plan.</source>
+        <translation>%1 würde ohne Besitz-Tags erstellt und von keinem späteren Lauf gefunden. Verwenden Sie declared_tagged = &quot;untag&quot; nicht für diesen Plan.</translation>
+    </message>
+    <message>
+        <source>%1 cannot be untagged because the configuration sets tofu-estate. Remove that tag and pass --estate.</source>
+        <translation>Die Tags von %1 lassen sich nicht entfernen, weil die Konfiguration tofu-estate setzt. Entfernen Sie dieses Tag und geben Sie --estate an.</translation>
+    </message>
+    <message>
+        <source>%1 has a sensitive value that the record store would keep. Remove it, or set secrets = &quot;store&quot;.</source>
+        <translation>%1 hat einen vertraulichen Wert, den die Datensatzablage speichern würde. Entfernen Sie ihn oder setzen Sie secrets = &quot;store&quot;.</translation>
+    </message>
+    <message>
+        <source>Cannot adopt %2 as %1. Give the address of a taggable resource that the plan would otherwise create.</source>
+        <translation>%2 lässt sich nicht als %1 übernehmen. Nennen Sie die Adresse einer Ressource, die Tags unterstützt und die der Plan sonst erstellen würde.</translation>
+    </message>
+    <message>
+        <source>it has no record, so it may exist already</source>
+        <translation>sie hat keinen Datensatz und existiert daher womöglich schon</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos; is not valid for %2. Use one of: %3.</source>
+        <translation>&apos;%1&apos; ist für %2 ungültig. Möglich sind: %3.</translation>
+    </message>
+    <message>
+        <source>Unknown policy &apos;%1&apos;. Use declared_tagged, declared_untagged, undeclared_tagged or undeclared_untagged.</source>
+        <translation>Unbekannte Richtlinie &apos;%1&apos;. Verwenden Sie declared_tagged, declared_untagged, undeclared_tagged oder undeclared_untagged.</translation>
+    </message>
+    <message>
+        <source>undeclared_untagged = &quot;delete&quot; would cover the whole account. Add a scope block with services, types or regions to the policy in estate.csis.hcl.</source>
+        <translation>undeclared_untagged = &quot;delete&quot; würde das ganze Konto betreffen. Ergänzen Sie die Richtlinie in estate.csis.hcl um einen scope-Block mit services, types oder regions.</translation>
+    </message>
+    <message>
+        <source>%1 must be a literal value that is not empty</source>
+        <translation>%1 muss ein nicht leeres Literal sein</translation>
+    </message>
+    <message>
+        <source>%1 must be one of: %2</source>
+        <translation>%1 muss einer dieser Werte sein: %2</translation>
+    </message>
+    <message>
+        <source>%1 must be a whole number from 1 to %2</source>
+        <translation>%1 muss eine ganze Zahl von 1 bis %2 sein</translation>
+    </message>
+    <message>
+        <source>%1 must be a list of one or more strings</source>
+        <translation>%1 muss eine Liste mit mindestens einer Zeichenkette sein</translation>
+    </message>
+    <message>
+        <source>%1: stateless mode cannot search &apos;%2&apos;; check the spelling</source>
+        <translation>%1: Der zustandslose Modus kann &apos;%2&apos; nicht durchsuchen; prüfen Sie die Schreibweise</translation>
+    </message>
+    <message>
+        <source>Unknown setting %1. The settings are: %2</source>
+        <translation>Unbekannte Einstellung %1. Möglich sind: %2</translation>
+    </message>
+    <message>
+        <source>%1 is set twice; remove one</source>
+        <translation>%1 ist zweimal gesetzt; entfernen Sie eine Angabe</translation>
+    </message>
+    <message>
+        <source>policy.tag_value requires policy.tag_key</source>
+        <translation>policy.tag_value erfordert policy.tag_key</translation>
+    </message>
+    <message>
+        <source>Resources of type %1 have no ownership tags</source>
+        <translation>Ressourcen vom Typ %1 haben keine Besitz-Tags</translation>
+    </message>
+    <message>
+        <source>Cannot remove the tags of this %1: the provider did not report its `%2`</source>
+        <translation>Die Tags dieser Ressource vom Typ %1 lassen sich nicht entfernen: Der Provider hat `%2` nicht gemeldet</translation>
+    </message>
+    <message>
+        <source>Cannot remove the tags of %1: %2</source>
+        <translation>Die Tags von %1 lassen sich nicht entfernen: %2</translation>
+    </message>
+    <message>
+        <source>%1 is not the working copy of an AWS builder named &apos;%2&apos;. Generate the project again.</source>
+        <translation>%1 ist nicht die Arbeitskopie eines AWS-Builders namens &apos;%2&apos;. Erzeugen Sie das Projekt erneut.</translation>
+    </message>
+    <message>
+        <source>%1: %2 already exists and does not belong to this project. Use another name.</source>
+        <translation>%1: %2 existiert bereits und gehört nicht zu diesem Projekt. Verwenden Sie einen anderen Namen.</translation>
+    </message>
+    <message>
+        <source>A move to stateless mode may only add ownership tags. Revert the other changes, or apply them with the old backend first.</source>
+        <translation>Ein Wechsel in den zustandslosen Modus darf nur Besitz-Tags hinzufügen. Nehmen Sie die anderen Änderungen zurück oder wenden Sie sie zuerst mit dem alten Backend an.</translation>
+    </message>
+    <message>
+        <source>The configuration has changes that are not applied. Revert them, or apply them in stateless mode first.</source>
+        <translation>Die Konfiguration enthält nicht angewendete Änderungen. Nehmen Sie sie zurück oder wenden Sie sie zuerst im zustandslosen Modus an.</translation>
+    </message>
+    <message>
+        <source>There is no stateless plan to apply in this directory. Plan again.</source>
+        <translation>In diesem Verzeichnis gibt es keinen zustandslosen Plan zum Anwenden. Planen Sie erneut.</translation>
+    </message>
+    <message>
+        <source>%1: ownership tags removed</source>
+        <translation>%1: Besitz-Tags entfernt</translation>
+    </message>
+    <message>
+        <source>These resources are still in the estate. Apply again, or remove their tofu- tags yourself:</source>
+        <translation>Diese Ressourcen gehören noch zum Bestand. Wenden Sie erneut an oder entfernen Sie ihre tofu-Tags selbst:</translation>
+    </message>
+    <message>
+        <source>Initializing</source>
+        <translation>Initialisierung</translation>
+    </message>
+    <message>
+        <source>Discovering the resources of estate %1</source>
+        <translation>Ressourcen von Bestand %1 werden gesucht</translation>
+    </message>
+    <message>
+        <source>Planning (pass %1)</source>
+        <translation>Planung (Durchgang %1)</translation>
+    </message>
+    <message>
+        <source>No estate is named. Pass --estate, or set `estate` in estate.csis.hcl.</source>
+        <translation>Kein Bestand angegeben. Geben Sie --estate an oder setzen Sie `estate` in estate.csis.hcl.</translation>
+    </message>
+    <message>
+        <source>%1 must be a readable file of at most 1 MiB</source>
+        <translation>%1 muss eine lesbare Datei von höchstens 1 MiB sein</translation>
+    </message>
+    <message>
+        <source>Cannot install a provider that the records need: %1</source>
+        <translation>Ein für die Datensätze nötiger Provider lässt sich nicht installieren: %1</translation>
+    </message>
+</context>
+<context>
+    <name>csis::stateless::AdoptionTab</name>
+    <message>
+        <source>Adoption candidates</source>
+        <translation>Kandidaten zur Übernahme</translation>
+    </message>
+    <message>
+        <source>Adopt as</source>
+        <translation>Übernehmen als</translation>
+    </message>
+    <message>
+        <source>Existing resource</source>
+        <translation>Vorhandene Ressource</translation>
+    </message>
+    <message>
+        <source>Match</source>
+        <translation>Übereinstimmung</translation>
+    </message>
+    <message>
+        <source>Select the existing resources that this folder should manage instead of creating new ones, then plan again. The apply tags them and changes them to match the configuration.</source>
+        <translation>Wählen Sie die vorhandenen Ressourcen, die dieser Ordner verwalten soll, statt neue zu erstellen, und planen Sie erneut. Beim Anwenden erhalten sie Tags und werden an die Konfiguration angepasst.</translation>
+    </message>
+    <message>
+        <source>Filter</source>
+        <translation>Filter</translation>
+    </message>
+    <message>
+        <source>Resources without an estate</source>
+        <translation>Ressourcen ohne Bestand</translation>
+    </message>
+    <message>
+        <source>Type</source>
+        <translation>Typ</translation>
+    </message>
+    <message>
+        <source>ID</source>
+        <translation>ID</translation>
+    </message>
+    <message>
+        <source>Region</source>
+        <translation>Region</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>Name</translation>
+    </message>
+    <message>
+        <source>Address</source>
+        <translation>Adresse</translation>
+    </message>
+    <message>
+        <source>Address, such as aws_vpc.main</source>
+        <translation>Adresse, etwa aws_vpc.main</translation>
+    </message>
+    <message>
+        <source>ID, or select a resource below</source>
+        <translation>ID, oder unten eine Ressource wählen</translation>
+    </message>
+    <message>
+        <source>Add</source>
+        <translation>Hinzufügen</translation>
+    </message>
+    <message>
+        <source>Entered by you</source>
+        <translation>Von Ihnen eingegeben</translation>
+    </message>
+    <message>
+        <source>The name is taken: adopt it, or use another name</source>
+        <translation>Der Name ist vergeben: übernehmen oder anderen Namen verwenden</translation>
+    </message>
+    <message>
+        <source>Resources without an estate: not searched</source>
+        <translation>Ressourcen ohne Bestand: nicht gesucht</translation>
+    </message>
+    <message>
+        <source>Resources without an estate, of the searched types (%1)</source>
+        <translation>Ressourcen ohne Bestand, nur durchsuchte Typen (%1)</translation>
+    </message>
+    <message>
+        <source>Use the filter to see more</source>
+        <translation>Filtern Sie, um weitere zu sehen</translation>
+    </message>
+</context>
+<context>
+    <name>csis::stateless::ApplyDialog</name>
+    <message>
+        <source>Destroyed or replaced</source>
+        <translation>Wird gelöscht oder ersetzt</translation>
+    </message>
+    <message>
+        <source>Loss or exposure of data</source>
+        <translation>Verlust oder Offenlegung von Daten</translation>
+    </message>
+    <message>
+        <source>Outages</source>
+        <translation>Ausfälle</translation>
+    </message>
+    <message>
+        <source>Released from the estate</source>
+        <translation>Wird aus dem Bestand freigegeben</translation>
+    </message>
+    <message>
+        <source>Adopted</source>
+        <translation>Wird übernommen</translation>
+    </message>
+    <message>
+        <source>Created, although a similar resource exists</source>
+        <translation>Wird erstellt, obwohl eine ähnliche Ressource existiert</translation>
+    </message>
+    <message>
+        <source>Apply the plan</source>
+        <translation>Plan anwenden</translation>
+    </message>
+    <message>
+        <source>Apply this plan to estate %1 in the sandbox?</source>
+        <translation>Diesen Plan auf Bestand %1 in der Sandbox anwenden?</translation>
+    </message>
+    <message>
+        <source>Apply this plan to estate %1 in AWS account %2?</source>
+        <translation>Diesen Plan auf Bestand %1 im AWS-Konto %2 anwenden?</translation>
+    </message>
+    <message>
+        <source>This estate has no resources yet. If the folder was applied before, with a state or under another estate name, this creates duplicates.</source>
+        <translation>Dieser Bestand hat noch keine Ressourcen. Wurde der Ordner schon mit einer Zustandsdatei oder unter einem anderen Bestandsnamen angewendet, entstehen Duplikate.</translation>
+    </message>
+    <message>
+        <source>Consequences</source>
+        <translation>Folgen</translation>
+    </message>
+    <message>
+        <source>Apply: %1</source>
+        <translation>Anwenden: %1</translation>
+    </message>
+    <message>
+        <source>Name of the estate</source>
+        <translation>Name des Bestands</translation>
+    </message>
+    <message>
+        <source>This cannot be undone. To confirm, type: %1</source>
+        <translation>Das lässt sich nicht rückgängig machen. Geben Sie zur Bestätigung ein: %1</translation>
+    </message>
+</context>
+<context>
+    <name>csis::stateless::ChangesTab</name>
+    <message>
+        <source>Blocked changes</source>
+        <translation>Blockierte Änderungen</translation>
+    </message>
+    <message>
+        <source>Your decision</source>
+        <translation>Ihre Entscheidung</translation>
+    </message>
+    <message>
+        <source>Resource</source>
+        <translation>Ressource</translation>
+    </message>
+    <message>
+        <source>Consequence</source>
+        <translation>Folge</translation>
+    </message>
+    <message>
+        <source>Planned changes</source>
+        <translation>Geplante Änderungen</translation>
+    </message>
+    <message>
+        <source>It is deleted with its data, and created again</source>
+        <translation>Sie wird samt Daten gelöscht und neu erstellt</translation>
+    </message>
+    <message>
+        <source>It is deleted with its data</source>
+        <translation>Sie wird samt Daten gelöscht</translation>
+    </message>
+    <message>
+        <source>Allow destroy</source>
+        <translation>Löschen erlauben</translation>
+    </message>
+    <message>
+        <source>Ignore</source>
+        <translation>Ignorieren</translation>
+    </message>
+    <message>
+        <source>It stays; someone else manages it</source>
+        <translation>Sie bleibt; jemand anderes verwaltet sie</translation>
+    </message>
+    <message>
+        <source>Allow change</source>
+        <translation>Änderung erlauben</translation>
+    </message>
+    <message>
+        <source>Allow failed check</source>
+        <translation>Fehlgeschlagene Prüfung erlauben</translation>
+    </message>
+    <message>
+        <source>Its condition is not met</source>
+        <translation>Ihre Bedingung ist nicht erfüllt</translation>
+    </message>
+</context>
+<context>
+    <name>csis::stateless::FolderForm</name>
+    <message>
+        <source>A folder with .tf files</source>
+        <translation>Ein Ordner mit .tf-Dateien</translation>
+    </message>
+    <message>
+        <source>The name in the ownership tags. Always use the same name for this folder.</source>
+        <translation>Der Name in den Besitz-Tags. Verwenden Sie für diesen Ordner immer denselben Namen.</translation>
+    </message>
+    <message>
+        <source>Cloud: your AWS account</source>
+        <translation>Cloud: Ihr AWS-Konto</translation>
+    </message>
+    <message>
+        <source>Choose a target</source>
+        <translation>Ziel wählen</translation>
+    </message>
+    <message>
+        <source>Default credentials</source>
+        <translation>Standard-Zugangsdaten</translation>
+    </message>
+    <message>
+        <source>Used by provider blocks that name no profile</source>
+        <translation>Gilt für Provider-Blöcke, die kein Profil nennen</translation>
+    </message>
+    <message>
+        <source>Lets only one apply run at a time. Requires a record store.</source>
+        <translation>Verhindert gleichzeitiges Anwenden. Erfordert eine Datensatzablage.</translation>
+    </message>
+    <message>
+        <source>NAME=VALUE, one per line</source>
+        <translation>NAME=WERT, eine pro Zeile</translation>
+    </message>
+    <message>
+        <source>One per line</source>
+        <translation>Eine pro Zeile</translation>
+    </message>
+    <message>
+        <source>Folder setting, or destroy</source>
+        <translation>Ordnereinstellung, sonst löschen</translation>
+    </message>
+    <message>
+        <source>Destroy, if allowed</source>
+        <translation>Löschen, falls erlaubt</translation>
+    </message>
+    <message>
+        <source>Keep</source>
+        <translation>Behalten</translation>
+    </message>
+    <message>
+        <source>Keep and report</source>
+        <translation>Behalten und melden</translation>
+    </message>
+    <message>
+        <source>Release from the estate</source>
+        <translation>Aus dem Bestand freigeben</translation>
+    </message>
+    <message>
+        <source>&amp;Folder</source>
+        <translation>&amp;Ordner</translation>
+    </message>
+    <message>
+        <source>&amp;Estate</source>
+        <translation>&amp;Bestand</translation>
+    </message>
+    <message>
+        <source>&amp;Target</source>
+        <translation>&amp;Ziel</translation>
+    </message>
+    <message>
+        <source>A&amp;WS profile</source>
+        <translation>A&amp;WS-Profil</translation>
+    </message>
+    <message>
+        <source>&amp;Record store (optional)</source>
+        <translation>&amp;Datensatzablage (optional)</translation>
+    </message>
+    <message>
+        <source>&amp;Variables</source>
+        <translation>&amp;Variablen</translation>
+    </message>
+    <message>
+        <source>Varia&amp;ble files</source>
+        <translation>Variablenda&amp;teien</translation>
+    </message>
+    <message>
+        <source>Resources &amp;no longer declared</source>
+        <translation>&amp;Nicht mehr deklarierte Ressourcen</translation>
+    </message>
+    <message>
+        <source>Browse: %1</source>
+        <translation>Auswählen: %1</translation>
+    </message>
+    <message>
+        <source>Sandbox of %1</source>
+        <translation>Sandbox von %1</translation>
+    </message>
+    <message>
+        <source>%1 (set in the folder)</source>
+        <translation>%1 (im Ordner festgelegt)</translation>
+    </message>
+    <message>
+        <source>A name for these resources</source>
+        <translation>Ein Name für diese Ressourcen</translation>
+    </message>
+    <message>
+        <source>Directory or s3://BUCKET/PREFIX</source>
+        <translation>Verzeichnis oder s3://BUCKET/PREFIX</translation>
+    </message>
+    <message>
+        <source>Take a lease while applying</source>
+        <translation>Beim Anwenden sperren</translation>
+    </message>
+    <message>
+        <source>Search for resources to adopt</source>
+        <translation>Ressourcen zur Übernahme suchen</translation>
+    </message>
+</context>
+<context>
+    <name>csis::stateless::FolderWindow</name>
+    <message>
+        <source>Problems</source>
+        <translation>Probleme</translation>
+    </message>
+    <message>
+        <source>Notes</source>
+        <translation>Hinweise</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>Schließen</translation>
+    </message>
+    <message>
+        <source>The command is running</source>
+        <translation>Der Befehl läuft</translation>
+    </message>
+    <message>
+        <source>Check reads the folder and lists what stateless mode does not support. It needs no credentials.</source>
+        <translation>„Prüfen“ liest den Ordner und listet auf, was der zustandslose Modus nicht unterstützt. Zugangsdaten sind nicht nötig.</translation>
+    </message>
+    <message>
+        <source>Log</source>
+        <translation>Protokoll</translation>
+    </message>
+    <message>
+        <source>Checking…</source>
+        <translation>Wird geprüft…</translation>
+    </message>
+    <message>
+        <source>Planning…</source>
+        <translation>Wird geplant…</translation>
+    </message>
+    <message>
+        <source>Applying…</source>
+        <translation>Wird angewendet …</translation>
+    </message>
+    <message>
+        <source>The apply is already stopping. Forcing it can leave resources without ownership tags or records.</source>
+        <translation>Das Anwenden wird bereits gestoppt. Ein erzwungener Stopp kann Ressourcen ohne Besitz-Tags oder Datensätze hinterlassen.</translation>
+    </message>
+    <message>
+        <source>Force stop</source>
+        <translation>Stopp erzwingen</translation>
+    </message>
+    <message>
+        <source>Stopping after the current operations…</source>
+        <translation>Wird nach den laufenden Vorgängen gestoppt…</translation>
+    </message>
+    <message>
+        <source>Stopped. Nothing was changed.</source>
+        <translation>Gestoppt. Nichts wurde geändert.</translation>
+    </message>
+    <message>
+        <source>Enter an estate name. It marks the resources of this folder, so use the same name every time.</source>
+        <translation>Geben Sie einen Bestandsnamen ein. Er kennzeichnet die Ressourcen dieses Ordners; verwenden Sie daher immer denselben.</translation>
+    </message>
+    <message>
+        <source>This folder cannot run in stateless mode. Fix the errors and check again.</source>
+        <translation>Dieser Ordner eignet sich nicht für den zustandslosen Modus. Beheben Sie die Fehler und prüfen Sie erneut.</translation>
+    </message>
+    <message>
+        <source>No errors, %1 undecided. Plan to decide.</source>
+        <translation>Keine Fehler, %1 offen. Ein Plan klärt die offenen Punkte.</translation>
+    </message>
+    <message>
+        <source>This folder can run in stateless mode.</source>
+        <translation>Dieser Ordner eignet sich für den zustandslosen Modus.</translation>
+    </message>
+    <message>
+        <source>Blocked: a resource with the same name already exists. Adopt it or use another name, then plan again.</source>
+        <translation>Blockiert: Eine Ressource mit diesem Namen existiert bereits. Übernehmen Sie sie oder verwenden Sie einen anderen Namen, und planen Sie erneut.</translation>
+    </message>
+    <message>
+        <source>The gate blocked this plan. Allow each blocked change or edit the configuration, then plan again.</source>
+        <translation>Das Gate hat diesen Plan blockiert. Erlauben Sie jede blockierte Änderung oder ändern Sie die Konfiguration, und planen Sie erneut.</translation>
+    </message>
+    <message>
+        <source>The gate blocked this plan.</source>
+        <translation>Das Gate hat diesen Plan blockiert.</translation>
+    </message>
+    <message>
+        <source>The gate passed this plan: %1.</source>
+        <translation>Das Gate hat diesen Plan zugelassen: %1.</translation>
+    </message>
+    <message>
+        <source>Nothing to apply.</source>
+        <translation>Nichts anzuwenden.</translation>
+    </message>
+    <message>
+        <source>Similar resources already exist; see Adoption.</source>
+        <translation>Ähnliche Ressourcen existieren bereits; siehe „Übernahme“.</translation>
+    </message>
+    <message>
+        <source>Resources that are no longer declared are kept; see Notes.</source>
+        <translation>Nicht mehr deklarierte Ressourcen bleiben erhalten; siehe „Hinweise“.</translation>
+    </message>
+    <message>
+        <source>Some types could not be checked for removed resources; see Notes.</source>
+        <translation>Einige Typen ließen sich nicht auf entfernte Ressourcen prüfen; siehe „Hinweise“.</translation>
+    </message>
+    <message>
+        <source>No changes: estate %1 matches the configuration.</source>
+        <translation>Keine Änderungen: Bestand %1 entspricht der Konfiguration.</translation>
+    </message>
+    <message>
+        <source>Applied to estate %1: %2.</source>
+        <translation>Auf Bestand %1 angewendet: %2.</translation>
+    </message>
+    <message>
+        <source>Nothing was applied, because the folder or its resources changed after you reviewed the plan. Plan again.</source>
+        <translation>Nichts wurde angewendet, weil sich der Ordner oder seine Ressourcen seit dem geprüften Plan geändert haben. Planen Sie erneut.</translation>
+    </message>
+    <message>
+        <source>The apply did not finish. Plan again to see what remains.</source>
+        <translation>Das Anwenden wurde nicht abgeschlossen. Planen Sie erneut, um zu sehen, was noch aussteht.</translation>
+    </message>
+    <message>
+        <source>Changes</source>
+        <translation>Änderungen</translation>
+    </message>
+    <message>
+        <source>Adoption</source>
+        <translation>Übernahme</translation>
+    </message>
+    <message>
+        <source>This plan is out of date. Plan again to include your choices.</source>
+        <translation>Dieser Plan ist veraltet. Planen Sie erneut, damit Ihre Auswahl berücksichtigt wird.</translation>
+    </message>
+    <message>
+        <source>Stateless mode finds resources by their tags and ignores the folder&apos;s state. Choose a folder and an estate, then plan. Nothing changes until you confirm an apply.</source>
+        <translation>Der zustandslose Modus findet Ressourcen anhand ihrer Tags und ignoriert die Zustandsdatei des Ordners. Wählen Sie Ordner und Bestand und planen Sie dann. Nichts ändert sich, bevor Sie das Anwenden bestätigen.</translation>
+    </message>
+    <message>
+        <source>no real cloud</source>
+        <translation>keine echte Cloud</translation>
+    </message>
+    <message>
+        <source>your AWS account</source>
+        <translation>Ihr AWS-Konto</translation>
+    </message>
+    <message>
+        <source>Terraform folder</source>
+        <translation>Terraform-Ordner</translation>
+    </message>
+    <message>
+        <source>An apply is running. The window can close when it has succeeded. To end it early, use Stop.</source>
+        <translation>Ein Plan wird gerade angewendet. Das Fenster kann sich nach erfolgreichem Abschluss schließen. Mit „Stopp“ brechen Sie vorher ab.</translation>
+    </message>
+    <message>
+        <source>Close when finished</source>
+        <translation>Nach Abschluss schließen</translation>
+    </message>
+    <message>
+        <source>&amp;Check</source>
+        <translation>&amp;Prüfen</translation>
+    </message>
+    <message>
+        <source>&amp;Plan</source>
+        <translation>P&amp;lanen</translation>
+    </message>
+    <message>
+        <source>&amp;Apply…</source>
+        <translation>&amp;Anwenden…</translation>
+    </message>
+    <message>
+        <source>&amp;Stop</source>
+        <translation>&amp;Stopp</translation>
+    </message>
+</context>
+<context>
+    <name>csis::stateless::ReportView</name>
+    <message>
+        <source>Errors</source>
+        <translation>Fehler</translation>
+    </message>
+    <message>
+        <source>Warnings</source>
+        <translation>Warnungen</translation>
+    </message>
+    <message>
+        <source>Undecided until you plan</source>
+        <translation>Offen bis zum Plan</translation>
+    </message>
+    <message>
+        <source>No errors, and nothing undecided.</source>
+        <translation>Keine Fehler und keine offenen Punkte.</translation>
+    </message>
+    <message>
+        <source>Blocked by the gate</source>
+        <translation>Vom Gate blockiert</translation>
+    </message>
+    <message>
+        <source>Released: the ownership tags are removed and the resource stays</source>
+        <translation>Freigegeben: Die Besitz-Tags werden entfernt, die Ressource bleibt</translation>
+    </message>
+    <message>
+        <source>Kept, although no longer declared</source>
+        <translation>Behalten, obwohl nicht mehr deklariert</translation>
+    </message>
+    <message>
+        <source>Moved</source>
+        <translation>Verschoben</translation>
+    </message>
+    <message>
+        <source>Notes</source>
+        <translation>Hinweise</translation>
+    </message>
+    <message>
+        <source>Types not searched for resources to adopt</source>
+        <translation>Nicht nach Ressourcen zur Übernahme durchsuchte Typen</translation>
+    </message>
+    <message>
+        <source>Other estates and their resource counts</source>
+        <translation>Andere Bestände und die Anzahl ihrer Ressourcen</translation>
+    </message>
+    <message>
+        <source>Types searched for resources to adopt</source>
+        <translation>Nach Ressourcen zur Übernahme durchsuchte Typen</translation>
     </message>
 </context>
 <context>
@@ -11002,6 +11835,25 @@ Stellen Sie sicher, dass der Vorgang beendet ist. Läuft er noch, kann er seinen
     <message>
         <source>Following a run that was started outside this window.</source>
         <translation>Ein außerhalb dieses Fensters gestarteter Lauf wird verfolgt.</translation>
+    </message>
+</context>
+<context>
+    <name>csis::studio::StatelessController</name>
+    <message>
+        <source>Cannot start cs-image-system: %1</source>
+        <translation>cs-image-system lässt sich nicht starten: %1</translation>
+    </message>
+    <message>
+        <source>Cannot find cs-image-system. Install it next to Studio or on PATH.</source>
+        <translation>cs-image-system wurde nicht gefunden. Installieren Sie es neben Studio oder im PATH.</translation>
+    </message>
+    <message>
+        <source>Cannot create a temporary directory: %1</source>
+        <translation>Temporäres Verzeichnis lässt sich nicht erstellen: %1</translation>
+    </message>
+    <message>
+        <source>cs-image-system ended without a result.</source>
+        <translation>cs-image-system wurde ohne Ergebnis beendet.</translation>
     </message>
 </context>
 <context>

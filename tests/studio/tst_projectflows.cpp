@@ -1,0 +1,253 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "app/studio/languages.h"
+#include "core/desk/reviewtext.h"
+#include "tests/shell/userinput.h"
+#include "tests/studio/runningsandbox.h"
+#include "widgets/preview/previewview.h"
+#include "widgets/shell/commanddialog.h"
+
+#include <QTableWidget>
+
+using namespace csis;
+using namespace csis::test;
+using Status = desk::Review::Status;
+
+/// Operations on a project with two volumes, with the real command line, OpenTofu and the emulator.
+class TestProjectFlows : public QObject
+{
+    Q_OBJECT
+    static constexpr int runTimeout = 600'000;
+    const QProcessEnvironment m_environment = QProcessEnvironment::systemEnvironment();
+    std::unique_ptr<Studio> m_studio;
+    std::unique_ptr<RunningSandbox> m_aws;
+
+    shell::MainWindow &window() { return m_studio->window(); }
+    const desk::Review &review() { return window().runsPage()->review()->review(); }
+    QString volumeSizes()
+    {
+        return m_aws->query(u"[v['Size'] for v in ec2.describe_volumes()['Volumes']]"_s);
+    }
+
+    void awaitStatus(Status status)
+    {
+        const run::RunState &state = window().runsPage()->current()->state();
+        QTRY_VERIFY(state.isActive());
+        QVERIFY(QTest::qWaitFor([&] { return state.asked || !state.isActive(); }, runTimeout));
+        QTRY_VERIFY2(review().status == status && !review().loading,
+                     qPrintable(desk::ReviewText::markdown(review())));
+    }
+
+    void planAndApply(Status status)
+    {
+        QVERIFY(m_studio->settle());
+        activate(window());
+        press(window(), Qt::Key_F5, Qt::ControlModifier);
+        awaitStatus(status);
+    }
+
+    void approve()
+    {
+        click(window(), u"Apply"_s);
+        awaitStatus(Status::Applied);
+    }
+
+    void makeTheDisksStateless()
+    {
+        press(window(), Qt::Key_1, Qt::ControlModifier);
+        runFromPalette(*m_studio, u"Add state backend"_s);
+        shell::EditSheet *sheet = sheetOf(*m_studio);
+        QVERIFY(sheet && inputOf(sheet, u"type (required)"_s));
+        QTest::keyClicks(inputOf(sheet, u"type (required)"_s), u"stateless"_s);
+        retype(qobject_cast<QLineEdit *>(inputOf(sheet, u"name (required)"_s)), u"by-tag"_s);
+        keepPictures(sheet, u"builder-backend"_s);
+        apply(sheet);
+        activate(window());
+        QVERIFY(m_studio->settle());
+        choose(*m_studio, {u"storage_builders"_s, u"disks"_s});
+        clickTab(window(), u"Item"_s);
+        CSIS_SHOWS(*window().editPage()->form(), u"volume_type"_s);
+        window().editPage()->form()->setMoreShown(true);
+        const auto boxes = window().editPage()->form()->findChildren<QComboBox *>();
+        const auto box = std::ranges::find(boxes, u"state_configuration"_s, &QWidget::accessibleName);
+        QVERIFY(box != boxes.end() && (*box)->findText(u"by-tag"_s) >= 0);
+        (*box)->setFocus();
+        QTest::keyClicks(*box, u"by-tag\r"_s);
+        press(window(), Qt::Key_S, Qt::ControlModifier | Qt::ShiftModifier);
+        QTRY_VERIFY(m_studio->read(u"cfg/builders.yml"_s).contains("state_configuration: by-tag"));
+        QVERIFY(m_studio->settle());
+        keepPictures(&window(), u"builder-form"_s);
+    }
+
+    void expectTaggedAndRecordedVolumes()
+    {
+        press(window(), Qt::Key_4, Qt::ControlModifier);
+        QCOMPARE(m_aws->query(u"str(ec2.describe_volumes()).count('tofu-estate')"_s), u"2"_s);
+        QTRY_COMPARE(window().statePage()->view()->storages()->rowCount(), 2);
+    }
+
+    void simulateTheCloud()
+    {
+        for (const auto &[name, value] : m_aws->variables.asKeyValueRange())
+            qputenv(qPrintable(name), value.toUtf8());
+    }
+
+private Q_SLOTS:
+    void initTestCase()
+    {
+        if (const QByteArray lacks = missing(); !lacks.isEmpty())
+            QSKIP(lacks.constData());
+        QTest::setThrowOnFail(true);
+        studio::installLanguages(QLocale(QLocale::English));
+        look::Look::instance().install(*qApp);
+    }
+
+    void init()
+    {
+        m_studio = std::make_unique<Studio>();
+        m_studio->controller().setSurveying(false);
+        m_studio->controller().setCommandLine(environment("CSIS_PROGRAM"));
+        m_studio->write(u"instances/instances.yaml"_s, "instances: []\n");
+        m_studio->write(
+            u"storages/storages.yaml"_s,
+            "storages:\n  - {name: results, groups: [research]}\n  - {name: scratch, groups: [research]}\n");
+        m_aws = std::make_unique<RunningSandbox>(m_studio->tree());
+        QVERIFY(m_aws->endpoint().startsWith("http://127.0.0.1:"_L1));
+    }
+
+    void cleanup()
+    {
+        for (const QString &name : m_aws->variables.keys()) {
+            if (m_environment.contains(name))
+                qputenv(qPrintable(name), m_environment.value(name).toUtf8());
+            else
+                qunsetenv(qPrintable(name));
+        }
+        m_aws.reset();
+        m_studio.reset();
+    }
+
+    void thePreviewComparesWithTheLastSandboxRun()
+    {
+        QVERIFY(m_studio->open());
+        activate(window());
+        clickTab(window(), u"Preview"_s);
+        const preview::PreviewView *view = window().editPage()->preview();
+        const auto differing = [view] {
+            QStringList paths;
+            for (const preview::PreviewFile &file : view->model()->files()) {
+                if (file.path.endsWith(".tf"_L1) && file.state != preview::FileState::Same)
+                    paths.append(file.path);
+            }
+            return paths;
+        };
+        QTRY_VERIFY(!differing().isEmpty());
+        const QStringList forTheCloud = differing();
+        press(window(), Qt::Key_F5);
+        awaitStatus(Status::DryRunPassed);
+        press(window(), Qt::Key_1, Qt::ControlModifier);
+        QTRY_COMPARE(differing(), QStringList());
+        QVERIFY(edit(m_studio->path(u"cfg/builders.yml"_s), "size: 20", "size: 30"));
+        QTRY_COMPARE(differing().size(), 2); // one file for each volume
+        QVERIFY(differing().contains(view->currentPath()));
+        keepPictures(&window(), u"preview-sandbox"_s);
+        window().runsPage()->setTarget(run::Target::Cloud);
+        QTRY_COMPARE(differing(), forTheCloud);
+        QVERIFY(view->currentPath().startsWith("generated/"_L1));
+    }
+
+    void confirmRemovals()
+    {
+        QVERIFY(m_studio->open());
+        planAndApply(Status::AwaitingApproval);
+        approve();
+        m_studio->write(u"storages/storages.yaml"_s, "storages: []\n");
+        QTRY_VERIFY(window().workspace()->configuration()->storages.isEmpty());
+        planAndApply(Status::Blocked);
+        click(window(), u"Confirm the removals"_s);
+        awaitStatus(Status::AwaitingApproval);
+        QCOMPARE(volumeSizes(), u"[20, 20]"_s);
+        QVERIFY(!button(window(), u"Apply"_s)->isEnabled());
+        QTest::keyClicks(window().focusWidget(), u"results scratch"_s);
+        approve();
+        QCOMPARE(volumeSizes(), u"[]"_s);
+    }
+
+    void applyAStatelessBuilder()
+    {
+        m_studio->write(u"instances/instances.yaml"_s,
+                        "instances:\n  - {name: analysis, image: workbench, storages: [{name: results, "
+                        "mount_point: /mnt/results}]}\n");
+        QVERIFY(m_studio->open());
+        makeTheDisksStateless();
+        planAndApply(Status::AwaitingApproval);
+        QCOMPARE(review().items.size(), 2);
+        keepPictures(&window(), u"builder-review"_s);
+        click(window(), u"Apply"_s);
+        awaitStatus(Status::AwaitingApproval);
+        approve();
+        keepPictures(&window(), u"builder-applied"_s);
+        QCOMPARE(review().resources.size(), 3);
+        planAndApply(Status::NoChanges);
+        keepPictures(&window(), u"builder-unchanged"_s);
+        expectTaggedAndRecordedVolumes();
+        keepPictures(&window(), u"builder-state"_s);
+        QVERIFY2(review().drift.isEmpty(), qPrintable(desk::ReviewText::markdown(review())));
+    }
+
+    void migrateToStatelessFromTheQuickFix()
+    {
+        simulateTheCloud();
+        QVERIFY(m_studio->open(run::Target::Cloud));
+        planAndApply(Status::AwaitingApproval);
+        approve();
+        QVERIFY(m_studio->settle());
+        makeTheDisksStateless();
+        const QList<Diagnostic> problems = m_studio->session().verdict()->diagnostics;
+        const auto moved = std::ranges::find(problems, u"state.moved"_s, &Diagnostic::id);
+        QVERIFY(moved != problems.end());
+        window().workspace()->jump(moved->where);
+        acceptQuickFix(*m_studio);
+        CSIS_SHOWS(window(), u"Only ownership tags change"_s);
+        click(window(), u"Migrate state"_s);
+        awaitStatus(Status::AwaitingApproval);
+        keepPictures(&window(), u"builder-migration"_s);
+        approve();
+        expectTaggedAndRecordedVolumes();
+        const QTableWidget *locations = window().statePage()->view()->table(u"locations"_s);
+        QTRY_COMPARE(locations->findItems(u"stateless://"_s, Qt::MatchStartsWith).size(), 1);
+        QCOMPARE(volumeSizes(), u"[20, 20]"_s);
+    }
+
+    void prepareTheAccount()
+    {
+        simulateTheCloud();
+        QVERIFY(edit(m_studio->path(u"cfg/aws.yml"_s), "type: local", "type: s3"));
+        QVERIFY(edit(m_studio->path(u"cfg/aws.yml"_s), "path: state",
+                     "bucket: team-state\n    key: states\n    region: us-east-2\n    profile: quickstart"));
+        // The sandbox has no AWS managed policies, which a new profile would need.
+        m_aws->query(u"iam.create_instance_profile(InstanceProfileName='QuickstartSession')"_s);
+        m_aws->query(u"[ec2.modify_vpc_attribute(VpcId=v['VpcId'], EnableDnsHostnames={'Value': True}) "
+                     "for v in ec2.describe_vpcs()['Vpcs']]"_s);
+        QVERIFY(m_studio->open(run::Target::Cloud));
+        const QString exists =
+            u"'team-state' in str(boto3.client('s3', endpoint_url='%1').list_buckets())"_s.arg(
+                m_aws->endpoint());
+        runFromPalette(*m_studio, u"Prepare the AWS account"_s);
+        QTRY_VERIFY(window().findChild<shell::CommandDialog *>());
+        auto *dialog = window().findChild<shell::CommandDialog *>();
+        click(*dialog, u"Plan"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(button(*dialog, u"Apply"_s) || dialog->exitCode(), runTimeout);
+        QVERIFY2(!dialog->exitCode(), qPrintable(dialog->output().right(900)));
+        QVERIFY(dialog->findChild<look::MessageBar *>()->text().contains("account 123456789012"_L1));
+        keepPictures(dialog, u"prepare-account"_s);
+        QCOMPARE(m_aws->query(exists), u"False"_s);
+        click(*dialog, u"Apply"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(dialog->exitCode(), runTimeout);
+        QVERIFY2(dialog->exitCode() == 0, qPrintable(dialog->output().right(900)));
+        QCOMPARE(m_aws->query(exists), u"True"_s);
+    }
+};
+
+CSIS_WIDGET_TEST_MAIN(TestProjectFlows)
+#include "tst_projectflows.moc"
