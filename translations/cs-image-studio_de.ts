@@ -10968,10 +10968,6 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <translation>Die Tags dieser Ressource vom Typ %1 lassen sich nicht entfernen: Der Provider hat `%2` nicht gemeldet</translation>
     </message>
     <message>
-        <source>Cannot remove the tags of %1: %2</source>
-        <translation>Die Tags von %1 lassen sich nicht entfernen: %2</translation>
-    </message>
-    <message>
         <source>%1 is not the working copy of an AWS builder named &apos;%2&apos;. Generate the project again.</source>
         <translation>%1 ist nicht die Arbeitskopie eines AWS-Builders namens &apos;%2&apos;. Erzeugen Sie das Projekt erneut.</translation>
     </message>
@@ -11022,6 +11018,10 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
     <message>
         <source>Cannot install a provider that the records need: %1</source>
         <translation>Ein für die Datensätze nötiger Provider lässt sich nicht installieren: %1</translation>
+    </message>
+    <message>
+        <source>%1 now belongs to estate %2 and cannot be destroyed here. Plan again.</source>
+        <translation>%1 gehört jetzt zu Bestand %2 und lässt sich hier nicht löschen. Planen Sie erneut.</translation>
     </message>
 </context>
 <context>
