@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Operations and response fields that stateless mode relies on, and that moto 5.2.1 lacks."""
 
+import copy
 import functools
 import hashlib
 import importlib
@@ -34,6 +35,8 @@ def wraps(path: str) -> Callable[[Callable[..., Any]], None]:
 def fix_ec2() -> None:
     moto("ec2.models.nat_gateways.NatGateway").availability_mode = "zonal"
     moto("ec2.models.instances.Instance").enclave_options = {"Enabled": False}
+    # moto keeps reporting the tags that a template was created with.
+    moto("ec2.models.launch_templates.LaunchTemplate").tags = property(lambda template: template.get_tags(), lambda *_: None)
     # The emulator cannot create these, so their lists are always empty.
     responses, result = moto("ec2.responses.EC2Response"), moto("core.responses.ActionResult")
     responses.describe_capacity_reservations = lambda _: result({"CapacityReservations": []})
@@ -71,6 +74,13 @@ def fix_ec2() -> None:
     def modify_managed_prefix_list(original: Any, backend: Any, prefix_list_name: str | None = None, **arguments: Any) -> Any:
         name = prefix_list_name or backend.managed_prefix_lists[arguments["prefix_list_id"]].prefix_list_name
         return original(backend, prefix_list_name=name, **arguments)
+
+    @wraps("ec2.models.network_acls.NetworkAclBackend")
+    def describe_network_acls(original: Any, *arguments: Any, **options: Any) -> Any:
+        try:
+            return original(*arguments, **options)
+        except moto("ec2.exceptions.InvalidRouteTableIdError") as error:
+            raise moto("ec2.exceptions.EC2ClientError")("InvalidNetworkAclID.NotFound", "The network ACL does not exist") from error
 
     @wraps("ec2.models.launch_templates.LaunchTemplateBackend")
     def create_launch_template(original: Any, backend: Any, name: str, description: str, data: Any, tags: Any) -> Any:
@@ -117,6 +127,25 @@ def fix_ecs() -> None:
 def fix_eks() -> None:
     vars(importlib.import_module("moto.eks.models"))["DEFAULT_REMOTE_ACCESS"] = None
 
+    def node_group(backend: Any, arn: str) -> Any:  # moto can only tag clusters
+        return next((group for cluster in backend.clusters.values() for group in cluster.nodegroups.values() if group.arn == arn), None)
+
+    @wraps("eks.models.EKSBackend")
+    def tag_resource(original: Any, backend: Any, arn: str, tags: Any) -> None:
+        if group := node_group(backend, arn):
+            group.tags.update(tags)
+        else:
+            original(backend, arn, tags)
+
+    @wraps("eks.responses.EKSResponse")
+    def untag_resource(_: Any, response: Any) -> Any:  # moto reads only the first key
+        backend, arn, keys = response.eks_backend, response._extract_arn_from_path(), response.querystring["tagKeys"]
+        if group := node_group(backend, arn):
+            group.tags = {key: value for key, value in group.tags.items() if key not in keys}
+        else:
+            backend.untag_resource(arn, keys)
+        return action_result({})
+
 
 def fix_elasticache() -> None:
     @wraps("elasticache.responses.ElastiCacheResponse")
@@ -126,6 +155,14 @@ def fix_elasticache() -> None:
 
 
 def fix_elb() -> None:
+    @wraps("elbv2.responses.ELBV2Response")
+    def describe_listeners(original: Any, response: Any) -> Any:
+        page = original(response).result
+        listeners = [copy.copy(listener) for listener in page["Listeners"]]
+        for listener in listeners:  # AWS reports only the default certificate here
+            listener.certificates = listener.certificates[:1]
+        return action_result(page | {"Listeners": listeners})
+
     @wraps("elb.models.ELBBackend")
     def create_load_balancer(original: Any, backend: Any, **arguments: Any) -> Any:
         created = original(backend, **arguments)
@@ -187,6 +224,11 @@ def fix_efs() -> None:
         return (json.dumps({"BackupPolicy": policy}), dict(JSON_HEADERS)) if policy else original(response)
 
     @wraps("efs.responses.EFSResponse")
+    def describe_file_system_policy(original: Any, response: Any) -> Any:
+        file_system(response)  # raises the right error if it is gone
+        return original(response)
+
+    @wraps("efs.responses.EFSResponse")
     def delete_file_system_policy(_: Any, response: Any) -> Any:
         file_system(response).file_system_policy = None
         return "{}", dict(JSON_HEADERS)
@@ -246,6 +288,8 @@ def fix_route53() -> None:
 
 
 def fix_s3() -> None:
+    moto("s3.exceptions.MissingInventoryConfig").code = "NoSuchConfiguration"
+
     @wraps("s3.responses.S3Response")
     def _bucket_response_delete(original: Any, response: Any, bucket_name: str, query: Any) -> Any:
         if "inventory" not in query:
@@ -255,6 +299,10 @@ def fix_s3() -> None:
 
 
 def fix_rds() -> None:
+    cluster = moto("rds.models.DBCluster")
+    read_scaling = cluster.scaling_configuration_info.fget
+    cluster.scaling_configuration_info = property(lambda one: read_scaling(one) if one.scaling_configuration else None)
+
     @wraps("rds.models.RDSBackend")
     def create_db_instance(original: Any, backend: Any, arguments: Any) -> Any:
         taken = {database.dbi_resource_id for database in backend.databases.values()}
@@ -266,6 +314,19 @@ def fix_rds() -> None:
     @wraps("rds.models.RDSBackend")
     def describe_option_groups(original: Any, backend: Any, arguments: Any) -> Any:
         return original(backend, arguments) if arguments.get("option_group_name") else list(backend.option_groups.values())
+
+
+def fix_secrets_manager() -> None:
+    @wraps("secretsmanager.responses.SecretsManagerResponse")
+    def get_secret_value(original: Any, response: Any) -> Any:
+        invalid = moto("secretsmanager.exceptions.InvalidRequestException")
+        try:
+            return original(response)
+        except invalid as error:
+            if "marked deleted" not in error.message:
+                raise
+            # The provider recognizes a deleted secret by AWS's wording.
+            raise invalid("You can't perform this operation on the secret because it was marked for deletion.") from error
 
 
 def fix_stepfunctions() -> None:
@@ -302,6 +363,7 @@ FIXES = {
     "rds": fix_rds,
     "route53": fix_route53,
     "s3": fix_s3,
+    "secretsmanager": fix_secrets_manager,
     "sqs": fix_sqs,
     "stepfunctions": fix_stepfunctions,
 }
