@@ -58,7 +58,12 @@ PlannedChange changeOf(const PlannedInstance &instance)
                });
     };
     for (const gate::Attribute &one : differing) {
-        if (isRepeated(one))
+        // With any update, the provider turns some empty strings into null and recomputes template versions.
+        const bool isSideEffect =
+            one.unknown ? instance.address.type == "aws_launch_template"_L1 && one.path == "latest_version"_L1
+                        : !one.sensitive && !one.replaces && one.before.isEmpty() && one.after.isEmpty() &&
+                              !one.path.startsWith("tag"_L1);
+        if (isRepeated(one) || isSideEffect)
             continue;
         const bool isTag = one.path.startsWith("tags."_L1) || one.path.startsWith("tags_all."_L1);
         const bool isMarkerBlock = one.path.section(u'[', 0, 0) == "tag"_L1 &&
