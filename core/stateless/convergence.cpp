@@ -39,6 +39,11 @@ QJsonObject initialAttributes(const TypeRow &row, const LiveObject &object)
     return merged(attributes, object.attributes);
 }
 
+QString keptNote(const Seed &seed)
+{
+    return tr("%1 (%2) is not in the configuration and is kept").arg(seed.address.text(), seed.id);
+}
+
 int layerOf(const Address &address)
 {
     const TypeRow *row = rowOf(address.type);
@@ -199,8 +204,10 @@ bool Convergence::isOurs(const Entry &entry, const PlannedInstance &instance)
     const Marker marker = readMarker(tagsIn(instance.before), m_scope.estate);
     if (marker.kind == Marker::Kind::Mine && isMarkedAs(marker, instance))
         return true;
-    if (!instance.isDeclared())
-        return false; // its tags were removed, so it has left the estate
+    if (!instance.isDeclared()) {
+        leaveUntagged(entry.seed);
+        return false;
+    }
     if (marker.kind == Marker::Kind::None && (entry.isClaimed || m_policy.adopts(address))) {
         note(tr("%1: adopting %2").arg(address, entry.seed.id));
         return true;
@@ -208,7 +215,8 @@ bool Convergence::isOurs(const Entry &entry, const PlannedInstance &instance)
     if (marker.kind == Marker::Kind::None && m_policy.declaredUntagged == Policy::Taken::Report) {
         m_obstacles.append({address, entry.seed.id, rowOf(entry.seed.address.type)->seeds, true});
     } else if (marker.kind == Marker::Kind::None) {
-        problem(u"stateless.unowned"_s, tr("%1: %2 already exists and has no ownership tags. Use another name, or pass --adopt '%1'.")
+        problem(u"stateless.unowned"_s, tr("%1: %2 already exists and has no ownership tags. Use another name, or pass --adopt '%1'. "
+                                           "If it is in a state, run `stateless import-state`.")
                                             .arg(address, entry.seed.id));
     } else if (marker.kind == Marker::Kind::OtherEstate) {
         problem(u"stateless.other-estate"_s, tr("%1: %2 belongs to estate %3. Use another name.").arg(address, entry.seed.id, marker.estate));
@@ -225,7 +233,35 @@ void Convergence::keep(const Seed &seed)
 {
     if (!m_kept.contains(seed.address.text()))
         m_kept.append(seed.address.text());
-    note(tr("%1 (%2) is not in the configuration and is kept").arg(seed.address.text(), seed.id));
+    note(keptNote(seed));
+}
+
+// An undeclared resource without our tags is not in the estate. After an import, nothing would manage it any more.
+void Convergence::leaveUntagged(const Seed &seed)
+{
+    const bool isImported = std::ranges::any_of(m_inventory.owned, [&seed](const LiveObject &one) { return one.isClaimed && one.id == seed.id; });
+    if (isImported && m_policy.undeclaredTagged != Policy::Undeclared::Keep) {
+        problem(u"stateless.import"_s, tr("%1 (%2) is in the state but not in the configuration. Check the variables, or apply the removal with the "
+                                          "state first.").arg(seed.address.text(), seed.id));
+    } else {
+        note(tr("%1 (%2) is neither declared nor tagged for this estate, and stays in AWS").arg(seed.address.text(), seed.id));
+    }
+}
+
+// A tag does not tell the key "10" from the index 10. A resource that looked undeclared may be bound to another address now.
+void Convergence::reconsider(const QMap<QString, Entry> &earlier)
+{
+    for (const Entry &entry : earlier) {
+        const Seed &seed = entry.seed;
+        const auto isRebound = [&seed](const BoundObject &bound) {
+            return bound.object.id == seed.id && bound.object.type == seed.address.type && bound.object.provider == seed.provider && bound.address != seed.address;
+        };
+        if (m_entries.contains(seed.address.text()) || std::ranges::none_of(m_binding.bound, isRebound))
+            continue;
+        m_released.remove(seed.address.text());
+        m_kept.removeAll(seed.address.text());
+        m_notes.removeAll(keptNote(seed));
+    }
 }
 
 // Gives the provider the arguments that it only reads back from the prior state.
@@ -510,6 +546,7 @@ bool Convergence::learn(const PlanView &view)
     }
     if (m_problems.isEmpty())
         bind();
+    reconsider(entriesBefore);
     for (const PlannedInstance &instance : view.instances) {
         const QString address = instance.previousAddress.isEmpty() ? instance.address.text() : instance.previousAddress;
         if (instance.isDeclared() && !instance.stands() && !m_entries.contains(address))

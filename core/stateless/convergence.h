@@ -86,6 +86,8 @@ private:
     QString existingId(const TypeRow &row, const PlannedInstance &instance, const QString &provider) const;
     void sweep(const TypeRow &row, const Entry &parent, const PlannedInstance &instance, const QSet<QString> &managed, const QSet<QString> &declaredTypes);
     void keep(const Seed &seed);
+    void leaveUntagged(const Seed &seed);
+    void reconsider(const QMap<QString, Entry> &earlier);
     void noteLimits(const PlanView &view, const QSet<QString> &managed);
     Lister &lister(const QString &provider);
     void note(const QString &text);

@@ -101,13 +101,6 @@ bool isSelected(const QStringList &filter, const QString &value)
     return filter.isEmpty() || filter.contains(value);
 }
 
-// CloudFormation, Auto Scaling and other services tag what they manage with keys that users cannot set.
-bool isManagedByAws(const LiveObject &object)
-{
-    return std::any_of(object.tags.keyBegin(), object.tags.keyEnd(),
-                       [](const QString &key) { return key.startsWith("aws:"_L1); });
-}
-
 } // namespace
 
 ForeignReport findForeign(const CloudAccess &cloud, const QString &estate, const QSet<QString> &types,
@@ -145,7 +138,7 @@ Result<QList<LiveObject>> foreignToDelete(const ForeignReport &report, const Pol
     QStringList lines;
     for (const LiveObject &object : report.resources) {
         const bool isSpared = policy.preserves(object.tags) || policy.foreign.contains(object.id) ||
-                              isManagedByAws(object) || report.lookalikes.contains(object.id);
+                              report.lookalikes.contains(object.id);
         if (isSpared || !types.contains(object.type) || !isSelected(policy.scope.regions, object.region) ||
             planJson.contains(object.id.section(u'/', -1).toUtf8()))
             continue;

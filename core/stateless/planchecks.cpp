@@ -127,7 +127,7 @@ QList<Error> checkPlannedValues(const PlanView &view, const PlanCheckContext &co
 
 gate::Verdict gateEstate(gate::Plan plan, const gate::Whitelist &whitelist,
                          const QList<gate::GuardSanction> &allowed, const Policy &policy,
-                         const QList<AdoptionCandidate> &candidates)
+                         const QList<AdoptionCandidate> &candidates, const QStringList &released)
 {
     // The prior state holds little more than IDs, some of them guesses, so differences from it are not drift.
     if (plan.facts) {
@@ -136,12 +136,25 @@ gate::Verdict gateEstate(gate::Plan plan, const gate::Whitelist &whitelist,
     }
     gate::Guards guards;
     guards.sanctions = allowed;
+    // The gate catches a rename by its destroy. Under this policy there is none.
+    QHash<QString, QString> releasedByType;
+    for (const QString &address :
+         policy.undeclaredTagged == Policy::Undeclared::Untag ? released : QStringList())
+        releasedByType.insert(parseAddress(address).value_or(Address()).type, address);
     for (gate::Change &change : plan.changes) {
         const TypeRow *row = rowOf(change.type);
         if (policy.untagsDeclared)
             guards.sanctions.append({change.address, u"ownership-tags"_s, u"declared_tagged = \"untag\""_s});
-        if (policy.refusesUnrecorded && change.action == gate::PlanAction::Create &&
-            (!row || row->finding == Finding::Record))
+        if (change.action == gate::PlanAction::Create && releasedByType.contains(change.type))
+            change.losses.append(
+                {u"recreate"_s,
+                 gate::LossClass::Loss,
+                 tr("it may duplicate %1, which is being released; for a rename, add a moved block")
+                     .arg(releasedByType.value(change.type)),
+                 {},
+                 {}});
+        else if (policy.refusesUnrecorded && change.action == gate::PlanAction::Create &&
+                 (!row || row->finding == Finding::Record))
             change.losses.append({u"recreate"_s,
                                   gate::LossClass::Loss,
                                   tr("it has no record, so it may exist already"),

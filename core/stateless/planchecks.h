@@ -23,6 +23,6 @@ QList<Error> checkPlannedValues(const PlanView &view, const PlanCheckContext &co
 /// Runs the gate on a stateless plan, with the rules that the estate's policy adds.
 gate::Verdict gateEstate(gate::Plan plan, const gate::Whitelist &whitelist,
                          const QList<gate::GuardSanction> &allowed, const Policy &policy,
-                         const QList<AdoptionCandidate> &candidates);
+                         const QList<AdoptionCandidate> &candidates, const QStringList &released);
 
 } // namespace csis::stateless

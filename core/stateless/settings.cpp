@@ -139,6 +139,7 @@ Policy readPolicy(SettingsReader &reader)
             reader.reject(set.error().message, set.error().id);
     }
     policy.threshold = reader.number(u"policy.threshold"_s, maxThreshold, policy.threshold);
+    policy.foreign = reader.list(u"policy.foreign"_s, [](const QString &entry) { return !entry.isEmpty(); });
     policy.tagKey = reader.text(u"policy.tag_key"_s);
     policy.tagValue = reader.text(u"policy.tag_value"_s);
     if (policy.tagKey.isEmpty() && !policy.tagValue.isEmpty())

@@ -37,7 +37,9 @@ class Adoption(OwnershipTest):
         self.write('policy { undeclared_tagged = "untag" }\n', SETTINGS)
 
         report = self.report("apply", "--yes", "--report-foreign", code=3)
-        self.assertEqual((report["gate"]["rule"], report["applied"]), ("unowned", False))
+        self.assertEqual(report["applied"], False)
+        for reason in ("already exists and has no ownership tags", "may duplicate aws_vpc.leaving"):
+            self.assertIn(reason, "".join(report["gate"]["errors"]))
         foreign = report["foreign"]
         self.assertCountEqual([one["id"] for one in foreign["resources"]], [match, *twins, topic])
         self.assertEqual(foreign["otherEstates"], {"theirs": 1})
@@ -45,7 +47,8 @@ class Adoption(OwnershipTest):
         self.assertEqual(candidates, {("aws_vpc.a", match): False, ("aws_sns_topic.news", topic): True})
         self.assertIn("tofu-estate", self.vpcs()[leaving])
 
-        report = self.report("apply", "--yes", f"--adopt=aws_vpc.a={match}", "--policy=declared_untagged=adopt")
+        decisions = (f"--adopt=aws_vpc.a={match}", "--policy=declared_untagged=adopt", "--allow-change=aws_vpc.b=recreate")
+        report = self.report("apply", "--yes", *decisions)
         self.assertEqual([one["address"] for one in report["changes"] if one["action"] != "update"], ["aws_vpc.b"])
         self.assertEqual(report["released"], [{"address": "aws_vpc.leaving", "id": leaving}])
         vpcs = self.vpcs()
@@ -76,7 +79,7 @@ class Policies(OwnershipTest):
         self.assertIn(f"Possible duplicate: aws_vpc.a matches the existing {match}", self.stateless("plan", "--out=../ok").stderr)
         late = self.create_vpc(2, self.owned("aws_vpc.late"))
         self.write('provider "aws" {\nalias = "far"\nregion = "eu-west-1"\n}\n', "far.tf")
-        error = self.stateless("apply", "--approved=../ok", "--undeclared=untag", code=3).stderr
+        error = self.stateless("apply", "--approved=../ok", "--undeclared=untag", "--allow-change=aws_vpc.a=recreate", code=3).stderr
         self.assertIn(f"({late}): untag, which was not planned", error)
         self.assertIn("eu-west-1 instead of", error)
 
@@ -90,6 +93,19 @@ class Policies(OwnershipTest):
         self.stateless(*untag)
         self.assertEqual([self.vpcs()[vpc] for vpc in vpcs], [{}, {}])
 
+    def test_a_renamed_module_gets_a_hint_and_a_foreign_policy_is_ignored(self):
+        self.create_vpc(1, self.owned("module.old.aws_vpc.a"))
+        tags = [{"Key": key, "Value": value} for key, value in self.owned("aws_iam_user.a").items()]
+        policy = json.dumps({"Version": "2012-10-17", "Statement": [{"Effect": "Deny", "Action": "*", "Resource": "*"}]})
+        self.aws(f"client('iam').create_user(UserName='a', Tags={tags})")
+        self.aws(f"client('iam').put_user_policy(UserName='a', PolicyName='theirs', PolicyDocument={policy!r})")
+        self.write(VPC % ("a", 1), "m/main.tf")
+        self.write(PROVIDER + 'module "new" { source = "./m" }\nresource "aws_iam_user" "a" { name = "a" }\n')
+        self.write('policy { foreign = ["aws_iam_user_policy.undeclared"] }\n', SETTINGS)
+        error = self.stateless("plan", code=3).stderr
+        self.assertIn("stateless mv 'module.old' 'module.new'", error)
+        self.assertNotIn("theirs", error)
+
     def test_wrong_adoptions_are_rejected(self):
         theirs = self.create_vpc(1, {"tofu-estate": "theirs", "tofu-address": "aws_vpc.a"})
         self.write(PROVIDER + VPC % ("a", 1) + f'import {{\nto = aws_vpc.a\nid = "{theirs}"\n}}\n')
@@ -102,7 +118,9 @@ class Policies(OwnershipTest):
         self.write('resource "aws_s3_bucket" "a" { bucket = "moving" }\n' + rule, "m/main.tf")
         self.write(PROVIDER + 'module "old" { source = "./m" }\n')
         self.stateless("apply", "--yes")
-        self.write(PROVIDER + 'module "new" { source = "./m" }\nmoved {\nfrom = module.old\nto = module.new\n}\n')
+        self.write(PROVIDER + 'module "other" { source = "./m" }\n')
+        self.stateless("mv", "module.old", "module.other", "--yes", "--policy=declared_tagged=untag")
+        self.write(PROVIDER + 'module "new" { source = "./m" }\nmoved {\nfrom = module.other\nto = module.new\n}\n')
         self.assertEqual(self.changes("apply", "--yes"), {"module.new.aws_s3_bucket.a": "update"})
 
     def test_the_gate_blocks_an_ordinary_plan_that_strips_the_tags(self):

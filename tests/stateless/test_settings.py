@@ -67,6 +67,14 @@ class Settings(RootTest):
                 self.assertEqual(self.report("check")["records"], str(self.root / "${kept}"))
                 self.assertEqual(self.report("onboard"), {"estate": "app", "status": "already-onboarded", "patch": ""})
 
+    def test_onboarding_does_not_drop_options(self):
+        self.write(PROVIDER)
+        self.write("retry { max_attempts = 2 }\n", SETTINGS)
+        self.assertIn("Set `estate` there", self.stateless("onboard", "--estate=app", code=1).stderr)
+
+    def test_an_apply_cannot_approve_itself(self):
+        self.assertIn("Omit --out", self.stateless("apply", "--out=ok", "--approved=./ok", code=1).stderr)
+
     def test_onboarding_suggests_a_name(self):
         self.write(PROVIDER, "01 Shop/envs/Prod_EU/main.tf")
         self.assertEqual(self.report("onboard", "01 Shop/envs/Prod_EU")["estate"], "shop-envs-prod-eu")

@@ -29,6 +29,8 @@ QJsonObject change(const QString &address, const QStringList &actions, const QJs
                                                 {u"after"_s, after.isEmpty() ? QJsonValue() : QJsonValue(after)}}}};
     if (const auto *index = std::get_if<qint64>(&parsed.key))
         entry.insert(u"index"_s, *index);
+    if (const auto *key = std::get_if<QString>(&parsed.key))
+        entry.insert(u"index"_s, *key);
     return entry;
 }
 
@@ -234,6 +236,30 @@ private Q_SLOTS:
         Convergence one = begun({});
         one.settle(planned({change(u"aws_vpc.foreign"_s, destroy, object(R"({"id":"vpc-1","tags":{"tofu-estate":"other"}})"), {})}));
         QCOMPARE(problemsOf(one), QStringList{u"stateless.other-estate"_s});
+    }
+
+    void aKeyThatLooksLikeAnIndexIsNeitherReleasedNorKept()
+    {
+        for (const Policy::Undeclared action : {Policy::Undeclared::Untag, Policy::Undeclared::Keep}) {
+            Convergence one = begun({{u"aws_vpc"_s, u"vpc-1"_s, {}, {}, marked(u"aws_vpc.v:10"_s)}}, {.undeclaredTagged = action});
+            QVERIFY(one.learn(planned({change(u"aws_vpc.v[10]"_s, destroy, object(R"({"id":"vpc-1"})"), {}), change(u"aws_vpc.v[\"10\"]"_s, create, {}, {})})));
+            QCOMPARE(seedsOf(one), QStringList{u"aws_vpc.v[\"10\"] = vpc-1"_s});
+            QVERIFY(one.released().isEmpty());
+            QCOMPARE(one.kept() + one.notes(), QStringList());
+        }
+    }
+
+    void anImportLeavesNothingBehindSilently()
+    {
+        const QList<LiveObject> state{{u"aws_vpc"_s, u"vpc-1"_s, {}, {}, marked(u"aws_vpc.b"_s), true}};
+        const PlanView plan = planned({change(u"aws_vpc.b"_s, destroy, object(R"({"id":"vpc-1"})"), {})});
+        Convergence one = begun(state);
+        one.learn(plan);
+        QCOMPARE(problemsOf(one), QStringList{u"stateless.import"_s});
+        Convergence kept = begun(state, {.undeclaredTagged = Policy::Undeclared::Keep});
+        kept.learn(plan);
+        QVERIFY(kept.problems().isEmpty());
+        QCOMPARE(kept.notes().filter(u"vpc-1"_s).size(), 1);
     }
 
     void twoInstancesOfOneObjectStopTheRun()

@@ -436,7 +436,8 @@ private:
         m_planned.terms = *terms;
         for (const auto &[address, id] : std::as_const(m_planned.released).asKeyValueRange())
             m_planned.terms.insert(u"%1 (%2)"_s.arg(address, id), {{u"untag"_s}, {}});
-        m_planned.verdict = gateEstate(std::move(*plan), m_request.whitelist, m_request.allowedChanges, m_request.policy, m_planned.foreign.candidates);
+        m_planned.verdict = gateEstate(std::move(*plan), m_request.whitelist, m_request.allowedChanges, m_request.policy, m_planned.foreign.candidates,
+                                       m_planned.released.keys());
         for (const PlannedInstance &instance : std::as_const(m_view.instances)) {
             if (!instance.isNoOp() || !instance.previousAddress.isEmpty())
                 m_planned.changes.append(changeOf(instance));

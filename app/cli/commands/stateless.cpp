@@ -102,7 +102,7 @@ Result<stateless::EstateSettings> withOptions(stateless::EstateSettings settings
     if (settings.estate.isEmpty())
         settings.estate = arguments.estate;
     else if (!arguments.estate.isEmpty() && arguments.estate != settings.estate)
-        return failure(u"stateless.estate"_s, tr("%1 names the estate %2. Omit --estate, or remove it from that file.").arg(stateless::settingsFile, settings.estate));
+        return failure(u"stateless.estate"_s, tr("%1 names the estate %2. Omit --estate.").arg(stateless::settingsFile, settings.estate));
     if (!arguments.records.isEmpty())
         settings.records = stateless::RecordStore::locate(arguments.records, QDir::currentPath());
     settings.takesLease = settings.takesLease || arguments.lease;
@@ -134,14 +134,16 @@ Result<stateless::RunRequest> statelessRequest(const StatelessOptions &arguments
     request.allServices = arguments.allServices;
     request.parallelism = arguments.parallelism;
     using stateless::Policy;
+    const bool followsPolicy = arguments.action == "plan"_L1 || arguments.action == "apply"_L1;
     const bool reports = arguments.reportForeign || arguments.action == "foreign"_L1;
     if (reports && request.policy.declaredUntagged == Policy::Taken::Refuse)
         request.policy.declaredUntagged = Policy::Taken::Report;
     if (arguments.action == "foreign"_L1 || (reports && request.policy.undeclaredUntagged == Policy::Foreign::Keep))
         request.policy.undeclaredUntagged = Policy::Foreign::Report;
-    else if (arguments.action != "plan"_L1 && arguments.action != "apply"_L1)
+    else if (!followsPolicy)
         request.policy.undeclaredUntagged = Policy::Foreign::Keep;
-    request.policy.foreign = arguments.foreign;
+    request.policy.untagsDeclared = request.policy.untagsDeclared && followsPolicy;
+    request.policy.foreign += arguments.foreign;
     for (const QString &entry : arguments.adopt) {
         if (const qsizetype equals = entry.indexOf(u'=', entry.lastIndexOf(u']') + 1); equals > 0)
             request.policy.adoptIds.insert(entry.first(equals), entry.sliced(equals + 1));
@@ -244,6 +246,8 @@ int exportState(stateless::Run &run, const stateless::Planned &planned, const St
 
 int planOrApply(const StatelessOptions &arguments, const Arguments &global)
 {
+    if (!arguments.approved.isEmpty() && QFileInfo(absolutePath(arguments.approved)) == QFileInfo(absolutePath(arguments.approvalOut)))
+        return giveUp({u"stateless.usage"_s, tr("--out would overwrite the approval that --approved checks. Omit --out.")});
     const qsizetype subjects = arguments.action == "mv"_L1 ? 2 : arguments.action.endsWith("-state"_L1) ? 1 : 0;
     Result<stateless::RunRequest> request = statelessRequest(arguments, arguments.operands.value(subjects, u"."_s));
     if (!request)
@@ -357,8 +361,11 @@ int onboard(const StatelessOptions &arguments)
     if (!arguments.records.isEmpty() && settings.records != arguments.records)
         settings.records = QDir(request->root).relativeFilePath(settings.records);
     QByteArray patch = stateless::backendRemovalPatch(found->source.modules.value(found->source.root));
+    const stateless::EstateSettings written = stateless::loadSettings(request->root).value_or(stateless::EstateSettings());
     if (!QDir(request->root).exists(stateless::settingsFile))
         patch += stateless::settingsPatch(settings);
+    else if (!stateless::estateOf(*found, written.estate) || QDir::cleanPath(written.records) != QDir::cleanPath(request->records) || written.takesLease != request->takesLease)
+        return giveUp({u"stateless.usage"_s, tr("%1 already exists. Set `estate` there, and `records` and `lease` if you use them.").arg(stateless::settingsFile)});
     if (arguments.json) {
         printJson(QJsonObject{{u"estate"_s, *estate}, {u"status"_s, patch.isEmpty() ? u"already-onboarded"_s : u"edited"_s}, {u"patch"_s, QString::fromUtf8(patch)}});
     } else if (patch.isEmpty()) {
@@ -366,7 +373,8 @@ int onboard(const StatelessOptions &arguments)
     } else {
         print(QString::fromUtf8(patch));
         complain(tr("Nothing was changed. In the root module's directory:\n  1. Save the state: tofu state pull >old.tfstate\n"
-                    "  2. Apply this patch with `patch -p1 --binary`.\n  3. Tag the resources: cs-image-system stateless import-state old.tfstate"));
+                    "  2. Apply this patch with `patch -p1 --binary`.\n  3. Tag the resources: cs-image-system stateless import-state old.tfstate\n"
+                    "  4. Delete old.tfstate, which contains secrets."));
     }
     return 0;
 }

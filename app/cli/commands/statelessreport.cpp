@@ -38,6 +38,18 @@ QString renamedTo(const gate::Change &destroyed, const gate::Plan &plan)
     return destroyed.action == gate::PlanAction::Delete && created.size() == 1 ? created.first() : QString();
 }
 
+// The module call under which the plan creates the same resource again. Empty if there is none.
+QString renamedModule(const gate::Change &destroyed, const gate::Plan &plan)
+{
+    for (const gate::Change &change : plan.changes) {
+        if (change.action == gate::PlanAction::Create && change.address.startsWith("module."_L1) &&
+            destroyed.address.startsWith("module."_L1) &&
+            change.address.section(u'.', 2) == destroyed.address.section(u'.', 2))
+            return change.address.section(u'.', 0, 1);
+    }
+    return {};
+}
+
 QString estateSummary(const stateless::Planned &planned)
 {
     const gate::Plan &plan = planned.verdict.plan;
@@ -83,6 +95,9 @@ void showRemedies(const gate::Change &change, const gate::Plan &plan)
         complain(tr("If someone else manages it, pass --foreign '%1'.")
                      .arg(quoted(isNamed(stateless::foreignName) ? change.address.section(u'"', 1, -2)
                                                                  : change.address)));
+    else if (const QString module = renamedModule(change, plan); !module.isEmpty())
+        complain(tr("If you renamed the module, run: stateless mv '%1' '%2'")
+                     .arg(quoted(change.address.section(u'.', 0, 1)), quoted(module)));
     else if (const QString renamed = renamedTo(change, plan); !renamed.isEmpty())
         complain(tr("If you renamed it, run: stateless mv '%1' '%2'")
                      .arg(quoted(change.address), quoted(renamed)));
@@ -110,7 +125,7 @@ void showForeign(const stateless::ForeignReport &report)
     for (const auto &[type, error] : report.notSearched.asKeyValueRange())
         printLine(tr("Could not search %1: %2").arg(type, error));
     for (const auto &[estate, count] : report.otherEstates.asKeyValueRange())
-        printLine(tr("Owned by estate %2: %1").arg(count).arg(printableTag(estate)));
+        printLine(tr("Resources of estate %2: %1").arg(count).arg(printableTag(estate)));
     for (const stateless::AdoptionCandidate &candidate : report.candidates)
         printLine(adoptionHint(candidate));
 }
