@@ -947,26 +947,12 @@
         <translation>Protokoll: %1</translation>
     </message>
     <message>
-        <source>%1 names the estate %2. Omit --estate, or remove it from that file.</source>
-        <translation>%1 nennt den Bestand %2. Lassen Sie --estate weg oder entfernen Sie ihn aus dieser Datei.</translation>
-    </message>
-    <message>
         <source>This root module cannot run in stateless mode yet. Run `stateless check` to see why.</source>
         <translation>Dieses Root-Modul eignet sich noch nicht für den zustandslosen Modus. `stateless check` nennt die Gründe.</translation>
     </message>
     <message>
         <source>This root module is already set up for stateless mode.</source>
         <translation>Dieses Root-Modul ist bereits für den zustandslosen Modus eingerichtet.</translation>
-    </message>
-    <message>
-        <source>Nothing was changed. In the root module&apos;s directory:
-  1. Save the state: tofu state pull &gt;old.tfstate
-  2. Apply this patch with `patch -p1 --binary`.
-  3. Tag the resources: cs-image-system stateless import-state old.tfstate</source>
-        <translation>Nichts wurde geändert. Im Verzeichnis des Root-Moduls:
-  1. Zustand sichern: tofu state pull &gt;old.tfstate
-  2. Diesen Patch mit `patch -p1 --binary` anwenden.
-  3. Ressourcen mit Tags versehen: cs-image-system stateless import-state old.tfstate</translation>
     </message>
     <message>
         <source>%1 to release.</source>
@@ -993,10 +979,6 @@
         <translation>%1 ließ sich nicht durchsuchen: %2</translation>
     </message>
     <message>
-        <source>Owned by estate %2: %1</source>
-        <translation>Im Besitz von Bestand %2: %1</translation>
-    </message>
-    <message>
         <source>%1 (%2) leaves the estate and stays in AWS</source>
         <translation>%1 (%2) verlässt den Bestand und bleibt in AWS</translation>
     </message>
@@ -1011,6 +993,38 @@
     <message>
         <source>The root module of &apos;%1&apos; has not been generated. Include the storage lifecycle in this run.</source>
         <translation>Das Root-Modul von &apos;%1&apos; wurde nicht erzeugt. Nehmen Sie den Lebenszyklus storage in diesen Lauf auf.</translation>
+    </message>
+    <message>
+        <source>%1 names the estate %2. Omit --estate.</source>
+        <translation>%1 nennt den Bestand %2. Lassen Sie --estate weg.</translation>
+    </message>
+    <message>
+        <source>--out would overwrite the approval that --approved checks. Omit --out.</source>
+        <translation>--out würde die Freigabe überschreiben, die --approved prüft. Lassen Sie --out weg.</translation>
+    </message>
+    <message>
+        <source>%1 already exists. Set `estate` there, and `records` and `lease` if you use them.</source>
+        <translation>%1 existiert bereits. Setzen Sie dort `estate` und bei Bedarf `records` und `lease`.</translation>
+    </message>
+    <message>
+        <source>Nothing was changed. In the root module&apos;s directory:
+  1. Save the state: tofu state pull &gt;old.tfstate
+  2. Apply this patch with `patch -p1 --binary`.
+  3. Tag the resources: cs-image-system stateless import-state old.tfstate
+  4. Delete old.tfstate, which contains secrets.</source>
+        <translation>Nichts wurde geändert. Im Verzeichnis des Root-Moduls:
+  1. Zustand sichern: tofu state pull &gt;old.tfstate
+  2. Diesen Patch mit `patch -p1 --binary` anwenden.
+  3. Ressourcen mit Tags versehen: cs-image-system stateless import-state old.tfstate
+  4. old.tfstate löschen, da die Datei Geheimnisse enthält.</translation>
+    </message>
+    <message>
+        <source>If you renamed the module, run: stateless mv &apos;%1&apos; &apos;%2&apos;</source>
+        <translation>Wenn Sie das Modul umbenannt haben, führen Sie aus: stateless mv &apos;%1&apos; &apos;%2&apos;</translation>
+    </message>
+    <message>
+        <source>Resources of estate %2: %1</source>
+        <translation>Ressourcen des Bestands %2: %1</translation>
     </message>
 </context>
 <context>
@@ -11022,6 +11036,26 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
     <message>
         <source>%1 now belongs to estate %2 and cannot be destroyed here. Plan again.</source>
         <translation>%1 gehört jetzt zu Bestand %2 und lässt sich hier nicht löschen. Planen Sie erneut.</translation>
+    </message>
+    <message>
+        <source>%1: %2 already exists and has no ownership tags. Use another name, or pass --adopt &apos;%1&apos;. If it is in a state, run `stateless import-state`.</source>
+        <translation>%1: %2 existiert bereits und hat keine Eigentums-Tags. Verwenden Sie einen anderen Namen oder --adopt &apos;%1&apos;. Ist die Ressource in einem Zustand enthalten, führen Sie `stateless import-state` aus.</translation>
+    </message>
+    <message>
+        <source>%1 (%2) is in the state but not in the configuration. Check the variables, or apply the removal with the state first.</source>
+        <translation>%1 (%2) ist im Zustand, aber nicht in der Konfiguration. Prüfen Sie die Variablen oder wenden Sie das Entfernen zuerst mit dem Zustand an.</translation>
+    </message>
+    <message>
+        <source>%1 (%2) is neither declared nor tagged for this estate, and stays in AWS</source>
+        <translation>%1 (%2) ist weder deklariert noch für diesen Bestand getaggt und bleibt in AWS</translation>
+    </message>
+    <message>
+        <source>it may duplicate %1, which is being released; for a rename, add a moved block</source>
+        <translation>sie könnte ein Duplikat von %1 sein, das den Bestand verlässt; fügen Sie zum Umbenennen einen moved-Block hinzu</translation>
+    </message>
+    <message>
+        <source>No changes.</source>
+        <translation>Keine Änderungen.</translation>
     </message>
 </context>
 <context>
