@@ -239,6 +239,10 @@ void Convergence::keep(const Seed &seed)
 // An undeclared resource without our tags is not in the estate. After an import, nothing would manage it any more.
 void Convergence::leaveUntagged(const Seed &seed)
 {
+    // bind() is about to correct a key that was read as an index.
+    const QString tag = escaped(seed.address).value_or(QString());
+    if (std::ranges::any_of(m_scope.declared, [&tag](const Address &declared) { return spellings(declared).contains(tag); }))
+        return;
     const bool isImported = std::ranges::any_of(m_inventory.owned, [&seed](const LiveObject &one) { return one.isClaimed && one.id == seed.id; });
     if (isImported && m_policy.undeclaredTagged != Policy::Undeclared::Keep) {
         problem(u"stateless.import"_s, tr("%1 (%2) is in the state but not in the configuration. Check the variables, or apply the removal with the "
@@ -527,6 +531,11 @@ bool Convergence::learn(const PlanView &view)
 {
     const QMap<QString, Entry> entriesBefore = m_entries;
     const QMap<QString, Tags> markersBefore = m_markers;
+    m_scope.declared.clear();
+    for (const PlannedInstance &instance : view.instances) {
+        if (instance.isDeclared())
+            m_scope.declared.append(instance.address);
+    }
     bool leftOut = false;
     for (auto one = m_entries.begin(); one != m_entries.end();) {
         const PlannedInstance *instance = view.find(one.key());
@@ -538,11 +547,6 @@ bool Convergence::learn(const PlanView &view)
         leftOut = leftOut || (instance && instance->stands()) || (m_known && m_known->value(one.key()).id != one->seed.id);
         m_passed.insert(trace(one->seed.address, one->seed.id));
         one = m_entries.erase(one);
-    }
-    m_scope.declared.clear();
-    for (const PlannedInstance &instance : view.instances) {
-        if (instance.isDeclared())
-            m_scope.declared.append(instance.address);
     }
     if (m_problems.isEmpty())
         bind();

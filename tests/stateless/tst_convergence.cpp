@@ -249,6 +249,14 @@ private Q_SLOTS:
         }
     }
 
+    void aKeyThatLooksLikeAnIndexIsImported()
+    {
+        Convergence one = begun({{u"aws_vpc"_s, u"vpc-1"_s, {}, {}, marked(u"aws_vpc.v:10"_s), true}});
+        QVERIFY(one.learn(planned({change(u"aws_vpc.v[10]"_s, destroy, object(R"({"id":"vpc-1"})"), {}), change(u"aws_vpc.v[\"10\"]"_s, create, {}, {})})));
+        QCOMPARE(problemsOf(one) + one.notes(), QStringList());
+        QCOMPARE(seedsOf(one), QStringList{u"aws_vpc.v[\"10\"] = vpc-1"_s});
+    }
+
     void anImportLeavesNothingBehindSilently()
     {
         const QList<LiveObject> state{{u"aws_vpc"_s, u"vpc-1"_s, {}, {}, marked(u"aws_vpc.b"_s), true}};
