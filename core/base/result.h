@@ -12,13 +12,14 @@ namespace csis {
 struct Error {
     QString id;
     QString message;
+    QString code = {}; ///< the error code of the service that rejected a request, such as "NoSuchBucket"
 };
 
 template<class T> using Result = std::expected<T, Error>;
 
-inline std::unexpected<Error> failure(QString id, QString message)
+inline std::unexpected<Error> failure(QString id, QString message, QString code = {})
 {
-    return std::unexpected(Error{std::move(id), std::move(message)});
+    return std::unexpected(Error{std::move(id), std::move(message), std::move(code)});
 }
 
 } // namespace csis

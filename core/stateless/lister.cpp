@@ -174,7 +174,7 @@ Result<QList<ListedItem>> Lister::listIn(const Listing &listing, const QJsonObje
                                     : pages(listing.request, context);
     // Cloud Control does not find a type in a region that lacks its service.
     const bool mayBeAbsent =
-        !scope.isEmpty() || (!source && source.error().message.contains("TypeNotFoundException"_L1));
+        !scope.isEmpty() || (!source && source.error().code == "TypeNotFoundException"_L1);
     if (!source && (!mayBeAbsent || source.error().id != notFoundError))
         return std::unexpected(source.error());
     QList<ListedItem> items;
@@ -235,7 +235,7 @@ Result<bool> Lister::readDetails(const Listing &listing, ListedItem &item)
 {
     for (const QJsonObject &detail : listing.details) {
         const Result<QJsonValue> response = pages(detail, item.fields);
-        if (!response && response.error().message.contains(noBucketTags))
+        if (!response && response.error().code == noBucketTags)
             continue;
         if (!response)
             return response.error().id == notFoundError ? Result<bool>(false)

@@ -28,7 +28,7 @@ ApiRequest buildRequest(const QJsonObject &spec, const QJsonObject &context);
 
 /// The error that a Transport returns when the resource named in a request does not exist.
 inline constexpr QLatin1StringView notFoundError("aws.not-found");
-/// The code in the message of the error that S3 returns for a bucket without tags.
+/// The error code that S3 returns for a bucket without tags.
 inline constexpr QLatin1StringView noBucketTags("NoSuchTagSet");
 /// Sends a request and returns the body of a successful response.
 using Transport = std::function<Result<QByteArray>(const ApiRequest &)>;

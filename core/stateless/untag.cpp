@@ -77,8 +77,7 @@ Result<void> removeBucketTags(const Transport &transport, ApiRequest request, co
     const Result<QJsonObject> current =
         transport(request).and_then([](const QByteArray &body) { return xmlToJson(body); });
     if (!current)
-        return current.error().message.contains(noBucketTags) ? Result<void>()
-                                                              : std::unexpected(current.error());
+        return current.error().code == noBucketTags ? Result<void>() : std::unexpected(current.error());
     if (!current->contains("TagSet"_L1))
         return failure(u"aws.answer"_s,
                        tr("%1: the response is incomplete or has an unexpected format").arg(request.action));

@@ -4,7 +4,9 @@
 // secret is in what is told.
 #include "tests/cloud/standin.h"
 #include "tests/support/testmain.h"
+#include "workers/cloud/bootstrapsurvey.h"
 #include "workers/cloud/credentials.h"
+#include "workers/cloud/resourceactions.h"
 
 #include <QDateTime>
 #include <QDir>
@@ -182,6 +184,35 @@ private Q_SLOTS:
         QCOMPARE(service.requests().size(), asked);
         for (const QString &secret : {keys.id, keys.secret, keys.token})
             QVERIFY(!vpcs.error().message.contains(secret));
+    }
+
+    void errorCodesDecideAndMessagesDoNot_data()
+    {
+        using Request = std::function<bool(const cloud::AwsClient &)>;
+        QTest::addColumn<QByteArray>("code");
+        QTest::addColumn<Request>("succeeds");
+        const auto row = [](const char *name, const QByteArray &code, const Request &request) { QTest::newRow(name) << code << request; };
+        row("deregister an image", "InvalidAMIID.Unavailable", [](const auto &aws) { return aws.deregisterImage(u"ami-1"_s).has_value(); });
+        row("delete snapshots", "InvalidSnapshot.NotFound", [](const auto &aws) { return aws.deleteSnapshots({u"snap-1"_s}).isEmpty(); });
+        row("delete a snapshot", "InvalidSnapshot.NotFound", [](const auto &aws) { return cloud::deleteSnapshot(aws, u"snap-1"_s).has_value(); });
+        row("empty a bucket", "NoSuchBucket", [](const auto &aws) { return cloud::emptyBucket(aws, u"files"_s, u"1"_s, {}).has_value(); });
+        row("find a state bucket", "NoSuchBucket",
+            [](const auto &aws) { return cloud::findMissing(aws, {.stateBuckets = {u"states"_s}}).has_value(); });
+        row("find an instance profile", "NoSuchEntity",
+            [](const auto &aws) { return cloud::findMissing(aws, {.instanceProfiles = {{u"session"_s, {}}}}).has_value(); });
+    }
+
+    void errorCodesDecideAndMessagesDoNot()
+    {
+        QFETCH(QByteArray, code);
+        QFETCH(std::function<bool(const cloud::AwsClient &)>, succeeds);
+        const auto failingWith = [](const QByteArray &errorCode, const QByteArray &message) {
+            return [=](const QByteArray &request) {
+                return request.contains("Action=Describe") ? test::FakeAccount().reply(request) : test::ec2Fault(400, errorCode, message);
+            };
+        };
+        QVERIFY(succeeds(client(StandIn(failingWith(code, "placeholder")))));
+        QVERIFY(!succeeds(client(StandIn(failingWith("AccessDenied", code)))));
     }
 
     void nobodyThere()

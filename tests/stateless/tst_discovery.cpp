@@ -7,6 +7,7 @@
 #include "core/stateless/unowned.h"
 #include "core/stateless/untag.h"
 #include "tests/support/testmain.h"
+#include "workers/stateless/awssite.h"
 #include "workers/stateless/lease.h"
 
 #include <QJsonArray>
@@ -33,6 +34,15 @@ struct SimulatedAws
     {
         responses[QString::fromLatin1(action)] =
             QByteArray('<' + action + "Response>" + contents + "</" + action + "Response>");
+    }
+
+    // Only the code may decide what happens, so the message is replaced.
+    void fail(const QString &action, const QString &code, const QString &message = u"placeholder"_s)
+    {
+        Error error =
+            responseBody({}, cloud::HttpAnswer{400, "{\"__type\":\"" + code.toUtf8() + "\"}"}).error();
+        error.message = message;
+        responses[action] = std::unexpected(error);
     }
 
     Transport transport()
@@ -286,8 +296,7 @@ private Q_SLOTS:
         QVERIFY(aws.unowned(u"aws_internet_gateway"_s).value(0).isImplicit);
 
         aws.xml("ListBuckets", "<Buckets><Bucket><Name>plain</Name></Bucket></Buckets>");
-        aws.responses[u"GetBucketTagging"_s] =
-            failure(QString(notFoundError), u"s3:GetBucketTagging: NoSuchTagSet"_s);
+        aws.fail(u"GetBucketTagging"_s, u"NoSuchTagSet"_s);
         QCOMPARE(aws.unowned(u"aws_s3_bucket"_s).size(), 1);
     }
 
@@ -323,6 +332,25 @@ private Q_SLOTS:
                            {u"tofu-estate"_s}));
         QCOMPARE(aws.sent.value(u"PutBucketTagging"_s).body,
                  QByteArray("<Tagging><TagSet>" + others + "</TagSet></Tagging>"));
+    }
+
+    void errorCodesDecideAndMessagesDoNot()
+    {
+        SimulatedAws aws;
+        const auto untag = [&aws] {
+            return removeTags(aws.transport(), {}, *rowOf(u"aws_s3_bucket"_s), {{u"id"_s, u"files"_s}},
+                              {u"tofu-estate"_s});
+        };
+        aws.fail(u"GetBucketTagging"_s, u"NoSuchTagSet"_s);
+        QVERIFY(untag());
+        aws.fail(u"GetBucketTagging"_s, u"AccessDenied"_s, u"NoSuchTagSet"_s);
+        QVERIFY(!untag());
+
+        const QString type = u"aws_backup_plan"_s;
+        aws.fail(u"ListResources"_s, u"TypeNotFoundException"_s);
+        QVERIFY(!aws.inventory({type}).gaps.contains(type));
+        aws.fail(u"ListResources"_s, u"ResourceNotFoundException"_s, u"TypeNotFoundException"_s);
+        QVERIFY(aws.inventory({type}).gaps.contains(type));
     }
 
     void aRuleHasOneKeyForEachSource()

@@ -31,7 +31,7 @@ bool mayPass(int status, const live::AwsFault &fault)
 // What was removed by a question whose answer got lost is not known any more when it is asked again.
 bool isUnknown(const Error &error, const QString &code)
 {
-    return error.id == "aws.fault"_L1 && error.message.contains(u": "_s + code);
+    return error.code.startsWith(code);
 }
 
 // What bears a name: the tag that the modules give. Without one: everything.
@@ -96,7 +96,7 @@ Error AwsClient::faultOf(const HttpAnswer &answer, const QString &name) const
 {
     const live::AwsFault fault = live::readFault(answer.body);
     const QString words = fault.code.isEmpty() ? tr("status %1").arg(answer.status) : fault.code + u": "_s + fault.message;
-    return {live::isStaleSession(fault) ? u"aws.session"_s : u"aws.fault"_s, name + u": "_s + withoutKeys(words)};
+    return {live::isStaleSession(fault) ? u"aws.session"_s : u"aws.fault"_s, name + u": "_s + withoutKeys(words), fault.code};
 }
 
 // The answer, or why there was none. What may pass is asked again; the last answer counts then.
@@ -152,28 +152,25 @@ Result<HttpAnswer> AwsClient::call(const live::AwsCall &call, const std::stop_to
     return answer;
 }
 
-Result<QByteArray> AwsClient::bodyOf(const live::AwsCall &asked, live::AwsFault *fault, const std::stop_token &stop) const
+Result<QByteArray> AwsClient::bodyOf(const live::AwsCall &asked, const std::stop_token &stop) const
 {
     const Result<HttpAnswer> answer = call(asked, stop);
     if (!answer)
         return std::unexpected(answer.error());
     if (answer->status == 200)
         return answer->body;
-    if (fault)
-        *fault = live::readFault(answer->body);
     return std::unexpected(faultOf(*answer, asked.name));
 }
 
-Result<QByteArray> AwsClient::call(const QString &service, const QString &target, const QByteArray &json, live::AwsFault *fault,
-                                   const std::stop_token &stop) const
+Result<QByteArray> AwsClient::call(const QString &service, const QString &target, const QByteArray &json, const std::stop_token &stop) const
 {
     return bodyOf({.service = service, .name = target.section(u'.', -1), .method = "POST", .body = json,
-                   .contentType = "application/x-amz-json-1.1", .target = target.toLatin1()}, fault, stop);
+                   .contentType = "application/x-amz-json-1.1", .target = target.toLatin1()}, stop);
 }
 
-Result<QByteArray> AwsClient::get(const QString &service, const QString &path, live::AwsFault *fault, const std::stop_token &stop) const
+Result<QByteArray> AwsClient::get(const QString &service, const QString &path, const std::stop_token &stop) const
 {
-    return bodyOf({.service = service, .name = path.section(u'?', 0, 0), .path = path}, fault, stop);
+    return bodyOf({.service = service, .name = path.section(u'?', 0, 0), .path = path}, stop);
 }
 
 template<class T>

@@ -28,19 +28,17 @@ public:
     AwsClient(live::AwsKeys keys, QString region, QProcessEnvironment environment, QString endpoint = {}, Patience patience = {});
 
     /// The body of the answer. What passes by itself - a fault of the service, throttling, a connection that broke - is
-    /// asked again. Errors: those of send, "aws.fault" (the service's code and words), "aws.session" (the session ended or
+    /// asked again. Errors: those of send, "aws.fault" (with the service's Error::code), "aws.session" (the session ended or
     /// the keys are wrong). No error ever holds a key.
     Result<QByteArray> ask(const live::AwsRequest &request, const std::stop_token &stop = {}) const;
 
     /// The whole answer of a service that speaks JSON or REST, whatever its status is in the end; what passes by itself is asked
     /// again. Errors: those of send, "aws.session".
     Result<HttpAnswer> call(const live::AwsCall &call, const std::stop_token &stop = {}) const;
-    /// The same of a service that speaks JSON; `target` as in "AmazonSSM.SendCommand". `fault` is what the service said when it
-    /// refused.
-    Result<QByteArray> call(const QString &service, const QString &target, const QByteArray &json, live::AwsFault *fault = nullptr,
-                            const std::stop_token &stop = {}) const;
+    /// The same of a service that speaks JSON; `target` as in "AmazonSSM.SendCommand".
+    Result<QByteArray> call(const QString &service, const QString &target, const QByteArray &json, const std::stop_token &stop = {}) const;
     /// The same of a service that is asked by paths ("elasticfilesystem", "s3").
-    Result<QByteArray> get(const QString &service, const QString &path, live::AwsFault *fault = nullptr, const std::stop_token &stop = {}) const;
+    Result<QByteArray> get(const QString &service, const QString &path, const std::stop_token &stop = {}) const;
 
     Result<live::CallerIdentity> callerIdentity(const std::stop_token &stop = {}) const;
     Result<live::AwsKeys> assumeRole(const live::SignIn &role, const std::stop_token &stop = {}) const;
@@ -69,7 +67,7 @@ private:
     Result<QList<T>> pages(const live::AwsRequest &question, Result<live::Page<T>> (*read)(const QByteArray &), const std::stop_token &stop) const;
     HttpRequest signedFor(const QString &service) const;
     Result<HttpAnswer> persist(const HttpRequest &request, const QString &name, const std::stop_token &stop) const;
-    Result<QByteArray> bodyOf(const live::AwsCall &asked, live::AwsFault *fault, const std::stop_token &stop) const;
+    Result<QByteArray> bodyOf(const live::AwsCall &asked, const std::stop_token &stop) const;
     Error faultOf(const HttpAnswer &answer, const QString &name) const;
     QString withoutKeys(QString text) const;
 

@@ -23,10 +23,9 @@ Result<QString> vpcOfSubnet(const AwsClient &client, const QString &subnet)
 Result<void> dropExistingBuckets(const AwsClient &client, aws::BootstrapInputs &needs)
 {
     for (const QString &bucket : std::exchange(needs.stateBuckets, {})) {
-        live::AwsFault fault;
-        const auto found = client.get(
-            u"s3"_s, QString::fromLatin1(QUrl::toPercentEncoding(bucket)) + u"?location="_s, &fault);
-        if (fault.code == "NoSuchBucket"_L1)
+        const auto found =
+            client.get(u"s3"_s, QString::fromLatin1(QUrl::toPercentEncoding(bucket)) + u"?location="_s);
+        if (!found && found.error().code == "NoSuchBucket"_L1)
             needs.stateBuckets.append(bucket);
         else if (!found)
             return failure(found.error().id, tr("Cannot access the state bucket (%1). If another account "
@@ -43,7 +42,7 @@ Result<void> dropExistingProfiles(const AwsClient &client, aws::BootstrapInputs 
             client.ask({u"iam"_s, u"GetInstanceProfile"_s, {{u"InstanceProfileName"_s, name}}});
         if (found)
             needs.instanceProfiles.remove(name);
-        else if (!found.error().message.contains("NoSuchEntity"_L1))
+        else if (found.error().code != "NoSuchEntity"_L1)
             return std::unexpected(found.error());
     }
     return {};

@@ -50,9 +50,8 @@ Result<live::Machine> machineNamed(const AwsClient &client, const QString &name,
 Result<live::Invocation> runOnMachine(const AwsClient &client, const QString &machine, const QString &script, int seconds,
                                       const QString &comment, const std::stop_token &stop)
 {
-    live::AwsFault fault;
-    const Result<QByteArray> sent = client.call(u"ssm"_s, u"AmazonSSM.SendCommand"_s, live::sendCommandBody(machine, script, seconds, comment), &fault, stop);
-    if (!sent && fault.code == "InvalidInstanceId"_L1)
+    const Result<QByteArray> sent = client.call(u"ssm"_s, u"AmazonSSM.SendCommand"_s, live::sendCommandBody(machine, script, seconds, comment), stop);
+    if (!sent && sent.error().code == "InvalidInstanceId"_L1)
         return failure(u"machine.unreachable"_s, tr("no agent of Systems Manager answers for %1").arg(machine));
     const Result<QString> command = sent ? live::readCommandId(*sent) : std::unexpected(sent.error());
     if (!command)
@@ -62,10 +61,9 @@ Result<live::Invocation> runOnMachine(const AwsClient &client, const QString &ma
     clock.start();
     std::chrono::milliseconds pause = firstPause;
     while (clock.elapsed() < qint64(seconds) * 1000 + deliveryMs) {
-        fault = {};
         const Result<QByteArray> body =
-            client.call(u"ssm"_s, u"AmazonSSM.GetCommandInvocation"_s, live::invocationBody(*command, machine), &fault, stop);
-        const bool unknown = !body && fault.code == "InvocationDoesNotExist"_L1 && clock.elapsed() < unknownMs;
+            client.call(u"ssm"_s, u"AmazonSSM.GetCommandInvocation"_s, live::invocationBody(*command, machine), stop);
+        const bool unknown = !body && body.error().code == "InvocationDoesNotExist"_L1 && clock.elapsed() < unknownMs;
         if (!unknown) {
             const Result<live::Invocation> answer = body ? live::readInvocation(*body) : std::unexpected(body.error());
             if (!answer || answer->isOver())

@@ -27,8 +27,7 @@ Result<live::Element> askEc2(const AwsClient &client, const QString &action,
 
 bool isNotFound(const Error &error)
 {
-    return error.id == "aws.fault"_L1 &&
-           (error.message.contains(".NotFound"_L1) || error.message.contains("NoSuchBucket"_L1));
+    return error.code.endsWith(".NotFound"_L1) || error.code == "NoSuchBucket"_L1;
 }
 
 Result<live::Element> askS3(const AwsClient &client, const live::AwsCall &call)
@@ -39,8 +38,10 @@ Result<live::Element> askS3(const AwsClient &client, const live::AwsCall &call)
     if (answer->status == 200)
         return live::parse(answer->body, {});
     const live::AwsFault fault = live::readFault(answer->body);
-    return failure(u"aws.fault"_s, u"%1: %2 %3: %4"_s.arg(call.name, QString::number(answer->status),
-                                                          fault.code, fault.message));
+    return failure(
+        u"aws.fault"_s,
+        u"%1: %2 %3: %4"_s.arg(call.name, QString::number(answer->status), fault.code, fault.message),
+        fault.code);
 }
 
 // White space is written as character references, because an XML parser would normalize it.

@@ -74,20 +74,18 @@ private:
 
     Result<std::optional<live::Resource>> bucket(const QString &name) const
     {
-        live::AwsFault fault;
-        const Result<QByteArray> body = m_client->get(u"s3"_s, name + u"?tagging="_s, &fault);
+        const Result<QByteArray> body = m_client->get(u"s3"_s, name + u"?tagging="_s);
         live::Resource found{name, u"active"_s, 0, {}, {}};
         if (!body) {
-            if (fault.code == "NoSuchBucket"_L1 || fault.code == "404"_L1)
+            if (body.error().code == "NoSuchBucket"_L1 || body.error().code == "404"_L1)
                 return std::nullopt;
-            if (fault.code != "NoSuchTagSet"_L1)
+            if (body.error().code != "NoSuchTagSet"_L1)
                 return std::unexpected(body.error());
         } else if (const Result<live::AwsTags> tags = live::readBucketTags(*body)) {
             found.tags = *tags;
         }
-        fault = {};
-        const Result<QByteArray> lifecycle = m_client->get(u"s3"_s, name + u"?lifecycle="_s, &fault);
-        if (lifecycle || fault.code == "NoSuchLifecycleConfiguration"_L1)
+        const Result<QByteArray> lifecycle = m_client->get(u"s3"_s, name + u"?lifecycle="_s);
+        if (lifecycle || lifecycle.error().code == "NoSuchLifecycleConfiguration"_L1)
             found.hasLifecycle = lifecycle.has_value();
         return found;
     }

@@ -125,9 +125,9 @@ Result<QByteArray> responseBody(const ApiRequest &request, const Result<cloud::H
         return response->body;
     const live::AwsFault fault = live::readFault(response->body);
     const QString reason = fault.code.isEmpty() ? say("HTTP status %1").arg(response->status) : fault.code;
-    return failure(response->status == 404 || fault.code.contains(absent) ? QString(notFoundError)
-                                                                          : u"aws.fault"_s,
-                   u"%1:%2: %3 %4"_s.arg(request.service, request.action, reason, fault.message).trimmed());
+    return failure(
+        response->status == 404 || fault.code.contains(absent) ? QString(notFoundError) : u"aws.fault"_s,
+        u"%1:%2: %3 %4"_s.arg(request.service, request.action, reason, fault.message).trimmed(), fault.code);
 }
 
 ApiRequest getObjectRequest(const QString &bucket, const QString &key)
