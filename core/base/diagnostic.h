@@ -3,6 +3,7 @@
 #pragma once
 
 #include <QList>
+#include <QMap>
 #include <QString>
 
 namespace csis {
@@ -81,6 +82,8 @@ struct Diagnostic {
     Location where;
     QList<Related> related;
     QList<Fix> fixes;
+    /// Values that code needs, by name. The message is only for people, so never parse it.
+    QMap<QString, QString> arguments = {};
 
     friend bool operator==(const Diagnostic &, const Diagnostic &) = default;
 };

@@ -129,7 +129,7 @@ void readBuilderList(LoadState &state, const QString &file, const QString &key, 
         schema::Binder binder(file, found);
         const std::shared_ptr<model::Builder> builder = builderModel.read(entry, binder);
         // The type's absence was said above, in the contract's words.
-        found.removeIf([&](const Diagnostic &finding) { return builder->type.isEmpty() && finding.id == "schema.missing-key"_L1 && finding.message.contains("`type`"_L1); });
+        found.removeIf([&](const Diagnostic &finding) { return builder->type.isEmpty() && finding.id == "schema.missing-key"_L1 && finding.arguments.value(u"key"_s) == "type"_L1; });
         state.diagnostics += found;
         builder->kind = key;
         builder->name = entryName(entry);

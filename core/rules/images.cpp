@@ -115,6 +115,7 @@ void judgeCapabilities(const Subject &subject, Findings &findings)
                 "(declared: %5, via %6); the cycle is broken"_s
                     .arg(image.name, group->name, token, base->name, listText(able.identityTypes), able.source));
             found.related.append(findings.claimant(base->ref(), u"identity_types"_s, u"declared here"_s));
+            found.arguments = {{u"base"_s, base->name}, {u"key"_s, u"identity_types"_s}, {u"type"_s, token}, {u"source"_s, able.source}};
         }
     }
     QHash<std::pair<const model::Image *, QString>, Capabilities> known; // by image and runtime
@@ -144,6 +145,7 @@ void judgeCapabilities(const Subject &subject, Findings &findings)
                     .arg(instance.name, image->name, storage->name, traits->capability, base->name, listText(able.storageTypes),
                          able.source));
             fault.related.append(findings.claimant(base->ref(), u"storage_types"_s, u"declared here"_s));
+            fault.arguments = {{u"base"_s, base->name}, {u"key"_s, u"storage_types"_s}, {u"type"_s, traits->capability}, {u"source"_s, able.source}};
         }
     }
 }
@@ -177,13 +179,15 @@ void judgeBases(const Subject &subject, Findings &findings)
             if (!storageTypes.contains(token) && !storageElsewhere)
                 findings.add(base->ref(), u"storage_types"_s,
                              u"base image '%1' declares storage type '%2' but no storage plugin of that type is configured "
-                             "(known: %3)"_s.arg(base->name, token, listText(storageTypes)));
+                             "(known: %3)"_s.arg(base->name, token, listText(storageTypes)))
+                    .arguments = {{u"type"_s, token}};
         }
         for (const QString &token : base->identityTypes) {
             if (!identityTypes.contains(token) && !identityElsewhere)
                 findings.add(base->ref(), u"identity_types"_s,
                              u"base image '%1' declares identity type '%2' but no identity plugin of that type is configured "
-                             "(known: %3)"_s.arg(base->name, token, listText(identityTypes)));
+                             "(known: %3)"_s.arg(base->name, token, listText(identityTypes)))
+                    .arguments = {{u"type"_s, token}};
         }
         if (base->adminUser.trimmed().isEmpty())
             findings.add(base->ref(), u"admin_user"_s,
@@ -231,7 +235,8 @@ void judgeWaysIn(const Subject &subject, Findings &findings)
             told.append(runtime->name);
             findings.add(base->ref(), u"runtimes"_s,
                          u"base image '%1' on runtime '%2' has NO debug path: no admin public key (config.admin_public_keys / "
-                         "admin_public_keys) and no session mechanism on the runtime (N9 dead end)"_s.arg(base->name, runtime->name));
+                         "admin_public_keys) and no session mechanism on the runtime (N9 dead end)"_s.arg(base->name, runtime->name))
+                .arguments = {{u"runtime"_s, runtime->name}};
         }
     }
 }

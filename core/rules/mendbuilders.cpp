@@ -4,8 +4,6 @@
 #include "core/model/registry.h"
 #include "core/rules/mending.h"
 
-#include <QRegularExpression>
-
 #include <algorithm>
 
 using namespace Qt::StringLiterals;
@@ -38,8 +36,7 @@ void mendBase(Mending &m)
         m.removeKey(FixWords::tr("Remove `admin_user`, for the default"), m.itemPath(), u"admin_user"_s);
         return;
     }
-    static const QRegularExpression form(u"declares (?:storage|identity) type '([^']+)'"_s);
-    const QString token = form.match(m.finding.message).captured(1);
+    const QString token = m.argument(u"type"_s);
     const QList<yaml::Node> entries = yaml::at(m.root(), list).items();
     for (qsizetype i = 0; i < entries.size(); ++i) {
         if (entries[i].text() != token)
@@ -52,8 +49,7 @@ void mendBase(Mending &m)
 
 void mendWayIn(Mending &m)
 {
-    static const QRegularExpression form(u"on runtime '([^']+)' has NO debug path"_s);
-    const QString name = form.match(m.finding.message).captured(1);
+    const QString name = m.argument(u"runtime"_s);
     if (const model::Builder *runtime = m.configuration.builder(BuilderClass::Runtime, name))
         m.setKey(FixWords::tr("Reach instances on '%1' through ssm").arg(name), m.pathOf(*runtime), u"session_mechanism"_s, u"ssm"_s,
                  yaml::Writing::Keep, runtime->file);

@@ -35,6 +35,7 @@ public:
     const config::Configuration &configuration;
     QList<Fix> fixes;
 
+    QString argument(const QString &name) const { return finding.arguments.value(name); }
     const QString &file() const { return finding.where.file; }
     const yaml::Node &root(const QString &file) const;
     const yaml::Node &root() const { return root(file()); }

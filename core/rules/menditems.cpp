@@ -239,15 +239,12 @@ void mendOwner(Mending &m)
 
 void mendCapabilities(Mending &m)
 {
-    static const QRegularExpression identity(u"identity type '([^']+)'\\) uses an identity type its base '([^']+)'.*via declaration"_s);
-    static const QRegularExpression storage(u"of type '([^']+)' which base '([^']+)'.*via declaration"_s);
-    for (const auto &[form, key] : {std::pair(&identity, u"identity_types"_s), std::pair(&storage, u"storage_types"_s)}) {
-        const QRegularExpressionMatch match = form->match(m.finding.message);
-        const model::Builder *base = match.hasMatch() ? m.configuration.builder(BuilderClass::Os, match.captured(2)) : nullptr;
-        if (base)
-            m.appendItem(FixWords::tr("Add '%1' to `%2` of '%3'").arg(match.captured(1), key, base->name), below(m.pathOf(*base), key),
-                         match.captured(1), base->file);
-    }
+    const QString key = m.argument(u"key"_s);
+    const QString type = m.argument(u"type"_s);
+    const model::Builder *base = m.configuration.builder(BuilderClass::Os, m.argument(u"base"_s));
+    // Editing the declaration does not change what a pinned build can do.
+    if (base && m.argument(u"source"_s) == "declaration"_L1)
+        m.appendItem(FixWords::tr("Add '%1' to `%2` of '%3'").arg(type, key, base->name), below(m.pathOf(*base), key), type, base->file);
 }
 
 void mendAccount(Mending &m)
@@ -255,8 +252,7 @@ void mendAccount(Mending &m)
     const auto *group = m.itemAs<model::Group>();
     if (!group || m.path().size() < 3)
         return;
-    static const QRegularExpression form(u"^posix group [^:]+: (\\S+) has no posix account"_s);
-    const QString name = form.match(m.finding.message).captured(1);
+    const QString name = m.argument(u"user"_s);
     const model::User *user = m.configuration.user(name);
     if (user && !user->uid)
         m.setKey(FixWords::tr("Give '%1' a number").arg(name), m.pathOf(*user), u"uid"_s, QString::number(m.freeNumber(false)),
@@ -294,8 +290,7 @@ void mendNumber(Mending &m)
 
 void mendLeaver(Mending &m)
 {
-    static const QRegularExpression form(u"^identity: group '([^']+)'"_s);
-    const QString name = form.match(m.finding.message).captured(1);
+    const QString name = m.argument(u"group"_s);
     const QString groups = m.fileFor(u"groups"_s);
     if (groups.isEmpty())
         return;

@@ -47,7 +47,8 @@ void judgeAccounts(const Subject &subject, Findings &findings)
             return;
         findings.add(group.ref(), key,
                      u"posix group %1: %2 has no posix account -- declare it as a user of a `type: posix` user builder, "
-                     "with a `uid:`"_s.arg(group.name, name));
+                     "with a `uid:`"_s.arg(group.name, name))
+            .arguments = {{u"user"_s, name}};
     };
     for (const model::Group &group : subject.configuration.groups) {
         if (!isPosix(subject, group))
@@ -121,7 +122,8 @@ void judgeLeavers(const Subject &subject, Findings &findings)
         if (record[u"managed"_s].boolean() && !subject.configuration.group(name))
             findings.add(u"identity: group '%1' was managed by the system but is missing from the YAML; groups never leave "
                          "the configuration (keep the entry with 'unmanaged: true' to stop managing it, or add a new group "
-                         "under a new name to rename)"_s.arg(name));
+                         "under a new name to rename)"_s.arg(name))
+                .arguments = {{u"group"_s, name}};
     }
 }
 

@@ -8,6 +8,7 @@
 #include "core/rules/facts.h"
 #include "core/rules/findings.h"
 #include "core/secrets/markers.h"
+#include "core/terraform/backendstateless.h"
 #include "core/terraform/collector.h"
 
 #include <QUrl>
@@ -206,13 +207,15 @@ void judgeMoves(const Subject &subject, Findings &findings)
     for (const Move &move : movesOf(subject)) {
         if (move.to.isEmpty() || move.standing.isEmpty())
             continue;
+        const bool stateless = !terraform::estateAt(move.from).isEmpty() || !terraform::estateAt(move.to).isEmpty();
         findings.add(move.builder, u"state_configuration"_s,
                      u"workspace '%1' would move its state from %2 to %3 while %4 stand(s) in it: the new location is empty, so "
                      "the next plan would create everything again and strand the old state. To MOVE the state: `run "
                      "--no-dry-run ... --migrate-state %1` (backs the old state up, copies it, accepts only a clean plan at "
                      "the new location and records the move). If those resources are gone or being given up, correct the "
                      "records instead (the state query's import and forget paths); never rebind past this refusal."_s
-                         .arg(move.workspace, move.from, move.to, move.standing.join(u", "_s)));
+                         .arg(move.workspace, move.from, move.to, move.standing.join(u", "_s)))
+            .arguments = {{u"root"_s, move.workspace}, {u"from"_s, move.from}, {u"to"_s, move.to}, {u"stateless"_s, stateless ? u"true"_s : u"false"_s}};
     }
 }
 

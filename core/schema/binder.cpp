@@ -142,7 +142,7 @@ void Binder::missingKey(const Kind &kind, const Field &field, const yaml::Node &
         message += Say::tr(" (every %1 needs it)").arg(kind.singular);
     if (m_path.isEmpty() && !field.whenMissing.isEmpty())
         message = field.whenMissing.arg(safeName(m_name)); // the contract's own words
-    Diagnostic finding{u"schema.missing-key"_s, Severity::Error, message, {fileOf(node), node.range()}, {}, {}};
+    Diagnostic finding{u"schema.missing-key"_s, Severity::Error, message, {fileOf(node), node.range()}, {}, {}, {{u"key"_s, pathTo(field)}}};
     if (node.isMapping() && !node.entries().isEmpty()) {
         const yaml::Node &first = node.entries().first().key;
         finding.where.range = {node.range().begin, first.range().end};

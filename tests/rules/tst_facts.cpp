@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The table of facts: each mistake alone and several together, with all that is said of them; and every cure that is
 // offered for them mends what it says and breaks nothing.
-#include "core/rules/fixes.h"
+#include "core/rules/mending.h"
 #include "core/yaml/edits.h"
 #include "tests/rules/factsfile.h"
 #include "tests/rules/treefixture.h"
@@ -10,6 +10,8 @@
 
 #include <QSet>
 #include <QTest>
+
+#include <ranges>
 
 using namespace Qt::StringLiterals;
 using namespace csis;
@@ -69,6 +71,17 @@ bool keepsOtherLines(const QByteArray &before, const QByteArray &after, const QL
     return at == kept.size();
 }
 
+/// Adds the location of each value below `node` that fits on one line, by its text.
+void collectValues(const QString &file, const yaml::Node &node, QMap<QString, QList<Location>> &values)
+{
+    if (node.isScalar() && !node.isNull() && node.alias().isEmpty() && node.range().begin.line == node.range().end.line)
+        values[node.text()].append({file, node.range()});
+    for (const yaml::Node &item : node.items())
+        collectValues(file, item, values);
+    for (const yaml::Entry &entry : node.entries())
+        collectValues(file, entry.value, values);
+}
+
 } // namespace
 
 class TestFacts : public QObject
@@ -79,6 +92,7 @@ class TestFacts : public QObject
     test::TreeFixture m_base;
     QSet<QString> m_mended; // rules with a cure that was tried
     int m_cures = 0;
+    QSet<QString> m_reworded; // rules that offered a quick fix without their message
 
     test::TreeFixture::Judged judge(const test::FactCase &one, const QMap<QString, QByteArray> &files) const
     {
@@ -211,6 +225,74 @@ private Q_SLOTS:
                 QVERIFY2(after.count(matter(finding)) < known.count(matter(finding)), what + "\nleaves it\n" + mended.value(finding.where.file));
             }
         }
+    }
+
+    void quickFixesDoNotDependOnMessages_data() { addCases(); }
+    void quickFixesDoNotDependOnMessages()
+    {
+        QFETCH(test::FactCase, one);
+        QString fault;
+        const QMap<QString, QByteArray> files = one.applied(m_base.tree.files, fault);
+        const auto judged = judge(one, files);
+        for (const Diagnostic &diagnostic : judged.diagnostics) {
+            Diagnostic reworded = diagnostic;
+            reworded.message = u"placeholder"_s;
+            for (Related &related : reworded.related)
+                related.message = reworded.message;
+            const QList<Fix> fixes = rules::fixesOf({judged.loaded, files, judged.meta}, reworded);
+            QVERIFY2(fixes == rules::fixesOf({judged.loaded, files, judged.meta}, diagnostic), qPrintable(listed(diagnostic)));
+            if (fixes.size() > diagnostic.fixes.size())
+                m_reworded.insert(diagnostic.id);
+        }
+    }
+
+    void everyQuickFixWasTriedWithoutItsMessage()
+    {
+        QStringList untried = rules::itemMends().keys() + rules::builderMends().keys();
+        untried.removeIf([this](const QString &rule) { return m_reworded.contains(rule); });
+        QCOMPARE(untried.join(u' '), QString());
+    }
+
+    // Without an identity nothing is known about an encrypted value, so no rule may complain about it.
+    void unopenedValuesAreNotValidated_data()
+    {
+        addCases();
+        QTest::newRow("base") << test::FactCase();
+    }
+    void unopenedValuesAreNotValidated()
+    {
+        QFETCH(test::FactCase, one);
+        QString fault;
+        const QMap<QString, QByteArray> files = one.applied(m_base.tree.files, fault);
+        const auto judged = judge(one, files);
+        QMap<QString, QList<Location>> values;
+        for (const auto &[file, document] : judged.loaded.documents.asKeyValueRange())
+            collectValues(file, document.root, values);
+        const QString reported = listed(judged).join(u'\n');
+        // In these cases the value only names something, and the problem is there whatever the name is.
+        const QStringList onlyNaming = one.name.isEmpty() ? QStringList()
+            : u"backend.key group.gid instance.machine-type instance.min-size instance.mount-point-missing runtime.no-default-subnet "
+              "runtime.no-subnets storage.groups-all storage.mount-point user.aliases user.uid"_s.split(u' ');
+        QStringList complaints;
+        for (const auto &[value, locations] : values.asKeyValueRange()) {
+            if (!one.name.isEmpty() && !reported.contains(value, Qt::CaseInsensitive))
+                continue;
+            QList<QList<Location>> choices{locations};
+            for (const Location &where : locations.size() > 1 ? locations : QList<Location>())
+                choices.append({where});
+            for (const QList<Location> &choice : std::as_const(choices)) {
+                QMap<QString, QByteArray> encrypted = files;
+                for (const Location &where : choice | std::views::reverse)
+                    encrypted[where.file].replace(where.range.begin.offset, where.range.end.offset - where.range.begin.offset, "'ENC[age:YQ==]'");
+                const auto again = judge(one, encrypted);
+                for (const Diagnostic &diagnostic : again.diagnostics) {
+                    if (!diagnostic.id.startsWith("secrets."_L1) && diagnostic.message.contains("ENC[age:"_L1, Qt::CaseInsensitive)
+                        && !onlyNaming.contains(diagnostic.id))
+                        complaints.append(listed(diagnostic));
+                }
+            }
+        }
+        QVERIFY2(complaints.isEmpty(), qPrintable(complaints.join(u'\n')));
     }
 
     void manyRulesHaveCures()

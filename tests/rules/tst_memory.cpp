@@ -179,6 +179,14 @@ private Q_SLOTS:
         QVERIFY2(judged.messages(Severity::Error).first().startsWith(
                      "workspace 'machines' would move its state from local://old/machines.tfstate to local://state/machines.tfstate while instance analysis stand(s) in it"_L1),
                  qPrintable(judged.messages(Severity::Error).first()));
+        const auto argumentsOfMove = [&fixture] {
+            const QList<Diagnostic> found = fixture.judge().diagnostics;
+            const auto moved = std::ranges::find(found, u"state.moved"_s, &Diagnostic::id);
+            return moved == found.end() ? QStringList() : QStringList{moved->arguments[u"root"_s], moved->arguments[u"stateless"_s]};
+        };
+        QCOMPARE(argumentsOfMove(), (QStringList{u"machines"_s, u"false"_s}));
+        replace(fixture, u"meta-state/state-locations.yaml"_s, "local://old/machines.tfstate", "stateless://lab-machines");
+        QCOMPARE(argumentsOfMove(), (QStringList{u"machines"_s, u"true"_s}));
         // The move itself is what the run is for.
         config::Loader loader;
         const auto loaded = loader.load(fixture.tree);

@@ -13,6 +13,7 @@
 #include "widgets/shell/editsheet.h"
 #include "widgets/shell/mainwindow.h"
 #include "widgets/shell/manualwindow.h"
+#include "widgets/shell/quickfixes.h"
 
 #include <QAction>
 #include <QClipboard>
@@ -346,6 +347,17 @@ private Q_SLOTS:
         acceptQuickFix(studio);
         click(studio.window(), u"Migrate state"_s);
         QTRY_VERIFY(studio.read(u"arguments"_s).contains("--ask --migrate-state disks --target cloud"));
+
+        const rules::VerdictPtr verdict = studio.window().workspace()->verdict();
+        QList<Diagnostic> reworded = verdict->diagnostics;
+        reworded.removeIf([](const Diagnostic &problem) { return problem.id != "state.moved"_L1; });
+        QCOMPARE(reworded.size(), 1);
+        reworded.first().message = u"placeholder"_s;
+        shell::QuickFixes fixes(studio.window().workspace(), nullptr);
+        fixes.setVerdict(verdict);
+        QString title;
+        fixes.source().make(reworded, [&title](const auto &found) { title = found.value(0).value(0).title; });
+        QTRY_COMPARE(title, u"Migrate the state of disks…"_s);
     }
 
     void theReviewCommandHidesSecretsAndNormalisation()

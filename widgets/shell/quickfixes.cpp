@@ -80,7 +80,7 @@ QList<Fix> QuickFixes::operationsFor(const Diagnostic &problem)
         title = tr("Replace instance %1…").arg(item->name);
         m_offered.insert(title, [this, ref = item->ref()] { m_operations->start(Operation::Replace, ref); });
     } else if (problem.id == "state.moved"_L1) {
-        const QString root = problem.message.section(u'\'', 1, 1);
+        const QString root = problem.arguments.value(u"root"_s);
         title = tr("Migrate the state of %1…").arg(root);
         m_offered.insert(title, [this, root] { Q_EMIT m_workspace->migrationAsked(root); });
     } else {

@@ -360,8 +360,8 @@ void RunsPage::confirmMigration(const QString &root)
     for (const Diagnostic &problem : m_workspace->verdict()->diagnostics) {
         if (problem.id != "state.moved"_L1)
             continue;
-        roots.append(problem.message.section(u'\'', 1, 1));
-        changesTags |= problem.message.contains("stateless://"_L1);
+        roots.append(problem.arguments.value(u"root"_s));
+        changesTags |= problem.arguments.value(u"stateless"_s) == "true"_L1;
     }
     roots.removeDuplicates();
     run::RunChoice choice{.mode = run::Mode::Apply, .target = m_workspace->target()};
