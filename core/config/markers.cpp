@@ -183,6 +183,23 @@ public:
         return *plain;
     }
 
+    /// Rules report a key together with its value, so the keys around an unopened marker are unknown too. Top-level keys are
+    /// left out, because they hold whole lists of items. Returns whether `node` contains such a marker.
+    bool addUnopenedKeys(const yaml::Node &node, bool isTopLevel)
+    {
+        bool found = node.isScalar() && secrets::isMarker(node.text()) && !m_opened.texts.contains(node.text().trimmed());
+        for (const yaml::Node &item : node.items())
+            found = addUnopenedKeys(item, false) || found;
+        for (const yaml::Entry &entry : node.entries()) {
+            if (!addUnopenedKeys(entry.value, false))
+                continue;
+            found = true;
+            if (!isTopLevel)
+                m_opened.unopened.append({m_file, {entry.key.range().begin, entry.value.range().end}});
+        }
+        return found;
+    }
+
     /// Each marker that could be opened, with its plaintext.
     const QStringList &plain() const { return m_plain; }
 
@@ -261,6 +278,8 @@ std::shared_ptr<const secrets::Opened> openMarkers(LoadState &state)
         FileOpening opening(state, path, *opened);
         const schema::Kind *kind = file.folder.isEmpty() ? model::documentKind(u"overlays") : model::documentKindOf(path);
         Faces faces = facesOf(file.document.root, kind, std::ref(opening));
+        if (!opened->unopened.isEmpty())
+            opening.addUnopenedKeys(file.document.root, true);
         // What was read from another face does not count any more; what was read from the same one knows its values.
         if (file.faces.values.isEmpty() || file.plaintexts != opening.plain()) {
             file.faces = std::move(faces);

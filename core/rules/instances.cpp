@@ -258,7 +258,8 @@ void judgeClaims(const Subject &subject, Findings &findings)
             findings.add(instance.ref(), u"name"_s,
                          u"instance '%1': NOT JUDGED whether canonical hostname '%2' is already claimed: the server registry of group "
                          "'%3' belongs to '%4' (%5), which is realised elsewhere"_s
-                             .arg(instance.name, canonicalHostname(subject, instance), group->name, builder->name, builder->type));
+                             .arg(instance.name, canonicalHostname(subject, instance), group->name, builder->name, builder->type))
+                .arguments = {{u"type"_s, builder->type}};
     }
 }
 

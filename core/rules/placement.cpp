@@ -57,7 +57,8 @@ void judgeZones(const Subject &subject, Findings &findings)
             findings.add(storage.ref(), u"availability_zone"_s,
                          u"storage '%1' declares availability zone '%2' but %3 is in '%4': a zonal storage must be where its "
                          "runtime puts it (changing a zone REPLACES the storage)"_s
-                             .arg(storage.name, storage.availabilityZone, place.who, place.zone));
+                             .arg(storage.name, storage.availabilityZone, place.who, place.zone))
+                .arguments = {{u"zone"_s, place.zone}, {u"source"_s, place.who}};
     }
     for (const model::Instance &instance : configuration.instances) {
         const auto mounted = subject.facts->mounted(instance);

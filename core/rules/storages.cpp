@@ -154,6 +154,7 @@ void judgeBuckets(const Subject &subject, Findings &findings)
             Diagnostic &found = findings.add(storage.ref(), u"bucket_name"_s,
                                              u"storages '%1' and '%2' both own the bucket '%3'; give each its own `bucket_name:`"_s
                                                  .arg(bucket->first()->name, storage.name, bucket.key()));
+            found.arguments = {{u"bucket"_s, bucket.key()}};
             for (const model::Storage *other : *bucket) {
                 if (other != &storage)
                     found.related.append(findings.claimant(other->ref(), u"bucket_name"_s, u"storage '%1' owns it"_s.arg(other->name)));

@@ -78,14 +78,19 @@ QString Opened::conceal(const QString &text) const
 void Opened::tidy(QList<Diagnostic> &findings) const
 {
     if (!unopened.isEmpty()) {
-        findings.removeIf([this](const Diagnostic &finding) {
+        const auto isUnopened = [this](const Location &where) { return unopened.contains(where); };
+        const auto hasMarker = [](const QString &value) { return value.contains("ENC[age:"_L1, Qt::CaseInsensitive); };
+        findings.removeIf([&](const Diagnostic &finding) {
             return !finding.id.startsWith("secrets."_L1)
-                && (unopened.contains(finding.where) || finding.message.contains("ENC[age:"_L1, Qt::CaseInsensitive));
+                && (isUnopened(finding.where) || std::ranges::any_of(finding.related, isUnopened, &Related::where)
+                    || std::ranges::any_of(finding.arguments, hasMarker));
         });
     }
     if (hidden.isEmpty())
         return;
     for (Diagnostic &finding : findings) {
+        for (QString &value : finding.arguments)
+            value = hidden.contains(value) ? u"***"_s : conceal(value);
         const QString shown = conceal(finding.message);
         if (shown == finding.message)
             continue;

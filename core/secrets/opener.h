@@ -40,12 +40,12 @@ private:
 struct Opened {
     QMap<QString, QString> texts; ///< marker, as written, to plaintext
     QStringList hidden;           ///< plaintexts that no message may show, the longest first
-    QList<Location> unopened;     ///< markers that stayed as they are
+    QList<Location> unopened;     ///< markers that stayed as they are, and the keys that contain them
 
     /// The text with every hidden plaintext that stands in it as a word of its own, or in quotes, as `***`.
     QString conceal(const QString &text) const;
     /// Takes hidden plaintext out of findings, with the fixes that would write it, and takes away findings about what
-    /// could not be opened, since nothing is known of it.
+    /// could not be opened, since nothing is known of it: those with such a location, related location or argument.
     void tidy(QList<Diagnostic> &findings) const;
     /// The text with every marker that was opened as its plaintext: what records say, to compare with what is declared.
     QString clear(const QString &text) const;

@@ -153,7 +153,9 @@ private Q_SLOTS:
             {u"rule"_s, Severity::Error, u"tag 'cc-4711' of web is odd"_s, where, {{where, u"cc-4711 here"_s}}, {{u"Write 'cc-4712'"_s, {}}}},
             {u"rule"_s, Severity::Error, u"zone 'ab' does not abide by ab"_s, where, {}, {}},
             {u"rule"_s, Severity::Error, u"cc-47115 stays"_s, where, {}, {{u"a fix"_s, {}}}}};
+        findings[1].arguments = {{u"zone"_s, u"ab"_s}, {u"path"_s, u"/mnt/cc-4711"_s}, {u"item"_s, u"web"_s}};
         opened.tidy(findings);
+        QCOMPARE(findings[1].arguments.values(), (QStringList{u"web"_s, u"/mnt/***"_s, u"***"_s}));
         QCOMPARE(findings[0].message, u"tag '***' of web is odd"_s);
         QCOMPARE(findings[0].related.first().message, u"*** here"_s);
         QVERIFY(findings[0].fixes.isEmpty());
@@ -168,7 +170,7 @@ private Q_SLOTS:
         const Location sealed{u"f"_s, {{3, 4, 40}, {3, 20, 56}}};
         opened.unopened = {sealed};
         QList<Diagnostic> findings{{u"rule"_s, Severity::Error, u"no address"_s, sealed, {}, {}},
-                                   {u"rule"_s, Severity::Error, u"user enc[age:ywjj]: not a name"_s, {u"f"_s, {}}, {}, {}},
+                                   {u"rule"_s, Severity::Error, u"not a name"_s, {u"f"_s, {}}, {}, {}, {{u"user"_s, u"enc[age:ywjj]"_s}}},
                                    {u"secrets.no-identity"_s, Severity::Error, u"not set"_s, sealed, {}, {}},
                                    {u"rule"_s, Severity::Error, u"another thing"_s, {u"f"_s, {}}, {}, {}}};
         opened.tidy(findings);
