@@ -121,24 +121,6 @@ std::optional<Reference> referenceAt(const Syntax &syntax, quint32 offset)
     return std::nullopt;
 }
 
-QList<Reference> referencesIn(const Syntax &syntax)
-{
-    QList<Reference> out;
-    std::vector<NodeId> path;
-    const auto walk = [&](const auto &self, NodeId id) -> void {
-        path.push_back(id);
-        if (syntax.node(id).kind == NodeKind::Traversal) {
-            if (auto reference = referenceOf(syntax, id, path))
-                out.append(std::move(*reference));
-        }
-        for (const NodeId child : syntax.children(id))
-            self(self, child);
-        path.pop_back();
-    };
-    walk(walk, syntax.root());
-    return out;
-}
-
 Definitions::Definitions(QList<Syntax> files) : m_files(std::move(files))
 {
     for (qsizetype file = 0; file < m_files.size(); ++file) {

@@ -30,9 +30,6 @@ struct Reference {
 /// The reference at an offset, when one is there. Names that a `for` declares are none.
 std::optional<Reference> referenceAt(const Syntax &syntax, quint32 offset);
 
-/// All references of a file by address, in order; arguments of module calls are not among them.
-QList<Reference> referencesIn(const Syntax &syntax);
-
 /// Where something is defined: the file's number in the set, its block or argument.
 struct Definition {
     qsizetype file = -1;

@@ -53,11 +53,6 @@ QList<Fix> fixesIn(const Ground &ground, const Diagnostic &finding, Batch &batch
 
 } // namespace
 
-bool canMend(const QString &rule)
-{
-    return mendOf(rule) != nullptr;
-}
-
 QList<Fix> fixesOf(const Verdict &verdict, const Diagnostic &finding)
 {
     return fixesOf({verdict.loaded, verdict.tree.files, verdict.meta}, finding);

@@ -19,9 +19,6 @@ struct Ground {
 QList<Fix> fixesOf(const Verdict &verdict, const Diagnostic &finding);
 QList<Fix> fixesOf(const Ground &ground, const Diagnostic &finding);
 
-/// True when the rule has cures that are made on request by fixesOf(), beside those that its findings carry.
-bool canMend(const QString &rule);
-
 /// One fix for all findings of a rule: the first cure of each, numbers and names given once. Cures that touch text another
 /// one changes are left for the next time. `mended` counts the findings it mends; `fix.edits` is empty when there is none.
 struct FixAll {

@@ -11,11 +11,6 @@ using namespace Qt::StringLiterals;
 namespace csis::terraform {
 namespace {
 
-QString collisionText(const QStringList &workspaces, const QString &location)
-{
-    return u"workspaces %1 would share the state object %2"_s.arg(workspaces.join(u", "_s), location);
-}
-
 /// What the workspaces ask of one provider.
 struct Asked {
     QStringList spellings; ///< of sources, one a folded source
@@ -90,7 +85,8 @@ void compareLocations(const QList<Workspace> &workspaces, QList<Conflict> &confl
             names.append(workspace->name());
             sources += workspace->why.isEmpty() ? workspace->binding().sources : workspace->why;
         }
-        conflicts.append({u"state.collision"_s, u"state location collision: "_s + collisionText(names, it.key()), sources});
+        conflicts.append({u"state.collision"_s,
+                          u"state location collision: workspaces %1 would share the state object %2"_s.arg(names.join(u", "_s), it.key()), sources});
     }
 }
 
@@ -133,16 +129,6 @@ RemoteState Collector::stateOf(const QString &producer, const QString &backendNa
     return state;
 }
 
-QMap<QString, QString> Collector::stateLocations() const
-{
-    QMap<QString, QString> locations;
-    for (const Workspace &workspace : m_workspaces) {
-        if (const auto location = workspace.declaredLocation(); location && *location)
-            locations.insert(workspace.name(), **location);
-    }
-    return locations;
-}
-
 QStringList Collector::evidence() const
 {
     QStringList lines;
@@ -156,19 +142,6 @@ QStringList Collector::evidence() const
 QList<Conflict> Collector::conflicts() const
 {
     return m_backends.conflicts() + conflictsBetween(m_workspaces);
-}
-
-QStringList stateCollisions(const QMap<QString, QString> &locations)
-{
-    QMap<QString, QStringList> places;
-    for (auto it = locations.begin(); it != locations.end(); ++it)
-        places[*it].append(it.key());
-    QStringList messages;
-    for (auto it = places.begin(); it != places.end(); ++it) {
-        if (it->size() > 1)
-            messages.append(collisionText(*it, it.key()));
-    }
-    return messages;
 }
 
 QList<Conflict> conflictsBetween(const QList<Workspace> &workspaces)

@@ -29,8 +29,6 @@ public:
     RemoteState stateOf(const QString &producer, const QString &backendName = {}, const QString &label = {},
                         const SourceList &sources = {}) const;
 
-    /// Where each bound workspace keeps its state, in use or not; what cannot be told is left out.
-    QMap<QString, QString> stateLocations() const;
     /// One line a workspace for the head of a runner script: `# state: workspace <ws> -> <location>`.
     QStringList evidence() const;
 
@@ -44,9 +42,6 @@ private:
     QString m_treeId;
     QList<Workspace> m_workspaces;
 };
-
-/// One message a location that two or more workspaces would share.
-QStringList stateCollisions(const QMap<QString, QString> &locations);
 
 /// Conflicts between these workspaces: sources of a provider, versions of a provider, places of states.
 QList<Conflict> conflictsBetween(const QList<Workspace> &workspaces);

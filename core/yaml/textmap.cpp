@@ -135,16 +135,4 @@ qsizetype TextMap::indentOf(int line) const
     return at < end ? at - begin : -1;
 }
 
-qsizetype TextMap::offsetAt(int line, int column) const
-{
-    const qsizetype end = lineEnd(line);
-    qsizetype offset = lineBegin(line);
-    if (m_ascii)
-        return std::min(offset + column, end);
-    Mark mark{offset, 0, 0};
-    while (mark.offset < end && mark.units < column)
-        mark = step(mark);
-    return mark.offset;
-}
-
 } // namespace csis::yaml

@@ -25,8 +25,6 @@ public:
     SourceRange range(qsizetype begin, qsizetype end) const { return {at(begin), at(end)}; }
     /// The byte at which a character begins.
     qsizetype offsetOfCharacter(qsizetype index) const;
-    /// The byte at a line and UTF-16 column, clamped to the line.
-    qsizetype offsetAt(int line, int column) const;
     qsizetype lineBegin(int line) const;
     /// The end of a line's text, before its line end.
     qsizetype lineEnd(int line) const;

@@ -226,8 +226,10 @@ private Q_SLOTS:
         const Syntax rest = parse(u"rest.tf"_s, "variable \"a\" {\n  type = string\n}\nlocals {\n  b = 1\n}\ndata \"d\" \"e\" {\n}\n");
         const Definitions definitions({main, rest});
         QStringList found;
-        for (const Reference &reference : referencesIn(main)) {
-            const Definition definition = definitions.find(reference);
+        for (const char *address : {"var.a", "local.b", "data.d.e", "t.n.id", "module.m", "var.none"}) {
+            const auto reference = referenceAt(main, quint32(main.text().indexOf(address)));
+            QVERIFY2(reference, address);
+            const Definition definition = definitions.find(*reference);
             found.append(definition.isValid() ? definition.where.file + u':' + QString::number(definition.nameWhere.range.begin.line) : u"none"_s);
         }
         QCOMPARE(found, (QStringList{u"rest.tf:0"_s, u"rest.tf:4"_s, u"rest.tf:6"_s, u"main.tf:4"_s, u"main.tf:0"_s, u"none"_s}));

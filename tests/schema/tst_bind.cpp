@@ -1,7 +1,6 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
 #include "core/schema/describe.h"
-#include "core/schema/form.h"
 #include "core/schema/scalars.h"
 #include "core/yaml/edits.h"
 #include "core/yaml/reader.h"
@@ -209,17 +208,6 @@ private Q_SLOTS:
     {
         QFETCH(QString, text);
         QTEST(int(lookOf(text)), "look");
-    }
-    void formRows()
-    {
-        const yaml::Document document = yaml::read({u"f.yaml"_s, "count: 3\nextra: 1\n"});
-        QStringList rows;
-        for (const FormRow &row : formModel(thingKind(), document.root))
-            rows.append(row.key + u'=' + row.shown + (row.isSet ? u"!"_s : QString()));
-        QCOMPARE(rows.first(), u"name="_s);
-        QCOMPARE(rows.at(1), u"count=3!"_s);
-        QCOMPARE(rows.last(), u"extra=1!"_s);
-        QVERIFY(!rows.contains(u"old="_s));
     }
 };
 

@@ -298,9 +298,8 @@ private Q_SLOTS:
         run.workspace(u"aws_ebs"_s).bind(bound(two));
         run.workspace(u"machines"_s).bind(bound(two));
         run.workspace(u"loose"_s);
-        QCOMPARE(run.stateLocations().keys(), (QStringList{u"aws-ebs"_s, u"aws_ebs"_s, u"machines"_s}));
-        QCOMPARE(stateCollisions(run.stateLocations()),
-                 QStringList{u"workspaces aws-ebs, aws_ebs would share the state object s3://b/states/demo/aws_ebs.tfstate"_s});
+        QCOMPARE(messages(run.conflicts()),
+                 QStringList{u"state location collision: workspaces aws-ebs, aws_ebs would share the state object s3://b/states/demo/aws_ebs.tfstate"_s});
         QCOMPARE(run.evidence(), (QStringList{u"# state: workspace aws-ebs -> s3://b/states/demo/aws_ebs.tfstate"_s,
                                               u"# state: workspace aws_ebs -> s3://b/states/demo/aws_ebs.tfstate"_s,
                                               u"# state: workspace machines -> s3://b/states/demo/machines.tfstate"_s}));
@@ -313,7 +312,7 @@ private Q_SLOTS:
         dots.key = u"a/../b/"_s;
         run.workspace(u"dotted"_s).bind(bound(dots));
         QVERIFY(messages(run.conflicts()).contains(u"workspace 'dotted': state key 'a/../b//dotted.tfstate' carries a '..' segment"_s));
-        QVERIFY(!run.stateLocations().contains(u"dotted"_s));
+        QCOMPARE(run.evidence().filter(u"dotted"_s), QStringList());
     }
 
     void sensitiveValues()

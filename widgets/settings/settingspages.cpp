@@ -193,12 +193,6 @@ QString SettingsWindow::toolText() const
     return m_tool->text();
 }
 
-void SettingsWindow::setSandboxAnswer(const QString &error)
-{
-    if (!error.isEmpty())
-        m_sandbox->setText(error);
-}
-
 void SettingsWindow::setSurroundings(const desk::Surroundings &found)
 {
     m_mirror->setText(tr("None: providers are downloaded"));

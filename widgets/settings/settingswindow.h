@@ -39,8 +39,6 @@ public:
     void setSurroundings(const desk::Surroundings &found);
     /// The answer to testAsked.
     void setTested(const desk::Fact &fact);
-    /// What came of sandboxAsked; empty when it was done.
-    void setSandboxAnswer(const QString &error);
     void showPage(desk::Page page);
 
     QListWidget *pages() const { return m_pages; }

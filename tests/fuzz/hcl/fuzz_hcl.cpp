@@ -64,15 +64,15 @@ void csis::fuzz::tryOne(const QByteArray &bytes)
             hcl::canonical(syntax, syntax.node(id).first);
         }
     }
+    const hcl::Definitions definitions({syntax});
     if (bytes.size() < 4000) {
         require(hcl::compareBodies(syntax, syntax).isEmpty(), "a file differs in nothing from itself");
-        for (quint32 at = 0; at <= quint32(bytes.size()); at += 7)
-            hcl::referenceAt(syntax, at);
+        for (quint32 at = 0; at <= quint32(bytes.size()); at += 7) {
+            if (const auto reference = hcl::referenceAt(syntax, at))
+                definitions.find(*reference);
+        }
         hcl::isReference(u"var."_s + QString::fromUtf8(bytes));
     }
     hcl::outline(syntax);
     hcl::readModule({syntax});
-    const hcl::Definitions definitions({syntax});
-    for (const hcl::Reference &reference : hcl::referencesIn(syntax))
-        definitions.find(reference);
 }
