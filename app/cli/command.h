@@ -2,30 +2,65 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include <QString>
-#include <QStringList>
+#include "app/cli/globaloptions.h"
+#include "app/cli/options.h"
 
 #include <functional>
 #include <memory>
-#include <vector>
 
 namespace csis::cli {
 
-struct Arguments;
-
-/// Binds a command's options to its members. A name without leading dashes is a positional argument.
-class OptionSet
+/// What an explicit --dry-run means. There is no default, so every command and action must choose.
+class DryRun
 {
 public:
-    enum class Presence { Optional, Required };
+    /// It never changes a resource, a state, meta-state or the configuration.
+    static DryRun readOnly() { return {false, {}, ""}; }
+    /// execute() reads GlobalOptions::dryRun. `effect` is a sentence for the help.
+    static DryRun supported(const QString &effect) { return {false, effect, ""}; }
+    /// The program exits with code 2 before execute(). `alternative` is a sentence on what to do instead.
+    static DryRun rejected(const QString &alternative) { return {true, alternative, ""}; }
+    /// Rejected if `option` is given, and otherwise read-only.
+    static DryRun rejectedWith(const char *option, const QString &alternative)
+    {
+        return {true, alternative, option};
+    }
 
-    virtual ~OptionSet() = default;
-    virtual void flag(const char *name, bool &value, const char *help) = 0;
-    virtual void number(const char *name, int &value, const char *help, int minimum, int maximum) = 0;
-    virtual void list(const char *name, QStringList &values, const char *help) = 0;
-    /// With `choices`, any other value is a usage error.
-    virtual void text(const char *name, QString &value, const char *help,
-                      Presence presence = Presence::Optional, const QStringList &choices = {}) = 0;
+    bool isRejected;
+    QString text;
+    std::string_view option;
+
+private:
+    DryRun(bool rejects, QString sentence, const char *only)
+        : isRejected(rejects), text(std::move(sentence)), option(only)
+    {
+    }
+};
+
+/// The global options that a command or action reads. Any other one causes a warning.
+struct Globals
+{
+    enum : unsigned {
+        RootDir = 1,
+        Target = 2,
+        Overlay = 4,
+        Undeclare = 8,
+        Json = 16,
+        Verbose = 32,
+        Project = RootDir | Target | Overlay | Undeclare, ///< what treeOptions() reads
+    };
+
+    unsigned used = 0;
+    unsigned unsafeToIgnore = 0; ///< these cause an error instead
+};
+
+/// A subcommand, such as `plan` in `stateless plan`.
+struct Action
+{
+    const char *name;
+    const char *summary;
+    DryRun dryRun;
+    Globals globals;
 };
 
 /// The heading under which `--help` lists a command.
@@ -33,21 +68,47 @@ enum class CommandGroup { Main, Resources, Secrets, Reference, Scripts };
 
 struct CommandInfo
 {
-    const char *name = "";
-    const char *summary = "";
-    CommandGroup group = CommandGroup::Main;
-    const char *examples = ""; ///< one command line per line
+    /// `examples` has one line for each example, without the name of the program.
+    CommandInfo(const char *name, const char *summary, CommandGroup group, const DryRun &dryRun,
+                Globals globals, const char *examples = "")
+        : CommandInfo(name, summary, group, {Action{"", summary, dryRun, globals}}, examples)
+    {
+    }
+
+    CommandInfo(const char *name, const char *summary, CommandGroup group, std::vector<Action> actions,
+                const char *examples = "")
+        : name(name), summary(summary), group(group), actions(std::move(actions)), examples(examples)
+    {
+    }
+
+    bool hasActions() const { return *actions.front().name != '\0'; }
+
+    const char *name;
+    const char *summary;
+    CommandGroup group;
+    std::vector<Action> actions; ///< a command without actions has one with an empty name
+    const char *examples;
 };
 
-/// A subcommand that declares its own options.
 class Command
 {
 public:
     virtual ~Command() = default;
     virtual CommandInfo info() const = 0;
-    virtual void declare(OptionSet &options) = 0;
-    /// Returns the exit code. `global` holds the options that every command accepts.
-    virtual int execute(const Arguments &global) = 0;
+    virtual void declare(OptionSet & /*options*/) {}
+    /// Checks what the declaration cannot express. Returns the message of a usage error, or an empty string.
+    virtual QString validate(const GlobalOptions & /*global*/) const { return {}; }
+    /// Returns the exit code.
+    virtual int execute(const GlobalOptions &global) = 0;
+
+    /// The action on the command line; empty for a command without actions.
+    const QString &action() const { return m_selectedAction; }
+    void setAction(const QString &name) { m_selectedAction = name; }
+    /// The command and its action, as in "stateless plan".
+    QString fullName() const { return (QString::fromLatin1(info().name) + u' ' + action()).trimmed(); }
+
+private:
+    QString m_selectedAction;
 };
 
 using CommandFactory = std::function<std::shared_ptr<Command>()>;
@@ -61,9 +122,10 @@ inline std::vector<CommandFactory> &commandFactories()
 /// A constant of this type at namespace scope adds a command to the program.
 template<typename T> struct RegisterCommand
 {
-    RegisterCommand() noexcept
+    /// `arguments` go to the command's constructor.
+    explicit RegisterCommand(auto... arguments) noexcept
     {
-        commandFactories().emplace_back([] { return std::make_shared<T>(); });
+        commandFactories().emplace_back([=] { return std::make_shared<T>(arguments...); });
     }
 };
 

@@ -2,27 +2,45 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/cli/commands/answers.h"
 
-#include "app/cli/commands/commands.h"
 #include "app/cli/console.h"
+#include "core/secrets/identities.h"
 
 using namespace Qt::StringLiterals;
 
 namespace csis::cli {
 
-runs::TreeOptions treeOptions(const Arguments &arguments)
+int tell(const GlobalOptions &global, const runs::CommandAnswer &answer)
 {
-    return {treeRoot(arguments), overlayPaths(arguments), arguments.undeclare};
-}
-
-int tell(const Arguments &arguments, const runs::CommandAnswer &answer)
-{
-    if (arguments.json)
+    if (global.json)
         printJson(QJsonObject{{u"exit"_s, answer.exit}, {u"text"_s, (answer.out + answer.err).join(u'\n')}});
     else if (!answer.out.isEmpty())
         printLine(answer.out.join(u'\n'));
     for (const QString &line : answer.err)
         complain(line);
     return answer.exit;
+}
+
+bool lacksIdentity(const QList<Diagnostic> &found)
+{
+    bool unset = false;
+    bool lacks = false;
+    for (const Diagnostic &one : found) {
+        if (one.severity != Severity::Error)
+            continue;
+        unset = unset || one.id == "secrets.no-identity"_L1;
+        lacks = true;
+        if (!secrets::isAboutIdentities(one.id))
+            return false;
+    }
+    if (!lacks)
+        return false;
+    for (const Diagnostic &one : found) {
+        if (one.severity == Severity::Error)
+            complain(u"the configuration cannot load: "_s + one.message);
+    }
+    if (unset)
+        complain(secrets::identityHint());
+    return true;
 }
 
 } // namespace csis::cli

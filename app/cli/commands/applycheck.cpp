@@ -2,24 +2,51 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/runs/applycheck.h"
 
-#include "app/cli/commands/commands.h"
+#include "app/cli/command.h"
 #include "app/cli/console.h"
 
 using namespace Qt::StringLiterals;
 
 namespace csis::cli {
+namespace {
 
-int applyCheck(const Arguments &arguments)
+class ApplyCheckCommand : public Command
 {
-    const runs::ApplyCheckAnswer answer = runs::applyCheck(
-        {arguments.lifecycle, arguments.configRoot, arguments.root, arguments.rootAliases, arguments.overlays, arguments.applyRuntime});
-    if (arguments.json)
-        printJson(QJsonObject{{u"allowed"_s, answer.allowed}, {u"text"_s, answer.text}});
-    if (!answer.allowed)
-        complain(answer.text);
-    else if (!arguments.json)
-        printLine(answer.text);
-    return answer.allowed ? 0 : 3;
-}
+public:
+    CommandInfo info() const override
+    {
+        return {"apply-check", "Check that a root module may be applied now", CommandGroup::Scripts, DryRun::readOnly(),
+                {Globals::Target | Globals::Overlay | Globals::Json}};
+    }
 
+    void declare(OptionSet &options) override
+    {
+        options.text("--lifecycle", m_request.lifecycle, "identity, storage, instances or release", OptionSet::Presence::Required,
+                     {u"identity"_s, u"storage"_s, u"instances"_s, u"release"_s});
+        options.text("--config-root", m_request.configRoot, "The project directory (default: search upward from the current directory)");
+        options.text("--root", m_request.root, "The builder of the root module");
+        options.list("--root-alias", m_request.rootAliases, "An alternative name for the root module, such as its runtime");
+        options.text("--apply-runtime", m_request.applyRuntime, "The value that the run was given");
+    }
+
+    int execute(const GlobalOptions &global) override
+    {
+        m_request.overlays = global.overlays;
+        const runs::ApplyCheckAnswer answer = runs::applyCheck(m_request);
+        if (global.json)
+            printJson(QJsonObject{{u"allowed"_s, answer.allowed}, {u"text"_s, answer.text}});
+        if (!answer.allowed)
+            complain(answer.text);
+        else if (!global.json)
+            printLine(answer.text);
+        return answer.allowed ? 0 : 3;
+    }
+
+private:
+    runs::ApplyCheckRequest m_request;
+};
+
+const RegisterCommand<ApplyCheckCommand> registerApplyCheck;
+
+} // namespace
 } // namespace csis::cli

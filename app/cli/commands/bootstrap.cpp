@@ -19,7 +19,10 @@ public:
         return {
             "bootstrap",
             "Create what the AWS account lacks: state bucket, instance profile, security group, route to SSM",
-            CommandGroup::Main, "cs-image-system bootstrap --plan\ncs-image-system bootstrap"};
+            CommandGroup::Main,
+            DryRun::supported(tr("Same as --plan.")),
+            {Globals::Project | Globals::Json},
+            "bootstrap --plan\nbootstrap"};
     }
 
     void declare(OptionSet &options) override
@@ -30,10 +33,10 @@ public:
         options.flag("--no-endpoints", m_request.noEndpoints, "Do not create VPC endpoints");
     }
 
-    int execute(const Arguments &global) override
+    int execute(const GlobalOptions &global) override
     {
         m_request.tree = treeOptions(global);
-        m_request.planOnly = m_request.planOnly || global.dryRunRequested;
+        m_request.planOnly = m_request.planOnly || global.dryRun;
         m_request.report = complain;
         m_request.approve = [this](const QString &question) {
             if (m_yes)

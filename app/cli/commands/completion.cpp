@@ -1,6 +1,8 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
-#include "app/cli/commands/commands.h"
+#include "app/cli/commands/completion.h"
+
+#include "app/cli/commandline.h"
 #include "app/cli/completionscript.h"
 #include "app/cli/console.h"
 #include "core/model/registry.h"
@@ -76,20 +78,39 @@ QList<OfferedWord> wordsOf(const Wish &wish)
     }
 }
 
+class CompletionCommand : public Command
+{
+public:
+    CommandInfo info() const override
+    {
+        return {"completion", "Print a shell completion script", CommandGroup::Reference, DryRun::readOnly(), {}, "completion bash"};
+    }
+
+    void declare(OptionSet &options) override
+    {
+        options.text("shell", m_shell, "bash, zsh or fish", OptionSet::Presence::Required, {u"bash"_s, u"zsh"_s, u"fish"_s});
+    }
+
+    int execute(const GlobalOptions &) override
+    {
+        print(completionScript(m_shell));
+        return 0;
+    }
+
+private:
+    QString m_shell;
+};
+
+const RegisterCommand<CompletionCommand> registerCompletion;
+
 } // namespace
 
-int completion(const Arguments &arguments)
+void completeWords(const QStringList &typed)
 {
-    print(completionScript(arguments.shell));
-    return 0;
-}
-
-int completeWords(const Arguments &arguments)
-{
-    const Wish &wish = arguments.wish;
+    const Wish wish = wishFor(commandWords(), typed);
     if (wish.offer == Offer::Files || wish.offer == Offer::Folders) {
         printLine(wish.offer == Offer::Files ? u"files"_s : u"folders"_s);
-        return 0;
+        return;
     }
     printLine(u"words"_s);
     const QList<OfferedWord> words = wordsOf(wish);
@@ -97,7 +118,6 @@ int completeWords(const Arguments &arguments)
         if (const QString whole = wish.before + word.text; whole.startsWith(wish.typed))
             printLine(whole + u'\t' + word.help);
     }
-    return 0;
 }
 
 } // namespace csis::cli

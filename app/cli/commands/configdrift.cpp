@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
 // Whether what lies under generated/ is what the configuration makes now. Writes nothing and starts nothing.
-#include "app/cli/commands/commands.h"
+#include "app/cli/command.h"
 #include "app/cli/console.h"
 #include "core/base/linediff.h"
 #include "core/lifecycle/ondisk.h"
@@ -52,9 +52,9 @@ QString patchOf(const ComparedFile &file)
         + unifiedDiff(linesOf(file.disk), linesOf(file.bytes));
 }
 
-int cannotTell(const Arguments &arguments, const QStringList &reasons)
+int cannotTell(const GlobalOptions &global, const QStringList &reasons)
 {
-    if (arguments.json)
+    if (global.json)
         printJson(QJsonObject{{u"verdict"_s, u"unknown"_s}, {u"errors"_s, QJsonArray::fromStringList(reasons)}});
     for (const QString &reason : reasons)
         complain(u"config-drift: "_s + reason);
@@ -72,60 +72,71 @@ QStringList blocking(const QList<Diagnostic> &found)
     return lines;
 }
 
-} // namespace
-
-int configDrift(const Arguments &arguments)
+class ConfigDriftCommand : public Command
 {
-    const QString root = treeRoot(arguments);
-    const Result<runs::LoadedTree> tree = runs::loadTree({root, overlayPaths(arguments), arguments.undeclare}, files::SystemClock().now());
-    if (!tree)
-        return cannotTell(arguments, {tree.error().message});
-    if (!tree->configuration)
-        return cannotTell(arguments, blocking(tree->diagnostics) + QStringList{tr("cannot read the project")});
-    const config::Configuration &configuration = *tree->configuration;
-    QStringList faults = blocking(tree->diagnostics);
-    if (faults.isEmpty())
-        faults = blocking(rules::validate({configuration, tree->meta, true, tree->stateReport, {}}));
-    if (!faults.isEmpty())
-        return cannotTell(arguments, faults + QStringList{tr("the configuration has errors; run `validate`")});
-
-    lifecycle::RunOptions options;
-    options.lifecycles = lifecycle::allLifecycles();
-    options.overlays = overlayPaths(arguments);
-    options.undeclared = arguments.undeclare;
-    const lifecycle::Emission emission = lifecycle::emitTree(configuration, tree->meta, options);
-    faults = blocking(emission.diagnostics);
-    for (const lifecycle::LifecycleEmission &one : emission.lifecycles) {
-        if (!one.error.isEmpty())
-            faults.append(one.error);
+public:
+    CommandInfo info() const override
+    {
+        return {"config-drift", "Check that the generated files are up to date", CommandGroup::Scripts, DryRun::readOnly(),
+                {Globals::Project | Globals::Json}};
     }
-    if (!faults.isEmpty())
-        return cannotTell(arguments, faults);
 
-    const QString folder = configuration.settings.generationDirectory;
-    const lifecycle::OnDisk stored = files::storedFiles(root, {folder});
-    if (!stored.unreadable.isEmpty())
-        return cannotTell(arguments, stored.unreadable.values());
-    if (stored.files.isEmpty())
-        return cannotTell(arguments, {tr("%1/ is empty; run `generate`").arg(folder)});
-    const QList<ComparedFile> behind = lifecycle::driftBelow(folder, emission, stored.files);
-    if (arguments.json) {
-        QJsonArray list;
+    int execute(const GlobalOptions &global) override
+    {
+        const QString root = treeRoot(global);
+        const Result<runs::LoadedTree> tree = runs::loadTree(treeOptions(global), files::SystemClock().now());
+        if (!tree)
+            return cannotTell(global, {tree.error().message});
+        if (!tree->configuration)
+            return cannotTell(global, blocking(tree->diagnostics) + QStringList{tr("cannot read the project")});
+        const config::Configuration &configuration = *tree->configuration;
+        QStringList faults = blocking(tree->diagnostics);
+        if (faults.isEmpty())
+            faults = blocking(rules::validate({configuration, tree->meta, true, tree->stateReport, {}}));
+        if (!faults.isEmpty())
+            return cannotTell(global, faults + QStringList{tr("the configuration has errors; run `validate`")});
+
+        lifecycle::RunOptions options;
+        options.lifecycles = lifecycle::allLifecycles();
+        options.overlays = overlayPaths(global);
+        options.undeclared = global.undeclare;
+        const lifecycle::Emission emission = lifecycle::emitTree(configuration, tree->meta, options);
+        faults = blocking(emission.diagnostics);
+        for (const lifecycle::LifecycleEmission &one : emission.lifecycles) {
+            if (!one.error.isEmpty())
+                faults.append(one.error);
+        }
+        if (!faults.isEmpty())
+            return cannotTell(global, faults);
+
+        const QString folder = configuration.settings.generationDirectory;
+        const lifecycle::OnDisk stored = files::storedFiles(root, {folder});
+        if (!stored.unreadable.isEmpty())
+            return cannotTell(global, stored.unreadable.values());
+        if (stored.files.isEmpty())
+            return cannotTell(global, {tr("%1/ is empty; run `generate`").arg(folder)});
+        const QList<ComparedFile> behind = lifecycle::driftBelow(folder, emission, stored.files);
+        if (global.json) {
+            QJsonArray list;
+            for (const ComparedFile &file : behind)
+                list.append(QJsonObject{{u"path"_s, file.path}, {u"state"_s, stateWord(file.state)}, {u"diff"_s, patchOf(file)}});
+            printJson(QJsonObject{{u"verdict"_s, behind.isEmpty() ? u"current"_s : u"behind"_s}, {u"folder"_s, folder}, {u"files"_s, list}});
+        } else if (behind.isEmpty()) {
+            printLine(tr("%1/ is up to date.").arg(folder));
+        } else {
+            for (const ComparedFile &file : behind)
+                print(patchOf(file));
+        }
+        if (behind.isEmpty())
+            return 0;
         for (const ComparedFile &file : behind)
-            list.append(QJsonObject{{u"path"_s, file.path}, {u"state"_s, stateWord(file.state)}, {u"diff"_s, patchOf(file)}});
-        printJson(QJsonObject{{u"verdict"_s, behind.isEmpty() ? u"current"_s : u"behind"_s}, {u"folder"_s, folder}, {u"files"_s, list}});
-    } else if (behind.isEmpty()) {
-        printLine(tr("%1/ is up to date.").arg(folder));
-    } else {
-        for (const ComparedFile &file : behind)
-            print(patchOf(file));
+            complain(u"config-drift: %1 %2"_s.arg(stateWord(file.state), file.path));
+        complain(u"config-drift: "_s + tr("%1 file(s) under %2/ are out of date; run `generate`").arg(behind.size()).arg(folder));
+        return behindCode;
     }
-    if (behind.isEmpty())
-        return 0;
-    for (const ComparedFile &file : behind)
-        complain(u"config-drift: %1 %2"_s.arg(stateWord(file.state), file.path));
-    complain(u"config-drift: "_s + tr("%1 file(s) under %2/ are out of date; run `generate`").arg(behind.size()).arg(folder));
-    return behindCode;
-}
+};
 
+const RegisterCommand<ConfigDriftCommand> registerConfigDrift;
+
+} // namespace
 } // namespace csis::cli

@@ -14,8 +14,12 @@ class ConnectCommand : public Command
 public:
     CommandInfo info() const override
     {
-        return {"connect", "Log in to an instance through AWS Systems Manager", CommandGroup::Main,
-                "cs-image-system connect db\ncs-image-system connect db --user NAME --command uptime"};
+        return {"connect",
+                "Log in to an instance through AWS Systems Manager",
+                CommandGroup::Main,
+                DryRun::supported(tr("Same as --print.")),
+                {Globals::Project | Globals::Json},
+                "connect db\nconnect db --user NAME --command uptime"};
     }
 
     void declare(OptionSet &options) override
@@ -28,11 +32,12 @@ public:
         options.flag("--print", m_request.printOnly, "Print the command instead of running it");
     }
 
-    int execute(const Arguments &global) override
+    int execute(const GlobalOptions &global) override
     {
         if (m_request.user.isEmpty() && !(m_command + m_request.identityFile).isEmpty())
             return tell(global, {2, {}, {tr("connect: --command and --identity require --user")}});
         m_request.tree = treeOptions(global);
+        m_request.printOnly = m_request.printOnly || global.dryRun;
         if (!m_command.isEmpty())
             m_request.command = {m_command};
         return tell(global, runs::connectToInstance(m_request));

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
-#include "app/cli/commands/commands.h"
+#include "app/cli/command.h"
 #include "app/cli/console.h"
 #include "core/base/names.h"
 #include "core/model/registry.h"
@@ -116,57 +116,76 @@ void printExplanation(const rules::Explanation &one)
         printLine(u"  "_s + step);
 }
 
-} // namespace
-
-int explain(const Arguments &arguments)
+class ExplainCommand : public Command
 {
-    const Result<runs::LoadedTree> tree =
-        runs::loadTree({treeRoot(arguments), overlayPaths(arguments), arguments.undeclare}, files::SystemClock().now());
-    if (!tree || !tree->configuration) {
-        complain(u"Error reading config file : "_s + (tree ? tr("the configuration has errors; run `validate`") : tree.error().message));
-        return 1;
+public:
+    CommandInfo info() const override
+    {
+        return {"explain", "Show where an entry's values come from and what it generates", CommandGroup::Reference, DryRun::readOnly(),
+                {Globals::Project | Globals::Json}, "explain instance:web.machine_type"};
     }
-    const Asked found = asked(*tree->configuration, arguments.item);
-    if (found.items.isEmpty()) {
-        const QStringList near = didYouMean(arguments.item.section(u'.', 0, 0), allNames(*tree->configuration));
-        complain(u"Error: "_s + tr("no entry is named '%1'").arg(arguments.item)
-                 + (near.isEmpty() ? QString() : u"; "_s + tr("did you mean '%1'?").arg(near.first())));
-        return 1;
-    }
-    const config::Loaded loaded = tree->loaded();
-    lifecycle::Emission emission;
-    if (tree->loads) {
-        lifecycle::RunOptions options;
-        options.lifecycles = lifecycle::allLifecycles();
-        options.overlays = overlayPaths(arguments);
-        options.undeclared = arguments.undeclare;
-        emission = lifecycle::emitTree(*tree->configuration, tree->meta, options);
-    }
-    QJsonArray list;
-    QStringList keys;
-    bool known = false;
-    for (const model::ItemRef &item : found.items) {
-        const rules::Explanation one = rules::explain(loaded, emission, item, found.key);
-        if (!found.key.isEmpty() && one.values.isEmpty()) {
-            keys += rules::keysOf(*tree->configuration, item);
-            continue;
-        }
-        known = true;
-        if (arguments.json)
-            list.append(json(one));
-        else
-            printExplanation(one);
-    }
-    if (!known) {
-        const model::ItemRef &item = found.items.first();
-        const QStringList near = didYouMean(found.key, keys);
-        complain(u"Error: "_s + tr("%1 has no key '%2'").arg(item.name.isEmpty() ? item.kind : item.name, found.key)
-                 + (near.isEmpty() ? QString() : u"; "_s + tr("did you mean '%1'?").arg(near.first())));
-        return 1;
-    }
-    if (arguments.json)
-        printJson(list);
-    return 0;
-}
 
+    void declare(OptionSet &options) override
+    {
+        options.text("item", m_item, "ITEM, KIND:ITEM or either with .KEY", OptionSet::Presence::Required);
+    }
+
+    int execute(const GlobalOptions &global) override
+    {
+        const Result<runs::LoadedTree> tree =
+            runs::loadTree(treeOptions(global), files::SystemClock().now());
+        if (!tree || !tree->configuration) {
+            complain(u"Error reading config file : "_s + (tree ? tr("the configuration has errors; run `validate`") : tree.error().message));
+            return 1;
+        }
+        const Asked found = asked(*tree->configuration, m_item);
+        if (found.items.isEmpty()) {
+            const QStringList near = didYouMean(m_item.section(u'.', 0, 0), allNames(*tree->configuration));
+            complain(u"Error: "_s + tr("no entry is named '%1'").arg(m_item)
+                     + (near.isEmpty() ? QString() : u"; "_s + tr("did you mean '%1'?").arg(near.first())));
+            return 1;
+        }
+        const config::Loaded loaded = tree->loaded();
+        lifecycle::Emission emission;
+        if (tree->loads) {
+            lifecycle::RunOptions options;
+            options.lifecycles = lifecycle::allLifecycles();
+            options.overlays = overlayPaths(global);
+            options.undeclared = global.undeclare;
+            emission = lifecycle::emitTree(*tree->configuration, tree->meta, options);
+        }
+        QJsonArray list;
+        QStringList keys;
+        bool known = false;
+        for (const model::ItemRef &item : found.items) {
+            const rules::Explanation one = rules::explain(loaded, emission, item, found.key);
+            if (!found.key.isEmpty() && one.values.isEmpty()) {
+                keys += rules::keysOf(*tree->configuration, item);
+                continue;
+            }
+            known = true;
+            if (global.json)
+                list.append(json(one));
+            else
+                printExplanation(one);
+        }
+        if (!known) {
+            const model::ItemRef &item = found.items.first();
+            const QStringList near = didYouMean(found.key, keys);
+            complain(u"Error: "_s + tr("%1 has no key '%2'").arg(item.name.isEmpty() ? item.kind : item.name, found.key)
+                     + (near.isEmpty() ? QString() : u"; "_s + tr("did you mean '%1'?").arg(near.first())));
+            return 1;
+        }
+        if (global.json)
+            printJson(list);
+        return 0;
+    }
+
+private:
+    QString m_item;
+};
+
+const RegisterCommand<ExplainCommand> registerExplain;
+
+} // namespace
 } // namespace csis::cli

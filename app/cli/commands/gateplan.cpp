@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/runs/gateplan.h"
 
-#include "app/cli/commands/commands.h"
+#include "app/cli/command.h"
 #include "app/cli/console.h"
 
 #include <QFile>
@@ -12,42 +12,67 @@
 using namespace Qt::StringLiterals;
 
 namespace csis::cli {
+namespace {
 
-int gatePlan(const Arguments &arguments)
+class GatePlanCommand : public Command
 {
-    runs::GateRequest request;
-    request.planJson = arguments.planJson;
-    request.planFile = arguments.planFile;
-    request.tool = arguments.tool;
-    request.allowDestroy = arguments.allowDestroy;
-    request.allowDestroyFrom = arguments.allowDestroyFrom;
-    request.requireUnmounted = arguments.requireUnmounted;
-    request.guards = arguments.guards;
-    request.savePlanJson = arguments.savePlanJson;
-    request.wantsReport = arguments.json || !arguments.report.isEmpty();
-    const runs::GateAnswer answer = runs::gatePlan(request);
-    for (const QString &line : answer.err)
-        complain(line);
-    if (arguments.json) {
-        printJson(answer.report);
-    } else {
-        for (const QString &line : answer.out)
-            printLine(line);
-        for (const QString &line : arguments.explain ? answer.explanations : QStringList())
-            printLine(line);
+public:
+    CommandInfo info() const override
+    {
+        return {"gate-plan", "Check a plan for destroys that were not allowed", CommandGroup::Scripts,
+                DryRun::rejectedWith("--planfile", tr("It records the result, which allows the apply. Pass the output of `tofu show -json` instead.")),
+                {Globals::Json}, "gate-plan --planfile tfplan --explain"};
     }
-    if (!arguments.report.isEmpty()) {
-        QSaveFile file(arguments.report);
-        const QByteArray bytes = QJsonDocument(answer.report).toJson();
-        if (file.open(QIODevice::WriteOnly))
-            file.setPermissions(QFile::ReadOwner | QFile::WriteOwner);
-        if (!file.isOpen() || file.write(bytes) != bytes.size() || !file.commit()) {
-            // A verdict that nobody can read later is no pass.
-            complain(tr("gate-plan: %1 cannot be written").arg(arguments.report));
-            return answer.exit == 0 ? 2 : answer.exit;
-        }
-    }
-    return answer.exit;
-}
 
+    void declare(OptionSet &options) override
+    {
+        options.text("plan_json", m_request.planJson, "A file containing the output of `show -json`");
+        options.text("--planfile", m_request.planFile, "A saved plan file");
+        options.text("--tofu", m_request.tool, "The OpenTofu or Terraform executable (default: tofu)");
+        options.list("--allow-destroy", m_request.allowDestroy, "Allow this address, and everything under it, to be destroyed");
+        options.list("--allow-destroy-from", m_request.allowDestroyFrom, "Read the allowed addresses from this file, one per line");
+        options.list("--require-unmounted", m_request.requireUnmounted, "INSTANCE:STORAGE: require a receipt for this unmount");
+        options.text("--guards", m_request.guards, "The root module's guards.json; also checks for data loss, exposure and lost state");
+        options.flag("--explain", m_explain, "Explain how to resolve each blocked change");
+        options.text("--report", m_report, "Write the gate result to this file as JSON");
+        options.text("--plan-json", m_request.savePlanJson, "Save the plan's JSON to this file, readable only by you");
+    }
+
+    int execute(const GlobalOptions &global) override
+    {
+        m_request.wantsReport = global.json || !m_report.isEmpty();
+        const runs::GateAnswer answer = runs::gatePlan(m_request);
+        for (const QString &line : answer.err)
+            complain(line);
+        if (global.json) {
+            printJson(answer.report);
+        } else {
+            for (const QString &line : answer.out)
+                printLine(line);
+            for (const QString &line : m_explain ? answer.explanations : QStringList())
+                printLine(line);
+        }
+        if (!m_report.isEmpty()) {
+            QSaveFile file(m_report);
+            const QByteArray bytes = QJsonDocument(answer.report).toJson();
+            if (file.open(QIODevice::WriteOnly))
+                file.setPermissions(QFile::ReadOwner | QFile::WriteOwner);
+            if (!file.isOpen() || file.write(bytes) != bytes.size() || !file.commit()) {
+                // A verdict that nobody can read later is no pass.
+                complain(tr("gate-plan: %1 cannot be written").arg(m_report));
+                return answer.exit == 0 ? 2 : answer.exit;
+            }
+        }
+        return answer.exit;
+    }
+
+private:
+    runs::GateRequest m_request;
+    QString m_report;
+    bool m_explain = false;
+};
+
+const RegisterCommand<GatePlanCommand> registerGatePlan;
+
+} // namespace
 } // namespace csis::cli

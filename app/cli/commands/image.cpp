@@ -20,22 +20,28 @@ public:
                 "Register an AMI baked elsewhere, or print what its bake must install (CSIS Studio does not "
                 "bake)",
                 CommandGroup::Resources,
-                "cs-image-system image prerequisites server > prerequisites.sh\ncs-image-system image "
-                "register server --ami ami-0123456789abcdef0"};
+                {{"register",
+                  "Add an AMI to meta-state as a build of the image",
+                  DryRun::rejected(tr("Omit it to add the AMI to meta-state, which changes nothing in AWS.")),
+                  {Globals::Project | Globals::Json}},
+                 {"prerequisites",
+                  "Print the script that a bake must run",
+                  DryRun::readOnly(),
+                  {Globals::Project | Globals::Json}}},
+                "image prerequisites server > prerequisites.sh\nimage register server --ami "
+                "ami-0123456789abcdef0"};
     }
 
     void declare(OptionSet &options) override
     {
-        options.text("action", m_action, "What to do", OptionSet::Presence::Required,
-                     {u"register"_s, u"prerequisites"_s});
         options.text("name", m_image, "The image's name", OptionSet::Presence::Required);
-        options.text("--ami", m_ami, "The AMI to register");
-        options.text("--runtime", m_runtime, "The runtime, if the image has several");
+        options.text("--ami", m_ami, "The AMI to register").onlyFor({"register"});
+        options.text("--runtime", m_runtime, "The runtime, if the image has several").onlyFor({"register"});
     }
 
-    int execute(const Arguments &global) override
+    int execute(const GlobalOptions &global) override
     {
-        if (m_action == "prerequisites"_L1)
+        if (action() == "prerequisites"_L1)
             return tell(global, prerequisites(global));
         if (m_ami.isEmpty())
             return tell(global, {2, {}, {tr("image register: --ami is required")}});
@@ -43,7 +49,7 @@ public:
     }
 
 private:
-    runs::CommandAnswer prerequisites(const Arguments &global) const
+    runs::CommandAnswer prerequisites(const GlobalOptions &global) const
     {
         const auto tree = runs::loadTree(treeOptions(global), files::SystemClock().now());
         if (const auto failed = runs::loadFailure(tree))
@@ -60,7 +66,6 @@ private:
                 {}};
     }
 
-    QString m_action;
     QString m_image;
     QString m_ami;
     QString m_runtime;

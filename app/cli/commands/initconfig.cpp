@@ -1,7 +1,6 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
 #include "app/cli/commands/answers.h"
-#include "app/cli/commands/commands.h"
 #include "app/cli/console.h"
 #include "core/rules/findings.h"
 #include "workers/cloud/discovery.h"
@@ -19,8 +18,8 @@ public:
     CommandInfo info() const override
     {
         return {"init-config", "Create a project from a template", CommandGroup::Main,
-                "cs-image-system init-config demo\ncs-image-system init-config lab --profile PROFILE --user "
-                "NAME --ssh-key ~/.ssh/id_ed25519.pub"};
+        DryRun::rejected(tr("To look at a template, create the project in a temporary directory.")), {Globals::Json},
+        "init-config demo\ninit-config lab --profile PROFILE --user NAME --ssh-key ~/.ssh/id_ed25519.pub"};
     }
 
     void declare(OptionSet &options) override
@@ -32,13 +31,13 @@ public:
         options.flag("--force", m_force, "Overwrite existing files");
         options.text("--profile", m_profile,
                      "Fill in the account, region, VPC and subnets of this AWS profile");
-        options.text("--region", m_region, "The region (default: the profile's)");
-        options.text("--vpc", m_vpc, "The VPC (default: the region's default VPC)");
+        options.text("--region", m_region, "The region (default: the profile's)").needs("--profile");
+        options.text("--vpc", m_vpc, "The VPC (default: the region's default VPC)").needs("--profile");
         options.text("--user", m_user, "The login name of the first user");
         options.text("--ssh-key", m_keyFile, "The first user's SSH public key file");
     }
 
-    int execute(const Arguments &global) override
+    int execute(const GlobalOptions &global) override
     {
         const auto reject = [](const QString &message, int code) {
             complain(u"init-config: "_s + message);
@@ -51,8 +50,6 @@ public:
             return reject(
                 tr("--profile, --user and --ssh-key require the template standard-aws or standard-aws-posix"),
                 2);
-        if (m_profile.isEmpty() && !(m_region + m_vpc).isEmpty())
-            return reject(tr("--region and --vpc require --profile"), 2);
         const QString destination = absolutePath(m_destination);
         const Result<live::StarterValues> values = readValues(destination);
         if (!values)

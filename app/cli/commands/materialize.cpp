@@ -2,29 +2,54 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/files/materialize.h"
 
-#include "app/cli/commands/commands.h"
+#include "app/cli/command.h"
 #include "app/cli/console.h"
 #include "workers/files/settings.h"
 
 using namespace Qt::StringLiterals;
 
 namespace csis::cli {
+namespace {
 
-int materialize(const Arguments &arguments)
+class MaterializeCommand : public Command
 {
-    const QString source = absolutePath(arguments.source);
-    const QString root = treeRoot(arguments);
-    const QString destination = arguments.destination.isEmpty() ? QString() : absolutePath(arguments.destination);
-    const Result<QString> folder = files::materialize(source, root, files::settingsOf(root).generationDirectory, destination);
-    if (!folder) {
-        complain(u"materialize: "_s + folder.error().message);
-        return 1;
+public:
+    CommandInfo info() const override
+    {
+        return {"materialize", "Create a decrypted copy of a generated directory and print its path", CommandGroup::Scripts,
+                DryRun::rejected(tr("To leave the project as it is, omit it and pass a temporary directory as the destination.")),
+                {Globals::RootDir | Globals::Overlay | Globals::Json}}; // every step of a run is given its overlays
     }
-    if (arguments.json)
-        printJson(QJsonObject{{u"folder"_s, *folder}});
-    else
-        print(*folder);
-    return 0;
-}
 
+    void declare(OptionSet &options) override
+    {
+        options.text("source", m_source, "The generated directory", OptionSet::Presence::Required);
+        options.text("dest", m_destination, "Where to write the copy (default: under _private/)");
+    }
+
+    int execute(const GlobalOptions &global) override
+    {
+        const QString source = absolutePath(m_source);
+        const QString root = treeRoot(global);
+        const QString destination = m_destination.isEmpty() ? QString() : absolutePath(m_destination);
+        const Result<QString> folder = files::materialize(source, root, files::settingsOf(root).generationDirectory, destination);
+        if (!folder) {
+            complain(u"materialize: "_s + folder.error().message);
+            return 1;
+        }
+        if (global.json)
+            printJson(QJsonObject{{u"folder"_s, *folder}});
+        else
+            print(*folder);
+        return 0;
+    }
+
+private:
+    QString m_source;
+    QString m_destination;
+};
+
+const RegisterCommand<MaterializeCommand> registerMaterialize;
+
+} // namespace
 } // namespace csis::cli

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
-#include "app/cli/commands/commands.h"
+#include "app/cli/command.h"
 #include "app/cli/console.h"
 #include "workers/desk/preflight.h"
 #include "workers/files/system.h"
@@ -12,28 +12,52 @@
 using namespace Qt::StringLiterals;
 
 namespace csis::cli {
+namespace {
 
-int preflight(const Arguments &arguments)
+class PreflightCommand : public Command
 {
-    constexpr int notReady = 2;
-    const QString root = treeRoot(arguments);
-    const Result<runs::LoadedTree> tree =
-        runs::loadTree({root, overlayPaths(arguments), arguments.undeclare}, files::SystemClock().now());
-    if (!tree || !tree->configuration) {
-        complain(u"preflight: "_s + (tree ? tr("cannot read the project; run `validate`") : tree.error().message));
-        return notReady;
+public:
+    CommandInfo info() const override
+    {
+        return {"preflight", "Check the tools and AWS sessions that a run needs", CommandGroup::Reference, DryRun::readOnly(),
+                {Globals::RootDir | Globals::Overlay | Globals::Undeclare | Globals::Json}, "preflight --account"};
     }
-    const desk::Preflight found = desk::preflight(root, *tree->configuration, tools::toolEnvironment(),
-                                                  {.strict = arguments.strict, .account = arguments.account, .now = QDateTime::currentSecsSinceEpoch()});
-    if (arguments.json) {
-        printJson(found.json);
+
+    void declare(OptionSet &options) override
+    {
+        options.flag("--strict", m_strict, "Exit with code 1 if a session may expire during a run");
+        options.flag("--account", m_account, "Also verify the credentials with AWS");
+    }
+
+    int execute(const GlobalOptions &global) override
+    {
+        constexpr int notReady = 2;
+        const QString root = treeRoot(global);
+        const Result<runs::LoadedTree> tree =
+            runs::loadTree(treeOptions(global), files::SystemClock().now());
+        if (!tree || !tree->configuration) {
+            complain(u"preflight: "_s + (tree ? tr("cannot read the project; run `validate`") : tree.error().message));
+            return notReady;
+        }
+        const desk::Preflight found = desk::preflight(root, *tree->configuration, tools::toolEnvironment(),
+                                                      {.strict = m_strict, .account = m_account, .now = QDateTime::currentSecsSinceEpoch()});
+        if (global.json) {
+            printJson(found.json);
+            return found.exit;
+        }
+        for (const QString &line : found.lines)
+            printLine(line);
+        for (const QString &line : found.troubles)
+            complain(line);
         return found.exit;
     }
-    for (const QString &line : found.lines)
-        printLine(line);
-    for (const QString &line : found.troubles)
-        complain(line);
-    return found.exit;
-}
 
+private:
+    bool m_strict = false;
+    bool m_account = false;
+};
+
+const RegisterCommand<PreflightCommand> registerPreflight;
+
+} // namespace
 } // namespace csis::cli

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/files/publicfiles.h"
 
-#include "app/cli/commands/commands.h"
+#include "app/cli/command.h"
 #include "app/cli/console.h"
 #include "workers/files/diskfiles.h"
 #include "workers/files/settings.h"
@@ -54,54 +54,77 @@ Result<files::PublicSearch> searchTracked(const QString &root, const secrets::Pu
     return files::searchFiles(names, [&](const QString &name) { return disk.read(root + u'/' + name); }, rules);
 }
 
-} // namespace
-
-int publicSafe(const Arguments &arguments)
+class PublicSafeCommand : public Command
 {
-    const auto refuse = [](const QString &message) {
-        complain(u"public-safe: "_s + message);
-        return searchRefused;
-    };
-    if (arguments.staged && !arguments.tree.isEmpty())
-        return refuse(tr("--staged and --tree cannot be combined"));
-    const QString root = treeRoot(arguments);
-    QStringList allowed = files::settingsOf(root).publicSafeAllow;
-    if (!arguments.configFile.isEmpty()) {
-        const auto listed = files::allowedIn(absolutePath(arguments.configFile));
-        if (!listed)
-            return refuse(listed.error().message);
-        allowed = *listed;
+public:
+    CommandInfo info() const override
+    {
+        return {"public-safe", "Scan files for secrets before you publish them", CommandGroup::Secrets, DryRun::readOnly(),
+                {Globals::RootDir | Globals::Json}, "public-safe --staged"};
     }
-    const secrets::PublicSafe rules(allowed);
-    const auto search = arguments.staged ? searchStaged(root, rules)
-        : arguments.tree.isEmpty()       ? searchTracked(root, rules)
-                                         : files::searchFolder(absolutePath(arguments.tree), rules);
-    if (!search)
-        return refuse(search.error().message);
-    QMap<QString, int> byRule;
-    QStringList names;
-    QJsonArray list;
-    for (const secrets::Leak &leak : search->leaks) {
-        ++byRule[leak.rule];
-        if (!names.contains(leak.path))
-            names.append(leak.path);
-        if (arguments.json)
-            list.append(QJsonObject{{u"file"_s, leak.path}, {u"line"_s, leak.line}, {u"rule"_s, leak.rule}, {u"begins"_s, leak.shown}});
-        else
-            complain(leak.text());
-    }
-    if (arguments.json)
-        printJson(list);
-    if (search->leaks.isEmpty()) {
-        if (!arguments.json)
-            printLine(u"public-safe: OK (%1 file(s))"_s.arg(search->files));
-        return 0;
-    }
-    QStringList counts;
-    for (auto rule = byRule.cbegin(); rule != byRule.cend(); ++rule)
-        counts.append(u"%1 %2"_s.arg(*rule).arg(rule.key()));
-    complain(u"public-safe: REFUSED -- %1 finding(s) in %2 file(s) (%3)"_s.arg(search->leaks.size()).arg(names.size()).arg(counts.join(u", "_s)));
-    return 1;
-}
 
+    void declare(OptionSet &options) override
+    {
+        options.flag("--staged", m_staged, "Scan the files staged for the next commit");
+        options.text("--tree", m_tree, "Scan every file in this directory");
+        options.text("--config", m_configFile, "Read public_safe.allow from this YAML file");
+    }
+
+    int execute(const GlobalOptions &global) override
+    {
+        const auto refuse = [](const QString &message) {
+            complain(u"public-safe: "_s + message);
+            return searchRefused;
+        };
+        if (m_staged && !m_tree.isEmpty())
+            return refuse(tr("--staged and --tree cannot be combined"));
+        const QString root = treeRoot(global);
+        QStringList allowed = files::settingsOf(root).publicSafeAllow;
+        if (!m_configFile.isEmpty()) {
+            const auto listed = files::allowedIn(absolutePath(m_configFile));
+            if (!listed)
+                return refuse(listed.error().message);
+            allowed = *listed;
+        }
+        const secrets::PublicSafe rules(allowed);
+        const auto search = m_staged ? searchStaged(root, rules)
+            : m_tree.isEmpty()       ? searchTracked(root, rules)
+                                             : files::searchFolder(absolutePath(m_tree), rules);
+        if (!search)
+            return refuse(search.error().message);
+        QMap<QString, int> byRule;
+        QStringList names;
+        QJsonArray list;
+        for (const secrets::Leak &leak : search->leaks) {
+            ++byRule[leak.rule];
+            if (!names.contains(leak.path))
+                names.append(leak.path);
+            if (global.json)
+                list.append(QJsonObject{{u"file"_s, leak.path}, {u"line"_s, leak.line}, {u"rule"_s, leak.rule}, {u"begins"_s, leak.shown}});
+            else
+                complain(leak.text());
+        }
+        if (global.json)
+            printJson(list);
+        if (search->leaks.isEmpty()) {
+            if (!global.json)
+                printLine(u"public-safe: OK (%1 file(s))"_s.arg(search->files));
+            return 0;
+        }
+        QStringList counts;
+        for (auto rule = byRule.cbegin(); rule != byRule.cend(); ++rule)
+            counts.append(u"%1 %2"_s.arg(*rule).arg(rule.key()));
+        complain(u"public-safe: REFUSED -- %1 finding(s) in %2 file(s) (%3)"_s.arg(search->leaks.size()).arg(names.size()).arg(counts.join(u", "_s)));
+        return 1;
+    }
+
+private:
+    bool m_staged = false;
+    QString m_tree;
+    QString m_configFile;
+};
+
+const RegisterCommand<PublicSafeCommand> registerPublicSafe;
+
+} // namespace
 } // namespace csis::cli

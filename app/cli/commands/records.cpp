@@ -1,67 +1,191 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
 #include "app/cli/commands/answers.h"
-#include "app/cli/commands/commands.h"
 #include "app/cli/console.h"
+#include "app/cli/usagecheck.h"
 #include "workers/runs/images.h"
 #include "workers/runs/statequery.h"
 
 using namespace Qt::StringLiterals;
 
 namespace csis::cli {
-
 namespace {
 
-runs::StateRequest stateRequest(const Arguments &arguments)
+class ForgetCommand : public Command
 {
-    return {treeOptions(arguments)};
-}
+public:
+    CommandInfo info() const override
+    {
+        return {"forget", "Remove a terminated instance from meta-state", CommandGroup::Resources,
+                DryRun::rejected(tr("`state query` shows which recorded instances no longer exist.")), {Globals::Project | Globals::Json}, "forget instance web"};
+    }
+
+    void declare(OptionSet &options) override
+    {
+        using enum OptionSet::Presence;
+        options.text("what", m_kind, "instance", Required, {u"instance"_s});
+        options.text("name", m_name, "The name of the instance", Required);
+    }
+
+    int execute(const GlobalOptions &global) override
+    {
+        return tell(global, runs::forgetInstance(treeOptions(global), m_name));
+    }
+
+private:
+    QString m_kind;
+    QString m_name;
+};
+
+const RegisterCommand<ForgetCommand> registerForget;
+
+class UpgradeCommand : public Command
+{
+public:
+    CommandInfo info() const override
+    {
+        return {"upgrade", "Pin an instance or an image to another build", CommandGroup::Resources,
+                DryRun::rejected(tr("Omit it to change only the pin, and then run `plan` to see the effect.")), {Globals::Project | Globals::Json},
+                "upgrade instance web"};
+    }
+
+    void declare(OptionSet &options) override
+    {
+        using enum OptionSet::Presence;
+        options.text("kind", m_upgrade.kind, "instance or image", Required).suggest({u"instance"_s, u"image"_s});
+        options.text("name", m_upgrade.name, "The name of the instance or image", Required);
+        options.text("--to", m_upgrade.to, "The build to pin (default: the newest)");
+        options.text("--runtime", m_upgrade.runtime, "The runtime, if the image has several");
+    }
+
+    QString validate(const GlobalOptions &) const override
+    {
+        if (m_upgrade.kind == "instance"_L1 && !m_upgrade.runtime.isEmpty())
+            warnIgnored(u"upgrade instance"_s, u"--runtime"_s);
+        return {};
+    }
+
+    int execute(const GlobalOptions &global) override
+    {
+        return tell(global, runs::upgradeWithLookup(treeOptions(global), m_upgrade));
+    }
+
+private:
+    operations::Upgrade m_upgrade;
+};
+
+const RegisterCommand<UpgradeCommand> registerUpgrade;
+
+class ReleaseCommand : public Command
+{
+public:
+    CommandInfo info() const override
+    {
+        return {"release", "Mark an image build as released for use", CommandGroup::Resources,
+                DryRun::rejected(tr("Omit it to record the release in meta-state, which changes nothing in AWS.")),
+                {Globals::Project | Globals::Json}, "release workbench --note 'Security updates'"};
+    }
+
+    void declare(OptionSet &options) override
+    {
+        options.text("image", m_release.image, "The name of the image", OptionSet::Presence::Required);
+        options.text("--build", m_release.build, "The build to release (default: the newest)");
+        options.text("--model", m_release.model, "The model to release it for (default: the image's model, or 'default')");
+        options.text("--note", m_release.note, "A note to store with the release");
+        options.text("--runtime", m_release.runtime, "The runtime, if the image has several");
+    }
+
+    int execute(const GlobalOptions &global) override
+    {
+        return tell(global, runs::releaseBuild(treeOptions(global), m_release));
+    }
+
+private:
+    operations::Release m_release;
+};
+
+const RegisterCommand<ReleaseCommand> registerRelease;
+
+class DisposeCommand : public Command
+{
+public:
+    CommandInfo info() const override
+    {
+        return {"dispose", "Delete image builds from the account and from meta-state", CommandGroup::Resources,
+                DryRun::supported(tr("Only lists the builds, which is the default. Use --no-dry-run to delete them.")),
+                {Globals::Project | Globals::Json}, "dispose image --retention"};
+    }
+
+    void declare(OptionSet &options) override
+    {
+        options.text("what", m_kind, "image", OptionSet::Presence::Required, {u"image"_s});
+        options.list("build", m_disposal.builds, "The IDs of the builds");
+        options.flag("--all", m_disposal.all, "Delete every unused build");
+        options.flag("--retention", m_disposal.retention, "Delete the builds that exceed the retention settings");
+        options.text("--runtime", m_disposal.runtime, "Limit --all or --retention to this runtime");
+    }
+
+    QString validate(const GlobalOptions &) const override
+    {
+        if (int(!m_disposal.builds.isEmpty()) + int(m_disposal.all) + int(m_disposal.retention) != 1)
+            return tr("dispose image: name builds, or give --all or --retention");
+        if (!m_disposal.builds.isEmpty() && !m_disposal.runtime.isEmpty())
+            warnIgnored(u"dispose image BUILD"_s, u"--runtime"_s);
+        return {};
+    }
+
+    int execute(const GlobalOptions &global) override
+    {
+        return tell(global, runs::disposeImages({treeOptions(global)}, m_disposal, !global.noDryRun, QProcessEnvironment::systemEnvironment()));
+    }
+
+private:
+    QString m_kind;
+    operations::Disposal m_disposal;
+};
+
+const RegisterCommand<DisposeCommand> registerDispose;
+
+class StateCommand : public Command
+{
+public:
+    CommandInfo info() const override
+    {
+        return {"state", "Check for drift, or import resources into meta-state", CommandGroup::Resources,
+                {{"query", "Compare meta-state with the account", DryRun::readOnly(), {Globals::Project | Globals::Json}},
+                 {"import", "Add the project's unrecorded images and storages to meta-state",
+                  DryRun::rejected(tr("`state query` lists the unrecorded resources.")), {Globals::Project | Globals::Json}}},
+                "state query --strict"};
+    }
+
+    void declare(OptionSet &options) override
+    {
+        options.flag("--strict", m_request.strict, "Exit with code 1 on drift, a failed request, or a session that expires soon").onlyFor({"query"});
+        options.flag("--images,!--no-images", m_request.import.images, "Include images (default)").onlyFor({"import"});
+        options.flag("--storages,!--no-storages", m_request.import.storages, "Include storages (default)").onlyFor({"import"});
+    }
+
+    int execute(const GlobalOptions &global) override
+    {
+        m_request.tree = treeOptions(global);
+        const QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
+        if (action() == "import"_L1)
+            return tell(global, runs::stateImport(m_request, environment));
+        if (!global.json)
+            return tell(global, runs::stateQuery(m_request, environment));
+        QJsonObject report;
+        const runs::CommandAnswer answer = runs::stateQuery(m_request, environment, &report);
+        for (const QString &line : answer.err)
+            complain(line);
+        printJson(report);
+        return answer.exit;
+    }
+
+private:
+    runs::StateRequest m_request;
+};
+
+const RegisterCommand<StateCommand> registerState;
 
 } // namespace
-
-int forget(const Arguments &arguments)
-{
-    return tell(arguments, runs::forgetInstance(treeOptions(arguments), arguments.name));
-}
-
-int upgrade(const Arguments &arguments)
-{
-    return tell(arguments, runs::upgradeWithLookup(treeOptions(arguments), {arguments.what, arguments.name, arguments.to, arguments.runtime}));
-}
-
-int release(const Arguments &arguments)
-{
-    return tell(arguments,
-                runs::releaseBuild(treeOptions(arguments), {arguments.name, arguments.build, arguments.model, arguments.note, arguments.runtime}));
-}
-
-int dispose(const Arguments &arguments)
-{
-    const int ways = int(!arguments.builds.isEmpty()) + int(arguments.all) + int(arguments.retention);
-    if (ways != 1) {
-        complain(tr("dispose image: name builds, or give --all or --retention"));
-        return 2;
-    }
-    const operations::Disposal disposal{arguments.builds, arguments.runtime, arguments.all, arguments.retention};
-    return tell(arguments, runs::disposeImages(stateRequest(arguments), disposal, arguments.dryRun, QProcessEnvironment::systemEnvironment()));
-}
-
-int state(const Arguments &arguments)
-{
-    runs::StateRequest request = stateRequest(arguments);
-    request.strict = arguments.strict;
-    request.import = {arguments.images, arguments.storages};
-    const QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
-    if (arguments.action == "import"_L1)
-        return tell(arguments, runs::stateImport(request, environment));
-    if (!arguments.json)
-        return tell(arguments, runs::stateQuery(request, environment));
-    QJsonObject report;
-    const runs::CommandAnswer answer = runs::stateQuery(request, environment, &report);
-    for (const QString &line : answer.err)
-        complain(line);
-    printJson(report);
-    return answer.exit;
-}
-
 } // namespace csis::cli

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
 #include "app/cli/commands/answers.h"
+#include "app/cli/console.h"
 #include "core/base/names.h"
 #include "workers/runs/itemcommands.h"
 
@@ -14,8 +15,12 @@ class RenameCommand : public Command
 public:
     CommandInfo info() const override
     {
-        return {"rename", "Rename a storage or an instance and keep its resource", CommandGroup::Resources,
-                "cs-image-system rename storage results output"};
+        return {"rename",
+                "Rename a storage or an instance and keep its resource",
+                CommandGroup::Resources,
+                DryRun::rejected(tr("`explain KIND:NAME` lists the entries that refer to the name.")),
+                {Globals::Project | Globals::Json},
+                "rename storage results output"};
     }
 
     void declare(OptionSet &options) override
@@ -26,7 +31,7 @@ public:
         options.text("new", m_new, "The new name", Required);
     }
 
-    int execute(const Arguments &global) override
+    int execute(const GlobalOptions &global) override
     {
         return tell(global,
                     runs::renameResource(treeOptions(global), {m_kind + u's', safeName(m_old)}, m_new));

@@ -14,8 +14,14 @@ class ReplaceCommand : public Command
 public:
     CommandInfo info() const override
     {
-        return {"replace", "Re-create an instance from the same AMI at the next apply",
-                CommandGroup::Resources, "cs-image-system replace db\ncs-image-system replace db --cancel"};
+        return {
+            "replace",
+            "Re-create an instance from the same AMI at the next apply",
+            CommandGroup::Resources,
+            DryRun::rejected(tr(
+                "Omit it to only schedule the replacement. `plan` then shows it, and --cancel undoes it.")),
+            {Globals::Project | Globals::Json},
+            "replace db\nreplace db --cancel"};
     }
 
     void declare(OptionSet &options) override
@@ -24,7 +30,7 @@ public:
         options.flag("--cancel", m_cancel, "Cancel a scheduled replacement");
     }
 
-    int execute(const Arguments &global) override
+    int execute(const GlobalOptions &global) override
     {
         return tell(global, runs::scheduleReplacement(treeOptions(global), m_instance, m_cancel));
     }

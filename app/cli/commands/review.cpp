@@ -1,6 +1,5 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
-#include "app/cli/arguments.h"
 #include "app/cli/command.h"
 #include "app/cli/console.h"
 #include "core/base/result.h"
@@ -20,8 +19,9 @@ class ReviewCommand : public Command
 public:
     CommandInfo info() const override
     {
-        return {"review", "Print the review of a run as Markdown", CommandGroup::Main,
-                "cs-image-system review > plan.md\ncs-image-system review 2026_11_30t08_13_18_847966"};
+        return {"review",           "Print the review of a run as Markdown",
+                CommandGroup::Main, DryRun::readOnly(),
+                {Globals::RootDir}, "review > plan.md\nreview 2026_11_30t08_13_18_847966"};
     }
 
     void declare(OptionSet &options) override
@@ -29,7 +29,7 @@ public:
         options.text("RUN", m_run, "ID of a run in .csis/runs (default: the latest run)");
     }
 
-    int execute(const Arguments &global) override
+    int execute(const GlobalOptions &global) override
     {
         runs::TreeOptions options;
         options.root = QDir(global.rootDir).absolutePath();

@@ -1,7 +1,8 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
-#include "app/cli/commands/commands.h"
+#include "app/cli/commands/answers.h"
 #include "app/cli/console.h"
+#include "app/cli/usagecheck.h"
 #include "app/cli/terminalview.h"
 #include "core/config/runtimes.h"
 #include "workers/cloud/accounts.h"
@@ -19,6 +20,34 @@ namespace csis::cli {
 namespace {
 
 constexpr int usage = 2;
+
+enum class RunKind { Generate, Plan, Apply, Run, BuildAll };
+
+struct RunArguments {
+    RunKind kind = RunKind::Run;
+    QStringList lifecycles;
+    QStringList only;
+    QStringList forceBake;
+    QStringList migrateState;
+    QStringList allowChange;
+    QString onlyRuntime;
+    QString applyRuntime;
+    QString events;
+    QString until;
+    int allowRemovals = 0;
+    bool dryRun = true;
+    bool all = false;
+    bool apply = true;
+    bool ask = false;
+    bool yes = false;
+    bool commit = false;
+    bool stateQuery = kind != RunKind::Generate;
+    bool noTool = false;
+    bool move = false;
+    bool noMove = false;
+    bool upgradeProviders = false;
+    bool allowUnscopedBakes = false;
+};
 
 int refuse(const QString &text)
 {
@@ -40,10 +69,10 @@ private:
     runs::LineSink m_line{STDOUT_FILENO};
 };
 
-Result<QList<lifecycle::Lifecycle>> lifecycles(const Arguments &arguments)
+Result<QList<lifecycle::Lifecycle>> lifecycles(const RunArguments &arguments)
 {
-    const bool everything = arguments.all || arguments.verb == Verb::BuildAll
-        || arguments.lifecycles.contains(u"all"_s, Qt::CaseInsensitive) || (arguments.verb == Verb::Generate && arguments.lifecycles.isEmpty());
+    const bool everything = arguments.all || arguments.kind == RunKind::BuildAll
+        || arguments.lifecycles.contains(u"all"_s, Qt::CaseInsensitive) || (arguments.kind == RunKind::Generate && arguments.lifecycles.isEmpty());
     QList<lifecycle::Lifecycle> chosen;
     for (const QString &name : arguments.lifecycles) {
         if (name.compare("all"_L1, Qt::CaseInsensitive) == 0)
@@ -66,7 +95,7 @@ Result<QList<lifecycle::Lifecycle>> lifecycles(const Arguments &arguments)
 }
 
 // What cannot be asked for, whatever the tree says.
-QString contradiction(const Arguments &arguments)
+QString contradiction(const RunArguments &arguments)
 {
     if (arguments.dryRun && !arguments.migrateState.isEmpty())
         return u"--migrate-state moves state and needs --no-dry-run: a dry run never moves state"_s;
@@ -76,7 +105,7 @@ QString contradiction(const Arguments &arguments)
         return tr("--until gate needs --no-dry-run: a dry run plans nothing");
     if (arguments.ask && !arguments.until.isEmpty())
         return tr("--ask and --until gate cannot be combined: --until gate applies nothing");
-    if (arguments.noTool && !arguments.dryRun && arguments.verb != Verb::Generate)
+    if (arguments.noTool && !arguments.dryRun && arguments.kind != RunKind::Generate)
         return tr("--no-tool is for generate and dry runs: planning requires OpenTofu or Terraform");
     if (!arguments.migrateState.isEmpty() && (!arguments.apply || !arguments.until.isEmpty()))
         return tr("--migrate-state needs the apply step and cannot be combined with options that skip it");
@@ -95,7 +124,7 @@ QString rootName(const config::Configuration &configuration, const QString &name
 }
 
 // What names something that the tree does not declare.
-QString unknownName(const Arguments &arguments, const config::Configuration &configuration)
+QString unknownName(const RunArguments &arguments, const config::Configuration &configuration)
 {
     const std::pair<QString, QString> named[] = {{u"--only-runtime"_s, arguments.onlyRuntime}, {u"--apply-runtime"_s, arguments.applyRuntime}};
     for (const auto &[option, runtime] : named) {
@@ -136,31 +165,19 @@ bool sessionsLast(const config::Configuration &configuration)
     return expired.isEmpty() && std::ranges::find(sessions, live::SessionState::Kind::Unreadable, &live::SessionState::kind) == sessions.end();
 }
 
-} // namespace
-
-int run(const Arguments &arguments)
+int executeRun(const RunArguments &arguments, const GlobalOptions &global)
 {
-    const Result<QList<lifecycle::Lifecycle>> chosen = lifecycles(arguments);
-    if (!chosen)
-        return refuse(chosen.error().message);
-    if (const QString text = contradiction(arguments); !text.isEmpty())
-        return refuse(text);
-
-    if (!arguments.forceBake.isEmpty())
-        complain(tr("--force-bake has no effect: images are baked elsewhere, and a run launches the builds in meta-state"));
-    if (arguments.allowUnscopedBakes)
-        complain(tr("--allow-unscoped-bakes has no effect: images are baked elsewhere"));
     const Clock::Instant started = files::SystemClock().now();
     runs::RunRequest request;
-    request.root = treeRoot(arguments);
-    request.lifecycles = *chosen;
+    request.root = treeRoot(global);
+    request.lifecycles = *lifecycles(arguments); // checked by RunCommand::validate
     request.dryRun = arguments.dryRun;
-    request.apply = arguments.apply && arguments.verb != Verb::Generate && arguments.until.isEmpty();
+    request.apply = arguments.apply && arguments.kind != RunKind::Generate && arguments.until.isEmpty();
     request.untilGate = !arguments.until.isEmpty();
     request.ask = arguments.ask;
     request.noTool = arguments.noTool;
-    request.stateQuery = arguments.stateQuery && arguments.verb != Verb::Generate;
-    request.target = arguments.target == "sandbox"_L1 ? runs::Target::Sandbox : runs::Target::Cloud;
+    request.stateQuery = arguments.stateQuery && arguments.kind != RunKind::Generate;
+    request.target = global.target;
     request.commit = arguments.commit && request.target == runs::Target::Cloud;
     request.move = arguments.move;
     request.noMove = arguments.noMove;
@@ -169,8 +186,8 @@ int run(const Arguments &arguments)
     if (request.target == runs::Target::Sandbox && (arguments.commit || !arguments.migrateState.isEmpty()))
         complain(tr("--commit and --migrate-state have no effect on the sandbox, which keeps its files and states under .csis"));
     request.only = arguments.only;
-    request.overlays = overlayPaths(arguments);
-    request.undeclare = arguments.undeclare;
+    request.overlays = overlayPaths(global);
+    request.undeclare = global.undeclare;
     for (const QString &text : arguments.allowChange) {
         const Result<gate::GuardSanction> sanction = gate::allowedChange(text);
         if (!sanction)
@@ -206,7 +223,7 @@ int run(const Arguments &arguments)
 
     runs::Events events;
     const bool toOutput = arguments.events == "-"_L1;
-    const bool forPerson = !toOutput && !arguments.json && !arguments.verbose && ::isatty(STDOUT_FILENO) && ::isatty(STDERR_FILENO);
+    const bool forPerson = !toOutput && !global.json && !global.verbose && ::isatty(STDOUT_FILENO) && ::isatty(STDERR_FILENO);
     runs::Console console{complain, complainRaw};
     if (forPerson) {
         auto view = std::make_unique<TerminalView>();
@@ -243,4 +260,118 @@ int run(const Arguments &arguments)
     return code;
 }
 
+class RunCommand : public Command
+{
+public:
+    explicit RunCommand(RunKind kind) : m_arguments{kind} {}
+
+    CommandInfo info() const override
+    {
+        const auto describe = [](const char *name, const char *summary, CommandGroup group, const char *example) {
+            return CommandInfo(name, summary, group, DryRun::supported(tr("Writes the generated files, but plans and applies nothing.")),
+                               {Globals::Project | Globals::Json | Globals::Verbose}, example);
+        };
+        using enum CommandGroup;
+        switch (m_arguments.kind) {
+        case RunKind::Generate:
+            return describe("generate", "Write the OpenTofu files without planning or applying", Scripts, "generate storage --no-tool");
+        case RunKind::Plan:
+            return describe("plan", "Show what an apply would change, and whether the gate allows it", Main, "plan storage --target sandbox");
+        case RunKind::Apply: return describe("apply", "Plan, ask for approval, and apply", Main, "apply --target sandbox");
+        case RunKind::BuildAll: return describe("build-all", "Same as run --all --apply --no-commit", Scripts, "");
+        case RunKind::Run: break;
+        }
+        return describe("run", "Generate lifecycles and, with --no-dry-run, plan and apply them", Scripts,
+                        "run storage --no-dry-run --until gate --events -");
+    }
+
+    void declare(OptionSet &options) override
+    {
+        RunArguments &a = m_arguments;
+        if (a.kind == RunKind::BuildAll)
+            return;
+        QStringList names{u"all"_s};
+        for (const lifecycle::Lifecycle one : lifecycle::allLifecycles())
+            names.append(lifecycle::lifecycleName(one));
+        if (isPlanOrApply())
+            options.list("lifecycles", a.lifecycles, "storage or instance-image (default: both)").suggest(deployingLifecycles());
+        else
+            options.list("lifecycles", a.lifecycles, "identity, storage, base-image, instance-image, release, retention or all").suggest(names);
+        options.flag("--state-query,!--no-state-query", a.stateQuery,
+                     a.kind == RunKind::Generate ? "Has no effect: generate does not check for drift" : "Check for drift first (default)");
+        options.text("--only-runtime", a.onlyRuntime, "Limit the run to this runtime");
+        options.text("--apply-runtime", a.applyRuntime, "Allow this runtime's root modules to be applied in this run");
+        options.text("--events", a.events, "Write JSON events, one per line, to this file or to standard output (-)");
+        options.flag("--move", a.move, "Treat an entry that replaced another as a rename");
+        options.flag("--no-move", a.noMove, "Treat it as a removal and an addition").excludes("--move");
+        options.number("--allow-removals", a.allowRemovals, "Confirm the removal of exactly this many entries", 0, 1000000);
+        options.flag("--upgrade-providers", a.upgradeProviders, "Use the newest allowed providers and update the lock files");
+        if (!isPlanOrApply()) {
+            options.flag("--all", a.all, "Select every lifecycle");
+            options.list("--only", a.only, "Generate the Packer files of these images only, or of none");
+            options.list("--force-bake", a.forceBake, "Has no effect: images are baked elsewhere");
+            options.flag("--allow-unscoped-bakes", a.allowUnscopedBakes, "Has no effect: images are baked elsewhere");
+            options.flag("--no-tool", a.noTool, "Skip OpenTofu's fmt, init and validate in generate and dry runs");
+        }
+        if (a.kind == RunKind::Generate)
+            return;
+        options.list("--allow-change", a.allowChange, "ADDRESS=RULE: allow a change that this gate rule blocks");
+        if (a.kind == RunKind::Plan)
+            return;
+        options.flag("--commit,!--no-commit", a.commit, "Commit the generated files and meta-state");
+        options.list("--migrate-state", a.migrateState, "Move this root module's state to its new backend");
+        if (a.kind == RunKind::Apply) {
+            options.flag("--yes", a.yes, "Apply without asking; the gate still runs");
+            return;
+        }
+        options.flag("--apply,!--no-apply", a.apply, "Plan and apply after generating (default)");
+        options.text("--until", a.until, "Stop after the gate", OptionSet::Presence::Optional, {u"gate"_s});
+        options.flag("--ask", a.ask, "Ask before each changed root module is applied");
+    }
+
+    QString validate(const GlobalOptions &global) const override
+    {
+        const RunArguments arguments = withDefaults(global);
+        if (const auto chosen = lifecycles(arguments); !chosen)
+            return chosen.error().message;
+        if (!arguments.forceBake.isEmpty())
+            complain(tr("--force-bake has no effect: images are baked elsewhere, and a run launches the builds in meta-state"));
+        if (arguments.allowUnscopedBakes)
+            complain(tr("--allow-unscoped-bakes has no effect: images are baked elsewhere"));
+        if (arguments.kind == RunKind::Generate && arguments.stateQuery)
+            warnIgnored(fullName(), u"--state-query"_s);
+        return contradiction(arguments);
+    }
+
+    int execute(const GlobalOptions &global) override { return executeRun(withDefaults(global), global); }
+
+private:
+    static QStringList deployingLifecycles() { return {u"storage"_s, u"instance-image"_s}; }
+
+    bool isPlanOrApply() const { return m_arguments.kind == RunKind::Plan || m_arguments.kind == RunKind::Apply; }
+
+    // Expresses `plan` and `apply` in the options of `run`.
+    RunArguments withDefaults(const GlobalOptions &global) const
+    {
+        RunArguments arguments = m_arguments;
+        arguments.dryRun = isPlanOrApply() ? global.dryRun : !global.noDryRun;
+        if (arguments.kind == RunKind::Apply)
+            arguments.ask = !arguments.yes && !arguments.dryRun;
+        if (arguments.kind == RunKind::Plan && !arguments.dryRun)
+            arguments.until = u"gate"_s;
+        if (isPlanOrApply() && arguments.lifecycles.isEmpty())
+            arguments.lifecycles = deployingLifecycles();
+        return arguments;
+    }
+
+    RunArguments m_arguments;
+};
+
+const RegisterCommand<RunCommand> registerGenerate(RunKind::Generate);
+const RegisterCommand<RunCommand> registerPlan(RunKind::Plan);
+const RegisterCommand<RunCommand> registerApply(RunKind::Apply);
+const RegisterCommand<RunCommand> registerRun(RunKind::Run);
+const RegisterCommand<RunCommand> registerBuildAll(RunKind::BuildAll);
+
+} // namespace
 } // namespace csis::cli

@@ -4,7 +4,6 @@
 #include "workers/sandbox/sandbox.h"
 
 #include "app/cli/commands/answers.h"
-#include "app/cli/commands/commands.h"
 #include "app/cli/console.h"
 #include "core/base/text.h"
 #include "workers/runs/runfolder.h"
@@ -22,9 +21,9 @@ int fail(const Error &error)
     return 1;
 }
 
-void tell(const Arguments &arguments, const csis::sandbox::Sandbox &sandbox, const std::optional<csis::sandbox::Running> &running)
+void printStatus(const GlobalOptions &global, const csis::sandbox::Sandbox &sandbox, const std::optional<csis::sandbox::Running> &running)
 {
-    if (arguments.json) {
+    if (global.json) {
         QJsonObject object{{u"running"_s, running.has_value()}, {u"folder"_s, sandbox.folder()}, {u"log"_s, sandbox.logFile()}};
         if (running) {
             object.insert(u"pid"_s, running->pid);
@@ -42,39 +41,39 @@ void tell(const Arguments &arguments, const csis::sandbox::Sandbox &sandbox, con
     }
 }
 
-Result<runs::LoadedTree> soundTree(const Arguments &arguments)
+Result<runs::LoadedTree> soundTree(const GlobalOptions &global)
 {
     Result<runs::LoadedTree> tree =
-        runs::loadTree({treeRoot(arguments), overlayPaths(arguments), arguments.undeclare, runs::Target::Sandbox}, files::SystemClock().now());
+        runs::loadTree({treeRoot(global), overlayPaths(global), global.undeclare, runs::Target::Sandbox}, files::SystemClock().now());
     if (tree && !tree->loads)
         return failure(u"sandbox.tree"_s, tr("cannot load the project; run `validate`"));
     return tree;
 }
 
-int start(const Arguments &arguments, csis::sandbox::Sandbox &sandbox)
+int start(const GlobalOptions &global, csis::sandbox::Sandbox &sandbox, int timeout)
 {
-    const Result<runs::LoadedTree> tree = soundTree(arguments);
+    const Result<runs::LoadedTree> tree = soundTree(global);
     if (!tree)
         return fail(tree.error());
-    if (const auto made = runs::makePrivateFolder(treeRoot(arguments)); !made)
+    if (const auto made = runs::makePrivateFolder(treeRoot(global)); !made)
         return fail(made.error());
-    const Result<csis::sandbox::Running> running = sandbox.start(*tree->configuration, tree->meta, arguments.timeout * 1000);
+    const Result<csis::sandbox::Running> running = sandbox.start(*tree->configuration, tree->meta, timeout * 1000);
     if (!running)
         return fail(running.error());
-    tell(arguments, sandbox, *running);
+    printStatus(global, sandbox, *running);
     return 0;
 }
 
 // What a script started by hand needs, as lines for a shell.
-int environment(const Arguments &arguments, csis::sandbox::Sandbox &sandbox)
+int environment(const GlobalOptions &global, csis::sandbox::Sandbox &sandbox)
 {
     const std::optional<csis::sandbox::Running> running = sandbox.status();
     if (!running)
         return fail({{}, tr("not running; run `sandbox start` first")});
-    const Result<runs::LoadedTree> tree = soundTree(arguments);
+    const Result<runs::LoadedTree> tree = soundTree(global);
     if (!tree)
         return fail(tree.error());
-    const Result<runs::TargetEnvironment> target = runs::prepareTarget(treeRoot(arguments), runs::Target::Sandbox, *tree, true);
+    const Result<runs::TargetEnvironment> target = runs::prepareTarget(treeRoot(global), runs::Target::Sandbox, *tree, true);
     if (!target)
         return fail(target.error());
     const QProcessEnvironment before = QProcessEnvironment::systemEnvironment();
@@ -86,51 +85,83 @@ int environment(const Arguments &arguments, csis::sandbox::Sandbox &sandbox)
         if (name != runs::targetVariable && before.contains(name) && before.value(name) == value)
             continue;
         object.insert(name, value);
-        if (!arguments.json)
+        if (!global.json)
             printLine(u"export %1=%2"_s.arg(name, shellQuote(value)));
     }
     for (const QString &name : before.keys()) {
         if (target->environment.contains(name))
             continue;
         object.insert(name, QJsonValue::Null);
-        if (!arguments.json)
+        if (!global.json)
             printLine(u"unset "_s + name);
     }
-    if (arguments.json)
+    if (global.json)
         printJson(object);
     return 0;
 }
 
-} // namespace
-
-int sandbox(const Arguments &arguments)
+class SandboxCommand : public Command
 {
-    csis::sandbox::Sandbox sandbox(treeRoot(arguments));
-    if (arguments.action == "start"_L1)
-        return start(arguments, sandbox);
-    if (arguments.action == "move-records"_L1)
-        return cli::tell(arguments, runs::moveSandboxRecords(treeRoot(arguments)));
-    if (arguments.action == "env"_L1)
-        return environment(arguments, sandbox);
-    if (arguments.action == "status"_L1) {
-        const auto running = sandbox.status();
-        tell(arguments, sandbox, running);
-        return running ? 0 : 3;
+public:
+    CommandInfo info() const override
+    {
+        constexpr unsigned folder = Globals::RootDir | Globals::Json;
+        constexpr unsigned project = folder | Globals::Overlay | Globals::Undeclare;
+        const QString useStatus = tr("`sandbox status` shows whether the emulator is running.");
+        return {"sandbox", "Control the project's local AWS emulator", CommandGroup::Main,
+                {{"start", "Start the emulator", DryRun::rejected(useStatus), {project}},
+                 {"stop", "Stop the emulator", DryRun::rejected(useStatus), {folder}},
+                 {"status", "Report whether the emulator is running", DryRun::readOnly(), {folder}},
+                 // Studio passes its overlays to reset and move-records.
+                 {"reset", "Delete everything in the sandbox",
+                  DryRun::rejected(tr("`state query --target sandbox` checks the resources that the sandbox has now.")),
+                  {folder | Globals::Overlay, Globals::Undeclare}},
+                 {"env", "Print the shell commands that point other tools at the emulator", DryRun::readOnly(), {project}},
+                 {"move-records", "Move what an older version recorded for the sandbox out of meta-state",
+                  DryRun::rejected(tr("Omit it to move the records. The original files are backed up first.")), {folder | Globals::Overlay}}},
+                "sandbox reset"};
     }
-    if (arguments.action == "reset"_L1) {
-        if (const auto done = sandbox.reset(); !done)
-            return fail(done.error());
-        tell(arguments, sandbox, sandbox.status());
+
+    void declare(OptionSet &options) override
+    {
+        options.number("--timeout", m_timeout, "Seconds to wait for the emulator", 1, 3600).onlyFor({"start", "stop"});
+    }
+
+    int execute(const GlobalOptions &global) override
+    {
+        csis::sandbox::Sandbox sandbox(treeRoot(global));
+        if (action() == "start"_L1)
+            return start(global, sandbox, m_timeout);
+        if (action() == "move-records"_L1)
+            return tell(global, runs::moveSandboxRecords(treeRoot(global)));
+        if (action() == "env"_L1)
+            return environment(global, sandbox);
+        if (action() == "status"_L1) {
+            const auto running = sandbox.status();
+            printStatus(global, sandbox, running);
+            return running ? 0 : 3;
+        }
+        if (action() == "reset"_L1) {
+            if (const auto done = sandbox.reset(); !done)
+                return fail(done.error());
+            printStatus(global, sandbox, sandbox.status());
+            return 0;
+        }
+        const Result<bool> stopped = sandbox.stop(m_timeout * 1000);
+        if (!stopped)
+            return fail(stopped.error());
+        if (global.json)
+            printJson(QJsonObject{{u"stopped"_s, *stopped}});
+        else
+            printLine(*stopped ? tr("sandbox: stopped") : tr("sandbox: not running"));
         return 0;
     }
-    const Result<bool> stopped = sandbox.stop(arguments.timeout * 1000);
-    if (!stopped)
-        return fail(stopped.error());
-    if (arguments.json)
-        printJson(QJsonObject{{u"stopped"_s, *stopped}});
-    else
-        printLine(*stopped ? tr("sandbox: stopped") : tr("sandbox: not running"));
-    return 0;
-}
 
+private:
+    int m_timeout = 60;
+};
+
+const RegisterCommand<SandboxCommand> registerSandbox;
+
+} // namespace
 } // namespace csis::cli

@@ -1,7 +1,8 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
-#include "app/cli/commands/commands.h"
+#include "app/cli/command.h"
 #include "app/cli/console.h"
+#include "app/cli/usagecheck.h"
 #include "core/model/registry.h"
 #include "core/schema/jsonschema.h"
 #include "core/schema/manual.h"
@@ -29,21 +30,49 @@ QStringList typesOf(const QString &key)
     return model::builderClassKeys().contains(key) ? model::builderTypes(key) : QStringList();
 }
 
-} // namespace
-
-int printSchema(const Arguments &arguments)
+class SchemaCommand : public Command
 {
-    if (!arguments.schemaKind.isEmpty() && !model::documentFolders().contains(arguments.schemaKind)) {
-        complain(u"Error: no such kind of file: '%1'. Choose from %2."_s.arg(arguments.schemaKind, model::documentFolders().join(u", "_s)));
-        return 2;
+public:
+    CommandInfo info() const override
+    {
+        return {"schema", "Print the JSON Schema of the configuration files", CommandGroup::Reference, DryRun::readOnly(), {Globals::Json},
+                "schema storages > storages.json"};
     }
-    const schema::Kind document = arguments.schemaKind.isEmpty() ? anyDocument() : *model::documentKind(arguments.schemaKind);
-    const QString title = arguments.schemaKind.isEmpty() ? tr("Configuration files") : tr("Files in %1/").arg(arguments.schemaKind);
-    if (arguments.format == "markdown"_L1)
-        print(schema::manualPage(document, title, typesOf));
-    else
-        printJson(schema::jsonSchema(document, title, typesOf));
-    return 0;
-}
 
+    void declare(OptionSet &options) override
+    {
+        options.text("kind", m_kind, "cfg, groups, storages, images, instances or overlays (default: all)").suggest(model::documentFolders());
+        options.text("--format", m_format, "json-schema or markdown", OptionSet::Presence::Optional, {u"json-schema"_s, u"markdown"_s});
+    }
+
+    QString validate(const GlobalOptions &global) const override
+    {
+        if (global.json && m_format == "markdown"_L1)
+            warnIgnored(u"schema --format markdown"_s, u"--json"_s);
+        return {};
+    }
+
+    int execute(const GlobalOptions &) override
+    {
+        if (!m_kind.isEmpty() && !model::documentFolders().contains(m_kind)) {
+            complain(u"Error: no such kind of file: '%1'. Choose from %2."_s.arg(m_kind, model::documentFolders().join(u", "_s)));
+            return 2;
+        }
+        const schema::Kind document = m_kind.isEmpty() ? anyDocument() : *model::documentKind(m_kind);
+        const QString title = m_kind.isEmpty() ? tr("Configuration files") : tr("Files in %1/").arg(m_kind);
+        if (m_format == "markdown"_L1)
+            print(schema::manualPage(document, title, typesOf));
+        else
+            printJson(schema::jsonSchema(document, title, typesOf));
+        return 0;
+    }
+
+private:
+    QString m_kind;
+    QString m_format;
+};
+
+const RegisterCommand<SchemaCommand> registerSchema;
+
+} // namespace
 } // namespace csis::cli

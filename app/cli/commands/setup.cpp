@@ -1,6 +1,5 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
-#include "app/cli/arguments.h"
 #include "app/cli/command.h"
 #include "app/cli/console.h"
 #include "workers/process/command.h"
@@ -18,8 +17,12 @@ class SetupCommand : public Command
 public:
     CommandInfo info() const override
     {
-        return {"setup", "Download OpenTofu and the AWS emulator now instead of on first use",
-                CommandGroup::Reference, "cs-image-system setup\ncs-image-system setup --no-emulator"};
+        return {"setup",
+                "Download OpenTofu and the AWS emulator now instead of on first use",
+                CommandGroup::Reference,
+                DryRun::rejected(tr("`preflight` shows which tools are missing.")),
+                {Globals::Json},
+                "setup\nsetup --no-emulator"};
     }
 
     void declare(OptionSet &options) override
@@ -27,7 +30,7 @@ public:
         options.flag("--no-emulator", m_noEmulator, "Skip the emulator, which only the sandbox needs");
     }
 
-    int execute(const Arguments &global) override
+    int execute(const GlobalOptions &global) override
     {
         if (!tools::canInstall()) {
             complain(tr("setup only works in an installed program, with CSIS_NO_DOWNLOAD unset. In a "

@@ -14,32 +14,49 @@ class SideEffectCommand : public Command
 public:
     CommandInfo info() const override
     {
-        return {"side-effect", "List or perform the work that a gated plan needs outside OpenTofu",
-                CommandGroup::Scripts};
+        const auto step = [](const char *name, const char *summary) {
+            return Action{name,
+                          summary,
+                          DryRun::rejected(tr("`plan` lists the side effects of an apply.")),
+                          {Globals::Project}};
+        };
+        return {"side-effect",
+                "List or perform the work that a gated plan needs outside OpenTofu",
+                CommandGroup::Scripts,
+                {step("list", "Record the side effects of the plan with their resource IDs"),
+                 step("check-detached", "Check that no instance uses a storage"),
+                 step("stop", "Stop an instance"),
+                 step("snapshot", "Take the snapshot that archives a volume"),
+                 step("final-snapshot", "Take the final snapshot of a volume"),
+                 step("empty", "Delete all objects in a bucket"),
+                 step("delete-snapshot", "Delete the snapshot of an archived storage"),
+                 step("restore", "Check a restored volume, and delete the snapshot that it came from")}};
     }
 
     void declare(OptionSet &options) override
     {
         using enum OptionSet::Presence;
-        options.text("action", m_request.action, "list, or the side effect to perform", Required,
-                     {u"list"_s, u"check-detached"_s, u"stop"_s, u"snapshot"_s, u"final-snapshot"_s,
-                      u"empty"_s, u"delete-snapshot"_s, u"restore"_s});
         options.list("items", m_request.items, "The storage or instance; for list, ACTION:NAME entries");
         options.text("--lifecycle", m_request.lifecycle, "The lifecycle of the root module", Required,
                      {u"storage"_s, u"instances"_s});
         options.text("--root", m_request.root, "The builder of the root module", Required);
         options.text("--apply-runtime", m_request.applyRuntime, "The value that the run was given");
-        options.text("--tofu", m_request.tool, "The program that shows the plan (default: tofu)");
-        options.text("--plan-json", m_request.planJson, "The plan's JSON, as saved by gate-plan");
+        options.text("--tofu", m_request.tool, "The program that shows the plan (default: tofu)")
+            .onlyFor({"list"});
+        options.text("--plan-json", m_request.planJson, "The plan's JSON, as saved by gate-plan")
+            .onlyFor({"list"});
     }
 
-    int execute(const Arguments &global) override
+    QString validate(const GlobalOptions &global) const override
     {
-        if (m_request.action != "list"_L1 && (global.dryRun || m_request.items.size() != 1)) {
-            complain(
-                tr("side-effect %1 changes AWS. It needs one name and --no-dry-run.").arg(m_request.action));
-            return 2;
-        }
+        if (action() == "list"_L1 || (global.noDryRun && m_request.items.size() == 1))
+            return {};
+        return tr("side-effect %1 changes AWS. It needs one name and --no-dry-run.").arg(action());
+    }
+
+    int execute(const GlobalOptions &global) override
+    {
+        m_request.action = action();
         m_request.tree = treeOptions(global);
         const Result<void> done = runs::runSideEffect(m_request, printLine);
         if (done)

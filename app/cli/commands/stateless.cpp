@@ -3,9 +3,9 @@
 #include "workers/stateless/run.h"
 
 #include "app/cli/command.h"
-#include "app/cli/commands/commands.h"
 #include "app/cli/commands/statelessreport.h"
 #include "app/cli/console.h"
+#include "app/cli/usagecheck.h"
 #include "core/stateless/onboarding.h"
 #include "workers/files/atomic.h"
 #include "workers/files/largefile.h"
@@ -37,7 +37,6 @@ struct StatelessOptions {
     QStringList operands;
     QString estate;
     QString tool = u"tofu"_s;
-    QString target;
     QStringList variables;
     QStringList variableFiles;
     QStringList allowDestroy;
@@ -60,7 +59,14 @@ struct StatelessOptions {
     bool yes = false;
     bool detailedExit = false;
     bool json = false;
+    bool dryRun = false;
 };
+
+// The number of operands before the root module.
+qsizetype subjectCount(const QString &action)
+{
+    return action == "mv"_L1 ? 2 : action.endsWith("-state"_L1) ? 1 : 0;
+}
 
 int giveUp(const Error &error)
 {
@@ -78,12 +84,12 @@ Result<QString> statelessTool(const QString &asked, const QProcessEnvironment &e
 }
 
 // The cloud as it is, or the sandbox of a tree.
-Result<QProcessEnvironment> statelessEnvironment(const Arguments &arguments)
+Result<QProcessEnvironment> statelessEnvironment(const GlobalOptions &global)
 {
-    if (arguments.target != "sandbox"_L1)
+    if (global.target != runs::Target::Sandbox)
         return tools::toolEnvironment();
-    const QString root = treeRoot(arguments);
-    const Result<runs::LoadedTree> tree = runs::loadTree({root, overlayPaths(arguments), arguments.undeclare, runs::Target::Sandbox}, files::SystemClock().now());
+    const QString root = treeRoot(global);
+    const Result<runs::LoadedTree> tree = runs::loadTree(treeOptions(global), files::SystemClock().now());
     // After `sandbox env`, the environment points to the sandbox from any directory.
     if ((!tree || !tree->loads) && runs::defaultTarget() == runs::Target::Sandbox && qEnvironmentVariable("AWS_ENDPOINT_URL").startsWith("http://127.0.0.1:"_L1))
         return tools::toolEnvironment();
@@ -130,7 +136,7 @@ Result<stateless::RunRequest> statelessRequest(const StatelessOptions &arguments
     stateless::RunRequest request;
     static_cast<stateless::EstateSettings &>(request) = *settings;
     request.root = absolutePath(root);
-    request.takesLease = request.takesLease && arguments.action != "plan"_L1 && arguments.action != "foreign"_L1;
+    request.takesLease = request.takesLease && !arguments.dryRun && arguments.action != "plan"_L1 && arguments.action != "foreign"_L1;
     request.allServices = arguments.allServices;
     request.parallelism = arguments.parallelism;
     using stateless::Policy;
@@ -244,11 +250,11 @@ int exportState(stateless::Run &run, const stateless::Planned &planned, const St
     return 0;
 }
 
-int planOrApply(const StatelessOptions &arguments, const Arguments &global)
+int planOrApply(const StatelessOptions &arguments, const GlobalOptions &global)
 {
     if (!arguments.approved.isEmpty() && QFileInfo(absolutePath(arguments.approved)) == QFileInfo(absolutePath(arguments.approvalOut)))
         return giveUp({u"stateless.usage"_s, tr("--out would overwrite the approval that --approved checks. Omit --out.")});
-    const qsizetype subjects = arguments.action == "mv"_L1 ? 2 : arguments.action.endsWith("-state"_L1) ? 1 : 0;
+    const qsizetype subjects = subjectCount(arguments.action);
     Result<stateless::RunRequest> request = statelessRequest(arguments, arguments.operands.value(subjects, u"."_s));
     if (!request)
         return giveUp(request.error());
@@ -258,7 +264,7 @@ int planOrApply(const StatelessOptions &arguments, const Arguments &global)
     if (!environment)
         return giveUp(environment.error());
     // A sandbox run must not overwrite the records of the real estate.
-    if (global.target == "sandbox"_L1 && QFileInfo(request->records).isDir()) {
+    if (global.target == runs::Target::Sandbox && QFileInfo(request->records).isDir()) {
         request->records += u"/.sandbox"_s;
         QDir().mkpath(request->records);
     }
@@ -315,6 +321,10 @@ int planOrApply(const StatelessOptions &arguments, const Arguments &global)
     if (!hasChanges && arguments.action == "mv"_L1 && !planned->movesRecords) {
         complain(tr("stateless: no resource is tagged as %1").arg(arguments.operands.value(0)));
         return ended(exitFailed);
+    }
+    if (arguments.dryRun) {
+        complain(tr("This was a dry run. Nothing was applied."));
+        return ended(0);
     }
     // Outputs and records are made by an apply, though nothing else is.
     if (!hasChanges && arguments.outputs.isEmpty() && request->records.isEmpty())
@@ -415,55 +425,97 @@ class StatelessCommand : public Command
 public:
     CommandInfo info() const override
     {
+        const DryRun plans = DryRun::supported(tr("Shows the plan and the gate result, and stops."));
+        const Globals online{Globals::Project | Globals::Json};
         return {"stateless", "Plan and apply a root module without a state file, discovering resources by tag", CommandGroup::Resources,
-                "cs-image-system stateless check roots/network\ncs-image-system stateless apply roots/network --estate network"};
+                {{"plan", "Show what an apply would change", DryRun::readOnly(), online},
+                 {"apply", "Plan, ask for approval, and apply", plans, online},
+                 {"check", "Check that a root module can run in stateless mode", DryRun::readOnly(),
+                  {Globals::RootDir | Globals::Json}}, // Studio passes --root-dir
+                 {"foreign", "List the resources that no estate owns", DryRun::readOnly(), online},
+                 {"onboard", "Print a patch that sets up stateless mode", DryRun::readOnly(), {Globals::Json}},
+                 {"mv", "Change the address in the ownership tags (operands: OLD NEW [ROOT])", plans, online},
+                 {"import-state", "Add ownership tags to the resources in a state (operands: FILE [ROOT])", plans, online},
+                 {"export-state", "Write a state of the tagged resources (operands: FILE [ROOT])",
+                  DryRun::rejected(tr("`stateless plan` finds the same resources without writing a state.")), online}},
+                "stateless check roots/network\nstateless apply roots/network --estate network"};
     }
 
     void declare(OptionSet &options) override
     {
         using enum OptionSet::Presence;
-        options.text("action", m_options.action, "plan, apply, check, foreign, onboard, mv, import-state or export-state", Required,
-                     {u"plan"_s, u"apply"_s, u"check"_s, u"foreign"_s, u"onboard"_s, u"mv"_s, u"import-state"_s, u"export-state"_s});
-        options.list("operands", m_options.operands, "[ROOT] (default: the current directory); mv: OLD NEW [ROOT]; import-state, export-state: FILE [ROOT]");
+        const Names online{"plan", "apply", "foreign", "mv", "import-state", "export-state"};
+        const Names gated{"plan", "apply", "mv", "import-state"};
+        const Names applying{"apply", "mv", "import-state"};
+        options.list("operands", m_options.operands, "The action's own operands, if any, and then the root module (default: the current directory)");
         options.text("--estate", m_options.estate, "The name in the ownership tags of this root module's resources");
-        options.text("--tofu", m_options.tool, "The program to run (default: tofu, else terraform)");
+        options.text("--tofu", m_options.tool, "The program to run (default: tofu, else terraform)").onlyFor(online);
         options.list("--var", m_options.variables, "NAME=VALUE: set an input variable");
         options.list("--var-file", m_options.variableFiles, "Read input variables from this file");
-        options.list("--allow-destroy", m_options.allowDestroy, "Allow this address, and everything below it, to be destroyed");
-        options.list("--allow-destroy-from", m_options.allowDestroyFrom, "Read such addresses from this file, one per line");
-        options.list("--allow-change", m_options.allowChange, "ADDRESS=RULE: allow a change that this gate rule blocks");
-        options.list("--adopt", m_options.adopt, "ADDRESS[=ID]: adopt an existing resource that has no ownership tags");
-        options.list("--foreign", m_options.foreign, "Ignore an undeclared rule, route or policy (address) or someone else's resource (ID)");
+        options.list("--allow-destroy", m_options.allowDestroy, "Allow this address, and everything below it, to be destroyed").onlyFor(gated);
+        options.list("--allow-destroy-from", m_options.allowDestroyFrom, "Read such addresses from this file, one per line").onlyFor(gated);
+        options.list("--allow-change", m_options.allowChange, "ADDRESS=RULE: allow a change that this gate rule blocks").onlyFor(gated);
+        options.list("--adopt", m_options.adopt, "ADDRESS[=ID]: adopt an existing resource that has no ownership tags").onlyFor(online);
+        options.list("--foreign", m_options.foreign, "Ignore an undeclared rule, route or policy (address) or someone else's resource (ID)")
+            .onlyFor(online);
         options.text("--undeclared", m_options.undeclared, "What happens to resources that are no longer in the configuration (default: delete)", Optional,
-                     {u"delete"_s, u"keep"_s, u"report"_s, u"untag"_s});
+                     {u"delete"_s, u"keep"_s, u"report"_s, u"untag"_s}).onlyFor({"plan", "apply", "foreign", "mv", "import-state"});
         options.list("--policy", m_options.policy, "CASE=ACTION: override the ownership policy, such as declared_untagged=adopt");
-        options.flag("--report-foreign", m_options.reportForeign, "Also list resources that no estate owns, and those that can be adopted");
-        options.text("--out", m_options.approvalOut, "plan: write an approval file for `apply --approved`");
-        options.text("--approved", m_options.approved, "apply: proceed only if the plan matches this approval file");
-        options.text("--outputs", m_options.outputs, "apply: write the outputs to this file, for terraform_remote_state");
+        options.flag("--report-foreign", m_options.reportForeign, "Also list resources that no estate owns, and those that can be adopted")
+            .onlyFor(online);
+        options.text("--out", m_options.approvalOut, "Write an approval file for `apply --approved`").onlyFor(gated);
+        options.text("--approved", m_options.approved, "Proceed only if the plan matches this approval file")
+            .onlyFor(applying, IfIgnored::Fail);
+        options.text("--outputs", m_options.outputs, "Write the outputs to this file, for terraform_remote_state").onlyFor(applying);
         options.text("--records", m_options.records, "Use a record store: a directory or s3://BUCKET/PREFIX");
-        options.flag("--lease", m_options.lease, "Take a lease in the record store, so that only one apply runs at a time");
+        // A plan takes no lease, but Studio passes the same options to plan and apply.
+        options.flag("--lease", m_options.lease, "Take a lease in the record store, so that only one apply runs at a time")
+            .onlyFor({"plan", "apply", "onboard", "mv", "import-state", "export-state"});
         options.flag("--strict", m_options.strict, "Treat untested types, undecided checks and incomplete discovery as errors");
-        options.flag("--all-services", m_options.allServices, "Look for removed resources in every supported service, without the tag index");
-        options.number("--attempts", m_options.attempts, "How often to try each AWS request (default for discovery: 4)", 1, stateless::maxAttempts);
-        options.number("--parallelism", m_options.parallelism, "apply: how many resources to change at once (default: 10)", 1, 256);
-        options.flag("--yes", m_options.yes, "Apply without asking; the gate still runs");
-        options.flag("--detailed-exitcode", m_options.detailedExit, "plan: exit with code 2 if there are changes");
-        options.text("--target", m_options.target, "The AWS account (cloud), or the sandbox of the project in --root-dir", Optional, {u"sandbox"_s, u"cloud"_s});
+        options.flag("--all-services", m_options.allServices, "Look for removed resources in every supported service, without the tag index")
+            .onlyFor(online);
+        options.number("--attempts", m_options.attempts, "How often to try each AWS request (default for discovery: 4)", 1, stateless::maxAttempts)
+            .onlyFor(online);
+        options.number("--parallelism", m_options.parallelism, "How many resources to change at once (default: 10)", 1, 256)
+            .onlyFor(applying);
+        options.flag("--yes", m_options.yes, "Apply without asking; the gate still runs").onlyFor(applying);
+        options.flag("--detailed-exitcode", m_options.detailedExit, "Exit with code 2 if there are changes").onlyFor({"plan"});
     }
 
-    int execute(const Arguments &global) override
+    QString validate(const GlobalOptions &global) const override
+    {
+        const qsizetype subjects = subjectCount(action());
+        const bool applies = action() == "apply"_L1 || action() == "mv"_L1 || action() == "import-state"_L1;
+        QStringList ignored;
+        for (const QString &operand : m_options.operands.mid(subjects + 1))
+            ignored.append(tr("the extra argument '%1'").arg(operand));
+        // A project is only read to find its sandbox.
+        if (global.target == runs::Target::Cloud && action() != "check"_L1 && action() != "onboard"_L1) {
+            ignored += globalOptionNames((global.overlays.isEmpty() ? 0U : Globals::Overlay) | (global.undeclare.isEmpty() ? 0U : Globals::Undeclare));
+            if (m_options.operands.size() <= subjects && QFileInfo(treeRoot(global)) != QFileInfo(QDir::currentPath()))
+                ignored.append(tr("--root-dir (the root module is an argument, and defaults to the current directory)"));
+            else if (!global.rootDir.isEmpty())
+                warnIgnored(fullName() + u" --target cloud"_s, u"--root-dir"_s);
+        }
+        for (const QString &option : std::as_const(ignored)) {
+            if (applies)
+                return unsafeToIgnore(fullName(), option);
+            warnIgnored(fullName(), option);
+        }
+        return {};
+    }
+
+    int execute(const GlobalOptions &global) override
     {
         const QString catalog = qEnvironmentVariable("CSIS_STATELESS_CATALOG");
         if (!catalog.isEmpty() && !csis::stateless::useCatalog(files::readLargeFile(catalog).value_or(QByteArray())))
             return giveUp({u"stateless.file"_s, tr("CSIS_STATELESS_CATALOG: %1 is not a type catalog").arg(catalog)});
+        m_options.action = action();
         m_options.json = global.json;
-        Arguments project = global;
-        if (!m_options.target.isEmpty())
-            project.target = m_options.target;
+        m_options.dryRun = global.dryRun;
         if (m_options.action == "onboard"_L1)
             return onboard(m_options);
-        return m_options.action == "check"_L1 ? checkSource(m_options) : planOrApply(m_options, project);
+        return m_options.action == "check"_L1 ? checkSource(m_options) : planOrApply(m_options, global);
     }
 
 private:

@@ -22,29 +22,41 @@ class StatelessStepCommand : public Command
 public:
     CommandInfo info() const override
     {
-        return {"stateless-step", "Run one step for a builder that uses a stateless backend",
-                CommandGroup::Scripts};
+        const auto step = [](const char *name, const char *summary) {
+            return Action{name,
+                          summary,
+                          DryRun::rejected(tr("`plan` shows what an apply would change.")),
+                          {Globals::Project}};
+        };
+        return {"stateless-step",
+                "Run one step for a builder that uses a stateless backend",
+                CommandGroup::Scripts,
+                {step("plan", "Discover the resources and save a plan"),
+                 step("apply", "Apply the saved plan, which must have passed the gate"),
+                 step("outputs", "Write the outputs for the root modules that read them"),
+                 step("export", "Build a state from the tagged resources")}};
     }
 
     void declare(OptionSet &options) override
     {
         using enum OptionSet::Presence;
-        options.text("action", m_action, "plan, apply, outputs or export", Required,
-                     {u"plan"_s, u"apply"_s, u"outputs"_s, u"export"_s});
         options.text("--root", m_request.builder, "The builder of the root module", Required);
         options.text("--estate", m_request.estate, "The name in the ownership tags", Required);
         options.text("--tofu", m_request.tool, "The program to run", Required);
         options.list("--tofu-argument", m_request.arguments, "An additional option for that program");
-        options.text("--import-state", m_request.importedState,
-                     "plan: add ownership tags to the resources in this state");
+        options
+            .text("--import-state", m_request.importedState,
+                  "Add ownership tags to the resources in this state")
+            .onlyFor({"plan"}, IfIgnored::Fail);
     }
 
-    int execute(const Arguments &global) override
+    QString validate(const GlobalOptions &global) const override
     {
-        if (global.dryRun) {
-            complain(tr("stateless-step contacts AWS and needs --no-dry-run."));
-            return 2;
-        }
+        return global.noDryRun ? QString() : tr("stateless-step contacts AWS and needs --no-dry-run.");
+    }
+
+    int execute(const GlobalOptions &global) override
+    {
         const Result<void> done =
             runs::loadTree(treeOptions(global), files::SystemClock().now())
                 .and_then([this](const runs::LoadedTree &tree) { return perform(tree); });
@@ -57,7 +69,7 @@ private:
     // `outputs` runs in the working copy of the root module that reads them.
     Result<QString> workingCopy(const runs::LoadedTree &tree) const
     {
-        if (m_action != "outputs"_L1)
+        if (action() != "outputs"_L1)
             return QDir::currentPath();
         const config::ConfigurationPtr configuration = runs::configurationForTarget(tree);
         const QString generated =
@@ -82,7 +94,7 @@ private:
         if (!folder)
             return std::unexpected(folder.error());
         if (const std::optional<QString> reason =
-                m_action == "apply"_L1 ? runs::planNotJudged() : std::nullopt)
+                action() == "apply"_L1 ? runs::planNotJudged() : std::nullopt)
             return failure(u"stateless.plan"_s, *reason);
         m_request.folder = *folder;
         const auto report = [](const Diagnostic &diagnostic) {
@@ -92,14 +104,13 @@ private:
         stateless::BuilderRoot root(m_request, tree, {printLine, print, report});
         const process::StopSignals signals;
         QObject::connect(&signals, &process::StopSignals::arrived, &root, &stateless::BuilderRoot::stop);
-        if (m_action == "plan"_L1)
+        if (action() == "plan"_L1)
             return root.plan();
-        if (m_action == "apply"_L1)
+        if (action() == "apply"_L1)
             return root.apply();
-        return m_action == "outputs"_L1 ? root.refreshOutputs() : root.exportState();
+        return action() == "outputs"_L1 ? root.refreshOutputs() : root.exportState();
     }
 
-    QString m_action;
     stateless::BuilderRequest m_request;
 };
 

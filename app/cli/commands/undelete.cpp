@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
 #include "app/cli/commands/answers.h"
+#include "app/cli/console.h"
 #include "core/base/names.h"
 #include "workers/runs/itemcommands.h"
 
@@ -14,8 +15,13 @@ class UndeleteCommand : public Command
 public:
     CommandInfo info() const override
     {
-        return {"undelete", "Restore a destroyed EBS storage from its final snapshot",
-                CommandGroup::Resources, "cs-image-system undelete storage results"};
+        return {"undelete",
+                "Restore a destroyed EBS storage from its final snapshot",
+                CommandGroup::Resources,
+                DryRun::rejected(
+                    tr("Omit it to only schedule the restore, and then run `plan` to see the effect.")),
+                {Globals::Project | Globals::Json},
+                "undelete storage results"};
     }
 
     void declare(OptionSet &options) override
@@ -24,7 +30,7 @@ public:
         options.text("name", m_name, "The name of the storage", OptionSet::Presence::Required);
     }
 
-    int execute(const Arguments &global) override
+    int execute(const GlobalOptions &global) override
     {
         return tell(global, runs::undeleteStorage(treeOptions(global), safeName(m_name)));
     }

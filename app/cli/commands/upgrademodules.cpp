@@ -23,7 +23,9 @@ public:
         return {"upgrade-modules",
                 "Compare the project's copy of the OpenTofu modules with this version's, and update it",
                 CommandGroup::Resources,
-                "cs-image-system upgrade-modules\ncs-image-system upgrade-modules --write"};
+                DryRun::supported(tr("Only prints the differences, even with --write.")),
+                {Globals::Project | Globals::Json},
+                "upgrade-modules\nupgrade-modules --write"};
     }
 
     void declare(OptionSet &options) override
@@ -31,9 +33,9 @@ public:
         options.flag("--write", m_write, "Update the files, after saving a backup");
     }
 
-    int execute(const Arguments &global) override
+    int execute(const GlobalOptions &global) override
     {
-        m_write = m_write && !global.dryRunRequested;
+        m_write = m_write && !global.dryRun;
         return tell(global, upgradeCopy(treeOptions(global)));
     }
 

@@ -1,7 +1,8 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
-#include "app/cli/commands/commands.h"
+#include "app/cli/commands/answers.h"
 #include "app/cli/console.h"
+#include "app/cli/usagecheck.h"
 #include "core/rules/fixes.h"
 #include "core/rules/report.h"
 #include "workers/cloud/accounts.h"
@@ -17,85 +18,122 @@ namespace csis::cli {
 namespace {
 
 // That of the sandbox holds its address and its keys, and nothing of the caller's account.
-Result<QProcessEnvironment> accountEnvironment(const Arguments &arguments, const runs::LoadedTree &tree)
+Result<QProcessEnvironment> accountEnvironment(const GlobalOptions &global, const runs::LoadedTree &tree)
 {
     const QProcessEnvironment own = QProcessEnvironment::systemEnvironment();
-    if (arguments.target != "sandbox"_L1)
+    if (global.target != runs::Target::Sandbox)
         return own;
-    const csis::sandbox::Sandbox sandbox(treeRoot(arguments));
+    const csis::sandbox::Sandbox sandbox(treeRoot(global));
     const auto running = sandbox.status();
     if (!running)
         return failure(u"sandbox.stopped"_s, tr("the sandbox is not running; start it with `sandbox start`"));
     return sandbox.environment(own, *tree.configuration, *running);
 }
 
-} // namespace
-
-int validate(const Arguments &arguments)
+class ValidateCommand : public Command
 {
-    const Result<runs::LoadedTree> tree =
-        runs::loadTree({treeRoot(arguments), overlayPaths(arguments), arguments.undeclare}, files::SystemClock().now());
-    runs::Validated validated;
-    QList<Diagnostic> &found = validated.found;
-    if (tree) {
-        live::AccountLook account;
-        if (arguments.account && tree->configuration) {
-            const Result<QProcessEnvironment> environment = accountEnvironment(arguments, *tree);
-            if (!environment) {
-                complain(u"validate --account: "_s + environment.error().message);
-                return 2;
-            }
-            account = cloud::lookAtAccounts(*tree->configuration, *environment, {.refresh = arguments.refresh});
-        }
-        validated = runs::validateTree(*tree, arguments.dryRun, tools::toolEnvironment(), {}, arguments.account ? &account : nullptr);
-    } else {
-        Diagnostic failed;
-        failed.id = tree.error().id;
-        failed.message = tree.error().message;
-        failed.where.file = treeRoot(arguments);
-        found.append(failed);
+public:
+    CommandInfo info() const override
+    {
+        return {"validate", "Check the configuration and report all problems", CommandGroup::Main, DryRun::readOnly(),
+                {Globals::Project | Globals::Json}, "validate --account"};
     }
-    const auto errors = std::ranges::count_if(found, [](const Diagnostic &one) { return one.severity == Severity::Error; });
-    constexpr int noIdentity = 2;
-    const auto code = [&] { return errors == 0 ? 0 : lacksIdentity(found) ? noIdentity : 1; };
-    if (arguments.format == "sarif"_L1) {
-        printJson(rules::sarif(found, validated.silenced, QStringLiteral(CSIS_VERSION)));
-        return code();
-    }
-    if (arguments.format == "github"_L1) {
-        for (const QString &line : rules::githubAnnotations(found))
-            printLine(line);
-        return code();
-    }
-    if (arguments.json || arguments.format == "json"_L1) {
-        QJsonArray list;
-        const config::Loaded loaded = tree ? tree->loaded() : config::Loaded();
-        for (Diagnostic &one : found) {
-            if (tree)
-                one.fixes = rules::fixesOf({loaded, tree->texts, tree->meta}, one);
-            list.append(runs::diagnosticJson(one));
-        }
-        for (const rules::Silenced &one : std::as_const(validated.silenced)) {
-            QJsonObject object = runs::diagnosticJson(one.finding);
-            object.insert(u"silenced"_s, one.reason);
-            list.append(object);
-        }
-        printJson(list);
-        return code();
-    }
-    if (!tree)
-        complain(u"Error reading config file : "_s + tree.error().message);
-    else
-        for (const Diagnostic &one : std::as_const(found))
-            complain(runs::diagnosticLine(one));
-    if (!validated.silenced.isEmpty())
-        complain(u"%1 silenced"_s.arg(validated.silenced.size()));
-    const int ends = code();
-    if (errors == 0)
-        printLine(u"Validation successful."_s);
-    else if (ends != noIdentity) // the rest was judged all the same
-        complain(u"Validation failed with %1 error(s)."_s.arg(errors));
-    return ends;
-}
 
+    void declare(OptionSet &options) override
+    {
+        options.text("--format", m_format, "The output format; github prints workflow annotations", OptionSet::Presence::Optional,
+                     {u"text"_s, u"json"_s, u"sarif"_s, u"github"_s});
+        options.flag("--account", m_account, "Also check that VPCs, subnets, security groups and zones exist in the account");
+        options.flag("--refresh", m_refresh, "Ignore cached responses").needs("--account");
+        options.flag("--sarif", m_sarif, "Same as --format sarif");
+    }
+
+    QString validate(const GlobalOptions &global) const override
+    {
+        if (m_sarif && format() != "sarif"_L1)
+            warnIgnored(u"validate --format "_s + m_format, u"--sarif"_s);
+        if (global.json && m_format == "github"_L1)
+            warnIgnored(u"validate --format github"_s, u"--json"_s);
+        return {};
+    }
+
+    int execute(const GlobalOptions &global) override
+    {
+        const Result<runs::LoadedTree> tree =
+            runs::loadTree(treeOptions(global), files::SystemClock().now());
+        runs::Validated validated;
+        QList<Diagnostic> &found = validated.found;
+        if (tree) {
+            live::AccountLook account;
+            if (m_account && tree->configuration) {
+                const Result<QProcessEnvironment> environment = accountEnvironment(global, *tree);
+                if (!environment) {
+                    complain(u"validate --account: "_s + environment.error().message);
+                    return 2;
+                }
+                account = cloud::lookAtAccounts(*tree->configuration, *environment, {.refresh = m_refresh});
+            }
+            validated = runs::validateTree(*tree, !global.noDryRun, tools::toolEnvironment(), {}, m_account ? &account : nullptr);
+        } else {
+            Diagnostic failed;
+            failed.id = tree.error().id;
+            failed.message = tree.error().message;
+            failed.where.file = treeRoot(global);
+            found.append(failed);
+        }
+        const auto errors = std::ranges::count_if(found, [](const Diagnostic &one) { return one.severity == Severity::Error; });
+        constexpr int noIdentity = 2;
+        const auto code = [&] { return errors == 0 ? 0 : lacksIdentity(found) ? noIdentity : 1; };
+        if (format() == "sarif"_L1) {
+            printJson(rules::sarif(found, validated.silenced, QStringLiteral(CSIS_VERSION)));
+            return code();
+        }
+        if (format() == "github"_L1) {
+            for (const QString &line : rules::githubAnnotations(found))
+                printLine(line);
+            return code();
+        }
+        if (global.json || format() == "json"_L1) {
+            QJsonArray list;
+            const config::Loaded loaded = tree ? tree->loaded() : config::Loaded();
+            for (Diagnostic &one : found) {
+                if (tree)
+                    one.fixes = rules::fixesOf({loaded, tree->texts, tree->meta}, one);
+                list.append(runs::diagnosticJson(one));
+            }
+            for (const rules::Silenced &one : std::as_const(validated.silenced)) {
+                QJsonObject object = runs::diagnosticJson(one.finding);
+                object.insert(u"silenced"_s, one.reason);
+                list.append(object);
+            }
+            printJson(list);
+            return code();
+        }
+        if (!tree)
+            complain(u"Error reading config file : "_s + tree.error().message);
+        else
+            for (const Diagnostic &one : std::as_const(found))
+                complain(runs::diagnosticLine(one));
+        if (!validated.silenced.isEmpty())
+            complain(u"%1 silenced"_s.arg(validated.silenced.size()));
+        const int ends = code();
+        if (errors == 0)
+            printLine(u"Validation successful."_s);
+        else if (ends != noIdentity) // the rest was judged all the same
+            complain(u"Validation failed with %1 error(s)."_s.arg(errors));
+        return ends;
+    }
+
+private:
+    QString format() const { return m_sarif && m_format.isEmpty() ? u"sarif"_s : m_format; }
+
+    QString m_format;
+    bool m_account = false;
+    bool m_refresh = false;
+    bool m_sarif = false;
+};
+
+const RegisterCommand<ValidateCommand> registerValidate;
+
+} // namespace
 } // namespace csis::cli

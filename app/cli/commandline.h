@@ -1,0 +1,27 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "app/cli/command.h"
+#include "app/cli/completewords.h"
+
+#include <expected>
+
+namespace csis::cli {
+
+inline constexpr int exitUsage = 2;
+
+/// A command that is ready to execute.
+struct Invocation
+{
+    std::shared_ptr<Command> command;
+    GlobalOptions global;
+};
+
+/// Prints the help, the version or a usage error itself, and then returns the exit code as the error.
+std::expected<Invocation, int> parseCommandLine(int argc, char **argv);
+
+/// The commands and their options, for shell completion. The first entry has the global options.
+QList<CommandWords> commandWords();
+
+} // namespace csis::cli
