@@ -34,4 +34,10 @@ if(Python3_FOUND)
     COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/check_schema.py $<TARGET_FILE:cs-image-system> ${CMAKE_SOURCE_DIR}/examples)
   set_tests_properties(schema_examples PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 120)
   add_test(NAME docs_pages COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/check_docs.py $<TARGET_FILE:cs-image-system> ${CMAKE_SOURCE_DIR}/docs)
+  add_test(NAME cli_usage COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_usage.py)
+  set_tests_properties(cli_usage PROPERTIES TIMEOUT 300 ENVIRONMENT "CSIS_PROGRAM=$<TARGET_FILE:cs-image-system>")
 endif()
+
+add_test(NAME cli_dry_run COMMAND ${PROJECT_SOURCE_DIR}/tests/safety/story.sh test_dryrun.DryRun)
+set_tests_properties(cli_dry_run PROPERTIES LABELS e2e SKIP_RETURN_CODE 77 TIMEOUT 1500
+  ENVIRONMENT "CSIS_PROGRAM=$<TARGET_FILE:cs-image-system>;PYTHONPATH=${CMAKE_CURRENT_SOURCE_DIR}")
