@@ -4,6 +4,7 @@
 csis_room(workers files USES csis_core_lifecycle)
 csis_room(workers process USES csis_core_base)
 csis_room(workers tools USES csis_workers_process csis_workers_files csis_core_live)
+csis_room(workers providers USES csis_core_providers csis_workers_process csis_workers_files Qt6::Network PkgConfig::libnghttp2)
 csis_room(workers cloud USES csis_workers_process csis_workers_files csis_core_rules CURL::libcurl)
 csis_room(workers sandbox USES csis_workers_tools csis_core_rules Qt6::Network)
 csis_room(workers runs USES csis_workers_sandbox csis_workers_tools csis_workers_cloud csis_core_operations csis_core_stateless)

@@ -1,0 +1,59 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/providers/schema.h"
+#include "workers/process/command.h"
+
+#include <QHash>
+
+#include <atomic>
+#include <memory>
+
+namespace csis::providers {
+
+/// The relay for one command. Keep it until the command has ended: its destructor ends the provider and
+/// removes the socket.
+class Attachment
+{
+public:
+    Attachment(Attachment &&other) noexcept;
+    Attachment &operator=(Attachment &&other) noexcept;
+    ~Attachment();
+
+    /// The environment to run the command with.
+    const QProcessEnvironment &environment() const;
+
+    /// Call this after the command has failed. If reuse may be the cause, it returns the reason, and the
+    /// command should be repeated with its own environment. It may read the state again.
+    std::optional<Error> failureCause() const;
+
+private:
+    friend class ProviderReuse;
+    struct Data;
+    explicit Attachment(std::unique_ptr<Data> data);
+
+    std::unique_ptr<Data> d;
+};
+
+/// Lets OpenTofu commands use a cached and trimmed schema of the AWS provider; see
+/// docs/dev/provider-reuse.md. Create one for each run, and use it from one thread. Attachments may outlive
+/// it.
+class ProviderReuse
+{
+public:
+    explicit ProviderReuse(QString cacheFolder = defaultCacheFolder());
+    static QString defaultCacheFolder();
+
+    /// Prepares one command in the initialized root module `command.folder`. `tofu` is the OpenTofu or
+    /// Terraform program that the command is, or starts. An error, with an ID "reuse.…", is the reason to run
+    /// the command unchanged. This blocks without running an event loop, usually for milliseconds.
+    Result<Attachment> attach(const process::Command &command, const QString &tofu);
+
+private:
+    QString m_cacheFolder;
+    QHash<QByteArray, Result<Schema>> m_schemas; ///< by the package's checksum
+    std::shared_ptr<std::atomic_bool> m_anyFailed = std::make_shared<std::atomic_bool>(false);
+};
+
+} // namespace csis::providers

@@ -1,0 +1,17 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/providers/rootmodule.h"
+#include "workers/process/command.h"
+
+namespace csis::providers {
+
+/// The directory that `init` has filled, which is usually .terraform.
+QString dataFolder(const process::Command &command);
+
+/// Reads the saved plan that the command names, or else the configuration and the state. A state that is not
+/// a plain local file is read with `tofu state pull`. Errors: "reuse.command", "reuse.syntax", "reuse.state".
+Result<RootModule> readRootModule(const process::Command &command, const QString &tofu);
+
+} // namespace csis::providers
