@@ -307,6 +307,14 @@ def serve(options, say):
         return EXIT_NO_MOTO
 
     class Quiet(WSGIRequestHandler):
+        # Headers and body leave in one write. The Go SDK sometimes loses a body that comes later, and repeats the request.
+        wbufsize = 65536
+
+        def handle_expect_100(self):
+            accepted = super().handle_expect_100()
+            self.wfile.flush()
+            return accepted
+
         def log(self, *_):
             pass
 
@@ -349,7 +357,9 @@ def serve(options, say):
 
 def wait_for_end(sandbox, parent, say):
     while True:
-        received = signal.sigtimedwait(STOP_SIGNALS | {signal.SIGHUP}, 0.25)
+        # If a suspended process resumes after its timeout, sigtimedwait() reports a signal that nobody sent.
+        time.sleep(0.1)
+        received = signal.sigtimedwait(STOP_SIGNALS | {signal.SIGHUP}, 0)
         if received and received.si_signo in STOP_SIGNALS:
             say(f"stopped by {signal.Signals(received.si_signo).name}")
             return

@@ -102,6 +102,11 @@ def seeded(python, folder):
         check_equal(found(ec2(endpoint, "DescribeVpcs"), "vpcId"), {"vpc-11111111", "vpc-22222222"}, "the networks after a reset")
 
         ec2(endpoint, "CreateVolume", Size=5, AvailabilityZone="us-east-2a")
+        os.kill(ready["pid"], signal.SIGSTOP)
+        time.sleep(0.5)
+        os.kill(ready["pid"], signal.SIGCONT)
+        time.sleep(0.5)
+        check(found(ec2(endpoint, "DescribeVolumes"), "volumeId"), "a suspended sandbox forgets its volumes")
         os.kill(ready["pid"], signal.SIGHUP)
         eventually(lambda: not found(ec2(endpoint, "DescribeVolumes"), "volumeId"), "SIGHUP resets nothing")
         check("subnet-11111111" in found(ec2(endpoint, "DescribeSubnets"), "subnetId"), "SIGHUP does not seed")
