@@ -47,7 +47,7 @@ endforeach()
 function(csis_set_test_environment directory)
   get_property(tests DIRECTORY ${directory} PROPERTY TESTS)
   set_property(TEST ${tests} DIRECTORY ${directory} APPEND PROPERTY ENVIRONMENT
-    AWS_EC2_METADATA_DISABLED=true CHECKPOINT_DISABLE=1 GOGC=400)
+    AWS_EC2_METADATA_DISABLED=true CHECKPOINT_DISABLE=1 GOGC=400 XDG_STATE_HOME=${CMAKE_BINARY_DIR}/state)
   get_property(children DIRECTORY ${directory} PROPERTY SUBDIRECTORIES)
   foreach(child ${children})
     csis_set_test_environment(${child})

@@ -40,14 +40,14 @@ QStringList causeIn(const QString &output)
     return error >= 0 ? lines.mid(0, shown) : lines.last(qMin(shown, lines.size()));
 }
 
-QString nextStepAfter(const QString &title, const QString &output)
+QString nextStepAfter(events::StepKind kind, const QString &output)
 {
     if (output.contains("acquiring the state lock"_L1))
         return tr("Wait for the other run. If it was killed, run `tofu force-unlock ID` in the root module's "
                   "directory under _private.");
-    if (title == "init"_L1 && output.contains("-upgrade"_L1))
+    if (kind == events::StepKind::Init && output.contains("-upgrade"_L1))
         return tr("Run again with --upgrade-providers.");
-    if (title == "apply"_L1)
+    if (kind == events::StepKind::Apply)
         return tr("Fix the cause and apply again. The next run continues from what was completed.");
     return tr("Fix the cause and run again.");
 }
@@ -84,128 +84,136 @@ void TerminalView::drawStatus() const
         complainRaw(clearLine + printable(parts.join(u" | "_s)).left(terminalWidth() - 1));
 }
 
-void TerminalView::event(const QJsonObject &event)
+void TerminalView::take(const events::StepsPlanned &planned)
 {
-    const QString name = event["event"_L1].toString();
-    const QString root = event["root"_L1].toString();
-    const QString step = event["step"_L1].toString();
-    if (name == "run-started"_L1) {
-        m_run = event;
-    } else if (name == "plan-of-run"_L1) {
-        for (const QJsonValue entry : event["steps"_L1].toArray())
-            m_steps.insert(entry["id"_L1].toString(), entry.toObject());
-    } else if (name == "step-started"_L1) {
-        stepStarted(m_steps.value(step));
-    } else if (name == "step-finished"_L1) {
-        stepFinished(m_steps.value(step), event);
-    } else if (name == "output"_L1) {
-        showOutput(step, event["text"_L1].toString());
-    } else if (name == "plan"_L1) {
-        m_counts.insert(root, event["counts"_L1].toObject());
-    } else if (name == "gate"_L1) {
-        showPlan(event);
-    } else if (name == "ask"_L1) {
-        line({});
-        complainRaw(printable(tr("Apply the changes to %1? Type yes to continue:").arg(root)) + u' ');
-    } else if (name == "resources"_L1 && m_applied.contains(root)) {
-        for (const QJsonValue resource : event["resources"_L1].toArray())
-            m_resources.append(u"  %1 %2 %3  %4"_s.arg(resource["kind"_L1].toString().leftJustified(8),
-                                                       resource["name"_L1].toString().leftJustified(16),
-                                                       resource["id"_L1].toString(),
-                                                       resource["address"_L1].toString()));
-    } else if (name == "run-finished"_L1) {
-        showSummary(event);
-    }
+    for (const events::Step &step : planned.steps)
+        m_steps.insert(step.id, step);
 }
 
-void TerminalView::stepStarted(const QJsonObject &step)
+void TerminalView::take(const events::StepStarted &started)
 {
-    if (!step.contains("parent"_L1))
+    const events::Step step = m_steps.value(started.step);
+    if (step.parent.isEmpty())
         return;
-    m_status.insert(step["root"_L1].toString(), step["title"_L1].toString() + u'…');
+    m_status.insert(step.root, step.title + u'…');
     if (!m_redraws)
-        line(step["root"_L1].toString() + u": "_s + step["title"_L1].toString());
+        line(step.root + u": "_s + step.title);
     drawStatus();
 }
 
-void TerminalView::stepFinished(const QJsonObject &step, const QJsonObject &event)
+void TerminalView::take(const events::StepFinished &finished)
 {
-    if (!step.contains("parent"_L1) || event.contains("skipped"_L1))
+    const events::Step step = m_steps.value(finished.step);
+    if (step.parent.isEmpty() || finished.skipped)
         return;
-    const QString root = step["root"_L1].toString();
-    m_status.remove(root);
-    if (event["exit"_L1].toInt() != 0) {
+    m_status.remove(step.root);
+    if (finished.exit != 0) {
         if (m_failedStep.isEmpty())
-            m_failedStep = step["id"_L1].toString();
-    } else if (step["title"_L1].toString() == "apply"_L1) {
-        m_applied.append(root);
-        line(tr("%1: applied in %2 s").arg(root, QString::number(event["duration"_L1].toInt() / 1000)),
+            m_failedStep = step.id;
+    } else if (step.kind == events::StepKind::Apply) {
+        m_applied.append(step.root);
+        line(tr("%1: applied in %2 s").arg(step.root, QString::number(finished.duration.value_or(0) / 1000)),
              Color::Green);
     }
     drawStatus();
 }
 
-void TerminalView::showOutput(const QString &step, const QString &text)
+void TerminalView::take(const events::Output &output)
 {
     constexpr qsizetype kept = 65536;
-    m_output.insert(step, (m_output.value(step) + text).right(kept));
-    const QString latest = printable(text).trimmed().section(u'\n', -1);
-    const QJsonObject running = m_steps.value(step);
-    if (m_status.size() != 1 || latest.isEmpty() || running["title"_L1].toString() == "plan"_L1)
+    m_output.insert(output.step, (m_output.value(output.step) + output.text).right(kept));
+    const QString latest = printable(output.text).trimmed().section(u'\n', -1);
+    const events::Step step = m_steps.value(output.step);
+    if (m_status.size() != 1 || latest.isEmpty() || step.kind == events::StepKind::Plan ||
+        step.kind == events::StepKind::Apply)
         return;
-    m_status.first() = running["title"_L1].toString() + u"… "_s + latest;
+    m_status.first() = step.title + u"… "_s + latest;
     drawStatus();
 }
 
-void TerminalView::showPlan(const QJsonObject &gate)
+void TerminalView::take(const events::ResourceProgress &progress)
 {
-    const QString root = gate["root"_L1].toString();
-    if (gate["unchanged"_L1].toBool()) {
-        line(tr("%1: no changes").arg(root));
-        return;
+    using enum events::ResourceProgress::State;
+    auto &[done, planned] = m_operations[progress.root];
+    done += progress.state == Done && progress.action != events::ResourceProgress::Action::Import ? 1 : 0;
+    const QString count = u"%1/%2"_s.arg(done).arg(std::max(done, planned));
+    const auto action = std::size_t(progress.action);
+    const std::array running{tr("creating"), tr("updating"), tr("destroying"), tr("importing")};
+    const std::array completed{tr("created"), tr("updated"), tr("destroyed"), tr("imported")};
+    const QString elapsed = progress.elapsed.isEmpty() ? QString() : u" (%1)"_s.arg(progress.elapsed);
+    if (progress.state == Running) {
+        m_status.insert(progress.root,
+                        u"%1 %2%3 %4"_s.arg(count, running.at(action), elapsed, progress.address));
+    } else if (progress.state == Done) {
+        line(u"  %1 %2 %3%4"_s.arg(count, completed.at(action), progress.address, elapsed));
+        m_status.insert(progress.root, count + u'…');
+    } else {
+        line(u"  "_s + tr("not finished: %1").arg(progress.address), Color::Red);
     }
-    m_changed.append(root);
-    const auto count = [&](QLatin1StringView key) {
-        return QString::number(m_counts.value(root).value(key).toInt());
-    };
-    line({});
-    line(tr("%1: %2 to add, %3 to change, %4 to replace, %5 to destroy")
-             .arg(root, count("create"_L1), count("update"_L1), count("replace"_L1), count("destroy"_L1)),
-         Color::Bold);
-    for (const QJsonValue change : gate["changes"_L1].toArray())
-        showChange(change.toObject());
-    for (const QJsonValue effect : gate["sideEffects"_L1].toArray())
-        line(u"    ! "_s + effect["text"_L1].toString(),
-             effect["destroysData"_L1].toBool() ? Color::Red : Color::Yellow);
-    const bool passed = gate["verdict"_L1].toString() == "passed"_L1;
-    line(u"  "_s + (passed ? tr("Gate: passed") : tr("Gate: blocked")), passed ? Color::Green : Color::Red);
-    for (const QJsonValue error : gate["errors"_L1].toArray())
-        line(u"  "_s + error.toString());
+    drawStatus();
 }
 
-void TerminalView::showChange(const QJsonObject &change)
+void TerminalView::take(const events::Gate &gate)
 {
-    const QJsonArray actions = change["actions"_L1].toArray();
-    if (actions.contains(u"read"_s))
+    if (gate.unchanged) {
+        line(tr("%1: no changes").arg(gate.root));
         return;
-    const bool creates = actions.contains(u"create"_s);
-    const bool destroys = actions.contains(u"delete"_s);
+    }
+    m_changed.append(gate.root);
+    const events::Counts counts = gate.counts.value_or(events::Counts());
+    m_operations.insert(gate.root, {0, counts.create + counts.update + 2 * counts.replace + counts.destroy});
+    line({});
+    line(tr("%1: %2 to add, %3 to change, %4 to replace, %5 to destroy")
+             .arg(gate.root, QString::number(counts.create), QString::number(counts.update),
+                  QString::number(counts.replace), QString::number(counts.destroy)),
+         Color::Bold);
+    for (const events::Change &change : gate.changes)
+        showChange(change);
+    for (const events::SideEffect &effect : gate.sideEffects)
+        line(u"    ! "_s + effect.text, effect.destroysData ? Color::Red : Color::Yellow);
+    line(u"  "_s + (gate.passed() ? tr("Gate: passed") : tr("Gate: blocked")),
+         gate.passed() ? Color::Green : Color::Red);
+    for (const gate::Block &block : gate.blocks)
+        line(u"  "_s + block.message);
+}
+
+void TerminalView::showChange(const events::Change &change)
+{
+    if (change.actions.contains("read"_L1))
+        return;
+    const bool creates = change.actions.contains("create"_L1);
+    const bool destroys = change.destroys();
     const QString sign = creates && destroys ? u"-/+"_s : creates ? u"+"_s : destroys ? u"-"_s : u"~"_s;
-    line(sign.rightJustified(5) + u' ' + change["address"_L1].toString(), destroys  ? Color::Red
-                                                                          : creates ? Color::Green
-                                                                                    : Color::Yellow);
-    QStringList notes{change["declaredBy"_L1].toString(), change["explanation"_L1].toString()};
-    if (change.contains("previousAddress"_L1))
-        notes.append(tr("moved from %1").arg(change["previousAddress"_L1].toString()));
-    for (const QJsonValue loss : change["losses"_L1].toArray())
-        notes.append(loss["why"_L1].toString(loss["text"_L1].toString()));
+    line(sign.rightJustified(5) + u' ' + change.address, destroys  ? Color::Red
+                                                         : creates ? Color::Green
+                                                                   : Color::Yellow);
+    QStringList notes{change.declaredBy, change.explanation};
+    if (!change.previousAddress.isEmpty())
+        notes.append(tr("moved from %1").arg(change.previousAddress));
+    for (const gate::Loss &loss : change.losses)
+        notes.append(loss.why.isEmpty() ? loss.text : loss.why);
     for (const QString &note : std::as_const(notes)) {
         if (!note.isEmpty())
             line(u"        "_s + note);
     }
 }
 
-void TerminalView::showSummary(const QJsonObject &event)
+void TerminalView::take(const events::Ask &ask)
+{
+    line({});
+    complainRaw(printable(tr("Apply the changes to %1? Type yes to continue:").arg(ask.root)) + u' ');
+}
+
+void TerminalView::take(const events::Resources &found)
+{
+    if (!m_applied.contains(found.root))
+        return;
+    for (const events::Resources::Resource &one : found.resources)
+        m_resources.append(u"  %1 %2 %3  %4"_s.arg(one.kind.leftJustified(8), one.name.leftJustified(16),
+                                                   one.id, one.address));
+}
+
+void TerminalView::take(const events::RunFinished &finished)
 {
     m_status.clear();
     m_applied.removeDuplicates();
@@ -215,20 +223,18 @@ void TerminalView::showSummary(const QJsonObject &event)
         line(tr("Applied: %1").arg(m_applied.join(u", "_s)), Color::Bold);
     for (const QString &resource : std::as_const(m_resources))
         line(resource);
-    const QJsonValue options = m_run.value("options"_L1);
-    const QString target =
-        m_run.value("target"_L1)["kind"_L1].toString() == "sandbox"_L1 ? u" --target sandbox"_s : QString();
+    const events::RunStarted::Options &options = m_run.options;
+    const QString target = m_run.target.kind == "sandbox"_L1 ? u" --target sandbox"_s : QString();
     const QString pending = m_changed.join(u", "_s);
-    if (event["cancelled"_L1].toBool())
+    if (finished.cancelled == true)
         line(tr("Cancelled. Not applied: %1").arg(pending), Color::Yellow);
-    else if (event["exit"_L1].toInt() != 0)
-        showFailure(event);
-    else if (options["dryRun"_L1].toBool() ||
-             !(options["apply"_L1].toBool() || options["untilGate"_L1].toBool()))
+    else if (finished.exit != 0)
+        showFailure(finished);
+    else if (options.dryRun || !(options.apply || options.untilGate))
         line(
             tr("The files are generated. Run `cs-image-system plan%1` to see what would change.").arg(target),
             Color::Bold);
-    else if (!pending.isEmpty() && options["untilGate"_L1].toBool())
+    else if (!pending.isEmpty() && options.untilGate)
         line(tr("Changes are planned for %1. Run `cs-image-system review` for the details, or `apply%2` to "
                 "make them.")
                  .arg(pending, target),
@@ -241,26 +247,25 @@ void TerminalView::showSummary(const QJsonObject &event)
         line(tr("No changes."), Color::Green);
 }
 
-void TerminalView::showFailure(const QJsonObject &event)
+void TerminalView::showFailure(const events::RunFinished &finished)
 {
-    const QString verdict = event["verdict"_L1].toString();
-    const QJsonObject step = m_steps.value(m_failedStep);
-    if (verdict == "refused"_L1) {
+    if (finished.verdict == events::RunVerdict::Refused) {
         line(tr("Blocked. Undo the edit, or confirm it as described above."), Color::Red);
-    } else if (verdict == "stopped"_L1) {
+    } else if (finished.verdict == events::RunVerdict::Stopped) {
         line(tr("Stopped. Run again to continue."), Color::Yellow);
-    } else if (step.isEmpty()) {
-        const QString error = event["error"_L1].toString().remove("LifecycleRunError: "_L1);
-        line(m_messages.contains(error) ? tr("Failed, for the reason above.") : tr("Failed: %1").arg(error),
+    } else if (m_failedStep.isEmpty()) {
+        line(m_messages.contains(finished.reason) ? tr("Failed, for the reason above.")
+                                                  : tr("Failed: %1").arg(finished.reason),
              Color::Red);
     } else {
-        line(tr("Failed: %1 of %2").arg(step["title"_L1].toString(), step["root"_L1].toString()), Color::Red);
+        const events::Step step = m_steps.value(m_failedStep);
+        line(tr("Failed: %1 of %2").arg(step.title, step.root), Color::Red);
         for (const QString &cause : causeIn(m_output.value(m_failedStep)))
             line(u"  "_s + cause);
-        line(tr("Next: %1").arg(nextStepAfter(step["title"_L1].toString(), m_output.value(m_failedStep))));
+        line(tr("Next: %1").arg(nextStepAfter(step.kind, m_output.value(m_failedStep))));
     }
-    line(tr("Log: %1").arg(m_run.value("folder"_L1).toString() + u'/' +
-                           (step.isEmpty() ? u"events.jsonl"_s : m_failedStep + u".log"_s)));
+    line(tr("Log: %1").arg(m_run.folder + u'/' +
+                           (m_failedStep.isEmpty() ? u"events.jsonl"_s : m_failedStep + u".log"_s)));
 }
 
 } // namespace csis::cli

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "workers/runs/events.h"
+#include "core/events/events.h"
 
 #include <QHash>
 #include <QMap>
@@ -10,34 +10,40 @@
 namespace csis::cli {
 
 /// Shows a run to a person: one status line while it works, each plan with its gate result, and a summary.
-class TerminalView : public runs::EventSink
+class TerminalView
 {
 public:
     TerminalView();
 
-    void event(const QJsonObject &event) override;
     void message(const QString &text);
+
+    // For events::deliver().
+    void take(const events::RunStarted &started) { m_run = started; }
+    void take(const events::StepsPlanned &planned);
+    void take(const events::StepStarted &started);
+    void take(const events::StepFinished &finished);
+    void take(const events::Output &output);
+    void take(const events::ResourceProgress &progress);
+    void take(const events::Gate &gate);
+    void take(const events::Ask &ask);
+    void take(const events::Resources &found);
+    void take(const events::RunFinished &finished);
 
 private:
     enum class Color { None = 0, Bold = 1, Red = 31, Green = 32, Yellow = 33 };
 
     void line(const QString &text, Color color = Color::None);
     void drawStatus() const;
-    void stepStarted(const QJsonObject &step);
-    void stepFinished(const QJsonObject &step, const QJsonObject &event);
-    void showOutput(const QString &step, const QString &text);
-    void showPlan(const QJsonObject &gate);
-    void showChange(const QJsonObject &change);
-    void showSummary(const QJsonObject &event);
-    void showFailure(const QJsonObject &event);
+    void showChange(const events::Change &change);
+    void showFailure(const events::RunFinished &finished);
 
     bool m_redraws;
     bool m_colors;
-    QJsonObject m_run;
-    QHash<QString, QJsonObject> m_steps;
-    QHash<QString, QString> m_output; ///< the end of each step's output
-    QMap<QString, QString> m_status;  ///< by root module
-    QHash<QString, QJsonObject> m_counts;
+    events::RunStarted m_run;
+    QHash<QString, events::Step> m_steps;
+    QHash<QString, QString> m_output;                 ///< the end of each step's output
+    QMap<QString, QString> m_status;                  ///< by root module
+    QHash<QString, std::pair<int, int>> m_operations; ///< done and planned, by root module
     QStringList m_changed;
     QStringList m_applied;
     QStringList m_resources;

@@ -30,10 +30,6 @@ CommandController::CommandController(shell::CommandDialog *dialog, Invocation in
 void CommandController::start()
 {
     m_dialog->setRunning();
-    if (m_client.isRunning()) {
-        m_client.answer("yes\n");
-        return;
-    }
     QtConcurrent::run(desk::runEnvironment, m_invocation.preferences)
         .then(this, [this](const QProcessEnvironment &environment) {
             m_client.start(m_invocation.program, m_invocation.arguments, m_invocation.directory, environment);

@@ -199,8 +199,8 @@ void Controller::connectWindow()
         else if (!m_attached.isEmpty())
             m_desk.interruptRun(m_session.root(), m_attached);
     });
-    connect(m_window.runsPage(), &shell::RunsPage::answerGiven, this, [this](const run::Asked &asked, bool yes) {
-        m_runner.answer(run::answerLine(asked, yes));
+    connect(m_window.runsPage(), &shell::RunsPage::answerGiven, this, [this](const events::Ask &asked, bool yes) {
+        m_runner.answer(events::answerLine(asked, yes));
         m_window.runsPage()->current()->answered(yes);
     });
     connect(m_window.workspace(), &shell::Workspace::saveBytesAsked, this, &Controller::saveBytes);
@@ -258,11 +258,11 @@ void Controller::connectRunsPage()
     });
     connect(m_window.workspace(), &shell::Workspace::commandAsked, this, &Controller::runCommand);
     for (run::RunFollower *follower : {m_window.runsPage()->current(), m_window.runsPage()->past()}) {
-        connect(follower, &run::RunFollower::planMade, this, [follower](const run::PlanMade &plan) {
+        connect(follower, &run::RunFollower::planMade, this, [follower](const events::Plan &plan) {
             if (plan.path.isEmpty())
                 return;
             QtConcurrent::run(desk::readPlanDetails, plan.path).then(follower, [follower, plan](const desk::PlanDetails &details) {
-                const run::PlanMade shown = follower->state().plans.value(plan.root);
+                const events::Plan shown = follower->state().plans.value(plan.root);
                 if (shown.path == plan.path && shown.digest == plan.digest)
                     follower->setPlanDetails(plan.root, details);
             });
@@ -296,6 +296,7 @@ void Controller::showTerraformFolder()
         offerSandbox();
         connect(workspace, &shell::Workspace::projectChanged, created, offerSandbox);
         connect(created->logPanel(), &log::LogPanel::saveAsked, this, &Controller::saveBytes);
+        connect(created->review(), &run::ReviewPanel::saveAsked, this, &Controller::saveBytes);
         connect(m_window.preferencesUi(), &shell::PreferencesUi::forgetAsked, m_stateless.get(), &StatelessController::loadFolders);
         // During an apply the window stays open, and because it has no parent, Studio keeps running.
         connect(&m_window, &shell::MainWindow::closing, created, &QWidget::close);

@@ -135,8 +135,6 @@ void Controller::connectDesk()
         if (root == m_session.root())
             m_window.editPage()->preview()->setCommitted(nullptr, message);
     });
-    connect(m_window.runsPage(), &shell::RunsPage::attributesAsked, &m_desk, &Desk::readAttributes);
-    connect(&m_desk, &Desk::attributesRead, m_window.runsPage(), &shell::RunsPage::setAttributes);
     connect(m_window.runsPage()->view()->history(), &run::HistoryView::folderAsked, this, [](const QString &folder) { QDesktopServices::openUrl(QUrl::fromLocalFile(folder)); });
     connectHistory();
 }

@@ -9,8 +9,6 @@
 #include <QApplication>
 #include <QtConcurrentRun>
 
-using namespace Qt::StringLiterals;
-
 namespace csis::studio {
 
 StatelessController::StatelessController(Context context) : m_context(std::move(context))
@@ -26,12 +24,15 @@ StatelessController::StatelessController(Context context) : m_context(std::move(
         if (m_stopAsked)
             m_client.stop();
     });
-    connect(&m_client, &RunClient::output, this, [this](const QByteArray &bytes) { m_output += bytes; });
-    connect(&m_client, &RunClient::errorOutput, this, [this](const QByteArray &bytes) {
-        m_log += bytes;
-        m_window.logDocument()->feed(bytes);
+    connect(&m_window, &FolderWindow::answerGiven, this, [this](const events::Ask &question, bool yes) {
+        if (yes)
+            rememberFolder();
+        m_client.answer(events::answerLine(question, yes));
     });
-    connect(&m_client, &RunClient::finished, this, &StatelessController::finish);
+    connect(&m_client, &RunClient::output, &m_window, &FolderWindow::feedOutput);
+    connect(&m_client, &RunClient::errorOutput, m_window.follower(), &run::RunFollower::feedError);
+    connect(&m_client, &RunClient::finished, m_window.follower(), &run::RunFollower::childEnded);
+    connect(m_window.follower(), &run::RunFollower::finished, this, &StatelessController::finish);
     connect(&m_client, &RunClient::failedToStart, this,
             [this](const QString &message) { fail(tr("Cannot start cs-image-system: %1").arg(message)); });
     loadFolders();
@@ -50,8 +51,6 @@ void StatelessController::start(desk::StatelessAction action, const desk::Statel
 {
     m_options = options;
     m_stopAsked = false;
-    if (action == desk::StatelessAction::Apply)
-        rememberFolder();
     QtConcurrent::run(desk::statelessEnvironment, options, m_context.preferences())
         .then(this, [this, action](const Result<QProcessEnvironment> &environment) {
             const QString program = m_context.program();
@@ -61,33 +60,25 @@ void StatelessController::start(desk::StatelessAction action, const desk::Statel
                 fail(environment.error().message);
             else if (program.isEmpty())
                 fail(tr("Cannot find cs-image-system. Install it next to Studio or on PATH."));
-            else if (!m_approvalDirectory.isValid())
-                fail(tr("Cannot create a temporary directory: %1").arg(m_approvalDirectory.errorString()));
             else
-                m_client.start(program,
-                               m_options.arguments(action, m_approvalDirectory.filePath(u"approval"_s)),
-                               m_options.folder, *environment);
+                m_client.start(program, m_options.arguments(action), m_options.folder, *environment);
         });
 }
 
-void StatelessController::finish(int exitCode)
+void StatelessController::finish()
 {
-    QtConcurrent::run(desk::parseStatelessReport, std::exchange(m_output, {}), std::exchange(m_log, {}))
-        .then(this, [this, exitCode](desk::StatelessReport report) {
-            if (exitCode <= 0 || report.error.isEmpty())
-                report.error = tr("cs-image-system ended without a result.");
-            // A mistyped estate finds no resources, and must not replace the remembered name.
-            if (report.plan && (report.plan->known > 0 || !m_folders.contains(m_options.folder)))
-                rememberFolder();
-            m_window.finishRun(exitCode, report);
-            if (!m_window.isBusy() && m_context.preferences().notify)
-                QApplication::alert(&m_window);
-        });
+    // A mistyped estate finds no resources, and must not replace the remembered name.
+    if (const std::optional<events::Estate> &estate = m_window.follower()->review().estate();
+        estate && (estate->known > 0 || !m_folders.contains(m_options.folder)))
+        rememberFolder();
+    if (!m_window.isBusy() && m_context.preferences().notify)
+        QApplication::alert(&m_window);
 }
 
 void StatelessController::fail(const QString &message)
 {
-    m_window.finishRun(1, {{}, {}, message});
+    m_window.follower()->feedError(message.toUtf8());
+    m_window.follower()->childEnded(1, m_stopAsked);
 }
 
 void StatelessController::rememberFolder()

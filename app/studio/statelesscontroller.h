@@ -6,8 +6,6 @@
 #include "widgets/stateless/folderwindow.h"
 #include "workers/live/runclient.h"
 
-#include <QTemporaryDir>
-
 namespace csis::studio {
 
 /// Owns the Terraform folder window and runs `cs-image-system stateless` for it.
@@ -30,18 +28,15 @@ public:
 
 private:
     void start(desk::StatelessAction action, const desk::StatelessOptions &options);
-    void finish(int exitCode);
+    void finish();
     void fail(const QString &message);
     void rememberFolder();
 
     Context m_context;
     stateless::FolderWindow m_window;
-    QTemporaryDir m_approvalDirectory;
     live::RunClient m_client;
     desk::StatelessOptions m_options;
     QVariantMap m_folders;
-    QByteArray m_output;
-    QByteArray m_log;
     bool m_stopAsked = false;
 };
 

@@ -140,4 +140,30 @@ QByteArray bootstrapRoot(const BootstrapInputs &inputs, const model::AwsRuntime 
     return hcl::write(file).text;
 }
 
+QList<terraform::SourcedStep> bootstrapSteps(const config::Configuration &configuration,
+                                             const model::AwsRuntime &runtime, bool applies)
+{
+    terraform::GatedRoot root;
+    const model::Builder *builder = configuration.defaultBuilder(config::BuilderClass::Instance);
+    setTool(root, configuration, builder ? *builder : runtime);
+    root.appended = {u"-no-color"_s};
+    root.sanctions = {{u"module.bootstrap.aws_iam_role_policy.buckets"_s,
+                       u"no instance uses these buckets any more"_s,
+                       {}}};
+    root.guards = true;
+    root.mayApply = applies;
+    return terraform::gatedSequence(root);
+}
+
+gate::Guards bootstrapGuards(const BootstrapInputs &inputs, const QList<gate::GuardSanction> &allowed)
+{
+    gate::Guards guards{.account = inputs.account, .sanctions = allowed};
+    // Only a state bucket holds data. Anything else that was deleted is simply missing again.
+    for (const QLatin1StringView type : {"iam_role"_L1, "iam_role_policy"_L1, "iam_role_policy_attachment"_L1,
+                                         "iam_instance_profile"_L1, "security_group"_L1, "vpc_endpoint"_L1,
+                                         "s3_bucket_versioning"_L1, "s3_bucket_public_access_block"_L1})
+        guards.sanctions.append({u"module.bootstrap.aws_"_s + type, u"recreate"_s, u"it holds no data"_s});
+    return guards;
+}
+
 } // namespace csis::aws

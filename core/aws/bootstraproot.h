@@ -3,6 +3,8 @@
 #pragma once
 
 #include "core/config/configuration.h"
+#include "core/gate/guards.h"
+#include "core/terraform/gated.h"
 
 namespace csis::aws {
 
@@ -35,5 +37,10 @@ void keepManaged(BootstrapInputs &missing, const BootstrapInputs &needs, const Q
 
 QByteArray bootstrapRoot(const BootstrapInputs &inputs, const model::AwsRuntime &runtime,
                          const QString &moduleSource);
+
+/// The commands of the root module, up to the gate or the apply.
+QList<terraform::SourcedStep> bootstrapSteps(const config::Configuration &configuration,
+                                             const model::AwsRuntime &runtime, bool applies);
+gate::Guards bootstrapGuards(const BootstrapInputs &inputs, const QList<gate::GuardSanction> &allowed);
 
 } // namespace csis::aws

@@ -164,6 +164,8 @@ void detach(terraform::GatedRoot &gated, terraform::RootResult &result, const Sc
                                     mount.storage, u"--mount-point"_s, mount.mountPoint, u"--workdir"_s, workdir},
                                    QCoreApplication::translate("csis::aws", "The storage is unmounted before it is detached: %1.").arg(reason)),
              why});
+        gated.beforeApply.last().step.item = instance.name;
+        gated.beforeApply.last().step.storage = mount.storage;
         gated.unmounted.append({instance.name + u':' + mount.storage, why});
         result.unmounts.insert(gated.unmounted.last().first, instance.launchedRun);
         if (mount.type == "ebs"_L1) {

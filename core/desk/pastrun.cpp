@@ -2,9 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/desk/pastrun.h"
 
-#include <QJsonArray>
-#include <QJsonDocument>
-#include <QJsonObject>
+#include "core/events/codec.h"
 
 #include <algorithm>
 
@@ -15,86 +13,57 @@ namespace {
 
 constexpr qsizetype mostLooked = 5; // older runs say little of how long the next one takes
 
-void takeStarted(PastRun &run, const QJsonObject &event)
-{
-    run.id = event["run"_L1].toString();
-    run.started = QDateTime::fromString(event["t"_L1].toString(), Qt::ISODateWithMs);
-    const QJsonArray lifecycles = event["lifecycles"_L1].toArray();
-    for (const QJsonValue &name : lifecycles)
-        run.lifecycles.append(name.toString());
-    run.target = event["target"_L1]["kind"_L1].toString();
-    const QJsonObject options = event["options"_L1].toObject();
-    run.dryRun = options["dryRun"_L1].toBool(true);
-    run.untilGate = options["untilGate"_L1].toBool();
-    run.apply = options["apply"_L1].toBool();
-    run.folder = event["folder"_L1].toString();
-    run.pid = event["pid"_L1].toInteger();
-}
+struct PastRunReader {
+    PastRun run;
 
-void takeSteps(PastRun &run, const QJsonObject &event)
-{
-    const QJsonArray steps = event["steps"_L1].toArray();
-    for (const QJsonValue &step : steps) {
-        run.steps.append({step["id"_L1].toString(), step["title"_L1].toString(), step["lifecycle"_L1].toString(),
-                          step["root"_L1].toString()});
+    void take(const events::RunStarted &started)
+    {
+        run.kind = started.kind;
+        run.lifecycles = started.lifecycles;
+        run.target = started.target.kind;
+        run.dryRun = started.options.dryRun;
+        run.untilGate = started.options.untilGate;
+        run.apply = started.options.apply;
+        run.folder = started.folder;
+        run.pid = started.pid;
     }
-}
-
-void takeFinished(PastRun &run, const QJsonObject &event)
-{
-    const QString id = event["step"_L1].toString();
-    auto step = std::ranges::find(run.steps, id, &PastStep::id);
-    if (step == run.steps.end()) {
-        run.steps.append({id, id, {}, {}});
-        step = run.steps.end() - 1;
+    void take(const events::StepsPlanned &planned)
+    {
+        for (const events::Step &step : planned.steps)
+            run.steps.append({step.id, step.title, step.lifecycle, step.root});
     }
-    step->skipped = event.contains("skipped"_L1);
-    step->exit = event["exit"_L1].toInt();
-    if (event.contains("duration"_L1))
-        step->seconds = event["duration"_L1].toDouble() / 1000;
-}
-
-void take(PastRun &run, const QJsonObject &event)
-{
-    const QString name = event["event"_L1].toString();
-    if (name == "run-started"_L1) {
-        takeStarted(run, event);
-    } else if (name == "plan-of-run"_L1) {
-        takeSteps(run, event);
-    } else if (name == "step-finished"_L1) {
-        takeFinished(run, event);
-    } else if (name == "plan"_L1) {
-        const QJsonObject counts = event["counts"_L1].toObject();
-        run.plans.insert(event["root"_L1].toString(), {counts["create"_L1].toInt(), counts["update"_L1].toInt(),
-                                                       counts["replace"_L1].toInt(), counts["destroy"_L1].toInt()});
-    } else if (name == "gate"_L1) {
-        run.gates.insert(event["root"_L1].toString(), event["verdict"_L1].toString());
-    } else if (name == "run-finished"_L1) {
-        run.verdict = event["cancelled"_L1].toBool() && event["verdict"_L1] != "refused"_L1 ? u"cancelled"_s : event["verdict"_L1].toString();
-        run.seconds = event["duration"_L1].toDouble() / 1000;
+    void take(const events::StepFinished &finished)
+    {
+        const auto known = std::ranges::find(run.steps, finished.step, &PastStep::id);
+        PastStep &step = known != run.steps.end() ? *known : run.steps.emplace_back(finished.step, finished.step);
+        step.skipped = finished.skipped.has_value();
+        step.exit = finished.exit.value_or(0);
+        if (finished.duration)
+            step.seconds = double(*finished.duration) / 1000;
     }
-}
+    void take(const events::Plan &plan) { run.plans.insert(plan.root, plan.counts); }
+    void take(const events::Gate &gate) { run.gates.insert(gate.root, gate::outcomeName(gate.verdict)); }
+    void take(const events::RunFinished &finished)
+    {
+        const bool cancelled = finished.cancelled == true && finished.verdict != events::RunVerdict::Refused;
+        run.verdict = cancelled ? u"cancelled"_s : events::verdictName(finished.verdict);
+        run.seconds = double(finished.duration.value_or(0)) / 1000;
+    }
+};
 
 } // namespace
 
 std::optional<PastRun> readPastRun(QByteArrayView lines)
 {
-    PastRun run;
-    qsizetype begin = 0;
-    while (begin < lines.size()) {
-        qsizetype end = lines.indexOf('\n', begin);
-        if (end < 0)
-            end = lines.size();
-        const QByteArrayView line = lines.sliced(begin, end - begin);
-        begin = end + 1;
-        // Output is most of a run and says nothing here; its text cannot hold this bare key, quotes are escaped in it.
-        if (line.isEmpty() || line.contains("\"event\":\"output\""))
-            continue;
-        const QJsonDocument document = QJsonDocument::fromJson(QByteArray::fromRawData(line.data(), line.size()));
-        if (document.isObject())
-            take(run, document.object());
+    PastRunReader reader;
+    for (const events::Event &event : events::Decoder(events::Decoder::WithoutOutput).feed(lines.toByteArray() + '\n')) {
+        if (event.as<events::RunStarted>()) {
+            reader.run.id = event.run;
+            reader.run.started = QDateTime::fromString(event.time, Qt::ISODateWithMs);
+        }
+        events::deliver(event, reader);
     }
-    return run.id.isEmpty() ? std::nullopt : std::optional(run);
+    return reader.run.id.isEmpty() ? std::nullopt : std::optional(reader.run);
 }
 
 QHash<QString, double> expectedSteps(const QList<PastRun> &runs, bool dryRun, const QString &target)

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/events/events.h"
+
 #include <QByteArrayView>
 #include <QDateTime>
 #include <QHash>
@@ -25,17 +27,10 @@ struct PastStep {
     bool skipped = false;
 };
 
-struct PastPlan {
-    int create = 0;
-    int update = 0;
-    int replace = 0;
-    int destroy = 0;
-    friend bool operator==(const PastPlan &, const PastPlan &) = default;
-};
-
 /// A run as its folder tells it (docs/reference/events.md).
 struct PastRun {
     QString id;
+    events::RunKind kind = events::RunKind::Project;
     QString folder;
     QDateTime started;
     QStringList lifecycles;
@@ -47,7 +42,7 @@ struct PastRun {
     QString verdict;     ///< of run-finished; empty when it was not told
     double seconds = -1; ///< how long it took
     QList<PastStep> steps;
-    QMap<QString, PastPlan> plans; ///< by root
+    QMap<QString, events::Counts> plans; ///< by root
     QMap<QString, QString> gates;  ///< root -> verdict
     bool going = false;            ///< its process still lives (said by who looks at the computer)
 };

@@ -2,13 +2,17 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/gate/attributes.h"
+#include "core/events/events.h"
 #include "core/model/item.h"
 
 #include <QDateTime>
 #include <QMap>
 
 namespace csis::desk {
+
+/// The kind of an item that is a single resource, named by its address. Runs without a project have only
+/// these.
+inline constexpr QLatin1StringView resourceKind{"resources"};
 
 /// Ordered from the most to the least destructive.
 enum class ReviewAction { Destroy, Replace, Forget, Update, Create, Import, Move };
@@ -18,6 +22,8 @@ struct ResourceChange
     QString address;
     ReviewAction action = ReviewAction::Update;
     QList<gate::Attribute> attributes;
+    QString id = {};
+    std::optional<events::ResourceProgress> progress = {}; ///< once the apply has reached it
 };
 
 /// The planned changes of one storage or instance. `item.kind` is empty for a root module's shared resources.
@@ -30,16 +36,20 @@ struct ItemChanges
     QStringList notes; ///< side effects, outages, and why a deletion is allowed
     bool blocked = false;
     bool destroysData = false;
+    bool widensAccess = false; ///< and nothing in a configuration vouches for that
     bool applied = false;
+
+    qsizetype finishedResources() const
+    {
+        return std::ranges::count_if(resources, [this](const ResourceChange &one) {
+            return applied || (one.progress && one.progress->state == events::ResourceProgress::State::Done);
+        });
+    }
 };
 
-/// An action that resolves a block.
-struct Remedy
+/// A remedy with its title and subject.
+struct Remedy : gate::Remedy
 {
-    enum class Kind { RunAgain, ReplaceInstance, ConfirmUnmount, ShowItem };
-    Kind kind = Kind::RunAgain;
-    QString title;
-    QStringList arguments = {}; ///< extra flags for the same run
     model::ItemRef item = {};
     QString storage = {}; ///< the storage to unmount from `item`
     friend bool operator==(const Remedy &, const Remedy &) = default;
@@ -88,6 +98,7 @@ struct Review
     };
 
     QString run;
+    events::RunKind kind = events::RunKind::Project;
     QDateTime started;
     Status status = Status::None;
     bool sandbox = false;
@@ -98,6 +109,8 @@ struct Review
     QList<ResourceDrift> drift;
     QList<DeployedResource> resources;
     QStringList notes; ///< the status of each root module, in sentences
+    QStringList warnings;
+    QList<events::Gate> gates;
     QMap<QString, QString>
         approvable;       ///< root module -> digest of its plan, which passed the gate and awaits an answer
     bool loading = false; ///< attribute changes are still being read
@@ -107,8 +120,8 @@ struct Review
     {
         QStringList names;
         for (const ItemChanges &changes : items) {
-            if (changes.destroysData && approvable.contains(changes.root))
-                names.append(changes.item.name);
+            if ((changes.destroysData || changes.widensAccess) && approvable.contains(changes.root))
+                names.append(changes.item.kind == resourceKind ? changes.root : changes.item.name);
         }
         names.removeDuplicates();
         return names;

@@ -3,17 +3,8 @@
 #pragma once
 
 #include "core/config/configuration.h"
-#include "core/desk/plandetails.h"
-#include "core/desk/review.h"
+#include "core/desk/gatereview.h"
 #include "core/meta/records.h"
-
-#include <QCoreApplication>
-#include <QHash>
-#include <QJsonArray>
-#include <QJsonObject>
-#include <QMap>
-
-#include <optional>
 
 namespace csis::desk {
 
@@ -23,51 +14,56 @@ class ReviewBuilder
     Q_DECLARE_TR_FUNCTIONS(csis::desk::ReviewBuilder)
 public:
     /// Returns true if the event may have changed the review.
-    bool addEvent(const QJsonObject &event);
+    bool addEvent(const events::Event &event);
     void setPlanDetails(const QString &root, const PlanDetails &details);
-    /// Resource addresses contain HCL labels. This supplies the YAML names they were derived from.
+    /// Supplies the YAML names of the items.
     void addNames(const config::Configuration &configuration, const meta::MetaState &state);
     /// Call when the process has exited. It matters if the run never sent `run-finished`.
     void processEnded(bool stoppedByUser, const QString &errorOutput);
 
     /// The path of each root module's plan JSON.
     QMap<QString, QString> planFiles() const;
-    /// False if the resource differs from its state only by provider normalisation.
-    bool isRealDrift(const QString &root, const QString &address) const;
+    const events::RunStarted &started() const { return m_started; }
+    /// Only a stateless run has one.
+    const std::optional<events::Estate> &estate() const { return m_estate; }
     Review build() const;
 
+    // For events::deliver().
+    void take(const events::RunStarted &started);
+    void take(const events::RunFinished &finished) { m_finished = finished; }
+    void take(const Diagnostic &diagnostic);
+    void take(const events::TargetChecked &target);
+    void take(const events::Blocked &blocked);
+    void take(const events::Note &note) { m_warnings.append(note.text); }
+    void take(const events::StepsPlanned &planned);
+    void take(const events::StepFinished &finished);
+    void take(const events::ResourceProgress &progress);
+    void take(const events::Waiting &waiting) { m_roots[waiting.root].waitsFor = waiting.producers; }
+    void take(const events::Estate &estate);
+    void take(const events::Plan &plan);
+    void take(const events::Gate &gate) { m_roots[gate.root].gate = gate; }
+    void take(const events::Ask &ask);
+    void take(const events::Answer &answer);
+    void take(const events::Resources &found) { m_roots[found.root].resources = found.resources; }
+
 private:
-    struct RootModule
-    {
-        QJsonObject plan;
-        QJsonObject gate;
-        QJsonArray resources;
-        QStringList waitsFor;
-        std::optional<PlanDetails> details;
-        QString answer;
-        bool asked = false;
-        bool applied = false;
-    };
-
-    void addName(const QString &kind, const QString &name);
-    bool finishStep(const QJsonObject &event);
-    bool addRootEvent(const QString &type, const QJsonObject &event);
-    model::ItemRef itemAt(const QString &address, const QString &root) const;
-    QList<ItemChanges> itemsOf(const QString &name, const RootModule &root) const;
-    RunBlock gateBlock(const QString &name, const RootModule &root) const;
-    void addRoot(Review &review, const QString &name, const RootModule &root) const;
-    QStringList rootNotes(const Review &review) const;
+    void addRoot(Review &review, const RootReport &root) const;
+    void addEstate(Review &review) const;
+    QStringList rootNotes() const;
     Review::Status statusOf(const Review &review) const;
-    static Remedy unmountRemedy(const QString &instance, const QString &storage);
 
-    QJsonObject m_started;
-    QJsonObject m_finished;
+    QString m_run;
+    QString m_time; ///< of the first event
+    events::RunStarted m_started;
+    std::optional<events::RunFinished> m_finished;
+    std::optional<events::Estate> m_estate;
+    GateReview m_gates;
     QStringList m_accounts;
-    QMap<QString, RootModule> m_roots;
-    QHash<QString, QJsonObject> m_steps;
-    QHash<QString, QString> m_errorOutput;  ///< the end of each step's standard error
-    QHash<model::ItemRef, QString> m_names; ///< by kind and HCL label
+    QMap<QString, RootReport> m_roots;
+    QHash<QString, events::Step> m_steps;
+    QHash<QString, QString> m_errorOutput; ///< the end of each step's standard error
     QStringList m_validationErrors;
+    QStringList m_warnings;
     QList<RunBlock> m_blocks;
     QList<RunBlock> m_failures;
 };

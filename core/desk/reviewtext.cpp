@@ -112,7 +112,10 @@ QString ReviewText::explanation(const Review &review)
     case DryRunPassed:
         return tr("The files were generated and validated. Nothing was planned or applied.");
     case NoChanges:
-        return tr("The deployed resources match the configuration.");
+        if (review.kind == events::RunKind::Bootstrap)
+            return tr("Nothing is missing.");
+        return review.warnings.isEmpty() ? tr("The deployed resources match the configuration.")
+                                         : tr("There is nothing to apply, but see the notes.");
     case Planned:
         return tr("Nothing was applied.");
     case Applied:
@@ -161,7 +164,31 @@ QString ReviewText::item(const model::ItemRef &item)
 {
     if (item.kind.isEmpty())
         return tr("Shared resources of %1").arg(item.name);
+    if (item.kind == resourceKind)
+        return item.name;
     return (item.kind == "storages"_L1 ? tr("Storage %1") : tr("Instance %1")).arg(item.name);
+}
+
+QString ReviewText::progress(const events::ResourceProgress &progress)
+{
+    using enum events::ResourceProgress::State;
+    if (progress.state != Running)
+        return progress.state == Done ? tr("Done") : tr("Not finished");
+    const std::array verbs{tr("Creating…"), tr("Updating…"), tr("Destroying…"), tr("Importing…")};
+    return QString(verbs.at(std::size_t(progress.action)) + u' ' + progress.elapsed).trimmed();
+}
+
+QList<std::pair<QString, QString>> ReviewText::gateDetails(const gate::GateRecord &record)
+{
+    QList<std::pair<QString, QString>> rows{
+        {tr("Tool"), record.tool + u' ' + record.toolVersion},
+        {tr("Plan digest"), record.sha256},
+        {tr("Fingerprint"), record.fingerprint},
+        {tr("Guards"), record.guards.isEmpty() ? tr("none: only deletions were checked") : record.guards},
+        {tr("May be destroyed"), (record.whitelist.allowed + record.whitelist.declared).join(u'\n')},
+        {tr("Unmounted"), record.unmounted.join(u'\n')}};
+    rows.removeIf([](const auto &row) { return row.second.isEmpty(); });
+    return rows;
 }
 
 QString ReviewText::account(const Review &review)
@@ -225,6 +252,8 @@ QString ReviewText::markdown(const Review &review)
         parts << u"## "_s + markdownText(block.title) << markdownBlock(block.reasons.join(u'\n'), u"text"_s)
               << markdownList(advice);
     }
+    if (!review.warnings.isEmpty())
+        parts << u"## "_s + tr("Notes") << markdownList(review.warnings);
     if (!review.items.isEmpty())
         parts.append(u"## "_s + tr("Changes"));
     for (const ItemChanges &changes : review.items)

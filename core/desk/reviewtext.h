@@ -20,6 +20,10 @@ public:
     static QString total(ReviewAction action, int count);
     /// For example "Storage results".
     static QString item(const model::ItemRef &item);
+    /// For example "Creating… 10s".
+    static QString progress(const events::ResourceProgress &progress);
+    /// What the gate evaluated, as labels and values.
+    static QList<std::pair<QString, QString>> gateDetails(const gate::GateRecord &record);
     static QString account(const Review &review);
     static QString before(const gate::Attribute &attribute);
     static QString after(const gate::Attribute &attribute);

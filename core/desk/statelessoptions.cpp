@@ -56,7 +56,7 @@ Result<void> StatelessOptions::validate() const
     return {};
 }
 
-QStringList StatelessOptions::arguments(StatelessAction action, const QString &approvalFile) const
+QStringList StatelessOptions::arguments(StatelessAction action) const
 {
     using enum StatelessAction;
     QStringList list;
@@ -70,7 +70,7 @@ QStringList StatelessOptions::arguments(StatelessAction action, const QString &a
          << (action == Check  ? u"check"_s
              : action == Plan ? u"plan"_s
                               : u"apply"_s)
-         << folder << u"--json"_s;
+         << folder << (action == Check ? u"--json"_s : u"--events=-"_s);
     add("--estate"_L1, estate);
     add("--records"_L1, records);
     for (const QString &file : variableFiles)
@@ -87,7 +87,6 @@ QStringList StatelessOptions::arguments(StatelessAction action, const QString &a
         list.append(u"--report-foreign"_s);
     for (const Decision &decision : decisions)
         list.append(decisionArgument(decision));
-    add(action == Plan ? "--out"_L1 : "--approved"_L1, approvalFile);
     return list;
 }
 

@@ -43,8 +43,8 @@ public:
     QList<Decision> decisions;
 
     Result<void> validate() const;
-    /// The command line, to be run in `folder`. A plan writes `approvalFile`, and an apply requires it.
-    QStringList arguments(StatelessAction action, const QString &approvalFile) const;
+    /// The command line, to be run in `folder`. A check prints JSON; a plan and an apply print events.
+    QStringList arguments(StatelessAction action) const;
     /// What to remember for the folder. Leaves out the target, decisions, and variables, which may be secret.
     QVariantMap toSettings() const;
     static StatelessOptions fromSettings(const QVariantMap &settings);

@@ -167,19 +167,4 @@ QList<Attribute> attributesOf(const QJsonObject &entry)
     return walk.found;
 }
 
-Result<QList<Attribute>> attributesOf(const QByteArray &planJson, const QString &address)
-{
-    const auto tr = [](const char *text) { return QCoreApplication::translate("csis::gate", text); };
-    QJsonParseError error;
-    const QJsonDocument document = QJsonDocument::fromJson(planJson, &error);
-    if (!document.isObject())
-        return failure(u"gate.unreadable"_s, tr("The plan cannot be read: %1").arg(error.errorString()));
-    const QJsonArray changes = document.object().value("resource_changes"_L1).toArray();
-    for (const QJsonValue &entry : changes) {
-        if (entry["address"_L1].toString() == address)
-            return attributesOf(entry.toObject());
-    }
-    return failure(u"gate.no-change"_s, tr("The plan does not change %1").arg(address));
-}
-
 } // namespace csis::gate

@@ -27,11 +27,7 @@ struct Attribute {
     friend bool operator==(const Attribute &, const Attribute &) = default;
 };
 
-/// The attributes that differ in the change of `address`, sorted by path, from the output of `show -json` of a plan.
-/// Errors: "gate.unreadable", "gate.no-change" when the plan does not change that address.
-Result<QList<Attribute>> attributesOf(const QByteArray &planJson, const QString &address);
-
-/// The same of an entry of resource_changes.
+/// The attributes that differ in an entry of resource_changes, sorted by path.
 QList<Attribute> attributesOf(const QJsonObject &entry);
 
 } // namespace csis::gate

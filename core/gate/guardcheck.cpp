@@ -43,22 +43,13 @@ public:
     }
 
 private:
-    void refuse(const QString &rule, const QString &line)
-    {
-        // The first reason names the verdict; what could not be judged gives way to what was refused.
-        if (m_verdict.outcome != Outcome::Refused)
-            m_verdict.rule = rule;
-        m_verdict.outcome = Outcome::Refused;
-        m_verdict.errors.append(line);
-    }
-
     void notEvaluated(const QString &sentence)
     {
         if (m_verdict.passed()) {
             m_verdict.outcome = Outcome::NotEvaluated;
             m_verdict.rule = u"not-evaluated"_s;
         }
-        m_verdict.errors.append(u"NOT EVALUATED: %1"_s.arg(sentence));
+        m_verdict.blocks.append({u"not-evaluated"_s, u"NOT EVALUATED: %1"_s.arg(sentence)});
     }
 
     const GuardSanction *sanctionOf(const QString &address, const QString &rule) const
@@ -95,7 +86,8 @@ private:
                     continue;
                 }
                 const QString name = lossClassName(loss.lossClass);
-                refuse(name, u"%1 NOT SANCTIONED: %2: %3 (rule %4)"_s.arg(name.toUpper(), change.address, loss.text, loss.rule));
+                const QString message = u"%1 NOT SANCTIONED: %2: %3 (rule %4)"_s.arg(name.toUpper(), change.address, loss.text, loss.rule);
+                m_verdict.refuse(allowableBlock(name, message, change.address, loss.rule));
             }
         }
     }
@@ -106,13 +98,18 @@ private:
             if (sanctionOf(check.address, u"check"_s))
                 m_shown.append(u"Allowed check failure: %1"_s.arg(check.address));
             else
-                refuse(u"check"_s, u"CHECK DOES NOT HOLD: %1 (%2; rule check)"_s.arg(check.address, check.status));
+                m_verdict.refuse(allowableBlock(u"check"_s, u"CHECK DOES NOT HOLD: %1 (%2; rule check)"_s.arg(check.address, check.status), check.address, u"check"_s));
         }
     }
 
     void lost(const QString &what)
     {
-        refuse(u"lost-state"_s, u"STATE LOST: "_s + what);
+        m_verdict.refuse({u"lost-state"_s, u"STATE LOST: "_s + what});
+    }
+
+    void recreated(const QString &address, const QString &what)
+    {
+        m_verdict.refuse(allowableBlock(u"lost-state"_s, u"STATE LOST: %1 %2"_s.arg(address, what), address, u"recreate"_s));
     }
 
     void stateFile(const std::optional<Result<PlanState>> &state)
@@ -149,12 +146,11 @@ private:
                 m_recreated += recorded && !vanished.contains(change.address);
                 m_shown.append(u"Allowed loss: %1: would be re-created (%2)"_s.arg(change.address, sanction->reason));
             } else if (recorded) {
-                lost(u"%1 would be made again, but meta-state records it as deployed; if it still exists, `import` it into the state;"
-                       " otherwise allow the change (rule recreate)"_s.arg(change.address));
+                recreated(change.address, u"would be made again, but meta-state records it as deployed; if it still exists, `import` it into the "
+                                          "state; otherwise allow the change (rule recreate)"_s);
             } else {
-                lost(u"%1 vanished from the account and would be re-created empty; restore its data first, or allow the change"
-                       " (rule recreate)"_s
-                         .arg(change.address));
+                recreated(change.address, u"vanished from the account and would be re-created empty; restore its data first, or allow the "
+                                          "change (rule recreate)"_s);
             }
         }
     }

@@ -81,6 +81,14 @@ QString outcomeName(Outcome outcome)
     return {};
 }
 
+void Verdict::refuse(Block block)
+{
+    if (outcome != Outcome::Refused)
+        rule = block.rule;
+    outcome = Outcome::Refused;
+    blocks.append(std::move(block));
+}
+
 Verdict judge(Plan plan, const Whitelist &whitelist)
 {
     Verdict verdict;
@@ -102,15 +110,11 @@ Verdict judge(Plan plan, const Whitelist &whitelist)
             change.reason = change.replaces()
                 ? u"would replace it, which was not requested"_s
                 : u"would destroy it, which was not requested"_s;
-            verdict.errors.append(u"DESTROY NOT WHITELISTED: %1"_s.arg(change.address));
+            verdict.refuse(destroyBlock(change, u"DESTROY NOT WHITELISTED: "_s + change.address));
         } else {
             change.sanction = Sanction::Sanctioned;
             change.reason = u"allowed by "_s + change.sanctionedBy;
         }
-    }
-    if (!verdict.errors.isEmpty()) {
-        verdict.outcome = Outcome::Refused;
-        verdict.rule = u"destroy"_s;
     }
     if (verdict.passed())
         verdict.notes.append(u"Plan passes the apply gate."_s);

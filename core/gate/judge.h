@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/gate/plan.h"
+#include "core/gate/block.h"
 
 namespace csis::gate {
 
@@ -28,10 +28,13 @@ struct Verdict {
     Outcome outcome = Outcome::Passed;
     QString rule;       ///< why not: "destroy", "exposure", "loss", "lost-state", "check", "not-evaluated"
     Plan plan;          ///< its changes carry their sanction and reason
-    QStringList errors; ///< the lines for standard error
+    QList<Block> blocks;
     QStringList notes;  ///< the lines for standard output
 
     bool passed() const { return outcome == Outcome::Passed; }
+    QStringList errors() const { return messagesOf(blocks); } ///< the lines for standard error
+    /// Blocks the plan. The first such block gives the verdict its rule.
+    void refuse(Block block);
 };
 
 /// Judges every planned destroy.

@@ -2,20 +2,14 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/events/estate.h"
 #include "core/stateless/binding.h"
 #include "core/stateless/cloudaccess.h"
 #include "core/stateless/policy.h"
 
 namespace csis::stateless {
 
-/// A resource without ownership tags that matches one which the plan would create.
-struct AdoptionCandidate
-{
-    QString address;
-    QString id;
-    QStringList matched; ///< the arguments that are equal
-    bool blocks = false; ///< it has the name that the new resource needs
-};
+using events::AdoptionCandidate;
 
 /// The resources that no estate owns, except those that AWS or another resource created.
 struct ForeignReport

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/stateless/planchecks.h"
 
+#include "core/stateless/convergence.h"
 #include "core/stateless/readback.h"
 #include "core/stateless/say.h"
 #include "core/stateless/templates.h"
@@ -86,13 +87,38 @@ Result<void> checkOwnership(const PlannedInstance &instance, const PlanCheckCont
     return {};
 }
 
-void blockPlan(gate::Verdict &verdict, const QString &rule, const QString &message)
+// A resource that is destroyed while the plan creates its like may have been renamed. Returns the old and the
+// new address, those of the module calls if a whole module was renamed.
+std::optional<std::pair<QString, QString>> likelyMove(const gate::Change &destroyed, const gate::Plan &plan)
 {
-    if (verdict.outcome != gate::Outcome::Refused)
-        verdict.rule = rule;
-    verdict.outcome = gate::Outcome::Refused;
-    verdict.errors.append(message);
-    verdict.notes.clear();
+    QStringList ofSameType;
+    for (const gate::Change &change : plan.changes) {
+        if (change.action != gate::PlanAction::Create || change.type != destroyed.type)
+            continue;
+        if (change.address.startsWith("module."_L1) && destroyed.address.startsWith("module."_L1) &&
+            change.address.section(u'.', 2) == destroyed.address.section(u'.', 2))
+            return {{destroyed.address.section(u'.', 0, 1), change.address.section(u'.', 0, 1)}};
+        ofSameType.append(change.address);
+    }
+    if (destroyed.action == gate::PlanAction::Delete && ofSameType.size() == 1)
+        return {{destroyed.address, ofSameType.first()}};
+    return std::nullopt;
+}
+
+void offerRemedies(gate::Block &block, const gate::Change &change, const gate::Plan &plan)
+{
+    using enum gate::Remedy::Kind;
+    const auto isNamed = [&change](const char *name) {
+        return change.address.startsWith(change.type + u'.' + QLatin1StringView(name) + u'[');
+    };
+    block.remedies = {{AllowDestroy, {u"--allow-destroy"_s, change.address}}};
+    if (isNamed(undeclaredName) || isNamed(foreignName)) {
+        const QString subject = isNamed(foreignName) ? change.address.section(u'"', 1, -2) : change.address;
+        block.remedies.append({Ignore, {u"--foreign"_s, subject}});
+    } else if (const auto move = likelyMove(change, plan)) {
+        block.arguments = {{u"from"_s, move->first}, {u"to"_s, move->second}};
+        block.remedies.append({Move});
+    }
 }
 
 } // namespace
@@ -162,13 +188,23 @@ gate::Verdict gateEstate(gate::Plan plan, const gate::Whitelist &whitelist,
                                   {}});
     }
     gate::Verdict verdict = gate::judge(std::move(plan), whitelist);
+    auto block = verdict.blocks.begin(); // so far, one for each blocked destroy
+    for (const gate::Change &change : std::as_const(verdict.plan.changes)) {
+        if (change.sanction == gate::Sanction::Refused)
+            offerRemedies(*block++, change, verdict.plan);
+    }
     gate::applyGuards(verdict, guards, std::nullopt);
     for (const AdoptionCandidate &candidate : candidates) {
-        if (candidate.blocks)
-            blockPlan(
-                verdict, u"unowned"_s,
-                tr("%1: %2 already exists and has no ownership tags. Use another name, or pass --adopt '%1'.")
-                    .arg(candidate.address, candidate.id));
+        if (!candidate.blocks)
+            continue;
+        verdict.notes.clear();
+        verdict.refuse(
+            {u"unowned"_s,
+             tr("%1: %2 already exists and has no ownership tags. Use another name, or pass --adopt '%1'.")
+                 .arg(candidate.address, candidate.id),
+             candidate.address,
+             {{u"id"_s, candidate.id}},
+             {{gate::Remedy::Kind::Adopt, {u"--adopt"_s, candidate.address + u'=' + candidate.id}}}});
     }
     return verdict;
 }

@@ -126,6 +126,7 @@ void appendEffects(const GatedRoot &root, const QStringList &kinds, QList<Source
             steps.append({systemStep(StepKind::Transition, kind + u' ' + effect.item, root.treeRoot, root.overlays, arguments,
                                      say("Acts on the resource ID that was listed with the plan.")),
                           effect.sources + root.applySources});
+            steps.last().step.item = effect.item;
         }
     }
 }

@@ -28,6 +28,8 @@ struct Step {
     QString program;       ///< "rm", the tool's binary, "cs-image-system", …
     QStringList arguments; ///< an argument equal to or below the root is written $CSIS_ROOT/… in scripts
     QString why{};         ///< for people: what the step is there for, and what in the tree asks for it
+    QString item{};        ///< the storage or instance that it acts on
+    QString storage{};     ///< the storage that it unmounts from `item`
 
     friend bool operator==(const Step &, const Step &) = default;
 };

@@ -4,7 +4,7 @@
 #include "core/desk/preferences.h"
 #include "core/desk/search.h"
 #include "core/desk/surroundings.h"
-#include "core/gate/attributes.h"
+#include "core/desk/plandetails.h"
 #include "tests/support/testmain.h"
 
 #include <QTest>
@@ -90,7 +90,7 @@ private Q_SLOTS:
         QCOMPARE(run->steps.size(), 2);
         QCOMPARE(run->steps.at(0).seconds, 1.5);
         QVERIFY(run->steps.at(1).skipped);
-        QCOMPARE(run->plans.value(u"disks"_s), (desk::PastPlan{2, 0, 1, 0}));
+        QCOMPARE(run->plans.value(u"disks"_s), (events::Counts{2, 0, 1, 0}));
         QCOMPARE(run->gates.value(u"disks"_s), u"refused"_s);
         run = desk::readPastRun(lines + line("\"event\":\"run-finished\",\"verdict\":\"refused\",\"exit\":1,\"duration\":9000"));
         QCOMPARE(run->verdict, u"refused"_s);
@@ -161,11 +161,11 @@ private Q_SLOTS:
           {"address":"new","change":{"actions":["create"],"before":null,"after":{"name":"n","rule":[{"port":22}]},
             "after_unknown":{"arn":true},"before_sensitive":false,"after_sensitive":{}}},
           {"address":"secret","change":{"actions":["update"],"before":{"a":"hush"},"after":{"a":"hush hush"},"before_sensitive":true,"after_sensitive":true,"after_unknown":{}}}]})";
-        const auto read = gate::attributesOf(plan, u"module.storage_a.aws_ebs_volume.this"_s);
-        QVERIFY(read);
+        const desk::PlanDetails details = desk::parsePlanDetails(plan);
+        const auto read = details.changes.value(u"module.storage_a.aws_ebs_volume.this"_s);
         QStringList paths;
         QMap<QString, gate::Attribute> by;
-        for (const gate::Attribute &one : *read) {
+        for (const gate::Attribute &one : read) {
             paths.append(one.path);
             by.insert(one.path, one);
         }
@@ -181,18 +181,16 @@ private Q_SLOTS:
         QCOMPARE(by[u"tags.Team"_s].kind, gate::Attribute::Kind::Removed);
         QCOMPARE(by[u"user_data"_s].after, u"#!/bin/sh"_s);
 
-        const auto fresh = gate::attributesOf(plan, u"new"_s);
-        QVERIFY(fresh);
-        QCOMPARE(fresh->size(), 3);
-        QCOMPARE(fresh->at(2).path, u"rule[0].port"_s);
-        QCOMPARE(fresh->at(1).kind, gate::Attribute::Kind::Added);
+        const auto fresh = details.changes.value(u"new"_s);
+        QCOMPARE(fresh.size(), 3);
+        QCOMPARE(fresh.at(2).path, u"rule[0].port"_s);
+        QCOMPARE(fresh.at(1).kind, gate::Attribute::Kind::Added);
 
-        const auto hidden = gate::attributesOf(plan, u"secret"_s);
-        QVERIFY(hidden);
-        for (const gate::Attribute &one : *hidden)
+        const auto hidden = details.changes.value(u"secret"_s);
+        QVERIFY(!hidden.isEmpty());
+        for (const gate::Attribute &one : hidden)
             QVERIFY(one.sensitive && one.before.isEmpty() && one.after.isEmpty());
-        QCOMPARE(gate::attributesOf(plan, u"nobody"_s).error().id, u"gate.no-change"_s);
-        QCOMPARE(gate::attributesOf("[", u"new"_s).error().id, u"gate.unreadable"_s);
+        QVERIFY(!desk::parsePlanDetails("[").error.isEmpty());
     }
 };
 

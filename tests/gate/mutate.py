@@ -336,6 +336,7 @@ def equivalents():
 MATTERS = {
     'applycheck.cpp': ['applycheck'],
     'attributes.cpp': ['attributes'],
+    'block.cpp': ['judge', 'guards'],
     'explain.cpp': ['judge', 'losses'],
     'fingerprint.cpp': ['fingerprint', 'attacks', 'oracle'],
     'guardcheck.cpp': ['guards', 'sections', 'losses', 'oracle'],

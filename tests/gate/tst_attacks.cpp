@@ -30,7 +30,7 @@ gate::Verdict judged(const QByteArray &json, const gate::Guards &guards = {}, co
 
 QString errorsOf(const QByteArray &json, const gate::Guards &guards = {})
 {
-    return judged(json, guards).errors.join(u'\n');
+    return judged(json, guards).errors().join(u'\n');
 }
 
 // JSON within a text of JSON, written with apostrophes.
@@ -188,7 +188,7 @@ private Q_SLOTS:
         QFETCH(QByteArray, change);
         const gate::Verdict verdict = judged(planOf(standing + ',' + change), {.sanctions = {{u"b.b"_s, u"forget"_s, u"why"_s}}}, {u"b.b"_s});
         QCOMPARE(verdict.outcome, Outcome::NotEvaluated);
-        QCOMPARE(verdict.errors, QStringList{u"NOT EVALUATED: b.b would change, but the plan omits its values"_s});
+        QCOMPARE(verdict.errors(), QStringList{u"NOT EVALUATED: b.b would change, but the plan omits its values"_s});
     }
 
     // The bad value in a form that no rule compares.

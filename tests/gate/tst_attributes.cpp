@@ -5,6 +5,7 @@
 #include "tests/gate/plans.h"
 #include "tests/support/testmain.h"
 
+#include <QJsonDocument>
 #include <QTest>
 
 using namespace Qt::StringLiterals;
@@ -32,10 +33,9 @@ QString line(const Attribute &one)
 QStringList linesOf(const QByteArray &change)
 {
     QStringList lines;
-    const auto found = gate::attributesOf(planOf(changeOf("other.x", R"(["update"])", R"(,"before":{"o":1},"after":{"o":2})") + ',' + changeOf("a.a", R"(["update"])", ',' + change)), u"a.a"_s);
-    for (const Attribute &one : found ? *found : QList<Attribute>())
+    for (const Attribute &one : gate::attributesOf(QJsonDocument::fromJson(changeOf("a.a", R"(["update"])", ',' + change)).object()))
         lines.append(line(one));
-    return found ? lines : QStringList{found.error().id};
+    return lines;
 }
 
 } // namespace
@@ -106,12 +106,7 @@ private Q_SLOTS:
     }
     void whatIsNotThere()
     {
-        QCOMPARE(gate::attributesOf(planOf(changeOf("a.a", R"(["no-op"])")), u"a"_s).error().id, u"gate.no-change"_s);
-        QVERIFY(gate::attributesOf(planOf({}), u"a.a"_s).error().message.contains(u"a.a"_s));
-        for (const QByteArray &bad : {QByteArray(), QByteArray("x"), QByteArray("[]"), QByteArray("{")})
-            QCOMPARE(gate::attributesOf(bad, u"a.a"_s).error().id, u"gate.unreadable"_s);
-        QVERIFY(gate::attributesOf("{", u"a.a"_s).error().message.size() > 30);
-        QVERIFY(gate::attributesOf(planOf(changeOf("a.a", R"(["no-op"])")), u"a.a"_s)->isEmpty());
+        QVERIFY(gate::attributesOf(QJsonDocument::fromJson(changeOf("a.a", R"(["no-op"])")).object()).isEmpty());
     }
 };
 

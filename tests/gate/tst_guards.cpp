@@ -108,7 +108,7 @@ private Q_SLOTS:
         QCOMPARE(verdict.rule, u"not-evaluated"_s);
         QVERIFY(!verdict.passed());
         QVERIFY(verdict.notes.isEmpty());
-        QVERIFY2(verdict.errors[0].startsWith(u"NOT EVALUATED: "_s + text), qPrintable(verdict.errors.join(u'\n')));
+        QVERIFY2(verdict.errors()[0].startsWith(u"NOT EVALUATED: "_s + text), qPrintable(verdict.errors().join(u'\n')));
         QVERIFY(gate::judge(*gate::readPlan(json), {}).passed()); // without guards the destroys alone decide
         // A refusal beside it names the verdict, and both are told.
         QByteArray worse = json;
@@ -116,14 +116,14 @@ private Q_SLOTS:
         const gate::Verdict refused = judged(worse);
         QCOMPARE(refused.outcome, Outcome::Refused);
         QCOMPARE(refused.rule, u"destroy"_s);
-        QCOMPARE(refused.errors.size(), 2);
+        QCOMPARE(refused.errors().size(), 2);
     }
     void theWholeIsToldBeforeItsParts()
     {
         const QByteArray entry = changeOf("a.a", R"(["no-op"])", {}, R"(,"surprise":1)");
         const QStringList lines{u"NOT EVALUATED: the section surprises is not known to this gate"_s, u"NOT EVALUATED: a.a has a key that is not known to this gate: surprise"_s};
-        QCOMPARE(judged(planOf(entry, R"("surprises":1,)")).errors, lines);
-        QCOMPARE(judged(planOf(entry).chopped(1) + R"(,"surprises":1})").errors, lines);
+        QCOMPARE(judged(planOf(entry, R"("surprises":1,)")).errors(), lines);
+        QCOMPARE(judged(planOf(entry).chopped(1) + R"(,"surprises":1})").errors(), lines);
     }
     void evaluated_data()
     {
@@ -158,7 +158,7 @@ private Q_SLOTS:
     {
         QFETCH(QByteArray, json);
         const gate::Verdict verdict = judged(json);
-        QVERIFY2(verdict.passed(), qPrintable(verdict.errors.join(u'\n')));
+        QVERIFY2(verdict.passed(), qPrintable(verdict.errors().join(u'\n')));
         QVERIFY(verdict.rule.isEmpty());
         QCOMPARE(verdict.notes, QStringList{u"Plan passes the apply gate."_s});
     }
@@ -182,8 +182,8 @@ private Q_SLOTS:
         const gate::Verdict refused = judged(json);
         QCOMPARE(refused.outcome, Outcome::Refused);
         QCOMPARE(refused.rule, outcomeRule);
-        QCOMPARE(refused.errors.size(), 1);
-        QVERIFY2(refused.errors[0].contains(u"m.a."_s) && refused.errors[0].contains(u"rule "_s + rule), qPrintable(refused.errors[0]));
+        QCOMPARE(refused.errors().size(), 1);
+        QVERIFY2(refused.errors()[0].contains(u"m.a."_s) && refused.errors()[0].contains(u"rule "_s + rule), qPrintable(refused.errors()[0]));
         for (const QString &other : gate::sanctionableRules())
             QCOMPARE(judged(json, {.sanctions = {{u"m.a"_s, other, u"why"_s}}}).passed(), other == rule);
         QVERIFY(!judged(json, {.sanctions = {{u"m.b"_s, rule, u"why"_s}}}).passed());
@@ -240,8 +240,8 @@ private Q_SLOTS:
         QCOMPARE(verdict.passed(), text.isEmpty());
         if (!text.isEmpty()) {
             QCOMPARE(verdict.rule, u"lost-state"_s);
-            QCOMPARE(verdict.errors.size(), 1);
-            QVERIFY2(verdict.errors[0].startsWith(text), qPrintable(verdict.errors[0]));
+            QCOMPARE(verdict.errors().size(), 1);
+            QVERIFY2(verdict.errors()[0].startsWith(text), qPrintable(verdict.errors()[0]));
         }
         QVERIFY(judged(planOf(standing), {}, stateAt(serial, of)).passed()); // before the first apply it is silent
     }
@@ -249,10 +249,10 @@ private Q_SLOTS:
     {
         const gate::Verdict json = judged(planOf(standing), recorded());
         QCOMPARE(json.outcome, Outcome::NotEvaluated);
-        QVERIFY(json.errors[0].contains(u"--planfile"_s));
+        QVERIFY(json.errors()[0].contains(u"--planfile"_s));
         const gate::Verdict damaged = judged(planOf(standing), recorded(), failure(u"gate.planfile"_s, u"it is not a ZIP archive"_s));
         QCOMPARE(damaged.outcome, Outcome::NotEvaluated);
-        QVERIFY(damaged.errors[0].contains(u"it is not a ZIP archive"_s));
+        QVERIFY(damaged.errors()[0].contains(u"it is not a ZIP archive"_s));
         QVERIFY(judged(planOf(standing), {}, failure(u"gate.planfile"_s, u"it is not a ZIP archive"_s)).passed());
         QVERIFY(judged(planOf(standing)).passed());
     }
@@ -264,8 +264,8 @@ private Q_SLOTS:
         };
         const gate::Verdict refused = judged(plan(R"(["create"])"), guards);
         QCOMPARE(refused.rule, u"lost-state"_s);
-        QCOMPARE(refused.errors.size(), 1);
-        QVERIFY2(refused.errors[0].startsWith(u"STATE LOST: module.storage_a.aws_ebs_volume.this would be made again, but meta-state records it as deployed"_s), qPrintable(refused.errors[0]));
+        QCOMPARE(refused.errors().size(), 1);
+        QVERIFY2(refused.errors()[0].startsWith(u"STATE LOST: module.storage_a.aws_ebs_volume.this would be made again, but meta-state records it as deployed"_s), qPrintable(refused.errors()[0]));
         QVERIFY(judged(plan(R"(["update"])"), guards).passed());
         QVERIFY(judged(planOf(standing + ',' + changeOf("module.storage_a.aws_ebs_volume.that", R"(["create"])")), guards).passed());
         guards.sanctions = {{u"module.storage_a"_s, u"recreate"_s, u"it burned"_s}};
@@ -276,7 +276,7 @@ private Q_SLOTS:
         const QByteArray vanished = R"("resource_drift":[{"address":"module.storage_a.aws_ebs_volume.this","change":{"actions":["delete"]}}],)";
         const gate::Verdict gone = judged(plan(R"(["create"])", vanished));
         QCOMPARE(gone.rule, u"lost-state"_s);
-        QVERIFY2(gone.errors[0].contains(u"vanished from the account and would be re-created empty"_s), qPrintable(gone.errors[0]));
+        QVERIFY2(gone.errors()[0].contains(u"vanished from the account and would be re-created empty"_s), qPrintable(gone.errors()[0]));
         QVERIFY(judged(plan(R"(["create"])", vanished), {.sanctions = guards.sanctions}).passed());
         QVERIFY(judged(planOf(standing, vanished)).passed()); // gone and not made anew: nothing more is lost
         const QByteArray data = changeOf("module.storage_a.aws_ebs_volume.this", R"(["read"])").replace("managed", "data");
@@ -286,15 +286,15 @@ private Q_SLOTS:
     {
         const gate::Verdict all = judged(planOf(creates), recorded(5), stateAt(7));
         QCOMPARE(all.rule, u"lost-state"_s);
-        QVERIFY2(all.errors[0].contains(u"would re-create every resource"_s), qPrintable(all.errors[0]));
+        QVERIFY2(all.errors()[0].contains(u"would re-create every resource"_s), qPrintable(all.errors()[0]));
         // No sanction helps, and neither does knowing only that something stands.
         gate::Guards guards{.standing = {u"b.b"_s}};
         for (const QString &rule : gate::sanctionableRules())
             guards.sanctions.append({u"b.b"_s, rule, u"really"_s});
         QVERIFY(!judged(planOf(creates), guards).passed());
-        QVERIFY(judged(planOf(creates), guards).errors.join(u' ').contains(u"this cannot be overridden"_s));
+        QVERIFY(judged(planOf(creates), guards).errors().join(u' ').contains(u"this cannot be overridden"_s));
         const QByteArray read = changeOf("data.x.y", R"(["read"])").replace("managed", "data");
-        QCOMPARE(judged(planOf(creates + ',' + read), {.standing = {u"c.c"_s}}).errors.size(), 1);
+        QCOMPARE(judged(planOf(creates + ',' + read), {.standing = {u"c.c"_s}}).errors().size(), 1);
         // A first apply has nothing to lose.
         QVERIFY(judged(planOf(creates)).passed());
         QVERIFY(judged(planOf(creates), {}, stateAt(0, {})).passed());
@@ -306,7 +306,7 @@ private Q_SLOTS:
     {
         const gate::Verdict fewer = judged(planOf(standing + ',' + creates), recorded(2), stateAt(8));
         QCOMPARE(fewer.rule, u"lost-state"_s);
-        QVERIFY2(fewer.errors[0].startsWith(u"STATE LOST: the state has 1 object(s) fewer than after the last apply"_s), qPrintable(fewer.errors[0]));
+        QVERIFY2(fewer.errors()[0].startsWith(u"STATE LOST: the state has 1 object(s) fewer than after the last apply"_s), qPrintable(fewer.errors()[0]));
         QVERIFY(judged(planOf(standing + ',' + creates), recorded(1), stateAt(8)).passed());
         QVERIFY(judged(planOf(standing), recorded(2), stateAt(8)).passed());
         // What the plan itself says is gone, and what may be made anew, are accounted for.
@@ -339,7 +339,7 @@ private Q_SLOTS:
         gate::Guards guards{.account = u"111122223333"_s};
         const gate::Verdict verdict = judged(of("arn:aws:ec2:eu-central-1:444455556666:volume/vol-1"), guards);
         QCOMPARE(verdict.rule, u"lost-state"_s);
-        QVERIFY2(verdict.errors[0].contains(u"account 444455556666"_s) && verdict.errors[0].contains(u"account 111122223333"_s), qPrintable(verdict.errors[0]));
+        QVERIFY2(verdict.errors()[0].contains(u"account 444455556666"_s) && verdict.errors()[0].contains(u"account 111122223333"_s), qPrintable(verdict.errors()[0]));
         QVERIFY(judged(of("arn:aws:ec2:eu-central-1:111122223333:volume/vol-1"), guards).passed());
         QVERIFY(judged(of("arn:aws:ec2:eu-central-1:444455556666:volume/vol-1")).passed());
         QVERIFY(judged(of("arn:aws:ec2:eu-central-1:444455556666:volume/vol-1", "data"), guards).passed());
@@ -349,8 +349,8 @@ private Q_SLOTS:
                                       + changeOf("b.b", R"(["no-op"])", R"(,"before":{"arn":"arn:aws:ec2:r:444455556666:w"})") + ','
                                       + changeOf("c.c", R"(["no-op"])", R"(,"before":{"arn":"arn:aws:ec2:r:222255556666:w"})"));
         const gate::Verdict many = judged(two, guards);
-        QCOMPARE(many.errors.size(), 2);
-        QVERIFY(many.errors[0].contains(u"222255556666"_s));
+        QCOMPARE(many.errors().size(), 2);
+        QVERIFY(many.errors()[0].contains(u"222255556666"_s));
     }
 
     void theFile()

@@ -69,7 +69,7 @@ private Q_SLOTS:
         QCOMPARE(refused.passed(), !destroys);
         QCOMPARE(refused.rule, destroys ? u"destroy"_s : QString());
         if (destroys) {
-            QCOMPARE(refused.errors, QStringList{u"DESTROY NOT WHITELISTED: module.storage_a.aws_ebs_volume.this"_s});
+            QCOMPARE(refused.errors(), QStringList{u"DESTROY NOT WHITELISTED: module.storage_a.aws_ebs_volume.this"_s});
             QVERIFY(refused.notes.isEmpty());
             QCOMPARE(refused.plan.changes[0].sanction, gate::Sanction::Refused);
         } else {
@@ -77,7 +77,7 @@ private Q_SLOTS:
         }
         const gate::Verdict allowed = judged(json, {u"module.b"_s, u"module.storage_a"_s, u"module.storage_a.aws_ebs_volume"_s});
         QVERIFY(allowed.passed());
-        QVERIFY(allowed.rule.isEmpty() && allowed.errors.isEmpty());
+        QVERIFY(allowed.rule.isEmpty() && allowed.errors().isEmpty());
         QCOMPARE(allowed.notes, QStringList{u"Plan passes the apply gate."_s});
         if (destroys) {
             QCOMPARE(allowed.plan.changes[0].sanction, gate::Sanction::Sanctioned);
@@ -104,7 +104,7 @@ private Q_SLOTS:
     void everyRefusalIsListedInOrder()
     {
         const QByteArray json = planOf(changeOf("z.z", R"(["delete"])") + ',' + changeOf("a.a", R"(["create","delete"])") + ',' + changeOf("m.m", R"(["delete"])"));
-        QCOMPARE(judged(json, {u"m.m"_s}).errors, (QStringList{u"DESTROY NOT WHITELISTED: z.z"_s, u"DESTROY NOT WHITELISTED: a.a"_s}));
+        QCOMPARE(judged(json, {u"m.m"_s}).errors(), (QStringList{u"DESTROY NOT WHITELISTED: z.z"_s, u"DESTROY NOT WHITELISTED: a.a"_s}));
     }
     void words_data()
     {

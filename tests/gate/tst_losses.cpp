@@ -167,10 +167,10 @@ private Q_SLOTS:
         const gate::Verdict refused = judged(json, {});
         QCOMPARE(refused.outcome, gate::Outcome::Refused);
         QCOMPARE(refused.rule, gate::lossClassName(LossClass(lossClass)));
-        QCOMPARE(refused.errors.size(), 1);
+        QCOMPARE(refused.errors().size(), 1);
         const gate::Change &judgedChange = refused.plan.changes[0];
-        QVERIFY2(refused.errors[0].startsWith(u"%1 NOT SANCTIONED: %2: "_s.arg(gate::lossClassName(LossClass(lossClass)).toUpper(), judgedChange.address)), qPrintable(refused.errors[0]));
-        QVERIFY2(refused.errors[0].endsWith(u"(rule %1)"_s.arg(rule)), qPrintable(refused.errors[0]));
+        QVERIFY2(refused.errors()[0].startsWith(u"%1 NOT SANCTIONED: %2: "_s.arg(gate::lossClassName(LossClass(lossClass)).toUpper(), judgedChange.address)), qPrintable(refused.errors()[0]));
+        QVERIFY2(refused.errors()[0].endsWith(u"(rule %1)"_s.arg(rule)), qPrintable(refused.errors()[0]));
         QVERIFY(refused.notes.isEmpty());
         QCOMPARE(int(judgedChange.lossClass()), lossClass);
         QVERIFY2(gate::explain(judgedChange).contains(u"`run --allow-change '%1=%2'`"_s.arg(judgedChange.address, rule)), qPrintable(gate::explain(judgedChange)));
@@ -178,7 +178,7 @@ private Q_SLOTS:
         // Its own sanction, at the address or above it, and no other rule's or place's.
         for (const QString &address : {judgedChange.address, u"module.storage_a"_s}) {
             const gate::Verdict passed = judged(json, {.sanctions = {{address, rule, u"meant"_s}}});
-            QVERIFY2(passed.passed(), qPrintable(passed.errors.join(u'\n')));
+            QVERIFY2(passed.passed(), qPrintable(passed.errors().join(u'\n')));
             QCOMPARE(passed.notes.last(), u"Plan passes the apply gate."_s);
             QVERIFY2(passed.notes[0].startsWith(u"Allowed "_s + gate::lossClassName(LossClass(lossClass))) && passed.notes[0].endsWith(u"(meant)"_s), qPrintable(passed.notes[0]));
             QVERIFY(gate::explain(passed).isEmpty());
@@ -251,7 +251,7 @@ private Q_SLOTS:
     {
         QFETCH(QByteArray, change);
         const gate::Verdict verdict = judged(planOf(change), {});
-        QVERIFY2(verdict.passed(), qPrintable(verdict.errors.join(u'\n')));
+        QVERIFY2(verdict.passed(), qPrintable(verdict.errors().join(u'\n')));
         QCOMPARE(verdict.notes, QStringList{u"Plan passes the apply gate."_s});
         for (const gate::Change &one : verdict.plan.changes)
             QCOMPARE(one.lossClass(), LossClass::Harmless);
@@ -277,7 +277,7 @@ private Q_SLOTS:
         QFETCH(QByteArray, change);
         QFETCH(QString, text);
         const gate::Verdict verdict = judged(planOf(change), {});
-        QVERIFY2(verdict.passed(), qPrintable(verdict.errors.join(u'\n')));
+        QVERIFY2(verdict.passed(), qPrintable(verdict.errors().join(u'\n')));
         QCOMPARE(verdict.notes.size(), 2);
         QVERIFY2(verdict.notes[0].startsWith(u"Outage: module.storage_a."_s) && verdict.notes[0].contains(text), qPrintable(verdict.notes[0]));
         QCOMPARE(verdict.plan.changes[0].lossClass(), LossClass::Outage);
@@ -311,8 +311,8 @@ private Q_SLOTS:
         QFETCH(QByteArray, change);
         QFETCH(QString, rule);
         const gate::Verdict refused = judged(planOf(change), {});
-        QCOMPARE(refused.errors.size(), 1);
-        QVERIFY2(refused.errors[0].endsWith(u"(rule %1)"_s.arg(rule)), qPrintable(refused.errors[0]));
+        QCOMPARE(refused.errors().size(), 1);
+        QVERIFY2(refused.errors()[0].endsWith(u"(rule %1)"_s.arg(rule)), qPrintable(refused.errors()[0]));
         // A bucket made elsewhere is another one; one that is only changed stands.
         for (const QByteArray &other : {changeOf("module.storage_b.aws_s3_bucket.this", R"(["create"])", {}, {}, "aws_s3_bucket"),
                                         changeOf("module.storage_a.aws_s3_bucket.this", R"(["update"])", {}, {}, "aws_s3_bucket"),
@@ -382,20 +382,20 @@ private Q_SLOTS:
         QVERIFY(computed.plan.changes[0].losses.isEmpty());
         QCOMPARE(computed.plan.changes[0].lossClass(), LossClass::Loss);
         const gate::Verdict updated = judged(planOf(changeOf("a.a", R"(["update"])", values)), {});
-        QCOMPARE(updated.errors.size(), 1);
-        QVERIFY(updated.errors[0].contains(u"metadata-hops"_s));
+        QCOMPARE(updated.errors().size(), 1);
+        QVERIFY(updated.errors()[0].contains(u"metadata-hops"_s));
         QByteArray weaker = values;
         weaker.replace(R"("after":{"iam_instance_profile":"a"})", R"("after":{"iam_instance_profile":"b"})");
         gate::Verdict refused = gate::judge(*gate::readPlan(planOf(changeOf("a.a", R"(["delete","create"])", weaker)), {true, false}), {{u"a.a"_s}, {}});
         gate::applyGuards(refused, {}, std::nullopt);
-        QVERIFY(refused.errors.join(u' ').contains(u"instance-profile"_s));
+        QVERIFY(refused.errors().join(u' ').contains(u"instance-profile"_s));
     }
     // What an empty list becomes may be the worst; a list of a new object is that of the provider's defaults.
     void anEmptyListMayBecomeAny()
     {
         const auto volumes = [](const QByteArray &before, const QByteArray &unknown) {
             const gate::Verdict verdict = judged(planOf(updateOf("aws_instance", before, "{}", unknown)), {});
-            return verdict.errors.filter(u"(rule data-volume)"_s).size();
+            return verdict.errors().filter(u"(rule data-volume)"_s).size();
         };
         QCOMPARE(volumes(R"({"ebs_block_device":[]})", R"({"ebs_block_device":true})"), 1);
         QCOMPARE(volumes(R"({"ebs_block_device":[]})", "{}"), 0);

@@ -33,7 +33,7 @@ private Q_SLOTS:
             QVERIFY2(plan.has_value(), json.constData());
             const gate::Verdict verdict = gate::judge(*plan, {allowed, declared});
             QStringList refused;
-            for (const QString &line : verdict.errors)
+            for (const QString &line : verdict.errors())
                 refused.append(line.section(u": "_s, 1));
             QVERIFY2(refused == expected.refused, json.constData());
             QCOMPARE(verdict.passed(), expected.passed);
@@ -84,7 +84,7 @@ private Q_SLOTS:
             QVERIFY(plan);
             gate::Verdict verdict = gate::judge(*plan, {});
             gate::applyGuards(verdict, guards, Result<gate::PlanState>(gate::PlanState{state.lineage, state.serial}));
-            const bool lost = std::ranges::any_of(verdict.errors, [](const QString &line) { return line.startsWith(u"STATE LOST"_s); });
+            const bool lost = std::ranges::any_of(verdict.errors(), [](const QString &line) { return line.startsWith(u"STATE LOST"_s); });
             const bool expected = oracle::stateIsSound(json, records, state);
             QVERIFY2(lost != expected, json.constData());
             QVERIFY(!lost || !verdict.passed());

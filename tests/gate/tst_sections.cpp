@@ -25,7 +25,7 @@ gate::Verdict judged(const QByteArray &json, const gate::Guards &guards = {}, co
     if (!plan) {
         gate::Verdict none;
         none.outcome = Outcome::NotEvaluated;
-        none.errors = {plan.error().message};
+        none.blocks = {{plan.error().id, plan.error().message}};
         return none;
     }
     gate::Verdict verdict = gate::judge(*plan, {});
@@ -60,7 +60,7 @@ private Q_SLOTS:
                 continue; // that is what it should be
             const gate::Verdict verdict = judged(planOf(standing, '"' + name + "\":" + value + ','));
             QVERIFY2(!verdict.passed(), value.constData());
-            QVERIFY(!verdict.errors.isEmpty() && verdict.notes.isEmpty());
+            QVERIFY(!verdict.errors().isEmpty() && verdict.notes.isEmpty());
         }
     }
     void checksAndTheirInstances_data()
@@ -91,7 +91,7 @@ private Q_SLOTS:
         QFETCH(QByteArray, check);
         QFETCH(QString, line);
         const gate::Verdict verdict = judged(planOf(standing, R"("checks":[)" + check + "],"));
-        QCOMPARE(verdict.errors, line.isEmpty() ? QStringList() : QStringList{line});
+        QCOMPARE(verdict.errors(), line.isEmpty() ? QStringList() : QStringList{line});
         QCOMPARE(verdict.passed(), line.isEmpty());
     }
     void imports()
@@ -100,7 +100,7 @@ private Q_SLOTS:
             for (const QByteArray actions : {R"(["no-op"])", R"(["update"])", R"(["create"])", R"(["read"])"}) {
                 const gate::Verdict verdict = judged(planOf(standing + ',' + changeOf("m.a.b", actions, R"(,"importing":)" + value)));
                 QVERIFY2(!verdict.passed(), (actions + value).constData());
-                QVERIFY2(verdict.errors.join(u' ').contains(u"(rule import)"_s), qPrintable(verdict.errors.join(u' ')));
+                QVERIFY2(verdict.errors().join(u' ').contains(u"(rule import)"_s), qPrintable(verdict.errors().join(u' ')));
             }
         }
         QVERIFY(judged(planOf(standing + ',' + changeOf("m.a.b", R"(["update"])", R"(,"importing":null)"))).passed());
@@ -157,14 +157,14 @@ private Q_SLOTS:
         QVERIFY(judged(plan, moved, stateOf(after, 1)).passed());
         QVERIFY(judged(plan, kept, stateOf(before, 8)).passed());
         // Records that did not follow would refuse it, and records that did refuse the old place.
-        QVERIFY2(judged(plan, old, stateOf(after, 9)).errors.value(0).startsWith(u"STATE LOST: the plan was made from a state of lineage "_s + after), "");
+        QVERIFY2(judged(plan, old, stateOf(after, 9)).errors().value(0).startsWith(u"STATE LOST: the plan was made from a state of lineage "_s + after), "");
         QVERIFY(!judged(plan, moved, stateOf(before, 7)).passed());
         QVERIFY(!judged(plan, kept, stateOf(before, 7)).passed());
         // While it moves it is still no state that may be lost.
         const QByteArray again = planOf(changeOf("a.a", R"(["create"])") + ',' + changeOf("b.b", R"(["create"])"));
-        QVERIFY(judged(again, moving, stateOf(after, 0)).errors.join(u' ').contains(u"would re-create every resource"_s));
+        QVERIFY(judged(again, moving, stateOf(after, 0)).errors().join(u' ').contains(u"would re-create every resource"_s));
         const QByteArray fewer = planOf(standing + ',' + changeOf("b.b", R"(["create"])"));
-        QVERIFY(judged(fewer, moving, stateOf(after, 0)).errors.join(u' ').contains(u"1 object(s) fewer"_s));
+        QVERIFY(judged(fewer, moving, stateOf(after, 0)).errors().join(u' ').contains(u"1 object(s) fewer"_s));
     }
 };
 

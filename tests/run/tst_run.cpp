@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "tests/support/testmain.h"
 #include "widgets/run/runchoice.h"
-#include "widgets/run/runevents.h"
 #include "widgets/run/runfollower.h"
 #include "widgets/run/runmodel.h"
 #include "widgets/run/runview.h"
@@ -16,6 +15,7 @@
 #include <QToolButton>
 
 using namespace Qt::StringLiterals;
+using namespace csis::events;
 using namespace csis::run;
 
 namespace {
@@ -48,10 +48,10 @@ private Q_SLOTS:
     void eventsSplitAnywhere()
     {
         const QByteArray bytes = story();
-        RunEvents whole;
+        Decoder whole;
         const qsizetype count = whole.feed(bytes).size();
         QCOMPARE(count, 5); // the unknown event is passed over
-        RunEvents bytewise;
+        Decoder bytewise;
         qsizetype seen = 0;
         for (const char byte : bytes)
             seen += bytewise.feed(QByteArrayView(&byte, 1)).size();
@@ -60,35 +60,34 @@ private Q_SLOTS:
 
     void noiseIsCountedAndPassedOver()
     {
-        RunEvents reader;
+        Decoder reader;
         const QList<Event> events = reader.feed("not json\n[1]\n{\"event\":\"step-started\",\"step\":\"1\"}\n\n" + line(R"("event":"step-started","step":"2")"));
         QCOMPARE(events.size(), 1);
-        QCOMPARE(std::get<StepStarted>(events.first().what).step, u"2"_s);
+        QCOMPARE(std::get<StepStarted>(events.first().payload).step, u"2"_s);
         QCOMPARE(reader.badLines(), 3);
     }
 
     void aHigherMajorIsRefused()
     {
-        RunEvents reader;
+        Decoder reader;
         const QList<Event> minor = reader.feed("{\"v\":\"1.7\",\"event\":\"step-started\",\"step\":\"1\"}\n");
         QCOMPARE(minor.size(), 1);
         const QList<Event> events = reader.feed("{\"v\":2,\"event\":\"step-started\",\"step\":\"1\"}\n" + line(R"("event":"step-started","step":"2")"));
         QCOMPARE(events.size(), 1);
-        QVERIFY(std::holds_alternative<Incompatible>(events.first().what));
-        QVERIFY(reader.isRefused());
+        QVERIFY(std::holds_alternative<Incompatible>(events.first().payload));
         QVERIFY(reader.feed(line(R"("event":"step-started","step":"2")")).isEmpty());
     }
 
     void gateAndAsk()
     {
-        RunEvents reader;
+        Decoder reader;
         const QList<Event> events = reader.feed(
             line(R"("event":"gate","root":"aws-ebs","verdict":"refused","rule":"destroy","changes":[{"address":"aws_ebs_volume.x","actions":["delete","create"],"sanction":"refused","reason":"r","replacePaths":["encrypted"]}])")
             + line(R"("event":"ask","id":"q1","root":"aws-ebs","digest":"abc","counts":{"create":2,"update":0,"replace":1,"destroy":0})"));
-        const auto &gate = std::get<GateJudged>(events.at(0).what);
+        const auto &gate = std::get<Gate>(events.at(0).payload);
         QCOMPARE(gate.changes.first().replacePaths, QStringList{u"encrypted"_s});
         QCOMPARE(gate.changes.first().sanction, csis::gate::Sanction::Refused);
-        QVERIFY(!gate.record && gate.drifted.isEmpty()); // an older version says nothing of these
+        QVERIFY(!gate.record && !gate.drift); // an older version says nothing of these
         const QList<Event> more = reader.feed(
             line(R"("event":"gate","root":"disks","verdict":"refused","rule":"exposure","errors":["EXPOSURE NOT SANCTIONED: a.b: x"],)"
                  R"("changes":[{"address":"a.b","actions":["no-op"],"sanction":"none","imported":true,"class":"exposure","losses":[)"
@@ -96,16 +95,16 @@ private Q_SLOTS:
                  R"({"address":"a.c","actions":["delete"],"sanction":"sanctioned","deposed":true}],)"
                  R"("drift":{"changed":["c.c"],"vanished":["d.d"]},"checks":[{"address":"check.c","status":"fail"}],)"
                  R"("record":{"verdict":"refused","sha256":"abc","tool":"tofu","toolVersion":"1.2","guards":{"file":"guards.json","sha256":"d"},"whitelist":["a"],"counts":{"update":3}})"));
-        const auto &whole = std::get<GateJudged>(more.at(0).what);
+        const auto &whole = std::get<Gate>(more.at(0).payload);
         QVERIFY(whole.changes[0].isImported && !whole.changes[0].isDeposed && whole.changes[1].isDeposed);
         QCOMPARE(whole.changes[0].losses[0].rule, u"import"_s);
         QCOMPARE(whole.changes[0].losses[0].lossClass, csis::gate::LossClass::Exposure);
         QCOMPARE(whole.changes[0].losses[1].lossClass, csis::gate::LossClass::Loss); // one that nobody knows is the worst
         QCOMPARE(whole.changes[0].losses[1].why, u"z"_s);
-        QCOMPARE(whole.drifted + whole.vanished, (QStringList{u"c.c"_s, u"d.d"_s}));
-        QCOMPARE(whole.checks, (QList<csis::gate::FailedCheck>{{u"check.c"_s, u"fail"_s}}));
+        QCOMPARE(whole.drift->changed + whole.drift->vanished, (QStringList{u"c.c"_s, u"d.d"_s}));
+        QCOMPARE(*whole.checks, (QList<csis::gate::FailedCheck>{{u"check.c"_s, u"fail"_s}}));
         QVERIFY(whole.record && whole.record->toolVersion == "1.2"_L1 && whole.record->guardsSha256 == "d"_L1 && whole.record->updates == 3);
-        const auto &asked = std::get<Asked>(events.at(1).what);
+        const auto &asked = std::get<Ask>(events.at(1).payload);
         QCOMPARE(asked.counts, (Counts{2, 0, 1, 0}));
         QCOMPARE(countsText(asked.counts), u"create 2, replace 1, destroy 0"_s);
         const QJsonObject yes = QJsonDocument::fromJson(answerLine(asked, true)).object();

@@ -2,13 +2,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // What the window shows of the computer beside the tree, by real events: what was found, settings, past runs, the gate's
 // details, comparisons, recorded state, searches.
-#include "tests/shell/studiotest.h"
+#include "tests/shell/userinput.h"
 #include "tests/support/testmain.h"
 #include "widgets/editor/editordocument.h"
 #include "widgets/editor/editorview.h"
 #include "widgets/editor/yamleditor.h"
-#include "widgets/gate/changedetails.h"
-#include "widgets/gate/gateview.h"
 #include "widgets/look/look.h"
 #include "widgets/preview/codeview.h"
 #include "widgets/preview/previewview.h"
@@ -317,23 +315,13 @@ private Q_SLOTS:
         const QString shown = history->list()->currentItem()->data(0, Qt::UserRole).toString();
         QCOMPARE(window.runsPage()->past()->log(u"storage.disks.plan"_s)->plainText(), u"Plan of %1\n"_s.arg(shown));
         // Its gate is shown, and cannot be taken for one of now.
-        QTRY_COMPARE(window.runsPage()->gate()->model()->rowCount(), 1);
-        QCOMPARE(window.runsPage()->gate()->headline(), u"Out of date"_s);
+        const run::ReviewPanel *review = window.runsPage()->review();
+        CSIS_SHOWS(*review, u"This is an earlier run"_s);
 
-        // The change in full: what forces it, no secret, what to do.
-        window.actions()->action(u"view.gate"_s)->trigger();
-        window.runsPage()->gate()->table()->setFocus();
-        QTest::keyClick(window.runsPage()->gate()->table(), Qt::Key_Down);
-        if (!window.runsPage()->gate()->table()->currentIndex().isValid())
-            QTest::keyClick(window.runsPage()->gate()->table(), Qt::Key_Down);
-        gate::ChangeDetails *details = window.runsPage()->gate()->details();
-        QTRY_COMPARE(details->attributes()->topLevelItemCount(), 3);
-        QVERIFY(details->explanation().contains(u"To keep it: revert encrypted"_s));
-        QVERIFY(details->explanation().contains(u"--allow-destroy 'module.storage_results.aws_ebs_volume.this'"_s));
-        QVERIFY(!details->asText().contains(u"secret"_s) || details->asText().contains(u"(secret)"_s));
-        QVERIFY2(!details->asText().contains(u"topsecret"_s) && !details->asText().contains(u"newsecret"_s), qPrintable(details->asText()));
-        QTest::mouseClick(barButton(details, u"Show in YAML"_s), Qt::LeftButton);
-        QCOMPARE(window.tabs()->currentFile(), u"storages/storages.yaml"_s);
+        // The change in full: what forces it, and no secret.
+        CSIS_SHOWS(*review, u"true → false forces replacement"_s);
+        CSIS_SHOWS(*review, u"(sensitive) → (sensitive)"_s);
+        QVERIFY(!test::visibleText(*review).contains(u"topsecret"_s) && !test::visibleText(*review).contains(u"newsecret"_s));
 
         // Both, side by side.
         history->list()->selectAll();
@@ -375,7 +363,7 @@ private Q_SLOTS:
         put(studio, events, refusedRun(studio, u"run-3"_s, 10, process.processId()));
         QVERIFY(studio.open());
         shell::MainWindow &window = studio.window();
-        QTRY_COMPARE_WITH_TIMEOUT(window.runsPage()->current()->state().gates.size(), 1, 10'000);
+        QTRY_COMPARE_WITH_TIMEOUT(window.runsPage()->current()->state().plans.size(), 1, 10'000);
         QVERIFY(window.runsPage()->current()->state().isActive());
         QVERIFY(!window.actions()->action(u"run.dry"_s)->isEnabled()); // one at a time
         QVERIFY(window.workspace()->messages()->text().contains(u"started outside this window"_s));

@@ -279,16 +279,15 @@ private Q_SLOTS:
     {
         StateView state;
         QVERIFY(state.driftText().contains(u"Check for drift"_s));
-        gate::RootResult result;
-        result.kind = gate::RootResult::Kind::Passed;
-        state.setDrift({{u"disks"_s, result}});
+        desk::Review review;
+        review.gates = {{{gate::Outcome::Passed}, u"disks"_s}};
+        state.setDrift(review);
         QCOMPARE(state.driftText(), u"The latest plan found no drift in disks."_s);
-        result.drifted = {u"a.x"_s, u"a.y"_s};
-        result.vanished = {u"a.z"_s};
-        state.setDrift({{u"disks"_s, result}});
+        review.drift = {{{}, u"a.x"_s, false}, {{}, u"a.y"_s, false}, {{}, u"a.z"_s, true}};
+        state.setDrift(review);
         QCOMPARE(state.driftText(), u"The latest plan found drift: changed outside: a.x, a.y; deleted: a.z."_s);
-        result.kind = gate::RootResult::Kind::NotEvaluated; // what could not be read says nothing
-        state.setDrift({{u"disks"_s, result}});
+        review.gates.first().verdict = gate::Outcome::NotEvaluated; // what could not be read says nothing
+        state.setDrift(review);
         QVERIFY(state.driftText().contains(u"Check for drift"_s));
     }
 

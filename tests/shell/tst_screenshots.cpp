@@ -6,8 +6,6 @@
 #include "widgets/editor/editorview.h"
 #include "widgets/editor/highlighter.h"
 #include "widgets/editor/yamleditor.h"
-#include "widgets/gate/changedetails.h"
-#include "widgets/gate/gateview.h"
 #include "widgets/look/look.h"
 #include "widgets/outline/outlineview.h"
 #include "widgets/preview/codeview.h"
@@ -48,6 +46,7 @@
 #include <cstdio>
 #include <cstring>
 
+#include <sys/prctl.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -189,7 +188,7 @@ private Q_SLOTS:
         const auto tree = studio.session().verdict()->loaded.configuration;
         window.workspace()->jump(tree->locate(tree->instances.first().ref()));
         QVERIFY(studio.settle());
-        for (const QString &dock : {u"outline"_s, u"item"_s, u"preview"_s, u"effect"_s, u"problems"_s, u"map"_s, u"runs"_s, u"gate"_s, u"state"_s, u"log"_s, u"search"_s,
+        for (const QString &dock : {u"outline"_s, u"item"_s, u"preview"_s, u"effect"_s, u"problems"_s, u"map"_s, u"runs"_s, u"state"_s, u"log"_s, u"search"_s,
                                     u"references"_s, u"help"_s}) {
             window.actions()->action(u"view."_s + dock)->trigger();
             QVERIFY(studio.settle());
@@ -352,6 +351,7 @@ int main(int argc, char **argv)
         return 1;
     const pid_t child = ::fork();
     if (child == 0) {
+        ::prctl(PR_SET_PDEATHSIG, SIGTERM); // after a crash, CTest would wait for it
         ::close(ends[0]);
         const QByteArray path = QFile::encodeName(server);
         const QByteArray number = QByteArray::number(ends[1]);

@@ -6,7 +6,6 @@
 #include "widgets/editor/editorview.h"
 #include "widgets/editor/yamleditor.h"
 #include "widgets/forms/itemform.h"
-#include "widgets/gate/gateview.h"
 #include "widgets/look/emptystate.h"
 #include "widgets/look/look.h"
 #include "widgets/outline/outlineview.h"
@@ -150,15 +149,16 @@ private Q_SLOTS:
         QVERIFY(isRaised(window, u"runs"_s));
         QTRY_COMPARE_WITH_TIMEOUT(window.runsPage()->current()->state().phase, run::RunState::Phase::Finished, 20'000);
         QVERIFY(window.runsPage()->review()->isVisible());
-        QCOMPARE(window.runsPage()->gate()->headline(), u"Blocked"_s);
-        QCOMPARE(window.runsPage()->gate()->model()->rowCount(), 1);
-        QVERIFY(!window.runsPage()->gate()->mayApply());
+        const desk::Review &review = window.runsPage()->review()->review();
+        QCOMPARE(review.status, desk::Review::Status::Blocked);
+        QCOMPARE(review.items.size(), 1);
+        QVERIFY(review.approvable.isEmpty());
         QCOMPARE(window.runsPage()->current()->log(u"1"_s)->plainText(), u"Plan: 1 to add\n"_s);
         // A verdict of an older text is none.
         window.tabs()->openFile(file);
         QTest::keyClicks(editorOf(studio), u" "_s);
         QVERIFY(studio.settle());
-        QCOMPARE(window.runsPage()->gate()->headline(), u"Out of date"_s);
+        QVERIFY(window.runsPage()->review()->findChild<look::MessageBar *>()->text().contains(u"configuration changed"_s));
     }
 
     void aPreviewLineLeadsToItsTextAndBack()

@@ -5,7 +5,6 @@
 #include "app/studio/languages.h"
 #include "tests/shell/userinput.h"
 #include "tests/studio/runningsandbox.h"
-#include "widgets/stateless/applydialog.h"
 #include "widgets/stateless/folderwindow.h"
 
 #include <QTemporaryDir>
@@ -84,26 +83,34 @@ struct FolderUser
         QTest::keyClick(list, Qt::Key_Space);
     }
 
-    bool canApply() const { return button(*window, u"Apply…"_s)->isEnabled(); }
-    QString logText() const { return window->logDocument()->plainText(); }
+    bool canApply() const { return button(*window, u"Apply"_s) && button(*window, u"Apply"_s)->isEnabled(); }
+    QString logText() const { return window->follower()->log({})->plainText(); }
 
-    void expect(const QString &message) const
+    /// Waits for the end of the run, or for its question.
+    void expect(const QString &text) const
     {
-        QTRY_VERIFY_WITH_TIMEOUT(!window->isBusy(), 400'000);
-        const QString shown = window->findChild<look::MessageBar *>()->text();
-        QVERIFY2(shown.contains(message), qPrintable(shown + u'\n' + logText().right(800)));
+        QTRY_VERIFY_WITH_TIMEOUT(!window->isBusy() || window->follower()->state().asked, 400'000);
+        QTRY_VERIFY2(visibleText(*window).contains(text),
+                     qPrintable(visibleText(*window) + u'\n' + logText().right(800)));
     }
 
-    void plan(const QString &message) const
+    void plan(const QString &text) const
     {
         click(*window, u"Plan"_s);
-        expect(message);
+        expect(text);
     }
 
-    void apply(const QString &summary) const
+    void planAndAsk(const QString &text) const
     {
-        click(*window, u"Apply…"_s);
-        click(*window, u"Apply: "_s + summary);
+        click(*window, u"Plan and apply…"_s);
+        expect(u"Ready to apply"_s);
+        expect(text);
+    }
+
+    void approve(const QString &result) const
+    {
+        click(*window, u"Apply"_s);
+        expect(result);
     }
 };
 

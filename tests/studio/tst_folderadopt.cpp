@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
+#include "core/desk/reviewtext.h"
 #include "tests/studio/folderuser.h"
 
 using namespace csis;
@@ -39,12 +40,15 @@ private Q_SLOTS:
         keepPictures(user.window, u"folder-adoption"_s);
         user.toggle(u"Adoption candidates"_s, u"aws_iam_user.deploy|deploy"_s);
         user.toggle(u"Adoption candidates"_s, u"aws_vpc.main|"_s + vpc);
-        user.plan(u"passed this plan: create 1, change 2."_s);
+        user.planAndAsk(u"Update 2"_s);
+        user.expect(u"aws_vpc.main (%1)"_s.arg(vpc));
         keepPictures(user.window, u"folder-changes"_s);
-        QVERIFY(user.rows(u"Attributes of the change"_s).contains("size||7"_L1));
+        QVERIFY(desk::ReviewText::markdown(user.window->review()->review()).contains("+ size = 7"_L1));
 
-        user.apply(u"create 1, change 2"_s);
-        user.expect(u"Applied to estate network"_s);
+        click(*user.window, u"Apply"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(visibleText(*user.window).contains(u"Creating…"_s), 100'000);
+        keepPictures(user.window, u"folder-applying"_s);
+        user.expect(u"Applied: network."_s);
         keepPictures(user.window, u"folder-applied"_s);
         const QString owned = u"Filters=[{'Name': 'tag:tofu-estate', 'Values': ['network']}]"_s;
         QCOMPARE(

@@ -35,34 +35,28 @@ private Q_SLOTS:
         user.open();
         user.type(u"Estate"_s, u"disks"_s);
         user.type(u"AWS profile"_s, u"lab"_s);
-        user.plan(u"create 1."_s);
-        QCOMPARE(user.window->findChild<run::TargetStrip *>()->text(), u"Cloud · 123456789012 (us-east-2)"_s);
+        user.planAndAsk(u"to AWS (account 123456789012 · us-east-2)?"_s);
         declareVolumes(2);
-        user.apply(u"create 1"_s);
-        user.expect(u"Nothing was applied"_s);
+        user.approve(u"the configuration changed after it was planned"_s);
         QCOMPARE(aws.query(tagged), u"[]"_s);
-        user.plan(u"create 2."_s);
-        user.apply(u"create 2"_s);
-        user.expect(u"Applied"_s);
+        user.planAndAsk(u"Create 2"_s);
+        user.approve(u"Applied: disks."_s);
 
         declareVolumes(1);
         user.plan(u"The gate blocked"_s);
         keepPictures(user.window, u"folder-destroy"_s);
         user.toggle(u"Blocked changes"_s, u"Allow destroy|aws_ebs_volume.data[1]"_s);
-        user.plan(u"passed this plan: change 1, destroy 1."_s);
-        QTest::keyClick(user.named(u"Planned changes"_s), Qt::Key_Down);
-        QCOMPARE(user.rows(u"Attributes of the change"_s).join(u'\n'), u"tags.tofu-slot|0|"_s);
-        click(*user.window, u"Apply…"_s);
-        user.type(u"Name of the estate"_s, u"disks"_s);
-        click(*user.window, u"Apply: change 1, destroy 1"_s);
-        user.expect(u"Applied"_s);
+        user.planAndAsk(u"Destroy 1"_s);
+        user.expect(u"tags.tofu-slot"_s);
+        QVERIFY(!user.canApply());
+        QTest::keyClicks(user.window->review()->approval()->confirmation(), u"disks"_s);
+        user.approve(u"Applied: disks."_s);
         QCOMPARE(aws.query(tagged), u"[True]"_s);
 
         declareVolumes(0);
         QTest::keyClick(user.named(u"Resources no longer declared"_s), Qt::Key_End);
-        user.plan(u"passed this plan: release 1."_s);
-        user.apply(u"release 1"_s);
-        user.expect(u"Applied"_s);
+        user.planAndAsk(u"Stop managing 1"_s);
+        user.approve(u"Applied: disks."_s);
         QCOMPARE(aws.query(tagged), u"[False]"_s);
     }
 };

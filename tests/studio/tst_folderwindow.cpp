@@ -1,5 +1,8 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
+#include "core/events/codec.h"
+#include "core/stateless/planchecks.h"
+#include "tests/gate/plans.h"
 #include "tests/studio/folderuser.h"
 
 using namespace csis;
@@ -14,7 +17,7 @@ class TestFolderWindow : public QObject
     stateless::FolderWindow &window() const { return *m_user->window; }
     QString argumentsOf(const QString &action) const
     {
-        return QString::fromUtf8(fileBytes(m_user->folder.filePath(action)));
+        return QString::fromUtf8(fileBytes(m_user->folder.filePath(action))).trimmed();
     }
     void simulate(const QByteArray &plan, const QByteArray &apply = "exit 1");
 
@@ -28,7 +31,8 @@ private Q_SLOTS:
     void cleanup() { m_user.reset(); }
     void checkSeparatesErrorsFromUndecided();
     void badInputIsExplained();
-    void anyEditInvalidatesThePlan();
+    void anyEditOutdatesThePlan();
+    void onlyAClickApproves();
     void blockedChangesAreAllowedOneByOne();
     void adoptionsExcludeEachOther();
     void anIgnoredRouteStaysIgnored();
@@ -41,33 +45,87 @@ private Q_SLOTS:
 
 namespace {
 
-const QByteArray passes =
-    R"(echo '{"estate":"app","complete":true,"targets":[{"account":"111122223333","region":"eu-west-1"}],
-  "gate":{"verdict":"passed","changes":[{"address":"aws_vpc.a","actions":["create"]}]},
-  "foreign":{"candidates":[{"address":"aws_vpc.a","id":"vpc-1"},{"address":"aws_vpc.a","id":"vpc-2"}]}}')";
+QByteArray emitted(const QList<events::Payload> &payloads)
+{
+    QByteArray script;
+    for (const events::Payload &payload : payloads)
+        script += "printf '%s\\n' '" +
+                  events::encode({payload, u"r"_s, u"2026-11-30T08:00:00.000Z"_s})
+                      .trimmed()
+                      .replace('\'', "\\u0027") +
+                  "'\n";
+    return script;
+}
+
+QByteArray finished(events::RunVerdict verdict, int exitCode, const QString &reason = {})
+{
+    return emitted({events::RunFinished{.verdict = verdict, .exit = exitCode, .reason = reason}}) + "exit " +
+           QByteArray::number(exitCode) + '\n';
+}
+
+/// The events of a run up to the gate. The gate itself is real.
+QByteArray planned(events::Estate estate, const QByteArray &changes, const gate::Whitelist &whitelist = {},
+                   const QList<gate::GuardSanction> &allowed = {})
+{
+    estate.estate = u"app"_s;
+    estate.complete = true;
+    const events::Gate gate{
+        events::reportOf(stateless::gateEstate(gate::readPlan(planOf(changes), {true, true}).value(),
+                                               whitelist, allowed, {}, {}, {})),
+        estate.estate};
+    return emitted({events::RunStarted{.kind = events::RunKind::Stateless},
+                    events::StepsPlanned{{{.id = u"apply"_s,
+                                           .kind = events::StepKind::Apply,
+                                           .parent = u"p"_s,
+                                           .root = estate.estate}}},
+                    events::TargetChecked{{}, {}, {{u"111122223333"_s, {}, u"eu-west-1"_s}}}, estate, gate}) +
+           (gate.passed() ? QByteArray() : finished(events::RunVerdict::Refused, 3));
+}
+
+QByteArray createsVpc()
+{
+    return planned({.changes = {{u"aws_vpc.a"_s, {}, u"create"_s}},
+                    .foreign = {.candidates = {{u"aws_vpc.a"_s, u"vpc-1"_s}, {u"aws_vpc.a"_s, u"vpc-2"_s}}}},
+                   changeOf("aws_vpc.a", R"(["create"])", {}, {}, "aws_vpc"));
+}
+
 const QByteArray waits = "trap 'echo interrupted >&2' INT; echo working >&2\n"
                          "while [ -e check ] && [ ! -e proceed ]; do sleep 0.05; done\n";
 
-QByteArray destructivePlan(const QByteArray &gateResult, const QByteArray &sanction)
+QByteArray applied()
 {
-    return R"(printf %s '{"estate":"app","known":2,"complete":true,"notes":["<b>note</b>"],"kept":["aws_vpc.old"],
-      "released":[{"address":"aws_vpc.free","id":"vpc-9"}],
-      "changes":[{"address":"aws_ebs_volume.a[\"<b>\"]","id":"vol-1","attributes":[{"path":"size","before":"3","after":""},
-        {"path":"unset","before":"","after":""},{"path":"token","sensitive":true}]}],
-      "gate":{"verdict":")" +
-           gateResult + R"(","changes":[
-        {"address":"aws_ebs_volume.a[\"<b>\"]","actions":["delete"],"sanction":")" +
-           sanction + R"("},
-        {"address":"aws_s3_bucket_acl.b","actions":["update"],"losses":[{"rule":"public","class":"exposure","text":"anyone could read it"}]}]}}')";
+    return emitted({events::StepFinished{u"apply"_s, 0}}) + finished(events::RunVerdict::Ok, 0);
+}
+
+QByteArray destructivePlan(bool allowed)
+{
+    const QString volume = uR"(aws_ebs_volume.a["<b>"])"_s;
+    const QList<gate::Attribute> attributes{
+        {u"size"_s, gate::Attribute::Kind::Removed, u"3"_s},
+        {.path = u"token"_s, .kind = gate::Attribute::Kind::Removed, .sensitive = true}};
+    return planned({.known = 2,
+                    .changes = {{volume, u"vol-1"_s, u"destroy"_s, attributes}},
+                    .released = {{u"aws_vpc.free"_s, u"vpc-9"_s}},
+                    .notes = {u"<b>note</b>"_s}},
+                   changeOf(volume.toUtf8(), R"(["delete"])", {}, {}, "aws_ebs_volume") + ',' +
+                       updateOf("aws_subnet", R"({"map_public_ip_on_launch":false})",
+                                R"({"map_public_ip_on_launch":true})"),
+                   {allowed ? QStringList{volume} : QStringList()},
+                   allowed ? QList<gate::GuardSanction>{{u"module"_s, u"public-access"_s}}
+                           : QList<gate::GuardSanction>());
 }
 
 } // namespace
 
 void TestFolderWindow::simulate(const QByteArray &plan, const QByteArray &apply)
 {
-    m_user->studio.playScript("case $1 in --root-dir=*) shift;; esac\necho \"$@\" > \"$2\"\ncase $2 in\n"
-                              "check) echo '{\"findings\":[],\"estate\":\"app\"}';;\nplan) " +
-                              plan + ";;\napply) " + apply + ";;\nesac\n");
+    m_user->studio.playScript("case $1 in --root-dir=*) shift;; esac\necho \"$@\" > \"$2\"\n"
+                              "[ $2 = check ] && echo '{\"findings\":[],\"estate\":\"app\"}' && exit\n" +
+                              plan + "if [ $2 = plan ]; then\n" + finished(events::RunVerdict::Ok, 0) +
+                              "fi\n" + emitted({events::Ask{u"q"_s, u"app"_s, u"digest"_s}}) +
+                              "read -r answer; echo \"$answer\" > answer\n" +
+                              "case $answer in *yes*) ;; *)\n" + finished(events::RunVerdict::Failed, 3) +
+                              ";; esac\n" + emitted({events::StepStarted{u"apply"_s}}) + apply);
 }
 
 void TestFolderWindow::checkSeparatesErrorsFromUndecided()
@@ -99,78 +157,75 @@ void TestFolderWindow::badInputIsExplained()
     m_user->plan(u"full path"_s);
 }
 
-void TestFolderWindow::anyEditInvalidatesThePlan()
+void TestFolderWindow::anyEditOutdatesThePlan()
 {
-    simulate(passes, passes);
+    simulate(createsVpc());
     for (const QString &name : {u"Estate"_s, u"AWS profile"_s, u"Record store (optional)"_s, u"Variables"_s,
                                 u"Variable files"_s, u"Resources no longer declared"_s, u"Folder"_s}) {
-        m_user->plan(u"create 1."_s);
-        QVERIFY(m_user->canApply());
+        m_user->plan(u"Create 1"_s);
         QTest::keyClicks(m_user->named(name), name == "Folder"_L1 ? u"/"_s : u"k=v"_s);
-        QVERIFY2(!m_user->canApply(), qPrintable(name));
+        QTRY_VERIFY2(visibleText(window()).contains(u"out of date"_s) ||
+                         !visibleText(window()).contains(u"Create 1"_s),
+                     qPrintable(name));
     }
-    m_user->plan(u"create 1."_s);
-    click(window(), u"Apply…"_s);
-    CSIS_SHOWS(window(), u"in AWS account 111122223333 (eu-west-1)?"_s);
-    CSIS_SHOWS(window(), u"this creates duplicates"_s);
-    press(*window().findChild<stateless::ApplyDialog *>(), Qt::Key_Return);
-    QVERIFY(!window().isBusy());
-    m_user->apply(u"create 1"_s);
-    m_user->expect(u"Applied"_s);
-    QVERIFY(!m_user->canApply());
-    QCOMPARE(
-        argumentsOf(u"apply"_s),
-        argumentsOf(u"plan"_s).replace(" plan "_L1, " apply "_L1).replace("--out="_L1, "--approved="_L1));
-
-    for (const QByteArray &broken : {QByteArray("echo '{'"), QByteArray(passes + "; exit 1")}) {
+    for (const QByteArray &broken :
+         {QByteArray("echo '{'; exit 0\n"), QByteArray(createsVpc() + "exit 1\n")}) {
         simulate(broken);
-        m_user->plan(u"ended without a result"_s);
-        QVERIFY(!m_user->canApply());
+        m_user->plan(u"exited without reporting a result"_s);
     }
+}
+
+void TestFolderWindow::onlyAClickApproves()
+{
+    simulate(createsVpc(), applied());
+    m_user->planAndAsk(u"to AWS (account 111122223333 · eu-west-1)?"_s);
+    CSIS_SHOWS(window(), u"this creates duplicates"_s);
+    QVERIFY(!m_user->named(u"Estate"_s)->isEnabled());
+    press(window(), Qt::Key_Space);
+    m_user->expect(u"Cancelled"_s);
+    QVERIFY(argumentsOf(u"answer"_s).contains(uR"("no")"_s));
+    m_user->planAndAsk(u"Create 1"_s);
+    m_user->approve(u"Applied: app."_s);
+    QCOMPARE(argumentsOf(u"answer"_s).trimmed(), uR"({"answer":"yes","digest":"digest","id":"q"})"_s);
+    QVERIFY(!m_user->canApply());
 }
 
 void TestFolderWindow::blockedChangesAreAllowedOneByOne()
 {
-    simulate(destructivePlan("refused", "refused") + "; exit 3");
+    simulate(destructivePlan(false));
     m_user->plan(u"The gate blocked"_s);
-    QVERIFY(!m_user->canApply());
     keepPictures(&window(), u"folder-blocked"_s);
-    QCOMPARE(m_user->rows(u"Attributes of the change"_s), (QStringList{u"size|3|"_s, u"token|(secret)|"_s}));
+    CSIS_SHOWS(window(), u"size 3 → (none) token (sensitive) → (none)"_s);
     m_user->toggle(u"Blocked changes"_s, u"vol-1"_s);
     m_user->plan(u"The gate blocked"_s);
-    QVERIFY(argumentsOf(u"plan"_s).contains("--allow-destroy=aws_ebs_volume.a[\"<b>\"] --out="_L1));
+    QVERIFY(argumentsOf(u"plan"_s).contains("--allow-destroy=aws_ebs_volume.a[\"<b>\"]"_L1));
     m_user->toggle(u"Blocked changes"_s, u"Allow change"_s);
-    simulate(destructivePlan("passed", "sanctioned"), passes);
-    m_user->plan(u"change 1, destroy 1, release 1."_s);
-    QVERIFY(argumentsOf(u"plan"_s).contains("--allow-change=aws_s3_bucket_acl.b=public"_L1));
-    clickTab(window(), u"Notes (3)"_s);
-    CSIS_SHOWS(
-        window(),
-        u"aws_vpc.free (vpc-9) Kept, although no longer declared (1) aws_vpc.old Notes (1) <b>note</b>"_s);
+    simulate(destructivePlan(true), applied());
+    m_user->planAndAsk(u"Stop managing 1"_s);
+    QVERIFY(
+        argumentsOf(u"apply"_s).contains("--allow-change=module.storage_a.aws_subnet.this=public-access"_L1));
+    CSIS_SHOWS(window(), u"<b>note</b>"_s);
+    CSIS_SHOWS(window(), u"aws_vpc.free (vpc-9)"_s);
 
-    click(window(), u"Apply…"_s);
-    keepPictures(window().findChild<stateless::ApplyDialog *>(), u"folder-confirm"_s);
-    const QString confirm = u"Apply: change 1, destroy 1, release 1"_s;
-    QVERIFY(!button(window(), confirm)->isEnabled());
-    m_user->type(u"Name of the estate"_s, u"app"_s);
-    click(window(), confirm);
-    m_user->expect(u"Applied"_s);
-    m_user->plan(u"destroy 1"_s);
+    keepPictures(&window(), u"folder-confirm"_s);
+    QVERIFY(!m_user->canApply());
+    QTest::keyClicks(window().review()->approval()->confirmation(), u"app"_s);
+    m_user->approve(u"Applied: app."_s);
+    m_user->plan(u"Destroy 1"_s);
     QVERIFY(!argumentsOf(u"plan"_s).contains("--allow"_L1));
 }
 
 void TestFolderWindow::adoptionsExcludeEachOther()
 {
-    simulate(passes);
-    m_user->plan(u"Similar resources already exist"_s);
+    simulate(createsVpc());
+    m_user->plan(u"although the similar vpc-1 exists"_s);
     clickTab(window(), u"Adoption (2)"_s);
     m_user->toggle(u"Adoption candidates"_s, u"vpc-1"_s);
-    QVERIFY(!m_user->canApply());
     m_user->toggle(u"Adoption candidates"_s, u"vpc-2"_s);
     m_user->type(u"Address"_s, u"aws_vpc.b[\"x.y\"]"_s);
     m_user->type(u"ID"_s, u"vpc-2"_s);
     click(window(), u"Add"_s);
-    m_user->plan(u"create 1"_s);
+    m_user->plan(u"Create 1"_s);
     QCOMPARE(argumentsOf(u"plan"_s).split(u' ').filter(u"--adopt"_s),
              QStringList{u"--adopt=aws_vpc.b[\"x.y\"]=vpc-2"_s});
     m_user->type(u"Estate"_s, u"other"_s);
@@ -179,23 +234,22 @@ void TestFolderWindow::adoptionsExcludeEachOther()
 
 void TestFolderWindow::anIgnoredRouteStaysIgnored()
 {
-    simulate(R"(echo '{"gate":{"verdict":"refused","changes":[{"address":"aws_route.undeclared[0]",
-        "type":"aws_route","actions":["delete"],"sanction":"refused"}]}}'; exit 3)");
+    simulate(planned({}, changeOf("aws_route.undeclared[0]", R"(["delete"])", {}, {}, "aws_route")));
     m_user->plan(u"The gate blocked"_s);
     m_user->toggle(u"Blocked changes"_s, u"Allow destroy"_s);
     m_user->toggle(u"Blocked changes"_s, u"Ignore"_s);
-    simulate(passes, passes);
-    m_user->plan(u"create 1"_s);
+    simulate(createsVpc(), applied());
+    m_user->plan(u"Create 1"_s);
     QVERIFY(!argumentsOf(u"plan"_s).contains("--allow"_L1));
-    m_user->apply(u"create 1"_s);
-    m_user->expect(u"Applied"_s);
-    m_user->plan(u"create 1"_s);
+    m_user->planAndAsk(u"Create 1"_s);
+    m_user->approve(u"Applied: app."_s);
+    m_user->plan(u"Create 1"_s);
     QVERIFY(argumentsOf(u"plan"_s).contains("--foreign=aws_route.undeclared[0]"_L1));
 }
 
 void TestFolderWindow::aPlanCanBeStopped()
 {
-    simulate(waits + passes);
+    simulate(waits + "exit 1\n");
     click(window(), u"Plan"_s);
     click(window(), u"Stop"_s);
     m_user->expect(u"Stopped"_s);
@@ -206,29 +260,29 @@ void TestFolderWindow::aPlanCanBeStopped()
     QVERIFY(window().close());
     QTRY_VERIFY(m_user->logText().contains("interrupted"_L1));
     QVERIFY(writeBytes(m_user->folder.filePath(u"proceed"_s), {}));
-    m_user->expect(u"Stopped"_s);
+    QTRY_COMPARE(window().review()->review().status, desk::Review::Status::Stopped);
 }
 
 void TestFolderWindow::closingWaitsForTheApply()
 {
-    simulate(passes, waits + passes);
-    m_user->plan(u"create 1"_s);
-    m_user->apply(u"create 1"_s);
+    simulate(createsVpc(), waits + applied());
+    m_user->planAndAsk(u"Create 1"_s);
+    click(window(), u"Apply"_s);
     CSIS_SHOWS(window(), u"working"_s);
     m_user->studio.window().close();
     click(window(), u"Close when finished"_s);
     QVERIFY(window().isVisible());
     QVERIFY(writeBytes(m_user->folder.filePath(u"proceed"_s), {}));
-    m_user->expect(u"Applied"_s);
-    QVERIFY(!window().isVisible());
+    QTRY_VERIFY(!window().isVisible());
+    QCOMPARE(window().review()->review().status, desk::Review::Status::Applied);
     QVERIFY(!m_user->logText().contains("interrupted"_L1));
 }
 
 void TestFolderWindow::aFailedApplyKeepsTheWindowOpen()
 {
-    simulate(passes, waits + "echo 'Error: quota\nmore\nstateless: The apply failed.' >&2; exit 1");
-    m_user->plan(u"create 1"_s);
-    m_user->apply(u"create 1"_s);
+    simulate(createsVpc(), waits + finished(events::RunVerdict::Failed, 1, u"The apply failed."_s));
+    m_user->planAndAsk(u"Create 1"_s);
+    click(window(), u"Apply"_s);
     CSIS_SHOWS(window(), u"working"_s);
     QVERIFY(!window().close());
     click(window(), u"Close when finished"_s);
@@ -237,7 +291,7 @@ void TestFolderWindow::aFailedApplyKeepsTheWindowOpen()
     click(window(), u"Stop"_s);
     QVERIFY(button(window(), u"Force stop"_s));
     QVERIFY(writeBytes(m_user->folder.filePath(u"proceed"_s), {}));
-    m_user->expect(u"Error: quota\nThe apply failed."_s);
+    m_user->expect(u"The apply failed."_s);
     QVERIFY(window().isVisible());
     QVERIFY(!button(window(), u"Force stop"_s));
     QVERIFY(!m_user->canApply());
@@ -245,24 +299,23 @@ void TestFolderWindow::aFailedApplyKeepsTheWindowOpen()
 
 void TestFolderWindow::closingTheProjectDoesNotSelectTheCloud()
 {
-    simulate(passes);
+    simulate(createsVpc());
     QVERIFY(m_user->studio.open());
     QTest::keyClick(m_user->named(u"Target"_s), Qt::Key_Down);
-    m_user->plan(u"create 1"_s);
+    m_user->plan(u"Create 1"_s);
     QVERIFY(argumentsOf(u"plan"_s).contains("--target=sandbox"_L1));
     m_user->studio.window().actions()->action(u"file.close-tree"_s)->trigger();
-    QTRY_VERIFY(!m_user->canApply());
-    QVERIFY(!button(window(), u"Plan"_s)->isEnabled());
+    QTRY_VERIFY(!button(window(), u"Plan"_s)->isEnabled());
 }
 
 void TestFolderWindow::settingsBelongToTheirFolder()
 {
-    simulate(passes);
+    simulate(createsVpc());
     m_user->type(u"Estate"_s, u"app"_s);
     m_user->type(u"Variables"_s, u"password=secret"_s);
-    m_user->plan(u"create 1"_s);
+    m_user->plan(u"Create 1"_s);
     m_user->type(u"Estate"_s, u"mistyped"_s);
-    m_user->plan(u"create 1"_s);
+    m_user->plan(u"Create 1"_s);
     QVERIFY(!m_user->logText().contains("secret"_L1));
     const QString folder = m_user->folder.path();
     cleanup();

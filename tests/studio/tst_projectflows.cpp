@@ -5,9 +5,10 @@
 #include "tests/shell/userinput.h"
 #include "tests/studio/runningsandbox.h"
 #include "widgets/preview/previewview.h"
-#include "widgets/shell/commanddialog.h"
+#include "widgets/run/historyview.h"
 
 #include <QTableWidget>
+#include <QTreeWidget>
 
 using namespace csis;
 using namespace csis::test;
@@ -234,18 +235,18 @@ private Q_SLOTS:
             u"'team-state' in str(boto3.client('s3', endpoint_url='%1').list_buckets())"_s.arg(
                 m_aws->endpoint());
         runFromPalette(*m_studio, u"Prepare the AWS account"_s);
-        QTRY_VERIFY(window().findChild<shell::CommandDialog *>());
-        auto *dialog = window().findChild<shell::CommandDialog *>();
-        click(*dialog, u"Plan"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(button(*dialog, u"Apply"_s) || dialog->exitCode(), runTimeout);
-        QVERIFY2(!dialog->exitCode(), qPrintable(dialog->output().right(900)));
-        QVERIFY(dialog->findChild<look::MessageBar *>()->text().contains("account 123456789012"_L1));
-        keepPictures(dialog, u"prepare-account"_s);
+        awaitStatus(Status::AwaitingApproval);
+        CSIS_SHOWS(window(), u"to AWS (account 123456789012 · us-east-2)?"_s);
+        CSIS_SHOWS(window(), uR"(module.bootstrap.aws_s3_bucket.state["team-state"])"_s);
+        keepPictures(&window(), u"prepare-account"_s);
         QCOMPARE(m_aws->query(exists), u"False"_s);
-        click(*dialog, u"Apply"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(dialog->exitCode(), runTimeout);
-        QVERIFY2(dialog->exitCode() == 0, qPrintable(dialog->output().right(900)));
+        click(window(), u"Apply"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(visibleText(window()).contains(u"Creating…"_s), runTimeout);
+        keepPictures(&window(), u"prepare-account-applying"_s);
+        QTRY_COMPARE_WITH_TIMEOUT(review().status, Status::Applied, runTimeout);
         QCOMPARE(m_aws->query(exists), u"True"_s);
+        QTRY_VERIFY(window().runsPage()->view()->history()->list()->topLevelItem(0)->text(1).endsWith(
+            u"bootstrap"_s));
     }
 };
 

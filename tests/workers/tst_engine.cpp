@@ -34,22 +34,6 @@ esac
 exit 0
 )";
 
-/// Calls `act` when the command of a step has ended.
-class Watcher : public runs::EventSink
-{
-public:
-    Watcher(QString event, std::function<void(const QJsonObject &)> act) : m_event(std::move(event)), m_act(std::move(act)) {}
-    void event(const QJsonObject &event) override
-    {
-        if (event["event"_L1].toString() == m_event)
-            m_act(event);
-    }
-
-private:
-    QString m_event;
-    std::function<void(const QJsonObject &)> m_act;
-};
-
 } // namespace
 
 class EngineTest : public QObject
@@ -80,20 +64,23 @@ private:
         request.dryRun = false;
         request.recordsTimeoutMs = recordsTimeoutMs;
         runs::Engine *running = nullptr;
-        QMap<QString, QString> commands;
+        QStringList applies;
         runs::Events events;
-        events.add(std::make_unique<Watcher>(u"plan-of-run"_s, [&](const QJsonObject &plan) {
-            for (const QJsonValue &step : plan["steps"_L1].toArray())
-                commands.insert(step["id"_L1].toString(), step["command"_L1].toString());
-        }));
-        events.add(std::make_unique<Watcher>(u"step-finished"_s, [&](const QJsonObject &step) {
-            if (!commands.value(step["step"_L1].toString()).endsWith(u" apply -input=false tfplan"_s) || step["exit"_L1].toInt(-1) != 0)
+        events.add([&](const events::Event &event) {
+            if (const auto *planned = event.as<events::StepsPlanned>()) {
+                for (const events::Step &step : planned->steps) {
+                    if (step.kind == events::StepKind::Apply)
+                        applies.append(step.id);
+                }
+            }
+            const auto *finished = event.as<events::StepFinished>();
+            if (!finished || !applies.contains(finished->step) || finished->exit != 0)
                 return;
-            m_applied.append(step["step"_L1].toString());
+            m_applied.append(finished->step);
             if (m_applied.size() == 1)
                 afterApply(*running);
-        }));
-        runs::Engine engine(request, *tree, started, events, {[this](const QString &line) { m_said.append(line); }, [](const QString &) {}}, nullptr);
+        });
+        runs::Engine engine(request, *tree, started, {events, {[this](const QString &line) { m_said.append(line); }, [](const QString &) {}}});
         running = &engine;
         const int exit = engine.run();
         return {exit, engine.summary().error};

@@ -70,15 +70,14 @@ private Q_SLOTS:
         runs::GateAnswer answer = runs::gatePlan(request);
         QCOMPARE(answer.exit, 3);
         QCOMPARE(answer.err, QStringList{u"DESTROY NOT WHITELISTED: module.instance_web.aws_instance.this"_s});
-        QCOMPARE(answer.report["verdict"_L1].toString(), u"refused"_s);
+        QCOMPARE(answer.report.verdict, gate::Outcome::Refused);
 
         request.allowDestroy = {u"module.instance_web"_s};
         answer = runs::gatePlan(request);
         QCOMPARE(answer.exit, 0);
         QVERIFY(answer.out.contains(u"Plan passes the apply gate."_s));
-        QCOMPARE(answer.report["counts"_L1].toObject()["replace"_L1].toInt(), 1);
-        const QJsonObject change = answer.report["changes"_L1].toArray()[0].toObject();
-        QCOMPARE(change["sanctionedBy"_L1].toString(), u"module.instance_web"_s);
+        QCOMPARE(answer.report.counts.value().replace, 1);
+        QCOMPARE(answer.report.changes.at(0).sanctionedBy, u"module.instance_web"_s);
 
         request.allowDestroy = {u"module.instance_we"_s};
         QCOMPARE(runs::gatePlan(request).exit, 3);
@@ -92,7 +91,7 @@ private Q_SLOTS:
         QCOMPARE(runs::gatePlan(request).exit, 2);
         QVERIFY(write(request.planJson = folder.filePath(u"half.json"_s), "{\"format_version\": \"1.2\", \"resource"));
         QCOMPARE(runs::gatePlan(request).exit, 2);
-        QCOMPARE(runs::gatePlan(request).report["verdict"_L1].toString(), u"not-evaluated"_s);
+        QCOMPARE(runs::gatePlan(request).report.verdict, gate::Outcome::NotEvaluated);
     }
 
     void aStalePlanIsRefusedBeforeTheToolIsAsked()
@@ -180,12 +179,12 @@ private Q_SLOTS:
         QTemporaryDir folder;
         {
             runs::Events events;
-            auto sink = runs::LineSink::toFile(folder.filePath(u"e"_s));
+            auto sink = runs::fileSink(folder.filePath(u"e"_s));
             QVERIFY(sink.has_value());
             events.add(std::move(*sink));
             events.setRun(u"r1"_s);
-            events.send(u"output"_s, {{u"text"_s, u"zwei\nZeilen €"_s}});
-            events.send(u"run-finished"_s);
+            events.send(csis::events::Output{{}, {}, u"zwei\nZeilen €"_s});
+            events.send(csis::events::RunFinished());
         }
         const QList<QByteArray> lines = read(folder.filePath(u"e"_s)).trimmed().split('\n');
         QCOMPARE(lines.size(), 2);
@@ -215,17 +214,17 @@ private Q_SLOTS:
         const auto made = runs::RunFolder::make(folder.path(), u"r1"_s);
         QVERIFY(made.has_value());
         runs::Events events;
-        events.add(std::move(*runs::LineSink::toFile(folder.filePath(u"events"_s))));
+        events.add(std::move(*runs::fileSink(folder.filePath(u"events"_s))));
         QStringList said;
         runs::StepRunner runner(events, *made, {[&](const QString &line) { said.append(line); }, [](const QString &) {}});
         runner.setQuiet(600);
         runs::PlannedStep step;
         step.id = u"storage.disks.03"_s;
         step.title = u"plan"_s;
-        step.command.program = u"sh"_s;
-        step.command.folder = folder.path();
+        step.process.program = u"sh"_s;
+        step.process.folder = folder.path();
         // Output now and then is no silence; what follows is one of four seconds, told at 0.6 and 1.8 s and at 4.2 s at most.
-        step.command.arguments = {u"-c"_s, u"for i in 1 2 3 4 5 6; do echo $i; sleep 0.05; done; sleep 4"_s};
+        step.process.arguments = {u"-c"_s, u"for i in 1 2 3 4 5 6; do echo $i; sleep 0.05; done; sleep 4"_s};
         QVERIFY(runner.run(step).ok());
         int quiet = 0;
         for (const QByteArray &line : read(folder.filePath(u"events"_s)).split('\n'))
@@ -233,24 +232,6 @@ private Q_SLOTS:
         QVERIFY2(quiet >= 2 && quiet <= 3, qPrintable(QString::number(quiet)));
         QCOMPARE(said.size(), quiet);
         QVERIFY2(said.first().contains(u"plan (storage.disks.03): no output for"_s), qPrintable(said.first()));
-    }
-
-    void progressNamesDoneAndTotal()
-    {
-        QTemporaryDir folder;
-        const auto made = runs::RunFolder::make(folder.path(), u"r1"_s);
-        runs::Events events;
-        events.add(std::move(*runs::LineSink::toFile(folder.filePath(u"events"_s))));
-        runs::StepRunner runner(events, *made, {[](const QString &) {}, [](const QString &) {}});
-        runs::PlannedStep step;
-        step.id = u"storage.disks"_s;
-        runner.progress(step, 2, 7, u"gate"_s);
-        const QJsonObject event = QJsonDocument::fromJson(read(folder.filePath(u"events"_s))).object();
-        QCOMPARE(event["event"_L1].toString(), u"progress"_s);
-        QCOMPARE(event["step"_L1].toString(), u"storage.disks"_s);
-        QCOMPARE(event["done"_L1].toInt(), 2);
-        QCOMPARE(event["total"_L1].toInt(), 7);
-        QCOMPARE(event["what"_L1].toString(), u"gate"_s);
     }
 
     void aTemplateBringsItsModules()

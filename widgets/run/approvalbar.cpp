@@ -63,7 +63,12 @@ void ApprovalBar::ask(const desk::Review &review)
         review.sandbox
             ? tr("Apply the changes in %1 to the sandbox?").arg(roots)
             : tr("Apply the changes in %1 to AWS (%2)?").arg(roots, desk::ReviewText::account(review)));
-    m_warning->setText(tr("This destroys data. To confirm, type: %1").arg(m_names.join(u' ')));
+    const bool destroys = std::ranges::any_of(review.items, [this](const desk::ItemChanges &item) {
+        return item.destroysData && m_plans.contains(item.root);
+    });
+    m_warning->setText((destroys ? tr("This destroys data. To confirm, type: %1")
+                                 : tr("This widens access. To confirm, type: %1"))
+                           .arg(m_names.join(u' ')));
     m_warning->setVisible(!m_names.isEmpty());
     m_confirmation->setVisible(!m_names.isEmpty());
     look::emphasize(m_apply, m_names.isEmpty() ? look::Role::Accent : look::Role::Destroy);

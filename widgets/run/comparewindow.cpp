@@ -44,10 +44,10 @@ QString difference(const desk::StepPair &pair)
     return (seconds > 0 ? u"+"_s : u"−"_s) + durationText(std::abs(seconds));
 }
 
-QString planText(const QMap<QString, desk::PastPlan> &plans, const QString &root)
+QString planText(const QMap<QString, events::Counts> &plans, const QString &root)
 {
     const auto plan = plans.constFind(root);
-    return plan == plans.cend() ? CompareWindow::tr("–") : countsText({plan->create, plan->update, plan->replace, plan->destroy});
+    return plan == plans.cend() ? CompareWindow::tr("–") : countsText(*plan);
 }
 
 QString headOf(const desk::PastRun &run)

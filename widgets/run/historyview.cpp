@@ -39,6 +39,8 @@ QString iconOf(const desk::PastRun &run)
 
 QString modeWord(const desk::PastRun &run)
 {
+    if (run.kind == events::RunKind::Bootstrap)
+        return HistoryView::tr("bootstrap");
     return run.dryRun ? HistoryView::tr("dry run") : run.apply && !run.untilGate ? HistoryView::tr("apply") : HistoryView::tr("plan");
 }
 
@@ -47,6 +49,7 @@ QString modeWord(const desk::PastRun &run)
 RunChoice choiceOf(const desk::PastRun &run)
 {
     RunChoice choice;
+    choice.kind = run.kind;
     choice.lifecycles = run.lifecycles;
     choice.mode = run.dryRun ? Mode::Dry : run.apply && !run.untilGate ? Mode::Apply : Mode::Judge;
     choice.target = run.target == "cloud"_L1 ? Target::Cloud : Target::Sandbox;

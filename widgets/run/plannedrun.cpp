@@ -54,7 +54,7 @@ QString whyOf(lifecycle::StepKind kind)
 
 RunState plannedRun(const QList<lifecycle::Root> &roots, const RunChoice &choice)
 {
-    PlanOfRun plan;
+    events::StepsPlanned plan;
     plan.steps.append({.id = u"write"_s, .title = PlanWords::tr("Write the generated files"),
                        .why = PlanWords::tr("Writes the files shown in Preview. All later steps use them.")});
     for (const lifecycle::Root &root : roots) {
@@ -62,12 +62,12 @@ RunState plannedRun(const QList<lifecycle::Root> &roots, const RunChoice &choice
             continue;
         const QString parent = root.lifecycle + u'.' + root.name;
         const QString waits = root.dependsOn.isEmpty() ? QString() : PlanWords::tr("Runs after %1 because it reads that state.").arg(root.dependsOn.join(u", "_s));
-        plan.steps.append({.id = parent, .lifecycle = root.lifecycle, .root = root.name, .phase = root.phase, .title = root.name, .why = waits});
+        plan.steps.append({.id = parent, .title = root.name, .lifecycle = root.lifecycle, .root = root.name, .phase = root.phase, .why = waits});
         int number = 0;
         const auto add = [&](const lifecycle::Step &step) {
             const QString own = ownWhy(step);
-            plan.steps.append({.id = u"%1.%2"_s.arg(parent, QString::number(++number).rightJustified(2, u'0')), .parent = parent,
-                               .lifecycle = root.lifecycle, .root = root.name, .phase = root.phase, .title = step.title,
+            plan.steps.append({.id = u"%1.%2"_s.arg(parent, QString::number(++number).rightJustified(2, u'0')), .title = step.title, .parent = parent,
+                               .lifecycle = root.lifecycle, .root = root.name, .phase = root.phase,
                                .command = commandText(step), .why = own.isEmpty() ? whyOf(step.kind) : own});
         };
         for (const lifecycle::Step &step : root.generation)
@@ -81,7 +81,7 @@ RunState plannedRun(const QList<lifecycle::Root> &roots, const RunChoice &choice
         }
     }
     RunState state;
-    state.apply({{}, {}, plan});
+    state.apply({plan});
     return state;
 }
 

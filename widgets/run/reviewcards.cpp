@@ -85,6 +85,34 @@ QString resourceHtml(const QString &action, look::Role role, const QString &addr
            attributeTable(attributes);
 }
 
+QString resourceLabel(const desk::ResourceChange &change)
+{
+    const QString label = change.id.isEmpty() ? change.address : u"%1 (%2)"_s.arg(change.address, change.id);
+    return change.progress ? label + u" · "_s + ReviewText::progress(*change.progress) : label;
+}
+
+// Null until the apply has reached the item.
+QLabel *progressBadge(const desk::ItemChanges &item)
+{
+    using enum events::ResourceProgress::State;
+    std::optional<events::ResourceProgress> shown;
+    for (const desk::ResourceChange &one : item.resources) {
+        if (one.progress && (!shown || shown->state == Done || one.progress->state == Failed))
+            shown = one.progress;
+    }
+    if (!shown)
+        return nullptr;
+    const qsizetype done = item.finishedResources();
+    QStringList parts;
+    if (shown->state != Done || done == item.resources.size())
+        parts.append(ReviewText::progress(*shown));
+    if (done < item.resources.size() && item.resources.size() > 1)
+        parts.append(ReviewCards::tr("%1 of %2 done").arg(done).arg(item.resources.size()));
+    return look::makeBadge(parts.join(u" · "_s), shown->state == Failed          ? look::Role::Error
+                                                 : done == item.resources.size() ? look::Role::Ok
+                                                                                 : look::Role::Accent);
+}
+
 } // namespace
 
 look::Role actionRole(ReviewAction action)
@@ -123,6 +151,12 @@ void ReviewCards::setReview(const desk::Review &review, bool remediesEnabled)
     rebuild();
 }
 
+void ReviewCards::setFilter(const QString &text)
+{
+    m_filter = text.trimmed();
+    rebuild();
+}
+
 void ReviewCards::rebuild()
 {
     auto *content = new QWidget;
@@ -131,14 +165,30 @@ void ReviewCards::rebuild()
     layout->setSpacing(look::spaceSmall);
     for (const desk::RunBlock &block : std::as_const(m_review.blocks))
         layout->addWidget(blockCard(block));
+    if (!m_review.warnings.isEmpty()) {
+        auto *notes = new look::Card(u"warning"_s, tr("Notes"), look::Role::Warning);
+        notes->body()->addWidget(new look::TextBlock(sentencesHtml(m_review.warnings.mid(0, m_limit))));
+        layout->addWidget(notes);
+    }
     if (!m_review.resources.isEmpty() && m_review.status > desk::Review::Status::Applying)
         layout->addWidget(resourcesCard());
-    for (const desk::ItemChanges &item : m_review.items.mid(0, m_limit))
+    QList<desk::ItemChanges> items = m_review.items;
+    items.removeIf([this](const desk::ItemChanges &item) {
+        return !item.item.name.contains(m_filter, Qt::CaseInsensitive) &&
+               std::ranges::none_of(item.resources, [this](const desk::ResourceChange &one) {
+                   return one.address.contains(m_filter, Qt::CaseInsensitive);
+               });
+    });
+    if (items.size() < m_review.items.size())
+        layout->addWidget(new QLabel(tr("The filter hides %1 of %2 items.")
+                                         .arg(m_review.items.size() - items.size())
+                                         .arg(m_review.items.size())));
+    for (const desk::ItemChanges &item : items.mid(0, m_limit))
         layout->addWidget(itemCard(item));
     if (!m_review.drift.isEmpty())
         layout->addWidget(driftCard());
     const qsizetype longest =
-        std::max({m_review.items.size(), m_review.drift.size(), m_review.resources.size()});
+        std::max({items.size(), m_review.warnings.size(), m_review.drift.size(), m_review.resources.size()});
     if (longest > m_limit) {
         auto *more = new QPushButton(tr("Show more (%1 of %2 shown)").arg(m_limit).arg(longest));
         connect(more, &QPushButton::clicked, this, [this] {
@@ -147,6 +197,8 @@ void ReviewCards::rebuild()
         });
         layout->addWidget(more);
     }
+    if (std::ranges::any_of(m_review.gates, [](const events::Gate &gate) { return gate.record.has_value(); }))
+        layout->addWidget(gateCard());
     layout->addStretch(1);
 
     const int position = verticalScrollBar()->value();
@@ -189,12 +241,16 @@ QWidget *ReviewCards::blockCard(const desk::RunBlock &block)
 QWidget *ReviewCards::itemCard(const desk::ItemChanges &item)
 {
     const QString title = ReviewText::item(item.item);
-    auto *card = new look::Card(item.item.kind.isEmpty() ? u"builder"_s : look::kindIcon(item.item.kind),
+    auto *card = new look::Card(item.item.kind.isEmpty() || item.item.kind == desk::resourceKind
+                                    ? u"builder"_s
+                                    : look::kindIcon(item.item.kind),
                                 title, item.applied ? look::Role::Muted : actionRole(item.action));
     if (item.blocked)
         card->header()->addWidget(look::makeBadge(tr("Blocked"), look::Role::Error));
     if (item.applied)
         card->header()->addWidget(look::makeBadge(tr("Applied"), look::Role::Muted));
+    else if (QLabel *progress = progressBadge(item))
+        card->header()->addWidget(progress);
     else if (item.destroysData)
         card->header()->addWidget(look::makeBadge(tr("Destroys data"), look::Role::Destroy));
     card->header()->addWidget(look::makeBadge(ReviewText::action(item.action), actionRole(item.action)));
@@ -222,7 +278,7 @@ QWidget *ReviewCards::itemCard(const desk::ItemChanges &item)
             return;
         QString html;
         for (const desk::ResourceChange &one : resources)
-            html += resourceHtml(ReviewText::action(one.action), actionRole(one.action), one.address,
+            html += resourceHtml(ReviewText::action(one.action), actionRole(one.action), resourceLabel(one),
                                  ReviewText::relevantAttributes(one));
         details->setHtml(html);
     };
@@ -261,6 +317,36 @@ QWidget *ReviewCards::driftCard() const
         html += resourceHtml(drift.deleted ? tr("Deleted") : tr("Changed"), look::Role::Warning,
                              drift.address, drift.attributes);
     card->body()->addWidget(new look::TextBlock(html));
+    return card;
+}
+
+QWidget *ReviewCards::gateCard()
+{
+    auto *card = new look::Card(u"gate"_s, tr("Gate details"), look::Role::Muted);
+    QString html;
+    for (const events::Gate &gate : std::as_const(m_review.gates)) {
+        if (!gate.record)
+            continue;
+        html += u"<p style=\"margin:8px 0 2px 0\"><b>%1</b></p><table width=\"99%\" cellpadding=\"2\">"_s.arg(
+            escapedLines(gate.root));
+        for (const auto &[label, value] : ReviewText::gateDetails(*gate.record))
+            html += u"<tr><td width=\"20%\">"_s + tinted(label, look::Role::Muted) + u"</td><td>"_s +
+                    monospaced(escapedLines(value)) + u"</td></tr>"_s;
+        html += u"</table>"_s;
+    }
+    auto *details = new look::TextBlock(html);
+    card->body()->addWidget(details);
+    auto *toggle = new QToolButton;
+    toggle->setAutoRaise(true);
+    toggle->setAccessibleName(tr("Show or hide the gate details"));
+    card->header()->addWidget(toggle);
+    const auto expand = [this, details, toggle](bool expanded) {
+        m_showsGateDetails = expanded;
+        toggle->setIcon(look::icon(expanded ? u"chevron-down"_s : u"chevron-right"_s));
+        details->setVisible(expanded);
+    };
+    expand(m_showsGateDetails);
+    connect(toggle, &QToolButton::clicked, this, [this, expand] { expand(!m_showsGateDetails); });
     return card;
 }
 

@@ -13,13 +13,15 @@ namespace csis::run {
 
 look::Role actionRole(desk::ReviewAction action);
 
-/// The body of a review: blocks, deployed resources, changes by item, and drift.
+/// The body of a review: blocks, notes, deployed resources, changes by item, drift and gate details.
 class ReviewCards : public QScrollArea
 {
     Q_OBJECT
 public:
     explicit ReviewCards(QWidget *parent = nullptr);
     void setReview(const desk::Review &review, bool remediesEnabled);
+    /// Shows only the items whose name or addresses contain `text`.
+    void setFilter(const QString &text);
 Q_SIGNALS:
     void remedyChosen(const csis::desk::Remedy &remedy);
 
@@ -29,10 +31,13 @@ private:
     QWidget *itemCard(const desk::ItemChanges &item);
     QWidget *resourcesCard() const;
     QWidget *driftCard() const;
+    QWidget *gateCard();
 
     static constexpr qsizetype pageSize = 30;
     desk::Review m_review;
     QHash<model::ItemRef, bool> m_expanded; ///< the user's choices
+    QString m_filter;
+    bool m_showsGateDetails = false;
     qsizetype m_limit = pageSize;
     bool m_remediesEnabled = false;
 };

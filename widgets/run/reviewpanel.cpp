@@ -82,19 +82,30 @@ QLayout *ReviewPanel::makeHeader(QAction *planAndApply)
     top->addWidget(m_planAgain);
     top->addWidget(exportButton);
     m_totals->addStretch(1);
+    m_filter->setPlaceholderText(tr("Filter by name or address"));
+    m_filter->setAccessibleName(tr("Filter the changes"));
+    m_filter->setClearButtonEnabled(true);
+    connect(m_filter, &QLineEdit::textChanged, m_cards, &ReviewCards::setFilter);
     auto *header = new QVBoxLayout;
     header->setContentsMargins(look::spaceLarge, look::space, look::spaceLarge, look::space);
     header->setSpacing(look::spaceSmall);
     header->addLayout(top);
     header->addLayout(m_totals);
     header->addWidget(m_summary);
+    header->addWidget(m_filter);
     return header;
 }
 
 void ReviewPanel::setReview(const desk::Review &review, bool remediesEnabled)
 {
     using desk::ReviewText;
+    // A filter must not hide any change that the user is asked to approve.
+    if (review.run != m_review.run || review.approvable != m_review.approvable)
+        m_filter->clear();
+    constexpr qsizetype fewItems = 8;
+    m_filter->setVisible(review.items.size() > fewItems);
     m_review = review;
+    showProgress();
     m_stack->setCurrentIndex(review.status == desk::Review::Status::None ? 0 : 1);
     const look::Look &theme = look::Look::instance();
     QPalette colours;
@@ -104,7 +115,8 @@ void ReviewPanel::setReview(const desk::Review &review, bool remediesEnabled)
     m_progress->setStyleSheet(u"QProgressBar{border:0;background:%1}QProgressBar::chunk{background:%2}"_s.arg(
         theme.line().name(), theme.colour(look::Role::Accent).name()));
     m_target->setTarget(review.sandbox ? Target::Sandbox : Target::Cloud, ReviewText::account(review));
-    m_planAgain->setVisible(remediesEnabled && review.status == desk::Review::Status::Planned);
+    m_planAgain->setVisible(remediesEnabled && review.status == desk::Review::Status::Planned &&
+                            review.kind != events::RunKind::Bootstrap);
     while (m_totals->count() > 1)
         delete m_totals->itemAt(0)->widget();
     for (const auto &[action, count] : review.totals.asKeyValueRange())
@@ -117,6 +129,20 @@ void ReviewPanel::setReview(const desk::Review &review, bool remediesEnabled)
 void ReviewPanel::setProgress(bool active, int done, int total)
 {
     m_progress->setVisible(active);
+    m_steps = {done, total};
+    showProgress();
+}
+
+void ReviewPanel::showProgress()
+{
+    auto [done, total] = m_steps;
+    if (m_review.status == desk::Review::Status::Applying) {
+        done = total = 0;
+        for (const desk::ItemChanges &item : std::as_const(m_review.items)) {
+            total += int(item.resources.size());
+            done += int(item.finishedResources());
+        }
+    }
     m_progress->setRange(0, total);
     m_progress->setValue(done);
 }

@@ -11,6 +11,7 @@
 #include <QHBoxLayout>
 #include <QLabel>
 #include <QLayout>
+#include <QLineEdit>
 #include <QProgressBar>
 #include <QPushButton>
 #include <QStackedLayout>
@@ -26,7 +27,8 @@ public:
     /// `planAndApply` is offered when there is no run yet, and after a run that only planned.
     explicit ReviewPanel(QAction *planAndApply, QWidget *parent = nullptr);
     void setReview(const desk::Review &review, bool remediesEnabled);
-    /// Shows a progress bar while `active`. A total of zero means unknown.
+    /// Shows a progress bar while `active`. A total of zero means unknown. During an apply, the bar counts
+    /// resources instead.
     void setProgress(bool active, int done, int total);
     /// Explains why the review is out of date. Empty if it is current.
     void setNotice(const QString &text);
@@ -39,13 +41,17 @@ Q_SIGNALS:
 private:
     QLayout *makeHeader(QAction *planAndApply);
 
+    void showProgress();
+
     desk::Review m_review;
+    std::pair<int, int> m_steps; ///< done and total
     QStackedLayout *m_stack;
     QLabel *m_headline;
     QHBoxLayout *m_totals;
     QLabel *m_summary;
     TargetStrip *m_target;
     QPushButton *m_planAgain;
+    QLineEdit *m_filter = new QLineEdit;
     QProgressBar *m_progress;
     look::MessageBar *m_notice;
     ReviewCards *m_cards;

@@ -21,6 +21,9 @@ QString targetWord(Target target)
 
 QStringList runArguments(const RunChoice &choice)
 {
+    const QStringList common = choice.arguments + QStringList{u"--target"_s, targetName(choice.target), u"--events"_s, u"-"_s};
+    if (choice.kind == events::RunKind::Bootstrap)
+        return (choice.mode == Mode::Apply ? QStringList{u"bootstrap"_s} : QStringList{u"bootstrap"_s, u"--plan"_s}) + common;
     QStringList arguments{u"run"_s};
     arguments += choice.lifecycles;
     switch (choice.mode) {
@@ -33,9 +36,7 @@ QStringList runArguments(const RunChoice &choice)
         arguments << u"--no-dry-run"_s << u"--apply"_s << u"--ask"_s;
         break;
     }
-    arguments += choice.arguments;
-    arguments << u"--target"_s << targetName(choice.target) << u"--events"_s << u"-"_s;
-    return arguments;
+    return arguments + common;
 }
 
 QStringList lifecycleNames()

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/events/events.h"
+
 #include <QString>
 #include <QStringList>
 
@@ -19,7 +21,8 @@ struct RunChoice {
     QStringList lifecycles = {QStringLiteral("storage"), QStringLiteral("instance-image")};
     Mode mode = Mode::Dry;
     Target target = Target::Sandbox;
-    QStringList arguments = {}; ///< further flags of `run`
+    QStringList arguments = {}; ///< further flags of the command
+    events::RunKind kind = events::RunKind::Project;
 
     friend bool operator==(const RunChoice &, const RunChoice &) = default;
 };

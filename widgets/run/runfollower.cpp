@@ -29,7 +29,7 @@ void RunFollower::begin(const RunChoice &choice, bool attached)
 {
     m_attached = attached;
     m_choice = choice;
-    m_reader = {};
+    m_reader = events::Decoder();
     m_review = {};
     m_errorTail.clear();
     m_state = {};
@@ -97,9 +97,8 @@ void RunFollower::work()
     while (m_taken < m_pending.size() && timer.elapsed() < sliceMilliseconds) {
         const QByteArrayView next = QByteArrayView(m_pending).sliced(m_taken, std::min(piece, m_pending.size() - m_taken));
         m_taken += next.size();
-        const QList<Event> events = m_reader.feed(next);
-        for (const Event &event : events) {
-            stateChanged = stateChanged || !std::holds_alternative<Output>(event.what);
+        for (const events::Event &event : m_reader.feed(next)) {
+            stateChanged = stateChanged || !event.as<events::Output>();
             take(event);
         }
     }
@@ -109,7 +108,7 @@ void RunFollower::work()
         m_work.stop();
         if (m_end) {
             m_state.childEnded(m_end->first, m_end->second);
-            m_review.processEnded(m_end->second, QString::fromUtf8(m_errorTail));
+            m_review.processEnded(m_end->second, errorOutput());
             m_end.reset();
             m_clock.stop();
             refresh();
@@ -127,30 +126,29 @@ void RunFollower::refresh()
     Q_EMIT changed();
 }
 
-void RunFollower::take(const Event &event)
+void RunFollower::take(const events::Event &event)
 {
-    if (m_review.addEvent(event.json))
+    if (m_review.addEvent(event))
         Q_EMIT reviewChanged();
-    if (const auto *output = std::get_if<Output>(&event.what)) {
+    if (const auto *output = event.as<events::Output>()) {
         log(output->step)->feed(output->text.toUtf8());
         return;
     }
     m_state.apply(event);
-    if (const auto *started = std::get_if<StepStarted>(&event.what)) {
+    if (const auto *started = event.as<events::StepStarted>()) {
         m_model.setState(m_state);
         Q_EMIT stepStarted(started->step);
-    } else if (const auto *question = std::get_if<Asked>(&event.what)) {
+    } else if (const auto *question = event.as<events::Ask>()) {
         Q_EMIT asked(*question);
-    } else if (const auto *plan = std::get_if<PlanMade>(&event.what)) {
-        Q_EMIT planMade(*plan);
-    } else if (std::holds_alternative<GateJudged>(event.what)) {
-        Q_EMIT gateJudged();
-    } else if (const auto *finding = std::get_if<Finding>(&event.what)) {
-        log({})->note(finding->severity + u": "_s + finding->message);
-    } else if (const auto *other = std::get_if<Incompatible>(&event.what)) {
+    } else if (const auto *plan = event.as<events::Plan>()) {
+        if (!plan->path.isEmpty())
+            Q_EMIT planMade(*plan);
+    } else if (const auto *finding = event.as<Diagnostic>()) {
+        log({})->note(severityName(finding->severity) + u": "_s + finding->message);
+    } else if (const auto *other = event.as<events::Incompatible>()) {
         log({})->note(tr("cs-image-system uses protocol version %1, but Studio supports version %2. Update Studio.")
                           .arg(other->version)
-                          .arg(RunEvents::major));
+                          .arg(events::protocolVersion));
     }
 }
 
@@ -173,7 +171,7 @@ void RunFollower::setPlanDetails(const QString &root, const desk::PlanDetails &d
 void RunFollower::answered(bool yes)
 {
     if (m_state.asked)
-        m_review.addEvent({{u"event"_s, u"answer"_s}, {u"root"_s, m_state.asked->root}, {u"answer"_s, yes ? u"yes"_s : u"no"_s}});
+        m_review.take(events::Answer{m_state.asked->id, m_state.asked->root, yes ? events::Answer::Choice::Yes : events::Answer::Choice::No});
     Q_EMIT reviewChanged();
     m_state.asked.reset();
     refresh();

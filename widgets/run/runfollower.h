@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/desk/reviewbuilder.h"
+#include "core/events/codec.h"
 #include "widgets/log/linestore.h"
 #include "widgets/run/runchoice.h"
 #include "widgets/run/runmodel.h"
@@ -38,6 +39,9 @@ public:
     void setPlanDetails(const QString &root, const desk::PlanDetails &details);
     const desk::ReviewBuilder &review() const { return m_review; }
 
+    /// The end of what the process wrote beside its events.
+    QString errorOutput() const { return QString::fromUtf8(m_errorTail).trimmed(); }
+
     const RunState &state() const { return m_state; }
     const RunChoice &choice() const { return m_choice; }
     RunModel *model() { return &m_model; }
@@ -47,20 +51,19 @@ public:
 Q_SIGNALS:
     void changed();
     void stepStarted(const QString &step);
-    void asked(const csis::run::Asked &asked);
-    void gateJudged();
+    void asked(const csis::events::Ask &asked);
     void reviewChanged();
     /// Asks for setPlanDetails().
-    void planMade(const csis::run::PlanMade &plan);
+    void planMade(const csis::events::Plan &plan);
     void finished();
 
 private:
     void work();
-    void take(const Event &event);
+    void take(const events::Event &event);
     void refresh();
 
     RunChoice m_choice;
-    RunEvents m_reader;
+    events::Decoder m_reader;
     RunState m_state;
     desk::ReviewBuilder m_review;
     QByteArray m_errorTail;

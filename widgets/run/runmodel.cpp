@@ -74,7 +74,7 @@ RunModel::Node *RunModel::child(Node *parent, const QString &key, const QString 
 
 void RunModel::insertStep(qsizetype step)
 {
-    const PlannedStep &planned = m_state.steps.at(step).planned;
+    const events::Step &planned = m_state.steps.at(step).planned;
     // A step that stands for its whole root is the root's row; its parts go below it.
     const bool wholeRoot = planned.parent.isEmpty() && planned.command.isEmpty() && !planned.root.isEmpty();
     Node *parent = m_byStep.value(planned.parent);

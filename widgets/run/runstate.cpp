@@ -13,13 +13,15 @@ namespace {
 
 constexpr int gateRefused = 3; // exit code of a gate that says no
 
+using namespace events;
+
 StepState outcome(const StepFinished &finished)
 {
-    if (finished.outcome == "skipped"_L1)
+    if (finished.skipped)
         return StepState::Skipped;
-    if (finished.outcome == "refused"_L1 || finished.exit == gateRefused)
+    if (finished.exit == gateRefused)
         return StepState::Refused;
-    return finished.exit == 0 ? StepState::Ok : StepState::Failed;
+    return finished.exit.value_or(0) == 0 ? StepState::Ok : StepState::Failed;
 }
 
 struct Applier {
@@ -44,60 +46,50 @@ struct Applier {
         return state.steps.last();
     }
 
-    void operator()(const RunStarted &started) const
+    void take(const RunStarted &started) const
     {
         state.started = started;
         state.startedAt = at;
         state.phase = RunState::Phase::Running;
     }
-    void operator()(const PlanOfRun &plan) const
+    void take(const StepsPlanned &plan) const
     {
-        for (const PlannedStep &step : plan.steps) {
+        for (const events::Step &step : plan.steps) {
             rowOrNew(step.id).planned = step;
             if (state.index.contains(step.parent))
                 state.groups.insert(step.parent);
         }
     }
-    void operator()(const StepStarted &started) const
+    void take(const StepStarted &started) const
     {
         StepRow &step = rowOrNew(started.step);
         step.state = StepState::Running;
         step.started = at;
     }
-    void operator()(const StepFinished &finished) const
+    void take(const StepFinished &finished) const
     {
         StepRow &step = rowOrNew(finished.step);
         step.state = outcome(finished);
-        step.exit = finished.exit;
-        step.reason = finished.reason;
-        step.seconds = finished.seconds;
+        step.exit = finished.exit.value_or(0);
+        step.reason = finished.skipped.value_or(finished.reason);
+        step.seconds = finished.duration ? double(*finished.duration) / 1000 : -1;
         if (step.seconds < 0 && step.started.isValid())
             step.seconds = double(step.started.msecsTo(at)) / 1000;
     }
-    void operator()(const Output &) const {}
-    void operator()(const Progress &progress) const
+    void take(const Plan &plan) const { state.plans.insert(plan.root, plan); }
+    void take(const Ask &asked) const { state.asked = asked; }
+    void take(const Stopping &stopping) const
     {
-        if (StepRow *step = row(progress.step))
-            step->progress = progress;
-    }
-    void operator()(const Finding &finding) const { state.findings.append(finding); }
-    void operator()(const EmissionMade &) const {}
-    void operator()(const ReviewEvent &) const {}
-    void operator()(const PlanMade &plan) const { state.plans.insert(plan.root, plan); }
-    void operator()(const GateJudged &gate) const { state.gates.insert(gate.root, gate); }
-    void operator()(const Asked &asked) const { state.asked = asked; }
-    void operator()(const Stopping &stopping) const
-    {
-        state.stopStage = stopping.stage;
+        state.stopStage = stopping.how;
         state.phase = RunState::Phase::Stopping;
     }
-    void operator()(const RunFinished &finished) const
+    void take(const RunFinished &finished) const
     {
         state.finished = finished;
         state.finishedAt = at;
         state.asked.reset();
     }
-    void operator()(const Incompatible &incompatible) const { state.incompatible = incompatible.version; }
+    void take(const Incompatible &incompatible) const { state.incompatible = incompatible.version; }
 };
 
 } // namespace
@@ -117,14 +109,15 @@ QString stepStateWord(StepState state)
     return {};
 }
 
-void RunState::apply(const Event &event)
+void RunState::apply(const events::Event &event)
 {
     if (id.isEmpty())
         id = event.run;
     QDateTime at = QDateTime::fromString(event.time, Qt::ISODateWithMs);
     if (!at.isValid())
         at = finishedAt.isValid() ? finishedAt : startedAt;
-    std::visit(Applier{*this, at}, event.what);
+    const Applier applier{*this, at};
+    deliver(event, applier);
 }
 
 void RunState::childEnded(int code, bool byUser)

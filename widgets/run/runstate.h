@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "widgets/run/runevents.h"
+#include "core/events/events.h"
 
 #include <QDateTime>
 #include <QHash>
@@ -18,13 +18,12 @@ enum class StepState { Waiting, Running, Ok, Failed, Refused, Skipped, Stopped }
 QString stepStateWord(StepState state);
 
 struct StepRow {
-    PlannedStep planned;
+    events::Step planned;
     StepState state = StepState::Waiting;
     QDateTime started;
     double seconds = -1; ///< how long it took; below zero while unknown
     int exit = 0;
     QString reason;
-    Progress progress;
 };
 
 /// How a run stands. Made from its events alone, so a window that comes later sees the same.
@@ -33,22 +32,20 @@ struct RunState {
 
     Phase phase = Phase::Idle;
     QString id;
-    std::optional<RunStarted> started;
+    std::optional<events::RunStarted> started;
     QDateTime startedAt;
     QDateTime finishedAt;
     QList<StepRow> steps;
     QHash<QString, qsizetype> index; ///< step id to its place
     QSet<QString> groups;            ///< steps that others are parts of
-    QMap<QString, PlanMade> plans;   ///< by root
-    QMap<QString, GateJudged> gates; ///< by root
-    QList<Finding> findings;
-    std::optional<Asked> asked;
-    std::optional<RunFinished> finished;
+    QMap<QString, events::Plan> plans; ///< by root
+    std::optional<events::Ask> asked;
+    std::optional<events::RunFinished> finished;
     QString stopStage;
     QString incompatible; ///< version of the other side that is not understood
 
     /// Takes one event. Output is not kept here.
-    void apply(const Event &event);
+    void apply(const events::Event &event);
     /// The child ended; a run that has not said how it finished is a failure.
     void childEnded(int exitCode, bool byUser);
 

@@ -28,11 +28,11 @@ using namespace Qt::StringLiterals;
 
 namespace csis::run {
 
-QString countsText(const Counts &counts)
+QString countsText(const events::Counts &counts)
 {
     QString text = RunView::tr("create %1").arg(counts.create);
-    if (counts.change > 0)
-        text += u", "_s + RunView::tr("change %1").arg(counts.change);
+    if (counts.update > 0)
+        text += u", "_s + RunView::tr("change %1").arg(counts.update);
     return text + u", "_s + RunView::tr("replace %1").arg(counts.replace) + u", "_s
            + RunView::tr("destroy %1").arg(counts.destroy);
 }
@@ -297,6 +297,8 @@ RunChoice RunView::choice() const
 
 void RunView::setChoice(const RunChoice &choice)
 {
+    if (choice.kind != events::RunKind::Project)
+        return;
     for (QCheckBox *box : std::as_const(m_lifecycles))
         box->setChecked(choice.lifecycles.contains(box->objectName()));
     m_mode->setCurrentIndex(m_mode->findData(int(choice.mode)));
@@ -377,16 +379,16 @@ void RunView::refreshStatus()
             text = tr("stopped by you");
         else if (state.exitCode == 0)
             text = tr("finished");
-        else if (state.finished && state.finished->verdict == "refused"_L1)
+        else if (state.finished && state.finished->verdict == events::RunVerdict::Refused)
             text = tr("blocked by the gate");
-        else if (state.finished && state.finished->cancelled)
+        else if (state.finished && state.finished->cancelled == true)
             text = tr("cancelled");
         else if (m_follower->isAttached() && !state.finished)
             text = tr("interrupted");
         else
             text = tr("failed with exit code %1").arg(state.exitCode.value_or(-1));
-        if (state.finished && state.finished->seconds >= 0)
-            text += u" · "_s + durationText(state.finished->seconds);
+        if (state.finished && state.finished->duration)
+            text += u" · "_s + durationText(double(*state.finished->duration) / 1000);
         break;
     }
     // A run of the past is not to be taken for the one of now.

@@ -29,7 +29,7 @@ class HistoryView;
 class RunFollower;
 
 /// "create 2, replace 1, destroy 0": always the three that matter, changes in place when there are any.
-QString countsText(const Counts &counts);
+QString countsText(const events::Counts &counts);
 
 /// The Runs view: what to run and where, the steps of the run as they go, the log of the chosen one.
 class RunView : public QWidget

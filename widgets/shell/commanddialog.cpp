@@ -7,7 +7,6 @@
 
 #include <QHBoxLayout>
 #include <QLabel>
-#include <QTextBlock>
 #include <QTextCursor>
 #include <QVBoxLayout>
 
@@ -74,12 +73,6 @@ void CommandDialog::appendOutput(const QByteArray &bytes)
     m_output->moveCursor(QTextCursor::End);
     m_output->insertPlainText(m_decoder.decode(bytes));
     m_output->ensureCursorVisible();
-    constexpr auto prompt = "[y/N] "_L1;
-    if (const QString line = m_output->document()->lastBlock().text(); line.endsWith(prompt)) {
-        m_result->showMessage(look::MessageBar::Kind::Warning, line.chopped(prompt.size()), {}, false);
-        m_confirm->setText(tr("Apply"));
-        m_confirm->show();
-    }
 }
 
 void CommandDialog::setFinished(int exitCode, bool stopped)

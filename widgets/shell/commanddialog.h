@@ -31,7 +31,7 @@ public:
     /// While the command runs, this asks to stop it and keeps the dialog open.
     void reject() override;
 Q_SIGNALS:
-    /// The user started the command, or answered yes to its prompt.
+    /// The user started the command.
     void confirmed();
     void stopAsked();
 

@@ -59,7 +59,7 @@ QMenu *fillMenuBar(QMenuBar *bar, Workspace *workspace)
                                {"go.back", "go.forward"},
                                {"go.palette"}});
     menu(MenuText::tr("&Run"), {{"run.dry", "run.plan", "run.apply", "run.stop"},
-                                {"run.review", "view.gate"},
+                                {"run.review"},
                                 {"run.sandbox", "run.cloud"},
                                 {"run.set-up", "run.overlay", "run.commit"}});
     menu(MenuText::tr("&Tools"), {{"tools.validate", "tools.account", "tools.found"},

@@ -198,9 +198,9 @@ void MainWindow::connectPages()
                 showPage(m_editPage);
         });
     connect(m_runsPage, &RunsPage::planFindingsChanged, this,
-            [this](const QList<desk::MapMark> &marks, const gate::Results &results) {
+            [this](const QList<desk::MapMark> &marks, const desk::Review &review) {
                 m_mapPage->setPlanMarks(marks);
-                m_statePage->view()->setDrift(results);
+                m_statePage->view()->setDrift(review);
             });
 
     const run::RunFollower *current = m_runsPage->current();

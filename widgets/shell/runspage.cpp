@@ -2,9 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "widgets/shell/runspage.h"
 
-#include "core/base/names.h"
 #include "core/desk/reviewtext.h"
-#include "widgets/gate/changedetails.h"
 #include "widgets/log/logpanel.h"
 #include "widgets/look/look.h"
 #include "widgets/run/approvalbar.h"
@@ -27,19 +25,6 @@ using namespace Qt::StringLiterals;
 namespace csis::shell {
 
 namespace {
-
-gate::Results gateResultsOf(const run::RunFollower &follower)
-{
-    gate::Results results;
-    for (const run::GateJudged &one : follower.state().gates) {
-        QStringList drifted = one.drifted;
-        drifted.removeIf(
-            [&](const QString &address) { return !follower.review().isRealDrift(one.root, address); });
-        results.insert(one.root, {gate::kindOf(one.verdict), one.errors.value(0, one.rule), one.changes,
-                                  one.errors, drifted, one.vanished, one.checks, one.record});
-    }
-    return results;
-}
 
 QList<desk::MapMark> planMarksOf(const desk::Review &review, bool outdated)
 {
@@ -69,13 +54,12 @@ QList<desk::MapMark> planMarksOf(const desk::Review &review, bool outdated)
 
 RunsPage::RunsPage(Workspace *workspace, ResourceOperations *resources)
     : m_workspace(workspace), m_resources(resources), m_follower(new run::RunFollower(this)),
-      m_past(new run::RunFollower(this)), m_runView(new run::RunView(m_follower)), m_gate(new gate::GateView),
+      m_past(new run::RunFollower(this)), m_runView(new run::RunView(m_follower)),
       m_options(new RunOptionsButton(workspace))
 {
     makeActions();
     m_review = new run::ReviewPanel(workspace->action(u"run.apply"_s));
     m_runView->tabs()->insertTab(0, m_review, tr("Review"));
-    m_runView->tabs()->addTab(m_gate, tr("Gate details"));
     m_runView->tabs()->setCurrentWidget(m_review);
     m_runView->addOption(m_options);
     auto *layout = new QVBoxLayout(this);
@@ -137,10 +121,11 @@ void RunsPage::makeActions()
         ->add(u"run.stop"_s, u"stop"_s, tr("&Stop"), {QKeySequence(Qt::SHIFT | Qt::Key_F5)},
               [this] { Q_EMIT stopAsked(); })
         ->setAutoRepeat(false);
-    actions->add(u"view.gate"_s, u"gate"_s, tr("Gate details"), {}, [this] {
-        Q_EMIT pageNeeded();
-        m_runView->tabs()->setCurrentWidget(m_gate);
-        m_gate->setFocus();
+    actions->add(u"tools.bootstrap"_s, u"cloud"_s, tr("Prepare the AWS account…"), {}, [this] {
+        start({.lifecycles = {},
+               .mode = run::Mode::Apply,
+               .target = m_workspace->target(),
+               .kind = events::RunKind::Bootstrap});
     });
     actions->add(u"run.review"_s, {}, tr("Show &review"), {}, [this] { showCurrentRun(); });
     actions
@@ -211,33 +196,6 @@ void RunsPage::connectHistory()
     connect(history, &run::HistoryView::againAsked, this, &RunsPage::start);
 
     connect(m_past, &run::RunFollower::finished, this, &RunsPage::refreshReview);
-    connect(m_gate, &gate::GateView::attributesAsked, this,
-            [this](const QString &root, const QString &address) {
-                const QString path = m_runView->follower()->state().plans.value(root).path;
-                if (path.isEmpty())
-                    m_gate->details()->setAttributes({}, tr("the plan was not kept"));
-                else
-                    Q_EMIT attributesAsked(path, address);
-            });
-    connect(m_gate->details(), &gate::ChangeDetails::itemAsked, this,
-            [this](const QString &kind, const QString &label) {
-                if (!m_workspace->verdict() || !m_workspace->verdict()->loaded.configuration)
-                    return;
-                const config::Configuration &tree = *m_workspace->verdict()->loaded.configuration;
-                const model::Item *item = nullptr;
-                if (kind == "storages"_L1) {
-                    for (const model::Storage &one : tree.storages)
-                        item = hclLabel(one.name) == label ? &one : item;
-                } else {
-                    for (const model::Instance &one : tree.instances)
-                        item = hclLabel(one.name) == label ? &one : item;
-                }
-                if (item)
-                    m_workspace->jump(tree.locate(item->ref()));
-                else
-                    m_workspace->showMessage(look::MessageBar::Kind::Info,
-                                             tr("%1 is no longer declared.").arg(label));
-            });
 }
 
 void RunsPage::setHistory(const QList<desk::PastRun> &runs)
@@ -252,13 +210,6 @@ void RunsPage::setHistory(const QList<desk::PastRun> &runs)
     const run::RunChoice choice = m_follower->state().isActive() ? m_follower->choice() : m_runView->choice();
     m_follower->setExpected(
         desk::expectedSteps(runs, choice.mode == run::Mode::Dry, run::targetName(choice.target)));
-}
-
-void RunsPage::setAttributes(const QString &address, const QList<gate::Attribute> &attributes,
-                             const QString &error)
-{
-    if (m_gate->details()->address() == address)
-        m_gate->details()->setAttributes(attributes, error);
 }
 
 void RunsPage::setTarget(run::Target target)
@@ -285,6 +236,7 @@ void RunsPage::start(const run::RunChoice &choice)
         // The user may have selected another target while the prompt was shown.
         run::RunChoice now = m_runView->choice();
         now.mode = choice.mode;
+        now.kind = choice.kind;
         launch(target == m_workspace->target() ? choice : now);
     });
     m_workspace->messages()->showMessage(
@@ -303,7 +255,8 @@ void RunsPage::launch(run::RunChoice choice)
     m_declined = false;
     m_configurationDigest = m_workspace->validated() ? m_workspace->verdict()->digest : QString();
     m_follower->forget();
-    choice.arguments += m_options->arguments();
+    if (choice.kind == events::RunKind::Project)
+        choice.arguments += m_options->arguments();
     Q_EMIT runAsked(choice);
     showCurrentRun();
 }
@@ -320,7 +273,7 @@ void RunsPage::showCurrentRun()
 // One decision covers every plan that was on the page. A plan made later, or changed since, needs a new one.
 void RunsPage::answerIfDecided()
 {
-    const std::optional<run::Asked> asked = m_follower->state().asked;
+    const std::optional<events::Ask> asked = m_follower->state().asked;
     if (!asked)
         return;
     if (m_declined)
@@ -331,9 +284,9 @@ void RunsPage::answerIfDecided()
 
 void RunsPage::applyRemedy(const desk::Remedy &remedy)
 {
-    using enum desk::Remedy::Kind;
+    using enum gate::Remedy::Kind;
     switch (remedy.kind) {
-    case RunAgain: {
+    default: {
         run::RunChoice choice = m_requested;
         choice.arguments += remedy.arguments;
         start(choice);
@@ -345,7 +298,7 @@ void RunsPage::applyRemedy(const desk::Remedy &remedy)
     case ConfirmUnmount:
         m_resources->confirmUnmount(remedy.item.name, remedy.storage);
         break;
-    case ShowItem:
+    case EditItem:
         m_workspace->showItem(remedy.item);
         break;
     }
@@ -388,6 +341,9 @@ void RunsPage::notify(look::MessageBar::Kind kind, const QString &text)
 
 bool RunsPage::isOutdated() const
 {
+    // A bootstrap that succeeds edits the configuration itself.
+    if (m_requested.kind == events::RunKind::Bootstrap && !m_follower->state().asked)
+        return false;
     return !m_configurationDigest.isEmpty() && m_workspace->verdict() &&
            m_workspace->verdict()->digest != m_configurationDigest;
 }
@@ -400,7 +356,7 @@ void RunsPage::refreshReview()
     const bool isOwn = isCurrent && !shown->isAttached();
     const bool sameTarget = shown->choice().target == m_workspace->target();
     desk::ReviewBuilder builder = shown->review();
-    if (const auto project = m_workspace->configuration(); project && !shown->state().gates.isEmpty())
+    if (const auto project = m_workspace->configuration(); project && shown->state().started)
         builder.addNames(*project, m_workspace->verdict()->meta);
     desk::Review review = builder.build();
     review.sandbox = shown->choice().target == run::Target::Sandbox;
@@ -408,21 +364,19 @@ void RunsPage::refreshReview()
         review.status = desk::Review::Status::Running;
 
     m_shownOutdated = isOutdated();
-    const gate::Results results = gateResultsOf(*shown);
     QString notice;
-    if (!results.isEmpty() && !isCurrent)
+    if (!review.gates.isEmpty() && !isCurrent)
         notice = tr("This is an earlier run. Plan again to see what would change now.");
-    else if (!results.isEmpty() && m_shownOutdated)
+    else if (!review.gates.isEmpty() && m_shownOutdated)
         notice = tr("The configuration changed after this plan was made. Plan again to include your edits.");
-    m_gate->setResults(results, notice);
     m_review->setNotice(notice);
     m_review->setReview(review, isOwn && sameTarget && !shown->state().isActive());
     if (isOwn && shown->state().asked)
         m_review->approval()->ask(review);
     else
         m_review->approval()->dismiss();
-    if (isCurrent && sameTarget)
-        Q_EMIT planFindingsChanged(planMarksOf(review, m_shownOutdated), results);
+    if (isCurrent && sameTarget && review.kind == events::RunKind::Project)
+        Q_EMIT planFindingsChanged(planMarksOf(review, m_shownOutdated), review);
     else
         Q_EMIT planFindingsChanged({}, {});
 }
@@ -436,8 +390,8 @@ void RunsPage::refreshActions()
                            hasErrors ? tr("Fix the errors in the project first") : QString());
     for (const QString &id : {u"run.dry"_s, u"run.plan"_s, u"run.apply"_s})
         m_workspace->action(id)->setEnabled(idle && !hasErrors && !m_runView->choice().lifecycles.isEmpty());
-    for (const QString &id :
-         {u"run.set-up"_s, u"run.sandbox"_s, u"run.cloud"_s, u"run.overlay"_s, u"sandbox.reset"_s})
+    for (const QString &id : {u"run.set-up"_s, u"run.sandbox"_s, u"run.cloud"_s, u"run.overlay"_s,
+                              u"sandbox.reset"_s, u"tools.bootstrap"_s})
         m_workspace->action(id)->setEnabled(idle);
     m_workspace->action(u"run.stop"_s)->setEnabled(state.isActive());
     m_options->setEnabled(idle);

@@ -4,7 +4,6 @@
 
 #include "core/desk/mapgraph.h"
 #include "core/desk/pastrun.h"
-#include "widgets/gate/gateview.h"
 #include "widgets/look/messagebar.h"
 #include "widgets/run/reviewpanel.h"
 #include "widgets/run/runchoice.h"
@@ -20,7 +19,7 @@
 
 namespace csis::shell {
 
-/// The Runs page: starts runs, and shows the review, steps and gate details of the current or a past run.
+/// The Runs page: starts runs, and shows the review and steps of the current or a past run.
 class RunsPage : public QWidget
 {
     Q_OBJECT
@@ -31,22 +30,18 @@ public:
     run::RunFollower *past() const { return m_past; }
     run::RunView *view() const { return m_runView; }
     run::ReviewPanel *review() const { return m_review; }
-    gate::GateView *gate() const { return m_gate; }
     RunOptionsButton *options() const { return m_options; }
     void setTarget(run::Target target);
     void setHistory(const QList<desk::PastRun> &runs);
-    void setAttributes(const QString &address, const QList<gate::Attribute> &attributes,
-                       const QString &error);
 Q_SIGNALS:
     void pageNeeded();
     void runAsked(const csis::run::RunChoice &choice);
     void stopAsked();
-    void answerGiven(const csis::run::Asked &asked, bool yes);
+    void answerGiven(const csis::events::Ask &asked, bool yes);
     /// Asks to read a run into past(). An empty ID means none.
     void pastRunAsked(const QString &id);
-    void attributesAsked(const QString &planPath, const QString &address);
     /// What the current run's plans say about the selected target.
-    void planFindingsChanged(const QList<csis::desk::MapMark> &marks, const csis::gate::Results &results);
+    void planFindingsChanged(const QList<csis::desk::MapMark> &marks, const csis::desk::Review &review);
 
 private:
     void makeActions();
@@ -68,7 +63,6 @@ private:
     run::RunFollower *m_follower;
     run::RunFollower *m_past;
     run::RunView *m_runView;
-    gate::GateView *m_gate;
     RunOptionsButton *m_options;
     run::ReviewPanel *m_review = nullptr;
     QTimer m_refreshSoon;

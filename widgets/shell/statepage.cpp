@@ -42,12 +42,6 @@ StatePage::StatePage(Workspace *workspace, ResourceOperations *resources) : m_vi
                 "to the sandbox. Nothing is deleted."),
              {u"sandbox"_s, u"move-records"_s},
              tr("Move")});
-    command(u"tools.bootstrap"_s, u"cloud"_s,
-            {tr("Prepare the AWS account"),
-             tr("Plans what the account lacks: a state bucket, an instance profile, a security group and a "
-                "route to Systems Manager. You approve the plan before anything is created."),
-             {u"bootstrap"_s},
-             tr("Plan")});
     auto *header = new PageHeader(tr("State"), {drift, adopt, reset});
     auto *records = new QWidget;
     auto *layout = new QVBoxLayout(records);

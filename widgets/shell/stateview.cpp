@@ -224,18 +224,17 @@ QString StateView::mayText() const
     return m_may->text();
 }
 
-void StateView::setDrift(const gate::Results &results)
+void StateView::setDrift(const desk::Review &review)
 {
     QStringList changed;
     QStringList gone;
     QStringList roots;
-    for (auto it = results.cbegin(); it != results.cend(); ++it) {
-        if (it->kind == gate::RootResult::Kind::NotEvaluated)
-            continue; // it says nothing of the world
-        roots.append(it.key());
-        changed += it->drifted;
-        gone += it->vanished;
+    for (const events::Gate &gate : review.gates) {
+        if (gate.verdict != gate::Outcome::NotEvaluated) // otherwise it says nothing of the world
+            roots.append(gate.root);
     }
+    for (const desk::ResourceDrift &drift : review.drift)
+        (drift.deleted ? gone : changed).append(drift.address);
     if (roots.isEmpty()) {
         m_drift->setText(tr("To compare these records with the account, choose Check for drift or run a plan."));
         return;

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/desk/review.h"
 #include "core/rules/verdict.h"
-#include "widgets/gate/gatemodel.h"
 #include "widgets/shell/guided.h"
 #include "widgets/shell/statetables.h"
 
@@ -35,7 +35,7 @@ public:
     QTableWidget *instances() const { return table(QStringLiteral("instances")); }
     QTableWidget *runs() const { return table(QStringLiteral("runs")); }
     /// What plans of the run in sight saw of the world beside the records.
-    void setDrift(const gate::Results &results);
+    void setDrift(const desk::Review &review);
     model::ItemRef currentItem() const { return currentRow() ? currentRow()->thing : model::ItemRef(); }
     void showTable(const QString &id);
     QString detailsText() const;

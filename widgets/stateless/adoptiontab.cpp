@@ -41,6 +41,10 @@ AdoptionTab::AdoptionTab()
     column->addSpacing(look::spaceSmall);
     column->addLayout(titleRow);
     column->addWidget(m_unownedList, 1);
+    m_searched->setTextFormat(Qt::PlainText);
+    m_searched->setWordWrap(true);
+    m_searched->setForegroundRole(QPalette::PlaceholderText);
+    column->addWidget(m_searched);
     connect(m_filter, &QLineEdit::textChanged, this, &AdoptionTab::listUnowned);
     connect(m_unownedList, &QTreeWidget::itemSelectionChanged, this, [this] {
         if (const QTreeWidgetItem *item = m_unownedList->selectedItems().value(0))
@@ -82,26 +86,32 @@ QLayout *AdoptionTab::makeEntryRow()
     return row;
 }
 
-void AdoptionTab::setPlan(const desk::StatelessPlan &plan)
+void AdoptionTab::setPlan(const events::Estate &estate)
 {
     QList<DecisionList::Row> rows;
-    for (const desk::AdoptionCandidate &one : plan.candidates) {
+    for (const events::AdoptionCandidate &one : estate.foreign.candidates) {
         const QString match =
             one.blocks ? tr("The name is taken: adopt it, or use another name") : one.matched.join(u", "_s);
         rows.append({{desk::Decision::Kind::Adopt, one.address, one.id}, {one.address, one.id, match}});
     }
     m_decisions->offer(rows);
     m_address->clear();
-    for (const gate::Change &change : plan.changes) {
-        if (change.actions == QStringList{u"create"_s})
+    for (const events::EstateChange &change : estate.changes) {
+        if (change.action == "create"_L1)
             m_address->addItem(change.address);
     }
     m_address->setCurrentIndex(-1);
-    m_unowned = plan.unowned;
+    m_unowned = estate.foreign.resources;
     m_unownedTitle->setText(
-        plan.searched.isEmpty()
+        estate.foreign.searched.isEmpty()
             ? tr("Resources without an estate: not searched")
             : tr("Resources without an estate, of the searched types (%1)").arg(m_unowned.size()));
+    QStringList lines;
+    if (!estate.foreign.searched.isEmpty())
+        lines.append(tr("Searched types: %1.").arg(estate.foreign.searched.join(u", "_s)));
+    for (const auto &[name, count] : estate.foreign.otherEstates.asKeyValueRange())
+        lines.append(tr("Resources of estate %2: %1.").arg(count).arg(name));
+    m_searched->setText(lines.join(u' '));
     listUnowned();
 }
 
@@ -109,7 +119,7 @@ void AdoptionTab::listUnowned()
 {
     constexpr qsizetype mostRows = 1000;
     QList<QTreeWidgetItem *> items;
-    for (const desk::UnownedResource &one : std::as_const(m_unowned)) {
+    for (const events::UnownedResource &one : std::as_const(m_unowned)) {
         const QStringList cells{one.type, one.id, one.region, one.name};
         if (!cells.join(u' ').contains(m_filter->text(), Qt::CaseInsensitive))
             continue;

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/desk/statelessreport.h"
+#include "core/events/estate.h"
 #include "widgets/stateless/decisionlist.h"
 
 #include <QComboBox>
@@ -17,7 +17,7 @@ class AdoptionTab : public QWidget
     Q_OBJECT
 public:
     AdoptionTab();
-    void setPlan(const desk::StatelessPlan &plan);
+    void setPlan(const events::Estate &estate);
     DecisionList *decisions() const { return m_decisions; }
 
 private:
@@ -28,9 +28,10 @@ private:
     QComboBox *m_address = new QComboBox;
     QLineEdit *m_id = new QLineEdit;
     QLabel *m_unownedTitle = new QLabel;
+    QLabel *m_searched = new QLabel;
     QLineEdit *m_filter = new QLineEdit;
     QTreeWidget *m_unownedList = new QTreeWidget;
-    QList<desk::UnownedResource> m_unowned;
+    QList<events::UnownedResource> m_unowned;
 };
 
 } // namespace csis::stateless

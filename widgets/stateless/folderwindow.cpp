@@ -3,12 +3,12 @@
 #include "widgets/stateless/folderwindow.h"
 
 #include "widgets/look/icons.h"
-#include "widgets/stateless/applydialog.h"
 
 #include <QBoxLayout>
 #include <QCloseEvent>
 #include <QMessageBox>
 #include <QScrollArea>
+#include <QSplitter>
 
 #include <algorithm>
 
@@ -17,12 +17,52 @@ using namespace Qt::StringLiterals;
 namespace csis::stateless {
 namespace {
 
-constexpr int blockedExitCode = 3;
+QString consequenceOf(const gate::Block &block, const events::Gate &gate)
+{
+    for (const events::Change &change : gate.changes) {
+        for (const gate::Loss &loss : change.losses) {
+            if (change.address == block.address && loss.rule == block.arguments[u"allow"_s])
+                return loss.text;
+        }
+    }
+    return block.message;
+}
+
+QList<DecisionList::Row> blockedRows(const events::Gate &gate, const events::Estate &estate)
+{
+    using enum desk::Decision::Kind;
+    using Remedy = gate::Remedy::Kind;
+    QHash<QString, QString> labels;
+    for (const events::EstateChange &change : estate.changes) {
+        if (!change.id.isEmpty())
+            labels.insert(change.address, u"%1 (%2)"_s.arg(change.address, change.id));
+    }
+    QList<DecisionList::Row> rows;
+    for (const gate::Block &block : gate.blocks) {
+        const QString label = labels.value(block.address, block.address);
+        for (const gate::Remedy &remedy : block.remedies) {
+            if (remedy.kind == Remedy::AllowDestroy)
+                rows.append({{AllowDestroy, block.address, {}},
+                             {FolderWindow::tr("Allow destroy"), label,
+                              FolderWindow::tr("It is deleted with its data")}});
+            else if (remedy.kind == Remedy::Ignore)
+                rows.append({{Ignore, block.address, remedy.arguments.value(1)},
+                             {FolderWindow::tr("Ignore"), label,
+                              FolderWindow::tr("It stays; someone else manages it")}});
+            else if (remedy.kind == Remedy::AllowChange)
+                rows.append({{AllowChange, block.address, block.arguments[u"allow"_s]},
+                             {FolderWindow::tr("Allow change"), label, consequenceOf(block, gate)}});
+        }
+    }
+    return rows;
+}
 
 } // namespace
 
 FolderWindow::FolderWindow()
-    : m_problems(new ReportView(tr("Problems"))), m_notes(new ReportView(tr("Notes")))
+    : m_problems(new ReportView(tr("Problems"))),
+      m_blocked(
+          new DecisionList(tr("Blocked changes"), {tr("Your decision"), tr("Resource"), tr("Consequence")}))
 {
     resize(1200, 740);
     makeTabs();
@@ -50,12 +90,21 @@ FolderWindow::FolderWindow()
     connect(m_form, &FolderForm::edited, this, &FolderWindow::invalidatePlan);
     connect(m_form, &FolderForm::scopeChanged, this, &FolderWindow::reset);
     connect(m_form, &FolderForm::folderChosen, m_checkButton, &QPushButton::click);
-    for (const DecisionList *list : {m_changes->decisions(), m_adoption->decisions()})
+    for (const DecisionList *list : {m_blocked, m_adoption->decisions()})
         connect(list, &DecisionList::edited, this, &FolderWindow::invalidatePlan);
-    connect(m_log, &log::LogDocument::grown, this, [this] {
-        if (isBusy() && m_log->finishedLines() > 0)
-            m_activity->setText(m_log->text(m_log->finishedLines() - 1).left(200));
+    connect(m_follower->log({}), &log::LogDocument::grown, this, [this] {
+        if (const log::LogDocument *log = m_follower->log({}); isBusy() && log->finishedLines() > 0)
+            m_activity->setText(log->text(log->finishedLines() - 1).left(200));
     });
+    m_refreshSoon.setSingleShot(true);
+    m_refreshSoon.setInterval(30);
+    connect(&m_refreshSoon, &QTimer::timeout, this, &FolderWindow::refreshReview);
+    connect(m_follower, &run::RunFollower::reviewChanged, &m_refreshSoon, qOverload<>(&QTimer::start));
+    connect(&look::Look::instance(), &look::Look::changed, this, &FolderWindow::refreshReview);
+    connect(m_follower, &run::RunFollower::asked, this, [this] { m_tabs->setCurrentWidget(m_reviewTab); });
+    connect(m_follower, &run::RunFollower::finished, this, &FolderWindow::finishRun);
+    connect(m_review->approval(), &run::ApprovalBar::approved, this, [this] { answer(true); });
+    connect(m_review->approval(), &run::ApprovalBar::declined, this, [this] { answer(false); });
     addAction(tr("Close"), QKeySequence::Close, this, &QWidget::close);
     reset();
 }
@@ -71,9 +120,9 @@ QLayout *FolderWindow::makeButtonRow()
         connect(button, &QPushButton::clicked, this, clicked);
         row->addWidget(button);
     };
-    add(m_checkButton, u"check"_s, Qt::Key_F5, [this] { check(false); });
-    add(m_planButton, u"gate"_s, Qt::CTRL | Qt::SHIFT | Qt::Key_F5, [this] { check(true); });
-    add(m_applyButton, u"run"_s, Qt::CTRL | Qt::Key_F5, [this] { confirmApply(); });
+    add(m_checkButton, u"check"_s, Qt::Key_F5, [this] { check(Action::Check); });
+    add(m_planButton, u"gate"_s, Qt::CTRL | Qt::SHIFT | Qt::Key_F5, [this] { check(Action::Plan); });
+    add(m_applyButton, u"run"_s, Qt::CTRL | Qt::Key_F5, [this] { check(Action::Apply); });
     add(m_stopButton, u"stop"_s, Qt::SHIFT | Qt::Key_F5, [this] { stop(); });
     m_progress->setRange(0, 0);
     m_progress->setFixedWidth(60);
@@ -89,86 +138,116 @@ void FolderWindow::makeTabs()
 {
     m_problems->setPlaceholderText(tr(
         "Check reads the folder and lists what stateless mode does not support. It needs no credentials."));
-    m_logPanel->setDocument(m_log, u"stateless"_s);
+    m_logPanel->setDocument(m_follower->log({}), u"stateless"_s);
+    auto *planAndApply = new QAction(tr("Plan and apply…"), this);
+    connect(planAndApply, &QAction::triggered, m_applyButton, &QPushButton::click);
+    m_review = new run::ReviewPanel(planAndApply);
+    m_blocked->setMaximumHeight(150);
+    auto *column = new QVBoxLayout(m_reviewTab);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->addWidget(m_blocked);
+    column->addWidget(m_review, 1);
     m_tabs->setDocumentMode(true);
     m_tabs->addTab(m_problems, tr("Problems"));
-    m_tabs->addTab(m_changes, {});
+    m_tabs->addTab(m_reviewTab, tr("Review"));
     m_tabs->addTab(m_adoption, {});
-    m_tabs->addTab(m_notes, {});
     m_tabs->addTab(m_logPanel, tr("Log"));
 }
 
 desk::StatelessOptions FolderWindow::options() const
 {
     desk::StatelessOptions all = m_form->options();
-    all.decisions = m_adoption->decisions()->checked() + m_changes->decisions()->checked();
+    all.decisions = m_adoption->decisions()->checked() + m_blocked->checked();
     return all;
 }
 
-void FolderWindow::check(bool thenPlan)
+void FolderWindow::check(Action then)
 {
-    m_planAfterCheck = thenPlan;
+    m_afterCheck = then;
     m_runOptions = options();
-    showPlan({});
     m_problems->clear();
     start(Action::Check);
 }
 
 void FolderWindow::start(Action action)
 {
-    m_running = action;
-    m_canApply = m_stopping = m_closeAfterApply = false;
-    const QString text = action == Action::Check  ? tr("Checking…")
-                         : action == Action::Plan ? tr("Planning…")
-                                                  : tr("Applying…");
-    m_log->note(text);
-    showResult(Kind::Info, text, action == Action::Check ? nullptr : m_logPanel);
+    m_action = action;
+    m_isBusy = true;
+    m_isOutdated = m_stopping = m_closeAfterApply = false;
+    m_checkOutput.clear();
+    m_follower->begin({});
+    offerDecisions();
+    if (action == Action::Check) {
+        showResult(Kind::Info, tr("Checking…"));
+    } else {
+        m_result->dismiss();
+        m_tabs->setCurrentWidget(m_reviewTab);
+    }
     // Otherwise the focus moves on to Stop, where a repeated key press would end the run.
     m_tabs->setFocus();
     updateControls();
     Q_EMIT runAsked(action, m_runOptions);
 }
 
-void FolderWindow::confirmApply()
+void FolderWindow::feedOutput(const QByteArray &bytes)
 {
-    auto *dialog = new ApplyDialog(*m_plan, m_runOptions, this);
-    connect(dialog, &QDialog::accepted, this, [this] {
-        if (m_canApply)
-            start(Action::Apply);
-    });
-    dialog->open();
+    if (m_action == Action::Check)
+        m_checkOutput += bytes;
+    else
+        m_follower->feed(bytes);
+}
+
+void FolderWindow::answer(bool yes)
+{
+    if (const std::optional<events::Ask> question = m_follower->state().asked) {
+        Q_EMIT answerGiven(*question, yes);
+        m_follower->answered(yes);
+    }
+}
+
+bool FolderWindow::isApplying() const
+{
+    const run::StepRow *step = m_follower->state().running();
+    return isBusy() && ((step && step->planned.kind == events::StepKind::Apply) ||
+                        m_follower->review().build().status == desk::Review::Status::Applying);
 }
 
 void FolderWindow::stop()
 {
-    if (std::exchange(m_stopping, true) && m_running == Action::Apply) {
+    if (std::exchange(m_stopping, true) && isApplying()) {
         ask(tr("The apply is already stopping. Forcing it can leave resources without ownership tags or "
                "records."),
             tr("Force stop"), [this] { Q_EMIT stopAsked(); });
         return;
     }
     showResult(Kind::Info, tr("Stopping after the current operations…"));
+    refreshReview();
     Q_EMIT stopAsked();
 }
 
-void FolderWindow::finishRun(int exitCode, const desk::StatelessReport &report)
+void FolderWindow::finishRun()
 {
-    const std::optional<Action> action = std::exchange(m_running, std::nullopt);
+    m_isBusy = false;
     m_activity->clear();
+    m_result->dismiss();
     for (QMessageBox *question : findChildren<QMessageBox *>())
         question->reject();
-    if (action == Action::Apply)
-        finishApply(exitCode, report);
-    else if (m_stopping || m_runOptions != options())
-        showResult(Kind::Info, tr("Stopped. Nothing was changed."));
-    else if (action == Action::Check && report.check)
-        finishCheck(*report.check);
-    else if (action == Action::Plan && report.plan && exitCode == (report.plan->passed ? 0 : blockedExitCode))
-        finishPlan(*report.plan);
-    else
-        showResult(Kind::Error, report.error,
-                   action == Action::Plan && m_checkFailed ? static_cast<QWidget *>(m_problems) : m_logPanel);
-    updateControls();
+    if (m_action == Action::Check) {
+        const std::optional<desk::StatelessCheck> check = desk::parseStatelessCheck(m_checkOutput);
+        if (m_stopping || m_runOptions != options())
+            showResult(Kind::Info, tr("Stopped. Nothing was changed."));
+        else if (check)
+            finishCheck(*check);
+        else if (const QString error = m_follower->errorOutput(); !error.isEmpty())
+            showResult(Kind::Error, error);
+        else
+            showResult(Kind::Error, tr("cs-image-system ended without a result."));
+    } else {
+        offerDecisions();
+    }
+    refreshReview();
+    if (m_closeAfterApply && m_follower->state().exitCode == 0)
+        close();
 }
 
 void FolderWindow::finishCheck(const desk::StatelessCheck &result)
@@ -176,18 +255,17 @@ void FolderWindow::finishCheck(const desk::StatelessCheck &result)
     m_problems->showCheck(result, m_runOptions.folder);
     m_form->setDefaults(m_runOptions.estate.isEmpty() ? result.estate : QString(),
                         m_runOptions.records.isEmpty() ? result.records : QString());
-    m_checkFailed = hasErrors(result.problems);
     // Errors do not prevent a plan, because it resolves some of them by installing modules.
-    if (m_planAfterCheck && (!m_runOptions.estate.isEmpty() || !result.estate.isEmpty())) {
-        start(Action::Plan);
-    } else if (m_planAfterCheck) {
+    if (m_afterCheck != Action::Check && (!m_runOptions.estate.isEmpty() || !result.estate.isEmpty())) {
+        start(m_afterCheck);
+    } else if (m_afterCheck != Action::Check) {
         showResult(Kind::Warning,
                    tr("Enter an estate name. It marks the resources of this folder, so use the same name "
                       "every time."),
                    m_problems);
         updateControls();
         m_form->focusEstate();
-    } else if (m_checkFailed) {
+    } else if (hasErrors(result.problems)) {
         showResult(Kind::Error,
                    tr("This folder cannot run in stateless mode. Fix the errors and check again."),
                    m_problems);
@@ -199,75 +277,52 @@ void FolderWindow::finishCheck(const desk::StatelessCheck &result)
     }
 }
 
-void FolderWindow::finishPlan(const desk::StatelessPlan &plan)
+void FolderWindow::offerDecisions()
 {
-    showPlan(plan);
-    m_canApply = plan.passed && plan.hasChanges();
-    if (std::ranges::any_of(plan.candidates, &desk::AdoptionCandidate::blocks)) {
+    const desk::Review review = m_follower->review().build();
+    const bool isApplied = review.status == desk::Review::Status::Applied;
+    if (isApplied) {
+        m_blocked->removeApplied();
+        m_adoption->decisions()->removeApplied();
+    }
+    const events::Estate estate = m_follower->review().estate().value_or(events::Estate());
+    m_blocked->offer(blockedRows(review.gates.value(0), estate));
+    m_blocked->setVisible(m_blocked->topLevelItemCount() > 0);
+    m_adoption->setPlan(isApplied ? events::Estate() : estate);
+    const int candidates = m_adoption->decisions()->topLevelItemCount();
+    m_tabs->setTabText(m_tabs->indexOf(m_adoption),
+                       candidates > 0 ? tr("Adoption (%1)").arg(candidates) : tr("Adoption"));
+    if (std::ranges::any_of(estate.foreign.candidates, &events::AdoptionCandidate::blocks))
         showResult(Kind::Error,
                    tr("Blocked: a resource with the same name already exists. Adopt it or use another name, "
                       "then plan again."),
                    m_adoption);
-    } else if (!plan.passed &&
-               (std::ranges::any_of(plan.changes, gate::isRefused) || !plan.failedChecks.isEmpty())) {
-        showResult(Kind::Error,
-                   tr("The gate blocked this plan. Allow each blocked change or edit the configuration, then "
-                      "plan again."),
-                   m_changes);
-    } else if (!plan.passed) {
-        showResult(Kind::Error, tr("The gate blocked this plan."), m_notes);
-    } else if (plan.hasChanges() || !plan.complete || !plan.kept.isEmpty()) {
-        QStringList text{plan.hasChanges() ? tr("The gate passed this plan: %1.").arg(plan.summary())
-                                           : tr("Nothing to apply.")};
-        if (!plan.candidates.isEmpty())
-            text.append(tr("Similar resources already exist; see Adoption."));
-        if (!plan.kept.isEmpty())
-            text.append(tr("Resources that are no longer declared are kept; see Notes."));
-        if (!plan.complete)
-            text.append(tr("Some types could not be checked for removed resources; see Notes."));
-        showResult(text.size() > 1 ? Kind::Warning : Kind::Ok, text.join(u' '),
-                   plan.changes.isEmpty() ? static_cast<QWidget *>(m_notes) : m_changes);
-    } else {
-        showResult(Kind::Ok, tr("No changes: estate %1 matches the configuration.").arg(plan.estate),
-                   m_changes);
-    }
+    else if (review.status == desk::Review::Status::Blocked && m_blocked->topLevelItemCount() > 0)
+        showResult(Kind::Error, tr("The gate blocked this plan. Allow each blocked change or edit the "
+                                   "configuration, then plan again."));
 }
 
-void FolderWindow::finishApply(int exitCode, const desk::StatelessReport &report)
+void FolderWindow::refreshReview()
 {
-    if (exitCode == 0 && report.plan) {
-        m_changes->decisions()->removeApplied();
-        m_adoption->decisions()->removeApplied();
-        showResult(Kind::Ok,
-                   tr("Applied to estate %1: %2.").arg(report.plan->estate, report.plan->summary()));
-        if (m_closeAfterApply)
-            close();
-    } else if (exitCode == blockedExitCode) {
-        showResult(Kind::Warning,
-                   tr("Nothing was applied, because the folder or its resources changed after you reviewed "
-                      "the plan. Plan again."),
-                   m_logPanel);
-    } else {
-        showResult(m_stopping ? Kind::Warning : Kind::Error,
-                   tr("The apply did not finish. Plan again to see what remains.") + u'\n' + report.error,
-                   m_logPanel);
-    }
-    showPlan({});
-}
-
-void FolderWindow::showPlan(const std::optional<desk::StatelessPlan> &plan)
-{
-    m_plan = plan;
-    m_canApply = false;
-    const desk::StatelessPlan shown = plan.value_or(desk::StatelessPlan());
-    m_changes->setPlan(shown);
-    m_adoption->setPlan(shown);
-    const auto setTitle = [this](const QWidget *tab, const QString &title, qsizetype count) {
-        m_tabs->setTabText(m_tabs->indexOf(tab), m_plan ? u"%1 (%2)"_s.arg(title).arg(count) : title);
-    };
-    setTitle(m_changes, tr("Changes"), shown.changes.size());
-    setTitle(m_adoption, tr("Adoption"), m_adoption->decisions()->topLevelItemCount());
-    setTitle(m_notes, tr("Notes"), m_notes->showNotes(shown));
+    m_refreshSoon.stop();
+    const run::RunState &state = m_follower->state();
+    // A check has no review.
+    desk::Review review = m_action == Action::Check ? desk::Review() : m_follower->review().build();
+    review.sandbox = !m_runOptions.sandboxProject.isEmpty();
+    if (review.status == desk::Review::Status::None && isBusy() && m_action != Action::Check)
+        review.status = desk::Review::Status::Running;
+    for (desk::RunBlock &block : review.blocks)
+        block.remedies.clear(); // they are offered as decisions, so that several can be chosen for one plan
+    m_review->setReview(review, !isBusy());
+    m_review->setProgress(isBusy() && !state.asked, state.done(), state.total());
+    m_review->setNotice(m_isOutdated && !review.gates.isEmpty()
+                            ? tr("This plan is out of date. Plan again to include your choices.")
+                            : QString());
+    if (state.asked && !m_stopping)
+        m_review->approval()->ask(review);
+    else
+        m_review->approval()->dismiss();
+    updateControls();
 }
 
 void FolderWindow::showResult(Kind kind, const QString &text, QWidget *tab)
@@ -288,18 +343,20 @@ void FolderWindow::ask(const QString &question, const QString &answer, const std
 
 void FolderWindow::invalidatePlan()
 {
-    m_canApply = false;
-    if (m_plan)
-        showResult(Kind::Warning, tr("This plan is out of date. Plan again to include your choices."));
-    updateControls();
+    m_isOutdated = true;
+    // Closing the project changes the target, even while the form is disabled.
+    answer(false);
+    refreshReview();
 }
 
 void FolderWindow::reset()
 {
-    m_changes->decisions()->clear();
+    m_blocked->clear();
     m_adoption->decisions()->clear();
     m_problems->clear();
-    showPlan({});
+    if (!isBusy())
+        m_follower->forget();
+    offerDecisions();
     showResult(Kind::Info,
                tr("Stateless mode finds resources by their tags and ignores the folder's state. Choose a "
                   "folder and an estate, then plan. Nothing changes until you confirm an apply."),
@@ -310,20 +367,15 @@ void FolderWindow::reset()
 void FolderWindow::updateControls()
 {
     const desk::StatelessOptions current = m_form->options();
-    for (QWidget *input :
-         std::initializer_list<QWidget *>{m_form, m_adoption, m_changes->decisions(), m_checkButton})
+    for (QWidget *input : std::initializer_list<QWidget *>{m_form, m_adoption, m_blocked, m_checkButton})
         input->setEnabled(!isBusy());
     m_planButton->setEnabled(!isBusy() && m_form->hasTarget());
-    m_applyButton->setEnabled(m_canApply);
+    m_applyButton->setEnabled(m_planButton->isEnabled());
     m_stopButton->setEnabled(isBusy());
-    m_progress->setVisible(isBusy());
+    m_progress->setVisible(isBusy() && !m_follower->state().asked);
 
     const run::Target target = current.sandboxProject.isEmpty() ? run::Target::Cloud : run::Target::Sandbox;
-    QString detail = target == run::Target::Sandbox ? tr("no real cloud") : tr("your AWS account");
-    if (target == run::Target::Cloud && m_plan && !m_plan->targets.isEmpty())
-        detail = m_plan->targets.first() +
-                 (m_plan->targets.size() > 1 ? u" +%1"_s.arg(m_plan->targets.size() - 1) : QString());
-    m_strip->setTarget(target, detail);
+    m_strip->setTarget(target, target == run::Target::Sandbox ? tr("no real cloud") : tr("your AWS account"));
     m_strip->setVisible(m_form->hasTarget());
     QStringList title{current.folder.section(u'/', -1),
                       m_form->hasTarget() ? run::targetWord(target) : QString(), tr("Terraform folder")};
@@ -333,7 +385,7 @@ void FolderWindow::updateControls()
 
 void FolderWindow::closeEvent(QCloseEvent *event)
 {
-    if (m_running == Action::Apply) {
+    if (isApplying()) {
         event->ignore();
         ask(tr("An apply is running. The window can close when it has succeeded. To end it early, use Stop."),
             tr("Close when finished"), [this] { m_closeAfterApply = true; });

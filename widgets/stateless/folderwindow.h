@@ -2,13 +2,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "widgets/log/linestore.h"
 #include "widgets/log/logpanel.h"
 #include "widgets/look/elidedlabel.h"
 #include "widgets/look/messagebar.h"
-#include "widgets/run/targetstrip.h"
+#include "widgets/run/reviewpanel.h"
+#include "widgets/run/runfollower.h"
 #include "widgets/stateless/adoptiontab.h"
-#include "widgets/stateless/changestab.h"
 #include "widgets/stateless/folderform.h"
 #include "widgets/stateless/reportview.h"
 
@@ -26,15 +25,18 @@ public:
     FolderWindow();
 
     FolderForm *form() const { return m_form; }
-    log::LogDocument *logDocument() const { return m_log; }
+    /// Must be told the end of the process once for each runAsked().
+    run::RunFollower *follower() const { return m_follower; }
+    run::ReviewPanel *review() const { return m_review; }
     log::LogPanel *logPanel() const { return m_logPanel; }
-    bool isBusy() const { return m_running.has_value(); }
-    /// Must be called once for each runAsked().
-    void finishRun(int exitCode, const csis::desk::StatelessReport &report);
+    bool isBusy() const { return m_isBusy; }
+    /// Takes the standard output of the process.
+    void feedOutput(const QByteArray &bytes);
 
 Q_SIGNALS:
     void runAsked(csis::desk::StatelessAction action, const csis::desk::StatelessOptions &options);
     void stopAsked();
+    void answerGiven(const csis::events::Ask &question, bool yes);
 
 protected:
     void closeEvent(QCloseEvent *event) override;
@@ -46,14 +48,15 @@ private:
     QLayout *makeButtonRow();
     void makeTabs();
     desk::StatelessOptions options() const;
-    void check(bool thenPlan);
+    void check(Action then);
     void start(Action action);
-    void confirmApply();
+    void answer(bool yes);
+    bool isApplying() const;
     void stop();
+    void finishRun();
     void finishCheck(const desk::StatelessCheck &result);
-    void finishPlan(const desk::StatelessPlan &plan);
-    void finishApply(int exitCode, const desk::StatelessReport &report);
-    void showPlan(const std::optional<desk::StatelessPlan> &plan);
+    void offerDecisions();
+    void refreshReview();
     void showResult(Kind kind, const QString &text, QWidget *tab = nullptr);
     void ask(const QString &question, const QString &answer, const std::function<void()> &accepted);
     void invalidatePlan();
@@ -63,7 +66,7 @@ private:
     FolderForm *m_form = new FolderForm;
     QPushButton *m_checkButton = new QPushButton(tr("&Check"));
     QPushButton *m_planButton = new QPushButton(tr("&Plan"));
-    QPushButton *m_applyButton = new QPushButton(tr("&Apply…"));
+    QPushButton *m_applyButton = new QPushButton(tr("Plan and &apply…"));
     QPushButton *m_stopButton = new QPushButton(tr("&Stop"));
     QProgressBar *m_progress = new QProgressBar;
     look::ElidedLabel *m_activity = new look::ElidedLabel(Qt::ElideRight);
@@ -71,18 +74,20 @@ private:
     look::MessageBar *m_result = new look::MessageBar;
     QTabWidget *m_tabs = new QTabWidget;
     ReportView *m_problems;
-    ChangesTab *m_changes = new ChangesTab;
+    run::RunFollower *m_follower = new run::RunFollower(this);
+    QWidget *m_reviewTab = new QWidget;
+    run::ReviewPanel *m_review = nullptr;
+    DecisionList *m_blocked;
     AdoptionTab *m_adoption = new AdoptionTab;
-    ReportView *m_notes;
-    log::LogDocument *m_log = new log::LogDocument(this);
     log::LogPanel *m_logPanel = new log::LogPanel;
+    QTimer m_refreshSoon;
 
-    std::optional<Action> m_running;
-    std::optional<desk::StatelessPlan> m_plan;
+    Action m_action = Action::Check; ///< of the latest run
+    bool m_isBusy = false;
+    Action m_afterCheck = Action::Check;
     desk::StatelessOptions m_runOptions; ///< of the latest run
-    bool m_canApply = false;             ///< m_plan passed the gate, and no input changed since
-    bool m_planAfterCheck = false;
-    bool m_checkFailed = false;
+    QByteArray m_checkOutput;
+    bool m_isOutdated = false; ///< an input changed after the latest run
     bool m_stopping = false;
     bool m_closeAfterApply = false;
 };

@@ -67,31 +67,6 @@ void ReportView::showCheck(const desk::StatelessCheck &check, const QString &fol
         setPlainText(tr("No errors, and nothing undecided."));
 }
 
-qsizetype ReportView::showNotes(const desk::StatelessPlan &plan)
-{
-    QStringList moved;
-    for (const gate::Change &change : plan.changes) {
-        if (!change.previousAddress.isEmpty())
-            moved.append(change.previousAddress + u" → "_s + change.address);
-    }
-    const std::pair<QString, QStringList> sections[] = {
-        {tr("Blocked by the gate"), plan.gateErrors},
-        {tr("Released: the ownership tags are removed and the resource stays"), plan.released},
-        {tr("Kept, although no longer declared"), plan.kept},
-        {tr("Moved"), moved},
-        {tr("Notes"), plan.notes},
-        {tr("Types not searched for resources to adopt"), plan.notSearched}};
-    clear();
-    qsizetype count = 0;
-    for (const auto &[title, entries] : sections) {
-        addSection(title, entries);
-        count += entries.size();
-    }
-    addSection(tr("Other estates and their resource counts"), plan.otherEstates);
-    addSection(tr("Types searched for resources to adopt"), plan.searched);
-    return count;
-}
-
 } // namespace csis::stateless
 
 #include "moc_reportview.cpp"

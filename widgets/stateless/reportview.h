@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/desk/statelessreport.h"
+#include "core/desk/statelesscheck.h"
 
 #include <QTextBrowser>
 
@@ -17,8 +17,6 @@ public:
 
     void addSection(const QString &title, const QStringList &entries);
     void showCheck(const desk::StatelessCheck &check, const QString &folder);
-    /// Shows what a plan reports besides its changes. Returns the number of entries that need attention.
-    qsizetype showNotes(const desk::StatelessPlan &plan);
 };
 
 } // namespace csis::stateless

@@ -17,19 +17,8 @@ using namespace Qt::StringLiterals;
 namespace csis::desk {
 namespace {
 
-constexpr qint64 largestPlan = 256LL * 1024 * 1024;
 constexpr int sandboxTimeout = 60000;
 constexpr int stopTimeout = 10000;
-
-Result<QList<gate::Attribute>> attributesIn(const QString &path, const QString &address)
-{
-    QFile file(path);
-    if (!file.open(QIODevice::ReadOnly))
-        return failure(u"plan.unreadable"_s, file.errorString());
-    if (file.size() > largestPlan)
-        return failure(u"plan.large"_s, QCoreApplication::translate("csis::desk", "The plan is too large to be shown here"));
-    return gate::attributesOf(file.readAll(), address);
-}
 
 QString carryOut(Desk::SandboxOrder order, const QString &root, const config::ConfigurationPtr &tree, const meta::MetaState &meta,
                  const std::stop_token &stop)
@@ -156,14 +145,6 @@ void Desk::readCommitted(const QString &root, const QStringList &folders)
                 Q_EMIT committedRead(root, *files);
             else
                 Q_EMIT committedFailed(root, files.error().message);
-        });
-}
-
-void Desk::readAttributes(const QString &planPath, const QString &address)
-{
-    ask(u"attributes"_s, [=] { return attributesIn(planPath, address); },
-        [this, address](const Result<QList<gate::Attribute>> &read) {
-            Q_EMIT attributesRead(address, read.value_or(QList<gate::Attribute>()), read ? QString() : read.error().message);
         });
 }
 

@@ -8,7 +8,6 @@
 #include "core/desk/preferences.h"
 #include "core/desk/search.h"
 #include "core/desk/surroundings.h"
-#include "core/gate/attributes.h"
 #include "core/live/account.h"
 #include "core/meta/records.h"
 #include "workers/desk/committed.h"
@@ -49,7 +48,6 @@ public:
     void interruptRun(const QString &root, const QString &id);
 
     void readCommitted(const QString &root, const QStringList &folders);
-    void readAttributes(const QString &planPath, const QString &address);
     void search(const QMap<QString, QByteArray> &files, const SearchQuestion &question);
 
     /// Asks the accounts of a tree's runtimes, anew; or, with `sandbox`, the one that runs for the tree in their place. A call
@@ -72,7 +70,6 @@ Q_SIGNALS:
     void runEnded(const QString &id, int exitCode, bool byUser);
     void committedRead(const QString &root, const csis::desk::StoredFiles &files);
     void committedFailed(const QString &root, const QString &message);
-    void attributesRead(const QString &address, const QList<csis::gate::Attribute> &attributes, const QString &error);
     void accountsAsked(const QString &root, const std::shared_ptr<const csis::live::AccountLook> &look);
     /// What was done, in sentences; or why not.
     void recordsChanged(const QString &root, const QStringList &lines, const QString &error);

@@ -2,20 +2,41 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/desk/reviewfiles.h"
 
+#include "core/events/codec.h"
 #include "workers/desk/runarchive.h"
+#include "workers/runs/runfolder.h"
 
 #include <QCoreApplication>
 #include <QDir>
 #include <QFile>
 #include <QFileInfo>
 #include <QIODevice>
-#include <QJsonDocument>
-#include <QJsonObject>
 #include <QMap>
 
 using namespace Qt::StringLiterals;
 
 namespace csis::desk {
+
+namespace {
+
+// The folders of the runs in `directory`, by run ID. With `root`, only those of that root module.
+QMap<QString, QString> runFolders(const QString &directory, const QString &root = {})
+{
+    QMap<QString, QString> folders;
+    for (const QFileInfo &run : QDir(directory).entryInfoList(QDir::Dirs | QDir::NoDotAndDotDot)) {
+        QFile file(run.filePath() + u"/events.jsonl"_s);
+        const auto isOfRoot = [&] {
+            const QList<events::Event> first = events::Decoder().feed(file.readLine());
+            const auto *started = first.isEmpty() ? nullptr : first.first().as<events::RunStarted>();
+            return started && QFileInfo(started->tree) == QFileInfo(root);
+        };
+        if (root.isEmpty() ? file.exists() : file.open(QIODevice::ReadOnly) && isOfRoot())
+            folders.insert(run.fileName(), run.filePath());
+    }
+    return folders;
+}
+
+} // namespace
 
 PlanDetails readPlanDetails(const QString &path)
 {
@@ -30,9 +51,9 @@ PlanDetails readPlanDetails(const QString &path)
 
 Result<ReviewBuilder> readRun(const QString &project, const QString &id)
 {
-    const QDir runs(project + u"/.csis/runs"_s);
-    QStringList ids = runs.entryList(QDir::Dirs | QDir::NoDotAndDotDot, QDir::Name);
-    ids.removeIf([&](const QString &name) { return !runs.exists(name + u"/events.jsonl"_s); });
+    QMap<QString, QString> runs = runFolders(project + u"/.csis/runs"_s);
+    runs.insert(runFolders(runs::statelessRunsDirectory(), project));
+    const QStringList ids = runs.keys();
     if (ids.isEmpty())
         return failure(
             u"review.no-runs"_s,
@@ -43,25 +64,25 @@ Result<ReviewBuilder> readRun(const QString &project, const QString &id)
             u"review.unknown-run"_s,
             QCoreApplication::translate("csis::desk", "There is no run '%1'. The latest run is %2.")
                 .arg(id, ids.last()));
-    const QDir folder(runs.filePath(id.isEmpty() ? ids.last() : id));
-    QFile events(folder.filePath(u"events.jsonl"_s));
-    if (!events.open(QIODevice::ReadOnly))
+    const QDir folder(runs.value(id.isEmpty() ? ids.last() : id));
+    QFile file(folder.filePath(u"events.jsonl"_s));
+    if (!file.open(QIODevice::ReadOnly))
         return failure(u"review.unreadable"_s, QCoreApplication::translate("csis::desk", "Cannot read %1: %2")
-                                                   .arg(events.fileName(), events.errorString()));
+                                                   .arg(file.fileName(), file.errorString()));
 
     ReviewBuilder builder;
-    qint64 pid = 0;
-    while (!events.atEnd()) {
-        const QJsonObject event = QJsonDocument::fromJson(events.readLine()).object();
-        if (event["v"_L1].toInt() > 1)
-            return failure(
-                u"review.newer"_s,
-                QCoreApplication::translate(
-                    "csis::desk", "A newer version wrote this run. Update cs-image-system to read it."));
-        pid = event["pid"_L1].toInteger(pid);
-        builder.addEvent(event);
+    events::Decoder decoder;
+    while (!file.atEnd()) {
+        for (const events::Event &event : decoder.feed(file.readLine().trimmed() + '\n')) {
+            if (event.as<events::Incompatible>())
+                return failure(
+                    u"review.newer"_s,
+                    QCoreApplication::translate(
+                        "csis::desk", "A newer version wrote this run. Update cs-image-system to read it."));
+            builder.addEvent(event);
+        }
     }
-    if (!isRunProcess(pid))
+    if (!isRunProcess(builder.started().pid))
         builder.processEnded(false, {});
     // Events hold absolute paths, which are wrong once the project has moved.
     const QMap<QString, QString> plans = builder.planFiles();

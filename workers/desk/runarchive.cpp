@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/desk/runarchive.h"
 
+#include "core/events/codec.h"
+
 #include <QDir>
-#include <QJsonDocument>
-#include <QJsonObject>
 
 #include <algorithm>
 #include <csignal>
@@ -42,7 +42,7 @@ bool isRunProcess(qint64 pid)
 
 struct RunArchive::Tail {
     QFile file;
-    QByteArray rest; // of a line that is not whole yet
+    events::Decoder decoder{events::Decoder::WithoutOutput};
     qint64 pid = 0;
     bool over = false;
     int exitCode = -1;
@@ -127,18 +127,12 @@ bool RunArchive::read(const QString &id, Tail &tail)
         Q_EMIT ended(id, tail.exitCode, tail.byUser);
         return false;
     }
-    tail.rest += next;
-    const qsizetype end = tail.rest.lastIndexOf('\n');
-    if (end >= 0) {
-        const qsizetype last = tail.rest.indexOf("\"event\":\"run-finished\"");
-        if (last >= 0 && last < end) {
-            const qsizetype begin = tail.rest.lastIndexOf('\n', last) + 1;
-            const QJsonObject event = QJsonDocument::fromJson(tail.rest.sliced(begin, tail.rest.indexOf('\n', last) - begin)).object();
+    for (const events::Event &event : tail.decoder.feed(next)) {
+        if (const auto *finished = event.as<events::RunFinished>()) {
             tail.over = true;
-            tail.exitCode = event["exit"_L1].toInt(-1);
-            tail.byUser = event["verdict"_L1].toString() == "stopped"_L1;
+            tail.exitCode = finished->exit;
+            tail.byUser = finished->verdict == events::RunVerdict::Stopped;
         }
-        tail.rest.remove(0, end + 1);
     }
     Q_EMIT bytes(id, next);
     return true;

@@ -5,13 +5,12 @@
 #include <QProcess>
 
 #include <csignal>
-#include <unistd.h>
 
 using namespace Qt::StringLiterals;
 
 namespace csis::process {
 
-Result<int> runInForeground(const Command &command, Terminal terminal)
+Result<int> runInForeground(const Command &command)
 {
     const Result<QString> program = resolveProgram(command.program, command.environment);
     if (!program)
@@ -20,12 +19,7 @@ Result<int> runInForeground(const Command &command, Terminal terminal)
     child.setProcessEnvironment(command.environment);
     child.setWorkingDirectory(command.folder);
     child.setProcessChannelMode(QProcess::ForwardedChannels);
-    if (terminal == Terminal::Interactive) {
-        child.setInputChannelMode(QProcess::ForwardedInputChannel);
-    } else {
-        child.setStandardInputFile(QProcess::nullDevice());
-        child.setChildProcessModifier([] { ::dup2(STDERR_FILENO, STDOUT_FILENO); });
-    }
+    child.setInputChannelMode(QProcess::ForwardedInputChannel);
     // A handler, unlike SIG_IGN, is not inherited by the program.
     const auto previous = std::signal(SIGINT, [](int) {});
     child.start(*program, command.arguments);

@@ -6,13 +6,8 @@
 
 namespace csis::process {
 
-enum class Terminal {
-    Interactive, ///< the program gets this process's input and output
-    Log,         ///< it gets no input, and all its output goes to standard error
-};
-
-/// Runs a program in this process group and returns its exit code. Ctrl+C is left to the program, so that it
-/// can finish cleanly.
-Result<int> runInForeground(const Command &command, Terminal terminal);
+/// Runs a program with the input and output of this process, and returns its exit code. Ctrl+C is left to the
+/// program, so that it can finish cleanly.
+Result<int> runInForeground(const Command &command);
 
 } // namespace csis::process

@@ -45,6 +45,13 @@ std::optional<QByteArray> AnswerReader::line()
     }
 }
 
+bool AnswerReader::approves(const QString &id, const QString &digest)
+{
+    const std::optional<QByteArray> whole = line();
+    const QByteArray typed = whole.value_or(m_pending).trimmed().toLower();
+    return (whole && saysYes(*whole, id, digest)) || (m_acceptsShort && !m_cancelled && (typed == "y" || typed == "yes"));
+}
+
 void AnswerReader::cancel()
 {
     m_cancelled = true;

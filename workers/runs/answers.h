@@ -16,6 +16,11 @@ class AnswerReader : public QObject
 public:
     explicit AnswerReader(int descriptor, QObject *parent = nullptr);
 
+    /// Also accepts `y`, in any case and without a line end.
+    void acceptShortAnswers() { m_acceptsShort = true; }
+    /// Waits for the next line and returns whether it approves the question `id` about the plan `digest`.
+    bool approves(const QString &id, const QString &digest);
+
     /// Waits for the next line; nothing at the end of the input or after cancel().
     std::optional<QByteArray> line();
     void cancel();
@@ -29,6 +34,7 @@ private:
     int m_descriptor;
     QSocketNotifier m_notifier;
     QByteArray m_pending;
+    bool m_acceptsShort = false;
     bool m_ended = false;
     bool m_cancelled = false;
 };

@@ -11,7 +11,6 @@
 #include "workers/runs/say.h"
 
 #include <QDir>
-#include <QJsonArray>
 
 using namespace Qt::StringLiterals;
 
@@ -98,9 +97,7 @@ Result<QByteArray> ApplyRecorder::stateCommand(const QStringList &arguments) con
         return std::unexpected(result.error());
     if (result->exitCode == 0)
         return result->out;
-    const auto &opened = m_context.tree.configuration->opened;
-    const QString error = QString::fromUtf8(result->err).trimmed();
-    return failure(u"state.command"_s, opened ? opened->conceal(error) : error);
+    return failure(u"state.command"_s, m_context.conceal(QString::fromUtf8(result->err).trimmed()));
 }
 
 std::optional<lifecycle::RootState> ApplyRecorder::readState(Outcome outcome) const
@@ -169,22 +166,17 @@ Result<void> ApplyRecorder::writeReadModel(const RecordStore &store)
 void ApplyRecorder::announceResources(const lifecycle::RootState &state) const
 {
     const config::Configuration &configuration = *m_context.emitted;
-    QJsonArray resources;
+    events::Resources found{m_root.name, {}};
     const auto add = [&](const model::Item &item, const QString &part) {
         const lifecycle::StateMachine module = state.modules.value(aws::moduleAddress(item.ref()));
-        if (const QString id = module.parts.value(part); !id.isEmpty()) {
-            resources.append(
-                QJsonObject{{u"kind"_s, item.kind.chopped(1)},
-                            {u"name"_s, item.name},
-                            {u"id"_s, configuration.opened ? configuration.opened->conceal(id) : id},
-                            {u"address"_s, module.address}});
-        }
+        if (const QString id = module.parts.value(part); !id.isEmpty())
+            found.resources.append({item.kind.chopped(1), item.name, m_context.conceal(id), module.address});
     };
     for (const model::Storage &storage : configuration.storages)
         add(storage, aws::dataAddress(lifecycle::storageFacts(configuration, storage).value(u"type"_s)));
     for (const model::Instance &instance : configuration.instances)
         add(instance, u"aws_instance.this"_s);
-    m_context.events.send(u"resources"_s, {{u"root"_s, m_root.name}, {u"resources"_s, resources}});
+    m_context.events.send(found);
 }
 
 } // namespace csis::runs

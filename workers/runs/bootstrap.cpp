@@ -3,6 +3,7 @@
 #include "workers/runs/bootstrap.h"
 
 #include "core/aws/place.h"
+#include "core/base/names.h"
 #include "core/base/text.h"
 #include "core/config/fileeditor.h"
 #include "workers/cloud/accounts.h"
@@ -12,9 +13,9 @@
 #include "workers/files/diskfiles.h"
 #include "workers/files/system.h"
 #include "workers/files/treetemplate.h"
-#include "workers/process/foreground.h"
+#include "workers/process/aside.h"
+#include "workers/runs/runcontext.h"
 #include "workers/runs/say.h"
-#include "workers/runs/target.h"
 #include "workers/tools/providers.h"
 
 #include <QDir>
@@ -25,25 +26,46 @@ using namespace Qt::StringLiterals;
 namespace csis::runs {
 namespace {
 
+/// The root module of `bootstrap`.
+class BootstrapRoot : public RootRun
+{
+public:
+    BootstrapRoot(RunSession &session, RootSteps steps, std::function<Result<void>()> check)
+        : RootRun(session, std::move(steps)), m_check(std::move(check))
+    {
+    }
+
+private:
+    Result<QString> workingCopy(const PlannedStep &step) override { return step.process.folder; }
+    Result<void> checkStillCurrent() override { return m_check(); }
+
+    std::function<Result<void>()> m_check;
+};
+
+/// One run of `bootstrap` for a runtime.
 class Bootstrap
 {
 public:
-    Bootstrap(const BootstrapRequest &request, const LoadedTree &tree, const model::AwsRuntime &runtime,
-              cloud::AwsClient client)
-        : m_request(request), m_tree(tree), m_runtime(runtime), m_client(std::move(client)),
-          m_folder(request.tree.root + u"/_bootstrap/"_s + runtime.name),
+    Bootstrap(const BootstrapRequest &request, RunSession &session, const LoadedTree &tree,
+              const model::AwsRuntime &runtime, cloud::AwsClient client)
+        : m_request(request), m_session(session), m_tree(tree), m_runtime(runtime),
+          m_client(std::move(client)), m_folder(request.tree.root + u"/_bootstrap/"_s + runtime.name),
           m_environment(cloud::environmentFor(runtime, tools::toolEnvironment()))
     {
-        const model::Builder *builder = tree.configuration->defaultBuilder(config::BuilderClass::Instance);
-        aws::setTool(m_tool, *tree.configuration, builder ? *builder : runtime);
     }
 
     /// Returns the closing message.
     Result<QString> run()
     {
-        const Result<aws::BootstrapInputs> inputs = survey();
+        const Result<aws::BootstrapInputs> inputs = process::aside([this] { return survey(); });
         if (!inputs)
             return std::unexpected(inputs.error());
+        m_session.events.send(events::TargetChecked{
+            targetName(Target::Cloud),
+            {},
+            {{m_session.conceal(inputs->account), m_runtime.name, m_session.conceal(m_runtime.region)}}});
+        for (const QString &note : inputs->notes)
+            m_session.note(note);
         QDir().mkpath(m_folder);
         QLockFile lock(m_folder + u"/bootstrap.lock"_s);
         lock.setStaleLockTime(0);
@@ -53,21 +75,11 @@ public:
                 tr("Cannot lock %1. Another bootstrap is running, or the directory is not writable.")
                     .arg(m_folder));
         const Result<bool> changes =
-            inputs->isEmpty() ? false : generate(*inputs).and_then([this] { return planAndGate(); });
+            inputs->isEmpty() ? false : generate(*inputs).and_then([&] { return runRoot(inputs->account); });
         if (!changes)
             return std::unexpected(changes.error());
-        for (const QString &note : inputs->notes)
-            m_request.report(note);
         if (m_request.planOnly)
             return *changes ? tr("Nothing was applied.") : tr("Nothing is missing.");
-        if (*changes) {
-            if (!m_request.approve(
-                    tr("Apply this plan to account %1 in %2?").arg(inputs->account, m_runtime.region)))
-                return failure(u"bootstrap.declined"_s,
-                               tr("Not approved; nothing was applied. Use --yes to skip the prompt."));
-            if (const auto applied = tool({u"apply"_s, u"-input=false"_s, u"tfplan"_s}); !applied)
-                return std::unexpected(applied.error());
-        }
         return declareClientGroup(*inputs).transform([&] {
             return *changes ? tr("The account is ready. Next: cs-image-system apply")
                             : tr("Nothing is missing.");
@@ -109,51 +121,53 @@ private:
                     aws::bootstrapRoot(inputs, m_runtime,
                                        QDir(data).absoluteFilePath(u"tfmodules/aws_bootstrap"_s)));
             })
+            .and_then([&] {
+                return files::replaceFile(
+                    m_folder + u'/' + terraform::guardsFile(),
+                    gate::encodeGuards(aws::bootstrapGuards(inputs, m_request.allowedChanges)));
+            })
             .and_then([this] {
                 return prepareTools(m_folder + u"/.tools"_s, *m_tree.configuration, false, m_environment);
             });
     }
 
     /// Returns whether the plan changes anything.
-    Result<bool> planAndGate() const
+    Result<bool> runRoot(const QString &account) const
     {
-        QFile::remove(m_folder + u"/tfplan"_s);
-        const Result<int> planned = tool({u"init"_s, u"-input=false"_s}).and_then([this](int) {
-            return tool({u"plan"_s, u"-input=false"_s, u"-detailed-exitcode"_s, u"-out=tfplan"_s});
+        RootSteps steps(u"bootstrap"_s, m_runtime.name);
+        for (const terraform::SourcedStep &one :
+             aws::bootstrapSteps(*m_tree.configuration, m_runtime, !m_request.planOnly))
+            steps.steps.append(steps.describe(one.step, stepCommand(one.step, m_folder, m_environment)));
+        BootstrapRoot root(m_session, steps, [&] {
+            return checkUnedited(m_tree, m_request.tree.overlays, m_runtime.name).and_then([&] {
+                return checkAccount(account);
+            });
         });
-        if (!planned)
-            return std::unexpected(planned.error());
-        if (*planned == 0)
-            return false;
-        // The only allowed deletion revokes access to buckets that no instance uses any more.
-        const QStringList gate{u"gate-plan"_s,
-                               u"--planfile"_s,
-                               u"tfplan"_s,
-                               u"--tofu"_s,
-                               m_tool.tool,
-                               u"--allow-destroy"_s,
-                               u"module.bootstrap.aws_iam_role_policy.buckets"_s};
-        if (process::runInForeground({u"cs-image-system"_s, gate, m_folder, m_environment},
-                                     process::Terminal::Log)
-                .value_or(1) != 0)
-            return failure(u"bootstrap.gate"_s,
-                           tr("The gate blocked the plan; nothing was applied. The root module is in %1.")
-                               .arg(m_folder));
-        return true;
+        const RootRun::Status status = root.runAlone();
+        if (status == RootRun::Status::Ok)
+            return root.hasChanges();
+        return failure(u"bootstrap.run"_s,
+                       status == RootRun::Status::Refused
+                           ? tr("The gate blocked the plan; nothing was applied. The root module is in %1.")
+                                 .arg(m_folder)
+                       : m_session.stopped() ? tr("Stopped. Run bootstrap again to continue.")
+                       : status == RootRun::Status::Declined
+                           ? tr("Not approved; nothing was applied. Use --yes to skip the prompt.")
+                           : tr("A step failed. Fix the error above and run bootstrap again."));
     }
 
-    Result<int> tool(const QStringList &arguments) const
+    // The credentials are read again, as the apply will read them.
+    Result<void> checkAccount(const QString &planned) const
     {
-        Result<int> code = process::runInForeground(
-            {m_tool.tool,
-             m_tool.prepended + arguments.first(1) + QStringList{u"-no-color"_s} + arguments.sliced(1),
-             m_folder, m_environment},
-            process::Terminal::Log);
-        if (code && *code != 0 && (*code != 2 || arguments.first() != "plan"_L1))
-            return failure(u"bootstrap.tool"_s,
-                           tr("`%1 %2` failed. Fix the error above and run bootstrap again.")
-                               .arg(m_tool.tool, arguments.first()));
-        return code;
+        return cloud::clientOf(m_runtime, QProcessEnvironment::systemEnvironment())
+            .and_then([](const cloud::AwsClient &client) { return client.callerIdentity(); })
+            .and_then([&](const live::CallerIdentity &caller) -> Result<void> {
+                if (caller.account == planned)
+                    return {};
+                return failure(u"account.wrong"_s, tr("The credentials of runtime '%1' switched to another "
+                                                      "AWS account after the plan. Plan again.")
+                                                       .arg(m_runtime.name));
+            });
     }
 
     Result<void> declareClientGroup(const aws::BootstrapInputs &inputs) const
@@ -180,27 +194,28 @@ private:
         if (!saved)
             return failure(saved.error().id, tr("Add %1 to addl_security_groups in %2 yourself: %3")
                                                  .arg(*group, m_runtime.file, saved.error().message));
-        m_request.report(tr("Added %1 to addl_security_groups in %2.").arg(*group, m_runtime.file));
+        m_session.note(tr("Added %1 to addl_security_groups in %2.").arg(*group, m_runtime.file));
         return {};
     }
 
     const BootstrapRequest &m_request;
+    RunSession &m_session;
     const LoadedTree &m_tree;
     const model::AwsRuntime &m_runtime;
     cloud::AwsClient m_client;
     QString m_folder;
     QProcessEnvironment m_environment;
-    terraform::GatedRoot m_tool;
 };
 
 } // namespace
 
-CommandAnswer bootstrapAccount(const BootstrapRequest &request)
+CommandAnswer bootstrapAccount(const BootstrapRequest &request, RunSession &session)
 {
     if (request.tree.target == Target::Sandbox)
         return refusal(
             tr("bootstrap: the sandbox already provides what the project needs; use --target cloud"));
-    const Result<LoadedTree> tree = loadTree(request.tree, files::SystemClock().now());
+    const Clock::Instant now = files::SystemClock().now();
+    const Result<LoadedTree> tree = loadTree(request.tree, now);
     if (const auto failed = loadFailure(tree))
         return *failed;
     const config::Configuration &configuration = *tree->configuration;
@@ -209,15 +224,25 @@ CommandAnswer bootstrapAccount(const BootstrapRequest &request)
                                   : configuration.builder(config::BuilderClass::Runtime, request.runtime));
     if (!runtime || !runtime->networking)
         return refusal(tr("bootstrap: select an AWS runtime that has `networking` with --runtime"));
+    session.id = runId(now);
+    session.opened = configuration.opened;
+    Result<RunFolder> folder = RunFolder::make(request.tree.root, session.id);
+    if (!folder)
+        return refusal(u"bootstrap: "_s + folder.error().message);
+    session.start(std::move(*folder),
+                  {.kind = events::RunKind::Bootstrap,
+                   .options = {.apply = !request.planOnly, .untilGate = request.planOnly, .ask = request.ask},
+                   .target = {targetName(Target::Cloud)},
+                   .tree = request.tree.root,
+                   .digest = configuration.digest});
     const Result<QString> result = cloud::clientOf(*runtime, QProcessEnvironment::systemEnvironment())
                                        .and_then([&](const cloud::AwsClient &client) {
-                                           return Bootstrap(request, *tree, *runtime, client).run();
+                                           return Bootstrap(request, session, *tree, *runtime, client).run();
                                        });
-    if (!result)
-        return {result.error().id == "bootstrap.gate"_L1 ? 3 : 1,
-                {},
-                {u"bootstrap: "_s + result.error().message}};
-    return {0, {*result}, {}};
+    if (result)
+        return {session.finish(0), {*result}, {}};
+    session.fail(result.error().message);
+    return {session.finish(session.blocked ? 3 : 1), {}, {u"bootstrap: "_s + result.error().message}};
 }
 
 } // namespace csis::runs

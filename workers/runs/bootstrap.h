@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/gate/guards.h"
 #include "workers/runs/machines.h"
-
-#include <functional>
+#include "workers/runs/runsession.h"
 
 namespace csis::runs {
 
@@ -13,13 +13,13 @@ struct BootstrapRequest
     TreeOptions tree;
     QString runtime; ///< empty: the default runtime
     bool planOnly = false;
+    bool ask = true;
     bool noEndpoints = false;
-    std::function<void(const QString &)> report;
-    std::function<bool(const QString &question)> approve;
+    QList<gate::GuardSanction> allowedChanges;
 };
 
-/// Creates what a runtime needs and its account lacks, through a root module in _bootstrap/<runtime>: plan,
-/// gate, approval, apply. Exits with 3 if the gate blocks the plan.
-CommandAnswer bootstrapAccount(const BootstrapRequest &request);
+/// Creates what a runtime needs and its account lacks, through a root module in _bootstrap/<runtime>. Exits
+/// with 3 if the gate blocks the plan.
+CommandAnswer bootstrapAccount(const BootstrapRequest &request, RunSession &session);
 
 } // namespace csis::runs

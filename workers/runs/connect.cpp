@@ -78,7 +78,7 @@ CommandAnswer connectToInstance(const ConnectRequest &request)
                 tr("connect: `%1` is not on PATH; install the AWS CLI and its Session Manager plugin")
                     .arg(program));
     }
-    const Result<int> code = process::runInForeground(command, process::Terminal::Interactive);
+    const Result<int> code = process::runInForeground(command);
     return code ? CommandAnswer{*code, {}, {}} : refusal(u"connect: "_s + code.error().message);
 }
 

@@ -24,9 +24,6 @@
 #include <QDir>
 #include <QElapsedTimer>
 #include <QFileInfo>
-#include <QJsonArray>
-
-#include <unistd.h>
 
 using namespace Qt::StringLiterals;
 
@@ -56,11 +53,12 @@ qsizetype errorCount(const QList<Diagnostic> &diagnostics)
 
 } // namespace
 
-Engine::Engine(RunRequest request, LoadedTree tree, Clock::Instant started, Events &events, Console console, AnswerReader *answers)
-    : m_run{std::move(request), std::move(tree), started, events, std::move(console), answers}
+Engine::Engine(RunRequest request, LoadedTree tree, Clock::Instant started, const Channels &channels)
+    : m_run{{channels}, std::move(request), std::move(tree), started}
 {
     m_run.emitted = configurationForTarget(m_run.tree);
-    m_run.summary.runId = csis::runId(m_run.started);
+    m_run.id = m_run.summary.runId = csis::runId(m_run.started);
+    m_run.opened = m_run.tree.configuration->opened;
     m_run.summary.requested = names(m_run.request.lifecycles);
     m_run.summary.dryRun = m_run.request.dryRun;
     m_run.summary.overlays = m_run.request.overlays;
@@ -69,58 +67,24 @@ Engine::Engine(RunRequest request, LoadedTree tree, Clock::Instant started, Even
         m_run.summary.lifecycles.append({name, u"not-run"_s, {}, 0, {}});
 }
 
-void Engine::stop()
-{
-    ++m_run.stopsAsked;
-    m_verdict = RunVerdict::Stopped;
-    if (m_run.runner)
-        m_run.runner->stop();
-    if (m_run.answers)
-        m_run.answers->cancel();
-}
-
 int Engine::run()
 {
-    QElapsedTimer clock;
-    clock.start();
-    m_run.events.setRun(m_run.summary.runId);
-    if (Result<RunFolder> folder = RunFolder::make(m_run.request.root, m_run.summary.runId)) {
-        m_run.folder = std::make_unique<RunFolder>(std::move(*folder));
-        if (auto sink = LineSink::toFile(m_run.folder->file(u"events.jsonl"_s)))
-            m_run.events.add(std::move(*sink));
-    } else {
+    const RunRequest &request = m_run.request;
+    Result<RunFolder> folder = RunFolder::make(request.root, m_run.id);
+    if (!folder) {
         m_run.console.say(folder.error().message);
         return 1;
     }
-    m_run.runner = std::make_unique<StepRunner>(m_run.events, *m_run.folder, m_run.console);
-    if (m_run.tree.configuration)
-        m_run.runner->setOpened(m_run.tree.configuration->opened);
-    m_run.events.send(u"run-started"_s,
-                  {{u"lifecycles"_s, QJsonArray::fromStringList(m_run.summary.requested)},
-                   {u"options"_s,
-                    QJsonObject{{u"dryRun"_s, m_run.request.dryRun}, {u"apply"_s, m_run.request.apply}, {u"untilGate"_s, m_run.request.untilGate},
-                                {u"ask"_s, m_run.request.ask}, {u"noTool"_s, m_run.request.noTool}, {u"commit"_s, m_run.request.commit}}},
-                   {u"target"_s, QJsonObject{{u"kind"_s, targetName(m_run.request.target)}}},
-                   {u"tree"_s, m_run.request.root},
-                   {u"digest"_s, m_run.tree.configuration->digest},
-                   {u"folder"_s, m_run.folder->path()},
-                   {u"pid"_s, static_cast<qint64>(getpid())}});
-    bool ok = sequence() && !stopped();
-    if (stopped()) {
-        m_verdict = RunVerdict::Stopped;
-        if (m_run.summary.error.isEmpty())
-            m_run.summary.error = u"LifecycleRunError: "_s + tr("stopped");
-    } else if (!ok && m_verdict == RunVerdict::Ok) {
-        m_verdict = RunVerdict::Failed;
-    }
-    ok = finish(ok);
-    m_run.events.send(u"run-finished"_s, {{u"verdict"_s, verdictName(m_verdict)},
-                                      {u"exit"_s, ok ? 0 : 1},
-                                      {u"cancelled"_s, m_cancelled},
-                                      {u"duration"_s, clock.elapsed()},
-                                      {u"error"_s, m_run.summary.error},
-                                      {u"summary"_s, m_run.folder->file(u"summary.json"_s)}});
-    return ok ? 0 : 1;
+    m_run.start(std::move(*folder), {.lifecycles = m_run.summary.requested,
+                                     .options = {request.dryRun, request.apply, request.untilGate, request.ask, request.noTool, request.commit},
+                                     .target = {targetName(request.target)},
+                                     .tree = request.root,
+                                     .digest = m_run.tree.configuration->digest});
+    const bool ok = sequence() && !stopped();
+    if (stopped())
+        fail(tr("stopped"));
+    const int code = finish(ok) ? 0 : 1;
+    return m_run.finish(code, m_run.summary.error, m_run.folder->file(u"summary.json"_s));
 }
 
 bool Engine::sequence()
@@ -138,13 +102,7 @@ bool Engine::sequence()
         return false;
     if (const auto resolved = resolveStockImages(m_run.request, m_run.tree, m_run.console.say); !resolved)
         return fail(resolved.error().message);
-    if (!prepare() || !generate())
-        return false;
-    if (!checkIntent(m_run)) {
-        m_verdict = RunVerdict::Refused;
-        return false;
-    }
-    return applyAll();
+    return prepare() && generate() && checkIntent(m_run) && applyAll();
 }
 
 bool Engine::connectTarget()
@@ -184,7 +142,7 @@ bool Engine::validate()
 {
     const QList<Diagnostic> found = validateTree(m_run.tree, m_run.request.dryRun, tools::toolEnvironment(), m_run.request.migrateState).found;
     for (const Diagnostic &diagnostic : found) {
-        m_run.events.send(u"diagnostic"_s, diagnosticJson(diagnostic));
+        m_run.events.send(diagnostic);
         if (diagnostic.severity == Severity::Error) {
             m_run.summary.validationErrors.append(diagnostic.message);
             m_run.console.say(u"validation: "_s + formatDiagnostic(diagnostic));
@@ -207,7 +165,7 @@ bool Engine::prepare()
     drawAliases(options);
     m_run.emission = lifecycle::emitTree(*m_run.emitted, m_run.tree.meta, options);
     for (const Diagnostic &diagnostic : std::as_const(m_run.emission.diagnostics)) {
-        m_run.events.send(u"diagnostic"_s, diagnosticJson(diagnostic));
+        m_run.events.send(diagnostic);
         m_run.console.say(formatDiagnostic(diagnostic));
     }
     for (const QString &note : std::as_const(m_run.emission.notes))
@@ -254,14 +212,14 @@ bool Engine::generate()
         m_run.runner->end(write, 1, clock.elapsed(), written.error().message);
         return fail(written.error().message);
     }
-    QJsonArray list;
+    events::FilesWritten list;
     for (const files::WrittenFile &file : *written)
-        list.append(QJsonObject{{u"path"_s, file.path}, {u"digest"_s, file.digest}, {u"state"_s, file.state}});
-    m_run.events.send(u"emission"_s, {{u"files"_s, list}});
+        list.files.append({file.path, file.digest, file.state});
+    m_run.events.send(list);
     m_run.runner->end(write, 0, clock.elapsed());
     for (const files::WrittenFile &file : *written) {
         if (file.path.startsWith(targetPath(m_run.request.target, u"meta-state/"_s)) && file.state != "same"_L1)
-            m_run.events.send(u"record"_s, {{u"file"_s, file.path}, {u"new"_s, file.digest}, {u"old"_s, file.oldDigest}});
+            m_run.events.send(events::RecordWritten{file.path, file.oldDigest, file.digest});
     }
     for (auto bind = m_run.emission.firstBinds.cbegin(); bind != m_run.emission.firstBinds.cend(); ++bind) {
         m_run.console.detail(m_run.request.dryRun ? tr("First bind: instance %1 would bind to build %2 (series head; dry run)").arg(bind.key(), *bind)
@@ -279,25 +237,24 @@ bool Engine::generate()
     for (const PlannedRoot &planned : std::as_const(m_roots)) {
         const bool isOpened = holdsMarkers(m_run.emission, *planned.root);
         bool reads = false; // the steps before `init` care for the files themselves
-        for (qsizetype i = 0; i < planned.generation.size(); ++i) {
-            PlannedStep step = planned.generation[i];
+        for (PlannedStep step : planned.generation) {
             if (stopped())
                 return false;
             if (m_run.request.noTool) {
                 m_run.runner->skip(step, tr("--no-tool"));
                 continue;
             }
-            reads = reads || planned.root->generation[i].kind == lifecycle::StepKind::Init;
+            reads = reads || step.kind == lifecycle::StepKind::Init;
             if (reads && isOpened) {
                 const Result<QString> mirror = m_run.workingCopy(*planned.root);
                 if (!mirror) {
                     m_run.runner->skip(step, mirror.error().message);
                     return fail(u"materialize: "_s + mirror.error().message);
                 }
-                step.command.folder = *mirror;
+                step.process.folder = *mirror;
             }
-            if (planned.root->generation[i].kind == lifecycle::StepKind::Init)
-                shareLockFile(std::exchange(initialized[planned.root->tool], step.command.folder), step.command.folder);
+            if (step.kind == lifecycle::StepKind::Init)
+                shareLockFile(std::exchange(initialized[planned.root->tool], step.process.folder), step.process.folder);
             if (m_run.runner->run(step).ok())
                 continue;
             part(planned.root->lifecycle).status = u"failed"_s;
@@ -313,9 +270,6 @@ bool Engine::applyAll()
     RootScheduler scheduler(m_run, m_roots);
     if (m_run.plans())
         scheduler.run();
-    if (scheduler.has(Refused) && m_verdict == RunVerdict::Ok)
-        m_verdict = RunVerdict::Refused;
-    m_cancelled = scheduler.has(Declined) && !scheduler.has(Failed) && !scheduler.has(Refused) && !stopped();
     bool ok = true;
     for (const lifecycle::Lifecycle one : lifecycle::allLifecycles()) {
         const QString name = lifecycle::lifecycleName(one);
@@ -341,8 +295,8 @@ bool Engine::applyAll()
             for (const PlannedRoot &planned : std::as_const(m_roots)) {
                 if (planned.root->lifecycle != name)
                     continue;
-                for (const PlannedStep &step : planned.deferred)
-                    m_run.console.detail(u"[DRY RUN] %1/%2: would execute %3"_s.arg(name, planned.root->phase, step.command.line()));
+                for (const PlannedStep &step : planned.deferred.steps)
+                    m_run.console.detail(u"[DRY RUN] %1/%2: would execute %3"_s.arg(name, planned.root->phase, step.process.line()));
             }
             m_run.summary.apply.insert(name, u"dry-run"_s);
             continue;
@@ -361,10 +315,13 @@ bool Engine::applyAll()
 bool Engine::writeSummary(bool ok)
 {
     m_records.reset();
+    const auto takeError = [this] { m_run.summary.error = m_run.error.isEmpty() ? QString() : u"LifecycleRunError: "_s + m_run.error; };
+    takeError();
     const Result<void> kept = writeJournal(ok);
     if (!kept) {
         m_run.console.say(kept.error().message);
         ok = fail(tr("the run could not be added to meta-state/runs.yaml: %1").arg(kept.error().message));
+        takeError();
     }
     m_run.summary.ok = ok;
     m_summaryText = lifecycle::encodeSummary(m_run.summary);
@@ -403,7 +360,6 @@ Result<void> Engine::writeJournal(bool ok)
 
 bool Engine::finish(bool ok)
 {
-    const bool before = ok;
     returnAliases();
     ok = writeSummary(ok);
     if (ok && m_run.request.commit) {
@@ -411,8 +367,6 @@ bool Engine::finish(bool ok)
         // The commit holds the journal, and the summary names the commit.
         ok = writeSummary(ok);
     }
-    if (before && !ok)
-        m_verdict = RunVerdict::Failed;
     return ok;
 }
 

@@ -14,12 +14,12 @@ class Engine : public QObject
 {
     Q_OBJECT
 public:
-    Engine(RunRequest request, LoadedTree tree, Clock::Instant started, Events &events, Console console, AnswerReader *answers);
+    Engine(RunRequest request, LoadedTree tree, Clock::Instant started, const Channels &channels);
 
     /// Runs and returns the exit code: 0, or 1 when anything failed, was refused or stopped.
     int run();
     /// Ends the run politely; called again less so.
-    void stop();
+    void stop() { m_run.stop(); }
 
     const lifecycle::Summary &summary() const { return m_run.summary; }
     const QByteArray &summaryText() const { return m_summaryText; }
@@ -49,7 +49,6 @@ private:
 
     // planning.cpp: what will be done, in order
     void plan();
-    PlannedStep stepOf(const lifecycle::Root &root, const lifecycle::Step &step, const QString &id) const;
     QStringList missingTools() const;
     bool startsToolAtGeneration() const;
 
@@ -58,8 +57,6 @@ private:
     QList<PlannedRoot> m_roots;
     QByteArray m_summaryText;
     QList<operations::DrawnAlias> m_drawnAliases;
-    RunVerdict m_verdict = RunVerdict::Ok;
-    bool m_cancelled = false; ///< the user declined a plan, and nothing else went wrong
 };
 
 } // namespace csis::runs

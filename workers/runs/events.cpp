@@ -2,11 +2,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/runs/events.h"
 
+#include "core/events/codec.h"
+
 #include <QCoreApplication>
 #include <QDateTime>
 #include <QFile>
-#include <QJsonArray>
-#include <QJsonDocument>
 
 #include <cerrno>
 #include <cstring>
@@ -17,81 +17,39 @@
 using namespace Qt::StringLiterals;
 
 namespace csis::runs {
-namespace {
 
-void place(QJsonObject &object, const Location &where)
+EventSink lineSink(int descriptor)
 {
-    if (where.file.isEmpty())
-        return;
-    object.insert(u"file"_s, where.file);
-    object.insert(u"line"_s, where.range.begin.line + 1);
-    object.insert(u"column"_s, where.range.begin.column + 1);
-    object.insert(u"endLine"_s, where.range.end.line + 1);
-    object.insert(u"endColumn"_s, where.range.end.column + 1);
+    return [descriptor](const events::Event &event) {
+        const QByteArray line = events::encode(event);
+        qsizetype done = 0;
+        while (done < line.size()) {
+            const ssize_t written = ::write(descriptor, line.constData() + done, static_cast<size_t>(line.size() - done));
+            if (written < 0 && errno == EINTR)
+                continue;
+            if (written <= 0)
+                return; // nobody reads any more; the run's folder still has every event
+            done += written;
+        }
+    };
 }
 
-} // namespace
-
-LineSink::~LineSink()
-{
-    if (m_owned)
-        ::close(m_descriptor);
-}
-
-Result<std::unique_ptr<LineSink>> LineSink::toFile(const QString &path)
+Result<EventSink> fileSink(const QString &path)
 {
     const int descriptor = ::open(QFile::encodeName(path).constData(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);
     if (descriptor < 0) {
         return failure(u"run.unwritable"_s, QCoreApplication::translate("csis::runs", "%1 cannot be written: %2")
                                                 .arg(path, QString::fromLocal8Bit(strerror(errno))));
     }
-    auto sink = std::make_unique<LineSink>(descriptor);
-    sink->m_owned = true;
-    return sink;
+    const std::shared_ptr<void> owner(nullptr, [descriptor](void *) { ::close(descriptor); });
+    return [owner, sink = lineSink(descriptor)](const events::Event &event) { sink(event); };
 }
 
-void LineSink::event(const QJsonObject &event)
+void Events::send(events::Payload payload) const
 {
-    const QByteArray line = QJsonDocument(event).toJson(QJsonDocument::Compact) + '\n';
-    qsizetype done = 0;
-    while (done < line.size()) {
-        const ssize_t written = ::write(m_descriptor, line.constData() + done, static_cast<size_t>(line.size() - done));
-        if (written < 0 && errno == EINTR)
-            continue;
-        if (written <= 0)
-            return; // nobody reads any more; the run's folder still has every event
-        done += written;
-    }
-}
-
-void Events::send(const QString &name, QJsonObject fields)
-{
-    fields.insert(u"v"_s, protocolVersion);
-    fields.insert(u"t"_s, QDateTime::currentDateTimeUtc().toString(Qt::ISODateWithMs));
-    fields.insert(u"event"_s, name);
-    fields.insert(u"run"_s, m_run);
-    for (const auto &sink : m_sinks)
-        sink->event(fields);
-}
-
-QJsonObject diagnosticJson(const Diagnostic &diagnostic)
-{
-    QJsonObject object{{u"id"_s, diagnostic.id}, {u"severity"_s, severityName(diagnostic.severity)}, {u"message"_s, diagnostic.message}};
-    place(object, diagnostic.where);
-    QJsonArray related;
-    for (const Related &other : diagnostic.related) {
-        QJsonObject entry{{u"message"_s, other.message}};
-        place(entry, other.where);
-        related.append(entry);
-    }
-    if (!related.isEmpty())
-        object.insert(u"related"_s, related);
-    QJsonArray fixes;
-    for (const Fix &fix : diagnostic.fixes)
-        fixes.append(fix.title);
-    if (!fixes.isEmpty())
-        object.insert(u"fixes"_s, fixes);
-    return object;
+    const events::Event event{std::move(payload), m_run, QDateTime::currentDateTimeUtc().toString(Qt::ISODateWithMs)};
+    for (const EventSink &sink : m_sinks)
+        sink(event);
 }
 
 QString diagnosticLine(const Diagnostic &diagnostic)

@@ -2,59 +2,34 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/base/diagnostic.h"
 #include "core/base/result.h"
+#include "core/events/events.h"
 
-#include <QJsonObject>
-
-#include <memory>
+#include <functional>
 #include <vector>
 
 namespace csis::runs {
 
-/// The version of the event protocol. A reader refuses a higher one.
-inline constexpr int protocolVersion = 1;
-
 /// A place where events go.
-class EventSink
-{
-public:
-    virtual ~EventSink() = default;
-    virtual void event(const QJsonObject &event) = 0;
-};
+using EventSink = std::function<void(const events::Event &)>;
 
-/// Writes one JSON object a line, each in one write.
-class LineSink : public EventSink
-{
-public:
-    /// Writes to an open descriptor, which stays the caller's.
-    explicit LineSink(int descriptor) : m_descriptor(descriptor) {}
-    ~LineSink() override;
-    /// Makes or empties a file that only we may read. Error: "run.unwritable".
-    static Result<std::unique_ptr<LineSink>> toFile(const QString &path);
+/// Writes each event in one write to an open descriptor, which stays the caller's.
+EventSink lineSink(int descriptor);
+/// The same to a file that only we may read, which is created or emptied. Error: "run.unwritable".
+Result<EventSink> fileSink(const QString &path);
 
-    void event(const QJsonObject &event) override;
-
-private:
-    int m_descriptor = -1;
-    bool m_owned = false;
-};
-
-/// Stamps events with version, time and run, and gives them to every sink.
+/// Stamps events with time and run, and gives them to every sink.
 class Events
 {
 public:
-    void add(std::unique_ptr<EventSink> sink) { m_sinks.push_back(std::move(sink)); }
+    void add(EventSink sink) { m_sinks.push_back(std::move(sink)); }
     void setRun(const QString &run) { m_run = run; }
-    void send(const QString &name, QJsonObject fields = {});
+    void send(events::Payload payload) const;
 
 private:
-    std::vector<std::unique_ptr<EventSink>> m_sinks;
+    std::vector<EventSink> m_sinks;
     QString m_run;
 };
-
-/// A finding as `validate --json` prints it. Lines and columns count from one.
-QJsonObject diagnosticJson(const Diagnostic &diagnostic);
 
 /// A finding as the command line prints it.
 QString diagnosticLine(const Diagnostic &diagnostic);

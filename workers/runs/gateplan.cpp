@@ -12,7 +12,6 @@
 #include "workers/files/atomic.h"
 #include "workers/files/largefile.h"
 #include "workers/process/command.h"
-#include "workers/runs/gatereport.h"
 #include "workers/runs/planinputs.h"
 #include "workers/runs/say.h"
 
@@ -106,8 +105,7 @@ public:
     {
         GateAnswer answer = judgedAndKept();
         m_record.errors = answer.err;
-        if (!answer.report.isEmpty())
-            answer.report.insert(u"record"_s, gate::recordObject(m_record));
+        answer.report.record = m_record;
         return answer;
     }
 
@@ -115,7 +113,7 @@ private:
     GateAnswer judgedAndKept()
     {
         if (m_request.planJson.isEmpty() && m_request.planFile.isEmpty())
-            return ended(2, u"usage"_s, {u"gate-plan: pass a plan JSON file or --planfile"_s});
+            return ended(2, u"usage"_s, u"gate-plan: pass a plan JSON file or --planfile"_s);
         if (m_request.planFile.isEmpty())
             return judge();
         // An old verdict never outlives the question.
@@ -127,7 +125,7 @@ private:
             return answer;
         const QString line = tr("gate-plan: %1 cannot be written").arg(path);
         if (answer.exit == 0)
-            return ended(2, u"write"_s, {line});
+            return ended(2, u"write"_s, line);
         answer.err.append(line);
         answer.out.clear();
         return answer;
@@ -136,32 +134,32 @@ private:
     GateAnswer judge()
     {
         if (!m_request.planJson.isEmpty() && !m_request.planFile.isEmpty())
-            return ended(2, u"usage"_s, {tr("gate-plan: pass a plan JSON file or --planfile, not both")});
+            return ended(2, u"usage"_s, tr("gate-plan: pass a plan JSON file or --planfile, not both"));
         // Whatever the verdict, the record names the file that it is about.
         if (!m_request.planFile.isEmpty())
             m_planBytes = planBytes(m_request.planFile);
         if (m_planBytes)
             m_record.sha256 = sha256Hex(*m_planBytes);
         if (!readGuards())
-            return ended(2, u"guards"_s, {u"gate-plan: "_s + m_problem});
+            return ended(2, u"guards"_s, u"gate-plan: "_s + m_problem);
         if (const int exit = receipts(); exit != 0)
-            return exit == 2 ? ended(2, u"usage"_s, {u"gate-plan: "_s + m_problem}) : ended(3, u"unmount-receipt"_s, m_missing);
+            return exit == 2 ? ended(2, u"usage"_s, u"gate-plan: "_s + m_problem) : ended(3, m_missing);
         if (!m_request.planFile.isEmpty()) {
             const QString folder = QFileInfo(m_request.planFile).absolutePath();
             if (const auto stale = gate::stalePlan(m_request.planFile, planTime(m_request.planFile), sourcesBelow(folder)))
-                return ended(3, u"stale-plan"_s, {*stale});
+                return ended(3, u"stale-plan"_s, *stale);
             m_record.inputs = planInputsDigest(folder);
         }
         Result<QByteArray> json = m_request.planFile.isEmpty() ? planBytes(m_request.planJson) : shown();
         if (!json)
-            return ended(2, u"read"_s, {u"gate-plan: "_s + json.error().message});
+            return ended(2, u"read"_s, u"gate-plan: "_s + json.error().message);
         if (!m_request.savePlanJson.isEmpty() && !keep(m_request.savePlanJson, *json))
-            return ended(2, u"write"_s, {tr("gate-plan: %1 cannot be written").arg(m_request.savePlanJson)});
+            return ended(2, u"write"_s, tr("gate-plan: %1 cannot be written").arg(m_request.savePlanJson));
 
         const gate::ReadOptions options{m_guards.has_value(), !m_request.planFile.isEmpty() || m_request.wantsReport};
         Result<gate::Plan> plan = gate::readPlan(std::move(*json), options);
         if (!plan)
-            return ended(gate::isRefusal(plan.error()) ? 3 : 2, plan.error().id.section(u'.', 1), {u"gate-plan: "_s + plan.error().message});
+            return ended(gate::isRefusal(plan.error()) ? 3 : 2, plan.error().id.section(u'.', 1), u"gate-plan: "_s + plan.error().message);
         return verdict(std::move(*plan));
     }
 
@@ -181,9 +179,9 @@ private:
             gate::applyGuards(verdict, *m_guards, m_state);
         m_record.verdict = gate::outcomeName(verdict.outcome);
         m_record.rule = verdict.rule;
-        GateAnswer answer{verdict.passed() ? 0 : 3, verdict.notes, verdict.errors, gate::explain(verdict), {}};
+        GateAnswer answer{verdict.passed() ? 0 : 3, verdict.notes, verdict.errors(), gate::explain(verdict), {}};
         if (m_request.wantsReport)
-            answer.report = gateReport(verdict);
+            answer.report = events::reportOf(verdict);
         return answer;
     }
 
@@ -213,7 +211,7 @@ private:
             }
             const QString launched = m_guards ? m_guards->unmounts.value(pair) : QString();
             if (const std::optional<QString> line = gate::missingReceipt(pair, files::readLargeFile(*path), launched))
-                m_missing.append(*line);
+                m_missing.append(gate::unmountBlock(pair, *line));
             else
                 m_record.unmounted.append(pair);
         }
@@ -235,12 +233,14 @@ private:
         return json;
     }
 
-    GateAnswer ended(int exit, const QString &rule, const QStringList &errors)
+    GateAnswer ended(int exit, const QString &rule, const QString &message) { return ended(exit, {{rule, message}}); }
+
+    GateAnswer ended(int exit, const QList<gate::Block> &blocks)
     {
         const gate::Outcome outcome = exit == 3 ? gate::Outcome::Refused : gate::Outcome::NotEvaluated;
         m_record.verdict = gate::outcomeName(outcome);
-        m_record.rule = rule;
-        return {exit, {}, errors, {}, gateReport(outcome, rule, errors)};
+        m_record.rule = blocks.first().rule;
+        return {exit, {}, gate::messagesOf(blocks), {}, {outcome, m_record.rule, blocks}};
     }
 
     const GateRequest &m_request;
@@ -248,7 +248,7 @@ private:
     Result<QByteArray> m_planBytes = failure(u"gate.read"_s, QString());
     std::optional<gate::Guards> m_guards;
     std::optional<Result<gate::PlanState>> m_state;
-    QStringList m_missing;
+    QList<gate::Block> m_missing;
     QString m_problem;
     bool m_targeted = false;
 };

@@ -2,8 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include <QJsonObject>
-#include <QStringList>
+#include "core/events/gatereport.h"
 
 namespace csis::runs {
 
@@ -25,7 +24,7 @@ struct GateAnswer {
     QStringList out;
     QStringList err;
     QStringList explanations; ///< what would sanction each refused change
-    QJsonObject report;       ///< when it was wanted: verdict, rule, counts, changes, drift, checks, errors, fingerprint, record
+    events::GateReport report; ///< of a plan that could be read, only when it was wanted
 };
 
 /// Judges a plan in the working folder of this process: receipts, then stale plan, then destroys, then the guards. For a

@@ -6,7 +6,6 @@
 
 #include <QCoreApplication>
 #include <QDir>
-#include <QJsonArray>
 
 using namespace Qt::StringLiterals;
 
@@ -24,58 +23,29 @@ QString executableName(const config::Configuration &configuration, const QString
 
 } // namespace
 
-PlannedStep Engine::stepOf(const lifecycle::Root &root, const lifecycle::Step &step, const QString &id) const
-{
-    PlannedStep planned;
-    planned.id = id;
-    planned.parent = root.lifecycle + u'.' + root.name;
-    planned.lifecycle = root.lifecycle;
-    planned.root = root.name;
-    planned.phase = root.phase;
-    planned.title = step.title;
-    planned.why = step.why;
-    planned.command = m_run.commandOf(root, step);
-    return planned;
-}
-
 void Engine::plan()
 {
-    QJsonArray steps;
-    steps.append(QJsonObject{{u"id"_s, u"write"_s},
-                             {u"title"_s, tr("Write the generated files")},
-                             {u"why"_s, tr("Brings the generated files up to date with the configuration.")}});
-    const bool generates = startsToolAtGeneration();
-    const bool defers = m_run.plans();
+    QList<events::Step> steps{{.id = u"write"_s,
+                               .title = tr("Write the generated files"),
+                               .why = tr("Brings the generated files up to date with the configuration.")}};
     for (const lifecycle::Root &root : std::as_const(m_run.emission.roots)) {
-        PlannedRoot planned;
-        planned.root = &root;
-        planned.parent.id = root.lifecycle + u'.' + root.name;
-        planned.parent.lifecycle = root.lifecycle;
-        planned.parent.root = root.name;
-        planned.parent.phase = root.phase;
-        planned.parent.title = tr("%1: %2").arg(root.lifecycle, root.name);
-        planned.parent.why = root.mayApply ? tr("The configuration allows it to be applied.")
-                                           : tr("The configuration does not allow it to be applied, so it stops after the gate.");
+        PlannedRoot planned{&root, {}, {root.lifecycle, root.name, root.phase}};
+        RootSteps &deferred = planned.deferred;
+        deferred.parent.why = root.mayApply ? tr("The configuration allows it to be applied.")
+                                            : tr("The configuration does not allow it to be applied, so it stops after the gate.");
         if (!root.dependsOn.isEmpty())
-            planned.parent.why += u' ' + tr("It reads the state of %1.").arg(root.dependsOn.join(u", "_s));
-        int number = 0;
+            deferred.parent.why += u' ' + tr("It reads the state of %1.").arg(root.dependsOn.join(u", "_s));
         for (const lifecycle::Step &step : root.generation)
-            planned.generation.append(stepOf(root, step, u"%1.%2"_s.arg(planned.parent.id, QString::number(++number).rightJustified(2, u'0'))));
+            planned.generation.append(deferred.describe(step, m_run.commandOf(root, step)));
         for (const lifecycle::Step &step : root.deferred)
-            planned.deferred.append(stepOf(root, step, u"%1.%2"_s.arg(planned.parent.id, QString::number(++number).rightJustified(2, u'0'))));
-        if (generates || defers)
-            steps.append(planned.parent.json());
-        for (const PlannedStep &step : std::as_const(planned.generation)) {
-            if (generates)
-                steps.append(step.json());
-        }
-        for (const PlannedStep &step : std::as_const(planned.deferred)) {
-            if (defers)
-                steps.append(step.json());
-        }
+            deferred.steps.append(deferred.describe(step, m_run.commandOf(root, step)));
+        if (m_run.plans())
+            steps += deferred.announced();
+        else if (startsToolAtGeneration())
+            steps << deferred.parent << QList<events::Step>(planned.generation.begin(), planned.generation.end());
         m_roots.append(planned);
     }
-    m_run.events.send(u"plan-of-run"_s, {{u"steps"_s, steps}});
+    m_run.events.send(events::StepsPlanned{steps});
 }
 
 bool Engine::startsToolAtGeneration() const

@@ -33,8 +33,4 @@ struct RunRequest {
     bool upgradeProviders = false;
 };
 
-/// How a run ended.
-enum class RunVerdict { Ok, Failed, Refused, Stopped };
-QString verdictName(RunVerdict verdict); ///< "ok", "failed", "refused", "stopped"
-
 } // namespace csis::runs

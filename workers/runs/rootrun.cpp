@@ -2,46 +2,88 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/runs/rootrun.h"
 
-#include "core/gate/receipts.h"
-#include "core/meta/applied.h"
-#include "core/operations/verification.h"
-#include "workers/files/diskfiles.h"
-#include "workers/runs/initstamp.h"
+#include "core/base/text.h"
+#include "core/events/codec.h"
 #include "workers/runs/planinputs.h"
 #include "workers/runs/say.h"
 
-#include <QDir>
+#include <QFileInfo>
+#include <QJsonDocument>
 
 using namespace Qt::StringLiterals;
 
 namespace csis::runs {
+namespace {
 
-using lifecycle::StepKind;
+using events::StepKind;
 
-RootRun::RootRun(RunContext &context, const PlannedRoot &planned)
-    : m_context(context), m_planned(planned), m_recorder(context, *planned.root)
+constexpr int blockedExitCode = 3;
+
+bool needsApproval(StepKind kind)
+{
+    return kind == StepKind::ApplyCheck || kind == StepKind::Apply || kind == StepKind::Unmount ||
+           kind == StepKind::Transition;
+}
+
+} // namespace
+
+RootSteps::RootSteps(const QString &lifecycle, const QString &root, const QString &phase)
+    : parent{{.id = lifecycle + u'.' + root,
+              .title = tr("%1: %2").arg(lifecycle, root),
+              .lifecycle = lifecycle,
+              .root = root,
+              .phase = phase}}
 {
 }
+
+PlannedStep RootSteps::describe(const terraform::Step &step, const process::Command &command)
+{
+    return {{parent.id + u'.' + QString::number(++m_count).rightJustified(2, u'0'), step.title, step.kind,
+             parent.id, parent.lifecycle, parent.root, parent.phase,
+             command.program.isEmpty() ? QString() : command.line(), step.why, step.item, step.storage},
+            command};
+}
+
+QList<events::Step> RootSteps::announced() const
+{
+    return QList<events::Step>{parent} + QList<events::Step>(steps.begin(), steps.end());
+}
+
+RootRun::RootRun(RunSession &session, RootSteps steps) : m_session(session), m_steps(std::move(steps)) {}
 
 std::optional<StepKind> RootRun::nextKind() const
 {
-    if (m_status != Status::Ok || m_next == root().deferred.size())
+    if (m_status != Status::Ok || m_next == m_steps.steps.size())
         return std::nullopt;
-    return root().deferred[m_next].kind;
+    return m_steps.steps[m_next].kind;
 }
 
-void RootRun::prepare(const QString &sibling)
+void RootRun::setStatus(Status status)
+{
+    m_status = status;
+    m_session.blocked |= status == Status::Refused;
+    m_session.declined |= status == Status::Declined;
+    m_session.stepFailed |= status == Status::Failed;
+}
+
+RootRun::Status RootRun::runAlone()
+{
+    m_session.events.send(events::StepsPlanned{m_steps.announced()});
+    prepare();
+    runRest();
+    close();
+    return m_status;
+}
+
+void RootRun::prepare()
 {
     m_clock.start();
-    m_context.runner->begin(m_planned.parent);
-    for (auto kind = nextKind(); kind && kind != StepKind::Plan; kind = nextKind()) {
-        if (kind == StepKind::Init)
-            shareLockFile(sibling, m_folder);
+    m_session.runner->begin(m_steps.parent);
+    for (auto kind = nextKind(); kind && kind != StepKind::Plan; kind = nextKind())
         runStep(*kind);
-    }
 }
 
-void RootRun::apply()
+void RootRun::runRest()
 {
     while (const std::optional<StepKind> kind = nextKind())
         runStep(*kind);
@@ -50,200 +92,186 @@ void RootRun::apply()
 void RootRun::skipApply()
 {
     if (m_status == Status::Ok)
-        m_status = Status::Skipped;
+        setStatus(Status::Skipped);
 }
 
 void RootRun::runStep(StepKind kind)
 {
     if (const std::optional<PlannedStep> step = beginStep(kind))
-        finishStep(m_context.runner->run(*step));
+        finishStep(m_session.runner->run(*step));
 }
 
-QString RootRun::reasonToSkip(StepKind kind, const PlannedStep &step) const
+QString RootRun::reasonToSkip(const PlannedStep &step) const
 {
-    const RunRequest &request = m_context.request;
-    if (kind == StepKind::Init && !request.upgradeProviders && !request.migrateState.contains(root().name) &&
-        isInitialized(step.command))
-        return tr("already initialized");
-    // The first apply creates the state, which other root modules read.
-    if ((kind == StepKind::ApplyCheck || kind == StepKind::Apply) && m_review && m_review->isUnchanged() &&
-        !m_review->hasVanishedResources() && meta::appliedRoots(m_context.tree.meta).contains(root().name))
-        return tr("no changes");
-    return {};
+    // Only an apply drops vanished resources from the state.
+    const bool isNeeded = hasChanges() || (m_gate.drift && !m_gate.drift->vanished.isEmpty());
+    return (step.kind == StepKind::ApplyCheck || step.kind == StepKind::Apply) && !isNeeded ? tr("no changes")
+                                                                                            : QString();
 }
 
 std::optional<PlannedStep> RootRun::beginStep(StepKind kind)
 {
     if (nextKind() != kind)
         return std::nullopt;
-    PlannedStep step = m_planned.deferred[m_next];
+    PlannedStep step = m_steps.steps[m_next];
     const auto abort = [&](const QString &reason) {
-        m_context.runner->skip(step, reason);
-        m_status = Status::Failed;
+        m_session.runner->skip(step, reason);
+        if (!m_session.stopped())
+            m_session.report(reason);
+        setStatus(Status::Failed);
         return std::nullopt;
     };
-    if (kind == StepKind::ApplyCheck && !m_context.stopped() && !approve())
-        return std::nullopt;
-    if (m_context.stopped())
-        return abort(tr("stopped"));
-    const Result<QString> folder = m_context.workingCopy(root());
-    if (!folder) {
-        m_context.console.say(u"materialize: "_s + folder.error().message);
-        return abort(folder.error().message);
+    if (needsApproval(kind) && !m_isApproved && !m_session.stopped()) {
+        setStatus(approve());
+        m_isApproved = m_status == Status::Ok;
+        if (!m_isApproved)
+            return std::nullopt;
     }
-    step.command.folder = m_folder = *folder;
-    if (const QString reason = reasonToSkip(kind, step); !reason.isEmpty()) {
-        m_context.runner->skip(step, reason);
-        if (kind == StepKind::Apply && !m_outcome)
-            m_outcome = ApplyRecorder::Outcome::Unchanged;
+    if (m_session.stopped())
+        return abort(tr("stopped"));
+    const Result<QString> folder = workingCopy(step);
+    if (!folder)
+        return abort(folder.error().message);
+    step.process.folder = m_folder = *folder;
+    if (const QString reason = needsApproval(kind) && !m_session.mode.apply ? tr("dry run") : reasonToSkip(step);
+        !reason.isEmpty()) {
+        m_session.runner->skip(step, reason);
+        m_hasSkippedApply |= kind == StepKind::Apply;
         ++m_next;
         return std::nullopt;
     }
-    m_context.runner->progress(m_planned.parent, m_next, m_planned.deferred.size(), step.title);
-    if (kind == StepKind::Gate) {
-        m_review.emplace(m_context, m_planned, m_folder);
-        step.command.arguments +=
-            {u"--plan-json"_s, m_review->planJsonPath(), u"--report"_s, m_review->reportPath()};
-    } else if (kind == StepKind::ListEffects) {
-        step.command.arguments += {u"--plan-json"_s, m_review->planJsonPath()};
-        for (const QString &item : std::as_const(m_context.request.undeclare))
-            step.command.arguments += {u"--undeclare"_s, item};
-    } else if (kind == StepKind::Apply) {
-        if (!m_review->isIntact()) {
-            m_context.console.say(
-                tr("%1 is not applied: its plan changed after it passed the gate").arg(root().name));
-            return abort(tr("the plan is not the one that passed the gate"));
-        }
-        if (const Result<void> begun = m_recorder.begin(); !begun) {
-            m_context.report(begun.error().message);
-            return abort(begun.error().message);
-        }
-        step.mustFinish = true;
-    }
+    m_session.events.send(events::Progress{m_steps.parent.id, m_next, m_steps.steps.size(), step.title});
+    if (kind == StepKind::Gate)
+        step.process.arguments += {u"--plan-json"_s, planJsonPath(), u"--report"_s, runFile(u".gate.json"_s)};
+    if (kind == StepKind::Apply && (!m_gate.passed() || m_digest.isEmpty() || planDigest() != m_digest))
+        return abort(tr("%1 is not applied: its plan changed after it passed the gate").arg(name()));
+    if (const Result<void> ready = beforeStep(step); !ready)
+        return abort(ready.error().message);
     return step;
-}
-
-bool RootRun::approve()
-{
-    if (m_review->isUnchanged())
-        return true;
-    if (m_context.request.ask && !m_review->confirm())
-        m_status = Status::Declined;
-    else if (!isStillCurrent() || !m_context.checkAccount(root().runtime, {root().name}))
-        m_status = Status::Failed;
-    return m_status == Status::Ok;
-}
-
-// A question can stay open for hours. The apply check compares the generated files and the modules.
-bool RootRun::isStillCurrent()
-{
-    const RunRequest &request = m_context.request;
-    const Result<config::SourceTree> now =
-        config::readTree(files::DiskFiles(), request.root, request.overlays);
-    if (now && now->digest() == config::SourceTree{request.root, m_context.tree.texts, {}}.digest())
-        return true;
-    return m_context.report(
-        tr("%1 is not applied: the configuration changed after it was planned. Plan again.")
-            .arg(root().name));
 }
 
 void RootRun::finishStep(const process::Outcome &outcome)
 {
-    const StepKind kind = root().deferred[m_next].kind;
-    const PlannedStep &step = m_planned.deferred[m_next++];
-    const bool reviews = kind == StepKind::Gate || kind == StepKind::ListEffects;
+    PlannedStep step = m_steps.steps[m_next++];
+    step.process.folder = m_folder;
+    const bool reviews = step.kind == StepKind::Gate || step.kind == StepKind::ListEffects;
     if (!outcome.ok())
-        m_status = reviews && outcome.exitCode == 3 ? Status::Refused : Status::Failed;
-
-    if (kind == StepKind::Init && outcome.ok()) {
-        process::Command init = step.command;
-        init.folder = m_folder;
-        markInitialized(init);
-    } else if (kind == StepKind::Plan && outcome.exitCode == 2 &&
-               m_context.request.migrateState.contains(root().name)) {
-        m_context.console.say(tr("%1: the plan at the new location shows changes, so the migration is not recorded; the old state is untouched")
-                                  .arg(root().name));
-    } else if (kind == StepKind::Plan && outcome.exitCode == 1) {
-        forgetInitialized(m_folder);
-        // OpenTofu reports only that a state is missing.
-        const QStringList producers =
-            lifecycle::unappliedProducers(*m_context.emitted, m_context.tree.meta, root());
-        if (!producers.isEmpty())
-            m_context.console.say(
-                tr("%1 reads the state of %2, which no run has applied yet; apply that first")
-                    .arg(root().name, producers.join(u", "_s)));
-    } else if (kind == StepKind::Gate) {
-        m_review->readGateResult(outcome);
-    } else if (kind == StepKind::ListEffects) {
-        m_review->readSideEffects(outcome, QString::fromUtf8(contentsOf(m_context.folder->log(step.id))));
-    } else if (kind == StepKind::Apply && m_outcome != ApplyRecorder::Outcome::Applied) {
-        m_outcome = outcome.ok() ? ApplyRecorder::Outcome::Applied : ApplyRecorder::Outcome::Partial;
+        setStatus(reviews && outcome.exitCode == blockedExitCode ? Status::Refused : Status::Failed);
+    if (step.kind == StepKind::Gate) {
+        m_digest = planDigest();
+        m_isApproved = false;
+        m_terms.reset();
+        readGateResult(outcome);
+        m_gate.root = name();
+    }
+    if (const Result<void> done = afterStep(step, outcome); !done) {
+        m_session.report(done.error().message);
+        setStatus(Status::Failed);
     }
     if (reviews && nextKind() != StepKind::ListEffects)
-        m_review->announce();
+        announceGate();
 }
 
 void RootRun::close()
 {
-    if (m_next == m_planned.deferred.size() && m_status == Status::Ok && !m_context.request.untilGate)
-        m_context.runner->progress(m_planned.parent, m_next, m_next, {});
-    if (m_outcome)
-        record();
-    m_recorder.discardTemporaryState();
+    if (m_next == m_steps.steps.size() && m_status == Status::Ok && !m_session.mode.untilGate)
+        m_session.events.send(events::Progress{m_steps.parent.id, m_next, m_next, {}});
+    if (const Result<void> recorded = record(); !recorded) {
+        m_session.report(recorded.error().message);
+        setStatus(Status::Failed);
+    }
     if (m_status == Status::Skipped)
-        m_context.runner->skip(m_planned.parent,
-                               tr("not applied, because another root module did not succeed"));
+        m_session.runner->skip(m_steps.parent, tr("not applied, because another root module did not succeed"));
     else
-        m_context.runner->end(m_planned.parent,
+        m_session.runner->end(m_steps.parent,
                               m_status == Status::Ok        ? 0
-                              : m_status == Status::Refused ? 3
+                              : m_status == Status::Refused ? blockedExitCode
                                                             : 1,
                               m_clock.elapsed());
 }
 
-void RootRun::record()
+QString RootRun::planDigest() const
 {
-    using enum ApplyRecorder::Outcome;
-    if (const Result<void> recorded =
-            m_recorder.record(m_outcome == Applied && m_status != Status::Ok ? Incomplete : *m_outcome);
-        !recorded) {
-        m_context.report(
-            tr("%1 was applied but not recorded: %2").arg(root().name, recorded.error().message));
-        m_status = Status::Failed;
-    }
-    if (m_outcome == Partial)
-        return;
-    m_review->forgetApproval();
-    dropReceipts();
-    if (m_status == Status::Ok && !ephemeralsPassed())
-        m_status = Status::Failed;
+    const QByteArray plan = contentsOf(m_folder + u'/' + m_steps.planFile);
+    return plan.isEmpty() ? QString() : sha256Hex(plan);
 }
 
-// A receipt is valid for one detach only.
-void RootRun::dropReceipts() const
+QString RootRun::runFile(const QString &suffix) const
 {
-    for (const QString &folder : {QDir(m_context.request.root).absoluteFilePath(root().folder), m_folder}) {
-        const QString path = folder + u'/' + gate::receiptFolder;
-        if (QFileInfo(path).isSymLink() ? !QFile::remove(path) : !QDir(path).removeRecursively())
-            m_context.console.say(tr("Cannot remove the used unmount receipts in %1").arg(path));
-    }
+    return m_session.folder->file(m_steps.parent.id + suffix);
 }
 
-// With `on_failure: teardown`, the instance is destroyed first and its failed verification fails the run
-// afterwards.
-bool RootRun::ephemeralsPassed()
+// Decrypted values stay in the working copy. The run folder gets a copy without them.
+QString RootRun::planJsonPath() const
 {
-    bool passed = true;
-    for (const model::Instance &instance : m_context.emitted->instances) {
-        if (!instance.ephemeral || instance.type != root().name)
-            continue;
-        const yaml::Record last =
-            operations::lastVerification(m_context.tree.meta, instance.name, m_context.summary.runId);
-        if (!last.isNull() && !last[u"ok"_s].boolean())
-            passed = m_context.report(u"instance %1 failed verification: %2"_s.arg(
-                instance.name, operations::recordedFaults(last)));
+    return Concealer(m_session.opened).isNeeded() ? m_folder + u"/plan.json"_s : runFile(u".plan.json"_s);
+}
+
+void RootRun::readGateResult(const process::Outcome &outcome)
+{
+    const QString plan = runFile(u".plan.json"_s);
+    const QString report = runFile(u".gate.json"_s);
+    if (const Concealer concealer(m_session.opened); concealer.isNeeded()) {
+        for (const auto &[from, to] : {std::pair(planJsonPath(), plan), std::pair(report, report)}) {
+            if (QFile::exists(from) &&
+                !m_session.folder->write(QFileInfo(to).fileName(), concealer.json(contentsOf(from))))
+                m_session.console.say(tr("Cannot write %1").arg(to));
+        }
     }
-    return passed;
+    m_gate = {events::gateReportFrom(QJsonDocument::fromJson(contentsOf(report)).object())};
+    m_gate.report = report;
+    // The exit code decides, whatever became of the report.
+    if (outcome.ok() || m_gate.passed())
+        m_gate.verdict = outcome.ok() ? gate::Outcome::Passed : gate::Outcome::NotEvaluated;
+    if (Result<gate::PlanTerms> terms = gate::readTerms(contentsOf(plan)); terms && outcome.ok())
+        m_terms = std::move(*terms);
+    m_gate.unchanged = m_terms && m_terms->isEmpty();
+}
+
+void RootRun::announceGate() const
+{
+    if (m_gate.counts)
+        m_session.events.send(events::Plan{name(), *m_gate.counts, m_digest,
+                                           m_gate.report.isEmpty() ? QString() : runFile(u".plan.json"_s)});
+    m_session.events.send(m_gate);
+}
+
+RootRun::Status RootRun::approve()
+{
+    if (const Status checked = checkPlan(); checked != Status::Ok || !hasChanges())
+        return checked;
+    if (m_session.mode.ask && !confirm())
+        return Status::Declined;
+    const Result<void> current = checkStillCurrent();
+    if (!current)
+        m_session.report(current.error().message);
+    return current ? Status::Ok : Status::Failed;
+}
+
+bool RootRun::confirm() const
+{
+    using enum events::Answer::Choice;
+    events::Ask question{u"apply."_s + name(), name(), m_digest, m_gate.counts.value_or(events::Counts())};
+    std::optional<gate::PlanTerms> terms = m_terms;
+    if (terms) {
+        question.fingerprint = gate::fingerprintOf(*terms);
+        for (const events::SideEffect &effect : m_gate.sideEffects)
+            terms->insert(effect.step + u' ' + effect.id, {{effect.kind}, {}});
+    }
+    if (const std::optional<gate::PlanTerms> earlier = earlierApproval(); terms && earlier == terms) {
+        m_session.events.send(events::Answer{question.id, name(), Yes, true});
+        m_session.console.say(tr("%1: you approved the same changes earlier").arg(name()));
+        return true;
+    } else if (terms && earlier) {
+        question.differences = gate::differences(*earlier, *terms);
+    }
+    m_session.events.send(question);
+    const bool yes = m_session.answers && m_session.answers->approves(question.id, m_digest);
+    m_session.events.send(events::Answer{question.id, name(), yes ? Yes : No});
+    rememberApproval(yes ? terms : std::nullopt);
+    if (!yes)
+        m_session.console.say(tr("%1 is not applied: the answer was no").arg(name()));
+    return yes;
 }
 
 } // namespace csis::runs

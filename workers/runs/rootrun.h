@@ -2,57 +2,104 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "workers/runs/applyrecorder.h"
-#include "workers/runs/planreview.h"
-
-#include <QElapsedTimer>
+#include "core/gate/fingerprint.h"
+#include "workers/runs/runsession.h"
 
 namespace csis::runs {
 
-/// Takes one root module through its steps. The caller runs the commands, so that it can run those of several
-/// at once.
+/// The steps of one root module.
+struct RootSteps
+{
+    PlannedStep parent;
+    QList<PlannedStep> steps;
+    QString planFile = QStringLiteral("tfplan");
+
+    RootSteps(const QString &lifecycle, const QString &root, const QString &phase = {});
+    /// Numbers a step and makes it a child of `parent`.
+    PlannedStep describe(const terraform::Step &step, const process::Command &command);
+    /// The parent and its steps, for the event `plan-of-run`.
+    QList<events::Step> announced() const;
+
+private:
+    int m_count = 0;
+};
+
+/// Takes one root module through plan, gate, approval and apply. Nothing is applied unless the gate passed
+/// this very plan file and the user approved it; a subclass can only add conditions. A caller can run the
+/// commands itself, in order to run those of several root modules at once.
 class RootRun
 {
 public:
     enum class Status { Ok, Failed, Refused, Declined, Skipped };
 
-    RootRun(RunContext &context, const PlannedRoot &planned);
+    RootRun(RunSession &session, RootSteps steps);
+    virtual ~RootRun() = default;
+    Q_DISABLE_COPY_MOVE(RootRun)
 
-    const lifecycle::Root &root() const { return *m_planned.root; }
     Status status() const { return m_status; }
+    const QString &name() const { return m_steps.parent.root; }
     const QString &folder() const { return m_folder; }
+    bool hasChanges() const { return !m_gate.unchanged; }
 
-    /// Runs everything before the plan. `sibling` is an initialized working copy whose providers can be
-    /// reused.
-    void prepare(const QString &sibling);
+    /// Runs everything before the plan.
+    void prepare();
     /// The next step, if it is of this kind and has to run. Pass its outcome to finishStep().
-    std::optional<PlannedStep> beginStep(lifecycle::StepKind kind);
+    std::optional<PlannedStep> beginStep(events::StepKind kind);
     void finishStep(const process::Outcome &outcome);
-    /// Asks for approval and runs everything after the gate.
-    void apply();
+    /// Runs the remaining steps, and asks for approval before the first that changes anything.
+    void runRest();
     /// Leaves a gated plan unapplied.
     void skipApply();
     /// Records the result and reports the end of the root module.
     void close();
+    /// All of the above, for a run with one root module.
+    Status runAlone();
+
+protected:
+    /// The directory in which the step runs.
+    virtual Result<QString> workingCopy(const PlannedStep &step) = 0;
+    /// Why the step is not needed. By default, a plan without changes is not applied.
+    virtual QString reasonToSkip(const PlannedStep &step) const;
+    /// An error fails the root module. The step may be changed.
+    virtual Result<void> beforeStep(PlannedStep &) { return {}; }
+    virtual Result<void> afterStep(const PlannedStep &, const process::Outcome &) { return {}; }
+    /// Fills m_gate and m_terms after the gate step. By default, from the files that `gate-plan` wrote.
+    virtual void readGateResult(const process::Outcome &outcome);
+    /// Called before the question. Anything but Ok ends the root module with that status.
+    virtual Status checkPlan() { return Status::Ok; }
+    /// Called after the approval, because a question can stay open for hours.
+    virtual Result<void> checkStillCurrent() = 0;
+    /// An earlier approval of the same changes spares the question.
+    virtual std::optional<gate::PlanTerms> earlierApproval() const { return std::nullopt; }
+    virtual void rememberApproval(const std::optional<gate::PlanTerms> &) const {}
+    /// Called last, whatever the status.
+    virtual Result<void> record() { return {}; }
+
+    /// The plan's JSON in plaintext, which `gate-plan` writes.
+    QString planJsonPath() const;
+    bool hasSkippedApply() const { return m_hasSkippedApply; }
+
+    RunSession &m_session;
+    RootSteps m_steps;
+    events::Gate m_gate;
+    std::optional<gate::PlanTerms> m_terms;
 
 private:
-    std::optional<lifecycle::StepKind> nextKind() const;
-    void runStep(lifecycle::StepKind kind);
-    QString reasonToSkip(lifecycle::StepKind kind, const PlannedStep &step) const;
-    bool approve();
-    bool isStillCurrent();
-    void record();
-    void dropReceipts() const;
-    bool ephemeralsPassed();
+    std::optional<events::StepKind> nextKind() const;
+    void runStep(events::StepKind kind);
+    void setStatus(Status status);
+    QString planDigest() const;
+    QString runFile(const QString &suffix) const;
+    void announceGate() const;
+    Status approve();
+    bool confirm() const;
 
-    RunContext &m_context;
-    const PlannedRoot &m_planned;
-    ApplyRecorder m_recorder;
-    std::optional<PlanReview> m_review;
-    std::optional<ApplyRecorder::Outcome> m_outcome;
     QElapsedTimer m_clock;
     QString m_folder;
+    QString m_digest; ///< of the plan file that the gate evaluated
     qsizetype m_next = 0;
+    bool m_isApproved = false; ///< the plan with m_digest
+    bool m_hasSkippedApply = false;
     Status m_status = Status::Ok;
 };
 

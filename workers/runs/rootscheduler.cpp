@@ -30,7 +30,7 @@ RootScheduler::RootScheduler(RunContext &context, const QList<PlannedRoot> &root
 
 bool RootScheduler::has(RootRun::Status status, const QString &lifecycle) const
 {
-    return std::ranges::any_of(m_runs, [&](const RootRun &run) {
+    return std::ranges::any_of(m_runs, [&](const ProjectRoot &run) {
         return run.status() == status && (lifecycle.isEmpty() || run.root().lifecycle == lifecycle);
     });
 }
@@ -76,18 +76,17 @@ bool RootScheduler::mustWait(const PlannedRoot &planned)
     QStringList producers;
     if (m_context.request.untilGate)
         producers = lifecycle::unappliedProducers(*m_context.emitted, m_context.tree.meta, root);
-    for (const RootRun &run : m_runs) {
+    for (const ProjectRoot &run : m_runs) {
         if (run.status() == RootRun::Status::Declined)
             producers.append(run.root().name);
     }
     if (producers.isEmpty())
         return false;
     m_context.summary.waiting.append(root.name);
-    m_context.events.send(u"waiting"_s,
-                          {{u"root"_s, root.name}, {u"producers"_s, QJsonArray::fromStringList(producers)}});
+    m_context.events.send(events::Waiting{root.name, producers});
     m_context.console.say(
         tr("%1 can be planned only after applying %2").arg(root.name, producers.join(u", "_s)));
-    m_context.runner->skip(planned.parent, tr("waits for %1").arg(producers.join(u", "_s)));
+    m_context.runner->skip(planned.deferred.parent, tr("waits for %1").arg(producers.join(u", "_s)));
     return true;
 }
 
@@ -103,8 +102,8 @@ void RootScheduler::runBatch(const QList<const PlannedRoot *> &batch)
         const QString sibling = !m_runs.empty() && m_runs.back().root().tool == planned->root->tool
                                     ? m_runs.back().folder()
                                     : QString();
-        runs.append(&m_runs.emplace_back(m_context, *planned));
-        runs.last()->prepare(sibling);
+        runs.append(&m_runs.emplace_back(m_context, *planned, sibling));
+        runs.last()->prepare();
     }
     for (const lifecycle::StepKind kind :
          {lifecycle::StepKind::Plan, lifecycle::StepKind::Gate, lifecycle::StepKind::ListEffects})
@@ -113,7 +112,7 @@ void RootScheduler::runBatch(const QList<const PlannedRoot *> &batch)
         if (applies && hasFailed())
             run->skipApply();
         else if (applies)
-            run->apply();
+            run->runRest();
         run->close();
     }
 }

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "workers/runs/rootrun.h"
+#include "workers/runs/projectroot.h"
 
 #include <list>
 
@@ -31,7 +31,7 @@ private:
 
     RunContext &m_context;
     const QList<PlannedRoot> &m_roots;
-    std::list<RootRun> m_runs;
+    std::list<ProjectRoot> m_runs;
     QSet<QString> m_reached;
 };
 

@@ -71,18 +71,13 @@ bool checkAccounts(RunContext &context)
     QMap<QString, QStringList> rootsByRuntime;
     for (const lifecycle::Root &root : std::as_const(context.emission.roots))
         rootsByRuntime[root.runtime].append(root.name);
-    const auto &opened = context.emitted->opened;
-    QJsonArray accounts;
+    events::TargetChecked target{targetName(context.request.target), context.target.description, {}};
     for (const auto &[runtime, roots] : rootsByRuntime.asKeyValueRange()) {
-        if (!context.checkAccount(runtime, roots))
-            return false;
-        const QString account = context.accounts.value(runtime);
-        accounts.append(QJsonObject{{u"runtime"_s, runtime},
-                                    {u"account"_s, opened ? opened->conceal(account) : account}});
+        if (const Result<void> checked = context.checkAccount(runtime, roots); !checked)
+            return context.report(checked.error().message);
+        target.accounts.append({context.conceal(context.accounts.value(runtime)), runtime});
     }
-    context.events.send(u"target"_s, {{u"kind"_s, targetName(context.request.target)},
-                                      {u"description"_s, context.target.description},
-                                      {u"accounts"_s, accounts}});
+    context.events.send(target);
     return true;
 }
 
@@ -110,14 +105,10 @@ bool checkIntent(RunContext &context)
             context.console.say(tr("warning: %1").arg(block.message));
             continue;
         }
-        QJsonArray remedies;
+        events::Blocked blocked{block.reason, block.message};
         for (const lifecycle::Remedy &remedy : block.remedies)
-            remedies.append(QJsonObject{{u"title"_s, remedy.title},
-                                        {u"arguments"_s, QJsonArray::fromStringList(remedy.arguments)}});
-        context.events.send(
-            u"blocked"_s,
-            {{u"reason"_s, block.reason}, {u"message"_s, block.message}, {u"remedies"_s, remedies}});
-        clear = context.report(block.message);
+            blocked.remedies.append({gate::Remedy::Kind::RunAgain, remedy.arguments, remedy.title});
+        clear = context.block(blocked);
     }
     return clear;
 }

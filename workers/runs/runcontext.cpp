@@ -6,6 +6,7 @@
 #include "core/stateless/stamping.h"
 #include "core/terraform/backendstateless.h"
 #include "core/terraform/gated.h"
+#include "workers/files/diskfiles.h"
 #include "workers/files/materialize.h"
 #include "workers/runs/accountcheck.h"
 #include "workers/runs/say.h"
@@ -17,17 +18,22 @@ using namespace Qt::StringLiterals;
 
 namespace csis::runs {
 
-bool RunContext::fail(const QString &error)
+Result<void> checkUnedited(const LoadedTree &tree, const QStringList &overlays, const QString &root)
 {
-    if (summary.error.isEmpty())
-        summary.error = u"LifecycleRunError: "_s + error;
-    return false;
+    const QString project = tree.configuration->root;
+    const Result<config::SourceTree> now = config::readTree(files::DiskFiles(), project, overlays);
+    if (now && now->digest() == config::SourceTree{project, tree.texts, {}}.digest())
+        return {};
+    return failure(
+        u"run.stale"_s,
+        tr("%1 is not applied: the configuration changed after it was planned. Plan again.").arg(root));
 }
 
-bool RunContext::report(const QString &error)
+process::Command stepCommand(const lifecycle::Step &step, const QString &folder,
+                             const QProcessEnvironment &environment)
 {
-    console.say(error);
-    return fail(error);
+    return {step.program == terraform::systemProgram() ? QCoreApplication::applicationFilePath() : step.program,
+            step.arguments, folder, environment};
 }
 
 lifecycle::RunOptions RunContext::options() const
@@ -51,11 +57,8 @@ lifecycle::RunOptions RunContext::options() const
 
 process::Command RunContext::commandOf(const lifecycle::Root &root, const lifecycle::Step &step) const
 {
-    process::Command command{step.program, step.arguments, QDir(request.root).absoluteFilePath(root.folder),
-                             target.environment};
-    // This program is called by its path, so that a run never uses another installation.
-    if (step.program == terraform::systemProgram())
-        command.program = QCoreApplication::applicationFilePath();
+    process::Command command =
+        stepCommand(step, QDir(request.root).absoluteFilePath(root.folder), target.environment);
     if (step.kind == lifecycle::StepKind::Init && request.upgradeProviders)
         command.arguments.append(u"-upgrade"_s);
     if (const auto *runtime =
@@ -74,24 +77,25 @@ Result<QString> RunContext::workingCopy(const lifecycle::Root &root) const
                               emitted->settings.generationDirectory);
 }
 
-bool RunContext::checkAccount(const QString &runtime, const QStringList &roots)
+Result<void> RunContext::checkAccount(const QString &runtime, const QStringList &roots)
 {
     const auto *declared = emitted->builderAs<model::AwsRuntime>(config::BuilderClass::Runtime, runtime);
     if (!declared)
-        return true;
+        return {};
     const Result<QString> account = verifyAccount(tree, *declared, roots, target.environment);
     const QString planned = accounts.value(runtime);
     if (!account && (account.error().id == "account.wrong"_L1 || !planned.isEmpty()))
-        return report(account.error().message);
+        return std::unexpected(account.error());
     if (account && !planned.isEmpty() && *account != planned)
-        return report(
+        return failure(
+            u"account.wrong"_s,
             tr("The credentials of runtime '%1' switched to another AWS account after the plan. Plan again.")
                 .arg(runtime));
     if (!account && !accounts.contains(runtime))
         console.say(tr("warning: cannot confirm the AWS account of runtime '%1': %2")
                         .arg(runtime, account.error().message));
     accounts.insert(runtime, account.value_or(QString()));
-    return true;
+    return {};
 }
 
 // Only a stop that arrives during the wait ends it. After an earlier one, what was applied must still be
@@ -133,10 +137,9 @@ Result<void> RunContext::writeRecords(const RecordStore &store, const QMap<QStri
         if (!written.refused.isEmpty() && all)
             all = failure(u"records.refused"_s, written.refused);
         if (written.changed) {
-            events.send(u"record"_s,
-                        {{u"file"_s, targetPath(request.target, written.file)},
-                         {u"old"_s, written.before.isEmpty() ? QString() : sha256Hex(written.before)},
-                         {u"new"_s, sha256Hex(bytes)}});
+            events.send(events::RecordWritten{targetPath(request.target, written.file),
+                                              written.before.isEmpty() ? QString() : sha256Hex(written.before),
+                                              sha256Hex(bytes)});
         }
     }
     return all;

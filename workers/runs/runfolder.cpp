@@ -6,6 +6,7 @@
 
 #include <QCoreApplication>
 #include <QDir>
+#include <QStandardPaths>
 
 using namespace Qt::StringLiterals;
 
@@ -37,13 +38,20 @@ Result<QString> makePrivateFolder(const QString &treeRoot)
 
 Result<RunFolder> RunFolder::make(const QString &treeRoot, const QString &runId)
 {
-    const Result<QString> base = makePrivateFolder(treeRoot);
-    if (!base)
-        return std::unexpected(base.error());
-    const QString path = *base + u"/runs/"_s + runId;
+    return makePrivateFolder(treeRoot).and_then([&](const QString &base) { return makeIn(base + u"/runs"_s, runId); });
+}
+
+QString statelessRunsDirectory()
+{
+    return QStandardPaths::writableLocation(QStandardPaths::GenericStateLocation) + u"/csis-studio/stateless-runs"_s;
+}
+
+Result<RunFolder> RunFolder::makeIn(const QString &directory, const QString &runId)
+{
+    const QString path = directory + u'/' + runId;
     if (!QDir().mkpath(path))
         return unwritable(path);
-    QFile::setPermissions(*base + u"/runs"_s, ownerFolder);
+    QFile::setPermissions(directory, ownerFolder);
     QFile::setPermissions(path, ownerFolder);
     return RunFolder(path);
 }

@@ -16,6 +16,9 @@ public:
     /// Makes the folder of a run, and .csis/ with a .gitignore of its own. Error: "run.unwritable".
     static Result<RunFolder> make(const QString &treeRoot, const QString &runId);
 
+    /// Makes the folder of a run in any directory. Error: "run.unwritable".
+    static Result<RunFolder> makeIn(const QString &directory, const QString &runId);
+
     QString path() const { return m_path; }
     QString file(const QString &name) const { return m_path + u'/' + name; }
     QString log(const QString &step) const { return file(step + QStringLiteral(".log")); }
@@ -30,5 +33,8 @@ private:
 
 /// Makes <tree>/.csis with a .gitignore that keeps all of it out of git. Error: "run.unwritable".
 Result<QString> makePrivateFolder(const QString &treeRoot);
+
+/// Where the runs of stateless root modules are kept, because nothing may be written to their own folders.
+QString statelessRunsDirectory();
 
 } // namespace csis::runs

@@ -9,15 +9,15 @@ namespace csis::runs {
 RunningStep::RunningStep(PlannedStep step, Events &events, Console console,
                          const std::shared_ptr<const secrets::Opened> &opened, bool buffered)
     : m_step(std::move(step)), m_events(events), m_console(std::move(console)), m_out(opened), m_err(opened),
-      m_buffered(buffered)
+      m_progress(m_step.root), m_buffered(buffered)
 {
     connect(&m_quiet, &QTimer::timeout, this, &RunningStep::reportSilence);
     connect(&m_process, &process::Process::finished, this, &RunningStep::finish);
     connect(&m_process, &process::Process::stopping, this, [this](process::StopStep how) {
         const QString name = process::stopStepName(how);
-        m_events.send(u"stop"_s, {{u"step"_s, m_step.id}, {u"how"_s, name}});
+        m_events.send(events::Stopping{m_step.id, name});
         m_console.say(tr("Stopping %1: %2").arg(m_step.id, name));
-        if (m_step.mustFinish && how == process::StopStep::Interrupt)
+        if (m_step.kind == events::StepKind::Apply && how == process::StopStep::Interrupt)
             m_console.say(tr("Waiting for the apply to save its state. Stopping again forces it to exit, "
                              "which can leave resources untracked."));
     });
@@ -28,7 +28,7 @@ void RunningStep::start(const QString &logPath, int quietMs)
     m_log.setFileName(logPath);
     if (m_log.open(QIODevice::WriteOnly | QIODevice::Truncate)) {
         m_log.setPermissions(QFile::ReadOwner | QFile::WriteOwner);
-        m_log.write("$ " + m_step.command.line().toUtf8() + "\n");
+        m_log.write("$ " + m_step.process.line().toUtf8() + "\n");
     }
     connect(&m_process, &process::Process::output, this,
             [this, quietMs](process::Stream stream, const QString &text) {
@@ -38,9 +38,10 @@ void RunningStep::start(const QString &logPath, int quietMs)
             });
     m_silence.start();
     m_quiet.start(quietMs);
-    if (m_step.mustFinish)
+    // An apply that is killed loses track of what it was creating, so only the user escalates a stop.
+    if (m_step.kind == events::StepKind::Apply)
         m_process.setPatience(process::unlimitedPatience, process::unlimitedPatience);
-    m_process.start(m_step.command);
+    m_process.start(m_step.process);
 }
 
 void RunningStep::show(process::Stream stream, const QString &text)
@@ -48,9 +49,12 @@ void RunningStep::show(process::Stream stream, const QString &text)
     if (text.isEmpty())
         return;
     m_log.write(text.toUtf8());
-    m_events.send(u"output"_s, {{u"step"_s, m_step.id},
-                                {u"stream"_s, stream == process::Stream::Out ? u"stdout"_s : u"stderr"_s},
-                                {u"text"_s, text}});
+    const bool isOut = stream == process::Stream::Out;
+    m_events.send(events::Output{m_step.id, isOut ? u"stdout"_s : u"stderr"_s, text});
+    if (isOut && m_step.kind == events::StepKind::Apply) {
+        for (const events::ResourceProgress &progress : m_progress.feed(text))
+            m_events.send(progress);
+    }
     if (m_buffered)
         m_buffer += text;
     else
@@ -60,7 +64,7 @@ void RunningStep::show(process::Stream stream, const QString &text)
 void RunningStep::reportSilence()
 {
     const qint64 seconds = m_silence.elapsed() / 1000;
-    m_events.send(u"quiet"_s, {{u"step"_s, m_step.id}, {u"seconds"_s, seconds}});
+    m_events.send(events::Quiet{m_step.id, seconds});
     m_console.say(tr("%1: no output for %2 s")
                       .arg(m_step.title.isEmpty() ? m_step.id : m_step.title + u" ("_s + m_step.id + u')')
                       .arg(seconds));
@@ -75,6 +79,8 @@ void RunningStep::finish(process::Outcome outcome)
     show(process::Stream::Err, m_err.rest());
     if (!m_buffer.isEmpty())
         m_console.output(std::exchange(m_buffer, {}));
+    for (const events::ResourceProgress &failed : m_progress.unfinished())
+        m_events.send(failed);
     QString reason;
     if (outcome.kind == FailedToStart) {
         outcome.exitCode = 127;

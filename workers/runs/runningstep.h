@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/events/applyprogress.h"
 #include "workers/runs/steps.h"
 
 #include <QElapsedTimer>
@@ -37,6 +38,7 @@ private:
     Console m_console;
     Concealer m_out;
     Concealer m_err;
+    events::ApplyProgress m_progress;
     bool m_buffered;
     QString m_buffer;
     QFile m_log;

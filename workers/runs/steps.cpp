@@ -11,19 +11,6 @@ using namespace Qt::StringLiterals;
 
 namespace csis::runs {
 
-QJsonObject PlannedStep::json() const
-{
-    QJsonObject object{{u"id"_s, id}, {u"title"_s, title}};
-    const std::pair<QString, QString> more[] = {{u"parent"_s, parent}, {u"lifecycle"_s, lifecycle}, {u"root"_s, root}, {u"phase"_s, phase},
-                                                {u"command"_s, command.program.isEmpty() ? QString() : command.line()},
-                                                {u"why"_s, why}};
-    for (const auto &[key, value] : more) {
-        if (!value.isEmpty())
-            object.insert(key, value);
-    }
-    return object;
-}
-
 StepRunner::StepRunner(Events &events, const RunFolder &folder, Console console, QObject *parent)
     : QObject(parent), m_events(events), m_folder(folder), m_console(std::move(console))
 {
@@ -31,7 +18,15 @@ StepRunner::StepRunner(Events &events, const RunFolder &folder, Console console,
 
 process::Outcome StepRunner::run(const PlannedStep &step)
 {
-    return runAll({step}).first();
+    if (!step.work)
+        return runAll({step}).first();
+    QElapsedTimer clock;
+    clock.start();
+    begin(step);
+    const Result<int> code = step.work();
+    const process::Outcome outcome{.exitCode = code.value_or(1), .message = code ? QString() : code.error().message};
+    end(step, outcome.exitCode, clock.elapsed(), outcome.message);
+    return outcome;
 }
 
 QList<process::Outcome> StepRunner::runAll(const QList<PlannedStep> &steps)
@@ -62,27 +57,19 @@ QList<process::Outcome> StepRunner::runAll(const QList<PlannedStep> &steps)
     return outcomes;
 }
 
-void StepRunner::progress(const PlannedStep &step, qsizetype done, qsizetype total, const QString &what)
-{
-    m_events.send(u"progress"_s, {{u"step"_s, step.id}, {u"done"_s, done}, {u"total"_s, total}, {u"what"_s, what}});
-}
-
 void StepRunner::skip(const PlannedStep &step, const QString &reason)
 {
-    m_events.send(u"step-finished"_s, {{u"step"_s, step.id}, {u"skipped"_s, reason}});
+    m_events.send(events::StepFinished{.step = step.id, .skipped = reason});
 }
 
 void StepRunner::begin(const PlannedStep &step)
 {
-    m_events.send(u"step-started"_s, {{u"step"_s, step.id}});
+    m_events.send(events::StepStarted{step.id});
 }
 
 void StepRunner::end(const PlannedStep &step, int exit, qint64 milliseconds, const QString &reason)
 {
-    QJsonObject fields{{u"step"_s, step.id}, {u"exit"_s, exit}, {u"duration"_s, milliseconds}};
-    if (!reason.isEmpty())
-        fields.insert(u"reason"_s, reason);
-    m_events.send(u"step-finished"_s, fields);
+    m_events.send(events::StepFinished{step.id, exit, milliseconds, reason});
 }
 
 void StepRunner::stop()

@@ -13,18 +13,10 @@
 namespace csis::runs {
 
 /// One step of the plan of a run.
-struct PlannedStep {
-    QString id;
-    QString parent;
-    QString lifecycle;
-    QString root;
-    QString phase;
-    QString title;
-    QString why; ///< a sentence
-    process::Command command; ///< no program: the run does it by itself
-    bool mustFinish = false;  ///< a stop escalates only when the user asks again
-
-    QJsonObject json() const;
+struct PlannedStep : events::Step {
+    process::Command process = {};
+    /// Done in this process instead of a command. Returns the exit code; an error counts as 1.
+    std::function<Result<int>()> work = {};
 };
 
 /// Where a run talks to people.
@@ -48,13 +40,11 @@ public:
 
     /// Runs one step to its end. What did not start counts as exit 127.
     process::Outcome run(const PlannedStep &step);
-    /// Runs independent steps, up to four at a time, and returns their outcomes in the same order.
+    /// Runs independent commands, up to four at a time, and returns their outcomes in the same order.
     QList<process::Outcome> runAll(const QList<PlannedStep> &steps);
     /// After how long without output a command is said to be silent, in milliseconds; the next time after twice that.
     /// Default: one minute. Nothing is done to the command.
     void setQuiet(int milliseconds) { m_quiet = milliseconds; }
-    /// Tells how far a step is that has others below it.
-    void progress(const PlannedStep &step, qsizetype done, qsizetype total, const QString &what);
     /// Tells that a step is not run, and why.
     void skip(const PlannedStep &step, const QString &reason);
     /// For what the run does by itself.

@@ -77,17 +77,6 @@ config::ConfigurationPtr configurationForTarget(const LoadedTree &tree)
     return tree.target == Target::Sandbox ? lifecycle::sandboxed(*tree.configuration) : tree.configuration;
 }
 
-QString verdictName(RunVerdict verdict)
-{
-    switch (verdict) {
-    case RunVerdict::Ok: return u"ok"_s;
-    case RunVerdict::Failed: return u"failed"_s;
-    case RunVerdict::Refused: return u"refused"_s;
-    case RunVerdict::Stopped: return u"stopped"_s;
-    }
-    return {};
-}
-
 Result<void> prepareTools(const QString &folder, const config::Configuration &configuration, bool linkTofu, QProcessEnvironment &environment)
 {
     const QString mirror = environment.value(u"CSIS_PROVIDER_MIRROR"_s);
@@ -118,7 +107,6 @@ Result<TargetEnvironment> prepareTarget(const QString &root, Target target, cons
     TargetEnvironment made;
     made.environment = tools::toolEnvironment();
     made.environment.insert(targetVariable, targetName(target));
-    made.json = {{u"kind"_s, targetName(target)}};
     const Result<QString> folder = makePrivateFolder(root);
     if (!folder)
         return std::unexpected(folder.error());
@@ -127,7 +115,6 @@ Result<TargetEnvironment> prepareTarget(const QString &root, Target target, cons
             return std::unexpected(tools.error());
         const QStringList named = accounts(tree.configuration->forEmission());
         made.description = tr("Target: cloud, %1").arg(named.isEmpty() ? tr("no account named") : named.join(u"; "_s));
-        made.json.insert(u"account"_s, named.join(u"; "_s));
         return made;
     }
     sandbox::Sandbox sandbox(root);
@@ -147,7 +134,6 @@ Result<TargetEnvironment> prepareTarget(const QString &root, Target target, cons
         return std::unexpected(environment.error());
     made.environment = *environment;
     made.description = tr("Target: sandbox, no real cloud (%1)").arg(running->endpoint.toString());
-    made.json.insert(u"endpoint"_s, running->endpoint.toString());
     return made;
 }
 

@@ -5,15 +5,12 @@
 #include "workers/runs/request.h"
 #include "workers/runs/tree.h"
 
-#include <QJsonObject>
-
 namespace csis::runs {
 
 /// What the commands of a run work against.
 struct TargetEnvironment {
     QProcessEnvironment environment;
     QString description; ///< one line for people
-    QJsonObject json;    ///< for the event: kind, endpoint or account
 };
 
 /// Makes the environment of a run's commands. For the sandbox: provider mirror, a private `tofu` when the tree says so

@@ -13,11 +13,7 @@
 #include "workers/runs/accountcheck.h"
 #include "workers/runs/planinputs.h"
 #include "workers/runs/verification.h"
-#include "workers/stateless/aside.h"
-#include "workers/stateless/lease.h"
-#include "workers/stateless/pendingapply.h"
 #include "workers/stateless/say.h"
-#include "workers/stateless/scratch.h"
 #include "workers/tools/providers.h"
 
 #include <QDir>
@@ -37,7 +33,7 @@ QString currentRun()
     return qEnvironmentVariable(runs::runVariable.data());
 }
 
-RunRequest keepingEverything(RunRequest request)
+EstateRequest keepingEverything(EstateRequest request)
 {
     request.policy.undeclaredTagged = Policy::Undeclared::Keep;
     return request;
@@ -45,8 +41,8 @@ RunRequest keepingEverything(RunRequest request)
 
 } // namespace
 
-BuilderRoot::BuilderRoot(BuilderRequest request, runs::LoadedTree tree, Voice voice)
-    : m_request(std::move(request)), m_tree(std::move(tree)), m_voice(std::move(voice))
+BuilderRoot::BuilderRoot(BuilderRequest request, runs::LoadedTree tree, Reporter reporter)
+    : m_request(std::move(request)), m_tree(std::move(tree)), m_reporter(std::move(reporter))
 {
     const bool isStorage = m_request.folder.endsWith("/storage-generation"_L1);
     m_builder = m_tree.configuration->builder(
@@ -54,7 +50,7 @@ BuilderRoot::BuilderRoot(BuilderRequest request, runs::LoadedTree tree, Voice vo
     m_runtime = m_builder ? aws::runtimeOf(*m_tree.configuration, *m_builder) : nullptr;
 }
 
-Result<RunRequest> BuilderRoot::runRequest() const
+Result<EstateRequest> BuilderRoot::estateRequest() const
 {
     if (!m_runtime)
         return failure(
@@ -62,13 +58,14 @@ Result<RunRequest> BuilderRoot::runRequest() const
             say("%1 is not the working copy of an AWS builder named '%2'. Generate the project again.")
                 .arg(m_request.folder, m_request.builder));
     const KnownResources known = knownResources(m_tree.meta, m_request.builder);
-    RunRequest request;
+    EstateRequest request;
     request.estate = m_request.estate;
     request.root = m_request.folder;
     request.tool = m_request.tool;
     request.environment = m_tree.target == runs::Target::Cloud
                               ? runs::withDeclaredKeys(tools::toolEnvironment(), *m_runtime)
                               : tools::toolEnvironment();
+    request.isSandbox = m_tree.target == runs::Target::Sandbox;
     request.planArguments = m_request.arguments;
     request.known = known.seeds;
     request.policy.moves = known.moves;
@@ -78,11 +75,18 @@ Result<RunRequest> BuilderRoot::runRequest() const
     return request;
 }
 
-Result<Planned> BuilderRoot::discover(Result<RunRequest> request)
+Result<EstatePlan> BuilderRoot::discover(Result<EstateRequest> request)
 {
     if (!request)
         return std::unexpected(request.error());
-    return m_run.emplace(std::move(*request), m_voice).plan();
+    m_planner.emplace(std::move(*request), m_reporter);
+    m_stop = [this] { m_planner->stop(); };
+    return m_planner->inspect().and_then([this] { return m_planner->plan(); });
+}
+
+QByteArray BuilderRoot::plannedFile(const QString &name) const
+{
+    return runs::contentsOf(m_planner->workspace().folder() + u'/' + name);
 }
 
 Result<void> BuilderRoot::write(const QString &name, const Result<QByteArray> &bytes) const
@@ -104,32 +108,32 @@ Result<void> BuilderRoot::writeOutputs(const Result<QByteArray> &state) const
 
 Result<void> BuilderRoot::plan()
 {
-    const Result<Planned> planned = discover(runRequest());
+    const Result<EstatePlan> planned = discover(estateRequest());
     if (!planned)
         return std::unexpected(planned.error());
-    for (const AdoptionCandidate &candidate : planned->foreign.candidates) {
+    for (const AdoptionCandidate &candidate : planned->estate.foreign.candidates) {
         if (candidate.blocks)
             return failure(u"stateless.unowned"_s,
                            say("%1: %2 already exists and does not belong to this project. Use another name.")
                                .arg(candidate.address, candidate.id));
     }
-    for (const QString &note : planned->notes)
-        m_voice.say(note);
+    for (const QString &note : planned->estate.notes)
+        m_reporter.say(note);
     // The short form of a change may cut a decrypted value, which the run could then no longer conceal.
-    m_voice.say(planned->hasChanges() ? planned->toolOutput : say("No changes."));
-    if (!m_request.importedState.isEmpty() && !planned->onlyMarks())
+    m_reporter.say(planned->estate.hasChanges() ? planned->toolOutput : say("No changes."));
+    if (!m_request.importedState.isEmpty() && !planned->onlyTags)
         return failure(u"stateless.migration"_s,
                        say("A move to stateless mode may only add ownership tags. Revert the other changes, "
                            "or apply them with the old backend first."));
-    const SavedPlan saved = m_run->savedPlan();
-    return write(terraform::statelessStateFile, saved.state)
-        .and_then([&] { return write(QLatin1StringView(markersFile), saved.markers); })
-        .and_then([&] { return write(pendingFile, saved.pending); })
+    const QByteArray saved = plannedFile(EstatePlanner::planFile);
+    return write(terraform::statelessStateFile, m_planner->workspace().state())
+        .and_then([&] { return write(QLatin1StringView(markersFile), plannedFile(QLatin1StringView(markersFile))); })
+        .and_then([&] { return write(pendingFile, planned->pending.encode()); })
         .and_then([&] {
-            return planned->hasChanges() ? Result<void>()
-                                         : writeOutputs(gate::planMember(saved.plan, "tfstate"));
+            return planned->estate.hasChanges() ? Result<void>()
+                                         : writeOutputs(gate::planMember(saved, "tfstate"));
         })
-        .and_then([&] { return write(u"tfplan"_s, saved.plan); });
+        .and_then([&] { return write(u"tfplan"_s, saved); });
 }
 
 QString BuilderRoot::leaseStore() const
@@ -141,58 +145,40 @@ QString BuilderRoot::leaseStore() const
     return RecordStore::locate(backend->leaseStore, m_tree.configuration->root);
 }
 
-Result<void> BuilderRoot::apply()
+Result<void> BuilderRoot::apply(const std::function<void(const QString &)> &output)
 {
-    const Result<RunRequest> request = runRequest();
+    Result<EstateRequest> request = estateRequest();
     const Result<PendingApply> pending =
         PendingApply::decode(runs::contentsOf(m_request.folder + u'/' + pendingFile));
     if (!request || !pending)
         return std::unexpected(request ? pending.error() : request.error());
-    const ProviderPlace provider{superSafeName(m_request.builder), m_runtime->region,
-                                 m_runtime->credentials.profileName};
-    Tool &tool = m_tool.emplace(request->tool, request->environment, request->root);
-
-    std::optional<Lease> lease;
-    if (!leaseStore().isEmpty()) {
-        const auto lost = [this] {
-            m_voice.say(say("The lease on this estate could not be renewed. Stopping."));
-            QMetaObject::invokeMethod(this, &BuilderRoot::stop, Qt::QueuedConnection);
-        };
-        Result<void> acquired =
-            RecordStore::open(leaseStore(), provider, request->environment, request->discoveryAttempts())
-                .and_then([&](const std::shared_ptr<RecordStore> &store) {
-                    return lease.emplace(store, request->estate).acquire(lost);
-                });
-        if (!acquired)
-            return acquired;
-    }
-    const Result<Scratch> exclusive = aside([&] {
-        return Scratch::make(
-            request->estate,
-            [this] { m_voice.say(say("Waiting for another run of this estate on this computer")); },
-            m_stop.get_token());
-    });
-    if (!exclusive)
-        return std::unexpected(exclusive.error());
-    Result<CloudReader> reader = aside([&] {
-        return CloudReader::open({provider}, request->environment, request->discoveryAttempts(),
-                                 m_stop.get_token());
-    });
-    if (!reader)
-        return std::unexpected(reader.error());
-    if (Result<void> unchanged = aside([&] { return pending->checkUnchanged(*reader); }); !unchanged)
-        return unchanged;
-
-    if (!tool.run(QStringList{u"apply"_s, u"-input=false"_s, u"-backup=-"_s} + m_request.arguments +
-                      QStringList{u"tfplan"_s},
-                  m_voice.output)
-             .ok())
-        return failure(u"stateless.tool"_s, say("The apply failed. Fix the cause and run it again; it "
-                                                "continues with the resources that were created."));
-    QDir(m_request.folder).remove(pendingFile);
-    return aside([&] { return pending->finish(*reader, m_voice.say, m_stop.get_token()); }).and_then([this] {
-        return writeOutputs(runs::contentsOf(m_request.folder + u'/' + terraform::statelessStateFile));
-    });
+    request->records = leaseStore();
+    request->takesLease = true;
+    const QList<ProviderPlace> places{
+        {superSafeName(m_request.builder), m_runtime->region, m_runtime->credentials.profileName}};
+    EstateAccess access(*request, m_reporter);
+    Tool tool(request->tool, request->environment, request->root);
+    m_stop = [&] {
+        access.stop();
+        tool.stop();
+    };
+    const auto forgetStop = qScopeGuard([this] { m_stop = {}; });
+    connect(&access, &EstateAccess::leaseLost, this, &BuilderRoot::stop);
+    const QStringList arguments = QStringList{u"apply"_s, u"-input=false"_s, u"-backup=-"_s} +
+                                  m_request.arguments + QStringList{u"tfplan"_s};
+    return access.openStore(places)
+        .and_then([&] { return access.lock(); })
+        .and_then([&](const QString &) { return access.signIn(places); })
+        .and_then([&] { return access.beforeApply(*pending); })
+        .and_then([&]() -> Result<void> {
+            if (!tool.run(arguments, output).ok())
+                return std::unexpected(access.applyError());
+            QDir(m_request.folder).remove(pendingFile);
+            return access.afterApply(*pending);
+        })
+        .and_then([this] {
+            return writeOutputs(runs::contentsOf(m_request.folder + u'/' + terraform::statelessStateFile));
+        });
 }
 
 Result<void> BuilderRoot::refreshOutputs()
@@ -202,30 +188,27 @@ Result<void> BuilderRoot::refreshOutputs()
     if (!currentRun().isEmpty() && outputs[outputsRunKey] == currentRun())
         return {};
     // The outputs of a plan with changes describe the future.
-    return discover(runRequest().transform(keepingEverything)).and_then([this](const Planned &planned) {
-        return writeOutputs(planned.hasChanges() ? m_run->exportState()
-                                                 : gate::planMember(m_run->savedPlan().plan, "tfstate"));
+    return discover(estateRequest().transform(keepingEverything)).and_then([this](const EstatePlan &planned) {
+        return writeOutputs(planned.estate.hasChanges() ? m_planner->exportState()
+                                                 : gate::planMember(plannedFile(EstatePlanner::planFile), "tfstate"));
     });
 }
 
 Result<void> BuilderRoot::exportState()
 {
-    return discover(runRequest()).and_then([this](const Planned &planned) -> Result<void> {
-        if (!planned.onlyMarks())
+    return discover(estateRequest()).and_then([this](const EstatePlan &planned) -> Result<void> {
+        if (!planned.onlyTags)
             return failure(u"stateless.migration"_s,
                            say("The configuration has changes that are not applied. Revert them, or apply "
                                "them in stateless mode first."));
-        return write(terraform::statelessStateFile, m_run->exportState());
+        return write(terraform::statelessStateFile, m_planner->exportState());
     });
 }
 
 void BuilderRoot::stop()
 {
-    m_stop.request_stop();
-    if (m_run)
-        m_run->stop();
-    if (m_tool)
-        m_tool->stop();
+    if (m_stop)
+        m_stop();
 }
 
 } // namespace csis::stateless

@@ -3,8 +3,7 @@
 #pragma once
 
 #include "workers/runs/tree.h"
-#include "workers/stateless/run.h"
-#include "workers/stateless/tool.h"
+#include "workers/stateless/estateplanner.h"
 
 namespace csis::stateless {
 
@@ -25,10 +24,11 @@ struct BuilderRequest
 class BuilderRoot : public QObject
 {
 public:
-    BuilderRoot(BuilderRequest request, runs::LoadedTree tree, Voice voice);
+    BuilderRoot(BuilderRequest request, runs::LoadedTree tree, Reporter reporter);
 
     Result<void> plan();
-    Result<void> apply();
+    /// `output` gets what OpenTofu prints.
+    Result<void> apply(const std::function<void(const QString &)> &output);
     /// Discovers the outputs that instances read, unless this run has done so already.
     Result<void> refreshOutputs();
     /// Writes a complete state, from which the root module can move to another backend.
@@ -36,20 +36,20 @@ public:
     void stop();
 
 private:
-    Result<RunRequest> runRequest() const;
-    Result<Planned> discover(Result<RunRequest> request);
+    Result<EstateRequest> estateRequest() const;
+    Result<EstatePlan> discover(Result<EstateRequest> request);
+    QByteArray plannedFile(const QString &name) const;
     Result<void> write(const QString &name, const Result<QByteArray> &bytes) const;
     Result<void> writeOutputs(const Result<QByteArray> &state) const;
     QString leaseStore() const;
 
     BuilderRequest m_request;
     runs::LoadedTree m_tree;
-    Voice m_voice;
+    Reporter m_reporter;
     const model::Builder *m_builder = nullptr;
     const model::AwsRuntime *m_runtime = nullptr;
-    std::stop_source m_stop;
-    std::optional<Run> m_run;
-    std::optional<Tool> m_tool;
+    std::optional<EstatePlanner> m_planner;
+    std::function<void()> m_stop; ///< of the current work
 };
 
 } // namespace csis::stateless

@@ -2,9 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/stateless/plannedchange.h"
 
-#include "core/gate/attributes.h"
-#include "workers/stateless/say.h"
-
 #include <QJsonArray>
 
 using namespace Qt::StringLiterals;
@@ -20,17 +17,6 @@ QString verbOf(const PlannedInstance &instance)
     return destroys ? u"destroy"_s : instance.actions.value(0);
 }
 
-QString oneLine(QString text)
-{
-    constexpr qsizetype widest = 80;
-    text.replace(u'\n', u' ');
-    for (qsizetype i = std::min(text.size(), widest) - 1; i >= 0; --i) {
-        if (text[i].category() == QChar::Other_Control)
-            text.replace(i, 1, u"\\x%1"_s.arg(int(text[i].unicode()), 2, 16, QChar(u'0')));
-    }
-    return text.size() > widest ? text.first(widest) + u'…' : text.isEmpty() ? u"nothing"_s : text;
-}
-
 QJsonArray ownTagBlocks(const QJsonObject &attributes)
 {
     QJsonArray blocks;
@@ -43,54 +29,36 @@ QJsonArray ownTagBlocks(const QJsonObject &attributes)
 
 } // namespace
 
-PlannedChange changeOf(const PlannedInstance &instance)
+events::EstateChange changeOf(const PlannedInstance &instance)
 {
-    PlannedChange change{
-        instance.address.text(), instance.before["id"_L1].toString(), true, verbOf(instance), {}, {}};
-    change.onlyMarks = change.verb == "update"_L1 || change.verb == "no-op"_L1;
-    QJsonArray attributes;
     const QList<gate::Attribute> differing = gate::attributesOf(instance.entry);
-    // The provider repeats a resource's own tags among all of them.
-    const auto isRepeated = [&differing](const gate::Attribute &one) {
-        return one.path.startsWith("tags_all."_L1) &&
-               std::ranges::any_of(differing, [&one](const gate::Attribute &other) {
-                   return other.path == "tags."_L1 + one.path.sliced(9);
-               });
-    };
-    for (const gate::Attribute &one : differing) {
+    QList<gate::Attribute> shown = differing;
+    shown.removeIf([&](const gate::Attribute &one) {
+        // The provider repeats a resource's own tags among all of them.
+        if (one.path.startsWith("tags_all."_L1) &&
+            std::ranges::contains(differing, QString("tags."_L1 + one.path.sliced(9)),
+                                  &gate::Attribute::path))
+            return true;
         // With any update, the provider turns some empty strings into null and recomputes template versions.
-        const bool isSideEffect =
-            one.unknown ? instance.address.type == "aws_launch_template"_L1 && one.path == "latest_version"_L1
-                        : !one.sensitive && !one.replaces && one.before.isEmpty() && one.after.isEmpty() &&
-                              !one.path.startsWith("tag"_L1);
-        if (isRepeated(one) || isSideEffect)
-            continue;
-        const bool isTag = one.path.startsWith("tags."_L1) || one.path.startsWith("tags_all."_L1);
-        const bool isMarkerBlock = one.path.section(u'[', 0, 0) == "tag"_L1 &&
-                                   ownTagBlocks(instance.before) == ownTagBlocks(instance.after);
-        change.onlyMarks =
-            change.onlyMarks && (isMarkerBlock || (isTag && isMarkerTag(one.path.section(u'.', 1))));
-        const QString after = one.unknown ? say("known after the apply") : oneLine(one.after);
-        const QString values = one.sensitive ? say("sensitive") : oneLine(one.before) + u" → "_s + after;
-        if (change.verb == "update"_L1 || one.replaces)
-            change.details.append(one.path + u": "_s + values +
-                                  (one.replaces ? say(" (forces a replacement)") : QString()));
-        QJsonObject attribute{{u"path"_s, one.path}};
-        if (one.sensitive)
-            attribute.insert(u"sensitive"_s, true);
-        else
-            attribute.insert(u"before"_s, one.before);
-        if (!one.sensitive && !one.unknown)
-            attribute.insert(u"after"_s, one.after);
-        attributes.append(attribute);
-    }
-    if (!instance.previousAddress.isEmpty())
-        change.details.prepend(say("moved from %1").arg(instance.previousAddress));
-    change.json = {{u"address"_s, change.address},
-                   {u"id"_s, change.id},
-                   {u"action"_s, change.verb},
-                   {u"attributes"_s, attributes}};
-    return change;
+        return one.unknown
+                   ? instance.address.type == "aws_launch_template"_L1 && one.path == "latest_version"_L1
+                   : !one.sensitive && !one.replaces && one.before.isEmpty() && one.after.isEmpty() &&
+                         !one.path.startsWith("tag"_L1);
+    });
+    return {instance.address.text(), instance.before["id"_L1].toString(), verbOf(instance), shown,
+            instance.previousAddress};
+}
+
+bool changesOnlyTags(const PlannedInstance &instance, const events::EstateChange &change)
+{
+    const auto isOwnershipTag = [&instance](const gate::Attribute &one) {
+        if (one.path.section(u'[', 0, 0) == "tag"_L1)
+            return ownTagBlocks(instance.before) == ownTagBlocks(instance.after);
+        return (one.path.startsWith("tags."_L1) || one.path.startsWith("tags_all."_L1)) &&
+               isMarkerTag(one.path.section(u'.', 1));
+    };
+    return (change.action == "update"_L1 || change.action == "no-op"_L1) &&
+           std::ranges::all_of(change.attributes, isOwnershipTag);
 }
 
 } // namespace csis::stateless

@@ -37,9 +37,9 @@ public:
     void stop();
     bool isStopped() const { return m_stopped; }
 
-private:
     process::Command command(const QStringList &arguments) const;
 
+private:
     QString m_program;
     QProcessEnvironment m_environment;
     QString m_folder;

@@ -3,13 +3,27 @@
 #include "workers/runs/bootstrap.h"
 #include "app/cli/commands/answers.h"
 #include "app/cli/console.h"
-
-#include <QTextStream>
+#include "app/cli/runconsole.h"
 
 using namespace Qt::StringLiterals;
 
 namespace csis::cli {
 namespace {
+
+/// Prints the question, which names the account.
+class BootstrapPrompt
+{
+public:
+    void take(const events::TargetChecked &target) { m_account = target.accounts.value(0); }
+    void take(const events::Ask &) const
+    {
+        complainRaw(tr("Apply this plan to account %1 in %2?").arg(m_account.account, m_account.region) +
+                    u" [y/N] "_s);
+    }
+
+private:
+    events::Account m_account;
+};
 
 class BootstrapCommand : public Command
 {
@@ -31,25 +45,43 @@ public:
         options.flag("--plan", m_request.planOnly, "Show the plan and the gate result without applying");
         options.flag("--yes", m_yes, "Apply without prompting");
         options.flag("--no-endpoints", m_request.noEndpoints, "Do not create VPC endpoints");
+        options.list("--allow-change", m_allowChange,
+                     "ADDRESS=RULE: allow a change that this gate rule blocks");
+        options.text("--events", m_events, eventsHelp);
     }
+
+    QString validate(const GlobalOptions &global) const override { return eventsConflict(m_events, global); }
 
     int execute(const GlobalOptions &global) override
     {
         m_request.tree = treeOptions(global);
         m_request.planOnly = m_request.planOnly || global.dryRun;
-        m_request.report = complain;
-        m_request.approve = [this](const QString &question) {
-            if (m_yes)
-                return true;
-            complainRaw(question + u" [y/N] "_s);
-            const QString answer = QTextStream(stdin).readLine().trimmed().toLower();
-            return answer == "y"_L1 || answer == "yes"_L1;
-        };
-        return tell(global, runs::bootstrapAccount(m_request));
+        m_request.ask = !m_yes && !m_request.planOnly;
+        for (const QString &text : std::as_const(m_allowChange)) {
+            const Result<gate::GuardSanction> allowed = gate::allowedChange(text);
+            if (!allowed)
+                return tell(global, runs::refusal(allowed.error().message));
+            m_request.allowedChanges.append(*allowed);
+        }
+        BootstrapPrompt prompt;
+        RunConsole console;
+        if (!console.open(m_events))
+            return 2;
+        console.answers.acceptShortAnswers();
+        if (!console.printsEvents())
+            console.events.add([&prompt](const events::Event &event) { events::deliver(event, prompt); });
+        runs::RunSession session{console.channels()};
+        console.onStop([&session] { session.stop(); });
+        runs::CommandAnswer answer = runs::bootstrapAccount(m_request, session);
+        if (console.printsEvents())
+            answer.err += std::exchange(answer.out, {});
+        return tell(global, answer);
     }
 
 private:
     runs::BootstrapRequest m_request;
+    QStringList m_allowChange;
+    QString m_events;
     bool m_yes = false;
 };
 

@@ -4,6 +4,7 @@
 
 #include "app/cli/command.h"
 #include "app/cli/console.h"
+#include "core/events/codec.h"
 
 #include <QFile>
 #include <QJsonDocument>
@@ -45,7 +46,7 @@ public:
         for (const QString &line : answer.err)
             complain(line);
         if (global.json) {
-            printJson(answer.report);
+            printJson(events::toJson(answer.report));
         } else {
             for (const QString &line : answer.out)
                 printLine(line);
@@ -54,7 +55,7 @@ public:
         }
         if (!m_report.isEmpty()) {
             QSaveFile file(m_report);
-            const QByteArray bytes = QJsonDocument(answer.report).toJson();
+            const QByteArray bytes = QJsonDocument(events::toJson(answer.report)).toJson();
             if (file.open(QIODevice::WriteOnly))
                 file.setPermissions(QFile::ReadOwner | QFile::WriteOwner);
             if (!file.isOpen() || file.write(bytes) != bytes.size() || !file.commit()) {

@@ -2,12 +2,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/cli/commands/answers.h"
 #include "app/cli/console.h"
-#include "app/cli/usagecheck.h"
+#include "app/cli/runconsole.h"
 #include "app/cli/terminalview.h"
+#include "app/cli/usagecheck.h"
 #include "core/config/runtimes.h"
 #include "workers/cloud/accounts.h"
 #include "workers/files/system.h"
-#include "workers/process/signals.h"
 #include "workers/runs/engine.h"
 
 #include <QDateTime>
@@ -54,20 +54,6 @@ int refuse(const QString &text)
     complain(text);
     return usage;
 }
-
-// Passes on the question alone, for a run without events.
-class QuestionSink : public runs::EventSink
-{
-public:
-    void event(const QJsonObject &event) override
-    {
-        if (event["event"_L1].toString() == "ask"_L1)
-            m_line.event(event);
-    }
-
-private:
-    runs::LineSink m_line{STDOUT_FILENO};
-};
 
 Result<QList<lifecycle::Lifecycle>> lifecycles(const RunArguments &arguments)
 {
@@ -221,31 +207,26 @@ int executeRun(const RunArguments &arguments, const GlobalOptions &global)
     if (contacts && !sessionsLast(*tree->configuration))
         return 1;
 
-    runs::Events events;
-    const bool toOutput = arguments.events == "-"_L1;
+    TerminalView view;
+    RunConsole console;
+    if (!console.open(arguments.events))
+        return usage;
+    const bool toOutput = console.printsEvents();
     const bool forPerson = !toOutput && !global.json && !global.verbose && ::isatty(STDOUT_FILENO) && ::isatty(STDERR_FILENO);
-    runs::Console console{complain, complainRaw};
+    runs::Channels channels = console.channels();
     if (forPerson) {
-        auto view = std::make_unique<TerminalView>();
-        console = {std::bind_front(&TerminalView::message, view.get()), [](const QString &) {}};
-        events.add(std::move(view));
+        channels.console = {std::bind_front(&TerminalView::message, &view), [](const QString &) {}};
+        console.events.add([&view](const events::Event &event) { events::deliver(event, view); });
+    } else if (arguments.events.isEmpty()) {
+        // A script that asked for no events still needs the question.
+        console.events.add([print = runs::lineSink(STDOUT_FILENO)](const events::Event &event) {
+            if (event.as<events::Ask>())
+                print(event);
+        });
     }
-    if (toOutput) {
-        events.add(std::make_unique<runs::LineSink>(STDOUT_FILENO));
-    } else if (!arguments.events.isEmpty()) {
-        auto sink = runs::LineSink::toFile(arguments.events);
-        if (!sink)
-            return refuse(sink.error().message);
-        events.add(std::move(*sink));
-    } else if (request.ask && !forPerson) {
-        events.add(std::make_unique<QuestionSink>());
-    }
-    runs::AnswerReader answers(STDIN_FILENO);
-    runs::Engine engine(request, std::move(*tree), started, events, console, request.ask ? &answers : nullptr);
-    process::StopSignals signals;
-    QObject::connect(&signals, &process::StopSignals::arrived, &engine, &runs::Engine::stop);
+    runs::Engine engine(request, std::move(*tree), started, channels);
+    console.onStop([&engine] { engine.stop(); });
     const int code = engine.run();
-    process::reapAll(2000);
 
     if (forPerson)
         return code;
@@ -301,7 +282,7 @@ public:
                      a.kind == RunKind::Generate ? "Has no effect: generate does not check for drift" : "Check for drift first (default)");
         options.text("--only-runtime", a.onlyRuntime, "Limit the run to this runtime");
         options.text("--apply-runtime", a.applyRuntime, "Allow this runtime's root modules to be applied in this run");
-        options.text("--events", a.events, "Write JSON events, one per line, to this file or to standard output (-)");
+        options.text("--events", a.events, eventsHelp);
         options.flag("--move", a.move, "Treat an entry that replaced another as a rename");
         options.flag("--no-move", a.noMove, "Treat it as a removal and an addition").excludes("--move");
         options.number("--allow-removals", a.allowRemovals, "Confirm the removal of exactly this many entries", 0, 1000000);

@@ -1,27 +1,23 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
-#include "workers/stateless/run.h"
-
 #include "app/cli/command.h"
-#include "app/cli/commands/statelessreport.h"
 #include "app/cli/console.h"
+#include "app/cli/estateview.h"
+#include "app/cli/runconsole.h"
 #include "app/cli/usagecheck.h"
+#include "core/events/codec.h"
 #include "core/stateless/onboarding.h"
 #include "workers/files/atomic.h"
 #include "workers/files/largefile.h"
 #include "workers/files/system.h"
-#include "workers/process/signals.h"
-#include "workers/runs/answers.h"
-#include "workers/runs/events.h"
 #include "workers/runs/target.h"
+#include "workers/stateless/estateplanner.h"
+#include "workers/stateless/estaterun.h"
 #include "workers/stateless/recordstore.h"
-#include "workers/stateless/workspace.h"
 #include "workers/tools/installer.h"
 #include "workers/tools/providers.h"
 
 #include <QDir>
-
-#include <unistd.h>
 
 using namespace Qt::StringLiterals;
 
@@ -30,7 +26,7 @@ namespace {
 
 constexpr int exitFailed = 1;
 constexpr int exitChanges = 2;
-constexpr int exitRefused = 3;
+constexpr int exitUsage = 2;
 
 struct StatelessOptions {
     QString action;
@@ -49,6 +45,7 @@ struct StatelessOptions {
     QString approvalOut;
     QString approved;
     QString outputs;
+    QString events;
     QString records;
     int parallelism = 10;
     int attempts = 0;
@@ -127,13 +124,13 @@ Result<stateless::EstateSettings> withOptions(stateless::EstateSettings settings
     return settings.policy.validate().transform([&] { return settings; });
 }
 
-Result<stateless::RunRequest> statelessRequest(const StatelessOptions &arguments, const QString &root)
+Result<stateless::EstateRequest> statelessRequest(const StatelessOptions &arguments, const QString &root)
 {
     const Result<stateless::EstateSettings> settings =
         stateless::loadSettings(absolutePath(root)).and_then([&](const stateless::EstateSettings &read) { return withOptions(read, arguments); });
     if (!settings)
         return std::unexpected(settings.error());
-    stateless::RunRequest request;
+    stateless::EstateRequest request;
     static_cast<stateless::EstateSettings &>(request) = *settings;
     request.root = absolutePath(root);
     request.takesLease = request.takesLease && !arguments.dryRun && arguments.action != "plan"_L1 && arguments.action != "foreign"_L1;
@@ -179,43 +176,8 @@ Result<stateless::RunRequest> statelessRequest(const StatelessOptions &arguments
     return request;
 }
 
-constexpr auto targetTerm = "accounts and regions"_L1;
-
-// A plan that only creates resources looks the same in every account.
-gate::PlanTerms approvalOf(const stateless::Planned &planned)
-{
-    QStringList targets;
-    for (const stateless::CloudPlace &place : planned.targets)
-        targets.append(place.account + u' ' + place.region);
-    gate::PlanTerms terms = planned.terms;
-    terms.insert(targetTerm, {targets, {}});
-    return terms;
-}
-
-// What was approved and what would happen now, where they differ.
-Result<QStringList> strayed(const QString &approved, const stateless::Planned &planned)
-{
-    const std::optional<QByteArray> bytes = files::readLargeFile(approved);
-    if (!bytes)
-        return failure(u"stateless.file"_s, tr("Cannot read %1").arg(approved));
-    const Result<gate::PlanTerms> terms = gate::decodeTerms(*bytes);
-    if (!terms)
-        return std::unexpected(terms.error());
-    // The first release did not write the target.
-    return gate::differences(*terms, terms->contains(targetTerm) ? approvalOf(planned) : planned.terms);
-}
-
-bool answersYes(const process::StopSignals &signals, const QString &question)
-{
-    complain(question);
-    runs::AnswerReader answers(STDIN_FILENO);
-    QObject::connect(&signals, &process::StopSignals::arrived, &answers, &runs::AnswerReader::cancel);
-    const std::optional<QByteArray> line = answers.line();
-    return line && line->trimmed() == "yes";
-}
-
 // What a command is about beside the root.
-Result<void> addSubject(const StatelessOptions &arguments, stateless::RunRequest &request)
+Result<void> addSubject(const StatelessOptions &arguments, stateless::EstateRequest &request)
 {
     if (arguments.action == "mv"_L1) {
         const std::pair<QString, QString> move{arguments.operands.value(0), arguments.operands.value(1)};
@@ -235,19 +197,59 @@ Result<void> addSubject(const StatelessOptions &arguments, stateless::RunRequest
     return {};
 }
 
-int exportState(stateless::Run &run, const stateless::Planned &planned, const StatelessOptions &arguments)
+// `foreign` and `export-state` only read the estate, so they are not runs.
+int readEstate(const stateless::EstateRequest &request, const StatelessOptions &arguments)
 {
-    for (const QString &note : planned.notes)
+    stateless::EstatePlanner planner(request, {complain, [](const Diagnostic &finding) { complain(formatDiagnostic(finding)); }});
+    RunConsole console;
+    console.onStop([&planner] { planner.stop(); });
+    const Result<stateless::EstatePlan> plan = planner.inspect().and_then([&] { return planner.plan(); });
+    if (!plan)
+        return giveUp(plan.error());
+    const events::Estate &estate = plan->estate;
+    if (arguments.action == "foreign"_L1) {
+        arguments.json ? printJson(events::toJson(estate.foreign)) : showForeign(estate.foreign);
+        return 0;
+    }
+    for (const QString &note : estate.notes)
         complain(note);
     const QString file = absolutePath(arguments.operands.first());
-    const auto written = run.exportState().and_then([&](const QByteArray &state) { return files::replaceFile(file, state, {.root = {}, .mode = 0600}); });
+    const auto written = planner.exportState().and_then([&](const QByteArray &state) { return files::replaceFile(file, state, {.root = {}, .mode = 0600}); });
     if (!written)
         return giveUp(written.error());
     if (arguments.json)
-        printJson(QJsonObject{{u"estate"_s, planned.estate}, {u"known"_s, planned.known}, {u"state"_s, file}});
+        printJson(QJsonObject{{u"estate"_s, estate.estate}, {u"known"_s, estate.known}, {u"state"_s, file}});
     else
-        printLine(tr("Exported %1 resources to %2. Load it with `tofu state push`; the next apply removes the ownership tags.").arg(planned.known).arg(file));
+        printLine(tr("Exported %1 resources to %2. Load it with `tofu state push`; the next apply removes the ownership tags.").arg(estate.known).arg(file));
     return 0;
+}
+
+int runEstate(const stateless::EstateRequest &request, const StatelessOptions &arguments)
+{
+    const auto path = [](const QString &given) { return given.isEmpty() ? given : absolutePath(given); };
+    const stateless::EstateJob job{.request = request, .action = arguments.action, .applies = arguments.action != "plan"_L1,
+                                   .dryRun = arguments.dryRun, .ask = !arguments.yes, .onlyTags = subjectCount(arguments.action) > 0,
+                                   .approvalOut = path(arguments.approvalOut), .approved = path(arguments.approved),
+                                   .outputs = path(arguments.outputs)};
+    EstateView view(!arguments.json);
+    RunConsole console;
+    if (!console.open(arguments.events))
+        return exitUsage;
+    if (!console.printsEvents())
+        console.events.add([&view](const events::Event &event) { events::deliver(event, view); });
+    bool hasChanges = false;
+    console.events.add([&hasChanges](const events::Event &event) {
+        if (const auto *estate = event.as<events::Estate>())
+            hasChanges = estate->hasChanges();
+    });
+    runs::RunSession session{console.channels()};
+    console.onStop([&session] { session.stop(); });
+    const stateless::EstateResult result = stateless::runEstate(job, session);
+    if (result.exitCode == 0 && job.applies && job.dryRun)
+        complain(tr("This was a dry run. Nothing was applied."));
+    if (const std::optional<QJsonObject> json = view.json(result.applied); json && arguments.json)
+        printJson(*json);
+    return result.exitCode == 0 && !job.applies && arguments.detailedExit && hasChanges ? exitChanges : result.exitCode;
 }
 
 int planOrApply(const StatelessOptions &arguments, const GlobalOptions &global)
@@ -255,7 +257,7 @@ int planOrApply(const StatelessOptions &arguments, const GlobalOptions &global)
     if (!arguments.approved.isEmpty() && QFileInfo(absolutePath(arguments.approved)) == QFileInfo(absolutePath(arguments.approvalOut)))
         return giveUp({u"stateless.usage"_s, tr("--out would overwrite the approval that --approved checks. Omit --out.")});
     const qsizetype subjects = subjectCount(arguments.action);
-    Result<stateless::RunRequest> request = statelessRequest(arguments, arguments.operands.value(subjects, u"."_s));
+    Result<stateless::EstateRequest> request = statelessRequest(arguments, arguments.operands.value(subjects, u"."_s));
     if (!request)
         return giveUp(request.error());
     if (const auto added = addSubject(arguments, *request); !added)
@@ -273,80 +275,12 @@ int planOrApply(const StatelessOptions &arguments, const GlobalOptions &global)
     if (!tool)
         return giveUp(tool.error());
     request->tool = *tool;
-    stateless::Run run(*request, {complain, complainRaw, [](const Diagnostic &finding) { complain(formatDiagnostic(finding)); }});
-    process::StopSignals signals;
-    QObject::connect(&signals, &process::StopSignals::arrived, &run, &stateless::Run::stop);
-    const Result<stateless::Planned> planned = run.plan();
-    if (!planned)
-        return giveUp(planned.error());
-    if (arguments.action == "export-state"_L1)
-        return exportState(run, *planned, arguments);
-    if (arguments.action == "foreign"_L1) {
-        arguments.json ? printJson(foreignJson(planned->foreign)) : showForeign(planned->foreign);
-        return 0;
-    }
-    const bool applies = arguments.action != "plan"_L1;
-    const bool hasChanges = planned->hasChanges();
-    if (!arguments.json)
-        showPlanned(*planned);
-    const auto ended = [&](int code, bool applied = false) {
-        if (arguments.json)
-            printJson(plannedJson(*planned, applied));
-        return code;
-    };
-    if (!arguments.approvalOut.isEmpty()) {
-        const auto written = files::replaceFile(absolutePath(arguments.approvalOut), gate::encodeTerms(approvalOf(*planned)), {.root = {}, .mode = 0600});
-        if (!written)
-            return giveUp(written.error());
-    }
-    if (!planned->verdict.passed())
-        return ended(exitRefused);
-    if (!applies)
-        return ended(arguments.detailedExit && hasChanges ? exitChanges : 0);
-    if (subjects > 0 && !planned->onlyMarks()) {
-        complain(tr("%1 may only change ownership tags, but this plan does more. Apply or revert the other changes first.").arg(arguments.action));
-        return ended(exitRefused);
-    }
-    if (!arguments.approved.isEmpty()) {
-        const Result<QStringList> differences = strayed(absolutePath(arguments.approved), *planned);
-        if (!differences)
-            return giveUp(differences.error());
-        if (!differences->isEmpty()) {
-            complain(tr("The plan differs from the approved plan:"));
-            for (const QString &line : *differences)
-                complain(u"  "_s + line);
-            return ended(exitRefused);
-        }
-    }
-    if (!hasChanges && arguments.action == "mv"_L1 && !planned->movesRecords) {
-        complain(tr("stateless: no resource is tagged as %1").arg(arguments.operands.value(0)));
-        return ended(exitFailed);
-    }
-    if (arguments.dryRun) {
-        complain(tr("This was a dry run. Nothing was applied."));
-        return ended(0);
-    }
-    // Outputs and records are made by an apply, though nothing else is.
-    if (!hasChanges && arguments.outputs.isEmpty() && request->records.isEmpty())
-        return ended(0);
-    if (hasChanges && arguments.approved.isEmpty() && !arguments.yes && !answersYes(signals, tr("Apply these changes? Enter 'yes' to continue.")))
-        return ended(exitRefused);
-    if (const auto applied = run.apply(); !applied) {
-        giveUp(applied.error());
-        return ended(exitFailed);
-    }
-    if (!arguments.outputs.isEmpty()) {
-        const Result<QByteArray> outputs = run.outputs();
-        const auto written = outputs ? files::replaceFile(absolutePath(arguments.outputs), *outputs, {.root = {}, .mode = 0600}) : std::unexpected(outputs.error());
-        if (!written) {
-            giveUp(written.error());
-            return ended(exitFailed, hasChanges);
-        }
-    }
-    return ended(0, hasChanges);
+    request->isSandbox = global.target == runs::Target::Sandbox;
+    const bool onlyReads = arguments.action == "export-state"_L1 || arguments.action == "foreign"_L1;
+    return onlyReads ? readEstate(*request, arguments) : runEstate(*request, arguments);
 }
 
-Result<stateless::Survey> surveyOffline(const stateless::RunRequest &request)
+Result<stateless::Survey> surveyOffline(const stateless::EstateRequest &request)
 {
     return stateless::survey(request.root, request.variables, request.valueFiles, QProcessEnvironment::systemEnvironment(),
                              {!request.records.isEmpty(), request.strict}, true);
@@ -355,7 +289,7 @@ Result<stateless::Survey> surveyOffline(const stateless::RunRequest &request)
 // Prints the edit instead of making it, because the state must be pulled while the backend is still configured.
 int onboard(const StatelessOptions &arguments)
 {
-    const Result<stateless::RunRequest> request = statelessRequest(arguments, arguments.operands.value(0, u"."_s));
+    const Result<stateless::EstateRequest> request = statelessRequest(arguments, arguments.operands.value(0, u"."_s));
     const Result<stateless::Survey> found = request.and_then(surveyOffline);
     if (!found)
         return giveUp(found.error());
@@ -392,14 +326,14 @@ int onboard(const StatelessOptions &arguments)
 // What the source alone shows: no credentials, no tool.
 int checkSource(const StatelessOptions &arguments)
 {
-    const Result<stateless::RunRequest> request = statelessRequest(arguments, arguments.operands.value(0, u"."_s));
+    const Result<stateless::EstateRequest> request = statelessRequest(arguments, arguments.operands.value(0, u"."_s));
     const Result<stateless::Survey> found = request.and_then(surveyOffline);
     if (!found)
         return giveUp(found.error());
     const auto listed = [&arguments](const QList<Diagnostic> &diagnostics) {
         QJsonArray list;
         for (const Diagnostic &one : diagnostics) {
-            list.append(runs::diagnosticJson(one));
+            list.append(events::toJson(one));
             if (!arguments.json)
                 complain(formatDiagnostic(one));
         }
@@ -478,6 +412,7 @@ public:
             .onlyFor(online);
         options.number("--parallelism", m_options.parallelism, "How many resources to change at once (default: 10)", 1, 256)
             .onlyFor(applying);
+        options.text("--events", m_options.events, eventsHelp).onlyFor(gated);
         options.flag("--yes", m_options.yes, "Apply without asking; the gate still runs").onlyFor(applying);
         options.flag("--detailed-exitcode", m_options.detailedExit, "Exit with code 2 if there are changes").onlyFor({"plan"});
     }
@@ -502,7 +437,7 @@ public:
                 return unsafeToIgnore(fullName(), option);
             warnIgnored(fullName(), option);
         }
-        return {};
+        return eventsConflict(m_options.events, global);
     }
 
     int execute(const GlobalOptions &global) override

@@ -101,13 +101,13 @@ private:
             if (diagnostic.severity != Severity::Info)
                 complain(formatDiagnostic(diagnostic));
         };
-        stateless::BuilderRoot root(m_request, tree, {printLine, print, report});
+        stateless::BuilderRoot root(m_request, tree, {printLine, report});
         const process::StopSignals signals;
         QObject::connect(&signals, &process::StopSignals::arrived, &root, &stateless::BuilderRoot::stop);
         if (action() == "plan"_L1)
             return root.plan();
         if (action() == "apply"_L1)
-            return root.apply();
+            return root.apply(print);
         return action() == "outputs"_L1 ? root.refreshOutputs() : root.exportState();
     }
 

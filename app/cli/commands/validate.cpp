@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/cli/commands/answers.h"
 #include "app/cli/console.h"
+#include "core/events/codec.h"
 #include "app/cli/usagecheck.h"
 #include "core/rules/fixes.h"
 #include "core/rules/report.h"
@@ -99,10 +100,10 @@ public:
             for (Diagnostic &one : found) {
                 if (tree)
                     one.fixes = rules::fixesOf({loaded, tree->texts, tree->meta}, one);
-                list.append(runs::diagnosticJson(one));
+                list.append(events::toJson(one));
             }
             for (const rules::Silenced &one : std::as_const(validated.silenced)) {
-                QJsonObject object = runs::diagnosticJson(one.finding);
+                QJsonObject object = events::toJson(one.finding);
                 object.insert(u"silenced"_s, one.reason);
                 list.append(object);
             }

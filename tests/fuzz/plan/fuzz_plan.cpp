@@ -4,6 +4,9 @@
 // destroy passes without a sanction.
 #include "tests/fuzz/target.h"
 
+#include <QJsonArray>
+#include <QJsonDocument>
+
 #include "core/gate/attributes.h"
 #include "core/gate/explain.h"
 #include "core/gate/fingerprint.h"
@@ -36,15 +39,15 @@ void tryPlan(const QByteArray &bytes)
     gate::Verdict more = gate::judge(*guarded, {});
     gate::applyGuards(more, {}, std::nullopt);
     require(verdict.passed() || !more.passed(), "guards let nothing more pass");
-    require(more.passed() == more.errors.isEmpty(), "what does not pass says why");
+    require(more.passed() == more.errors().isEmpty(), "what does not pass says why");
     gate::explain(more);
     const auto terms = gate::readTerms(bytes);
     require(terms && gate::fingerprintOf(*terms) == guarded->fingerprint, "one plan has one fingerprint");
     require(gate::differences(*terms, *terms).isEmpty(), "a plan does not differ from itself");
     const auto kept = gate::decodeTerms(gate::encodeTerms(*terms));
     require(kept && kept->size() == terms->size(), "terms are kept");
-    if (!plain->changes.isEmpty())
-        gate::attributesOf(bytes, plain->changes.last().address);
+    for (const QJsonValue entry : QJsonDocument::fromJson(bytes)[u"resource_changes"].toArray())
+        gate::attributesOf(entry.toObject());
 }
 
 } // namespace

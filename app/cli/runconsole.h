@@ -1,0 +1,40 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "app/cli/globaloptions.h"
+#include "workers/process/signals.h"
+#include "workers/runs/runsession.h"
+
+namespace csis::cli {
+
+inline constexpr const char *eventsHelp =
+    "Write JSON events, one per line, to this file or to standard output (-)";
+
+/// The usage error for --events - with --json; empty if there is none.
+QString eventsConflict(const QString &destination, const GlobalOptions &global);
+
+/// Connects a run to this process: its events, its answers on standard input, and the stop signals.
+class RunConsole
+{
+public:
+    ~RunConsole();
+
+    /// `destination` is the value of --events. Prints the error and returns false if it cannot be written.
+    bool open(const QString &destination);
+    /// Whether standard output is reserved for events.
+    bool printsEvents() const { return m_printsEvents; }
+    /// Messages and the output of commands go to standard error.
+    runs::Channels channels();
+    /// From now on, a signal calls `stop` instead of ending the process.
+    void onStop(const std::function<void()> &stop);
+
+    runs::Events events;
+    runs::AnswerReader answers{0};
+
+private:
+    bool m_printsEvents = false;
+    std::optional<process::StopSignals> m_signals;
+};
+
+} // namespace csis::cli

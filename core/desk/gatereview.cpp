@@ -1,0 +1,228 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "core/desk/gatereview.h"
+
+#include "core/base/names.h"
+#include "core/base/text.h"
+
+#include <QRegularExpression>
+
+using namespace Qt::StringLiterals;
+
+namespace csis::desk {
+namespace {
+
+std::optional<ReviewAction> reviewActionOf(const gate::Change &change)
+{
+    if (change.destroys())
+        return change.replaces() ? ReviewAction::Replace : ReviewAction::Destroy;
+    if (change.actions.contains("forget"_L1))
+        return ReviewAction::Forget;
+    if (change.actions.contains("create"_L1))
+        return ReviewAction::Create;
+    if (change.actions.contains("update"_L1))
+        return ReviewAction::Update;
+    if (change.isImported)
+        return ReviewAction::Import;
+    return change.previousAddress.isEmpty() ? std::nullopt : std::optional(ReviewAction::Move);
+}
+
+// The resource that is the storage or instance itself, unlike an attachment or a policy.
+bool holdsData(const gate::Change &change)
+{
+    static const QStringList types{u"aws_ebs_volume"_s, u"aws_efs_file_system"_s, u"aws_s3_bucket"_s,
+                                   u"aws_instance"_s};
+    return types.contains(change.type);
+}
+
+// A replacement is half done after its first operation.
+std::optional<events::ResourceProgress> progressOf(const RootReport::Operations &operations,
+                                                   ReviewAction action)
+{
+    using enum events::ResourceProgress::State;
+    for (const events::ResourceProgress &operation : operations) {
+        if (operation.state != Done)
+            return operation;
+    }
+    if (operations.size() < (action == ReviewAction::Replace ? 2 : 1))
+        return std::nullopt;
+    return operations.first();
+}
+
+} // namespace
+
+void GateReview::addName(const QString &kind, const QString &name)
+{
+    m_names.insert({kind, hclLabel(name)}, name);
+}
+
+model::ItemRef GateReview::itemAt(const QString &address, const QString &root) const
+{
+    static const QRegularExpression module(u"^module\\.(storage|instance)_([^.\\[]+)"_s);
+    if (m_kind != events::RunKind::Project)
+        return {resourceKind, address};
+    const auto match = module.match(address);
+    if (!match.hasMatch())
+        return {{}, root};
+    const model::ItemRef label{match.captured(1) + u's', match.captured(2)};
+    return {label.kind, m_names.value(label, label.name)};
+}
+
+void GateReview::addConsequences(ItemChanges &item, const events::Change &change, ReviewAction action) const
+{
+    // Nothing is known about what the resources of somebody's own root module hold.
+    const bool isStateless = m_kind == events::RunKind::Stateless;
+    item.blocked |= change.sanction == gate::Sanction::Refused;
+    item.destroysData |= change.destroys() && (isStateless || holdsData(change));
+    if (!change.declaredBy.isEmpty())
+        item.notes.append(tr("Allowed by the gate: %1").arg(change.declaredBy));
+    if (!change.previousAddress.isEmpty())
+        item.notes.append(tr("Moved from %1").arg(change.previousAddress));
+    if (change.isDeposed)
+        item.notes.append(tr("This object is left over from an earlier replacement."));
+    for (const gate::Loss &loss : change.losses) {
+        item.blocked |= loss.lossClass >= gate::LossClass::Exposure && loss.sanctionedBy.isEmpty();
+        item.destroysData |= loss.lossClass == gate::LossClass::Loss;
+        item.widensAccess |= loss.lossClass == gate::LossClass::Exposure && isStateless;
+        // An outage rule compares old and new values, which says little about a resource that is re-created.
+        if (action != ReviewAction::Replace || loss.lossClass != gate::LossClass::Outage)
+            item.notes.append(tr("Consequence: %1").arg(loss.text));
+    }
+}
+
+QList<ItemChanges> GateReview::itemsOf(const RootReport &root) const
+{
+    const events::Gate &gate = *root.gate;
+    QMap<model::ItemRef, ItemChanges> items;
+    QHash<model::ItemRef, ReviewAction> mainActions;
+    for (const events::Change &change : gate.changes) {
+        const auto action = reviewActionOf(change);
+        if (!action)
+            continue;
+        const model::ItemRef ref = itemAt(change.address, gate.root);
+        ItemChanges &item = items[ref];
+        item.resources.append(
+            {change.address, *action,
+             root.details ? root.details->changes.value(change.address) : QList<gate::Attribute>(),
+             root.ids.value(change.address), progressOf(root.progress.value(change.address), *action)});
+        if (holdsData(change) || ref.kind.isEmpty() || ref.kind == resourceKind)
+            mainActions.insert(ref, std::min(*action, mainActions.value(ref, *action)));
+        addConsequences(item, change, *action);
+    }
+    for (const events::SideEffect &effect : gate.sideEffects) {
+        const auto known = std::find_if(items.keyBegin(), items.keyEnd(), [&](const model::ItemRef &ref) {
+            return hclLabel(ref.name) == hclLabel(effect.item);
+        });
+        const QString kind = effect.kind == "stop"_L1 ? u"instances"_s : u"storages"_s;
+        ItemChanges &item = items[known == items.keyEnd() ? model::ItemRef{kind, effect.item} : *known];
+        item.notes.append(tr("Side effect: %1").arg(effect.text));
+        item.destroysData |= effect.destroysData;
+    }
+    for (auto [ref, item] : items.asKeyValueRange()) {
+        item.item = ref;
+        item.root = gate.root;
+        item.applied = root.applied;
+        item.action = mainActions.value(ref, ReviewAction::Update);
+        item.notes.removeDuplicates();
+        std::ranges::stable_sort(item.resources, {}, &ResourceChange::action);
+    }
+    return items.values();
+}
+
+RunBlock GateReview::blockOf(const events::Gate &gate) const
+{
+    RunBlock shown{gate.verdict == gate::Outcome::Refused
+                       ? tr("The gate blocked the plan of %1").arg(gate.root)
+                       : tr("The gate could not evaluate the plan of %1").arg(gate.root),
+                   gate::messagesOf(gate.blocks)};
+    for (const events::Change &change : gate.changes)
+        shown.advice.append(adviceFor(change, itemAt(change.address, gate.root)));
+    QSet<QString> offered;
+    QSet<QString> destroyed;
+    for (const gate::Block &block : gate.blocks) {
+        // A project has no option that allows a destroy, so allowing its consequences would not help.
+        if (m_kind == events::RunKind::Project && block.rule == "destroy"_L1)
+            destroyed.insert(block.address);
+        else if (destroyed.contains(block.address))
+            continue;
+        shown.advice.append(adviceFor(block));
+        const model::ItemRef item =
+            block.rule == "check"_L1 ? model::ItemRef{{}, block.address} : itemAt(block.address, gate.root);
+        for (const gate::Remedy &one : block.remedies) {
+            const Remedy remedy = remedyFor(one, block, item);
+            const QString key = remedy.title + remedy.arguments.join(u' ');
+            if (one.kind != gate::Remedy::Kind::Move && !offered.contains(key))
+                shown.remedies.append(remedy);
+            offered.insert(key);
+        }
+    }
+    shown.advice.removeDuplicates();
+    shown.advice.removeAll(QString());
+    return shown;
+}
+
+// The gate's explanations are about a project's YAML.
+QString GateReview::adviceFor(const events::Change &change, const model::ItemRef &item) const
+{
+    if (m_kind != events::RunKind::Project)
+        return {};
+    if (change.sanction != gate::Sanction::Refused || item.kind != "storages"_L1 || !holdsData(change) ||
+        change.replacePaths.isEmpty())
+        return change.explanation;
+    // The gate's own explanation also lists allow rules, none of which can let this replacement pass.
+    return tr("AWS cannot change `%1` in place, so storage %2 would be re-created empty. "
+              "Revert the edit, or declare a new storage and copy the data to it.")
+        .arg(change.replacePaths.join(u", "_s), item.name);
+}
+
+QString GateReview::adviceFor(const gate::Block &block)
+{
+    if (std::ranges::contains(block.remedies, gate::Remedy::Kind::Move, &gate::Remedy::kind))
+        return tr("If you renamed it, run: `cs-image-system stateless mv %1 %2`")
+            .arg(shellQuote(block.arguments[u"from"_s]), shellQuote(block.arguments[u"to"_s]));
+    if (block.rule == "not-evaluated"_L1)
+        return tr("Remove it from the root module, or use a version that supports it. This block cannot be "
+                  "overridden.");
+    if (block.rule == "stale-plan"_L1)
+        return tr("The plan step failed, or the root module changed afterwards. Run again.");
+    return {};
+}
+
+Remedy GateReview::remedyFor(const gate::Remedy &remedy, const gate::Block &block, const model::ItemRef &item)
+{
+    using enum gate::Remedy::Kind;
+    const auto titled = [&](const QString &title) {
+        return Remedy{{remedy.kind, remedy.arguments, title}, item};
+    };
+    switch (remedy.kind) {
+    case AllowChange:
+        return titled(tr("Allow this change: %1 (%2)").arg(item.name, block.arguments[u"allow"_s]));
+    case AllowDestroy:
+        return titled(tr("Allow destroying %1").arg(item.name));
+    case Ignore:
+        return titled(tr("Leave %1 to someone else").arg(item.name));
+    case Adopt:
+        return titled(tr("Adopt %1 as %2").arg(block.arguments[u"id"_s], item.name));
+    case ReplaceInstance:
+        return titled(tr("Replace instance %1…").arg(item.name));
+    case EditItem:
+        return titled(tr("Edit %1").arg(item.name));
+    case ConfirmUnmount:
+        return unmountRemedy(block.arguments[u"instance"_s], block.arguments[u"storage"_s]);
+    case Move:
+    case RunAgain:
+        break;
+    }
+    return titled(remedy.title);
+}
+
+Remedy GateReview::unmountRemedy(const QString &instance, const QString &storage)
+{
+    return {{gate::Remedy::Kind::ConfirmUnmount,
+             {},
+             tr("Confirm that %1 is unmounted from %2…").arg(storage, instance)},
+            {u"instances"_s, instance},
+            storage};
+}
+
+} // namespace csis::desk

@@ -1,0 +1,17 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/events/events.h"
+
+#include <QJsonObject>
+
+/// Run folders of formats 1 and 2 have some facts only in titles and messages. Those texts no longer change,
+/// so these functions recover the fields from them. They do nothing to an event that has the fields.
+namespace csis::events {
+
+void upgrade(const QJsonObject &stored, Step &step);
+void upgrade(const QJsonObject &stored, Gate &gate);
+void upgrade(const QJsonObject &stored, RunFinished &finished);
+
+} // namespace csis::events

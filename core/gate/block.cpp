@@ -1,0 +1,48 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "core/gate/block.h"
+
+using namespace Qt::StringLiterals;
+
+namespace csis::gate {
+
+Block destroyBlock(const Change &change, const QString &message)
+{
+    static const QList<Remedy> replace{{Remedy::Kind::ReplaceInstance}};
+    static const QList<Remedy> edit{{Remedy::Kind::EditItem}};
+    Block block{u"destroy"_s, message, change.address};
+    if (change.address.startsWith("module.instance_"_L1))
+        block.remedies = change.type == "aws_instance"_L1 && change.replaces() ? replace : edit;
+    else if (change.address.startsWith("module.storage_"_L1))
+        block.remedies = edit;
+    return block;
+}
+
+Block allowableBlock(const QString &rule, const QString &message, const QString &address,
+                     const QString &allowRule)
+{
+    return {rule,
+            message,
+            address,
+            {{u"allow"_s, allowRule}},
+            {{Remedy::Kind::AllowChange, {u"--allow-change"_s, address + u'=' + allowRule}}}};
+}
+
+Block unmountBlock(const QString &pair, const QString &message)
+{
+    return {u"unmount-receipt"_s,
+            message,
+            {},
+            {{u"instance"_s, pair.section(u':', 0, 0)}, {u"storage"_s, pair.section(u':', 1)}},
+            {{Remedy::Kind::ConfirmUnmount}}};
+}
+
+QStringList messagesOf(const QList<Block> &blocks)
+{
+    QStringList messages;
+    for (const Block &block : blocks)
+        messages.append(block.message);
+    return messages;
+}
+
+} // namespace csis::gate

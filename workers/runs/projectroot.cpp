@@ -1,0 +1,193 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "workers/runs/projectroot.h"
+
+#include "core/events/codec.h"
+#include "core/gate/receipts.h"
+#include "core/meta/applied.h"
+#include "core/operations/verification.h"
+#include "core/terraform/backendstateless.h"
+#include "workers/runs/approvals.h"
+#include "workers/runs/initstamp.h"
+#include "workers/runs/planinputs.h"
+#include "workers/runs/say.h"
+#include "workers/runs/sideeffects.h"
+
+#include <QDir>
+#include <QJsonDocument>
+
+using namespace Qt::StringLiterals;
+
+namespace csis::runs {
+
+using lifecycle::StepKind;
+
+ProjectRoot::ProjectRoot(RunContext &context, const PlannedRoot &planned, QString sibling)
+    : RootRun(context, planned.deferred), m_context(context), m_root(*planned.root),
+      m_sibling(std::move(sibling)), m_recorder(context, m_root)
+{
+}
+
+Result<QString> ProjectRoot::workingCopy(const PlannedStep &step)
+{
+    if (step.kind == StepKind::Init)
+        shareLockFile(m_sibling, folder());
+    return m_context.workingCopy(m_root).transform_error(
+        [](const Error &error) { return Error{error.id, u"materialize: "_s + error.message}; });
+}
+
+QString ProjectRoot::reasonToSkip(const PlannedStep &step) const
+{
+    const RunRequest &request = m_context.request;
+    if (step.kind == StepKind::Init)
+        return !request.upgradeProviders && !request.migrateState.contains(name()) &&
+                       isInitialized(step.process)
+                   ? tr("already initialized")
+                   : QString();
+    // The first apply creates the state, which other root modules read.
+    return meta::appliedRoots(m_context.tree.meta).contains(name()) ? RootRun::reasonToSkip(step) : QString();
+}
+
+Result<void> ProjectRoot::beforeStep(PlannedStep &step)
+{
+    if (step.kind == StepKind::ListEffects) {
+        step.process.arguments += {u"--plan-json"_s, planJsonPath()};
+        for (const QString &item : std::as_const(m_context.request.undeclare))
+            step.process.arguments += {u"--undeclare"_s, item};
+    }
+    return step.kind == StepKind::Apply ? m_recorder.begin() : Result<void>();
+}
+
+Result<void> ProjectRoot::afterStep(const PlannedStep &step, const process::Outcome &outcome)
+{
+    using enum ApplyRecorder::Outcome;
+    if (step.kind == StepKind::Init && outcome.ok())
+        markInitialized(step.process);
+    else if (step.kind == StepKind::Plan)
+        explainFailedPlan(outcome.exitCode);
+    else if (step.kind == StepKind::ListEffects)
+        readSideEffects(step, outcome);
+    else if (step.kind == StepKind::Apply && m_outcome != Applied)
+        m_outcome = outcome.ok() ? Applied : Partial;
+    return {};
+}
+
+void ProjectRoot::explainFailedPlan(int exitCode) const
+{
+    if (exitCode == 2 && m_context.request.migrateState.contains(name()))
+        m_context.console.say(tr("%1: the plan at the new location shows changes, so the migration is not "
+                                 "recorded; the old state is untouched")
+                                  .arg(name()));
+    if (exitCode != 1)
+        return;
+    forgetInitialized(folder());
+    // OpenTofu reports only that a state is missing.
+    const QStringList producers =
+        lifecycle::unappliedProducers(*m_context.emitted, m_context.tree.meta, m_root);
+    if (!producers.isEmpty())
+        m_context.console.say(tr("%1 reads the state of %2, which no run has applied yet; apply that first")
+                                  .arg(name(), producers.join(u", "_s)));
+}
+
+void ProjectRoot::readGateResult(const process::Outcome &outcome)
+{
+    RootRun::readGateResult(outcome);
+    for (events::Change &change : m_gate.changes)
+        change.declaredBy = m_root.sanctions.value(change.sanctionedBy);
+    // Without a state, every output is new in every plan.
+    if (m_terms && !terraform::estateAt(m_root.location).isEmpty()) {
+        m_terms->removeIf([](const auto &term) { return term.key().startsWith("output."_L1); });
+        m_gate.unchanged = m_terms->isEmpty();
+    }
+}
+
+void ProjectRoot::readSideEffects(const PlannedStep &step, const process::Outcome &outcome)
+{
+    if (outcome.ok()) {
+        const Concealer concealer(m_context.opened);
+        const QByteArray listed = contentsOf(folder() + u'/' + sideEffectsFile);
+        m_gate.sideEffects = events::sideEffectsFrom(
+            QJsonDocument::fromJson(concealer.isNeeded() ? concealer.json(listed) : listed)["effects"_L1]);
+        m_gate.sideEffects.removeIf([](const events::SideEffect &one) { return one.kind == "check"_L1; });
+    } else {
+        // The log begins with the command line.
+        const QString log = QString::fromUtf8(contentsOf(m_context.folder->log(step.id)));
+        m_gate.verdict = status() == Status::Refused ? gate::Outcome::Refused : gate::Outcome::NotEvaluated;
+        m_gate.rule = u"side-effect"_s;
+        m_gate.blocks = {{m_gate.rule, log.trimmed().section(u'\n', 1)}};
+    }
+    m_gate.unchanged = m_gate.unchanged && outcome.ok() && m_gate.sideEffects.isEmpty();
+}
+
+// The apply check compares the generated files and the modules.
+Result<void> ProjectRoot::checkStillCurrent()
+{
+    return checkUnedited(m_context.tree, m_context.request.overlays, name()).and_then([this] {
+        return m_context.checkAccount(m_root.runtime, {name()});
+    });
+}
+
+QString ProjectRoot::approvalKey() const
+{
+    return targetName(m_context.request.target) + u'.' + m_steps.parent.id;
+}
+
+std::optional<gate::PlanTerms> ProjectRoot::earlierApproval() const
+{
+    return Approvals(m_context.request.root, m_context.started).find(approvalKey());
+}
+
+void ProjectRoot::rememberApproval(const std::optional<gate::PlanTerms> &terms) const
+{
+    const Approvals approvals(m_context.request.root, m_context.started);
+    terms ? approvals.keep(approvalKey(), *terms) : approvals.forget(approvalKey());
+}
+
+Result<void> ProjectRoot::record()
+{
+    using enum ApplyRecorder::Outcome;
+    const auto discard = qScopeGuard([this] { m_recorder.discardTemporaryState(); });
+    if (!m_outcome && hasSkippedApply())
+        m_outcome = Unchanged;
+    if (!m_outcome)
+        return {};
+    const Result<void> recorded =
+        m_recorder.record(m_outcome == Applied && status() != Status::Ok ? Incomplete : *m_outcome);
+    if (m_outcome != Partial) {
+        rememberApproval(std::nullopt);
+        dropReceipts();
+    }
+    if (!recorded)
+        return failure(recorded.error().id,
+                       tr("%1 was applied but not recorded: %2").arg(name(), recorded.error().message));
+    return status() == Status::Ok ? checkEphemerals() : Result<void>();
+}
+
+// A receipt is valid for one detach only.
+void ProjectRoot::dropReceipts() const
+{
+    for (const QString &copy : {QDir(m_context.request.root).absoluteFilePath(m_root.folder), folder()}) {
+        const QString path = copy + u'/' + gate::receiptFolder;
+        if (QFileInfo(path).isSymLink() ? !QFile::remove(path) : !QDir(path).removeRecursively())
+            m_context.console.say(tr("Cannot remove the used unmount receipts in %1").arg(path));
+    }
+}
+
+// With `on_failure: teardown`, the instance is destroyed first and its failed verification fails the run
+// afterwards.
+Result<void> ProjectRoot::checkEphemerals() const
+{
+    QStringList failures;
+    for (const model::Instance &instance : m_context.emitted->instances) {
+        if (!instance.ephemeral || instance.type != name())
+            continue;
+        const yaml::Record last =
+            operations::lastVerification(m_context.tree.meta, instance.name, m_context.id);
+        if (!last.isNull() && !last[u"ok"_s].boolean())
+            failures.append(u"instance %1 failed verification: %2"_s.arg(instance.name,
+                                                                         operations::recordedFaults(last)));
+    }
+    return failures.isEmpty() ? Result<void>() : failure(u"verify.failed"_s, failures.join(u'\n'));
+}
+
+} // namespace csis::runs

@@ -1,0 +1,74 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "workers/runs/runsession.h"
+
+#include <QCoreApplication>
+
+using namespace Qt::StringLiterals;
+
+namespace csis::runs {
+
+void RunSession::start(RunFolder runFolder, events::RunStarted started)
+{
+    clock.start();
+    mode = started.options;
+    folder = std::make_unique<RunFolder>(std::move(runFolder));
+    events.setRun(id);
+    if (Result<EventSink> file = fileSink(folder->file(u"events.jsonl"_s)))
+        events.add(std::move(*file));
+    runner = std::make_unique<StepRunner>(events, *folder, console);
+    runner->setOpened(opened);
+    started.folder = folder->path();
+    started.pid = QCoreApplication::applicationPid();
+    events.send(started);
+}
+
+int RunSession::finish(int exitCode, const QString &summaryError, const QString &summaryPath)
+{
+    using enum events::RunVerdict;
+    const events::RunVerdict verdict = exitCode == 0 ? Ok : stopped() ? Stopped : blocked ? Refused : Failed;
+    events.send(events::RunFinished{verdict, exitCode, verdict == Failed && declined && !stepFailed,
+                                    clock.elapsed(), summaryError.isEmpty() ? conceal(error) : summaryError,
+                                    conceal(error), summaryPath});
+    return exitCode;
+}
+
+void RunSession::stop()
+{
+    ++stopsAsked;
+    if (runner)
+        runner->stop();
+    if (answers)
+        answers->cancel();
+    if (stopWork)
+        stopWork();
+}
+
+bool RunSession::fail(const QString &message)
+{
+    if (error.isEmpty())
+        error = message;
+    return false;
+}
+
+bool RunSession::report(const QString &message)
+{
+    console.say(errorPrefix + message);
+    return fail(message);
+}
+
+bool RunSession::block(const events::Blocked &reason)
+{
+    blocked = true;
+    events.send(reason);
+    console.say(reason.message);
+    return fail(reason.message);
+}
+
+void RunSession::note(const QString &text) const
+{
+    console.say(text);
+    events.send(events::Note{conceal(text)});
+}
+
+} // namespace csis::runs

@@ -1,0 +1,58 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "workers/runs/answers.h"
+#include "workers/runs/steps.h"
+
+#include <QElapsedTimer>
+
+namespace csis::runs {
+
+/// How a run talks to whoever started it.
+struct Channels
+{
+    Events &events;
+    Console console;
+    AnswerReader *answers = nullptr; ///< without one, every question is declined
+};
+
+/// What every run has, whether of a project, of `bootstrap` or of a stateless root module: its folder, its
+/// events, its processes and its result.
+struct RunSession : Channels
+{
+    QString id;
+    events::RunStarted::Options mode;
+    std::shared_ptr<const secrets::Opened> opened; ///< the decrypted values, which no log or event may show
+    std::unique_ptr<RunFolder> folder;
+    std::unique_ptr<StepRunner> runner;
+    std::function<void()> stopWork; ///< interrupts what the run does outside `runner`
+
+    QString errorPrefix; ///< what report() prints first
+    QString error;       ///< the first one
+    int stopsAsked = 0;
+    bool blocked = false;
+    bool declined = false;
+    bool stepFailed = false;
+    QElapsedTimer clock;
+
+    /// Sends `run-started`. `id` and `opened` must be set.
+    void start(RunFolder runFolder, events::RunStarted started);
+    /// Sends `run-finished` and returns `exitCode`. A project run adds its summary's error and path.
+    int finish(int exitCode, const QString &summaryError = {}, const QString &summaryPath = {});
+    /// Ends the run politely; called again, less so.
+    void stop();
+    bool stopped() const { return stopsAsked > 0; }
+
+    /// Keeps the first error. Always returns false.
+    bool fail(const QString &message);
+    /// Prints the error, too.
+    bool report(const QString &message);
+    /// Reports that the run needs a decision from the user. Always returns false.
+    bool block(const events::Blocked &reason);
+    /// Prints a line that the review also shows.
+    void note(const QString &text) const;
+    QString conceal(const QString &text) const { return opened ? opened->conceal(text) : text; }
+};
+
+} // namespace csis::runs

@@ -1,0 +1,360 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "workers/stateless/estateplanner.h"
+
+#include "core/stateless/planchecks.h"
+#include "core/stateless/statefile.h"
+#include "core/stateless/unowned.h"
+#include "workers/process/aside.h"
+#include "workers/stateless/plannedchange.h"
+#include "workers/stateless/say.h"
+
+#include <QJsonDocument>
+#include <QUuid>
+
+using namespace Qt::StringLiterals;
+
+namespace csis::stateless {
+
+using process::aside;
+
+EstatePlanner::EstatePlanner(EstateRequest request, Reporter reporter)
+    : m_request(std::move(request)), m_reporter(std::move(reporter)), m_access(m_request, m_reporter)
+{
+    if (m_request.attempts > 0)
+        m_request.environment.insert(u"AWS_MAX_ATTEMPTS"_s, QString::number(m_request.attempts));
+    if (!m_request.retryMode.isEmpty())
+        m_request.environment.insert(u"AWS_RETRY_MODE"_s, m_request.retryMode);
+}
+
+Result<void> EstatePlanner::inspect()
+{
+    return survey(m_request.root, m_request.variables, m_request.valueFiles, m_request.environment,
+                  {!m_request.records.isEmpty(), m_request.strict}, false)
+        .and_then([this](Survey found) {
+            m_survey = std::move(found);
+            return report(m_survey.inspection.findings);
+        })
+        .and_then([this] { return estateOf(m_survey, m_request.estate); })
+        .transform([this](const QString &name) { m_plan.estate.estate = m_request.estate = name; });
+}
+
+Result<EstatePlan> EstatePlanner::plan()
+{
+    // The lease comes first, so that a second apply fails at once instead of waiting for the first.
+    return m_access.openStore(m_survey.places)
+        .and_then([this] { return initialize(); })
+        .and_then([this] { return signIn(); })
+        .and_then([this] { return converge(); })
+        .transform([this] { return m_plan; })
+        .transform_error([this](const Error &error) { return m_access.orStopped(error); });
+}
+
+Result<QByteArray> EstatePlanner::exportState()
+{
+    const Tool::Ended ended = m_tool->run(QStringList{u"apply"_s, u"-refresh-only"_s, u"-auto-approve"_s,
+                                                      u"-input=false"_s, u"-no-color"_s, u"-lock=false"_s} +
+                                          variableArguments());
+    if (!ended.ok())
+        return failure(u"stateless.tool"_s,
+                       say("The refresh failed:\n%1").arg(ended.said.trimmed() + ended.outcome.message));
+    // Backends tell unrelated states apart by their lineage.
+    QJsonObject state = QJsonDocument::fromJson(m_workspace->state()).object();
+    state.insert("lineage"_L1, QUuid::createUuid().toString(QUuid::WithoutBraces));
+    return QJsonDocument(state).toJson();
+}
+
+void EstatePlanner::stop()
+{
+    m_access.stop();
+    if (m_tool)
+        m_tool->stop();
+}
+
+QStringList EstatePlanner::variableArguments() const
+{
+    QStringList arguments;
+    for (const QString &file : m_request.valueFiles)
+        arguments.append(u"-var-file="_s + file);
+    for (const auto &[name, value] : m_request.variables.asKeyValueRange())
+        arguments.append(u"-var="_s + name + u'=' + value);
+    return arguments;
+}
+
+Result<void> EstatePlanner::report(const QList<Diagnostic> &diagnostics) const
+{
+    std::ranges::for_each(diagnostics, m_reporter.diagnostic);
+    if (hasErrors(diagnostics))
+        return failure(u"stateless.lint"_s, say("This root module cannot run in stateless mode."));
+    return {};
+}
+
+Result<void> EstatePlanner::report(const QList<Error> &problems) const
+{
+    for (const Error &problem : problems)
+        m_reporter.diagnostic({problem.id, Severity::Error, problem.message});
+    if (!problems.isEmpty())
+        return failure(u"stateless.identity"_s, say("Cannot plan because of the errors above."));
+    return {};
+}
+
+Result<void> EstatePlanner::initialize()
+{
+    const Result<Workspace> workspace = m_access.lock().and_then([this](const QString &scratch) {
+        m_reporter.say(say("Initializing"));
+        return Workspace::make(m_survey, m_request.estate, scratch, m_request.tool, m_request.environment,
+                               [this](const std::shared_ptr<Tool> &tool) { m_tool = tool; });
+    });
+    if (!workspace)
+        return std::unexpected(workspace.error());
+    m_workspace = *workspace;
+    if (const QList<Diagnostic> &found = workspace->inspection().findings; hasErrors(found))
+        return report(found);
+    if (workspace->providerVersion().section(u'.', 0, 0) == catalog().providerVersion.section(u'.', 0, 0))
+        return {};
+    const QString warning = say("Discovery was tested with AWS provider %1, but this root module uses %2.")
+                                .arg(catalog().providerVersion, workspace->providerVersion());
+    m_plan.estate.notes.append(warning);
+    return m_request.strict ? failure(u"stateless.strict"_s, warning) : Result<void>();
+}
+
+Result<void> EstatePlanner::signIn()
+{
+    QList<ProviderPlace> places = m_survey.places;
+    if (m_request.known) // a generated root module never uses the default credentials
+        places.removeIf([](const ProviderPlace &place) { return place.alias.isEmpty(); });
+    for (ProviderPlace &place : places) {
+        const Result<ProviderPlace> evaluated =
+            place.isKnown ? place : m_workspace->evaluate(place, variableArguments());
+        if (!evaluated || !evaluated->isKnown) {
+            const QString message = say("Cannot evaluate the provider's region, profile or role; give its "
+                                        "variables values, and do not use resources or data sources. %1")
+                                        .arg(evaluated ? QString() : evaluated.error().message);
+            return report({Diagnostic{u"stateless.provider-place"_s, Severity::Error, message, place.where}});
+        }
+        place = *evaluated;
+    }
+    return m_access.signIn(places).and_then([&] { return m_access.openStore(places); });
+}
+
+Result<Convergence> EstatePlanner::discover()
+{
+    m_reporter.say(say("Discovering the resources of estate %1").arg(m_request.estate));
+    Result<Inventory> inventory = m_access.reader().inventory(m_scope);
+    if (!inventory)
+        return std::unexpected(inventory.error());
+    m_inventory = *inventory;
+    if (const Result<void> claimed = claimState(inventory->owned); !claimed)
+        return std::unexpected(claimed.error());
+    std::optional<Records> records;
+    if (m_access.store()) {
+        const Result<Records> stored = m_access.store()->load(m_request.estate);
+        if (!stored)
+            return std::unexpected(stored.error());
+        m_plan.records = *stored;
+        m_plan.movesRecords = std::ranges::any_of(stored->keys(), [this](const QString &address) {
+            return m_request.policy.moved(parseAddress(address).value_or(Address())).text() != address;
+        });
+        records = recordsInState(m_request.state.value_or(QByteArray())).value_or(Records());
+        records->insert(*stored);
+    }
+    const Inspection &inspection = m_workspace->inspection();
+    Convergence convergence({m_request.estate, inspection.sets, {}}, m_request.policy,
+                            m_access.reader().access(m_workspace->folder()), inspection.blocks);
+    if (m_request.known)
+        convergence.remember(*m_request.known);
+    convergence.start(*inventory, records);
+    return convergence;
+}
+
+// Adds the resources of an imported state, except those that are tagged already.
+Result<void> EstatePlanner::claimState(QList<LiveObject> &objects) const
+{
+    if (!m_request.state)
+        return {};
+    return objectsInState(*m_request.state, m_request.estate)
+        .transform([&objects](QList<LiveObject> claimed) {
+            claimed.removeIf([&objects](const LiveObject &one) {
+                return std::ranges::any_of(std::as_const(objects), [&one](const LiveObject &tagged) {
+                    return tagged.type == one.type && tagged.id == one.id;
+                });
+            });
+            objects += claimed;
+        });
+}
+
+Result<void> EstatePlanner::planOnce(const Convergence &convergence)
+{
+    if (Result<void> written = m_workspace->write(convergence.seeds(), convergence.markers()); !written)
+        return written;
+    m_reporter.say(say("Planning (pass %1)").arg(++m_passes));
+    const Tool::Ended ended = m_tool->ask(
+        QStringList{u"plan"_s, u"-input=false"_s, u"-no-color"_s, u"-lock=false"_s, u"-out="_s + planFile} +
+        variableArguments() + m_request.planArguments);
+    if (!ended.ok()) {
+        // The plan that precedes the first error is provisional.
+        const QString errors = ended.said.sliced(std::max<qsizetype>(0, ended.said.indexOf("\nError: "_L1)));
+        return failure(u"stateless.tool"_s,
+                       say("The plan failed:\n%1").arg(errors.trimmed() + ended.outcome.message));
+    }
+    const Result<QByteArray> json = m_tool->plan(planFile);
+    const Result<PlanView> view = json.and_then(readPlanView);
+    if (!view)
+        return std::unexpected(view.error());
+    m_view = *view;
+    m_json = *json;
+    // What precedes the actions is the difference from the temporary state, and is not drift.
+    m_plan.toolOutput = ended.said.section(u"will perform the following actions:"_s, -1)
+                            .section(u"\nSaved the plan to:"_s, 0, 0);
+    QHash<QString, BlockFacts> blocks = m_workspace->inspection().blocks;
+    QList<Diagnostic> rejected;
+    for (const PlannedInstance &instance : view->instances) {
+        if (instance.isDeclared())
+            rejected += blocks.take(instance.address.declaration()).ifPlanned;
+    }
+    return report(rejected).and_then([this] { return checkProviderPlaces(); });
+}
+
+// OpenTofu has the last word on variables. If it works in another place than discovery, no later run would
+// find what it creates.
+Result<void> EstatePlanner::checkProviderPlaces() const
+{
+    const QList<hcl::Syntax> files = m_survey.source.modules.value(m_survey.source.root);
+    const auto agree = [](const ProviderPlace &one, const ProviderPlace &other) {
+        return !one.isKnown || !other.isKnown || one == other;
+    };
+    if (std::ranges::equal(providerPlaces(files, knownVariables(files, {nativeValues(m_view.variables)}, {})),
+                           m_survey.places, agree))
+        return {};
+    return failure(u"stateless.provider-place"_s, say("The plan uses another region, profile or role than "
+                                                      "discovery did. Pass their variables with --var."));
+}
+
+// Nothing is created on the word of the tag index. Returns true if discovery must be repeated.
+bool EstatePlanner::widenDiscovery()
+{
+    bool wasPartial = false;
+    for (const PlannedInstance &instance : std::as_const(m_view.instances)) {
+        const QString &type = instance.address.type;
+        if (!instance.actions.contains("create"_L1))
+            continue;
+        wasPartial |=
+            m_inventory.indexedOnly.contains(type) || (rowOf(type) && !m_scope.types.contains(type));
+        m_scope.types.insert(type);
+        m_scope.exhaustive.insert(type);
+    }
+    return wasPartial;
+}
+
+// Returns true if the policy deletes foreign resources, which takes another plan.
+Result<bool> EstatePlanner::reviewForeign(Convergence &convergence)
+{
+    const Policy &policy = m_request.policy;
+    const bool listsAll = m_plan.estate.listsForeign = policy.undeclaredUntagged != Policy::Foreign::Keep;
+    QSet<QString> types = typesInScope(listsAll ? policy.scope : PolicyScope());
+    for (const PlannedInstance &instance : std::as_const(m_view.instances)) {
+        const TypeRow *row = rowOf(instance.address.type);
+        if (row && (listsAll || (instance.isNew() && canMatch(*row) && !m_request.known)))
+            types.insert(row->type);
+    }
+    m_foreign = findForeign(m_access.reader().access({}), m_request.estate, types, m_view);
+    for (const AdoptionCandidate &obstacle : convergence.obstacles()) {
+        m_foreign.candidates.removeIf(
+            [&obstacle](const AdoptionCandidate &one) { return one.address == obstacle.address; });
+        m_foreign.candidates.append(obstacle);
+    }
+    return foreignToDelete(m_foreign, policy, m_json).transform([&](const QList<LiveObject> &resources) {
+        convergence.deleteForeign(resources, m_view);
+        return !resources.isEmpty();
+    });
+}
+
+Result<void> EstatePlanner::converge()
+{
+    constexpr int mostPlans = 12; // chains of owners are short, so more would never end
+    m_scope = {m_request.estate,
+               m_workspace->inspection().types,
+               {},
+               m_request.policy.foreign,
+               m_request.allServices};
+    Result<Convergence> convergence = aside([this] { return discover(); });
+    bool hasSeenForeign = false;
+    for (int round = 0; round < mostPlans; ++round) {
+        if (!convergence)
+            return std::unexpected(convergence.error());
+        if (Result<void> planned =
+                report(convergence->problems()).and_then([&] { return planOnce(*convergence); });
+            !planned)
+            return planned;
+        if (widenDiscovery()) {
+            convergence = aside([this] { return discover(); });
+            continue;
+        }
+        if (aside([&] { return convergence->learn(m_view) || convergence->settle(m_view); }) ||
+            !convergence->problems().isEmpty())
+            continue;
+        const Result<bool> deletesForeign =
+            std::exchange(hasSeenForeign, true) ? false : aside([&] { return reviewForeign(*convergence); });
+        if (!deletesForeign)
+            return std::unexpected(deletesForeign.error());
+        if (!*deletesForeign)
+            return conclude(*convergence);
+    }
+    return failure(u"stateless.identity"_s,
+                   say("Discovery did not finish after %1 plans. Check for names that change in every plan.")
+                       .arg(mostPlans));
+}
+
+Result<void> EstatePlanner::conclude(const Convergence &convergence)
+{
+    events::Estate &estate = m_plan.estate;
+    estate.notes += convergence.notes();
+    estate.known = convergence.seeds().size();
+    estate.kept = convergence.kept();
+    estate.complete = convergence.isComplete();
+    if (m_request.strict && !estate.complete)
+        return failure(u"stateless.strict"_s, estate.notes.last());
+    m_plan.pending = {m_scope, m_inventory, m_view, convergence.released()};
+    for (const CloudPlace &place : m_access.reader().access({}).places.values())
+        m_plan.places.append({place.account, {}, place.region});
+    for (const events::Account &place : std::as_const(m_plan.places)) {
+        if (!estate.targets.contains(place))
+            estate.targets.append(place);
+    }
+    estate.foreign = {
+        {}, m_foreign.candidates, m_foreign.otherEstates, m_foreign.searched, m_foreign.notSearched};
+    for (const LiveObject &one : std::as_const(m_foreign.resources))
+        estate.foreign.resources.append({one.type, one.id, one.region, one.tags.value(u"Name"_s)});
+    for (const PlannedInstance &instance : std::as_const(m_view.instances)) {
+        if (instance.isNoOp() && instance.previousAddress.isEmpty())
+            continue;
+        estate.changes.append(changeOf(instance));
+        m_plan.onlyTags = m_plan.onlyTags && changesOnlyTags(instance, estate.changes.last());
+    }
+    for (const Seed &seed : convergence.released()) {
+        if (const PlannedInstance *instance = m_view.find(seed.address.text());
+            !instance || !instance->destroys())
+            estate.released.append({seed.address.text(), seed.id});
+    }
+    m_plan.onlyTags = m_plan.onlyTags && estate.released.isEmpty();
+    return evaluate();
+}
+
+Result<void> EstatePlanner::evaluate()
+{
+    const Result<gate::PlanTerms> terms = gate::readTerms(m_json);
+    Result<gate::Plan> plan = gate::readPlan(std::exchange(m_json, {}), {true, true});
+    if (!terms || !plan)
+        return std::unexpected(terms ? plan.error() : terms.error());
+    m_plan.terms = *terms;
+    QStringList released;
+    for (const auto &[address, id] : std::as_const(m_plan.estate.released)) {
+        m_plan.terms.insert(u"%1 (%2)"_s.arg(address, id), {{u"untag"_s}, {}});
+        released.append(address);
+    }
+    m_plan.verdict = gateEstate(std::move(*plan), m_request.whitelist, m_request.allowedChanges,
+                                m_request.policy, m_foreign.candidates, released);
+    return {};
+}
+
+} // namespace csis::stateless

@@ -1,0 +1,79 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/gate/fingerprint.h"
+#include "workers/stateless/estateaccess.h"
+#include "workers/stateless/workspace.h"
+
+namespace csis::stateless {
+
+/// A plan that was made from the configuration and AWS alone.
+struct EstatePlan
+{
+    events::Estate estate;
+    gate::Verdict verdict;
+    gate::PlanTerms terms;
+    QList<events::Account> places; ///< one for each provider configuration
+    PendingApply pending;
+    Records records;           ///< as stored before the plan
+    QString toolOutput;        ///< the changes, as `tofu plan` printed them
+    bool movesRecords = false; ///< a move changes the address of a record
+    bool onlyTags = true;      ///< it changes nothing but ownership tags
+};
+
+/// Discovers an estate and plans it, in a working copy that is in memory and goes with this object.
+class EstatePlanner
+{
+public:
+    static constexpr QLatin1StringView planFile{"csis-stateless.plan"};
+
+    EstatePlanner(EstateRequest request, Reporter reporter);
+
+    /// Reads and checks the configuration, and settles the name of the estate. Call it first.
+    Result<void> inspect();
+    /// Plans until discovery finds nothing new, and evaluates the last plan with the gate.
+    Result<EstatePlan> plan();
+    /// An ordinary state of the resources that plan() found. Changes nothing in AWS.
+    Result<QByteArray> exportState();
+    /// Ends the current work politely; called again, less so.
+    void stop();
+
+    const EstateRequest &request() const { return m_request; }
+    const SourceTree &source() const { return m_survey.source; }
+    EstateAccess &access() { return m_access; }
+    /// Exists after plan().
+    const Workspace &workspace() const { return *m_workspace; }
+
+private:
+    QStringList variableArguments() const;
+    Result<void> report(const QList<Diagnostic> &diagnostics) const;
+    Result<void> report(const QList<Error> &problems) const;
+    Result<void> initialize();
+    Result<void> signIn();
+    Result<Convergence> discover();
+    Result<void> claimState(QList<LiveObject> &objects) const;
+    Result<void> planOnce(const Convergence &convergence);
+    Result<void> checkProviderPlaces() const;
+    bool widenDiscovery();
+    Result<bool> reviewForeign(Convergence &convergence);
+    Result<void> converge();
+    Result<void> conclude(const Convergence &convergence);
+    Result<void> evaluate();
+
+    EstateRequest m_request;
+    Reporter m_reporter;
+    EstateAccess m_access; ///< outlives the tool
+    Survey m_survey;
+    std::shared_ptr<Tool> m_tool;
+    std::optional<Workspace> m_workspace;
+    DiscoveryScope m_scope;
+    Inventory m_inventory; ///< as listed before the plan
+    ForeignReport m_foreign;
+    int m_passes = 0;
+    PlanView m_view;
+    QByteArray m_json;
+    EstatePlan m_plan;
+};
+
+} // namespace csis::stateless

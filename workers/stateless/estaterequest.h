@@ -1,0 +1,43 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/base/diagnostic.h"
+#include "core/gate/guards.h"
+#include "core/stateless/convergence.h"
+#include "core/stateless/settings.h"
+
+#include <QProcessEnvironment>
+
+#include <functional>
+
+namespace csis::stateless {
+
+/// What to plan, and how.
+struct EstateRequest : EstateSettings
+{
+    QString root;
+    QString tool;
+    QProcessEnvironment environment;
+    bool isSandbox = false;
+    QMap<QString, QString> variables;
+    QStringList valueFiles; ///< absolute
+    QStringList planArguments;
+    std::optional<QList<Seed>> known; ///< for a builder's root module: the resources in meta-state
+    std::optional<QByteArray> state;  ///< a state whose resources belong to this estate from now on
+    gate::Whitelist whitelist;
+    QList<gate::GuardSanction> allowedChanges;
+    bool allServices = false;
+    int parallelism = 10;
+
+    int discoveryAttempts() const { return attempts > 0 ? attempts : 4; }
+};
+
+/// Receives what a stateless run reports while it works.
+struct Reporter
+{
+    std::function<void(const QString &line)> say;
+    std::function<void(const Diagnostic &diagnostic)> diagnostic;
+};
+
+} // namespace csis::stateless
