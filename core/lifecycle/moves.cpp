@@ -85,22 +85,6 @@ void moveInstance(meta::MetaState &meta, const Move &move)
     file->set(u"verifications"_s, verifications);
 }
 
-meta::MetaState afterMoves(meta::MetaState meta, const QList<Move> &moves)
-{
-    if (moves.isEmpty())
-        return meta;
-    meta::Resources resources(meta);
-    for (const Move &move : moves) {
-        moveResource(resources, move);
-        if (move.kind == aws::storagesKind)
-            moveStorage(meta, resources, move);
-        else
-            moveInstance(meta, move);
-    }
-    meta.files.insert(QString(meta::file::resources), resources.record());
-    return meta;
-}
-
 // resources.yaml notes the move and comes first. The files that isRecorded() reads come last.
 QList<std::pair<QString, QByteArray>> filesWithNames(const meta::MetaState &meta)
 {
@@ -145,6 +129,22 @@ void findMoves(const config::Configuration &configuration, const meta::MetaState
 }
 
 } // namespace
+
+meta::MetaState afterMoves(meta::MetaState meta, const QList<Move> &moves)
+{
+    if (moves.isEmpty())
+        return meta;
+    meta::Resources resources(meta);
+    for (const Move &move : moves) {
+        moveResource(resources, move);
+        if (move.kind == aws::storagesKind)
+            moveStorage(meta, resources, move);
+        else
+            moveInstance(meta, move);
+    }
+    meta.files.insert(QString(meta::file::resources), resources.record());
+    return meta;
+}
 
 bool isRecorded(const meta::MetaState &meta, const model::ItemRef &item)
 {

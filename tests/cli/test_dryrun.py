@@ -19,15 +19,12 @@ PROVIDER = 'provider "aws" {\n  region = "us-east-2"\n}\n'
 
 # Logs, locks and working copies. The files in generated/ are the result of a dry run.
 SCRATCH = re.compile(r"(generated|_private|_bootstrap|\.csis/(runs|tools))/|\.csis/sandbox/[^/]*$|\.csis/sandbox/data/|.*\.lock$")
-# A dry run of a project also writes these: its entry in the journal, and two summaries of the configuration.
-RUN_RECORDS = re.compile(r"meta-state/(runs|storage|identity)\.yaml")
 
 
 class Case(typing.NamedTuple):
     arguments: str = ""
     shows: str = ""  # proves that the command got as far as the change that it did not make
     code: int = 0
-    writes: re.Pattern | None = None
 
 
 def rejected(arguments=""):
@@ -35,7 +32,7 @@ def rejected(arguments=""):
 
 
 def dry_run(arguments):
-    return Case(arguments, "completed", writes=RUN_RECORDS)
+    return Case(arguments, "completed")
 
 
 STEP = "--lifecycle storage --root disks"
@@ -130,6 +127,7 @@ class DryRun(ProjectTest):
 
     def deploy(self):
         self.set("storages", "results", groups=["research"])
+        self.set("storages", "spare", groups=["research"])
         self.set("instances", "web", image="workbench")
         self.cli("apply", "--yes")
         (instance,) = self.running()
@@ -142,6 +140,9 @@ class DryRun(ProjectTest):
         self.write("tfmodules/aws_storage_ebs/main.tf", "# edited\n", "a")
         self.write("plan.json", '{"format_version": "1.2", "resource_changes": []}')
         self.cli("generate", "--no-tool")
+        self.set("storages", "latest", groups=["research"])  # meta-state does not know of these two edits
+        self.set("storages", "renamed", groups=["research"], moved_from=["spare"])
+        self.remove("storages", "spare")
         for vpc in self.ec2.describe_vpcs()["Vpcs"]:  # so that bootstrap can plan its endpoints
             self.ec2.modify_vpc_attribute(VpcId=vpc["VpcId"], EnableDnsHostnames={"Value": True})
 
@@ -184,7 +185,7 @@ class DryRun(ProjectTest):
         before, after = self.observed, self.observe()
         self.observed = after
         changed = [name for name in before | after if before.get(name) != after.get(name)]
-        self.assertEqual([name for name in changed if not (case.writes and case.writes.fullmatch(name))], [])
+        self.assertEqual(changed, [])
         self.assertEqual(done.returncode, case.code, done.stdout + done.stderr)
         self.assertIn(case.shows, done.stdout + done.stderr)
 

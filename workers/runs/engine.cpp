@@ -206,6 +206,12 @@ bool Engine::generate()
     QElapsedTimer clock;
     clock.start();
     m_run.runner->begin(write);
+    if (m_run.request.keepsMetaState) {
+        for (const lifecycle::EmittedFile &file : std::exchange(m_run.emission.files, {})) {
+            if (!file.path.startsWith("meta-state/"_L1))
+                m_run.emission.files.append(file);
+        }
+    }
     const Result<QList<files::WrittenFile>> written = files::writeEmission(m_run.request.root, m_run.emission, targetPath(m_run.request.target, {}));
     m_records.reset();
     if (!written) {
@@ -339,6 +345,8 @@ bool Engine::writeSummary(bool ok)
 
 Result<void> Engine::writeJournal(bool ok)
 {
+    if (m_run.request.keepsMetaState)
+        return {};
     yaml::Record entry{yaml::Record::Map{}};
     entry.set(u"run"_s, m_run.summary.runId);
     yaml::Record::List requested;

@@ -12,6 +12,7 @@ struct RunRequest {
     QString root; ///< the tree, absolute
     QList<lifecycle::Lifecycle> lifecycles;
     bool dryRun = true;
+    bool keepsMetaState = false; ///< an explicit --dry-run: renames are made in memory, and no record is written
     bool apply = true;       ///< the apply step runs the deferred work; without it nothing is attempted
     bool untilGate = false;  ///< everything up to each root's verdict, and nothing after
     bool ask = false;        ///< a question before each root's apply

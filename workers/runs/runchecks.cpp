@@ -52,6 +52,8 @@ QList<lifecycle::Block> attachmentBlocks(const RunContext &context)
 
 bool recordMoves(RunContext &context)
 {
+    if (context.request.keepsMetaState)
+        return true;
     const Result<RecordStore> store = context.takeRecords();
     if (!store)
         return context.fail(store.error().message);

@@ -3,6 +3,8 @@
 #include "workers/runs/runcontext.h"
 
 #include "core/base/text.h"
+#include "core/lifecycle/intent.h"
+#include "core/lifecycle/moves.h"
 #include "core/stateless/stamping.h"
 #include "core/terraform/backendstateless.h"
 #include "core/terraform/gated.h"
@@ -32,7 +34,8 @@ Result<void> checkUnedited(const LoadedTree &tree, const QStringList &overlays, 
 process::Command stepCommand(const lifecycle::Step &step, const QString &folder,
                              const QProcessEnvironment &environment)
 {
-    return {step.program == terraform::systemProgram() ? QCoreApplication::applicationFilePath() : step.program,
+    return {step.program == terraform::systemProgram() ? QCoreApplication::applicationFilePath()
+                                                       : step.program,
             step.arguments, folder, environment};
 }
 
@@ -126,6 +129,12 @@ Result<void> RunContext::reloadRecords()
             return failure(diagnostic.id, diagnostic.message);
     }
     tree.meta = records.state;
+    if (request.keepsMetaState) {
+        tree.meta = lifecycle::withDeclaredMoves(*emitted, tree.meta);
+        if (request.move)
+            tree.meta = lifecycle::afterMoves(
+                tree.meta, lifecycle::reviewIntent(*emitted, tree.meta, options()).likelyMoves);
+    }
     return {};
 }
 
@@ -137,9 +146,9 @@ Result<void> RunContext::writeRecords(const RecordStore &store, const QMap<QStri
         if (!written.refused.isEmpty() && all)
             all = failure(u"records.refused"_s, written.refused);
         if (written.changed) {
-            events.send(events::RecordWritten{targetPath(request.target, written.file),
-                                              written.before.isEmpty() ? QString() : sha256Hex(written.before),
-                                              sha256Hex(bytes)});
+            events.send(events::RecordWritten{
+                targetPath(request.target, written.file),
+                written.before.isEmpty() ? QString() : sha256Hex(written.before), sha256Hex(bytes)});
         }
     }
     return all;

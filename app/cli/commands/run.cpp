@@ -158,6 +158,7 @@ int executeRun(const RunArguments &arguments, const GlobalOptions &global)
     request.root = treeRoot(global);
     request.lifecycles = *lifecycles(arguments); // checked by RunCommand::validate
     request.dryRun = arguments.dryRun;
+    request.keepsMetaState = global.dryRun;
     request.apply = arguments.apply && arguments.kind != RunKind::Generate && arguments.until.isEmpty();
     request.untilGate = !arguments.until.isEmpty();
     request.ask = arguments.ask;
@@ -249,7 +250,7 @@ public:
     CommandInfo info() const override
     {
         const auto describe = [](const char *name, const char *summary, CommandGroup group, const char *example) {
-            return CommandInfo(name, summary, group, DryRun::supported(tr("Writes the generated files, but plans and applies nothing.")),
+            return CommandInfo(name, summary, group, DryRun::supported(tr("Writes the generated files, but plans, applies and records nothing.")),
                                {Globals::Project | Globals::Json | Globals::Verbose}, example);
         };
         using enum CommandGroup;
