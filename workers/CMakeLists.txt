@@ -7,7 +7,7 @@ csis_room(workers tools USES csis_workers_process csis_workers_files csis_core_l
 csis_room(workers providers USES csis_core_providers csis_workers_process csis_workers_files Qt6::Network PkgConfig::libnghttp2)
 csis_room(workers cloud USES csis_workers_process csis_workers_files csis_core_rules CURL::libcurl)
 csis_room(workers sandbox USES csis_workers_tools csis_core_rules Qt6::Network)
-csis_room(workers runs USES csis_workers_sandbox csis_workers_tools csis_workers_cloud csis_core_operations csis_core_stateless)
+csis_room(workers runs USES csis_workers_providers csis_workers_sandbox csis_workers_tools csis_workers_cloud csis_core_operations csis_core_stateless)
 csis_room(workers stateless USES csis_core_stateless csis_workers_cloud csis_workers_runs)
 csis_room(workers live USES csis_workers_files csis_core_rules Qt6::Concurrent)
 csis_room(workers desk USES csis_core_desk csis_workers_cloud csis_workers_runs Qt6::Concurrent)

@@ -4,6 +4,7 @@
 #include "app/cli/commands/completion.h"
 #include "app/cli/console.h"
 #include "workers/runs/targetkind.h"
+#include "workers/providers/applyhost.h"
 #include "workers/tools/cachelock.h"
 #include "workers/tools/installer.h"
 
@@ -46,6 +47,8 @@ int main(int argc, char **argv)
         csis::cli::completeWords(words.sliced(words.value(2) == u"--" ? 3 : 2));
         return 0;
     }
+    if (const QStringList words = QCoreApplication::arguments(); words.value(1) == csis::providers::hostArgument)
+        return csis::providers::hostApply(words.sliced(2));
     const auto invocation = csis::cli::parseCommandLine(argc, argv);
     if (!invocation)
         return invocation.error();

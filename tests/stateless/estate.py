@@ -56,6 +56,9 @@ class RootTest(unittest.TestCase):
 
 
 class EstateTest(RootTest):
+    # Both targets reach the emulator. With "sandbox", applies reuse the provider, which saves seconds each.
+    target = "cloud"
+
     def setUp(self):
         super().setUp()
         self.python = os.environ.get("CSIS_SANDBOX_PYTHON")
@@ -69,6 +72,7 @@ class EstateTest(RootTest):
         self.addCleanup(emulator.terminate)
         self.endpoint = json.loads(emulator.stdout.readline())["endpoint"]
         self.environment |= {
+            "CSIS_TARGET": self.target,
             "AWS_ENDPOINT_URL": self.endpoint,
             "AWS_ENDPOINT_URL_S3_CONTROL": "http://s3-control.sandbox.invalid",
             "HTTP_PROXY": self.endpoint,

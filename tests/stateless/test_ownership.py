@@ -28,6 +28,8 @@ class OwnershipTest(EstateTest):
 
 
 class Adoption(OwnershipTest):
+    target = "sandbox"
+
     def test_report_then_adopt_and_release(self):
         match, twins = self.create_vpc(1), [self.create_vpc(2), self.create_vpc(2)]
         self.create_vpc(1, {"tofu-estate": "theirs"})
@@ -56,6 +58,8 @@ class Adoption(OwnershipTest):
 
 
 class Policies(OwnershipTest):
+    target = "sandbox"
+
     def test_scoped_deletion(self):
         strays = [self.create_vpc(1), self.create_vpc(2)]
         used, lookalike = self.create_vpc(3), self.create_vpc(4)

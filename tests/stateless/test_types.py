@@ -41,6 +41,7 @@ def blocks_of(addresses):
 
 
 class TypesTest(EstateTest):
+    target = "sandbox"
     options = ()
 
     def load(self, paths):

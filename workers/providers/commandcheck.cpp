@@ -87,8 +87,9 @@ Result<void> checkCommand(const process::Command &command, const QString &tofu)
         return failure(u"reuse.command"_s,
                        tr("%1 is not the OpenTofu or Terraform program itself").arg(tofu));
     const QStringList subcommands{u"plan"_s, u"show"_s, u"validate"_s, u"console"_s, u"apply"_s};
+    const bool pullsState = command.arguments == QStringList{u"state"_s, u"pull"_s};
     const bool isDirect = realProgram(command.program, command.environment) == program;
-    if ((isDirect && !subcommands.contains(command.arguments.value(0))) ||
+    if ((isDirect && !pullsState && !subcommands.contains(command.arguments.value(0))) ||
         std::ranges::any_of(command.arguments, namesOtherTypes))
         return failure(u"reuse.command"_s,
                        tr("this subcommand or one of its options needs the provider's whole schema"));

@@ -32,6 +32,11 @@ QString reattachValue(const LockedProvider &provider, const QString &socket)
                                  .toJson(QJsonDocument::Compact));
 }
 
+bool isApply(const process::Command &command)
+{
+    return command.arguments.startsWith(u"apply"_s);
+}
+
 } // namespace
 
 struct Attachment::Data
@@ -92,6 +97,8 @@ Result<Attachment> ProviderReuse::attach(const process::Command &command, const 
 {
     if (const Result<void> allowed = checkCommand(command, tofu); !allowed)
         return std::unexpected(allowed.error());
+    if (isApply(command) && !m_isSandbox)
+        return failure(u"reuse.apply"_s, tr("this apply changes a real account"));
     // The next command may be an apply, which cannot be repeated.
     if (*m_anyFailed)
         return failure(u"reuse.provider"_s, tr("provider reuse has already failed in this run"));
@@ -125,6 +132,29 @@ Result<Attachment> ProviderReuse::attach(const process::Command &command, const 
     if (!data->relay->listen())
         return failure(u"reuse.socket"_s, tr("cannot listen on %1").arg(data->sockets.relaySocket()));
     return Attachment(std::move(data));
+}
+
+void ProviderReuse::run(const process::Command &command,
+                        const std::function<bool(const process::Command &)> &attempt)
+{
+    if (const Result<Attachment> attachment = attach(command, command.program)) {
+        process::Command attached = command;
+        attached.environment = attachment->environment();
+        if (attempt(attached) || isApply(command) || !attachment->failureCause())
+            return;
+    }
+    attempt(command);
+}
+
+Result<QByteArray> ProviderReuse::output(const process::Command &command, int timeoutMs,
+                                         const QString &errorId)
+{
+    Result<QByteArray> result;
+    run(command, [&](const process::Command &one) {
+        result = process::output(one, timeoutMs, errorId);
+        return result.has_value();
+    });
+    return result;
 }
 
 } // namespace csis::providers

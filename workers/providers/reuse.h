@@ -8,6 +8,7 @@
 #include <QHash>
 
 #include <atomic>
+#include <functional>
 #include <memory>
 
 namespace csis::providers {
@@ -49,9 +50,20 @@ public:
     /// Terraform program that the command is, or starts. An error, with an ID "reuse.…", is the reason to run
     /// the command unchanged. This blocks without running an event loop, usually for milliseconds.
     Result<Attachment> attach(const process::Command &command, const QString &tofu);
+    /// Calls `attempt`, which returns whether the OpenTofu command succeeded, with an attached command if
+    /// possible. If reuse made it fail, and it is not an apply, `attempt` gets the unchanged command next.
+    void run(const process::Command &command, const std::function<bool(const process::Command &)> &attempt);
+    /// process::output() through run().
+    Result<QByteArray> output(const process::Command &command, int timeoutMs, const QString &errorId);
+
+    /// Only applies to the sandbox are attached. If a relay dies during an apply, OpenTofu cannot record what
+    /// the provider was creating.
+    void setSandbox(bool isSandbox) { m_isSandbox = isSandbox; }
+    bool isSandbox() const { return m_isSandbox; }
 
 private:
     QString m_cacheFolder;
+    bool m_isSandbox = false;
     QHash<QByteArray, Result<Schema>> m_schemas; ///< by the package's checksum
     std::shared_ptr<std::atomic_bool> m_anyFailed = std::make_shared<std::atomic_bool>(false);
 };

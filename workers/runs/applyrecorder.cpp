@@ -92,7 +92,11 @@ Result<QByteArray> ApplyRecorder::stateCommand(const QStringList &arguments) con
         step.arguments.first(verb) + QStringList{u"state"_s} + arguments + step.arguments.sliced(verb + 1);
     process::Command command = m_context.commandOf(m_root, step);
     command.folder = m_folder;
-    const Result<process::Captured> result = process::capture(command, timeoutMs);
+    Result<process::Captured> result;
+    m_context.runner->providers().run(command, [&](const process::Command &one) {
+        result = process::capture(one, timeoutMs);
+        return result && result->exitCode == 0;
+    });
     if (!result)
         return std::unexpected(result.error());
     if (result->exitCode == 0)

@@ -11,7 +11,7 @@
 #include "core/lifecycle/appliedstate.h"
 #include "workers/files/atomic.h"
 #include "workers/files/largefile.h"
-#include "workers/process/command.h"
+#include "workers/providers/reuse.h"
 #include "workers/runs/planinputs.h"
 #include "workers/runs/say.h"
 
@@ -78,7 +78,7 @@ Result<QByteArray> show(const GateRequest &request)
     const QString name = plan.fileName();
     command.arguments = {u"show"_s, u"-json"_s, name.startsWith(u'-') ? u"./"_s + name : name};
     command.folder = plan.absolutePath();
-    return process::output(command, showTimeout, u"gate.show"_s);
+    return providers::ProviderReuse().output(command, showTimeout, u"gate.show"_s);
 }
 
 // An encrypted plan hides its state. The backend's will do, because OpenTofu applies no plan that was made from another.

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/runs/runningstep.h"
 
+#include "workers/providers/applyhost.h"
+
 using namespace Qt::StringLiterals;
 
 namespace csis::runs {
@@ -23,7 +25,7 @@ RunningStep::RunningStep(PlannedStep step, Events &events, Console console,
     });
 }
 
-void RunningStep::start(const QString &logPath, int quietMs)
+void RunningStep::start(const QString &logPath, int quietMs, providers::ProviderReuse &reuse)
 {
     m_log.setFileName(logPath);
     if (m_log.open(QIODevice::WriteOnly | QIODevice::Truncate)) {
@@ -41,7 +43,44 @@ void RunningStep::start(const QString &logPath, int quietMs)
     // An apply that is killed loses track of what it was creating, so only the user escalates a stop.
     if (m_step.kind == events::StepKind::Apply)
         m_process.setPatience(process::unlimitedPatience, process::unlimitedPatience);
+    m_process.start(reusingProvider(reuse));
+}
+
+process::Command RunningStep::reusingProvider(providers::ProviderReuse &reuse)
+{
+    process::Command command = m_step.process;
+    const bool isApply = m_step.kind == events::StepKind::Apply;
+    if (isApply && reuse.isSandbox())
+        return providers::hostedApply(command).value_or(command);
+    Result<providers::Attachment> attachment = reuse.attach(command, command.program);
+    if (attachment) {
+        command.environment = m_attachment.emplace(std::move(*attachment)).environment();
+        m_log.write("# The provider is reused.\n");
+    } else if (attachment.error().id != "reuse.command"_L1 &&
+               (isApply || m_step.kind == events::StepKind::Plan)) {
+        m_log.write("# The provider is not reused: " + attachment.error().message.toUtf8() + '\n');
+    }
+    return command;
+}
+
+void RunningStep::stop()
+{
+    m_isStopping = true;
+    m_process.stop();
+}
+
+bool RunningStep::restartWithoutReuse(const process::Outcome &outcome)
+{
+    const std::optional<providers::Attachment> attachment = std::exchange(m_attachment, std::nullopt);
+    if (!attachment || outcome.ok() || m_isStopping)
+        return false;
+    const std::optional<Error> cause = attachment->failureCause();
+    if (!cause)
+        return false;
+    show(process::Stream::Err,
+         m_err.take(tr("Provider reuse failed: %1. Trying again without it.").arg(cause->message) + u'\n'));
     m_process.start(m_step.process);
+    return true;
 }
 
 void RunningStep::show(process::Stream stream, const QString &text)
@@ -74,6 +113,8 @@ void RunningStep::reportSilence()
 void RunningStep::finish(process::Outcome outcome)
 {
     using enum process::Outcome::Kind;
+    if (restartWithoutReuse(outcome))
+        return;
     m_quiet.stop();
     show(process::Stream::Out, m_out.rest());
     show(process::Stream::Err, m_err.rest());

@@ -21,8 +21,8 @@ public:
     RunningStep(PlannedStep step, Events &events, Console console,
                 const std::shared_ptr<const secrets::Opened> &opened, bool buffered);
 
-    void start(const QString &logPath, int quietMs);
-    void stop() { m_process.stop(); }
+    void start(const QString &logPath, int quietMs, providers::ProviderReuse &reuse);
+    void stop();
 
 Q_SIGNALS:
     /// `reason` is empty when the command exited by itself.
@@ -31,6 +31,8 @@ Q_SIGNALS:
 private:
     void show(process::Stream stream, const QString &text);
     void reportSilence();
+    process::Command reusingProvider(providers::ProviderReuse &reuse);
+    bool restartWithoutReuse(const process::Outcome &outcome);
     void finish(process::Outcome outcome);
 
     PlannedStep m_step;
@@ -44,6 +46,8 @@ private:
     QFile m_log;
     QTimer m_quiet;
     QElapsedTimer m_silence;
+    std::optional<providers::Attachment> m_attachment;
+    bool m_isStopping = false;
     process::Process m_process;
 };
 

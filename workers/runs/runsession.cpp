@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/runs/runsession.h"
 
+#include "workers/runs/targetkind.h"
 #include <QCoreApplication>
 
 using namespace Qt::StringLiterals;
@@ -18,6 +19,7 @@ void RunSession::start(RunFolder runFolder, events::RunStarted started)
         events.add(std::move(*file));
     runner = std::make_unique<StepRunner>(events, *folder, console);
     runner->setOpened(opened);
+    runner->providers().setSandbox(started.target.kind == targetName(Target::Sandbox));
     started.folder = folder->path();
     started.pid = QCoreApplication::applicationPid();
     events.send(started);

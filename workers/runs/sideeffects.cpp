@@ -13,6 +13,7 @@
 #include "workers/files/atomic.h"
 #include "workers/files/system.h"
 #include "workers/process/command.h"
+#include "workers/providers/reuse.h"
 #include "workers/runs/accountcheck.h"
 #include "workers/runs/applycheck.h"
 #include "workers/runs/planinputs.h"
@@ -54,9 +55,10 @@ private:
         QFile::remove(sideEffectsFile);
         const process::Command show{
             m_request.tool, {u"show"_s, u"-json"_s, u"tfplan"_s}, QDir::currentPath()};
-        const Result<QByteArray> json = m_request.planJson.isEmpty()
-                                            ? process::output(show, showTimeoutMs, u"gate.show"_s)
-                                            : contentsOf(m_request.planJson);
+        const Result<QByteArray> json =
+            m_request.planJson.isEmpty()
+                ? providers::ProviderReuse().output(show, showTimeoutMs, u"gate.show"_s)
+                : contentsOf(m_request.planJson);
         if (!json)
             return std::unexpected(json.error());
         const QJsonObject plan = QJsonDocument::fromJson(*json).object();

@@ -48,7 +48,7 @@ QList<process::Outcome> StepRunner::runAll(const QList<PlannedStep> &steps)
         });
         ++active;
         begin(steps[i]);
-        running.start(m_folder.log(steps[i].id), m_quiet);
+        running.start(m_folder.log(steps[i].id), m_quiet, m_providers);
         while (active == parallelSteps)
             loop.exec();
     }

@@ -4,6 +4,7 @@
 
 #include "core/lifecycle/emission.h"
 #include "workers/process/process.h"
+#include "workers/providers/reuse.h"
 #include "workers/runs/concealer.h"
 #include "workers/runs/events.h"
 #include "workers/runs/runfolder.h"
@@ -38,6 +39,8 @@ public:
     /// What no log, event or console may show of the tree's encrypted values.
     void setOpened(std::shared_ptr<const secrets::Opened> opened) { m_opened = std::move(opened); }
 
+    providers::ProviderReuse &providers() { return m_providers; }
+
     /// Runs one step to its end. What did not start counts as exit 127.
     process::Outcome run(const PlannedStep &step);
     /// Runs independent commands, up to four at a time, and returns their outcomes in the same order.
@@ -63,6 +66,7 @@ private:
     const RunFolder &m_folder;
     Console m_console;
     std::shared_ptr<const secrets::Opened> m_opened;
+    providers::ProviderReuse m_providers;
     int m_quiet = 60000;
     bool m_stopped = false;
 };

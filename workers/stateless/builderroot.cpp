@@ -127,11 +127,13 @@ Result<void> BuilderRoot::plan()
                            "or apply them with the old backend first."));
     const QByteArray saved = plannedFile(EstatePlanner::planFile);
     return write(terraform::statelessStateFile, m_planner->workspace().state())
-        .and_then([&] { return write(QLatin1StringView(markersFile), plannedFile(QLatin1StringView(markersFile))); })
+        .and_then([&] {
+            return write(QLatin1StringView(markersFile), plannedFile(QLatin1StringView(markersFile)));
+        })
         .and_then([&] { return write(pendingFile, planned->pending.encode()); })
         .and_then([&] {
             return planned->estate.hasChanges() ? Result<void>()
-                                         : writeOutputs(gate::planMember(saved, "tfstate"));
+                                                : writeOutputs(gate::planMember(saved, "tfstate"));
         })
         .and_then([&] { return write(u"tfplan"_s, saved); });
 }
@@ -158,6 +160,7 @@ Result<void> BuilderRoot::apply(const std::function<void(const QString &)> &outp
         {superSafeName(m_request.builder), m_runtime->region, m_runtime->credentials.profileName}};
     EstateAccess access(*request, m_reporter);
     Tool tool(request->tool, request->environment, request->root);
+    tool.providers().setSandbox(request->isSandbox);
     m_stop = [&] {
         access.stop();
         tool.stop();
@@ -189,8 +192,9 @@ Result<void> BuilderRoot::refreshOutputs()
         return {};
     // The outputs of a plan with changes describe the future.
     return discover(estateRequest().transform(keepingEverything)).and_then([this](const EstatePlan &planned) {
-        return writeOutputs(planned.estate.hasChanges() ? m_planner->exportState()
-                                                 : gate::planMember(plannedFile(EstatePlanner::planFile), "tfstate"));
+        return writeOutputs(planned.estate.hasChanges()
+                                ? m_planner->exportState()
+                                : gate::planMember(plannedFile(EstatePlanner::planFile), "tfstate"));
     });
 }
 

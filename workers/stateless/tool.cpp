@@ -41,6 +41,13 @@ process::Command Tool::command(const QStringList &arguments) const
 Tool::Ended Tool::run(const QStringList &arguments, const std::function<void(const QString &)> &show)
 {
     Ended ended;
+    m_providers.run(command(arguments), [&](const process::Command &one) { return (ended = runOnce(one, show)).ok(); });
+    return ended;
+}
+
+Tool::Ended Tool::runOnce(const process::Command &command, const std::function<void(const QString &)> &show)
+{
+    Ended ended;
     if (m_stopped) {
         ended.outcome.kind = process::Outcome::Kind::Stopped;
         return ended;
@@ -56,9 +63,9 @@ Tool::Ended Tool::run(const QStringList &arguments, const std::function<void(con
         loop.quit();
     });
     // An apply that is killed loses track of what it was creating, so only the user escalates a stop.
-    if (arguments.startsWith(u"apply"_s))
+    if (command.arguments.startsWith(u"apply"_s))
         m_process.setPatience(process::unlimitedPatience, process::unlimitedPatience);
-    m_process.start(command(arguments));
+    m_process.start(command);
     loop.exec();
     disconnect(printed);
     disconnect(finished);
@@ -73,7 +80,7 @@ Tool::Ended Tool::ask(const QStringList &arguments)
 
 Result<QByteArray> Tool::plan(const QString &file) const
 {
-    const auto shown = [&] { return process::output(command({u"show"_s, u"-json"_s, file}), showTimeout, u"stateless.tool"_s); };
+    const auto shown = [&] { return m_providers.output(command({u"show"_s, u"-json"_s, file}), showTimeout, u"stateless.tool"_s); };
     const Result<QByteArray> json = shown();
     return json || !lacksProvider(json.error().message) ? json : shown();
 }
@@ -81,8 +88,12 @@ Result<QByteArray> Tool::plan(const QString &file) const
 Result<QJsonValue> Tool::evaluate(const QByteArray &expression, const QStringList &arguments) const
 {
     // Base64 avoids the console's own quoting.
-    const Result<process::Captured> console = process::capture(command(QStringList{u"console"_s, u"-no-color"_s} + arguments), showTimeout, {},
-                                                               "nonsensitive(sensitive(base64encode(jsonencode([" + expression + "]))))\n");
+    const QByteArray input = "nonsensitive(sensitive(base64encode(jsonencode([" + expression + "]))))\n";
+    Result<process::Captured> console;
+    m_providers.run(command(QStringList{u"console"_s, u"-no-color"_s} + arguments), [&](const process::Command &one) {
+        console = process::capture(one, showTimeout, {}, input);
+        return console && console->exitCode == 0;
+    });
     if (!console)
         return std::unexpected(console.error());
     for (const QByteArray &line : console->out.split('\n')) {

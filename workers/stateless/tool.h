@@ -3,6 +3,7 @@
 #pragma once
 
 #include "workers/process/process.h"
+#include "workers/providers/reuse.h"
 
 #include <QJsonValue>
 
@@ -38,11 +39,15 @@ public:
     bool isStopped() const { return m_stopped; }
 
     process::Command command(const QStringList &arguments) const;
+    providers::ProviderReuse &providers() { return m_providers; }
 
 private:
+    Ended runOnce(const process::Command &command, const std::function<void(const QString &)> &show);
+
     QString m_program;
     QProcessEnvironment m_environment;
     QString m_folder;
+    mutable providers::ProviderReuse m_providers;
     process::Process m_process;
     bool m_stopped = false;
 };
