@@ -639,10 +639,6 @@
         <translation>--profile, --user und --ssh-key erfordern die Vorlage standard-aws oder standard-aws-posix</translation>
     </message>
     <message>
-        <source>--region and --vpc require --profile</source>
-        <translation>--region und --vpc erfordern --profile</translation>
-    </message>
-    <message>
         <source>Using account %1, region %2, %3. Next, run `cs-image-system bootstrap` in that directory.</source>
         <translation>Verwendet werden Konto %1, Region %2, %3. Führen Sie nun in diesem Verzeichnis `cs-image-system bootstrap` aus.</translation>
     </message>
@@ -763,18 +759,6 @@
         <translation>Bestand %1: %2 zu erstellen, %3 zu ändern, %4 zu ersetzen, %5 zu löschen.</translation>
     </message>
     <message>
-        <source>To destroy it, pass --allow-destroy &apos;%1&apos;.</source>
-        <translation>Zum Löschen geben Sie --allow-destroy &apos;%1&apos; an.</translation>
-    </message>
-    <message>
-        <source>If someone else manages it, pass --foreign &apos;%1&apos;.</source>
-        <translation>Wird die Ressource von anderen verwaltet, geben Sie --foreign &apos;%1&apos; an.</translation>
-    </message>
-    <message>
-        <source>If you renamed it, run: stateless mv &apos;%1&apos; &apos;%2&apos;</source>
-        <translation>Nach einer Umbenennung führen Sie aus: stateless mv &apos;%1&apos; &apos;%2&apos;</translation>
-    </message>
-    <message>
         <source>mv needs the old and the new address</source>
         <translation>mv braucht die alte und die neue Adresse</translation>
     </message>
@@ -789,18 +773,6 @@
     <message>
         <source>Exported %1 resources to %2. Load it with `tofu state push`; the next apply removes the ownership tags.</source>
         <translation>%1 Ressourcen nach %2 exportiert. Laden Sie die Datei mit `tofu state push`; das nächste Anwenden entfernt die Besitz-Tags.</translation>
-    </message>
-    <message>
-        <source>%1 may only change ownership tags, but this plan does more. Apply or revert the other changes first.</source>
-        <translation>%1 darf nur Besitz-Tags ändern, dieser Plan tut aber mehr. Wenden Sie die anderen Änderungen zuerst an oder nehmen Sie sie zurück.</translation>
-    </message>
-    <message>
-        <source>The plan differs from the approved plan:</source>
-        <translation>Der Plan weicht vom genehmigten Plan ab:</translation>
-    </message>
-    <message>
-        <source>stateless: no resource is tagged as %1</source>
-        <translation>stateless: keine Ressource ist als %1 markiert</translation>
     </message>
     <message>
         <source>Apply these changes? Enter &apos;yes&apos; to continue.</source>
@@ -1019,12 +991,240 @@
   4. old.tfstate löschen, da die Datei Geheimnisse enthält.</translation>
     </message>
     <message>
-        <source>If you renamed the module, run: stateless mv &apos;%1&apos; &apos;%2&apos;</source>
-        <translation>Wenn Sie das Modul umbenannt haben, führen Sie aus: stateless mv &apos;%1&apos; &apos;%2&apos;</translation>
-    </message>
-    <message>
         <source>Resources of estate %2: %1</source>
         <translation>Ressourcen des Bestands %2: %1</translation>
+    </message>
+    <message>
+        <source>Error: --no-dry-run cannot override an earlier --dry-run. Remove one of them.</source>
+        <translation>Fehler: --no-dry-run kann ein früheres --dry-run nicht aufheben. Entfernen Sie eine der beiden Optionen.</translation>
+    </message>
+    <message>
+        <source>Error: the option before --dry-run needs a value.</source>
+        <translation>Fehler: Die Option vor --dry-run braucht einen Wert.</translation>
+    </message>
+    <message>
+        <source>Apply this plan to account %1 in %2?</source>
+        <translation>Diesen Plan auf Konto %1 in %2 anwenden?</translation>
+    </message>
+    <message>
+        <source>Same as --plan.</source>
+        <translation>Wie --plan.</translation>
+    </message>
+    <message>
+        <source>Same as --print.</source>
+        <translation>Wie --print.</translation>
+    </message>
+    <message>
+        <source>It records the result, which allows the apply. Pass the output of `tofu show -json` instead.</source>
+        <translation>Der Befehl speichert das Ergebnis, das das Anwenden erlaubt. Übergeben Sie stattdessen die Ausgabe von `tofu show -json`.</translation>
+    </message>
+    <message>
+        <source>Omit it to add the AMI to meta-state, which changes nothing in AWS.</source>
+        <translation>Ohne die Option wird das AMI in den Meta-Zustand eingetragen; in AWS ändert sich dabei nichts.</translation>
+    </message>
+    <message>
+        <source>To look at a template, create the project in a temporary directory.</source>
+        <translation>Um eine Vorlage anzusehen, legen Sie das Projekt in einem temporären Verzeichnis an.</translation>
+    </message>
+    <message>
+        <source>`plan` lists the storages that an apply would unmount.</source>
+        <translation>`plan` listet die Speicher auf, die beim Anwenden ausgehängt würden.</translation>
+    </message>
+    <message>
+        <source>`verify assert` reports the last recorded result.</source>
+        <translation>`verify assert` meldet das zuletzt gespeicherte Ergebnis.</translation>
+    </message>
+    <message>
+        <source>To leave the project as it is, omit it and pass a temporary directory as the destination.</source>
+        <translation>Damit das Projekt unverändert bleibt, lassen Sie die Option weg und geben ein temporäres Verzeichnis als Ziel an.</translation>
+    </message>
+    <message>
+        <source>`state query` shows which recorded instances no longer exist.</source>
+        <translation>`state query` zeigt, welche erfassten Instanzen nicht mehr existieren.</translation>
+    </message>
+    <message>
+        <source>Omit it to change only the pin, and then run `plan` to see the effect.</source>
+        <translation>Ohne die Option ändert sich nur die Bindung; `plan` zeigt danach die Auswirkung.</translation>
+    </message>
+    <message>
+        <source>Omit it to record the release in meta-state, which changes nothing in AWS.</source>
+        <translation>Ohne die Option wird die Freigabe im Meta-Zustand vermerkt; in AWS ändert sich dabei nichts.</translation>
+    </message>
+    <message>
+        <source>Only lists the builds, which is the default. Use --no-dry-run to delete them.</source>
+        <translation>Listet die Builds nur auf; das ist die Voreinstellung. Mit --no-dry-run werden sie gelöscht.</translation>
+    </message>
+    <message>
+        <source>`state query` lists the unrecorded resources.</source>
+        <translation>`state query` listet die nicht erfassten Ressourcen auf.</translation>
+    </message>
+    <message>
+        <source>`explain KIND:NAME` lists the entries that refer to the name.</source>
+        <translation>`explain KIND:NAME` listet die Einträge auf, die auf den Namen verweisen.</translation>
+    </message>
+    <message>
+        <source>Omit it to only schedule the replacement. `plan` then shows it, and --cancel undoes it.</source>
+        <translation>Ohne die Option wird das Ersetzen nur vorgemerkt. `plan` zeigt es dann, und --cancel nimmt es zurück.</translation>
+    </message>
+    <message>
+        <source>Writes the generated files, but plans, applies and records nothing.</source>
+        <translation>Schreibt die erzeugten Dateien, plant, ändert und erfasst aber nichts.</translation>
+    </message>
+    <message>
+        <source>`sandbox status` shows whether the emulator is running.</source>
+        <translation>`sandbox status` zeigt, ob der Emulator läuft.</translation>
+    </message>
+    <message>
+        <source>`state query --target sandbox` checks the resources that the sandbox has now.</source>
+        <translation>`state query --target sandbox` prüft die Ressourcen, die die Sandbox jetzt hat.</translation>
+    </message>
+    <message>
+        <source>Omit it to move the records. The original files are backed up first.</source>
+        <translation>Ohne die Option werden die Einträge verschoben. Die ursprünglichen Dateien werden vorher gesichert.</translation>
+    </message>
+    <message>
+        <source>To see the result first, run it on a copy of the file.</source>
+        <translation>Um das Ergebnis vorher zu sehen, führen Sie den Befehl mit einer Kopie der Datei aus.</translation>
+    </message>
+    <message>
+        <source>To print a value without editing the file, pass the value itself.</source>
+        <translation>Um einen Wert auszugeben, ohne die Datei zu ändern, übergeben Sie den Wert selbst.</translation>
+    </message>
+    <message>
+        <source>the value on the command line, and reads standard input</source>
+        <translation>den Wert in der Befehlszeile und liest die Standardeingabe</translation>
+    </message>
+    <message>
+        <source>Reports what would change without writing.</source>
+        <translation>Meldet, was sich ändern würde, ohne zu schreiben.</translation>
+    </message>
+    <message>
+        <source>`preflight` shows which tools are missing.</source>
+        <translation>`preflight` zeigt, welche Werkzeuge fehlen.</translation>
+    </message>
+    <message>
+        <source>`plan` lists the side effects of an apply.</source>
+        <translation>`plan` listet die Nebenwirkungen des Anwendens auf.</translation>
+    </message>
+    <message>
+        <source>This was a dry run. Nothing was applied.</source>
+        <translation>Dies war ein Probelauf. Es wurde nichts angewendet.</translation>
+    </message>
+    <message>
+        <source>Shows the plan and the gate result, and stops.</source>
+        <translation>Zeigt den Plan und das Ergebnis des Gates und hält dann an.</translation>
+    </message>
+    <message>
+        <source>`stateless plan` finds the same resources without writing a state.</source>
+        <translation>`stateless plan` findet dieselben Ressourcen, ohne einen Zustand zu schreiben.</translation>
+    </message>
+    <message>
+        <source>the extra argument &apos;%1&apos;</source>
+        <translation>das zusätzliche Argument „%1“</translation>
+    </message>
+    <message>
+        <source>--root-dir (the root module is an argument, and defaults to the current directory)</source>
+        <translation>--root-dir (das Root-Modul ist ein Argument; Voreinstellung ist das aktuelle Verzeichnis)</translation>
+    </message>
+    <message>
+        <source>`plan` shows what an apply would change.</source>
+        <translation>`plan` zeigt, was das Anwenden ändern würde.</translation>
+    </message>
+    <message>
+        <source>`validate` reports the states that need a migration.</source>
+        <translation>`validate` meldet die Zustände, die migriert werden müssen.</translation>
+    </message>
+    <message>
+        <source>Omit it to only schedule the restore, and then run `plan` to see the effect.</source>
+        <translation>Ohne die Option wird die Wiederherstellung nur vorgemerkt; `plan` zeigt danach die Auswirkung.</translation>
+    </message>
+    <message>
+        <source>Only prints the differences, even with --write.</source>
+        <translation>Gibt nur die Unterschiede aus, auch mit --write.</translation>
+    </message>
+    <message>
+        <source>known after the apply</source>
+        <translation>nach dem Anwenden bekannt</translation>
+    </message>
+    <message>
+        <source>sensitive</source>
+        <translation>vertraulich</translation>
+    </message>
+    <message>
+        <source> (forces a replacement)</source>
+        <translation> (erzwingt Ersetzung)</translation>
+    </message>
+    <message>
+        <source>To destroy it, pass --allow-destroy %1.</source>
+        <translation>Um die Ressource zu löschen, geben Sie --allow-destroy %1 an.</translation>
+    </message>
+    <message>
+        <source>If someone else manages it, pass --foreign %1.</source>
+        <translation>Wenn jemand anderes sie verwaltet, geben Sie --foreign %1 an.</translation>
+    </message>
+    <message>
+        <source>If you renamed it, run: stateless mv %1 %2</source>
+        <translation>Wenn Sie sie umbenannt haben, führen Sie aus: stateless mv %1 %2</translation>
+    </message>
+    <message>
+        <source>If you renamed the module, run: stateless mv %1 %2</source>
+        <translation>Wenn Sie das Modul umbenannt haben, führen Sie aus: stateless mv %1 %2</translation>
+    </message>
+    <message>
+        <source>--json and --events - both use standard output. Write the events to a file.</source>
+        <translation>--json und --events - verwenden beide die Standardausgabe. Schreiben Sie die Ereignisse in eine Datei.</translation>
+    </message>
+    <message>
+        <source>creating</source>
+        <translation>wird erstellt:</translation>
+    </message>
+    <message>
+        <source>updating</source>
+        <translation>wird geändert:</translation>
+    </message>
+    <message>
+        <source>destroying</source>
+        <translation>wird gelöscht:</translation>
+    </message>
+    <message>
+        <source>importing</source>
+        <translation>wird importiert:</translation>
+    </message>
+    <message>
+        <source>created</source>
+        <translation>erstellt:</translation>
+    </message>
+    <message>
+        <source>updated</source>
+        <translation>geändert:</translation>
+    </message>
+    <message>
+        <source>destroyed</source>
+        <translation>gelöscht:</translation>
+    </message>
+    <message>
+        <source>imported</source>
+        <translation>importiert:</translation>
+    </message>
+    <message>
+        <source>not finished: %1</source>
+        <translation>nicht abgeschlossen: %1</translation>
+    </message>
+    <message>
+        <source>Error: `%1` does not support --dry-run, so nothing was done. %2</source>
+        <translation>Fehler: `%1` unterstützt --dry-run nicht, daher wurde nichts getan. %2</translation>
+    </message>
+    <message>
+        <source>%1 (an option of %2)</source>
+        <translation>%1 (eine Option von %2)</translation>
+    </message>
+    <message>
+        <source>warning: `%1` ignores %2</source>
+        <translation>Warnung: `%1` ignoriert %2</translation>
+    </message>
+    <message>
+        <source>Error: `%1` would ignore %2, so nothing was done. Remove it to run the command anyway.</source>
+        <translation>Fehler: `%1` würde %2 ignorieren, daher wurde nichts getan. Entfernen Sie die Angabe, um den Befehl trotzdem auszuführen.</translation>
     </message>
 </context>
 <context>
@@ -1456,10 +1656,6 @@
 <context>
     <name>csis::desk</name>
     <message>
-        <source>The plan is too large to be shown here</source>
-        <translation>Der Plan ist zu groß, um hier gezeigt zu werden</translation>
-    </message>
-    <message>
         <source>%1 at %2</source>
         <translation>%1 unter %2</translation>
     </message>
@@ -1601,6 +1797,81 @@
     </message>
 </context>
 <context>
+    <name>csis::desk::GateReview</name>
+    <message>
+        <source>Allowed by the gate: %1</source>
+        <translation>Vom Gate erlaubt: %1</translation>
+    </message>
+    <message>
+        <source>Moved from %1</source>
+        <translation>Verschoben von %1</translation>
+    </message>
+    <message>
+        <source>This object is left over from an earlier replacement.</source>
+        <translation>Dieses Objekt ist von einer früheren Ersetzung übrig.</translation>
+    </message>
+    <message>
+        <source>Consequence: %1</source>
+        <translation>Folge: %1</translation>
+    </message>
+    <message>
+        <source>Side effect: %1</source>
+        <translation>Nebenwirkung: %1</translation>
+    </message>
+    <message>
+        <source>The gate blocked the plan of %1</source>
+        <translation>Das Gate hat den Plan von %1 blockiert</translation>
+    </message>
+    <message>
+        <source>The gate could not evaluate the plan of %1</source>
+        <translation>Das Gate konnte den Plan von %1 nicht auswerten</translation>
+    </message>
+    <message>
+        <source>AWS cannot change `%1` in place, so storage %2 would be re-created empty. Revert the edit, or declare a new storage and copy the data to it.</source>
+        <translation>AWS kann `%1` nicht nachträglich ändern, daher würde Speicher %2 leer neu erstellt. Nehmen Sie die Änderung zurück oder deklarieren Sie einen neuen Speicher und kopieren Sie die Daten dorthin.</translation>
+    </message>
+    <message>
+        <source>If you renamed it, run: `cs-image-system stateless mv %1 %2`</source>
+        <translation>Wenn Sie sie umbenannt haben, führen Sie aus: `cs-image-system stateless mv %1 %2`</translation>
+    </message>
+    <message>
+        <source>Remove it from the root module, or use a version that supports it. This block cannot be overridden.</source>
+        <translation>Entfernen Sie es aus dem Root-Modul oder verwenden Sie eine Version, die es unterstützt. Diese Blockierung lässt sich nicht übergehen.</translation>
+    </message>
+    <message>
+        <source>The plan step failed, or the root module changed afterwards. Run again.</source>
+        <translation>Das Planen ist fehlgeschlagen, oder das Root-Modul wurde danach geändert. Wiederholen Sie den Lauf.</translation>
+    </message>
+    <message>
+        <source>Allow this change: %1 (%2)</source>
+        <translation>Diese Änderung erlauben: %1 (%2)</translation>
+    </message>
+    <message>
+        <source>Allow destroying %1</source>
+        <translation>Löschen von %1 erlauben</translation>
+    </message>
+    <message>
+        <source>Leave %1 to someone else</source>
+        <translation>%1 anderen überlassen</translation>
+    </message>
+    <message>
+        <source>Adopt %1 as %2</source>
+        <translation>%1 als %2 übernehmen</translation>
+    </message>
+    <message>
+        <source>Replace instance %1…</source>
+        <translation>Instanz %1 ersetzen …</translation>
+    </message>
+    <message>
+        <source>Edit %1</source>
+        <translation>%1 bearbeiten</translation>
+    </message>
+    <message>
+        <source>Confirm that %1 is unmounted from %2…</source>
+        <translation>Bestätigen, dass %1 auf %2 ausgehängt ist …</translation>
+    </message>
+</context>
+<context>
     <name>csis::desk::MapGraph</name>
     <message>
         <source>Externally managed</source>
@@ -1642,26 +1913,6 @@
 <context>
     <name>csis::desk::ReviewBuilder</name>
     <message>
-        <source>Allowed by the gate: %1</source>
-        <translation>Vom Gate erlaubt: %1</translation>
-    </message>
-    <message>
-        <source>Moved from %1</source>
-        <translation>Verschoben von %1</translation>
-    </message>
-    <message>
-        <source>Consequence: %1</source>
-        <translation>Folge: %1</translation>
-    </message>
-    <message>
-        <source>AWS cannot change `%1` in place, so storage %2 would be re-created empty. Revert the edit, or declare a new storage and copy the data to it.</source>
-        <translation>AWS kann `%1` nicht nachträglich ändern, daher würde Speicher %2 leer neu erstellt. Nehmen Sie die Änderung zurück oder deklarieren Sie einen neuen Speicher und kopieren Sie die Daten dorthin.</translation>
-    </message>
-    <message>
-        <source>Allow this change: %1 (%2)</source>
-        <translation>Diese Änderung erlauben: %1 (%2)</translation>
-    </message>
-    <message>
         <source>This run needs a decision</source>
         <translation>Dieser Lauf braucht eine Entscheidung</translation>
     </message>
@@ -1670,32 +1921,8 @@
         <translation>Schritt „%1“ von %2 ist mit Exit-Code %3 fehlgeschlagen</translation>
     </message>
     <message>
-        <source>Confirm that %1 is unmounted from %2…</source>
-        <translation>Bestätigen, dass %1 auf %2 ausgehängt ist …</translation>
-    </message>
-    <message>
         <source>The process exited without reporting a result.</source>
         <translation>Der Prozess endete, ohne ein Ergebnis zu melden.</translation>
-    </message>
-    <message>
-        <source>Side effect: %1</source>
-        <translation>Nebenwirkung: %1</translation>
-    </message>
-    <message>
-        <source>The gate blocked the plan of %1</source>
-        <translation>Das Gate hat den Plan von %1 blockiert</translation>
-    </message>
-    <message>
-        <source>The gate could not evaluate the plan of %1</source>
-        <translation>Das Gate konnte den Plan von %1 nicht auswerten</translation>
-    </message>
-    <message>
-        <source>Replace instance %1…</source>
-        <translation>Instanz %1 ersetzen …</translation>
-    </message>
-    <message>
-        <source>Edit %1</source>
-        <translation>%1 bearbeiten</translation>
     </message>
     <message>
         <source>%1 (needs %2 to be applied first)</source>
@@ -1732,6 +1959,22 @@
     <message>
         <source>The run failed</source>
         <translation>Der Lauf ist fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>Its ownership tags are removed, and it stays in AWS.</source>
+        <translation>Ihre Besitz-Tags werden entfernt, und sie bleibt in AWS.</translation>
+    </message>
+    <message>
+        <source>Could not search %1 for resources to adopt: %2</source>
+        <translation>%1 konnte nicht nach übernehmbaren Ressourcen durchsucht werden: %2</translation>
+    </message>
+    <message>
+        <source>%1 would be created, although the similar %2 exists. You can adopt it instead.</source>
+        <translation>%1 würde erstellt, obwohl die ähnliche Ressource %2 existiert. Sie können sie stattdessen übernehmen.</translation>
+    </message>
+    <message>
+        <source>This estate has no resources yet. If the folder was applied before, with a state or under another estate name, this creates duplicates.</source>
+        <translation>Dieser Bestand hat noch keine Ressourcen. Wurde der Ordner schon mit einer Zustandsdatei oder unter einem anderen Bestandsnamen angewendet, entstehen Duplikate.</translation>
     </message>
 </context>
 <context>
@@ -1940,6 +2183,70 @@
         <source>Deployed resources</source>
         <translation>Bereitgestellte Ressourcen</translation>
     </message>
+    <message>
+        <source>Nothing is missing.</source>
+        <translation>Es fehlt nichts.</translation>
+    </message>
+    <message>
+        <source>There is nothing to apply, but see the notes.</source>
+        <translation>Es gibt nichts anzuwenden; beachten Sie aber die Hinweise.</translation>
+    </message>
+    <message>
+        <source>Done</source>
+        <translation>Fertig</translation>
+    </message>
+    <message>
+        <source>Not finished</source>
+        <translation>Nicht abgeschlossen</translation>
+    </message>
+    <message>
+        <source>Creating…</source>
+        <translation>Wird erstellt…</translation>
+    </message>
+    <message>
+        <source>Updating…</source>
+        <translation>Wird geändert…</translation>
+    </message>
+    <message>
+        <source>Destroying…</source>
+        <translation>Wird gelöscht…</translation>
+    </message>
+    <message>
+        <source>Importing…</source>
+        <translation>Wird importiert…</translation>
+    </message>
+    <message>
+        <source>Tool</source>
+        <translation>Werkzeug</translation>
+    </message>
+    <message>
+        <source>Plan digest</source>
+        <translation>Prüfsumme des Plans</translation>
+    </message>
+    <message>
+        <source>Fingerprint</source>
+        <translation>Fingerabdruck</translation>
+    </message>
+    <message>
+        <source>Guards</source>
+        <translation>Wächter</translation>
+    </message>
+    <message>
+        <source>none: only deletions were checked</source>
+        <translation>keine: nur Löschungen wurden geprüft</translation>
+    </message>
+    <message>
+        <source>May be destroyed</source>
+        <translation>Darf zerstört werden</translation>
+    </message>
+    <message>
+        <source>Unmounted</source>
+        <translation>Ausgehängt</translation>
+    </message>
+    <message>
+        <source>Notes</source>
+        <translation>Hinweise</translation>
+    </message>
 </context>
 <context>
     <name>csis::desk::StatelessOptions</name>
@@ -1954,33 +2261,6 @@
     <message>
         <source>Cannot open the folder %1. Check its path and permissions.</source>
         <translation>Der Ordner %1 lässt sich nicht öffnen. Prüfen Sie Pfad und Berechtigungen.</translation>
-    </message>
-</context>
-<context>
-    <name>csis::desk::StatelessPlan</name>
-    <message>
-        <source>create %1</source>
-        <translation>anlegen %1</translation>
-    </message>
-    <message>
-        <source>change %1</source>
-        <translation>ändern %1</translation>
-    </message>
-    <message>
-        <source>replace %1</source>
-        <translation>ersetzen %1</translation>
-    </message>
-    <message>
-        <source>destroy %1</source>
-        <translation>zerstören %1</translation>
-    </message>
-    <message>
-        <source>move %1</source>
-        <translation>verschieben %1</translation>
-    </message>
-    <message>
-        <source>release %1</source>
-        <translation>freigeben %1</translation>
     </message>
 </context>
 <context>
@@ -2643,501 +2923,6 @@
     <message>
         <source>%1 (default)</source>
         <translation>%1 (Vorgabe)</translation>
-    </message>
-</context>
-<context>
-    <name>csis::gate</name>
-    <message>
-        <source>The plan cannot be read: %1</source>
-        <translation>Der Plan kann nicht gelesen werden: %1</translation>
-    </message>
-    <message>
-        <source>The plan does not change %1</source>
-        <translation>Der Plan ändert %1 nicht</translation>
-    </message>
-</context>
-<context>
-    <name>csis::gate::BesideList</name>
-    <message numerus="yes">
-        <source>Imported: %n</source>
-        <translation>
-            <numerusform>Eingeführt: %n</numerusform>
-            <numerusform>Eingeführt: %n</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Moved: %n</source>
-        <translation>
-            <numerusform>Verschoben: %n</numerusform>
-            <numerusform>Verschoben: %n</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Changed outside: %n</source>
-        <translation>
-            <numerusform>Außerhalb geändert: %n</numerusform>
-            <numerusform>Außerhalb geändert: %n</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Copy</source>
-        <translation>Kopieren</translation>
-    </message>
-    <message numerus="yes">
-        <source>Deleted outside: %n</source>
-        <translation>
-            <numerusform>Extern gelöscht: %n</numerusform>
-            <numerusform>Extern gelöscht: %n</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Failed checks: %n</source>
-        <translation>
-            <numerusform>Fehlgeschlagene Prüfungen: %n</numerusform>
-            <numerusform>Fehlgeschlagene Prüfungen: %n</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Imports, moves, drift and checks</source>
-        <translation>Importe, Verschiebungen, Abweichungen und Prüfungen</translation>
-    </message>
-</context>
-<context>
-    <name>csis::gate::ChangeDetails</name>
-    <message>
-        <source>(secret)</source>
-        <translation>(geheim)</translation>
-    </message>
-    <message>
-        <source>Attribute</source>
-        <translation>Attribut</translation>
-    </message>
-    <message>
-        <source>Before</source>
-        <translation>Vorher</translation>
-    </message>
-    <message>
-        <source>After</source>
-        <translation>Nachher</translation>
-    </message>
-    <message>
-        <source>Attributes of the change</source>
-        <translation>Attribute der Änderung</translation>
-    </message>
-    <message>
-        <source>Copy</source>
-        <translation>Kopieren</translation>
-    </message>
-    <message>
-        <source>Moved from %1</source>
-        <translation>Verschoben von %1</translation>
-    </message>
-    <message>
-        <source>reading the plan…</source>
-        <translation>Plan wird gelesen …</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n attribute(s)</source>
-        <translation>
-            <numerusform>%n Attribut</numerusform>
-            <numerusform>%n Attribute</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Before:
-%1
-
-After:
-%2</source>
-        <translation>Vorher:
-%1
-
-Nachher:
-%2</translation>
-    </message>
-    <message>
-        <source>Loss: %1.</source>
-        <translation>Verlust: %1.</translation>
-    </message>
-    <message>
-        <source>Exposure: %1.</source>
-        <translation>Preisgabe: %1.</translation>
-    </message>
-    <message>
-        <source>Outage: %1.</source>
-        <translation>Ausfall: %1.</translation>
-    </message>
-    <message>
-        <source>Copy the change</source>
-        <translation>Die Änderung kopieren</translation>
-    </message>
-    <message>
-        <source>(known after apply)</source>
-        <translation>(nach dem Anwenden bekannt)</translation>
-    </message>
-    <message>
-        <source>To avoid this, revert the change. To allow it, run with --allow-change &apos;%1=%2&apos;</source>
-        <translation>Nehmen Sie die Änderung zurück, um das zu vermeiden, oder erlauben Sie sie mit --allow-change &apos;%1=%2&apos;</translation>
-    </message>
-    <message>
-        <source>Allowed: %1</source>
-        <translation>Erlaubt: %1</translation>
-    </message>
-    <message>
-        <source>Allowed: %1 (%2)</source>
-        <translation>Erlaubt: %1 (%2)</translation>
-    </message>
-    <message>
-        <source>Imported: this root module takes over an existing resource.</source>
-        <translation>Importiert: Dieses Root-Modul übernimmt eine vorhandene Ressource.</translation>
-    </message>
-    <message>
-        <source>This object is left over from an earlier replacement.</source>
-        <translation>Dieses Objekt ist von einer früheren Ersetzung übrig.</translation>
-    </message>
-    <message>
-        <source>To keep it: revert %1. AWS cannot change that in place, so the resource would be destroyed and re-created.</source>
-        <translation>Zum Behalten: Setzen Sie %1 zurück. AWS kann das nicht nachträglich ändern, daher würde die Ressource gelöscht und neu erstellt.</translation>
-    </message>
-    <message>
-        <source>To delete it: detach the storage from every instance, then remove its entry or set “state: destroyed”. For an EBS volume, “state: archived” keeps a snapshot. Then run again.</source>
-        <translation>Zum Löschen: Trennen Sie den Speicher von allen Instanzen und entfernen Sie seinen Eintrag oder setzen Sie „state: destroyed“. Bei einem EBS-Volume behält „state: archived“ einen Snapshot. Wiederholen Sie dann den Lauf.</translation>
-    </message>
-    <message>
-        <source>The gate never allows a replacement that loses data. Destroy the storage in one run and declare it again in the next.</source>
-        <translation>Das Gate erlaubt nie eine Ersetzung mit Datenverlust. Löschen Sie den Speicher in einem Lauf und deklarieren Sie ihn im nächsten erneut.</translation>
-    </message>
-    <message>
-        <source>To delete it: remove the storage from the instance&apos;s storages in a separate run, or remove the instance.</source>
-        <translation>Zum Löschen: Entfernen Sie den Speicher in einem eigenen Lauf aus storages der Instanz oder entfernen Sie die Instanz.</translation>
-    </message>
-    <message>
-        <source>To delete it: remove the instance&apos;s entry; its storages are kept. To replace it, choose Replace the instance.</source>
-        <translation>Zum Löschen: Entfernen Sie den Eintrag der Instanz; ihre Speicher bleiben erhalten. Zum Ersetzen wählen Sie „Instanz ersetzen“.</translation>
-    </message>
-    <message>
-        <source>To delete it: remove the entry that generates this resource. Nothing in the project requests this deletion.</source>
-        <translation>Zum Löschen: Entfernen Sie den Eintrag, der diese Ressource erzeugt. Nichts im Projekt fordert diese Löschung an.</translation>
-    </message>
-    <message>
-        <source>To allow it outside a run: cs-image-system gate-plan --planfile tfplan --allow-destroy &apos;%1&apos;</source>
-        <translation>Außerhalb eines Laufs erlauben: cs-image-system gate-plan --planfile tfplan --allow-destroy &apos;%1&apos;</translation>
-    </message>
-    <message>
-        <source>Show in YAML</source>
-        <translation>In YAML anzeigen</translation>
-    </message>
-    <message>
-        <source>Reason and advice</source>
-        <translation>Grund und Empfehlung</translation>
-    </message>
-    <message>
-        <source>Copy the advice and attributes</source>
-        <translation>Empfehlung und Attribute kopieren</translation>
-    </message>
-    <message>
-        <source>Full value</source>
-        <translation>Vollständiger Wert</translation>
-    </message>
-    <message>
-        <source>This attribute forces the replacement</source>
-        <translation>Dieses Attribut erzwingt die Ersetzung</translation>
-    </message>
-</context>
-<context>
-    <name>csis::gate::GateModel</name>
-    <message>
-        <source> (because of %1)</source>
-        <translation> (wegen %1)</translation>
-    </message>
-    <message>
-        <source>create</source>
-        <translation>anlegen</translation>
-    </message>
-    <message>
-        <source>change</source>
-        <translation>ändern</translation>
-    </message>
-    <message>
-        <source>replace</source>
-        <translation>ersetzen</translation>
-    </message>
-    <message>
-        <source>destroy</source>
-        <translation>zerstören</translation>
-    </message>
-    <message>
-        <source>move</source>
-        <translation>verschieben</translation>
-    </message>
-    <message>
-        <source>keep</source>
-        <translation>behalten</translation>
-    </message>
-    <message>
-        <source>destroys nothing</source>
-        <translation>zerstört nichts</translation>
-    </message>
-    <message>
-        <source>moved from %1</source>
-        <translation>verschoben von %1</translation>
-    </message>
-    <message>
-        <source>Action</source>
-        <translation>Aktion</translation>
-    </message>
-    <message>
-        <source>Address</source>
-        <translation>Adresse</translation>
-    </message>
-    <message>
-        <source>Why</source>
-        <translation>Warum</translation>
-    </message>
-    <message>
-        <source>Blocked: %1</source>
-        <translation>Blockiert: %1</translation>
-    </message>
-    <message>
-        <source>Blocked: replacing %1 was not requested</source>
-        <translation>Blockiert: Das Ersetzen von %1 wurde nicht angefordert</translation>
-    </message>
-    <message>
-        <source>Blocked: destroying %1 was not requested</source>
-        <translation>Blockiert: Das Löschen von %1 wurde nicht angefordert</translation>
-    </message>
-    <message>
-        <source>changed since the last apply</source>
-        <translation>seit dem letzten Anwenden geändert</translation>
-    </message>
-    <message>
-        <source>no longer exists</source>
-        <translation>existiert nicht mehr</translation>
-    </message>
-    <message>
-        <source>allowed</source>
-        <translation>erlaubt</translation>
-    </message>
-    <message>
-        <source>blocked</source>
-        <translation>blockiert</translation>
-    </message>
-    <message>
-        <source>Root module</source>
-        <translation>Root-Modul</translation>
-    </message>
-    <message>
-        <source>Allowed by</source>
-        <translation>Erlaubt durch</translation>
-    </message>
-</context>
-<context>
-    <name>csis::gate::GateView</name>
-    <message>
-        <source>Planned changes</source>
-        <translation>Geplante Änderungen</translation>
-    </message>
-    <message>
-        <source>Filter changes</source>
-        <translation>Änderungen filtern</translation>
-    </message>
-    <message>
-        <source>Copy</source>
-        <translation>Kopieren</translation>
-    </message>
-    <message>
-        <source>Not evaluated</source>
-        <translation>Nicht geprüft</translation>
-    </message>
-    <message>
-        <source>Out of date</source>
-        <translation>Veraltet</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n change(s)</source>
-        <translation>
-            <numerusform>%n Änderung</numerusform>
-            <numerusform>%n Änderungen</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Change</source>
-        <translation>Änderung</translation>
-    </message>
-    <message numerus="yes">
-        <source>Changes: %n</source>
-        <translation>
-            <numerusform>Änderungen: %n</numerusform>
-            <numerusform>Änderungen: %n</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>No plan has been evaluated yet</source>
-        <translation>Noch kein Plan ausgewertet</translation>
-    </message>
-    <message>
-        <source>The gate blocks any plan that destroys a resource unless you requested that deletion. Choose Plan to see its result.</source>
-        <translation>Das Gate blockiert jeden Plan, der eine Ressource ohne Ihren Auftrag löscht. Wählen Sie „Planen“, um das Ergebnis zu sehen.</translation>
-    </message>
-    <message>
-        <source>Gate result</source>
-        <translation>Gate-Ergebnis</translation>
-    </message>
-    <message>
-        <source>Only plans that pass the gate can be applied.</source>
-        <translation>Nur Pläne, die das Gate bestehen, lassen sich anwenden.</translation>
-    </message>
-    <message>
-        <source>Blocked</source>
-        <translation>Blockiert</translation>
-    </message>
-    <message>
-        <source>Passed</source>
-        <translation>Bestanden</translation>
-    </message>
-    <message numerus="yes">
-        <source>Root modules evaluated: %n.</source>
-        <translation>
-            <numerusform>Ausgewertete Root-Module: %n.</numerusform>
-            <numerusform>Ausgewertete Root-Module: %n.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Gate result: %1. %2</source>
-        <translation>Gate-Ergebnis: %1. %2</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n change(s) would destroy resources without your request.</source>
-        <translation>
-            <numerusform>%n Änderung würde Ressourcen ohne Ihren Auftrag löschen.</numerusform>
-            <numerusform>%n Änderungen würden Ressourcen ohne Ihren Auftrag löschen.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n change(s) would lose or expose data without an allow rule.</source>
-        <translation>
-            <numerusform>%n Änderung würde ohne Erlaubnis Daten vernichten oder offenlegen.</numerusform>
-            <numerusform>%n Änderungen würden ohne Erlaubnis Daten vernichten oder offenlegen.</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>csis::gate::VerdictRecord</name>
-    <message>
-        <source>Not evaluated</source>
-        <translation>Nicht geprüft</translation>
-    </message>
-    <message>
-        <source>Tool</source>
-        <translation>Werkzeug</translation>
-    </message>
-    <message>
-        <source>%1, version %2</source>
-        <translation>%1, Fassung %2</translation>
-    </message>
-    <message>
-        <source>no saved plan</source>
-        <translation>kein gesicherter Plan</translation>
-    </message>
-    <message>
-        <source>Fingerprint</source>
-        <translation>Fingerabdruck</translation>
-    </message>
-    <message>
-        <source>Guards</source>
-        <translation>Wächter</translation>
-    </message>
-    <message>
-        <source>%1, digest %2</source>
-        <translation>%1, Prüfsumme %2</translation>
-    </message>
-    <message>
-        <source>May be destroyed</source>
-        <translation>Darf zerstört werden</translation>
-    </message>
-    <message>
-        <source>nothing</source>
-        <translation>nichts</translation>
-    </message>
-    <message>
-        <source>Changes</source>
-        <translation>Änderungen</translation>
-    </message>
-    <message>
-        <source>%1 to create, %2 to change, %3 to replace, %4 to destroy, %5 unchanged</source>
-        <translation>%1 anzulegen, %2 zu ändern, %3 zu ersetzen, %4 zu zerstören, %5 unverändert</translation>
-    </message>
-    <message>
-        <source>Copy</source>
-        <translation>Kopieren</translation>
-    </message>
-    <message>
-        <source>Reason</source>
-        <translation>Grund</translation>
-    </message>
-    <message>
-        <source>What to do</source>
-        <translation>Was zu tun ist</translation>
-    </message>
-    <message>
-        <source>Passed</source>
-        <translation>Bestanden</translation>
-    </message>
-    <message>
-        <source>Blocked</source>
-        <translation>Blockiert</translation>
-    </message>
-    <message>
-        <source>Plan digest</source>
-        <translation>Prüfsumme des Plans</translation>
-    </message>
-    <message>
-        <source>none: only deletions were checked</source>
-        <translation>keine: nur Löschungen wurden geprüft</translation>
-    </message>
-    <message>
-        <source>Declared as removed</source>
-        <translation>Als entfernt deklariert</translation>
-    </message>
-    <message>
-        <source>Unmounted</source>
-        <translation>Ausgehängt</translation>
-    </message>
-    <message>
-        <source>Select a change to see how to keep the resource or authorize its deletion.</source>
-        <translation>Wählen Sie eine Änderung, um zu sehen, wie Sie die Ressource behalten oder ihre Löschung erlauben.</translation>
-    </message>
-    <message>
-        <source>Fix the cause of the failed check, or run with --allow-change &apos;%1=check&apos;</source>
-        <translation>Beheben Sie die Ursache der fehlgeschlagenen Prüfung oder verwenden Sie --allow-change &apos;%1=check&apos;</translation>
-    </message>
-    <message>
-        <source>Import the resource into the state. If it no longer exists, run with --allow-change &apos;%1=recreate&apos;</source>
-        <translation>Importieren Sie die Ressource in den Zustand. Existiert sie nicht mehr, verwenden Sie --allow-change &apos;%1=recreate&apos;</translation>
-    </message>
-    <message>
-        <source>Restore the state and plan again. This block cannot be overridden.</source>
-        <translation>Stellen Sie den Zustand wieder her und planen Sie erneut. Diese Blockierung lässt sich nicht übergehen.</translation>
-    </message>
-    <message>
-        <source>Remove it from the root module, or use a version that supports it. This block cannot be overridden.</source>
-        <translation>Entfernen Sie es aus dem Root-Modul oder verwenden Sie eine Version, die es unterstützt. Diese Blockierung lässt sich nicht übergehen.</translation>
-    </message>
-    <message>
-        <source>Unmount the storage first. If the instance is unreachable, use `unmount storage --confirm`. Then run again.</source>
-        <translation>Hängen Sie den Speicher zuerst aus. Ist die Instanz nicht erreichbar, verwenden Sie `unmount storage --confirm`. Wiederholen Sie dann den Lauf.</translation>
-    </message>
-    <message>
-        <source>The plan step failed, or the root module changed afterwards. Run again.</source>
-        <translation>Das Planen ist fehlgeschlagen, oder das Root-Modul wurde danach geändert. Wiederholen Sie den Lauf.</translation>
-    </message>
-    <message>
-        <source>Fix the reported error, or use a version that supports this plan format. Then run again.</source>
-        <translation>Beheben Sie den gemeldeten Fehler oder verwenden Sie eine Version, die dieses Planformat unterstützt. Wiederholen Sie dann den Lauf.</translation>
-    </message>
-    <message>
-        <source>Gate result of each root module</source>
-        <translation>Gate-Ergebnis jedes Root-Moduls</translation>
     </message>
 </context>
 <context>
@@ -5612,6 +5397,136 @@ Nachher:
     </message>
 </context>
 <context>
+    <name>csis::providers</name>
+    <message>
+        <source>the lock file does not select one release of the AWS provider with a checksum</source>
+        <translation>die Lock-Datei legt nicht genau eine Version des AWS-Providers mit Prüfsumme fest</translation>
+    </message>
+    <message>
+        <source>the provider&apos;s schema is malformed</source>
+        <translation>das Schema des Providers ist fehlerhaft</translation>
+    </message>
+    <message>
+        <source>this version of the provider does not allow its schema to be cached</source>
+        <translation>diese Version des Providers erlaubt nicht, sein Schema zwischenzuspeichern</translation>
+    </message>
+    <message>
+        <source>the provider has no type %1</source>
+        <translation>der Provider hat keinen Typ %1</translation>
+    </message>
+    <message>
+        <source>cannot determine how %1 uses the AWS provider</source>
+        <translation>es lässt sich nicht feststellen, wie %1 den AWS-Provider verwendet</translation>
+    </message>
+    <message>
+        <source>%1 may use another configuration of the AWS provider</source>
+        <translation>%1 verwendet möglicherweise eine andere Konfiguration des AWS-Providers</translation>
+    </message>
+    <message>
+        <source>%1 has a local-exec provisioner</source>
+        <translation>%1 hat einen local-exec-Provisioner</translation>
+    </message>
+    <message>
+        <source>the state has an unknown format</source>
+        <translation>der Zustand hat ein unbekanntes Format</translation>
+    </message>
+    <message>
+        <source>the state</source>
+        <translation>der Zustand</translation>
+    </message>
+    <message>
+        <source>the locked version %1 does not meet the constraint %2</source>
+        <translation>die festgelegte Version %1 erfüllt die Bedingung %2 nicht</translation>
+    </message>
+    <message>
+        <source>Provider reuse failed: %1. Run again, if necessary with CSIS_PROVIDER_REUSE=off.</source>
+        <translation>Die Wiederverwendung des Providers ist fehlgeschlagen: %1. Starten Sie den Lauf erneut, nötigenfalls mit CSIS_PROVIDER_REUSE=off.</translation>
+    </message>
+    <message>
+        <source>%1 is set</source>
+        <translation>%1 ist gesetzt</translation>
+    </message>
+    <message>
+        <source>%1 has development overrides</source>
+        <translation>%1 enthält dev_overrides</translation>
+    </message>
+    <message>
+        <source>CSIS_PROVIDER_REUSE is off</source>
+        <translation>CSIS_PROVIDER_REUSE ist ausgeschaltet</translation>
+    </message>
+    <message>
+        <source>%1 is not the OpenTofu or Terraform program itself</source>
+        <translation>%1 ist nicht das Programm OpenTofu oder Terraform selbst</translation>
+    </message>
+    <message>
+        <source>this subcommand or one of its options needs the provider&apos;s whole schema</source>
+        <translation>dieser Unterbefehl oder eine seiner Optionen braucht das ganze Schema des Providers</translation>
+    </message>
+    <message>
+        <source>the AWS provider is not installed in %1</source>
+        <translation>der AWS-Provider ist in %1 nicht installiert</translation>
+    </message>
+    <message>
+        <source>%1 matches no checksum in the lock file</source>
+        <translation>%1 passt zu keiner Prüfsumme in der Lock-Datei</translation>
+    </message>
+    <message>
+        <source>the relay&apos;s socket was removed</source>
+        <translation>der Socket des Relays wurde entfernt</translation>
+    </message>
+    <message>
+        <source>a type was added to the configuration or the state while the command started</source>
+        <translation>während der Befehl startete, kam ein Typ zur Konfiguration oder zum Zustand hinzu</translation>
+    </message>
+    <message>
+        <source>this apply changes a real account</source>
+        <translation>dieses Anwenden ändert ein echtes Konto</translation>
+    </message>
+    <message>
+        <source>provider reuse has already failed in this run</source>
+        <translation>die Wiederverwendung des Providers ist in diesem Lauf bereits fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>cannot listen on %1</source>
+        <translation>auf %1 können keine Verbindungen angenommen werden</translation>
+    </message>
+    <message>
+        <source>cannot read %1</source>
+        <translation>%1 kann nicht gelesen werden</translation>
+    </message>
+    <message>
+        <source>cannot read the state</source>
+        <translation>der Zustand kann nicht gelesen werden</translation>
+    </message>
+    <message>
+        <source>validate also reads the modules of the tests</source>
+        <translation>validate liest auch die Module der Tests</translation>
+    </message>
+    <message>
+        <source>%1 did not provide its schema</source>
+        <translation>%1 hat sein Schema nicht geliefert</translation>
+    </message>
+    <message>
+        <source>cannot create a private directory for the socket</source>
+        <translation>für den Socket kann kein privates Verzeichnis angelegt werden</translation>
+    </message>
+</context>
+<context>
+    <name>csis::providers::Relay</name>
+    <message>
+        <source>a process other than the expected OpenTofu command connected to the relay</source>
+        <translation>ein anderer Prozess als der erwartete OpenTofu-Befehl hat sich mit dem Relay verbunden</translation>
+    </message>
+    <message>
+        <source>the connection to the relay failed</source>
+        <translation>die Verbindung zum Relay ist fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>the provider stopped responding</source>
+        <translation>der Provider antwortet nicht mehr</translation>
+    </message>
+</context>
+<context>
     <name>csis::rules</name>
     <message>
         <source>%1 stopped: %2</source>
@@ -5877,6 +5792,10 @@ Nachher:
         <source>This destroys data. To confirm, type: %1</source>
         <translation>Dabei werden Daten gelöscht. Zur Bestätigung eingeben: %1</translation>
     </message>
+    <message>
+        <source>This widens access. To confirm, type: %1</source>
+        <translation>Dies erweitert den Zugriff. Geben Sie zur Bestätigung ein: %1</translation>
+    </message>
 </context>
 <context>
     <name>csis::run::CompareWindow</name>
@@ -6026,6 +5945,10 @@ Nachher:
         <source>Compare the two selected runs</source>
         <translation>Die beiden gewählten Läufe vergleichen</translation>
     </message>
+    <message>
+        <source>bootstrap</source>
+        <translation>Kontovorbereitung</translation>
+    </message>
 </context>
 <context>
     <name>csis::run::PlannedRun</name>
@@ -6156,6 +6079,26 @@ Nachher:
         <source>Changed</source>
         <translation>Geändert</translation>
     </message>
+    <message>
+        <source>%1 of %2 done</source>
+        <translation>%1 von %2 fertig</translation>
+    </message>
+    <message>
+        <source>Notes</source>
+        <translation>Hinweise</translation>
+    </message>
+    <message>
+        <source>The filter hides %1 of %2 items.</source>
+        <translation>Der Filter blendet %1 von %2 Einträgen aus.</translation>
+    </message>
+    <message>
+        <source>Gate details</source>
+        <translation>Gate-Details</translation>
+    </message>
+    <message>
+        <source>Show or hide the gate details</source>
+        <translation>Details des Gates ein- oder ausblenden</translation>
+    </message>
 </context>
 <context>
     <name>csis::run::ReviewPanel</name>
@@ -6186,6 +6129,14 @@ Nachher:
     <message>
         <source>Save as Markdown…</source>
         <translation>Als Markdown speichern …</translation>
+    </message>
+    <message>
+        <source>Filter by name or address</source>
+        <translation>Nach Name oder Adresse filtern</translation>
+    </message>
+    <message>
+        <source>Filter the changes</source>
+        <translation>Änderungen filtern</translation>
     </message>
 </context>
 <context>
@@ -6621,10 +6572,6 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
         <translation>Es fehlt nichts.</translation>
     </message>
     <message>
-        <source>Apply this plan to account %1 in %2?</source>
-        <translation>Diesen Plan auf Konto %1 in %2 anwenden?</translation>
-    </message>
-    <message>
         <source>Not approved; nothing was applied. Use --yes to skip the prompt.</source>
         <translation>Nicht genehmigt; nichts wurde angewendet. --yes überspringt die Rückfrage.</translation>
     </message>
@@ -6639,10 +6586,6 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
     <message>
         <source>The gate blocked the plan; nothing was applied. The root module is in %1.</source>
         <translation>Das Gate hat den Plan blockiert; nichts wurde angewendet. Das Root-Modul liegt in %1.</translation>
-    </message>
-    <message>
-        <source>`%1 %2` failed. Fix the error above and run bootstrap again.</source>
-        <translation>`%1 %2` ist fehlgeschlagen. Beheben Sie den obigen Fehler und führen Sie bootstrap erneut aus.</translation>
     </message>
     <message>
         <source>The new security group is not visible yet. Run bootstrap again.</source>
@@ -6821,10 +6764,6 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
         <translation>%1 wird nicht angewendet: der Plan änderte sich, nachdem er das Gate bestanden hatte</translation>
     </message>
     <message>
-        <source>the plan is not the one that passed the gate</source>
-        <translation>der Plan ist nicht der, der das Gate bestanden hat</translation>
-    </message>
-    <message>
         <source>%1 is not applied: the configuration changed after it was planned. Plan again.</source>
         <translation>%1 wird nicht angewendet: Die Konfiguration wurde nach dem Planen geändert. Planen Sie erneut.</translation>
     </message>
@@ -7000,6 +6939,22 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
         <source>an estate cannot be renamed; set `estate_prefix` so that workspace &apos;%1&apos; stays at %2</source>
         <translation>ein Bestand lässt sich nicht umbenennen; setzen Sie `estate_prefix` so, dass Workspace &apos;%1&apos; bei %2 bleibt</translation>
     </message>
+    <message>
+        <source>Stopped. Run bootstrap again to continue.</source>
+        <translation>Angehalten. Führen Sie bootstrap erneut aus, um fortzufahren.</translation>
+    </message>
+    <message>
+        <source>A step failed. Fix the error above and run bootstrap again.</source>
+        <translation>Ein Schritt ist fehlgeschlagen. Beheben Sie den Fehler oben und führen Sie bootstrap erneut aus.</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>dry run</source>
+        <translation>Probelauf</translation>
+    </message>
 </context>
 <context>
     <name>csis::runs::Engine</name>
@@ -7042,10 +6997,6 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
     <message>
         <source>Apply failed for lifecycle %1</source>
         <translation>Das Anwenden schlug für Lebenszyklus %1 fehl</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <translation>%1: %2</translation>
     </message>
     <message>
         <source>It reads the state of %1.</source>
@@ -7117,6 +7068,10 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
     <message>
         <source>ended by signal %1</source>
         <translation>durch Signal %1 beendet</translation>
+    </message>
+    <message>
+        <source>Provider reuse failed: %1. Trying again without it.</source>
+        <translation>Die Wiederverwendung des Providers ist fehlgeschlagen: %1. Neuer Versuch ohne sie.</translation>
     </message>
 </context>
 <context>
@@ -7904,10 +7859,6 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
     <message>
         <source>Stop</source>
         <translation>Stopp</translation>
-    </message>
-    <message>
-        <source>Apply</source>
-        <translation>Anwenden</translation>
     </message>
     <message>
         <source>Close</source>
@@ -9816,10 +9767,6 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <translation>Übersicht</translation>
     </message>
     <message>
-        <source>Gate details</source>
-        <translation>Gate-Details</translation>
-    </message>
-    <message>
         <source>&amp;Dry run</source>
         <translation>&amp;Probelauf</translation>
     </message>
@@ -9860,14 +9807,6 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <translation>Ergebnis des Laufs: %1.</translation>
     </message>
     <message>
-        <source>the plan was not kept</source>
-        <translation>der Plan wurde nicht aufgehoben</translation>
-    </message>
-    <message>
-        <source>%1 is no longer declared.</source>
-        <translation>%1 ist nicht mehr deklariert.</translation>
-    </message>
-    <message>
         <source>Save all and run</source>
         <translation>Alles speichern und starten</translation>
     </message>
@@ -9898,6 +9837,10 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
     <message>
         <source>This moves %1 into or out of stateless mode. Only ownership tags change, and you review the plan first.</source>
         <translation>Dies schaltet den zustandslosen Modus für %1 ein oder aus. Nur Besitz-Tags ändern sich, und Sie prüfen zuvor den Plan.</translation>
+    </message>
+    <message>
+        <source>Prepare the AWS account…</source>
+        <translation>AWS-Konto vorbereiten…</translation>
     </message>
 </context>
 <context>
@@ -9972,18 +9915,6 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
     <message>
         <source>Move</source>
         <translation>Verschieben</translation>
-    </message>
-    <message>
-        <source>Prepare the AWS account</source>
-        <translation>AWS-Konto vorbereiten</translation>
-    </message>
-    <message>
-        <source>Plans what the account lacks: a state bucket, an instance profile, a security group and a route to Systems Manager. You approve the plan before anything is created.</source>
-        <translation>Plant, was dem Konto fehlt: Zustands-Bucket, Instanzprofil, Sicherheitsgruppe und eine Route zu Systems Manager. Sie genehmigen den Plan, bevor etwas erstellt wird.</translation>
-    </message>
-    <message>
-        <source>Plan</source>
-        <translation>Planen</translation>
     </message>
     <message>
         <source>State</source>
@@ -10770,22 +10701,6 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <translation>Die Datensatzablage %1 existiert nicht. Erstellen Sie das Verzeichnis oder verwenden Sie s3://BUCKET/PREFIX.</translation>
     </message>
     <message>
-        <source>known after the apply</source>
-        <translation>nach dem Anwenden bekannt</translation>
-    </message>
-    <message>
-        <source>sensitive</source>
-        <translation>vertraulich</translation>
-    </message>
-    <message>
-        <source> (forces a replacement)</source>
-        <translation> (erzwingt Ersetzung)</translation>
-    </message>
-    <message>
-        <source>moved from %1</source>
-        <translation>verschoben von %1</translation>
-    </message>
-    <message>
         <source>Waiting for another run of this estate on this computer</source>
         <translation>Warte auf einen anderen Lauf dieses Bestands auf diesem Computer</translation>
     </message>
@@ -11057,6 +10972,34 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <source>No changes.</source>
         <translation>Keine Änderungen.</translation>
     </message>
+    <message>
+        <source>Discovers the resources by their tags, and plans.</source>
+        <translation>Findet die Ressourcen anhand ihrer Tags und plant.</translation>
+    </message>
+    <message>
+        <source>Blocks any destroy that you did not allow.</source>
+        <translation>Blockiert jedes Löschen, das Sie nicht erlaubt haben.</translation>
+    </message>
+    <message>
+        <source>Applies exactly the plan that passed the gate.</source>
+        <translation>Wendet genau den Plan an, der das Gate bestanden hat.</translation>
+    </message>
+    <message>
+        <source>%1 may only change ownership tags, but this plan does more. Apply or revert the other changes first.</source>
+        <translation>%1 darf nur Besitz-Tags ändern, dieser Plan tut aber mehr. Wenden Sie die anderen Änderungen zuerst an oder nehmen Sie sie zurück.</translation>
+    </message>
+    <message>
+        <source>The plan differs from the approved plan:</source>
+        <translation>Der Plan weicht vom genehmigten Plan ab:</translation>
+    </message>
+    <message>
+        <source>no resource is tagged as %1</source>
+        <translation>keine Ressource ist als %1 markiert</translation>
+    </message>
+    <message>
+        <source>%1 is not applied: the configuration changed after it was planned. Plan again.</source>
+        <translation>%1 wird nicht angewendet: Die Konfiguration wurde nach dem Planen geändert. Planen Sie erneut.</translation>
+    </message>
 </context>
 <context>
     <name>csis::stateless::AdoptionTab</name>
@@ -11140,119 +11083,13 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <source>Use the filter to see more</source>
         <translation>Filtern Sie, um weitere zu sehen</translation>
     </message>
-</context>
-<context>
-    <name>csis::stateless::ApplyDialog</name>
     <message>
-        <source>Destroyed or replaced</source>
-        <translation>Wird gelöscht oder ersetzt</translation>
+        <source>Searched types: %1.</source>
+        <translation>Durchsuchte Typen: %1.</translation>
     </message>
     <message>
-        <source>Loss or exposure of data</source>
-        <translation>Verlust oder Offenlegung von Daten</translation>
-    </message>
-    <message>
-        <source>Outages</source>
-        <translation>Ausfälle</translation>
-    </message>
-    <message>
-        <source>Released from the estate</source>
-        <translation>Wird aus dem Bestand freigegeben</translation>
-    </message>
-    <message>
-        <source>Adopted</source>
-        <translation>Wird übernommen</translation>
-    </message>
-    <message>
-        <source>Created, although a similar resource exists</source>
-        <translation>Wird erstellt, obwohl eine ähnliche Ressource existiert</translation>
-    </message>
-    <message>
-        <source>Apply the plan</source>
-        <translation>Plan anwenden</translation>
-    </message>
-    <message>
-        <source>Apply this plan to estate %1 in the sandbox?</source>
-        <translation>Diesen Plan auf Bestand %1 in der Sandbox anwenden?</translation>
-    </message>
-    <message>
-        <source>Apply this plan to estate %1 in AWS account %2?</source>
-        <translation>Diesen Plan auf Bestand %1 im AWS-Konto %2 anwenden?</translation>
-    </message>
-    <message>
-        <source>This estate has no resources yet. If the folder was applied before, with a state or under another estate name, this creates duplicates.</source>
-        <translation>Dieser Bestand hat noch keine Ressourcen. Wurde der Ordner schon mit einer Zustandsdatei oder unter einem anderen Bestandsnamen angewendet, entstehen Duplikate.</translation>
-    </message>
-    <message>
-        <source>Consequences</source>
-        <translation>Folgen</translation>
-    </message>
-    <message>
-        <source>Apply: %1</source>
-        <translation>Anwenden: %1</translation>
-    </message>
-    <message>
-        <source>Name of the estate</source>
-        <translation>Name des Bestands</translation>
-    </message>
-    <message>
-        <source>This cannot be undone. To confirm, type: %1</source>
-        <translation>Das lässt sich nicht rückgängig machen. Geben Sie zur Bestätigung ein: %1</translation>
-    </message>
-</context>
-<context>
-    <name>csis::stateless::ChangesTab</name>
-    <message>
-        <source>Blocked changes</source>
-        <translation>Blockierte Änderungen</translation>
-    </message>
-    <message>
-        <source>Your decision</source>
-        <translation>Ihre Entscheidung</translation>
-    </message>
-    <message>
-        <source>Resource</source>
-        <translation>Ressource</translation>
-    </message>
-    <message>
-        <source>Consequence</source>
-        <translation>Folge</translation>
-    </message>
-    <message>
-        <source>Planned changes</source>
-        <translation>Geplante Änderungen</translation>
-    </message>
-    <message>
-        <source>It is deleted with its data, and created again</source>
-        <translation>Sie wird samt Daten gelöscht und neu erstellt</translation>
-    </message>
-    <message>
-        <source>It is deleted with its data</source>
-        <translation>Sie wird samt Daten gelöscht</translation>
-    </message>
-    <message>
-        <source>Allow destroy</source>
-        <translation>Löschen erlauben</translation>
-    </message>
-    <message>
-        <source>Ignore</source>
-        <translation>Ignorieren</translation>
-    </message>
-    <message>
-        <source>It stays; someone else manages it</source>
-        <translation>Sie bleibt; jemand anderes verwaltet sie</translation>
-    </message>
-    <message>
-        <source>Allow change</source>
-        <translation>Änderung erlauben</translation>
-    </message>
-    <message>
-        <source>Allow failed check</source>
-        <translation>Fehlgeschlagene Prüfung erlauben</translation>
-    </message>
-    <message>
-        <source>Its condition is not met</source>
-        <translation>Ihre Bedingung ist nicht erfüllt</translation>
+        <source>Resources of estate %2: %1.</source>
+        <translation>Ressourcen des Bestands %2: %1.</translation>
     </message>
 </context>
 <context>
@@ -11381,10 +11218,6 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <translation>Probleme</translation>
     </message>
     <message>
-        <source>Notes</source>
-        <translation>Hinweise</translation>
-    </message>
-    <message>
         <source>Close</source>
         <translation>Schließen</translation>
     </message>
@@ -11403,14 +11236,6 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
     <message>
         <source>Checking…</source>
         <translation>Wird geprüft…</translation>
-    </message>
-    <message>
-        <source>Planning…</source>
-        <translation>Wird geplant…</translation>
-    </message>
-    <message>
-        <source>Applying…</source>
-        <translation>Wird angewendet …</translation>
     </message>
     <message>
         <source>The apply is already stopping. Forcing it can leave resources without ownership tags or records.</source>
@@ -11453,50 +11278,6 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <translation>Das Gate hat diesen Plan blockiert. Erlauben Sie jede blockierte Änderung oder ändern Sie die Konfiguration, und planen Sie erneut.</translation>
     </message>
     <message>
-        <source>The gate blocked this plan.</source>
-        <translation>Das Gate hat diesen Plan blockiert.</translation>
-    </message>
-    <message>
-        <source>The gate passed this plan: %1.</source>
-        <translation>Das Gate hat diesen Plan zugelassen: %1.</translation>
-    </message>
-    <message>
-        <source>Nothing to apply.</source>
-        <translation>Nichts anzuwenden.</translation>
-    </message>
-    <message>
-        <source>Similar resources already exist; see Adoption.</source>
-        <translation>Ähnliche Ressourcen existieren bereits; siehe „Übernahme“.</translation>
-    </message>
-    <message>
-        <source>Resources that are no longer declared are kept; see Notes.</source>
-        <translation>Nicht mehr deklarierte Ressourcen bleiben erhalten; siehe „Hinweise“.</translation>
-    </message>
-    <message>
-        <source>Some types could not be checked for removed resources; see Notes.</source>
-        <translation>Einige Typen ließen sich nicht auf entfernte Ressourcen prüfen; siehe „Hinweise“.</translation>
-    </message>
-    <message>
-        <source>No changes: estate %1 matches the configuration.</source>
-        <translation>Keine Änderungen: Bestand %1 entspricht der Konfiguration.</translation>
-    </message>
-    <message>
-        <source>Applied to estate %1: %2.</source>
-        <translation>Auf Bestand %1 angewendet: %2.</translation>
-    </message>
-    <message>
-        <source>Nothing was applied, because the folder or its resources changed after you reviewed the plan. Plan again.</source>
-        <translation>Nichts wurde angewendet, weil sich der Ordner oder seine Ressourcen seit dem geprüften Plan geändert haben. Planen Sie erneut.</translation>
-    </message>
-    <message>
-        <source>The apply did not finish. Plan again to see what remains.</source>
-        <translation>Das Anwenden wurde nicht abgeschlossen. Planen Sie erneut, um zu sehen, was noch aussteht.</translation>
-    </message>
-    <message>
-        <source>Changes</source>
-        <translation>Änderungen</translation>
-    </message>
-    <message>
         <source>Adoption</source>
         <translation>Übernahme</translation>
     </message>
@@ -11537,12 +11318,64 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <translation>P&amp;lanen</translation>
     </message>
     <message>
-        <source>&amp;Apply…</source>
-        <translation>&amp;Anwenden…</translation>
-    </message>
-    <message>
         <source>&amp;Stop</source>
         <translation>&amp;Stopp</translation>
+    </message>
+    <message>
+        <source>Allow destroy</source>
+        <translation>Löschen erlauben</translation>
+    </message>
+    <message>
+        <source>It is deleted with its data</source>
+        <translation>Sie wird samt Daten gelöscht</translation>
+    </message>
+    <message>
+        <source>Ignore</source>
+        <translation>Ignorieren</translation>
+    </message>
+    <message>
+        <source>It stays; someone else manages it</source>
+        <translation>Sie bleibt; jemand anderes verwaltet sie</translation>
+    </message>
+    <message>
+        <source>Allow change</source>
+        <translation>Änderung erlauben</translation>
+    </message>
+    <message>
+        <source>Blocked changes</source>
+        <translation>Blockierte Änderungen</translation>
+    </message>
+    <message>
+        <source>Your decision</source>
+        <translation>Ihre Entscheidung</translation>
+    </message>
+    <message>
+        <source>Resource</source>
+        <translation>Ressource</translation>
+    </message>
+    <message>
+        <source>Consequence</source>
+        <translation>Folge</translation>
+    </message>
+    <message>
+        <source>Plan and apply…</source>
+        <translation>Planen und anwenden …</translation>
+    </message>
+    <message>
+        <source>Review</source>
+        <translation>Übersicht</translation>
+    </message>
+    <message>
+        <source>cs-image-system ended without a result.</source>
+        <translation>cs-image-system wurde ohne Ergebnis beendet.</translation>
+    </message>
+    <message>
+        <source>Adoption (%1)</source>
+        <translation>Übernahme (%1)</translation>
+    </message>
+    <message>
+        <source>Plan and &amp;apply…</source>
+        <translation>Planen und an&amp;wenden …</translation>
     </message>
 </context>
 <context>
@@ -11562,38 +11395,6 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
     <message>
         <source>No errors, and nothing undecided.</source>
         <translation>Keine Fehler und keine offenen Punkte.</translation>
-    </message>
-    <message>
-        <source>Blocked by the gate</source>
-        <translation>Vom Gate blockiert</translation>
-    </message>
-    <message>
-        <source>Released: the ownership tags are removed and the resource stays</source>
-        <translation>Freigegeben: Die Besitz-Tags werden entfernt, die Ressource bleibt</translation>
-    </message>
-    <message>
-        <source>Kept, although no longer declared</source>
-        <translation>Behalten, obwohl nicht mehr deklariert</translation>
-    </message>
-    <message>
-        <source>Moved</source>
-        <translation>Verschoben</translation>
-    </message>
-    <message>
-        <source>Notes</source>
-        <translation>Hinweise</translation>
-    </message>
-    <message>
-        <source>Types not searched for resources to adopt</source>
-        <translation>Nicht nach Ressourcen zur Übernahme durchsuchte Typen</translation>
-    </message>
-    <message>
-        <source>Other estates and their resource counts</source>
-        <translation>Andere Bestände und die Anzahl ihrer Ressourcen</translation>
-    </message>
-    <message>
-        <source>Types searched for resources to adopt</source>
-        <translation>Nach Ressourcen zur Übernahme durchsuchte Typen</translation>
     </message>
 </context>
 <context>
@@ -11880,14 +11681,6 @@ Stellen Sie sicher, dass der Vorgang beendet ist. Läuft er noch, kann er seinen
     <message>
         <source>Cannot find cs-image-system. Install it next to Studio or on PATH.</source>
         <translation>cs-image-system wurde nicht gefunden. Installieren Sie es neben Studio oder im PATH.</translation>
-    </message>
-    <message>
-        <source>Cannot create a temporary directory: %1</source>
-        <translation>Temporäres Verzeichnis lässt sich nicht erstellen: %1</translation>
-    </message>
-    <message>
-        <source>cs-image-system ended without a result.</source>
-        <translation>cs-image-system wurde ohne Ergebnis beendet.</translation>
     </message>
 </context>
 <context>
