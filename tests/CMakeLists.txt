@@ -2,14 +2,16 @@
 # SPDX-License-Identifier: Apache-2.0
 # csis_test(<name> SOURCES <file>... [USES <target>...] [LABELS <label>...] [TIMEOUT <s>] [ENVIRONMENT <k=v>...])
 # A test program that exits 77 says it was not run because something optional is absent.
-set(CMAKE_UNITY_BUILD OFF) # a test is one unit anyway
+set(CMAKE_UNITY_BUILD OFF) # see CsisJoinTests.cmake
+set(CMAKE_AUTOMOC OFF)     # see csis_test_moc()
+set(CMAKE_AUTORCC OFF)
 include(CsisTestPrograms)
 add_subdirectory(support)
 
 function(csis_test name)
   cmake_parse_arguments(T "" "TIMEOUT" "SOURCES;USES;LABELS;ENVIRONMENT;ROWS" ${ARGN})
   set(flavor core)
-  if(T_USES MATCHES "[Ww]idgets|csis_app_|Gui")
+  if(T_USES MATCHES "[Ww]idgets|csis_app_|csis_tests_studio|Gui")
     set(flavor widgets)
   endif()
   if("bench" IN_LIST T_LABELS OR name MATCHES "_(property|oracle)$")

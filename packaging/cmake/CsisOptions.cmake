@@ -24,6 +24,8 @@ target_compile_options(csis_flags INTERFACE -Wall -Wextra -Wpedantic -Werror -Wn
 target_compile_definitions(csis_flags INTERFACE
   QT_NO_CAST_FROM_ASCII QT_NO_CAST_TO_ASCII QT_NO_CONTEXTLESS_CONNECT QT_NO_KEYWORDS QT_NO_URL_CAST_FROM_STRING
   CSIS_VERSION="${PROJECT_VERSION}")
+# GCC spends a tenth of its time collecting garbage unless it may use 1 GB first.
+target_compile_options(csis_flags INTERFACE $<$<CXX_COMPILER_ID:GNU>:--param=ggc-min-heapsize=1048576>)
 if(CSIS_HARDENING)
   target_compile_options(csis_flags INTERFACE -fstack-protector-strong -fstack-clash-protection -fcf-protection
     -U_FORTIFY_SOURCE $<$<NOT:$<BOOL:$<TARGET_PROPERTY:CSIS_UNOPTIMIZED>>>:-D_FORTIFY_SOURCE=3> -D_GLIBCXX_ASSERTIONS)
@@ -45,7 +47,7 @@ endif()
 
 find_program(CSIS_CCACHE ccache)
 if(CSIS_CCACHE AND NOT CMAKE_CXX_COMPILER_LAUNCHER)
-  set(CMAKE_CXX_COMPILER_LAUNCHER ${CMAKE_COMMAND} -E env CCACHE_SLOPPINESS=pch_defines,time_macros ${CSIS_CCACHE})
+  set(CMAKE_CXX_COMPILER_LAUNCHER ${CMAKE_COMMAND} -E env CCACHE_DEPEND=1 CCACHE_SLOPPINESS=pch_defines,time_macros ${CSIS_CCACHE})
 endif()
 add_feature_info(ccache CSIS_CCACHE "compiler cache")
 add_feature_info(tests CSIS_TESTS "test suite")

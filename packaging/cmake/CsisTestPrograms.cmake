@@ -17,13 +17,23 @@ function(csis_test_flags target flavor)
     target_compile_options(${target} PRIVATE -O0)
   endif()
   # Programs and object libraries can only share a precompiled header if both use -fPIC.
-  target_compile_options(${target} PRIVATE -fPIC -Wno-error=invalid-pch)
+  target_compile_options(${target} PRIVATE -fPIC)
 endfunction()
 
 function(csis_test_flavor target flavor)
   csis_test_flags(${target} ${flavor})
   target_link_libraries(${target} PRIVATE csis_test_support)
   target_precompile_headers(${target} REUSE_FROM csis_test_headers_${flavor})
+endfunction()
+
+# Runs moc on a test. Without include paths it takes milliseconds; AUTOMOC takes seconds for each program.
+function(csis_test_moc program source)
+  cmake_path(GET source STEM stem)
+  set(folder ${CMAKE_CURRENT_BINARY_DIR}/moc/${program})
+  add_custom_command(OUTPUT ${folder}/${stem}.moc DEPENDS ${source} VERBATIM
+    COMMAND Qt6::moc -i --no-notes ${source} -o ${folder}/${stem}.moc)
+  target_sources(${program} PRIVATE ${folder}/${stem}.moc)
+  target_include_directories(${program} SYSTEM PRIVATE ${folder})
 endfunction()
 
 # Links a helper source into a program. It is compiled once, however many tests list it.
@@ -41,12 +51,12 @@ function(csis_test_helper program flavor source)
   target_link_libraries(${program} PRIVATE ${helper})
 endfunction()
 
-# A test needs a program of its own if it has its own main(), replaces library functions, or if its
-# CMakeLists.txt uses the target tst_<name> for more than add_dependencies().
+# A test needs a program of its own if it has its own main(), declares something that must be in the global
+# namespace, or if its CMakeLists.txt uses the target tst_<name> for more than add_dependencies().
 function(csis_test_can_share result name main)
   set(${result} OFF PARENT_SCOPE)
   file(STRINGS ${main} standard_main REGEX "^CSIS_(WIDGET_)?TEST_MAIN")
-  file(STRINGS ${main} overrides REGEX "^extern \"C\"|^void \\*operator new")
+  file(STRINGS ${main} overrides REGEX "^extern \"C\"|^void \\*operator new|^Q_DECLARE_METATYPE|^namespace [a-zA-Z]|^#(define|if)")
   if(NOT CSIS_GROUP_TESTS OR NOT standard_main OR overrides)
     return()
   endif()
@@ -62,9 +72,10 @@ function(csis_test_can_share result name main)
 endfunction()
 
 # Defines the target tst_<name> and sets <command> to the command line that runs the test. The first source is the
-# test; the others are helpers. With CSIS_GROUP_TESTS, the tests of one directory and flavor share a program.
+# test; the others are helpers. With CSIS_GROUP_TESTS, the tests of one directory and flavor are compiled together.
 function(csis_test_program command name flavor sources libraries)
   list(POP_FRONT sources main)
+  cmake_path(ABSOLUTE_PATH main NORMALIZE)
   csis_test_can_share(shared ${name} ${main})
   set(program tst_${name})
   set(arguments)
@@ -80,18 +91,27 @@ function(csis_test_program command name flavor sources libraries)
     add_executable(${program})
     csis_test_flavor(${program} ${flavor})
     if(shared)
+      set(unit ${CMAKE_CURRENT_BINARY_DIR}/${program}.cpp)
+      set(script ${CMAKE_CURRENT_FUNCTION_LIST_DIR}/CsisJoinTests.cmake)
+      set(joined $<TARGET_PROPERTY:${program},CSIS_JOINED>)
+      add_custom_command(OUTPUT ${unit} DEPENDS ${joined} ${script} VERBATIM
+        COMMAND ${CMAKE_COMMAND} -DOUTPUT=${unit} "-DSOURCES=${joined}" -P ${script})
+      target_sources(${program} PRIVATE ${unit})
+      target_compile_options(${program} PRIVATE -Wno-subobject-linkage) # GCC takes the tests for headers
       target_link_libraries(${program} PRIVATE csis_test_group)
     endif()
   endif()
-  target_sources(${program} PRIVATE ${main})
+  if(shared)
+    set_property(TARGET ${program} APPEND PROPERTY CSIS_JOINED ${main})
+  else()
+    target_sources(${program} PRIVATE ${main})
+  endif()
+  csis_test_moc(${program} ${main})
   target_link_libraries(${program} PRIVATE ${libraries})
   foreach(source ${sources})
-    string(REGEX REPLACE "\\.h$" ".cpp" unit ${source})
     if(source MATCHES "\\.cpp$")
       cmake_path(ABSOLUTE_PATH source NORMALIZE)
       csis_test_helper(${program} ${flavor} ${source} ${libraries})
-    elseif(unit STREQUAL source OR NOT unit IN_LIST sources) # moc finds a helper's header by itself
-      target_sources(${program} PRIVATE ${source})
     endif()
   endforeach()
   set(${command} ${program} ${arguments} PARENT_SCOPE)

@@ -2,18 +2,25 @@
 # SPDX-License-Identifier: Apache-2.0
 # Each folder holds a target and the inputs that are replayed as a test; with CSIS_FUZZ the targets search on.
 
+add_library(csis_fuzz_target OBJECT target.cpp)
+target_link_libraries(csis_fuzz_target PRIVATE csis_flags Qt6::Core)
+if(CSIS_FUZZ)
+  target_compile_definitions(csis_fuzz_target PUBLIC CSIS_FUZZ)
+endif()
+
 # csis_fuzz(<name> <library>...)  ->  fuzz_<name>, the test fuzz_<name>_corpus, and, where no fuzzer is linked, ten
 # minutes of changed inputs as fuzz_<name>_mutations.
 function(csis_fuzz name)
-  add_executable(fuzz_${name} fuzz_${name}.cpp ${PROJECT_SOURCE_DIR}/tests/fuzz/target.cpp)
-  target_link_libraries(fuzz_${name} PRIVATE csis_flags ${ARGN})
+  add_executable(fuzz_${name} fuzz_${name}.cpp)
+  target_link_libraries(fuzz_${name} PRIVATE csis_flags csis_fuzz_target ${ARGN})
   if(CSIS_FUZZ)
-    target_compile_definitions(fuzz_${name} PRIVATE CSIS_FUZZ)
     target_link_options(fuzz_${name} PRIVATE -fsanitize=fuzzer)
   endif()
   add_test(NAME fuzz_${name}_corpus COMMAND fuzz_${name} ${CMAKE_CURRENT_SOURCE_DIR}/corpus)
   set_tests_properties(fuzz_${name}_corpus PROPERTIES TIMEOUT 120 LABELS "fuzz")
   if(NOT CSIS_FUZZ)
+    target_compile_options(fuzz_${name} PRIVATE -fPIC)
+    target_precompile_headers(fuzz_${name} REUSE_FROM csis_headers_core)
     add_test(NAME fuzz_${name}_mutations COMMAND fuzz_${name} --seconds 600 ${CMAKE_CURRENT_SOURCE_DIR}/corpus)
     set_tests_properties(fuzz_${name}_mutations PROPERTIES TIMEOUT 900 LABELS "long")
   endif()

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 add_library(csis_tests_studio STATIC studiotest.h studiotest.cpp)
 target_link_libraries(csis_tests_studio PUBLIC csis_app_studio csis_test_support)
+csis_test_flavor(csis_tests_studio widgets)
 
 csis_test(shell_parts SOURCES tst_parts.cpp USES csis_widgets_shell)
 csis_test(shell_template_assist SOURCES tst_templateassist.cpp ${PROJECT_SOURCE_DIR}/tests/config/trees.h ${PROJECT_SOURCE_DIR}/tests/config/trees.cpp USES csis_widgets_shell)

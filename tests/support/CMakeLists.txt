@@ -11,7 +11,6 @@ target_compile_definitions(csis_test_group INTERFACE CSIS_TEST_GROUP)
 foreach(flavor core widgets core_optimized widgets_optimized)
   set(target csis_test_headers_${flavor})
   add_executable(${target} EXCLUDE_FROM_ALL headers.cpp)
-  set_target_properties(${target} PROPERTIES AUTOMOC OFF)
   csis_test_flags(${target} ${flavor})
   target_precompile_headers(${target} PRIVATE <QByteArray> <QCoreApplication> <QDateTime> <QDir> <QElapsedTimer> <QFile>
     <QFileInfo> <QHash> <QJsonArray> <QJsonDocument> <QJsonObject> <QList> <QMap> <QProcess> <QRegularExpression> <QString>
