@@ -50,6 +50,16 @@ function(csis_set_test_environment directory)
   get_property(tests DIRECTORY ${directory} PROPERTY TESTS)
   set_property(TEST ${tests} DIRECTORY ${directory} APPEND PROPERTY ENVIRONMENT
     AWS_EC2_METADATA_DISABLED=true CHECKPOINT_DISABLE=1 GOGC=400 XDG_STATE_HOME=${CMAKE_BINARY_DIR}/state)
+  # ./test offers three slots for each core. Tests that apply spend most of their time in the provider's fixed delays.
+  foreach(test ${tests})
+    get_property(labels TEST ${test} DIRECTORY ${directory} PROPERTY LABELS)
+    get_property(cost TEST ${test} DIRECTORY ${directory} PROPERTY COST)
+    if(NOT labels MATCHES "e2e|long|modules")
+      set_property(TEST ${test} DIRECTORY ${directory} PROPERTY PROCESSORS 2)
+    elseif(NOT cost)
+      set_property(TEST ${test} DIRECTORY ${directory} PROPERTY COST 100) # the short tests fill the end of the run
+    endif()
+  endforeach()
   get_property(children DIRECTORY ${directory} PROPERTY SUBDIRECTORIES)
   foreach(child ${children})
     csis_set_test_environment(${child})

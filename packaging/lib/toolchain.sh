@@ -90,6 +90,19 @@ csis_ensure_test_tools() {
     fi
 }
 
+# Installs what the tests labelled heavy need. Call it after csis_setup --with heavy.
+csis_ensure_heavy_tools() {
+    local name
+    name=guest-$(csis_hash <"$CSIS_TOP/tests/boot/make-guest.sh")
+    [ -z "${CSIS_QEMU_GUEST:-}" ] || return 0
+    [ -d "$CSIS_CACHE/$name" ] || csis_is_root ||
+        csis_die "building the guest needs root. Run 'sudo tests/boot/make-guest.sh DIR' and set CSIS_QEMU_GUEST=DIR."
+    csis_install_once "$name" "a Debian guest for QEMU" csis_make_guest || csis_die "cannot build the guest; see above"
+    export CSIS_QEMU_GUEST=$CSIS_CACHE/$name
+}
+
+csis_make_guest() { csis_in "$CSIS_TOP/tests/boot/make-guest.sh" "$1" "$(csis_debian_mirror)"; }
+
 # csis_program_behind NAME PROJECT: prints the executable that a version manager's shim starts in PROJECT. The shim
 # may not work inside the private root. Having the program name its own file works for every version manager.
 csis_program_behind() {

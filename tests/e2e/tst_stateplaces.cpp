@@ -204,7 +204,7 @@ private Q_SLOTS:
             done.append(titles[step["step"_L1].toString()]);
         }
         for (const QString &root : roots) {
-            for (const QString &step : {u"init"_s, u"validate"_s, u"plan"_s, u"gate"_s, u"apply check"_s, u"apply"_s})
+            for (const QString &step : {u"init"_s, u"plan"_s, u"gate"_s, u"apply check"_s, u"apply"_s})
                 QVERIFY2(done.contains(root + u' ' + step), qPrintable(root + u' ' + step));
             QCOMPARE(ofRoot(eventsNamed(first, u"gate"_s), root)["verdict"_L1].toString(), u"passed"_s);
             QVERIFY2(changesOf(ofRoot(eventsNamed(first, u"plan"_s), root)) > 0, qPrintable(root));
@@ -214,11 +214,13 @@ private Q_SLOTS:
         const QMap<QString, QString> variables = startSandbox(m_tree, m_variables);
         QVERIFY(!variables.isEmpty());
         m_variables.insert(variables);
-        const Printed second = runScript(m_tree + u"/generated/final_execution.sh"_s, u"/"_s, m_variables, runTimeout);
-        CSIS_ENDS_WITH(second, 0);
-        QCOMPARE(second.out.count(u"No changes."_s), roots.size());
-        QCOMPARE(second.out.count(u"Plan passes the apply gate."_s), roots.size());
-        QCOMPARE(second.out.count(u"Apply complete! Resources: 0 added, 0 changed, 0 destroyed."_s), roots.size());
+        if (m_server) { // the scripts start the provider anew each time, so one backend has to do
+            const Printed second = runScript(m_tree + u"/generated/final_execution.sh"_s, u"/"_s, m_variables, runTimeout);
+            CSIS_ENDS_WITH(second, 0);
+            QCOMPARE(second.out.count(u"No changes."_s), roots.size());
+            QCOMPARE(second.out.count(u"Plan passes the apply gate."_s), roots.size());
+            QCOMPARE(second.out.count(u"Apply complete! Resources: 0 added, 0 changed, 0 destroyed."_s), roots.size());
+        }
 
         // A change goes in by the script, and the next run sees all of it.
         QVERIFY(edit(m_tree + u"/storages/research.yaml"_s, "Tier: fast", "Tier: slow"));

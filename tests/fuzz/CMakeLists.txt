@@ -22,7 +22,7 @@ function(csis_fuzz name)
     target_compile_options(fuzz_${name} PRIVATE -fPIC)
     target_precompile_headers(fuzz_${name} REUSE_FROM csis_headers_core)
     add_test(NAME fuzz_${name}_mutations COMMAND fuzz_${name} --seconds 600 ${CMAKE_CURRENT_SOURCE_DIR}/corpus)
-    set_tests_properties(fuzz_${name}_mutations PROPERTIES TIMEOUT 900 LABELS "long")
+    set_tests_properties(fuzz_${name}_mutations PROPERTIES TIMEOUT 900 LABELS soak)
   endif()
 endfunction()
 

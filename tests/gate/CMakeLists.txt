@@ -60,6 +60,6 @@ add_test(NAME gate_faults COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURC
   ${CMAKE_CURRENT_BINARY_DIR}/gate_faults $<TARGET_FILE:fault_oracle>)
 add_test(NAME edit_faults COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/mutate.py run-faults
   ${CMAKE_CURRENT_BINARY_DIR}/edit_faults $<TARGET_FILE:fault_edits>)
-set_tests_properties(gate_changed_build PROPERTIES LABELS long TIMEOUT 7200 FIXTURES_SETUP gate_changed)
-set_tests_properties(gate_mutants gate_faults edit_faults PROPERTIES LABELS long TIMEOUT 14400 FIXTURES_REQUIRED gate_changed
+set_tests_properties(gate_changed_build PROPERTIES LABELS soak TIMEOUT 7200 FIXTURES_SETUP gate_changed)
+set_tests_properties(gate_mutants gate_faults edit_faults PROPERTIES LABELS soak TIMEOUT 14400 FIXTURES_REQUIRED gate_changed
   ENVIRONMENT "QT_QPA_PLATFORM=offscreen;CSIS_EDITS=100000;CSIS_SOURCE_DIR=${CMAKE_SOURCE_DIR};CSIS_BUILD_DIR=${CMAKE_BINARY_DIR}")

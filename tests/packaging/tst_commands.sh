@@ -8,12 +8,14 @@ source "$(dirname -- "${BASH_SOURCE[0]}")/harness.sh"
 mkdir -p "$work/checkout/packaging" "$work/checkout/examples/quickstart" "$work/bin" "$work/shared/data/age-vectors"
 cp -r "$source_dir/run" "$source_dir/test" "$source_dir/.ci" "$work/checkout/"
 cp -r "$source_dir"/packaging/{lib,main-job,compare_plans.py,debian-packages.txt} "$work/checkout/packaging/"
+mkdir -p "$work/checkout/build/release"
+(cd "$source_dir" && cp --parents tests/support/skips.py tests/expected-skips.txt tests/boot/make-guest.sh "$work/checkout/")
 export CSIS_STUDIO_MODE=native CSIS_SANDBOX_PYTHON=/bin/true CSIS_STUDIO_ROOT=$work/cache/debian13
 export CSIS_PROVIDER_MIRROR=$work
 unset CSIS_AGE_VECTORS DISPLAY WAYLAND_DISPLAY
 printf '#!/bin/sh\necho "cmake $*" >>"%s"\n' "$work/calls" >"$work/bin/cmake"
 # shellcheck disable=SC2016 # expanded by the stand-in
-printf '#!/bin/sh\necho "ctest $* CI=$CI vectors=$CSIS_AGE_VECTORS $QT_QPA_PLATFORM"\nexit "${CTEST_STATUS:-0}"\n' >"$work/bin/ctest"
+printf '#!/bin/sh\necho "ctest $* CI=$CI vectors=$CSIS_AGE_VECTORS $QT_QPA_PLATFORM"\necho "<testsuite>$CTEST_RESULTS</testsuite>" >build/release/results.xml\nexit "${CTEST_STATUS:-0}"\n' >"$work/bin/ctest"
 # shellcheck disable=SC2016 # expanded by the stand-in
 printf '#!/bin/sh\nfor name; do echo "$name installed"; done\n' >"$work/bin/dpkg-query"
 cat >"$work/bin/micromamba" <<'FAKE'
@@ -28,22 +30,30 @@ export PATH=$work/bin:$PATH
 cd "$work/checkout" || exit 1
 
 out=$(CI='' ./test 2>/dev/null)
-holds "the slow labels are left out" grep -qF -- '-LE ^(long|bench|screenshots)$' <<<"$out"
+holds "the slow labels are left out" grep -qF -- '-LE ^(long|heavy|soak|bench|screenshots)$' <<<"$out"
 holds "no window opens" grep -q offscreen <<<"$out"
 same "configured and built once" 2 "$(wc -l <"$work/calls")"
 out=$(./test -L bench 2>/dev/null)
 lacks "a label chosen by hand is not left out" grep -q -- '-LE' <<<"$out"
 out=$(./test -V -j4 2>/dev/null)
 holds "other arguments choose nothing" grep -q -- '-LE.*-V -j4' <<<"$out"
-lacks "one -j" grep -q -- '-j 2' <<<"$out"
+lacks "one -j" grep -q -- '-j [0-9]' <<<"$out"
 CTEST_STATUS=8 bash ./test >/dev/null 2>&1
 same "failing tests fail the command" 8 $?
 out=$(.ci/run 2>/dev/null)
+holds "CI runs the long tests" grep -qF -- '-LE ^(heavy|soak|bench|screenshots)$' <<<"$out"
 holds "CI is set" grep -q 'CI=true' <<<"$out"
 holds "data beside the checkout are named" grep -q "vectors=$work/shared/data/age-vectors" <<<"$out"
 same "ctest speaks last" "$out" "$(tail -n 1 <<<"$out")"
 LINT_STATUS=1 .ci/run >/dev/null 2>&1
 same "a lint failure fails CI" 1 $?
+CTEST_RESULTS='<testcase name="t"><skipped/></testcase>' .ci/run >/dev/null 2>&1
+same "an unexpected skip fails CI" 1 $?
+CI='' CTEST_RESULTS='<testcase name="t"><skipped/></testcase>' bash ./test >"$work/out" 2>&1
+same "but not a developer's run" 0 $?
+holds "which lists it" grep -q 'UNEXPECTED t' "$work/out"
+out=$(CSIS_QEMU_GUEST=$work ./test --heavy 2>/dev/null)
+holds "heavy tests run alone" grep -qF -- '-L ^heavy$' <<<"$out"
 
 ./run nowhere >"$work/out" 2>&1
 same "a tree that is not there" 1 $?

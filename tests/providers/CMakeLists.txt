@@ -12,5 +12,5 @@ csis_test(providers_plans SOURCES tst_plans.cpp fixture.cpp USES ${libraries} LA
 csis_test(providers_failures SOURCES tst_failures.cpp fixture.cpp USES ${libraries} LABELS e2e TIMEOUT 600
   ENVIRONMENT "CSIS_PROVIDERS_OWNER=$<TARGET_FILE:providers_owner>")
 add_dependencies(tst_providers_failures providers_owner)
-csis_test(providers_terraform SOURCES tst_terraform.cpp fixture.cpp USES ${libraries} LABELS e2e TIMEOUT 600
+csis_test(providers_terraform SOURCES tst_terraform.cpp fixture.cpp USES ${libraries} LABELS long TIMEOUT 600
   ROWS plansAreEqual:current plansAreEqual:oldest)
