@@ -163,6 +163,7 @@ private Q_SLOTS:
 #ifdef __OPTIMIZE__
         QVERIFY2(gate <= 2 * dom, "twice of what reading takes");
         QVERIFY2(gate <= limit, "milliseconds");
+        QVERIFY2(withGuards <= limit, "milliseconds with guards, which runs enable by default");
 #endif
     }
 };

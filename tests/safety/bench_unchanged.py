@@ -10,6 +10,8 @@ import time
 
 from project import ProjectTest
 
+TARGET = 0.25
+
 
 class Unchanged(ProjectTest):
     @classmethod
@@ -30,4 +32,5 @@ class Unchanged(ProjectTest):
             run, bare = middle - start, time.monotonic() - middle
             ratios.append(run / bare)
             print(f"run {run:.1f} s, bare plans {bare:.1f} s")
-        print(f"median ratio {statistics.median(ratios):.2f}")
+        print(f"median ratio {statistics.median(ratios):.2f}, target {TARGET}")
+        self.assertLessEqual(statistics.median(ratios), TARGET)

@@ -8,6 +8,7 @@ import time
 
 from estate import PROVIDER, EstateTest
 
+MAX_CALLS, MAX_TIME = 1.15, 2
 ROOT = """
 resource "aws_iam_role" "a" {
   count              = %d
@@ -47,13 +48,17 @@ def measure(estate, size):
     for name, (requests, seconds) in costs.items():
         ratios = f"{requests / stock[0]:.2f}x, {seconds / stock[1]:.2f}x"
         print(f"{size} resources, {name}: {requests} requests, {seconds:.1f} s ({ratios})", flush=True)
+    return all(requests <= MAX_CALLS * stock[0] and seconds <= MAX_TIME * stock[1] for requests, seconds in costs.values())
 
 
 if __name__ == "__main__":
+    met = []
     for count in sys.argv[1:] or ["50", "500"]:
         fixture = EstateTest()
         try:
             fixture.setUp()
-            measure(fixture, int(count))
+            met.append(measure(fixture, int(count)))
         finally:
             fixture.doCleanups()
+    if not all(met):
+        sys.exit(f"A plan missed the target of {MAX_CALLS}x the requests and {MAX_TIME}x the time.")

@@ -25,6 +25,7 @@ const QByteArray one = "11111111-1111-4111-8111-111111111111";
 constexpr auto lasts = std::chrono::milliseconds(500);
 constexpr int connections = 10;
 constexpr int rounds = 5;
+constexpr double targetRatio = 0.9;
 
 struct Figure {
     double perSecond = 0;
@@ -192,6 +193,7 @@ private Q_SLOTS:
         const auto &median = results.at(rounds / 2);
         qInfo("%.0f/s (p50 %.1f ms, p99 %.1f ms), baseline %.0f/s, ratio %.2f (%.2f to %.2f)", median.first.perSecond, median.first.middle,
               median.first.slowest, median.second.perSecond, ratio(median), ratio(results.front()), ratio(results.back()));
+        QCOMPARE_GE(ratio(median), targetRatio);
     }
 };
 
