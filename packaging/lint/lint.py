@@ -27,8 +27,12 @@ def succeeds(*command: str | Path) -> bool:
     return subprocess.run(command, check=False).returncode == 0
 
 
+def exempt_files() -> set[str]:
+    return {line for line in (HERE / "exempt.txt").read_text().splitlines() if line and not line.startswith("#")}
+
+
 def source_files(paths: list[str]) -> list[Path]:
-    exempt = set((HERE / "exempt.txt").read_text().splitlines())
+    exempt = exempt_files()
     listed = subprocess.check_output(["git", "ls-files", "-z", "--cached", "--others", "--exclude-standard", "--", *paths], text=True)
     files = map(Path, sorted(set(listed.split("\0")) - exempt))
     return [file for file in files if file.is_file() and DATA_FOLDERS.isdisjoint(file.parts)]
@@ -121,7 +125,20 @@ def check_shell(files: list[Path], _fix: bool) -> bool:
     return (not programs or succeeds("shellcheck", "-x", *programs)) and passed
 
 
+def check_exemptions(_files: list[Path], fix: bool) -> bool:
+    """A new file at the path of a deleted exempt file would escape the checks."""
+    stale = {name for name in exempt_files() if not Path(name).exists()}
+    if fix and stale:
+        listing = HERE / "exempt.txt"
+        listing.write_text("".join(line + "\n" for line in listing.read_text().splitlines() if line not in stale))
+        return True
+    for name in sorted(stale):
+        print(f"packaging/lint/exempt.txt: {name} does not exist. Remove it from the list.")
+    return not stale
+
+
 CHECKS: dict[str, Callable[[list[Path], bool], bool]] = {
+    "exemptions": check_exemptions,
     "format": check_format,
     "ruff": check_ruff,
     "mypy": check_types,
