@@ -268,10 +268,13 @@ private Q_SLOTS:
         QTRY_VERIFY(isRaised(window, u"search"_s));
         shell::FindView *find = window.editPage()->find();
         QVERIFY(find->input()->hasFocus());
-        QTest::keyClicks(find->input(), u"research"_s);
+        QTest::keyClicks(find->input(), u"r"_s);
         QTRY_VERIFY_WITH_TIMEOUT(find->list()->topLevelItemCount() >= 2, 10'000);
-        QVERIFY(find->countText().contains(u"place"_s));
+        // Enter comes before the search has finished: it must not open a match of "r".
+        QTest::keyClicks(find->input(), u"esearch"_s);
         QTest::keyClick(find->input(), Qt::Key_Return);
+        QTRY_VERIFY_WITH_TIMEOUT(!find->input()->hasFocus(), 10'000);
+        QVERIFY(find->countText().contains(u"place"_s));
         const QString first = window.tabs()->currentFile();
         QVERIFY(!first.isEmpty());
         QVERIFY(window.tabs()->document(first)->text().section(u'\n', window.tabs()->currentView()->editor()->caretLine(), window.tabs()->currentView()->editor()->caretLine()).contains(u"research"_s));

@@ -15,6 +15,8 @@
 #include <QPushButton>
 #include <QStackedWidget>
 
+#include <utility>
+
 using namespace Qt::StringLiterals;
 
 namespace csis::shell {
@@ -69,7 +71,10 @@ FindView::FindView(QWidget *parent)
     m_soon.setSingleShot(true);
     m_soon.setInterval(againMilliseconds);
     connect(&m_soon, &QTimer::timeout, this, &FindView::ask);
-    connect(m_input, &QLineEdit::textChanged, this, &FindView::ask);
+    connect(m_input, &QLineEdit::textChanged, this, [this] {
+        m_waitingKey = 0;
+        ask();
+    });
     for (const QCheckBox *box : {m_regex, m_case, m_words})
         connect(box, &QCheckBox::toggled, this, &FindView::ask);
     connect(m_replace, &QPushButton::clicked, this, [this] { Q_EMIT replaceAsked(question(), m_replacement->text()); });
@@ -93,6 +98,7 @@ desk::SearchQuestion FindView::question() const
 void FindView::ask()
 {
     m_soon.stop();
+    m_searching = true;
     if (m_input->text().isEmpty())
         setResult({}, {});
     else
@@ -134,17 +140,27 @@ void FindView::setResult(const desk::SearchResult &result, const QString &error)
     m_count->setPalette(colours);
     m_replace->setEnabled(!result.matches.isEmpty());
     m_stack->setCurrentIndex(result.matches.isEmpty() ? 1 : 0);
+    m_searching = false;
+    if (const int key = std::exchange(m_waitingKey, 0); key != 0 && m_input->hasFocus())
+        enterList(key);
+}
+
+void FindView::enterList(int key)
+{
+    if (m_list->focusFirst() && key != Qt::Key_Down)
+        Q_EMIT m_list->itemActivated(m_list->currentItem(), 0);
 }
 
 bool FindView::eventFilter(QObject *watched, QEvent *event)
 {
     // From the line one types in, down leads into the list and Enter to the first place.
-    if (watched == m_input && event->type() == QEvent::KeyPress && m_list->topLevelItemCount() > 0) {
+    if (watched == m_input && event->type() == QEvent::KeyPress) {
         const int key = static_cast<QKeyEvent *>(event)->key();
         if (key == Qt::Key_Down || key == Qt::Key_Return || key == Qt::Key_Enter) {
-            m_list->focusFirst();
-            if (key != Qt::Key_Down)
-                Q_EMIT m_list->itemActivated(m_list->currentItem(), 0);
+            if (m_searching)
+                m_waitingKey = key;
+            else
+                enterList(key);
             return true;
         }
     }

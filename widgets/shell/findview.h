@@ -49,6 +49,7 @@ protected:
 
 private:
     void ask();
+    void enterList(int key);
 
     QLineEdit *m_input;
     QLineEdit *m_replacement;
@@ -60,6 +61,8 @@ private:
     PlaceList *m_list;
     QStackedWidget *m_stack;
     QTimer m_soon;
+    bool m_searching = false; ///< the list still shows the matches of an earlier search
+    int m_waitingKey = 0;     ///< Enter or Down, pressed during a search and carried out when it ends
 };
 
 } // namespace csis::shell
