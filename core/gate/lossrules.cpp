@@ -4,6 +4,7 @@
 
 #include "core/gate/guards.h"
 #include "core/gate/losstable.h"
+#include "core/gate/traffic.h"
 
 #include <QHash>
 #include <QMap>
@@ -83,9 +84,19 @@ const std::vector<const LossRule *> &rulesOf(const QString &type)
     return found == table.constEnd() ? *table.constFind(u"*"_s) : *found;
 }
 
-Loss lossOf(const LossRule &rule)
+QString affectedPorts(const LossRule &rule, const Triple &values)
 {
-    return {json::toText(rule.id), rule.lossClass, json::toText(rule.text), {}, {}};
+    if ((rule.test != Test::GainsTraffic && rule.test != Test::LosesTraffic) || json::isTrue(step(values.unknown, rule.path)))
+        return {};
+    const auto before = step(values.before, rule.path);
+    const auto after = step(values.after, rule.path);
+    const QStringList ports = rule.test == Test::GainsTraffic ? trafficOnlyIn(after, before) : trafficOnlyIn(before, after);
+    return ports.isEmpty() || ports.contains(QString()) ? QString() : u": "_s + ports.join(u", "_s);
+}
+
+Loss lossOf(const LossRule &rule, const Triple &values)
+{
+    return {json::toText(rule.id), rule.lossClass, json::toText(rule.text) + affectedPorts(rule, values), {}, {}};
 }
 
 // What a whole action means, whatever the values.
@@ -171,7 +182,7 @@ QList<Loss> lossesOf(const Change &change, const dom::object &object)
             continue;
         // Two rules of one name are told once.
         if (!std::ranges::contains(losses, json::toText(rule->id), &Loss::rule))
-            losses.append(lossOf(*rule));
+            losses.append(lossOf(*rule, values));
     }
     return losses;
 }

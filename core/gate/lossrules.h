@@ -27,6 +27,8 @@ enum class Test {
     Grows,    ///< a larger number
     Gains,    ///< a list with an element that was not there
     Loses,    ///< a list without an element that was there
+    GainsTraffic, ///< security group rules that allow something new
+    LosesTraffic, ///< security group rules that no longer allow something
     Changes,  ///< any other value
     NewExpiry,    ///< lifecycle rules: what did not expire will
     ShorterExpiry, ///< lifecycle rules: what expires does so sooner

@@ -67,10 +67,10 @@ inline constexpr LossRule lossRules[] = {
     {"aws_s3_object", "object-source", loss, "source_hash", Test::Changes, "", "the object would be overwritten"},
 
     // networks
-    {"aws_security_group", "ingress", exposure, "ingress", Test::Gains, "", "it would allow more inbound traffic"},
-    {"aws_security_group", "egress", exposure, "egress", Test::Gains, "", "it would allow more outbound traffic"},
-    {"aws_security_group", "ingress-gone", outage, "ingress", Test::Loses, "", "some inbound traffic would be blocked"},
-    {"aws_security_group", "egress-gone", outage, "egress", Test::Loses, "", "some outbound traffic would be blocked"},
+    {"aws_security_group", "ingress", exposure, "ingress", Test::GainsTraffic, "", "it would allow more inbound traffic"},
+    {"aws_security_group", "egress", exposure, "egress", Test::GainsTraffic, "", "it would allow more outbound traffic"},
+    {"aws_security_group", "ingress-gone", outage, "ingress", Test::LosesTraffic, "", "some inbound traffic would be blocked"},
+    {"aws_security_group", "egress-gone", outage, "egress", Test::LosesTraffic, "", "some outbound traffic would be blocked"},
     {"aws_vpc_security_group_ingress_rule", "ingress", exposure, "cidr_ipv4", Test::Changes, "", "it would allow other inbound traffic", true},
     {"aws_vpc_security_group_ingress_rule", "ingress", exposure, "cidr_ipv6", Test::Changes, "", "it would allow other inbound traffic", true},
     {"aws_vpc_security_group_ingress_rule", "ingress", exposure, "prefix_list_id", Test::Changes, "", "it would allow other inbound traffic", true},

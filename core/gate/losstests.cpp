@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/gate/lossrules.h"
 
+#include "core/gate/traffic.h"
+
 #include <algorithm>
 #include <charconv>
 #include <set>
@@ -227,6 +229,8 @@ bool isOdd(Test test, const Element &value)
     case Test::Grows: return !amount(value) && json::text(value) != "";
     case Test::Gains:
     case Test::Loses:
+    case Test::GainsTraffic:
+    case Test::LosesTraffic:
     case Test::NewExpiry:
     case Test::ShorterExpiry: return !value->is_array();
     case Test::Changes: return false;
@@ -256,6 +260,8 @@ bool holds(const LossRule &rule, const Values &values)
     case Test::Grows: return values.unknown || grows(values);
     case Test::Gains: return values.unknown || exceeds(values.after, values.before);
     case Test::Loses: return values.unknown || exceeds(values.before, values.after);
+    case Test::GainsTraffic: return values.unknown || !trafficOnlyIn(values.after, values.before).isEmpty();
+    case Test::LosesTraffic: return values.unknown || !trafficOnlyIn(values.before, values.after).isEmpty();
     case Test::Changes: return values.unknown || differ(values.before, values.after);
     case Test::NewExpiry: return values.unknown || anyExpiry(values, isWider);
     case Test::ShorterExpiry: return values.unknown || anyExpiry(values, isSooner);
