@@ -157,13 +157,7 @@ QList<terraform::SourcedStep> bootstrapSteps(const config::Configuration &config
 
 gate::Guards bootstrapGuards(const BootstrapInputs &inputs, const QList<gate::GuardSanction> &allowed)
 {
-    gate::Guards guards{.account = inputs.account, .sanctions = allowed};
-    // Only a state bucket holds data. Anything else that was deleted is simply missing again.
-    for (const QLatin1StringView type : {"iam_role"_L1, "iam_role_policy"_L1, "iam_role_policy_attachment"_L1,
-                                         "iam_instance_profile"_L1, "security_group"_L1, "vpc_endpoint"_L1,
-                                         "s3_bucket_versioning"_L1, "s3_bucket_public_access_block"_L1})
-        guards.sanctions.append({u"module.bootstrap.aws_"_s + type, u"recreate"_s, u"it holds no data"_s});
-    return guards;
+    return {.account = inputs.account, .sanctions = allowed};
 }
 
 } // namespace csis::aws

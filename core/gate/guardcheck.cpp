@@ -3,6 +3,7 @@
 // What a verdict with guards adds: what cannot be judged, what loses or exposes something, and a state that was lost.
 #include "core/gate/guards.h"
 
+#include "core/gate/datalesstypes.h"
 #include "core/gate/projectedstate.h"
 
 #include <QSet>
@@ -142,7 +143,9 @@ private:
             const bool recorded = standing.contains(change.address);
             if (change.action != PlanAction::Create || change.isData || !(recorded || vanished.contains(change.address)))
                 continue;
-            if (const GuardSanction *sanction = sanctionOf(change.address, u"recreate"_s)) {
+            if (!recorded && holdsNoData(change.type)) {
+                m_shown.append(u"Deleted outside and created again: %1"_s.arg(change.address));
+            } else if (const GuardSanction *sanction = sanctionOf(change.address, u"recreate"_s)) {
                 m_recreated += recorded && !vanished.contains(change.address);
                 m_shown.append(u"Allowed loss: %1: would be re-created (%2)"_s.arg(change.address, sanction->reason));
             } else if (recorded) {

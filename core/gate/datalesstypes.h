@@ -1,0 +1,13 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <QStringView>
+
+namespace csis::gate {
+
+/// Whether the configuration describes all that a resource of this type is, so that creating it again loses
+/// nothing. A type that is not known counts as one with data.
+bool holdsNoData(QStringView type);
+
+} // namespace csis::gate
