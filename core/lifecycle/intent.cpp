@@ -38,6 +38,9 @@ public:
 
     IntentReview review()
     {
+        readClaims(m_configuration.storages);
+        readClaims(m_configuration.instances);
+        checkSwaps();
         for (const auto &[name, record] : m_meta.storageState.asKeyValueRange())
             checkStorage(name, record);
         for (const auto &[name, launch] : m_meta.launchParams.asKeyValueRange()) {
@@ -159,10 +162,64 @@ private:
             for (const QString &name : item.movedFrom) {
                 const model::ItemRef earlier{item.kind, safeName(name)};
                 if (isRecorded(m_meta, earlier) && !isRecorded(m_meta, item.ref()) &&
-                    !m_meta.storageState.contains(item.name))
+                    !m_meta.storageState.contains(item.name)) {
                     checkNameReuse(item.ref(), {.movedFrom = {earlier.name}});
+                    if (isDeclared(m_configuration, earlier))
+                        m_pendingRenames.insert(item.ref());
+                }
             }
         }
+    }
+
+    // The entries that list this name in `moved_from`, unless their resource is known to have had it.
+    QStringList claimantsOf(const model::ItemRef &item) const
+    {
+        QStringList names = m_claims.value(item);
+        names.removeIf([&](const QString &name) {
+            return name == item.name || m_resources.find(item.kind, name).createdAs == item.name;
+        });
+        return names;
+    }
+
+    template<typename T> void readClaims(const QList<T> &items)
+    {
+        for (const T &item : items) {
+            for (const QString &name : item.movedFrom)
+                m_claims[{item.kind, safeName(name)}].append(item.name);
+        }
+    }
+
+    // Each name has a resource, so no rename is recorded and the two entries would trade their data.
+    void checkSwaps()
+    {
+        for (const model::ItemRef &item : m_claims.keys()) {
+            for (const QString &name : claimantsOf(item)) {
+                const model::ItemRef other{item.kind, name};
+                if (item.name < name && claimantsOf(other).contains(item.name) && isRecorded(m_meta, item) &&
+                    isRecorded(m_meta, other))
+                    block(u"name-reused"_s, item,
+                          tr("'%1' and '%2' list each other in `moved_from`, but names cannot be swapped in "
+                             "one "
+                             "apply. Go through a third name and apply after each rename. If the swap is "
+                             "already applied, remove both names from `moved_from`.")
+                              .arg(item.name, name));
+            }
+        }
+    }
+
+    // `moved_from` says that the user wants to keep this resource under a name that another one still has.
+    bool blockClaimed(const model::ItemRef &item)
+    {
+        QStringList names = claimantsOf(item);
+        names.removeIf([&](const QString &name) { return !isRecorded(m_meta, {item.kind, name}); });
+        if (!names.isEmpty())
+            block(u"name-reused"_s, item,
+                  tr("'%2' lists '%1' in `moved_from`, but another resource still has the name '%2', so this "
+                     "run would remove '%1'. To rename it, undo that edit, first rename or remove the old "
+                     "'%2', "
+                     "and apply. To remove '%1', delete it from `moved_from`.")
+                      .arg(item.name, names.first()));
+        return !names.isEmpty();
     }
 
     void blockProtected(const model::ItemRef &item)
@@ -182,6 +239,8 @@ private:
         checkNameReuse(item, record);
         if (record.protect && !record.retain)
             blockProtected(item);
+        if (blockClaimed(item))
+            return;
         const bool isExplicit = std::ranges::any_of(m_configuration.undeclared, [&](const QString &entry) {
             return item.kind.startsWith(entry.section(u':', 0, 0)) &&
                    safeName(entry.section(u':', 1)) == item.name;
@@ -221,7 +280,8 @@ private:
         for (const Removal &removal : std::as_const(m_removals))
             byType[{removal.item.kind, storageType(removal.record.root)}].append(removal.item);
         for (const auto &[key, removed] : byType.asKeyValueRange()) {
-            const QList<model::ItemRef> added = addedEntries(key.first, key.second);
+            QList<model::ItemRef> added = addedEntries(key.first, key.second);
+            added.removeIf([this](const model::ItemRef &item) { return m_pendingRenames.contains(item); });
             if (added.isEmpty())
                 continue;
             Block rename{u"rename"_s,
@@ -282,6 +342,8 @@ private:
     meta::Resources m_resources;
     aws::Scope m_scope;
     QList<Removal> m_removals;
+    QMap<model::ItemRef, QStringList> m_claims; ///< the entries that list a name in `moved_from`
+    QSet<model::ItemRef> m_pendingRenames;      ///< `--move` must not give these another resource
     IntentReview m_review;
 };
 

@@ -97,6 +97,13 @@ CommandAnswer renameResource(const TreeOptions &options, const model::ItemRef &i
         return refusal(
             tr("Meta-state still has a resource named '%1'. Apply its removal first, or choose another name.")
                 .arg(name));
+    const meta::Resources resources(tree->meta);
+    for (const QString &other : tree->configuration->names(item.kind)) {
+        if (other != declared->name && resources.find(item.kind, other).movedFrom.contains(safeName(name)))
+            return refusal(tr("The rename of '%1' to '%2' is not applied yet. Apply it before you use the "
+                              "name '%1' again.")
+                               .arg(name, other));
+    }
 
     QStringList changed;
     Result<void> result;
