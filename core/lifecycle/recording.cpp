@@ -313,23 +313,6 @@ void recordState(const config::Configuration &configuration, const meta::MetaSta
     files.insert(QString(meta::file::applied), meta::encodeApplied(roots, meta.files.value(QString(meta::file::applied))));
 }
 
-// Storages of `producer` that instances of `root` mount and that are not there yet.
-bool mountsUnapplied(const config::Configuration &configuration, const meta::MetaState &meta, const Root &root, const QString &producer)
-{
-    for (const model::Instance &instance : configuration.instances) {
-        if (instance.type != root.name)
-            continue;
-        for (const model::StorageMapping &mapping : instance.storages) {
-            const model::Storage *storage = configuration.storage(mapping.storage);
-            if (!storage || storage->type != producer)
-                continue;
-            if (meta.storageState.value(storage->name).state != active || !meta::Resources(meta).find(storage->kind, storage->name).movedFrom.isEmpty())
-                return true;
-        }
-    }
-    return false;
-}
-
 bool neverApplied(const meta::MetaState &meta, const QString &producer)
 {
     for (const meta::StorageRecord &record : meta.storageState) {
@@ -399,12 +382,31 @@ Recorded recordApplied(const config::Configuration &whole, const meta::MetaState
     return recorded;
 }
 
+QStringList unappliedMounts(const config::Configuration &configuration, const meta::MetaState &meta, const QString &producer, const QString &consumer)
+{
+    const meta::Resources resources(meta);
+    QStringList names;
+    for (const model::Instance &instance : configuration.instances) {
+        if (!consumer.isEmpty() && instance.type != consumer)
+            continue;
+        for (const model::StorageMapping &mapping : instance.storages) {
+            const model::Storage *storage = configuration.storage(mapping.storage);
+            if (!storage || storage->type != producer)
+                continue;
+            if (meta.storageState.value(storage->name).state != active || !resources.find(storage->kind, storage->name).movedFrom.isEmpty())
+                names.append(storage->name);
+        }
+    }
+    names.removeDuplicates();
+    return names;
+}
+
 QStringList unappliedProducers(const config::Configuration &configuration, const meta::MetaState &meta, const Root &root)
 {
     QStringList producers;
     for (const QString &producer : root.dependsOn) {
         const bool isStorage = configuration.builder(BuilderClass::Storage, producer) != nullptr;
-        if (isStorage && (neverApplied(meta, producer) || mountsUnapplied(configuration, meta, root, producer)))
+        if (isStorage && (neverApplied(meta, producer) || !unappliedMounts(configuration, meta, producer, root.name).isEmpty()))
             producers.append(producer);
     }
     return producers;

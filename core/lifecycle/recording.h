@@ -54,4 +54,8 @@ Recorded recordApplied(const config::Configuration &configuration, const meta::M
 /// active yet. Empty when it can.
 QStringList unappliedProducers(const config::Configuration &configuration, const meta::MetaState &meta, const Root &root);
 
+/// The storages of the builder `producer` that an instance mounts and whose creation or rename is not applied yet.
+/// A `consumer` limits the instances to those of one builder.
+QStringList unappliedMounts(const config::Configuration &configuration, const meta::MetaState &meta, const QString &producer, const QString &consumer = {});
+
 } // namespace csis::lifecycle

@@ -4,6 +4,7 @@
 
 #include "core/aws/addresses.h"
 #include "core/lifecycle/intent.h"
+#include "core/lifecycle/recording.h"
 #include "workers/runs/rootscheduler.h"
 #include "workers/runs/say.h"
 
@@ -29,20 +30,28 @@ Result<void> writeMoves(RunContext &context, const RecordStore &store, const QLi
 QList<lifecycle::Block> attachmentBlocks(const RunContext &context)
 {
     const QList<lifecycle::Root> &roots = context.emission.roots;
-    if (std::ranges::any_of(roots, [](const lifecycle::Root &root) {
-            return root.lifecycle != "storage"_L1 && root.mayApply;
-        }))
-        return {}; // the instances are applied first
+    const meta::MetaState &meta = context.tree.meta;
+    const bool appliesInstancesFirst = std::ranges::any_of(
+        roots, [](const lifecycle::Root &root) { return root.lifecycle != "storage"_L1 && root.mayApply; });
     QList<lifecycle::Block> blocks;
     for (const lifecycle::Root &root : roots) {
-        for (const QString &storage : mountedStoragesToDestroy(root, context.tree.meta)) {
-            const QString instances = lifecycle::instancesMounting(context.tree.meta, storage).join(u", "_s);
-            blocks.append(
-                {u"attached"_s,
-                 tr("Storage '%1' is still mounted on %2. Apply instance-image first, or in the same run.")
-                     .arg(storage, instances),
-                 {{aws::storagesKind, storage}},
-                 {}});
+        for (const QString &storage : mountedStoragesToDestroy(root, meta)) {
+            const QString instances = lifecycle::instancesMounting(meta, storage).join(u", "_s);
+            const QStringList needed = lifecycle::unappliedMounts(*context.emitted, meta, root.name);
+            QString message;
+            // The root module would have to be applied both before and after the instances.
+            if (!needed.isEmpty())
+                message =
+                    tr("Storage '%1' is still mounted on %2, but the instances can change only after builder "
+                       "'%3' has applied %4. Keep the entry of '%1' active for one apply, without "
+                       "mounting it, and then remove or archive it.")
+                        .arg(storage, instances, root.name, needed.join(u", "_s));
+            else if (!appliesInstancesFirst)
+                message =
+                    tr("Storage '%1' is still mounted on %2. Apply instance-image first, or in the same run.")
+                        .arg(storage, instances);
+            if (!message.isEmpty())
+                blocks.append({u"attached"_s, message, {{aws::storagesKind, storage}}, {}});
         }
     }
     return blocks;
