@@ -181,6 +181,7 @@ void replace(terraform::GatedRoot &gated, terraform::RootResult &result, const S
     gated.replacements.append({instance.module() + u".aws_instance.this"_s, reason, why});
     // A failed attempt may have terminated the old instance already.
     result.allowed.append({instance.module(), u"recreate"_s, reason});
+    gated.effects.append({u"check-image"_s, instance.name, why});
     stopFirst(gated, instance.name, scope.meta.launchParams.value(instance.name).mounts);
     // An attachment binds a volume to the machine's id, so it is replaced with the machine.
     gated.sanctions.append({instance.module() + u".aws_volume_attachment.this"_s, reason, why});

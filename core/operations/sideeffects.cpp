@@ -20,8 +20,8 @@ class EffectResolver
 
 public:
     EffectResolver(const QJsonObject &plan, const config::Configuration &configuration,
-                   const meta::MetaState &meta, const SnapshotLookup &lookup)
-        : m_configuration(configuration), m_meta(meta), m_lookup(lookup)
+                   const meta::MetaState &meta, const EffectLookups &lookups)
+        : m_configuration(configuration), m_meta(meta), m_lookups(lookups)
     {
         const QJsonArray changes = plan["resource_changes"_L1].toArray();
         for (const QJsonValue &entry : changes) {
@@ -44,6 +44,8 @@ public:
             return restore();
         if (kind == "delete-snapshot"_L1)
             return deleteArchive();
+        if (kind == "check-image"_L1)
+            return checkImage();
         if (kind == "check-detached"_L1) {
             const QString id = deletedId(storageChange(u"ebs"_s)) + deletedId(storageChange(u"efs"_s));
             add(u"check"_s, id, tr("Check that no instance uses %1").arg(id));
@@ -112,6 +114,24 @@ private:
         return {};
     }
 
+    Result<void> checkImage() const
+    {
+        const QJsonValue change = instanceChange();
+        if (deletedId(change).isEmpty())
+            return {};
+        const QString ami = change["after"_L1]["ami"_L1].toString();
+        const Result<bool> canLaunch = m_lookups.canLaunch(ami);
+        if (!canLaunch)
+            return failure(canLaunch.error().id, tr("Cannot check AMI %1 before replacing instance '%2': %3")
+                                                     .arg(ami, m_item, canLaunch.error().message));
+        if (*canLaunch)
+            return {};
+        return unsafe(
+            tr("Instance '%1' is not replaced, because AMI %2 is not available and no new instance "
+               "could be launched. Give its image an available AMI, then run `upgrade instance %1`.")
+                .arg(m_item, ami));
+    }
+
     Result<void> emptyBucket()
     {
         const QString bucket = deletedId(storageChange(u"s3"_s));
@@ -130,7 +150,8 @@ private:
         if (!m_record.snapshot.id.isEmpty())
             return m_record.snapshot.id;
         const meta::StorageRecord state = m_meta.storageState.value(m_item);
-        return m_lookup(state.facts.value(u"archive"_s, aws::archiveName(aws::leftView(m_item, state))))
+        return m_lookups
+            .snapshotsNamed(state.facts.value(u"archive"_s, aws::archiveName(aws::leftView(m_item, state))))
             .transform([](const QStringList &ids) { return ids.size() == 1 ? ids.first() : QString(); });
     }
 
@@ -167,7 +188,7 @@ private:
 
     const config::Configuration &m_configuration;
     const meta::MetaState &m_meta;
-    const SnapshotLookup &m_lookup;
+    const EffectLookups &m_lookups;
     QHash<QString, QJsonValue> m_changes;
     QList<SideEffect> m_effects;
     QString m_step;
@@ -185,9 +206,9 @@ QJsonObject SideEffect::json() const
 
 Result<QList<SideEffect>> resolveSideEffects(const QStringList &steps, const QJsonObject &plan,
                                              const config::Configuration &configuration,
-                                             const meta::MetaState &meta, const SnapshotLookup &lookup)
+                                             const meta::MetaState &meta, const EffectLookups &lookups)
 {
-    EffectResolver resolver(plan, configuration, meta, lookup);
+    EffectResolver resolver(plan, configuration, meta, lookups);
     for (const QString &step : steps) {
         if (const Result<void> resolved = resolver.resolve(step); !resolved)
             return std::unexpected(resolved.error());

@@ -25,14 +25,20 @@ struct SideEffect
     QJsonObject json() const;
 };
 
-/// Returns the IDs of the snapshots that have a Name tag.
-using SnapshotLookup = std::function<Result<QStringList>(const QString &name)>;
+/// The questions to AWS that a plan does not answer.
+struct EffectLookups
+{
+    /// The IDs of the snapshots that have a Name tag. Only for archives that were recorded by name.
+    std::function<Result<QStringList>(const QString &name)> snapshotsNamed;
+    /// Whether an instance can be launched from an AMI. `ami` is empty if the plan does not know it yet.
+    std::function<Result<bool>(const QString &ami)> canLaunch;
+};
 
 /// Binds each of `steps` to an ID from the plan (`show -json`) or from meta-state. A step is dropped when the
-/// plan does not call for it. `lookup` is used only for archives that were recorded by name. Error
-/// "side-effect.unsafe" when applying the plan would lose data that the configuration wants to keep.
+/// plan does not call for it. Error "side-effect.unsafe" when applying the plan would lose something that the
+/// configuration wants to keep.
 Result<QList<SideEffect>> resolveSideEffects(const QStringList &steps, const QJsonObject &plan,
                                              const config::Configuration &configuration,
-                                             const meta::MetaState &meta, const SnapshotLookup &lookup);
+                                             const meta::MetaState &meta, const EffectLookups &lookups);
 
 } // namespace csis::operations

@@ -40,7 +40,7 @@ struct ToolCall {
 
 /// Work outside the plan that an item needs. `side-effect list` resolves it to an ID once the plan has passed the gate.
 struct SideEffect {
-    QString kind; ///< a subcommand of `side-effect`, or "unmount"
+    QString kind; ///< a subcommand of `side-effect`, "unmount", or "check-image", which `list` carries out
     QString item; ///< a name; for an unmount, `instance:storage`
     SourceList sources;
 };

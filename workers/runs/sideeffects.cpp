@@ -10,6 +10,7 @@
 #include "core/meta/resources.h"
 #include "core/operations/sideeffects.h"
 #include "workers/cloud/accounts.h"
+#include "workers/cloud/lookups.h"
 #include "workers/files/atomic.h"
 #include "workers/files/system.h"
 #include "workers/process/command.h"
@@ -66,7 +67,8 @@ private:
             return failure(u"side-effect.plan"_s, tr("The plan cannot be read. Plan again."));
         const auto effects =
             operations::resolveSideEffects(m_request.items, plan, *m_tree.configuration, m_tree.meta,
-                                           [this](const QString &name) { return snapshotsNamed(name); });
+                                           {[this](const QString &name) { return snapshotsNamed(name); },
+                                            [this](const QString &ami) { return canLaunch(ami); }});
         if (!effects)
             return std::unexpected(effects.error());
         QJsonArray entries;
@@ -95,6 +97,26 @@ private:
                 tr("Several snapshots are named %1 (%2). A restore uses the newest, and none is deleted.")
                     .arg(name, ids.join(u", "_s)));
         return ids;
+    }
+
+    // The sandbox does not have the account's AMIs, and launches any.
+    Result<bool> canLaunch(const QString &ami) const
+    {
+        if (m_request.tree.target == Target::Sandbox)
+            return true;
+        if (ami.isEmpty()) {
+            m_progress(tr(
+                "warning: the AMI of a replacement is known only during the apply, so it was not checked"));
+            return true;
+        }
+        const Result<cloud::Ami> found =
+            cloud::clientOf(m_runtime, m_environment).and_then([&](const cloud::AwsClient &client) {
+                return cloud::findAmi(client, {.amiId = ami});
+            });
+        if (found || found.error().id == "image.not-found"_L1 ||
+            found.error().code.startsWith("InvalidAMIID."_L1))
+            return found.has_value();
+        return std::unexpected(found.error());
     }
 
     Result<void> perform()
