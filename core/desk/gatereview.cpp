@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/desk/gatereview.h"
 
+#include "core/aws/addresses.h"
 #include "core/base/names.h"
 #include "core/base/text.h"
 
@@ -125,6 +126,26 @@ QList<ItemChanges> GateReview::itemsOf(const RootReport &root) const
         item.action = mainActions.value(ref, ReviewAction::Update);
         item.notes.removeDuplicates();
         std::ranges::stable_sort(item.resources, {}, &ResourceChange::action);
+    }
+    return items.values();
+}
+
+QList<ItemChanges> GateReview::itemsOf(const events::Waiting &waiting) const
+{
+    QMap<model::ItemRef, ItemChanges> items;
+    for (const auto &[address, reason] : waiting.destroys) {
+        const model::ItemRef ref = itemAt(address, waiting.root);
+        if (!items.contains(ref))
+            items.insert(ref, {ref, waiting.root, ReviewAction::Update, {}, {}});
+        ItemChanges &item = items[ref];
+        item.notes.append(tr("Requested, but not planned yet: %1").arg(reason));
+        item.notes.removeDuplicates();
+        const QString module = aws::moduleAddress(ref);
+        if (address != module && address != module + u".aws_instance.this"_s)
+            continue;
+        item.action = address == module ? ReviewAction::Destroy : ReviewAction::Replace;
+        item.destroysData = true;
+        item.resources = {{address, item.action, {}}};
     }
     return items.values();
 }

@@ -21,7 +21,7 @@ struct RootReport
     QHash<QString, QString> ids;         ///< by address; only a stateless run reports them
     QHash<QString, Operations> progress; ///< by address
     QList<events::Resources::Resource> resources;
-    QStringList waitsFor;
+    events::Waiting waiting;
     std::optional<events::Answer::Choice> answer;
     bool asked = false;
     bool applied = false;
@@ -39,6 +39,8 @@ public:
     /// In a project, the storage or instance that an address belongs to. Otherwise the resource itself.
     model::ItemRef itemAt(const QString &address, const QString &root) const;
     QList<ItemChanges> itemsOf(const RootReport &root) const;
+    /// The requested destroys of a root module that cannot be planned yet.
+    QList<ItemChanges> itemsOf(const events::Waiting &waiting) const;
     RunBlock blockOf(const events::Gate &gate) const;
     static Remedy unmountRemedy(const QString &instance, const QString &storage);
 

@@ -172,8 +172,10 @@ void ReviewBuilder::addRoot(Review &review, const RootReport &root) const
         review.resources.append({{one.kind + u's', one.name}, one.id, one.address});
     const bool isLoading = !root.details && !root.plan.path.isEmpty();
     review.loading |= isLoading;
-    if (!root.gate)
+    if (!root.gate) {
+        review.items += m_gates.itemsOf(root.waiting);
         return;
+    }
     const events::Gate &gate = *root.gate;
     const QList<ItemChanges> items = m_gates.itemsOf(root);
     review.items += items;
@@ -235,10 +237,10 @@ QStringList ReviewBuilder::rootNotes() const
     QStringList unplanned;
     for (const auto &[name, root] : m_roots.asKeyValueRange()) {
         if (!root.gate)
-            unplanned.append(
-                root.waitsFor.isEmpty()
-                    ? name
-                    : tr("%1 (needs %2 to be applied first)").arg(name, root.waitsFor.join(u", "_s)));
+            unplanned.append(root.waiting.producers.isEmpty()
+                                 ? name
+                                 : tr("%1 (needs %2 to be applied first)")
+                                       .arg(name, root.waiting.producers.join(u", "_s)));
         else if (root.applied)
             applied.append(name);
         else if (root.gate->passed())

@@ -38,7 +38,7 @@ public:
     void take(const events::StepsPlanned &planned);
     void take(const events::StepFinished &finished);
     void take(const events::ResourceProgress &progress);
-    void take(const events::Waiting &waiting) { m_roots[waiting.root].waitsFor = waiting.producers; }
+    void take(const events::Waiting &waiting) { m_roots[waiting.root].waiting = waiting; }
     void take(const events::Estate &estate);
     void take(const events::Plan &plan);
     void take(const events::Gate &gate) { m_roots[gate.root].gate = gate; }

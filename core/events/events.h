@@ -145,8 +145,15 @@ struct FilesWritten
 
 struct Waiting
 {
+    /// A destroy or a replacement that the configuration requests.
+    struct Destroy
+    {
+        QString address;
+        QString reason;
+    };
     QString root;
     QStringList producers;
+    QList<Destroy> destroys = {};
 };
 
 struct Plan

@@ -163,7 +163,9 @@ CSIS_FIELDS(Quiet, always("step", &T::step), always("seconds", &T::seconds));
 CSIS_FIELDS(FilesWritten::File, always("path", &T::path), always("digest", &T::digest),
             always("state", &T::state));
 CSIS_FIELDS(FilesWritten, always("files", &T::files));
-CSIS_FIELDS(Waiting, always("root", &T::root), always("producers", &T::producers));
+CSIS_FIELDS(Waiting::Destroy, always("address", &T::address), always("reason", &T::reason));
+CSIS_FIELDS(Waiting, always("root", &T::root), always("producers", &T::producers),
+            ifSet("destroys", &T::destroys));
 CSIS_FIELDS(Plan, always("root", &T::root), always("counts", &T::counts), always("digest", &T::digest),
             ifSet("path", &T::path));
 CSIS_FIELDS(SideEffect, always("step", &T::step), always("kind", &T::kind), always("item", &T::item),

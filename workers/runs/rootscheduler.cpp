@@ -83,9 +83,17 @@ bool RootScheduler::mustWait(const PlannedRoot &planned)
     if (producers.isEmpty())
         return false;
     m_context.summary.waiting.append(root.name);
-    m_context.events.send(events::Waiting{root.name, producers});
+    events::Waiting waiting{root.name, producers};
+    for (const auto &[address, reason] : root.sanctions.asKeyValueRange())
+        waiting.destroys.append({address, m_context.conceal(reason)});
+    m_context.events.send(waiting);
     m_context.console.say(
         tr("%1 can be planned only after applying %2").arg(root.name, producers.join(u", "_s)));
+    QStringList reasons = root.sanctions.values();
+    reasons.removeDuplicates();
+    for (const QString &reason : std::as_const(reasons))
+        m_context.console.say(
+            tr("%1 will then destroy resources: %2").arg(root.name, m_context.conceal(reason)));
     m_context.runner->skip(planned.deferred.parent, tr("waits for %1").arg(producers.join(u", "_s)));
     return true;
 }
