@@ -3,12 +3,14 @@
 #include "app/cli/command.h"
 #include "app/cli/console.h"
 #include "core/base/result.h"
-#include "core/desk/reviewtext.h"
+#include "core/desk/shortreview.h"
 #include "workers/desk/reviewfiles.h"
 #include "workers/files/system.h"
 #include "workers/runs/machines.h"
 
 #include <QDir>
+
+#include <limits>
 
 namespace csis::cli {
 
@@ -27,6 +29,8 @@ public:
     void declare(OptionSet &options) override
     {
         options.text("RUN", m_run, "ID of a run in .csis/runs (default: the latest run)");
+        options.number("--max-bytes", m_maxBytes,
+                       "Drop details until the review fits; keep blocks and destroys", 1, unlimited);
     }
 
     int execute(const GlobalOptions &global) override
@@ -43,12 +47,20 @@ public:
         if (const auto project = runs::loadTree(options, files::SystemClock().now());
             project && project->configuration)
             run->addNames(*project->configuration, project->meta);
-        print(desk::ReviewText::markdown(run->build()));
+        const Result<QString> text = desk::markdownWithin(run->build(), m_maxBytes);
+        if (!text) {
+            complain(text.error().message);
+            return 1;
+        }
+        print(*text);
         return 0;
     }
 
 private:
+    static constexpr int unlimited = std::numeric_limits<int>::max();
+
     QString m_run;
+    int m_maxBytes = unlimited;
 };
 
 const RegisterCommand<ReviewCommand> reviewCommand;
