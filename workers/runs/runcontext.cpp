@@ -64,6 +64,13 @@ process::Command RunContext::commandOf(const lifecycle::Root &root, const lifecy
         stepCommand(step, QDir(request.root).absoluteFilePath(root.folder), target.environment);
     if (step.kind == lifecycle::StepKind::Init && request.upgradeProviders)
         command.arguments.append(u"-upgrade"_s);
+    // The last value of an option counts, so a timeout in the user's environment or executable wins.
+    if (step.kind == lifecycle::StepKind::Plan || step.kind == lifecycle::StepKind::Apply) {
+        const QString name =
+            step.kind == lifecycle::StepKind::Plan ? u"TF_CLI_ARGS_plan"_s : u"TF_CLI_ARGS_apply"_s;
+        command.environment.insert(name, u"-lock-timeout=%1s "_s.arg(request.lockTimeoutSeconds) +
+                                             command.environment.value(name));
+    }
     if (const auto *runtime =
             emitted->builderAs<model::AwsRuntime>(config::BuilderClass::Runtime, root.runtime))
         command.environment = withDeclaredKeys(command.environment, *runtime);

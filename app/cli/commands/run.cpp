@@ -35,6 +35,7 @@ struct RunArguments {
     QString events;
     QString until;
     int allowRemovals = 0;
+    int lockTimeoutSeconds = runs::RunRequest().lockTimeoutSeconds;
     bool dryRun = true;
     bool all = false;
     bool apply = true;
@@ -169,6 +170,7 @@ int executeRun(const RunArguments &arguments, const GlobalOptions &global)
     request.move = arguments.move;
     request.noMove = arguments.noMove;
     request.allowRemovals = arguments.allowRemovals;
+    request.lockTimeoutSeconds = arguments.lockTimeoutSeconds;
     request.upgradeProviders = arguments.upgradeProviders;
     if (request.target == runs::Target::Sandbox && (arguments.commit || !arguments.migrateState.isEmpty()))
         complain(tr("--commit and --migrate-state have no effect on the sandbox, which keeps its files and states under .csis"));
@@ -298,6 +300,7 @@ public:
         if (a.kind == RunKind::Generate)
             return;
         options.list("--allow-change", a.allowChange, "ADDRESS=RULE: allow a change that this gate rule blocks");
+        options.number("--lock-timeout", a.lockTimeoutSeconds, "Seconds to wait for another run's state lock (default: 120)", 0, 86400);
         if (a.kind == RunKind::Plan)
             return;
         options.flag("--commit,!--no-commit", a.commit, "Commit the generated files and meta-state");
