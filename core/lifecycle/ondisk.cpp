@@ -42,6 +42,15 @@ bool tellsOfOneRun(const QString &path)
     return path.endsWith(u'/' + terraform::guardsFile()) || path.contains("/unmount-receipts/"_L1);
 }
 
+// A lifecycle with nothing to generate gets only a .gitignore, which `apply` does not write.
+bool isOfEmptyLifecycle(const QString &path, const Emission &emission)
+{
+    constexpr auto name = ".gitignore"_L1;
+    return path.endsWith(name) && std::ranges::none_of(emission.files, [&](const EmittedFile &other) {
+        return other.path != path && other.path.startsWith(QStringView(path).chopped(name.size()));
+    });
+}
+
 } // namespace
 
 bool outlivesEmission(const QString &path)
@@ -103,6 +112,8 @@ QList<ComparedFile> driftBelow(const QString &folder, const Emission &emission, 
     QList<ComparedFile> behind;
     for (ComparedFile &file : compare(emission, onDisk)) {
         if (file.state == FileState::Same || !file.path.startsWith(folder + u'/') || tellsOfOneRun(file.path))
+            continue;
+        if (file.state == FileState::New && isOfEmptyLifecycle(file.path, emission))
             continue;
         if (file.path.endsWith(".sh"_L1)) {
             file.bytes = withoutRunId(file.bytes);
