@@ -1870,6 +1870,10 @@
         <source>Confirm that %1 is unmounted from %2…</source>
         <translation>Bestätigen, dass %1 auf %2 ausgehängt ist …</translation>
     </message>
+    <message>
+        <source>Requested, but not planned yet: %1</source>
+        <translation>Angefordert, aber noch nicht geplant: %1</translation>
+    </message>
 </context>
 <context>
     <name>csis::desk::MapGraph</name>
@@ -2246,6 +2250,22 @@
     <message>
         <source>Notes</source>
         <translation>Hinweise</translation>
+    </message>
+    <message>
+        <source>This review is shortened: it omits the attributes of new resources.</source>
+        <translation>Diese Prüfung ist gekürzt: Die Attribute neuer Ressourcen fehlen.</translation>
+    </message>
+    <message>
+        <source>This review is shortened: it omits attributes that force no replacement.</source>
+        <translation>Diese Prüfung ist gekürzt: Attribute, die kein Ersetzen erzwingen, fehlen.</translation>
+    </message>
+    <message>
+        <source>This review is shortened: it lists only blocks, destroys and other changes with consequences. The totals count every change.</source>
+        <translation>Diese Prüfung ist gekürzt: Sie nennt nur Blockierungen, Löschungen und andere Änderungen mit Folgen. Die Summen zählen jede Änderung.</translation>
+    </message>
+    <message>
+        <source>The shortest review that keeps every block and destroy has %1 bytes. Raise the limit of %2.</source>
+        <translation>Die kürzeste Prüfung mit allen Blockierungen und Löschungen hat %1 Bytes. Erhöhen Sie die Grenze von %2.</translation>
     </message>
 </context>
 <context>
@@ -2986,6 +3006,14 @@
     <message>
         <source>Confirm the removals</source>
         <translation>Entfernen bestätigen</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos; and &apos;%2&apos; list each other in `moved_from`, but names cannot be swapped in one apply. Go through a third name and apply after each rename. If the swap is already applied, remove both names from `moved_from`.</source>
+        <translation>'%1' und '%2' nennen einander in `moved_from`, aber Namen lassen sich nicht in einem Schritt tauschen. Verwenden Sie einen dritten Namen und wenden Sie jede Umbenennung einzeln an. Ist der Tausch bereits angewendet, entfernen Sie beide Namen aus `moved_from`.</translation>
+    </message>
+    <message>
+        <source>&apos;%2&apos; lists &apos;%1&apos; in `moved_from`, but another resource still has the name &apos;%2&apos;, so this run would remove &apos;%1&apos;. To rename it, undo that edit, first rename or remove the old &apos;%2&apos;, and apply. To remove &apos;%1&apos;, delete it from `moved_from`.</source>
+        <translation>'%2' nennt '%1' in `moved_from`, aber eine andere Ressource heißt noch '%2'. Dieser Lauf würde daher '%1' entfernen. Zum Umbenennen machen Sie die Änderung rückgängig, benennen zuerst das alte '%2' um oder entfernen es, und wenden das an. Um '%1' zu entfernen, löschen Sie es aus `moved_from`.</translation>
     </message>
 </context>
 <context>
@@ -4791,6 +4819,14 @@
     <message>
         <source>Delete snapshot %1, the only copy of %2</source>
         <translation>Snapshot %1 löschen, die einzige Kopie von %2</translation>
+    </message>
+    <message>
+        <source>Cannot check AMI %1 before replacing instance &apos;%2&apos;: %3</source>
+        <translation>AMI %1 kann vor dem Ersetzen der Instanz '%2' nicht geprüft werden: %3</translation>
+    </message>
+    <message>
+        <source>Instance &apos;%1&apos; is not replaced, because AMI %2 is not available and no new instance could be launched. Give its image an available AMI, then run `upgrade instance %1`.</source>
+        <translation>Instanz '%1' wird nicht ersetzt, weil AMI %2 nicht verfügbar ist und keine neue Instanz starten könnte. Geben Sie ihrem Image ein verfügbares AMI und führen Sie dann `upgrade instance %1` aus.</translation>
     </message>
 </context>
 <context>
@@ -6954,6 +6990,22 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
     <message>
         <source>dry run</source>
         <translation>Probelauf</translation>
+    </message>
+    <message>
+        <source>The rename of &apos;%1&apos; to &apos;%2&apos; is not applied yet. Apply it before you use the name &apos;%1&apos; again.</source>
+        <translation>Die Umbenennung von „%1“ in „%2“ ist noch nicht angewendet. Wenden Sie sie an, bevor Sie den Namen „%1“ wieder verwenden.</translation>
+    </message>
+    <message>
+        <source>%1 will then destroy resources: %2</source>
+        <translation>%1 wird danach Ressourcen löschen: %2</translation>
+    </message>
+    <message>
+        <source>Storage &apos;%1&apos; is still mounted on %2, but the instances can change only after builder &apos;%3&apos; has applied %4. Keep the entry of &apos;%1&apos; active for one apply, without mounting it, and then remove or archive it.</source>
+        <translation>Speicher '%1' ist noch auf %2 eingehängt, aber die Instanzen können sich erst ändern, wenn Builder '%3' %4 angewendet hat. Lassen Sie den Eintrag von '%1' für ein Anwenden aktiv, ohne ihn einzuhängen, und entfernen oder archivieren Sie ihn danach.</translation>
+    </message>
+    <message>
+        <source>warning: the AMI of a replacement is known only during the apply, so it was not checked</source>
+        <translation>Warnung: Das AMI eines Ersatzes ist erst beim Anwenden bekannt und wurde daher nicht geprüft</translation>
     </message>
 </context>
 <context>
