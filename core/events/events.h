@@ -239,7 +239,7 @@ struct RunFinished
     QString summary = {};
 };
 
-/// Stands for a line of a newer protocol, after which nothing is read. It is never sent.
+/// Represents a line of a newer protocol, after which nothing is read. It is never sent.
 struct Incompatible
 {
     QString version;

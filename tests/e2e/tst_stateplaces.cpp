@@ -214,7 +214,7 @@ private Q_SLOTS:
         const QMap<QString, QString> variables = startSandbox(m_tree, m_variables);
         QVERIFY(!variables.isEmpty());
         m_variables.insert(variables);
-        if (m_server) { // the scripts start the provider anew each time, so one backend has to do
+        if (m_server) { // each script starts its own provider, so only one backend tests them
             const Printed second = runScript(m_tree + u"/generated/final_execution.sh"_s, u"/"_s, m_variables, runTimeout);
             CSIS_ENDS_WITH(second, 0);
             QCOMPARE(second.out.count(u"No changes."_s), roots.size());
