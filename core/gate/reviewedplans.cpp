@@ -1,0 +1,62 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "core/gate/reviewedplans.h"
+
+#include <QCoreApplication>
+#include <QJsonDocument>
+#include <QJsonObject>
+
+using namespace Qt::StringLiterals;
+
+namespace csis::gate {
+namespace {
+
+constexpr auto reviewedFormat = "csis-reviewed-plans-1"_L1;
+
+} // namespace
+
+QByteArray ReviewedPlans::encode() const
+{
+    QJsonObject plans;
+    for (const auto &[root, terms] : roots.asKeyValueRange())
+        plans.insert(root, QJsonDocument::fromJson(encodeTerms(terms)).object());
+    return QJsonDocument(QJsonObject{{u"format"_s, reviewedFormat}, {u"roots"_s, plans}}).toJson();
+}
+
+Result<ReviewedPlans> ReviewedPlans::decode(const QByteArray &bytes)
+{
+    const auto invalid = [] {
+        return failure(u"gate.approval"_s,
+                       QCoreApplication::translate("csis::gate", "it is not a file that `plan --out` wrote"));
+    };
+    const QJsonDocument document = QJsonDocument::fromJson(bytes);
+    if (document["format"_L1] != reviewedFormat)
+        return invalid();
+    ReviewedPlans reviewed;
+    const QJsonObject plans = document["roots"_L1].toObject();
+    for (const QString &root : plans.keys()) {
+        const Result<PlanTerms> terms = decodeTerms(QJsonDocument(plans[root].toObject()).toJson());
+        if (!terms)
+            return invalid();
+        reviewed.roots.insert(root, *terms);
+    }
+    return reviewed;
+}
+
+std::optional<Block> ReviewedPlans::check(const QString &root, const PlanTerms &terms) const
+{
+    if (!roots.contains(root))
+        return Block{u"not-reviewed"_s,
+                     QCoreApplication::translate("csis::gate",
+                                                 "NOT REVIEWED: the reviewed run has no plan for this root "
+                                                 "module. Plan again and review that plan.")};
+    if (roots.value(root) == terms)
+        return std::nullopt;
+    const QString heading = QCoreApplication::translate(
+        "csis::gate",
+        "NOT REVIEWED: the plan differs from the reviewed one. Plan again and review that plan.");
+    return Block{u"not-reviewed"_s,
+                 (QStringList{heading} + differences(roots.value(root), terms)).join(u"\n  "_s)};
+}
+
+} // namespace csis::gate
