@@ -3,6 +3,7 @@
 #include "core/aws/instanceviews.h"
 
 #include "core/aws/hostname.h"
+#include "core/aws/policytag.h"
 #include "core/base/names.h"
 #include "core/terraform/modulesource.h"
 
@@ -193,7 +194,7 @@ InstanceView InstanceViews::of(const model::Instance &instance)
             texts += u' ' + part.text;
         view.opened = opened->of(texts);
     }
-    view.tags = instance.tags;
+    view.tags = tagsOf(m_scope.configuration, instance);
     setRecord(view, m_scope);
     return view;
 }

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/aws/storageviews.h"
 
+#include "core/aws/policytag.h"
 #include "core/base/names.h"
 #include "core/terraform/modulesource.h"
 
@@ -62,7 +63,7 @@ StorageView viewOf(const Scope &scope, const model::Storage &storage, const QStr
         view.lifecycle.insert(entry.key.text(), entry.value.text());
     view.fileSystemId = adoptedFileSystem(storage, scope.meta);
     view.efs = efsOptionsOf(storage, !view.fileSystemId.isEmpty());
-    view.tags = storage.tags;
+    view.tags = tagsOf(scope.configuration, storage);
     view.attachments = attachments;
     view.finalSnapshot = storage.finalSnapshot;
     if (const auto record = scope.meta.storageState.constFind(storage.name);

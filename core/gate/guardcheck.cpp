@@ -31,9 +31,11 @@ public:
         reasons();
         losses();
         checks(facts);
-        stateFile(state);
-        recreations(facts);
-        lostAddresses(facts);
+        if (!isBehind(state)) {
+            stateFile(state);
+            recreations(facts);
+            lostAddresses(facts);
+        }
         account(facts);
         for (const QString &address : facts.drifted)
             m_shown.append(u"Changed outside: %1"_s.arg(address));
@@ -101,6 +103,28 @@ private:
             else
                 m_verdict.refuse(allowableBlock(u"check"_s, u"CHECK DOES NOT HOLD: %1 (%2; rule check)"_s.arg(check.address, check.status), check.address, u"check"_s));
         }
+    }
+
+    // Such a checkout counts other resources than the state has, which is no loss.
+    bool isBehind(const std::optional<Result<PlanState>> &state)
+    {
+        if (state && *state && (*state)->revision > m_guards.revision) {
+            m_verdict.refuse({u"behind"_s, u"CHECKOUT BEHIND: another checkout has applied this root module since its files were generated; "
+                                           "pull or run `state sync`, and plan again"_s});
+            return true;
+        }
+        bool blocks = false;
+        for (const auto &[address, change] : m_guards.unseen.asKeyValueRange()) {
+            const auto touches = [&](const Change &one) {
+                return !one.isData && (sanctions(address, one.address) || sanctions(address, one.previousAddress));
+            };
+            if (std::ranges::none_of(m_verdict.plan.changes, touches) || sanctionOf(address, overwriteRule))
+                continue;
+            m_verdict.refuse(allowableBlock(u"behind"_s, u"CHECKOUT BEHIND: the plan changes %1, and this checkout has not seen that %2; pull the "
+                                            "configuration that was applied, or pass --allow-change %1=overwrite"_s.arg(address, change), address, overwriteRule));
+            blocks = true;
+        }
+        return blocks;
     }
 
     void lost(const QString &what)

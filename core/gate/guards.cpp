@@ -8,6 +8,8 @@
 #include <QJsonDocument>
 #include <QJsonObject>
 
+#include <algorithm>
+
 using namespace Qt::StringLiterals;
 
 namespace csis::gate {
@@ -120,13 +122,13 @@ QString readStanding(const dom::array &list, Guards &guards)
     return {};
 }
 
-QString readUnmounts(const dom::object &object, Guards &guards)
+QString readTexts(const dom::object &object, const QString &key, QMap<QString, QString> &texts)
 {
     for (const auto field : object) {
         const auto launched = json::text(field.value);
         if (!launched)
-            return u"'unmounts' has the wrong type"_s;
-        guards.unmounts.insert(json::toText(field.key), json::toText(*launched));
+            return u"'%1' has the wrong type"_s.arg(key);
+        texts.insert(json::toText(field.key), json::toText(*launched));
     }
     return {};
 }
@@ -152,6 +154,7 @@ Result<Guards> readGuards(const QByteArray &json)
     taker.text("account", guards.account);
     taker.text("lineage", guards.lineage);
     taker.number("serial", guards.serial);
+    taker.number("revision", guards.revision);
     taker.number("addresses", addresses);
     guards.addresses = int(std::min<qint64>(addresses, std::numeric_limits<int>::max()));
     QString problem;
@@ -160,7 +163,9 @@ Result<Guards> readGuards(const QByteArray &json)
     if (const auto list = taker.list("sanctions"); list && problem.isEmpty())
         problem = readSanctions(*list, guards);
     if (const auto map = taker.map("unmounts"); map && problem.isEmpty())
-        problem = readUnmounts(*map, guards);
+        problem = readTexts(*map, u"unmounts"_s, guards.unmounts);
+    if (const auto map = taker.map("unseen"); map && problem.isEmpty())
+        problem = readTexts(*map, u"unseen"_s, guards.unseen);
     if (problem.isEmpty())
         problem = taker.problem();
     if (version != guardsVersion)
@@ -186,13 +191,21 @@ QByteArray encodeGuards(const Guards &guards)
     for (const GuardSanction &sanction : guards.sanctions)
         sanctions.append(QJsonObject{{u"address"_s, sanction.address}, {u"rule"_s, sanction.rule}, {u"reason"_s, sanction.reason}});
     object.insert(u"sanctions"_s, sanctions);
-    if (!guards.unmounts.isEmpty()) {
-        QJsonObject unmounts;
-        for (const auto &[pair, launched] : guards.unmounts.asKeyValueRange())
-            unmounts.insert(pair, launched);
-        object.insert(u"unmounts"_s, unmounts);
+    if (guards.revision != 0)
+        object.insert(u"revision"_s, guards.revision);
+    for (const auto &[key, texts] : {std::pair(u"unmounts"_s, guards.unmounts), std::pair(u"unseen"_s, guards.unseen)}) {
+        QJsonObject entries;
+        for (const auto &[name, text] : texts.asKeyValueRange())
+            entries.insert(name, text);
+        if (!entries.isEmpty())
+            object.insert(key, entries);
     }
     return QJsonDocument(object).toJson();
+}
+
+bool isAllowed(const QList<GuardSanction> &allowed, const QString &address, const QString &rule)
+{
+    return std::ranges::any_of(allowed, [&](const GuardSanction &one) { return one.rule == rule && sanctions(one.address, address); });
 }
 
 Result<GuardSanction> allowedChange(const QString &text)

@@ -27,6 +27,8 @@ struct Guards {
     QList<GuardSanction> sanctions;
     /// `instance:storage` pairs that are detached, and the run that launched the machine: a receipt of another one is no receipt.
     QMap<QString, QString> unmounts;
+    qint64 revision = 0; ///< of the shared records that meta-state was last brought up to
+    QMap<QString, QString> unseen; ///< what another checkout changed, by address
 
     bool isRecorded() const { return !lineage.isEmpty(); }
     friend bool operator==(const Guards &, const Guards &) = default;
@@ -35,6 +37,11 @@ struct Guards {
 /// Errors: "gate.guards" (no JSON, a key twice or unknown, a wrong type, an unknown version).
 Result<Guards> readGuards(const QByteArray &json);
 QByteArray encodeGuards(const Guards &guards);
+
+inline constexpr QLatin1StringView overwriteRule{"overwrite"};
+inline constexpr QLatin1StringView duplicateRule{"duplicate"};
+/// Whether one of `allowed` lifts the rule for this address.
+bool isAllowed(const QList<GuardSanction> &allowed, const QString &address, const QString &rule);
 
 /// The rules that a sanction can name, sorted.
 QStringList sanctionableRules();

@@ -3,6 +3,7 @@
 #include "core/gate/planfile.h"
 
 #include "core/gate/jsonview.h"
+#include "core/gate/storedvalue.h"
 #include "core/secrets/zipreader.h"
 
 using namespace Qt::StringLiterals;
@@ -58,6 +59,15 @@ Result<PlanState> readPlanState(QByteArrayView planFile)
         return damaged(u"its member tfstate has no lineage or no serial"_s);
     state.lineage = json::toText(*lineage);
     state.serial = number;
+    json::dom::array resources;
+    if (root["resources"].get_array().get(resources) != simdjson::SUCCESS)
+        return state;
+    for (const json::dom::element resource : resources) {
+        const auto instance = json::item(json::member(resource, "instances").value_or(resource), 0);
+        const auto attributes = instance ? json::member(*instance, "attributes") : std::nullopt;
+        if (attributes && json::text(json::member(resource, "name")) == sharedRecordsName.data())
+            state.revision = json::toText(json::text(json::member(*attributes, "id")).value_or("")).toLongLong();
+    }
     return state;
 }
 

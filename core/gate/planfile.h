@@ -12,6 +12,7 @@ namespace csis::gate {
 struct PlanState {
     QString lineage;  ///< empty when there was no state
     qint64 serial = 0;
+    qint64 revision = 0; ///< of the shared records in it
 
     bool isAbsent() const { return lineage.isEmpty(); }
 };

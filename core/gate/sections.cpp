@@ -12,6 +12,21 @@ namespace {
 namespace dom = json::dom;
 using Type = dom::element_type;
 
+// A run switches it on for `protect` after the apply, so the state learns of it only at the next one.
+bool isOnlyTerminationProtection(const dom::element &change)
+{
+    const auto before = json::member(change, "before");
+    const auto after = json::member(change, "after");
+    if (!before || !after || !after->is_object() || !json::isTrue(json::member(*after, "disable_api_termination")))
+        return false;
+    for (const auto field : json::membersOf(*after)) {
+        const auto earlier = json::member(*before, field.key);
+        if (field.key != "disable_api_termination" && (!earlier || json::canonical(*earlier) != json::canonical(field.value)))
+            return false;
+    }
+    return true;
+}
+
 struct ActionRow {
     std::string_view first;
     std::string_view second;
@@ -97,7 +112,10 @@ void readDrift(const dom::array &entries, GuardFacts &facts)
         const bool deposed = !json::text(part).value_or(std::string_view()).empty();
         switch (actionOf(actions)) {
         case PlanAction::NoOp: break;
-        case PlanAction::Update: facts.drifted.append(json::toText(*address)); break;
+        case PlanAction::Update:
+            if (!isOnlyTerminationProtection(*change))
+                facts.drifted.append(json::toText(*address));
+            break;
         case PlanAction::Delete:
             if (!deposed)
                 facts.vanished.append(json::toText(*address));

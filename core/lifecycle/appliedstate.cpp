@@ -3,12 +3,15 @@
 #include "core/lifecycle/appliedstate.h"
 
 #include "core/base/text.h"
+#include "core/gate/storedvalue.h"
 #include "core/hcl/body.h"
 
 #include <QCoreApplication>
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
+
+#include <algorithm>
 
 using namespace Qt::StringLiterals;
 
@@ -43,6 +46,37 @@ QString importId(const QString &type, const QJsonValue &attributes)
     return attributes["device_name"_L1].toString() + u':' + attributes["volume_id"_L1].toString() + u':' + attributes["instance_id"_L1].toString();
 }
 
+// A refresh turns attributes that are not set into empty ones.
+QByteArray attributesOf(const QJsonObject &resource, const QJsonValue &instance)
+{
+    static const QJsonArray unset{QJsonValue(), QString(), QJsonArray(), QJsonObject()};
+    QJsonObject attributes = instance["attributes"_L1].toObject();
+    for (const QString &key : attributes.keys()) {
+        if (unset.contains(attributes.value(key)))
+            attributes.remove(key);
+    }
+    return addressInModule(resource, instance).toUtf8() + QJsonDocument(attributes).toJson(QJsonDocument::Compact);
+}
+
+QMap<QString, QString> digestsOf(const QJsonArray &resources)
+{
+    QMap<QString, QByteArrayList> parts;
+    for (const QJsonValue &value : resources) {
+        const QJsonObject resource = value.toObject();
+        if (resource["mode"_L1] != "managed"_L1 || resource["name"_L1] == gate::sharedRecordsName)
+            continue;
+        const QString module = moduleCall(resource["module"_L1].toString());
+        for (const QJsonValue &instance : resource["instances"_L1].toArray())
+            parts[module.isEmpty() ? addressInModule(resource, {}) : module].append(attributesOf(resource, instance));
+    }
+    QMap<QString, QString> digests;
+    for (const auto &[address, texts] : parts.asKeyValueRange()) {
+        std::ranges::sort(texts);
+        digests.insert(address, sha256Hex(texts.join('\n')));
+    }
+    return digests;
+}
+
 } // namespace
 
 Result<RootState> readRootState(const QByteArray &json)
@@ -64,6 +98,7 @@ Result<RootState> readRootState(const QByteArray &json)
     const QJsonArray resources = top["resources"_L1].toArray();
     const QJsonObject outputs = top["outputs"_L1].toObject();
     state.empty = resources.isEmpty() && outputs.isEmpty();
+    state.digests = digestsOf(resources);
     if (!state.empty)
         state.content = sha256Hex(QJsonDocument(QJsonArray{resources, outputs}).toJson(QJsonDocument::Compact));
     for (const QJsonValue &value : resources) {

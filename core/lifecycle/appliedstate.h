@@ -26,6 +26,7 @@ struct RootState {
     QString content;                      ///< digest of resources and outputs; empty when there are none
     QMap<QString, StateMachine> modules;  ///< of each module call that has something: "module.instance_web"
     QStringList tainted{};                ///< addresses of resources whose creation failed
+    QMap<QString, QString> digests{};     ///< of the attributes of each module call and of each resource outside of one
 };
 
 /// Reads what `state pull` prints (format 4). An empty document is a state without anything, lineage empty.

@@ -10,6 +10,7 @@
 #include "core/lifecycle/runnerscript.h"
 #include "core/lifecycle/sandboxed.h"
 #include "core/lifecycle/sealing.h"
+#include "core/lifecycle/sharedrecords.h"
 
 #include <QSet>
 
@@ -201,6 +202,8 @@ private:
             m_heads.last().why = result.sources;
             if (m_configuration.settings.config.gateGuards)
                 add(m_memory.guards(m_now, result, m_standing.value(result.root.name)));
+            if (const auto declaration = sharedRecordsFile(result, m_meta))
+                add(*declaration);
             m_emission.roots.append(result.root);
             m_emission.diagnostics += result.diagnostics;
             m_emission.notes += result.notes;

@@ -35,6 +35,8 @@ EmittedFile guardsFile(const terraform::RootResult &result, const meta::MetaStat
         guards.lineage = applied.lineage;
         guards.serial = applied.serial;
     }
+    guards.revision = applied.revision;
+    guards.unseen = applied.unseen;
     guards.addresses = applied.addresses;
     guards.standing = standing.addresses;
     guards.standing.sort();

@@ -5,6 +5,7 @@
 #include "core/aws/addresses.h"
 #include "core/aws/instanceroot.h"
 #include "core/lifecycle/recording.h"
+#include "core/lifecycle/unseen.h"
 
 #include <QCoreApplication>
 
@@ -176,7 +177,9 @@ private:
     {
         QStringList names = m_claims.value(item);
         names.removeIf([&](const QString &name) {
-            return name == item.name || m_resources.find(item.kind, name).createdAs == item.name;
+            const meta::ResourceRecord record = m_resources.find(item.kind, name);
+            return name == item.name || record.createdAs == item.name ||
+                   record.formerNames.contains(item.name);
         });
         return names;
     }
@@ -362,7 +365,13 @@ QSet<model::ItemRef> IntentReview::blockedItems() const
 IntentReview reviewIntent(const config::Configuration &configuration, const meta::MetaState &meta,
                           const RunOptions &options)
 {
-    return IntentReviewer(configuration, meta, options).review();
+    IntentReview review = IntentReviewer(configuration, meta, options).review();
+    std::optional<Block> unseen = unseenBlock(configuration, meta, options);
+    if (!unseen)
+        return review;
+    // The other blocks would blame the user for what somebody else did.
+    unseen->items += review.blockedItems().values();
+    return {{*unseen}, {}};
 }
 
 QStringList instancesMounting(const meta::MetaState &meta, const QString &storage)

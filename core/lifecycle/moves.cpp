@@ -39,12 +39,8 @@ void moveResource(meta::Resources &resources, const Move &move)
     resources.set(move.kind, move.to, record);
 }
 
-void moveStorage(meta::MetaState &meta, meta::Resources &resources, const Move &move)
+void moveMounts(meta::MetaState &meta, meta::Resources &resources, const Move &move)
 {
-    renameKey(meta.storageState, move);
-    meta::StorageRecord &storage = meta.storageState[move.to];
-    if (storage.state == "archived"_L1 && !storage.facts.contains(u"archive"_s))
-        storage.facts.insert(u"archive"_s, aws::archiveName(aws::leftView(move.from, storage)));
     for (auto launch = meta.launchParams.begin(); launch != meta.launchParams.end(); ++launch) {
         const auto mount = std::ranges::find(launch->mounts, move.from, &meta::LaunchMount::storage);
         if (mount == launch->mounts.end())
@@ -66,6 +62,15 @@ void moveStorage(meta::MetaState &meta, meta::Resources &resources, const Move &
     }
 }
 
+void moveStorage(meta::MetaState &meta, meta::Resources &resources, const Move &move)
+{
+    renameKey(meta.storageState, move);
+    meta::StorageRecord &storage = meta.storageState[move.to];
+    if (storage.state == "archived"_L1 && !storage.facts.contains(u"archive"_s))
+        storage.facts.insert(u"archive"_s, aws::archiveName(aws::leftView(move.from, storage)));
+    moveMounts(meta, resources, move);
+}
+
 void moveInstance(meta::MetaState &meta, const Move &move)
 {
     if (meta.launchParams.contains(move.from))
@@ -74,6 +79,7 @@ void moveInstance(meta::MetaState &meta, const Move &move)
     renameKey(meta.instanceState, move);
     renameKey(meta.pins.instances, move);
     renameKey(meta.pins.pendingReplacements, move);
+    renameKey(meta.pins.replacementIds, move);
     const auto file = meta.files.find(QString(meta::file::verifications));
     if (file == meta.files.end())
         return;
@@ -95,6 +101,15 @@ QList<std::pair<QString, QByteArray>> filesWithNames(const meta::MetaState &meta
             {launchParams, meta::encodeLaunchParams(meta.launchParams, meta.files.value(launchParams))},
             {pins, meta::encodePins(meta.pins)},
             {storageState, meta::encodeStorageState(meta.storageState, meta.files.value(storageState))}};
+}
+
+QList<std::pair<QString, QByteArray>> changedFiles(const meta::MetaState &before,
+                                                   const meta::MetaState &after)
+{
+    const auto unchanged = filesWithNames(before);
+    auto files = filesWithNames(after);
+    files.removeIf([&](const auto &file) { return unchanged.contains(file); });
+    return files;
 }
 
 template<typename T>
@@ -174,10 +189,23 @@ QList<std::pair<QString, QByteArray>> movedFiles(const meta::MetaState &meta, co
 {
     if (moves.isEmpty())
         return {};
-    const auto before = filesWithNames(meta);
-    auto files = filesWithNames(afterMoves(meta, moves));
-    files.removeIf([&](const auto &file) { return before.contains(file); });
-    return files;
+    return changedFiles(meta, afterMoves(meta, moves));
+}
+
+QList<std::pair<QString, QByteArray>> movedMountFiles(const meta::MetaState &meta)
+{
+    meta::MetaState moved = meta;
+    meta::Resources resources(meta);
+    for (const QString &name : meta.storageState.keys()) {
+        const meta::ResourceRecord record = resources.find(aws::storagesKind, name);
+        for (const QString &earlier : record.formerNames + record.movedFrom) {
+            if (isRecorded(meta, {aws::storagesKind, name}) &&
+                !isRecorded(meta, {aws::storagesKind, earlier}))
+                moveMounts(moved, resources, {aws::storagesKind, earlier, name});
+        }
+    }
+    moved.files.insert(QString(meta::file::resources), resources.record());
+    return changedFiles(meta, moved);
 }
 
 meta::MetaState withDeclaredMoves(const config::Configuration &configuration, const meta::MetaState &meta)

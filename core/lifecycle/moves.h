@@ -29,6 +29,9 @@ QList<Move> declaredMoves(const config::Configuration &configuration, const meta
 /// between leaves a move that declaredMoves() finds again.
 QList<std::pair<QString, QByteArray>> movedFiles(const meta::MetaState &meta, const QList<Move> &moves);
 
+/// The files that change when the instances' mounts take the current names of renamed storages.
+QList<std::pair<QString, QByteArray>> movedMountFiles(const meta::MetaState &meta);
+
 /// `meta` as it will be once these moves are recorded.
 meta::MetaState afterMoves(meta::MetaState meta, const QList<Move> &moves);
 /// `meta` as it will be once the declared moves are recorded.

@@ -16,9 +16,8 @@ namespace csis::lifecycle {
 namespace {
 
 // A script's text without the run that wrote it.
-QByteArray withoutRunId(const QByteArray &script)
+QByteArray withoutRunId(const QByteArray &script, const QByteArray &mark = runIdComment().toUtf8())
 {
-    const QByteArray mark = runIdComment().toUtf8();
     const qsizetype from = script.startsWith(mark) ? 0 : script.indexOf('\n' + mark) + 1;
     if (from == 0 && !script.startsWith(mark))
         return script;
@@ -56,6 +55,13 @@ bool isOfEmptyLifecycle(const QString &path, const Emission &emission)
 bool outlivesEmission(const QString &path)
 {
     return path.contains("/.terraform/"_L1) || path.endsWith("/.terraform.lock.hcl"_L1) || path.contains("/unmount-receipts/"_L1);
+}
+
+bool differsOnlyInRun(const EmittedFile &file, const QByteArray &onDisk)
+{
+    if (file.path.endsWith(".sh"_L1))
+        return withoutRunId(file.bytes) == withoutRunId(onDisk);
+    return file.path.startsWith("meta-state/"_L1) && withoutRunId(file.bytes, "run: ") == withoutRunId(onDisk, "run: ");
 }
 
 QList<ComparedFile> compare(const Emission &emission, const QMap<QString, QByteArray> &onDisk, const QMap<QString, QString> &unreadable)

@@ -22,6 +22,9 @@ struct ComparedFile {
 /// versions, and the receipts of unmounts, which an apply uses up.
 bool outlivesEmission(const QString &path);
 
+/// True when a runner script or a file of meta-state differs from the one on disk at most in the ID of the run that wrote it.
+bool differsOnlyInRun(const EmittedFile &file, const QByteArray &onDisk);
+
 /// What lies below some folders of a tree, by path relative to its root.
 struct OnDisk {
     QMap<QString, QByteArray> files;

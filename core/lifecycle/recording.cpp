@@ -190,7 +190,7 @@ private:
     bool wasLaunched(const QString &name) const
     {
         const QString id = seen(name).value_or(StateMachine()).parts.value(u"aws_instance.this"_s);
-        const QString recorded = m_meta.instanceState.value(name).raw[u"current"_s][u"instance_id"_s].text();
+        const QString recorded = meta::instanceId(m_meta, name);
         return !id.isEmpty() && (recorded.isEmpty() ? !m_meta.launchParams.value(name).launched : id != recorded);
     }
 
@@ -306,6 +306,8 @@ void recordState(const config::Configuration &configuration, const meta::MetaSta
     now.lineage = run.state->lineage;
     now.serial = now.lineage == gate::projectedLineage ? 0 : run.state->serial;
     now.addresses = run.state->addresses;
+    if (!run.partial)
+        now.unseen.clear(); // the configuration agrees with the state
     if (now == before)
         return; // nothing new: the run that left it so stays named
     now.run = run.occasion.run;

@@ -93,7 +93,7 @@ private:
         }
         record.parts = parts;
         record.retained = false;
-        record.movedFrom.clear();
+        record.completeRename();
         record.movedMounts.clear();
         return record;
     }
@@ -107,7 +107,7 @@ private:
         if (m_run.partial && item.kind == aws::storagesKind &&
             m_meta.storageState.value(item.name).state == "archived"_L1)
             return;
-        record.movedFrom.clear();
+        record.completeRename();
         record.retained = record.retain;
         if (!record.retain) {
             record.parts.clear();

@@ -17,7 +17,7 @@ namespace {
 
 using yaml::Record;
 
-struct Move {
+struct MoveText {
     Q_DECLARE_TR_FUNCTIONS(StateMove)
 };
 
@@ -159,7 +159,7 @@ Result<StateMove> StateMove::decode(const QByteArray &json)
 {
     const QJsonObject object = QJsonDocument::fromJson(json).object();
     if (object["workspace"_L1].toString().isEmpty() || !object["to"_L1].isObject())
-        return failure(u"state-migration.progress"_s, Move::tr("the migration record cannot be read; run `state-migration begin` again"));
+        return failure(u"state-migration.progress"_s, MoveText::tr("the migration record cannot be read; run `state-migration begin` again"));
     StateMove move;
     move.workspace = object["workspace"_L1].toString();
     move.from = recordOf(object["from"_L1]);

@@ -17,6 +17,9 @@ AppliedRoots appliedRoots(const MetaState &meta)
         root.serial = entry[u"serial"_s].integer();
         root.addresses = int(entry[u"addresses"_s].integer());
         root.run = entry[u"run"_s].text();
+        root.revision = entry[u"revision"_s].integer();
+        for (const auto &[address, text] : entry[u"unseen"_s].map())
+            root.unseen.insert(address, text.text());
         root.raw = entry;
         roots.insert(name, root);
     }
@@ -33,6 +36,11 @@ QByteArray encodeApplied(const AppliedRoots &roots, const yaml::Record &before)
         entry.set(u"serial"_s, root.serial);
         entry.set(u"addresses"_s, root.addresses);
         entry.set(u"run"_s, root.run);
+        yaml::Record::Map unseen;
+        for (const auto &[address, text] : root.unseen.asKeyValueRange())
+            unseen.emplace(address, text);
+        root.revision == 0 ? entry.remove(u"revision"_s) : entry.set(u"revision"_s, root.revision);
+        unseen.empty() ? entry.remove(u"unseen"_s) : entry.set(u"unseen"_s, unseen);
         entries.emplace(name, entry);
     }
     yaml::Record record = before;

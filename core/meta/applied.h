@@ -17,6 +17,8 @@ struct AppliedRoot {
     qint64 serial = 0;
     int addresses = 0; ///< managed resource instances in the state
     QString run;       ///< that applied it
+    qint64 revision = 0; ///< of the backend's shared records; 0 while it has none
+    QMap<QString, QString> unseen; ///< what others changed that this checkout's configuration may lack, by address
     yaml::Record raw;  ///< the entry as recorded, other keys kept
 
     friend bool operator==(const AppliedRoot &, const AppliedRoot &) = default;

@@ -163,6 +163,9 @@ QByteArray encodePins(const Pins &pins)
     put(u"instances"_s, mapOf(pins.instances), pins.instances.isEmpty());
     put(u"images"_s, mapOf(pins.images), pins.images.isEmpty());
     put(u"pending_replacements"_s, mapOf(pins.pendingReplacements), pins.pendingReplacements.isEmpty());
+    QMap<QString, QString> ids = pins.replacementIds;
+    ids.removeIf([&](const auto &id) { return !pins.pendingReplacements.contains(id.key()); });
+    ids.isEmpty() ? record.remove(u"replacement_ids"_s) : record.set(u"replacement_ids"_s, mapOf(ids));
     put(u"upgrades"_s, pins.upgrades, pins.upgrades.list().empty());
     return yaml::writeRecord(record);
 }

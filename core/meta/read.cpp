@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
 #include "core/meta/records.h"
+#include "core/meta/reread.h"
 #include "core/meta/shape.h"
 #include "core/yaml/reader.h"
 
@@ -97,10 +98,25 @@ Pins pinsOf(const yaml::Record &record)
     pins.instances = textMap(record[u"instances"_s]);
     pins.images = textMap(record[u"images"_s]);
     pins.pendingReplacements = textMap(record[u"pending_replacements"_s]);
+    pins.replacementIds = textMap(record[u"replacement_ids"_s]);
     if (record[u"upgrades"_s].isList())
         pins.upgrades = record[u"upgrades"_s];
     pins.raw = record;
     return pins;
+}
+
+// A merge or a revert can bring back a request that was carried out.
+void dropLapsedRequests(MetaState &state)
+{
+    for (const auto &[name, id] : state.pins.replacementIds.asKeyValueRange()) {
+        if (instanceId(state, name) == id || !state.pins.pendingReplacements.remove(name))
+            continue;
+        const QString build = state.launchParams.value(name).build;
+        if (build == "unbound"_L1)
+            state.pins.instances.remove(name);
+        else
+            state.pins.instances.insert(name, build);
+    }
 }
 
 void fill(MetaState &state)
@@ -125,6 +141,7 @@ void fill(MetaState &state)
     }
     state.stateLocations = recordIn(file::stateLocations);
     state.runs = recordIn(file::runs);
+    dropLapsedRequests(state);
 }
 
 struct Examined {
@@ -221,6 +238,36 @@ Examined examine(const QString &path, const QString &name, const QByteArray &byt
 }
 
 } // namespace
+
+QString instanceId(const MetaState &meta, const QString &name)
+{
+    return meta.instanceState.value(name).raw[u"current"_s][u"instance_id"_s].text();
+}
+
+void requestReplacement(Pins &pins, const MetaState &meta, const QString &name, const QString &build)
+{
+    pins.instances.insert(name, build);
+    pins.pendingReplacements.insert(name, build);
+    pins.replacementIds.remove(name);
+    if (const QString id = instanceId(meta, name); !id.isEmpty())
+        pins.replacementIds.insert(name, id);
+}
+
+Read withFiles(const MetaState &state, const QMap<QString, QByteArray> &files, const QMap<QString, QString> &texts)
+{
+    QMap<QString, QByteArray> paths;
+    for (const auto &[name, bytes] : files.asKeyValueRange())
+        paths.insert(folder + name, bytes);
+    const Read changed = read(paths, texts);
+    Read result{{}, changed.diagnostics};
+    result.state.files = state.files;
+    result.state.files.insert(changed.state.files);
+    result.state.aliasPool = state.aliasPool;
+    result.state.untouchable = state.untouchable;
+    result.state.untouchable.insert(changed.state.untouchable);
+    fill(result.state);
+    return result;
+}
 
 Read read(const QMap<QString, QByteArray> &files, const QMap<QString, QString> &texts)
 {

@@ -70,6 +70,7 @@ struct Pins {
     QMap<QString, QString> instances;
     QMap<QString, QString> images; ///< image@runtime
     QMap<QString, QString> pendingReplacements;
+    QMap<QString, QString> replacementIds; ///< the instance ID for which each of them was requested
     yaml::Record upgrades = yaml::Record(yaml::Record::List{});
     yaml::Record raw; ///< the file as recorded, other keys kept
 };
@@ -148,6 +149,11 @@ yaml::Record recordOf(const StorageRecord &entry);
 
 /// One entry more in runs.yaml; an entry of the same run is replaced, the last 200 are kept.
 yaml::Record withRun(const yaml::Record &runs, const yaml::Record &entry);
+
+/// The ID of the instance that has this name now; empty when none is recorded.
+QString instanceId(const MetaState &meta, const QString &name);
+/// Pins an instance to `build` and requests its replacement. The request lapses once another instance has the name.
+void requestReplacement(Pins &pins, const MetaState &meta, const QString &name, const QString &build);
 
 /// The series head on a runtime: the last recorded build, empty when there is none.
 QString seriesHead(const MetaState &meta, const QString &series, const QString &runtime);

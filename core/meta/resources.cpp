@@ -33,6 +33,12 @@ void setUnlessDefault(yaml::Record &record, const QString &key, const yaml::Reco
 
 } // namespace
 
+void ResourceRecord::completeRename()
+{
+    formerNames += std::exchange(movedFrom, {});
+    formerNames.removeDuplicates();
+}
+
 Resources::Resources(const MetaState &meta)
     : m_original(meta.files.value(QString(file::resources))), m_file(m_original)
 {
@@ -53,6 +59,7 @@ ResourceRecord Resources::find(const QString &kind, const QString &name) const
     record.retained = entry[u"retained"_s].boolean();
     record.createdAs = entry[u"created_as"_s].text();
     record.movedFrom = stringsIn(entry[u"moved_from"_s]);
+    record.formerNames = stringsIn(entry[u"former_names"_s]);
     for (const auto &[storage, names] : entry[u"moved_mounts"_s].map())
         record.movedMounts.insert(storage, stringsIn(names));
     for (const auto &[address, id] : entry[u"parts"_s].map())
@@ -90,6 +97,7 @@ void Resources::set(const QString &kind, const QString &name, const ResourceReco
                                    {u"retained"_s, record.retained},
                                    {u"created_as"_s, record.createdAs},
                                    {u"moved_from"_s, stringList(record.movedFrom)},
+                                   {u"former_names"_s, stringList(record.formerNames)},
                                    {u"moved_mounts"_s, mounts},
                                    {u"parts"_s, parts},
                                    {u"groups"_s, stringList(record.groups)},

@@ -31,15 +31,19 @@ struct ResourceRecord
     bool protect = false;
     bool retain = false;
     bool finalSnapshot = false;
-    bool retained = false; ///< it exists in AWS and is in no state
-    QString createdAs;     ///< its name before the first rename
-    QStringList movedFrom; ///< names that the state may still use, oldest first
+    bool retained = false;   ///< it exists in AWS and is in no state
+    QString createdAs;       ///< its name before the first rename
+    QStringList movedFrom;   ///< names that the state may still use, oldest first
+    QStringList formerNames; ///< names that it had before, oldest first
     QMap<QString, QStringList>
-        movedMounts;              ///< the same for an instance's attachments, by the storage's current name
+        movedMounts;              ///< `movedFrom` of an instance's attachments, by the storage's current name
     QMap<QString, QString> parts; ///< import IDs, by address within the module
     QStringList groups;
     QString shareMode;
     SnapshotRecord snapshot;
+
+    /// Call when the state uses the current name.
+    void completeRename();
     friend bool operator==(const ResourceRecord &, const ResourceRecord &) = default;
 };
 

@@ -107,7 +107,7 @@ Shape launchParams()
 Shape pins()
 {
     const Shape move = fields(each(text, {u"kind"_s, u"name"_s, u"from"_s, u"to"_s, u"run"_s, u"op"_s, u"runtime"_s}));
-    return fields(each(named(text), {u"instances"_s, u"images"_s, u"pending_replacements"_s}) + QList<Field>{{u"upgrades"_s, listed(move)}});
+    return fields(each(named(text), {u"instances"_s, u"images"_s, u"pending_replacements"_s, u"replacement_ids"_s}) + QList<Field>{{u"upgrades"_s, listed(move)}});
 }
 
 Shape lineage()
@@ -186,7 +186,8 @@ Shape loginProofs()
 
 Shape applied()
 {
-    return fields({{u"roots"_s, named(fields(each(text, {u"account"_s, u"lineage"_s, u"run"_s}) + each(integer, {u"serial"_s, u"addresses"_s})))}});
+    return fields({{u"roots"_s, named(fields(each(text, {u"account"_s, u"lineage"_s, u"run"_s}) + each(integer, {u"serial"_s, u"addresses"_s, u"revision"_s})
+                                             + QList<Field>{{u"unseen"_s, named(text)}}))}});
 }
 
 Shape resources()
@@ -194,7 +195,7 @@ Shape resources()
     const Shape snapshot = fields(each(text, {u"id"_s, u"name"_s, u"volume"_s}) + each(boolean, {u"complete"_s, u"keep"_s}));
     const Shape entry = fields(each(text, {u"root"_s, u"file"_s, u"id"_s, u"created_as"_s, u"share_mode"_s})
                                + each(boolean, {u"protect"_s, u"retain"_s, u"final_snapshot"_s, u"retained"_s})
-                               + each(listed(text), {u"moved_from"_s, u"groups"_s})
+                               + each(listed(text), {u"moved_from"_s, u"former_names"_s, u"groups"_s})
                                + QList<Field>{{u"moved_mounts"_s, named(listed(text))}, {u"parts"_s, named(text)}, {u"snapshot"_s, snapshot}});
     return fields(each(named(entry), {u"storages"_s, u"instances"_s}));
 }

@@ -56,6 +56,7 @@ public:
             images();
             storages();
             instances();
+            untracked();
         }
         return std::move(m_report);
     }
@@ -202,6 +203,17 @@ private:
             add(u"storage"_s, name, stale, u"recorded active but provider state is %1"_s.arg(found.state));
         } else if (record->state == "active"_L1 && declared && !declared->lifecycle.entries().isEmpty() && found.hasLifecycle == false) {
             add(u"storage"_s, name, stale, u"declares a data lifecycle that the resource does not carry yet (run storage)"_s);
+        }
+    }
+
+    void untracked()
+    {
+        if (!m_reality.untracked && m_report.unavailable.isEmpty())
+            m_report.unavailable.append(u"untracked resources: "_s + m_reality.untracked.error().message);
+        for (const Untracked &one : m_reality.untracked.value_or(QList<Untracked>())) {
+            const auto found = m_reality.storages.value(one.item.name).value_or(std::nullopt);
+            if (!found || found->id != one.id) // otherwise compareStorage() has reported it
+                add(one.item.kind.chopped(1), one.item.name, foreign, u"%1 has its tags but is not recorded: a duplicate, or left by an interrupted apply"_s.arg(one.id));
         }
     }
 

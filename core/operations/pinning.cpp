@@ -110,7 +110,7 @@ Result<RecordChange> upgrade(const config::Configuration &configuration, const m
         if (stands.launched && stands.build == *to)
             pins.pendingReplacements.remove(name);
         else
-            pins.pendingReplacements.insert(name, *to);
+            meta::requestReplacement(pins, meta, name, *to);
     }
     yaml::Record entry = lifecycle::historyEntry({upgrade.kind, name, u"upgrade"_s, from, *to}, run);
     if (upgrade.kind == "image"_L1)

@@ -75,8 +75,7 @@ Questions questionsOf(const config::Configuration &configuration, const meta::Me
         const model::AwsRuntime *runtime = builder ? aws::runtimeOf(configuration, *builder) : nullptr;
         if (!runtime || !meta.launchParams.value(instance.name).launched)
             continue;
-        const yaml::Record current = meta.instanceState.value(instance.name).raw[u"current"_s];
-        questions.instances.append({instance.name, builder->name, runtime->name, {}, instance.name, current[u"instance_id"_s].text()});
+        questions.instances.append({instance.name, builder->name, runtime->name, {}, instance.name, meta::instanceId(meta, instance.name)});
     }
     for (const model::AwsRuntime *runtime : config::awsRuntimes(configuration))
         questions.runtimes.append(runtime->name);

@@ -5,6 +5,7 @@
 #include "core/config/configuration.h"
 #include "core/live/resources.h"
 #include "core/meta/records.h"
+#include "core/operations/untracked.h"
 
 namespace csis::operations {
 
@@ -35,6 +36,7 @@ struct Reality {
     QMap<QString, Result<std::optional<live::Resource>>> storages;
     QMap<QString, Result<std::optional<live::Machine>>> instances;
     bool asked = true; ///< false: nobody was asked, and only the records are compared with each other
+    Result<QList<Untracked>> untracked = {};
 };
 
 } // namespace csis::operations

@@ -1,5 +1,7 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
+#include "core/aws/addresses.h"
+#include "core/meta/resources.h"
 #include "core/operations/drift.h"
 #include "core/operations/say.h"
 
@@ -80,6 +82,10 @@ void importStorages(const config::Configuration &configuration, const meta::Meta
         const model::Storage *storage = configuration.storage(name);
         if (!answer || !*answer || records.contains(name) || !storage)
             continue;
+        // An interrupted rename leaves the new Name tag on a volume that is recorded under its old name.
+        const meta::Resources resources(meta);
+        if (std::ranges::any_of(meta.storageState.keys(), [&](const QString &other) { return resources.find(aws::storagesKind, other).id == (*answer)->id; }))
+            continue;
         meta::StorageRecord record;
         record.state = u"active"_s;
         record.facts = lifecycle::storageFacts(configuration, *storage);
@@ -92,6 +98,28 @@ void importStorages(const config::Configuration &configuration, const meta::Meta
         change.files.insert(QString(meta::file::storageState), meta::encodeStorageState(records, meta.files.value(QString(meta::file::storageState))));
 }
 
+// The next apply imports it into the state, as it does a retained storage that is declared again.
+void adoptUntracked(const config::Configuration &configuration, const meta::MetaState &meta, const Reality &reality, RecordChange &change)
+{
+    const QList<Untracked> untracked = reality.untracked.value_or(QList<Untracked>());
+    meta::Resources resources(meta);
+    for (const Untracked &one : untracked) {
+        const model::Storage *storage = one.item.kind == aws::storagesKind ? configuration.storage(one.item.name) : nullptr;
+        if (!storage || storage->state != "active"_L1 || QStringList{u"active"_s, u"retained"_s}.contains(meta.storageState.value(storage->name).state)
+            || std::ranges::count(untracked, one.item, &Untracked::item) != 1)
+            continue;
+        meta::ResourceRecord record = resources.find(one.item.kind, one.item.name);
+        record.root = storage->type;
+        record.id = one.id;
+        record.parts = {{aws::dataAddress(lifecycle::storageFacts(configuration, *storage).value(u"type"_s)), one.id}};
+        record.retained = true;
+        resources.set(one.item.kind, one.item.name, record);
+        change.lines.append(u"%1 is imported as storage %2 by the next apply"_s.arg(one.id, storage->name));
+    }
+    if (resources.isModified())
+        change.files.insert(QString(meta::file::resources), resources.encode());
+}
+
 } // namespace
 
 RecordChange importState(const config::Configuration &configuration, const meta::MetaState &meta, const Reality &reality, const Import &what,
@@ -100,8 +128,10 @@ RecordChange importState(const config::Configuration &configuration, const meta:
     RecordChange change;
     if (what.images)
         importImages(meta, reality, run, change);
-    if (what.storages)
+    if (what.storages) {
         importStorages(configuration, meta, reality, run, change);
+        adoptUntracked(configuration, meta, reality, change);
+    }
     return change;
 }
 

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/gate/guards.h"
 #include "core/gate/record.h"
+#include "core/gate/storedvalue.h"
 #include "tests/gate/plans.h"
 #include "tests/support/testmain.h"
 
@@ -48,6 +49,46 @@ class TestGuards : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
+    // Its counts are out of date, so they are not reported as a lost state.
+    void aNewerRevisionMeansThatTheCheckoutIsBehind()
+    {
+        gate::Guards guards = recorded(5);
+        guards.revision = 2;
+        QCOMPARE(*gate::readGuards(gate::encodeGuards(guards)), guards);
+        const QByteArray plan = planOf(standing + ',' + creates);
+        const gate::Verdict verdict = judged(plan, guards, PlanState{lineage, 9, 3});
+        QCOMPARE(verdict.rule, u"behind"_s);
+        QCOMPARE(verdict.blocks.size(), 1);
+        QCOMPARE(judged(plan, guards, PlanState{lineage, 9, 2}).rule, u"lost-state"_s);
+    }
+
+    void anUnseenChangeIsOverwrittenOnlyOnRequest()
+    {
+        gate::Guards guards = recorded();
+        guards.unseen = {{u"module.x"_s, u"x was changed"_s}};
+        QCOMPARE(*gate::readGuards(gate::encodeGuards(guards)), guards);
+        const QByteArray changes = changeOf("module.x.a.a", R"(["update"])");
+        const QByteArray moves = changeOf("module.y.a.a", R"(["update"])", {}, R"(,"previous_address":"module.x.a.a")");
+        QVERIFY(judged(planOf(changeOf("module.xy.a.a", R"(["update"])")), guards, stateAt(7)).passed());
+        QCOMPARE(judged(planOf(changes), guards, stateAt(7)).rule, u"behind"_s);
+        QCOMPARE(judged(planOf(moves), guards, stateAt(7)).rule, u"behind"_s);
+        guards.sanctions = {{u"module.x"_s, u"overwrite"_s, u"agreed"_s}};
+        QVERIFY(judged(planOf(changes), guards, stateAt(7)).passed());
+    }
+
+    void aStoredValueLeavesTheRestOfTheStateAsItIs()
+    {
+        const QByteArray other = R"({"mode":"managed","type":"a","name":"b","instances":[{"attributes":{"n":18446744073709551617}}]})";
+        QByteArray state = R"({"version":4,"serial":7,"lineage":"l","outputs":{"o":{"value":0.10000000000000000001}},"resources":[)" + other + "]}";
+        for (const char *text : {"first", "second \"${x}\"\n"})
+            state = *gate::withStoredValue(state, gate::sharedRecordsName, text, u"unused"_s);
+        const gate::StoredValue stored = *gate::readStoredValue(state, gate::sharedRecordsName);
+        QCOMPARE(stored.text, "second \"${x}\"\n");
+        QVERIFY(stored.revision == 2 && stored.serial == 9 && stored.lineage == u"l"_s);
+        QVERIFY(state.contains(other) && state.contains("0.10000000000000000001"));
+        QVERIFY(!gate::withStoredValue("<html>", gate::sharedRecordsName, "text", {}));
+    }
+
     // Every part of a plan with content that no rule judges, beside a plan that would pass.
     void notEvaluated_data()
     {

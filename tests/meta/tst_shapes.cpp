@@ -17,6 +17,7 @@ const QByteArray resource = R"(
     created_as: old
     file: entries.yaml
     final_snapshot: true
+    former_names: [older]
     groups: [team]
     id: vol-1
     moved_from: [old]
@@ -111,6 +112,7 @@ users: [ann, bob]
     {u"pins.yaml"_s, R"(images: {webimg@aws-main: ami-0base}
 instances: {web: ami-0aaa}
 pending_replacements: {web: ami-0bbb}
+replacement_ids: {web: i-1}
 upgrades:
 - {kind: instance, name: web, from: null, to: ami-0aaa, run: r1, op: bind, runtime: aws-main}
 )"},
@@ -166,7 +168,7 @@ releases:
     {u"mod-tests.yaml"_s, "results:\n  '00': {status: pass, idempotent: true}\n"},
     {u"login-proofs.yaml"_s, "proofs:\n- {user: probe, ok: true}\n"},
     {u"resources.yaml"_s, "instances:\n  web:" + resource + "storages:\n  data:" + resource},
-    {u"applied.yaml"_s, "roots:\n  disks: {account: '1', lineage: l, serial: 3, addresses: 2, run: r1}\n"}};
+    {u"applied.yaml"_s, "roots:\n  disks: {account: '1', lineage: l, serial: 3, addresses: 2, run: r1, revision: 1, unseen: {a: changed}}\n"}};
 
 // A value of each type that does not fit, for every place of a shape, with the words that name it.
 struct Wrong {

@@ -8,7 +8,7 @@
 #include "core/gate/plantargets.h"
 #include "core/gate/receipts.h"
 #include "core/gate/record.h"
-#include "core/lifecycle/appliedstate.h"
+#include "core/gate/storedvalue.h"
 #include "workers/files/atomic.h"
 #include "workers/files/largefile.h"
 #include "workers/providers/reuse.h"
@@ -85,8 +85,8 @@ Result<QByteArray> show(const GateRequest &request)
 Result<gate::PlanState> backendState(const GateRequest &request)
 {
     return process::output({request.tool, {u"state"_s, u"pull"_s}, QFileInfo(request.planFile).absolutePath()}, showTimeout, u"gate.state"_s)
-        .and_then(lifecycle::readRootState)
-        .transform([](const lifecycle::RootState &state) { return gate::PlanState{state.lineage, state.serial}; });
+        .and_then([](const QByteArray &state) { return gate::readStoredValue(state, gate::sharedRecordsName); })
+        .transform([](const gate::StoredValue &state) { return gate::PlanState{state.lineage, state.serial, state.revision}; });
 }
 
 /// One call, from the question to the answer and the record.

@@ -229,7 +229,7 @@ CommandAnswer scheduleReplacement(const TreeOptions &options, const QString &nam
             if (cancel)
                 pins.pendingReplacements.remove(instance->name);
             else
-                pins.pendingReplacements.insert(instance->name, pin);
+                meta::requestReplacement(pins, tree.meta, instance->name, pin);
             pins.upgrades.append(lifecycle::historyEntry(
                 {u"instance"_s, instance->name, cancel ? u"keep"_s : u"replace"_s, pin, pin}, occasion.run));
             const QString line = cancel ? tr("Instance %1 will not be replaced.")

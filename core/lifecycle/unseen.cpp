@@ -1,0 +1,127 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "core/lifecycle/unseen.h"
+
+#include "core/aws/addresses.h"
+#include "core/base/text.h"
+#include "core/meta/applied.h"
+#include "core/meta/resources.h"
+
+#include <QCoreApplication>
+
+using namespace Qt::StringLiterals;
+
+namespace csis::lifecycle {
+namespace {
+
+/// Compares each entry with its record.
+class UnseenReviewer
+{
+    Q_DECLARE_TR_FUNCTIONS(csis::lifecycle::UnseenReviewer)
+
+public:
+    UnseenReviewer(const config::Configuration &configuration, const meta::MetaState &meta,
+                   QMap<QString, QString> unseen)
+        : m_configuration(configuration), m_meta(meta), m_resources(meta), m_unseen(std::move(unseen))
+    {
+    }
+
+    std::optional<Block> review()
+    {
+        for (const model::Storage &storage : m_configuration.storages) {
+            const meta::ResourceRecord record = m_resources.find(storage.kind, storage.name);
+            const QString state =
+                isDeployed(storage.ref()) ? m_meta.storageState.value(storage.name).state : u"destroyed"_s;
+            checkDeclared(storage, storage,
+                          storage.state != state || storage.finalSnapshot != record.finalSnapshot);
+        }
+        for (const model::Instance &instance : m_configuration.instances) {
+            if (!instance.ephemeral)
+                checkDeclared(instance, instance, !isDeployed(instance.ref()));
+        }
+        checkRemoved(aws::storagesKind, m_meta.storageState.keys());
+        checkRemoved(aws::instancesKind, m_meta.launchParams.keys());
+        if (m_conflicts.isEmpty())
+            return std::nullopt;
+        QStringList changes;
+        QStringList arguments;
+        QStringList words;
+        for (const QString &address : m_conflicts.keys()) {
+            changes.append(u"  "_s + m_unseen.value(address));
+            arguments << u"--allow-change"_s << address + u'=' + gate::overwriteRule;
+            words << u"--allow-change"_s << shellQuote(arguments.last());
+        }
+        changes.removeDuplicates();
+        return Block{
+            u"behind"_s,
+            tr("This configuration would undo changes that this checkout has not seen:\n%1\nPull the "
+               "configuration that was applied. To overwrite those changes instead, run again with %2")
+                .arg(changes.join(u'\n'), words.join(u' ')),
+            m_conflicts.values(),
+            {{tr("Overwrite those changes"), arguments}}};
+    }
+
+private:
+    bool isDeployed(const model::ItemRef &item) const
+    {
+        const bool exists = item.kind == aws::storagesKind ? isRecorded(m_meta, item)
+                                                           : m_meta.launchParams.value(item.name).launched;
+        return exists && !m_resources.find(item.kind, item.name).retained;
+    }
+
+    void conflict(const model::ItemRef &changed, const model::ItemRef &item)
+    {
+        if (m_unseen.contains(aws::moduleAddress(changed)))
+            m_conflicts.insert(aws::moduleAddress(changed), item);
+    }
+
+    void checkRenames(const model::ItemRef &item)
+    {
+        for (const QString &earlier : m_resources.find(item.kind, item.name).movedFrom) {
+            conflict({item.kind, earlier}, item);
+            conflict(item, item);
+        }
+    }
+
+    void checkDeclared(const model::Item &item, const model::RemovalPolicy &policy, bool differs)
+    {
+        const meta::ResourceRecord record = m_resources.find(item.kind, item.name);
+        if (differs || (isDeployed(item.ref()) && (policy.protect != record.protect ||
+                                                   (policy.onRemove == "retain"_L1) != record.retain)))
+            conflict(item.ref(), item.ref());
+        checkRenames(item.ref());
+    }
+
+    void checkRemoved(const QString &kind, const QStringList &names)
+    {
+        for (const QString &name : names) {
+            const model::ItemRef item{kind, name};
+            if (isDeclared(m_configuration, item) || !isDeployed(item))
+                continue;
+            conflict(item, item);
+            checkRenames(item);
+        }
+    }
+
+    const config::Configuration &m_configuration;
+    const meta::MetaState &m_meta;
+    meta::Resources m_resources;
+    QMap<QString, QString> m_unseen;
+    QMap<QString, model::ItemRef> m_conflicts; ///< by address in m_unseen
+};
+
+} // namespace
+
+std::optional<Block> unseenBlock(const config::Configuration &configuration, const meta::MetaState &meta,
+                                 const RunOptions &options)
+{
+    QMap<QString, QString> unseen;
+    for (const meta::AppliedRoot &root : meta::appliedRoots(meta))
+        unseen.insert(root.unseen);
+    unseen.removeIf([&](const auto &change) {
+        return gate::isAllowed(options.allowedChanges, change.key(), gate::overwriteRule);
+    });
+    return unseen.isEmpty() ? std::nullopt : UnseenReviewer(configuration, meta, unseen).review();
+}
+
+} // namespace csis::lifecycle

@@ -1,0 +1,15 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/lifecycle/intent.h"
+
+namespace csis::lifecycle {
+
+/// Blocks a configuration that contradicts what another checkout applied and this one has not seen: which
+/// entries exist, their names, their states and their removal policies. The gate checks everything else,
+/// because it takes a plan to tell.
+std::optional<Block> unseenBlock(const config::Configuration &configuration, const meta::MetaState &meta,
+                                 const RunOptions &options);
+
+} // namespace csis::lifecycle

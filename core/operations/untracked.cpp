@@ -1,0 +1,101 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "core/operations/untracked.h"
+
+#include "core/aws/addresses.h"
+#include "core/aws/place.h"
+#include "core/meta/resources.h"
+
+using namespace Qt::StringLiterals;
+
+namespace csis::operations {
+namespace {
+
+/// What an apply would create for an item.
+struct ExpectedResource
+{
+    const model::Builder *builder = nullptr;
+    QString type;
+    QString nameTag;
+};
+
+ExpectedResource expectedFor(const config::Configuration &configuration, const model::ItemRef &item)
+{
+    using enum config::BuilderClass;
+    if (item.kind == aws::instancesKind) {
+        const model::Instance *instance = configuration.instance(item.name);
+        if (!instance)
+            return {};
+        return {configuration.builder(Instance, instance->type), u"instance"_s,
+                instance->tags.value(u"Name"_s, instance->name)};
+    }
+    const model::Storage *storage = configuration.storage(item.name);
+    const auto *builder =
+        storage ? configuration.builderAs<model::AwsStorageBuilder>(Storage, storage->type) : nullptr;
+    if (!builder || builder->traits().capability == "s3"_L1 || !storage->fileSystemId.isEmpty())
+        return {};
+    return {builder, builder->traits().capability,
+            storage->tags.value(u"Name"_s, builder->variableTags.value(u"Name"_s, storage->name))};
+}
+
+QSet<QString> recordedIds(const meta::MetaState &meta)
+{
+    QSet<QString> ids;
+    const meta::Resources resources(meta);
+    for (const auto &[kind, entries] : resources.record().map()) {
+        for (const auto &[name, entry] : entries.map()) {
+            const QString state = meta.storageState.value(name).state;
+            if (kind == aws::instancesKind || state == "active"_L1 || state == "retained"_L1)
+                ids.insert(entry[u"id"_s].text());
+        }
+    }
+    for (const QString &name : meta.instanceState.keys())
+        ids.insert(meta::instanceId(meta, name));
+    return ids;
+}
+
+// Meta-state of format 1 records a storage without its ID.
+bool isRecordedWithoutId(const meta::MetaState &meta, const model::ItemRef &item)
+{
+    if (item.kind == aws::instancesKind)
+        return meta.launchParams.value(item.name).launched && meta::instanceId(meta, item.name).isEmpty();
+    return meta.storageState.value(item.name).state == "active"_L1 &&
+           meta::Resources(meta).find(item.kind, item.name).id.isEmpty();
+}
+
+} // namespace
+
+Result<QList<Untracked>> findUntracked(const config::Configuration &configuration,
+                                       const meta::MetaState &meta, const QList<model::ItemRef> &items,
+                                       const ResourceLister &list)
+{
+    static const QStringList goneStates{u"deleting"_s, u"deleted"_s, u"shutting-down"_s, u"terminated"_s};
+    const QString projectTag = aws::configTag(configuration.settings);
+    const QSet<QString> recorded = recordedIds(meta);
+    QMap<std::pair<QString, QString>, QMultiHash<QString, QString>> idsByName; // by runtime and type
+    QList<Untracked> found;
+    for (const model::ItemRef &item : items) {
+        const ExpectedResource expected = expectedFor(configuration, item);
+        const model::AwsRuntime *runtime =
+            expected.builder ? aws::runtimeOf(configuration, *expected.builder) : nullptr;
+        if (!runtime || isRecordedWithoutId(meta, item))
+            continue;
+        const std::pair listing{runtime->name, expected.type};
+        if (!idsByName.contains(listing)) {
+            const Result<QList<live::Resource>> resources = list(runtime->name, expected.type);
+            if (!resources)
+                return std::unexpected(resources.error());
+            QMultiHash<QString, QString> &ids = idsByName[listing];
+            for (const live::Resource &resource : *resources) {
+                if (!recorded.contains(resource.id) && !goneStates.contains(resource.state) &&
+                    resource.tags.value(u"csis_config"_s) == projectTag)
+                    ids.insert(resource.tags.value(u"Name"_s), resource.id);
+            }
+        }
+        for (const QString &id : idsByName[listing].values(expected.nameTag))
+            found.append({item, id});
+    }
+    return found;
+}
+
+} // namespace csis::operations

@@ -1,0 +1,30 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/config/configuration.h"
+#include "core/live/resources.h"
+#include "core/meta/records.h"
+
+#include <functional>
+
+namespace csis::operations {
+
+/// A resource that has the tags of a declared storage or instance, and whose ID meta-state does not record.
+/// An apply leaves one when it is killed before it can save its state.
+struct Untracked
+{
+    model::ItemRef item;
+    QString id;
+};
+
+/// Lists all resources of a type ("ebs", "efs" or "instance") in a runtime's region.
+using ResourceLister =
+    std::function<Result<QList<live::Resource>>(const QString &runtime, const QString &type)>;
+
+/// Finds the untracked resources of `items`. Buckets have none, because their names are unique.
+Result<QList<Untracked>> findUntracked(const config::Configuration &configuration,
+                                       const meta::MetaState &meta, const QList<model::ItemRef> &items,
+                                       const ResourceLister &list);
+
+} // namespace csis::operations
