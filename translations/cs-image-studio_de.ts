@@ -499,6 +499,10 @@
         <source>Plans the removal of the ownership tags.</source>
         <translation>Plant das Entfernen der Besitz-Tags.</translation>
     </message>
+    <message>
+        <source>A side effect starts only if the plan is still current.</source>
+        <translation>Ein Nebeneffekt beginnt nur, wenn der Plan noch aktuell ist.</translation>
+    </message>
 </context>
 <context>
     <name>csis::cli</name>
@@ -1225,6 +1229,22 @@
     <message>
         <source>Error: `%1` would ignore %2, so nothing was done. Remove it to run the command anyway.</source>
         <translation>Fehler: `%1` würde %2 ignorieren, daher wurde nichts getan. Entfernen Sie die Angabe, um den Befehl trotzdem auszuführen.</translation>
+    </message>
+    <message>
+        <source>Only lists what has changed.</source>
+        <translation>Listet nur auf, was sich geändert hat.</translation>
+    </message>
+    <message>
+        <source>--sync, --out and --approved have no meaning in a dry run, which plans nothing</source>
+        <translation>--sync, --out und --approved haben in einem Probelauf keine Bedeutung, weil er nichts plant</translation>
+    </message>
+    <message>
+        <source>--out: %1 exists and is not a plan file that can be replaced; choose another name</source>
+        <translation>--out: %1 existiert und ist keine ersetzbare Plandatei; wählen Sie einen anderen Namen</translation>
+    </message>
+    <message>
+        <source>--approved %1: %2</source>
+        <translation>--approved %1: %2</translation>
     </message>
 </context>
 <context>
@@ -2946,6 +2966,36 @@
     </message>
 </context>
 <context>
+    <name>csis::gate</name>
+    <message>
+        <source>it is not a file that `plan --out` wrote</source>
+        <translation>diese Datei stammt nicht von `plan --out`</translation>
+    </message>
+    <message>
+        <source>NOT REVIEWED: the reviewed run has no plan for this root module. Plan again and review that plan.</source>
+        <translation>NOT REVIEWED: Der geprüfte Lauf hat keinen Plan für dieses Root-Modul. Planen Sie erneut und prüfen Sie diesen Plan.</translation>
+    </message>
+    <message>
+        <source>NOT REVIEWED: the plan differs from the reviewed one. Plan again and review that plan.</source>
+        <translation>NOT REVIEWED: Der Plan weicht vom geprüften ab. Planen Sie erneut und prüfen Sie diesen Plan.</translation>
+    </message>
+    <message>
+        <source>the state is not a JSON state of format 4</source>
+        <translation>der Zustand ist kein JSON-Zustand im Format 4</translation>
+    </message>
+</context>
+<context>
+    <name>csis::lifecycle</name>
+    <message>
+        <source>a newer version wrote the backend&apos;s meta-state; upgrade first</source>
+        <translation>eine neuere Version hat den Meta-Zustand des Backends geschrieben; aktualisieren Sie zuerst das Programm</translation>
+    </message>
+    <message>
+        <source>the backend&apos;s meta-state is damaged; restore it from a backup</source>
+        <translation>der Meta-Zustand des Backends ist beschädigt; stellen Sie ihn aus einer Sicherung wieder her</translation>
+    </message>
+</context>
+<context>
     <name>csis::lifecycle::IntentReviewer</name>
     <message>
         <source>Removing storage &apos;%1&apos; would delete the bucket that storage &apos;%2&apos; declares. If this is a rename, add `moved_from: [%1]` to &apos;%2&apos;. Otherwise give &apos;%2&apos; another bucket_name.</source>
@@ -3009,11 +3059,93 @@
     </message>
     <message>
         <source>&apos;%1&apos; and &apos;%2&apos; list each other in `moved_from`, but names cannot be swapped in one apply. Go through a third name and apply after each rename. If the swap is already applied, remove both names from `moved_from`.</source>
-        <translation>'%1' und '%2' nennen einander in `moved_from`, aber Namen lassen sich nicht in einem Schritt tauschen. Verwenden Sie einen dritten Namen und wenden Sie jede Umbenennung einzeln an. Ist der Tausch bereits angewendet, entfernen Sie beide Namen aus `moved_from`.</translation>
+        <translation>&apos;%1&apos; und &apos;%2&apos; nennen einander in `moved_from`, aber Namen lassen sich nicht in einem Schritt tauschen. Verwenden Sie einen dritten Namen und wenden Sie jede Umbenennung einzeln an. Ist der Tausch bereits angewendet, entfernen Sie beide Namen aus `moved_from`.</translation>
     </message>
     <message>
         <source>&apos;%2&apos; lists &apos;%1&apos; in `moved_from`, but another resource still has the name &apos;%2&apos;, so this run would remove &apos;%1&apos;. To rename it, undo that edit, first rename or remove the old &apos;%2&apos;, and apply. To remove &apos;%1&apos;, delete it from `moved_from`.</source>
-        <translation>'%2' nennt '%1' in `moved_from`, aber eine andere Ressource heißt noch '%2'. Dieser Lauf würde daher '%1' entfernen. Zum Umbenennen machen Sie die Änderung rückgängig, benennen zuerst das alte '%2' um oder entfernen es, und wenden das an. Um '%1' zu entfernen, löschen Sie es aus `moved_from`.</translation>
+        <translation>&apos;%2&apos; nennt &apos;%1&apos; in `moved_from`, aber eine andere Ressource heißt noch &apos;%2&apos;. Dieser Lauf würde daher &apos;%1&apos; entfernen. Zum Umbenennen machen Sie die Änderung rückgängig, benennen zuerst das alte &apos;%2&apos; um oder entfernen es, und wenden das an. Um &apos;%1&apos; zu entfernen, löschen Sie es aus `moved_from`.</translation>
+    </message>
+</context>
+<context>
+    <name>csis::lifecycle::RecordMerger</name>
+    <message>
+        <source>the backend&apos;s meta-state is not valid: %1</source>
+        <translation>der Meta-Zustand des Backends ist ungültig: %1</translation>
+    </message>
+    <message>
+        <source>%1 was applied</source>
+        <translation>%1 wurde angewendet</translation>
+    </message>
+    <message>
+        <source>%1 was created</source>
+        <translation>%1 wurde erstellt</translation>
+    </message>
+    <message>
+        <source>%1 was destroyed</source>
+        <translation>%1 wurde gelöscht</translation>
+    </message>
+    <message>
+        <source>%1 was archived</source>
+        <translation>%1 wurde archiviert</translation>
+    </message>
+    <message>
+        <source>%1 was removed and retained</source>
+        <translation>%1 wurde entfernt und beibehalten</translation>
+    </message>
+    <message>
+        <source>%1 was replaced</source>
+        <translation>%1 wurde ersetzt</translation>
+    </message>
+    <message>
+        <source>%1 was protected</source>
+        <translation>%1 wurde geschützt</translation>
+    </message>
+    <message>
+        <source>%1 is no longer protected</source>
+        <translation>%1 ist nicht mehr geschützt</translation>
+    </message>
+    <message>
+        <source>%1 was changed</source>
+        <translation>%1 wurde geändert</translation>
+    </message>
+    <message>
+        <source>%1 was renamed to &apos;%2&apos;</source>
+        <translation>%1 wurde in '%2' umbenannt</translation>
+    </message>
+    <message>
+        <source>%1 (%2, by %3)</source>
+        <translation>%1 (%2, von %3)</translation>
+    </message>
+    <message>
+        <source>%1 was changed by an apply that is still running, was interrupted, or did not record its result</source>
+        <translation>%1 wurde von einem Apply geändert, der noch läuft, unterbrochen wurde oder sein Ergebnis nicht aufgezeichnet hat</translation>
+    </message>
+    <message>
+        <source>the state changed from serial %1 to %2 without a record of what was applied</source>
+        <translation>der Zustand hat sich von Seriennummer %1 auf %2 geändert, ohne dass aufgezeichnet wurde, was angewendet wurde</translation>
+    </message>
+    <message>
+        <source>The request to replace instance &apos;%1&apos; is closed: it was made for %2, which has been replaced or removed.</source>
+        <translation>Der Auftrag, die Instanz '%1' zu ersetzen, ist erledigt: Er galt für %2, und diese wurde bereits ersetzt oder entfernt.</translation>
+    </message>
+    <message>
+        <source>an earlier instance</source>
+        <translation>eine frühere Instanz</translation>
+    </message>
+</context>
+<context>
+    <name>csis::lifecycle::UnseenReviewer</name>
+    <message>
+        <source>This configuration would undo changes that this checkout has not seen:
+%1
+Pull the configuration that was applied. To overwrite those changes instead, run again with %2</source>
+        <translation>Diese Konfiguration würde Änderungen rückgängig machen, die dieser Checkout nicht kennt:
+%1
+Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattdessen zu überschreiben, starten Sie erneut mit %2</translation>
+    </message>
+    <message>
+        <source>Overwrite those changes</source>
+        <translation>Diese Änderungen überschreiben</translation>
     </message>
 </context>
 <context>
@@ -4822,11 +4954,11 @@
     </message>
     <message>
         <source>Cannot check AMI %1 before replacing instance &apos;%2&apos;: %3</source>
-        <translation>AMI %1 kann vor dem Ersetzen der Instanz '%2' nicht geprüft werden: %3</translation>
+        <translation>AMI %1 kann vor dem Ersetzen der Instanz &apos;%2&apos; nicht geprüft werden: %3</translation>
     </message>
     <message>
         <source>Instance &apos;%1&apos; is not replaced, because AMI %2 is not available and no new instance could be launched. Give its image an available AMI, then run `upgrade instance %1`.</source>
-        <translation>Instanz '%1' wird nicht ersetzt, weil AMI %2 nicht verfügbar ist und keine neue Instanz starten könnte. Geben Sie ihrem Image ein verfügbares AMI und führen Sie dann `upgrade instance %1` aus.</translation>
+        <translation>Instanz &apos;%1&apos; wird nicht ersetzt, weil AMI %2 nicht verfügbar ist und keine neue Instanz starten könnte. Geben Sie ihrem Image ein verfügbares AMI und führen Sie dann `upgrade instance %1` aus.</translation>
     </message>
 </context>
 <context>
@@ -7001,11 +7133,163 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
     </message>
     <message>
         <source>Storage &apos;%1&apos; is still mounted on %2, but the instances can change only after builder &apos;%3&apos; has applied %4. Keep the entry of &apos;%1&apos; active for one apply, without mounting it, and then remove or archive it.</source>
-        <translation>Speicher '%1' ist noch auf %2 eingehängt, aber die Instanzen können sich erst ändern, wenn Builder '%3' %4 angewendet hat. Lassen Sie den Eintrag von '%1' für ein Anwenden aktiv, ohne ihn einzuhängen, und entfernen oder archivieren Sie ihn danach.</translation>
+        <translation>Speicher &apos;%1&apos; ist noch auf %2 eingehängt, aber die Instanzen können sich erst ändern, wenn Builder &apos;%3&apos; %4 angewendet hat. Lassen Sie den Eintrag von &apos;%1&apos; für ein Anwenden aktiv, ohne ihn einzuhängen, und entfernen oder archivieren Sie ihn danach.</translation>
     </message>
     <message>
         <source>warning: the AMI of a replacement is known only during the apply, so it was not checked</source>
         <translation>Warnung: Das AMI eines Ersatzes ist erst beim Anwenden bekannt und wurde daher nicht geprüft</translation>
+    </message>
+    <message>
+        <source>another run changed the state after the plan. Plan again.</source>
+        <translation>ein anderer Lauf hat den Zustand nach dem Plan geändert. Planen Sie erneut.</translation>
+    </message>
+    <message>
+        <source>another checkout applied it in the meantime. Run `state sync`.</source>
+        <translation>ein anderer Checkout hat es inzwischen angewendet. Führen Sie `state sync` aus.</translation>
+    </message>
+    <message>
+        <source>meta-state has the result, but the backend&apos;s copy for other checkouts does not. Apply again from here. Cause: %1</source>
+        <translation>Der Meta-Zustand enthält das Ergebnis, die Kopie im Backend für andere Checkouts aber nicht. Wenden Sie von hier aus erneut an. Ursache: %1</translation>
+    </message>
+    <message>
+        <source>its location holds a state with other resources</source>
+        <translation>an ihrem Speicherort liegt ein Zustand mit anderen Ressourcen</translation>
+    </message>
+    <message>
+        <source>its backend has no `lease_store`</source>
+        <translation>sein Backend hat keinen `lease_store`</translation>
+    </message>
+    <message>
+        <source>its backend has no state locking; set `use_lockfile`</source>
+        <translation>sein Backend sperrt den Zustand nicht; setzen Sie `use_lockfile`</translation>
+    </message>
+    <message>
+        <source>The lease on %1 could not be renewed. Stopping.</source>
+        <translation>Die Lease für %1 konnte nicht verlängert werden. Der Lauf wird beendet.</translation>
+    </message>
+    <message>
+        <source>warning: %1 is applied without a lease: %2</source>
+        <translation>Warnung: %1 wird ohne Lease angewendet: %2</translation>
+    </message>
+    <message>
+        <source>%1: waiting for up to %2 s. %3</source>
+        <translation>%1: Es wird bis zu %2 s gewartet. %3</translation>
+    </message>
+    <message>
+        <source>Cannot read the backend of %1: %2</source>
+        <translation>Das Backend von %1 kann nicht gelesen werden: %2</translation>
+    </message>
+    <message>
+        <source>%1 is not applied: another run changed its backend after this one started. Run again to see what changed.</source>
+        <translation>%1 wird nicht angewendet: Ein anderer Lauf hat das Backend nach dem Start dieses Laufs geändert. Starten Sie erneut, um die Änderungen zu sehen.</translation>
+    </message>
+    <message>
+        <source>%1 is not applied: %2</source>
+        <translation>%1 wird nicht angewendet: %2</translation>
+    </message>
+    <message>
+        <source>Cannot compare meta-state with the backend of &apos;%1&apos;: %2</source>
+        <translation>Der Meta-Zustand kann nicht mit dem Backend von '%1' verglichen werden: %2</translation>
+    </message>
+    <message>
+        <source>and %1 more</source>
+        <translation>und %1 weitere</translation>
+    </message>
+    <message>
+        <source>its state is missing, older than the last apply, or of another lineage. Check the backend settings, and run `plan` for details.</source>
+        <translation>sein Zustand fehlt, ist älter als der letzte Apply oder hat eine andere Lineage. Prüfen Sie die Backend-Einstellungen; `plan` nennt Einzelheiten.</translation>
+    </message>
+    <message>
+        <source>The backend of &apos;%1&apos; has an older copy of meta-state than this checkout: it was restored from a backup or edited. If that was a mistake, restore the newer one.</source>
+        <translation>Das Backend von '%1' hat eine ältere Kopie des Meta-Zustands als dieser Checkout: Es wurde aus einer Sicherung wiederhergestellt oder bearbeitet. Falls das ein Versehen war, stellen Sie den neueren Stand wieder her.</translation>
+    </message>
+    <message>
+        <source>meta-state is behind the backend of &apos;%1&apos;:</source>
+        <translation>Der Meta-Zustand ist älter als das Backend von '%1':</translation>
+    </message>
+    <message>
+        <source>meta-state was behind the backend of &apos;%1&apos;.</source>
+        <translation>Der Meta-Zustand war älter als das Backend von '%1'.</translation>
+    </message>
+    <message>
+        <source>Pull the latest commit. If that does not help, update meta-state with `cs-image-system state sync`, which changes no resource.</source>
+        <translation>Holen Sie den neuesten Commit. Wenn das nicht hilft, aktualisieren Sie den Meta-Zustand mit `cs-image-system state sync`; das ändert keine Ressource.</translation>
+    </message>
+    <message>
+        <source>Update meta-state</source>
+        <translation>Meta-Zustand aktualisieren</translation>
+    </message>
+    <message>
+        <source>meta-state is now up to date.</source>
+        <translation>Der Meta-Zustand ist jetzt aktuell.</translation>
+    </message>
+    <message>
+        <source>The sandbox shares its states with no other checkout.</source>
+        <translation>Die Sandbox teilt ihre Zustände mit keinem anderen Checkout.</translation>
+    </message>
+    <message>
+        <source>The backend settings have errors. Run `validate` to see them.</source>
+        <translation>Die Backend-Einstellungen enthalten Fehler. `validate` zeigt sie an.</translation>
+    </message>
+    <message>
+        <source>No builder has a backend that stores meta-state. A stateless backend needs a `lease_store` for that.</source>
+        <translation>Kein Builder hat ein Backend, das den Meta-Zustand speichert. Ein zustandsloses Backend braucht dafür einen `lease_store`.</translation>
+    </message>
+    <message>
+        <source>Dry run: meta-state was not changed.</source>
+        <translation>Probelauf: Der Meta-Zustand wurde nicht geändert.</translation>
+    </message>
+    <message>
+        <source>Updated meta-state.</source>
+        <translation>Der Meta-Zustand wurde aktualisiert.</translation>
+    </message>
+    <message>
+        <source>meta-state is up to date.</source>
+        <translation>Der Meta-Zustand ist aktuell.</translation>
+    </message>
+    <message>
+        <source>Your configuration may lack these changes. A run that would undo them stops.</source>
+        <translation>Ihrer Konfiguration fehlen diese Änderungen möglicherweise. Ein Lauf, der sie rückgängig machen würde, hält an.</translation>
+    </message>
+    <message>
+        <source>the AWS account is not confirmed</source>
+        <translation>das AWS-Konto ist nicht bestätigt</translation>
+    </message>
+    <message>
+        <source>%1 was not checked for resources that an interrupted apply left: %2</source>
+        <translation>%1 wurde nicht auf Ressourcen geprüft, die ein unterbrochener Apply hinterlassen hat: %2</translation>
+    </message>
+    <message>
+        <source>Run `cs-image-system state import` to keep it, or delete it.</source>
+        <translation>Führen Sie `cs-image-system state import` aus, um die Ressource zu behalten, oder löschen Sie sie.</translation>
+    </message>
+    <message>
+        <source>Terminate it.</source>
+        <translation>Terminieren Sie die Instanz.</translation>
+    </message>
+    <message>
+        <source>DUPLICATE: %1 already has the tags of %2 &apos;%3&apos; but is in no state, probably after an interrupted apply. %4 If it belongs to something else, pass --allow-change %5=duplicate.</source>
+        <translation>DUPLICATE: %1 hat bereits die Tags von %2 '%3', steht aber in keinem Zustand, vermutlich nach einem unterbrochenen Apply. %4 Wenn sie zu etwas anderem gehört, geben Sie --allow-change %5=duplicate an.</translation>
+    </message>
+    <message>
+        <source>CHECKOUT BEHIND: the tags of %1 have the policy %2, which this checkout has not seen and the plan ignores. Pull the latest commit, or pass --allow-change %1=overwrite.</source>
+        <translation>CHECKOUT BEHIND: Die Tags von %1 enthalten die Richtlinie %2, die dieser Checkout nicht kennt und der Plan missachtet. Holen Sie den neuesten Commit oder geben Sie --allow-change %1=overwrite an.</translation>
+    </message>
+    <message>
+        <source>No lease keeps other runs out while the side effects of %1 are carried out. The plan is checked again immediately before each. Cause: %2</source>
+        <translation>Keine Lease hält andere Läufe fern, während die Nebeneffekte von %1 ausgeführt werden. Der Plan wird unmittelbar vor jedem erneut geprüft. Ursache: %2</translation>
+    </message>
+    <message>
+        <source>another run wrote to the backend at the same time</source>
+        <translation>ein anderer Lauf hat gleichzeitig in das Backend geschrieben</translation>
+    </message>
+    <message>
+        <source>warning: cannot switch on termination protection for %1: %2</source>
+        <translation>Warnung: Der Terminierungsschutz für %1 kann nicht eingeschaltet werden: %2</translation>
+    </message>
+    <message>
+        <source>warning: cannot switch off termination protection for %1: %2. Switch it off in the EC2 console before you remove the instance.</source>
+        <translation>Warnung: Der Terminierungsschutz für %1 kann nicht ausgeschaltet werden: %2. Schalten Sie ihn in der EC2-Konsole aus, bevor Sie die Instanz entfernen.</translation>
     </message>
 </context>
 <context>
@@ -7097,6 +7381,10 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
     <message>
         <source>The configuration does not allow it to be applied, so it stops after the gate.</source>
         <translation>Die Konfiguration erlaubt das Anwenden nicht, daher endet es nach dem Gate.</translation>
+    </message>
+    <message>
+        <source>Everything was applied, but the generated files could not be updated: %1</source>
+        <translation>Alles wurde angewendet, aber die generierten Dateien konnten nicht aktualisiert werden: %1</translation>
     </message>
 </context>
 <context>
@@ -9980,6 +10268,14 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <source>%1 target, recorded in %2meta-state/</source>
         <translation>Ziel %1, erfasst in %2meta-state/</translation>
     </message>
+    <message>
+        <source>Update meta-state</source>
+        <translation>Meta-Zustand aktualisieren</translation>
+    </message>
+    <message>
+        <source>Reads from the state backends what other checkouts and CI jobs have applied, and records it in the meta-state. No resource is changed.</source>
+        <translation>Liest aus den Zustands-Backends, was andere Checkouts und CI-Jobs angewendet haben, und zeichnet es im Meta-Zustand auf. Keine Ressource wird geändert.</translation>
+    </message>
 </context>
 <context>
     <name>csis::shell::StateView</name>
@@ -10705,14 +11001,6 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <translation>%1 in der Datensatzablage ist beschädigt. Löschen Sie die Datei, wenn kein Lauf aktiv ist.</translation>
     </message>
     <message>
-        <source>Another apply holds the lease on this estate (%1). Try again when it has finished. If it was killed, the lease expires at %2.</source>
-        <translation>Ein anderer Lauf hält die Sperre dieses Bestands (%1). Versuchen Sie es danach erneut. Wurde er zwangsweise beendet, verfällt die Sperre um %2.</translation>
-    </message>
-    <message>
-        <source>Another apply holds the lease on this estate. Try again when it has finished.</source>
-        <translation>Ein anderer Lauf hält die Sperre dieses Bestands. Versuchen Sie es danach erneut.</translation>
-    </message>
-    <message>
         <source>%1 is not a directory</source>
         <translation>%1 ist kein Verzeichnis</translation>
     </message>
@@ -11051,6 +11339,14 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
     <message>
         <source>%1 is not applied: the configuration changed after it was planned. Plan again.</source>
         <translation>%1 wird nicht angewendet: Die Konfiguration wurde nach dem Planen geändert. Planen Sie erneut.</translation>
+    </message>
+    <message>
+        <source>Another apply holds the lease (%1). Try again when it has finished. If it was killed, the lease expires at %2.</source>
+        <translation>Ein anderer Apply hält die Lease (%1). Versuchen Sie es erneut, wenn er beendet ist. Wurde er abgebrochen, läuft die Lease um %2 ab.</translation>
+    </message>
+    <message>
+        <source>Another apply holds the lease. Try again when it has finished.</source>
+        <translation>Ein anderer Apply hält die Lease. Versuchen Sie es erneut, wenn er beendet ist.</translation>
     </message>
 </context>
 <context>

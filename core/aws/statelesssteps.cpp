@@ -65,6 +65,21 @@ public:
         }
     }
 
+    // A saved plan has no state that could make it stale, so the resources are listed again.
+    void checkBeforeSideEffects()
+    {
+        for (qsizetype i = m_steps.size() - 1; i > 0; --i) {
+            const terraform::Step &step = m_steps[i].step;
+            const bool acts =
+                (step.kind == StepKind::Transition || step.kind == StepKind::Unmount) && !step.item.isEmpty();
+            if (acts && indexOf(StepKind::Apply, i) < indexOf(StepKind::Plan, i))
+                m_steps.insert(i, {command(StepKind::ApplyCheck, u"check the estate"_s, u"check"_s, m_gated,
+                                           m_gated.location,
+                                           tr("A side effect starts only if the plan is still current.")),
+                                   m_steps[i].sources + estateSources(m_result.head.binding())});
+        }
+    }
+
     // The state is not copied. Its backup tells the plan which resources to tag, and the move is complete
     // once they are tagged.
     void moveIn()
@@ -132,6 +147,7 @@ void adaptToStatelessMode(terraform::RootResult &result, const Scope &scope,
         scope.meta.stateLocations[u"workspaces"_s][gated.workspace][u"location"_s].text();
     if (!terraform::estateAt(gated.location).isEmpty()) {
         steps.planAndApplyByTags();
+        steps.checkBeforeSideEffects();
         if (gated.migrating)
             steps.moveIn();
     } else if (gated.migrating && !terraform::estateAt(previous).isEmpty()) {

@@ -12,6 +12,7 @@ from project import ProjectTest
 
 SIMULATED_TOFU = r"""#!/bin/bash
 here=$(dirname "$0")
+[[ $PWD != */_private/backends/* ]] || exit 0 # no shared meta-state
 [[ $1 != *version ]] && echo "$1 ${AWS_ACCESS_KEY_ID:-}" >>"$here/calls"
 case $1 in
 *version) echo '{"terraform_version": "1.11.5"}' ;;

@@ -13,10 +13,11 @@ from project import ProjectTest
 
 GROUPS = ["research"]
 BUCKET = "team-work"
+FOLDERS = ("storages", "instances", "meta-state")
 
 
 class Team(ProjectTest):
-    """A volume `data` that `web` mounts, two spare volumes and a bucket. Each test undoes its edits."""
+    """A volume `data` that `web` mounts, two spare volumes and a bucket. Edits that a test did not apply are undone."""
 
     target = "cloud"
 
@@ -24,9 +25,13 @@ class Team(ProjectTest):
         if not self.running():
             self.deploy()
         saved = self.enterContext(tempfile.TemporaryDirectory())
-        for folder in ("storages", "instances", "meta-state"):
+        for folder in FOLDERS:
             shutil.copytree(self.root / folder, f"{saved}/{folder}")
-            self.addCleanup(shutil.copytree, f"{saved}/{folder}", self.root / folder, dirs_exist_ok=True)
+        self.addCleanup(self.restore, saved, self.record("applied"))
+
+    def restore(self, saved, applied):
+        for folder in FOLDERS if self.record("applied") == applied else ():
+            shutil.copytree(f"{saved}/{folder}", self.root / folder, dirs_exist_ok=True)
 
     def deploy(self):
         for name in ("data", "main", "next"):

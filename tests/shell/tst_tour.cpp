@@ -297,6 +297,8 @@ private Q_SLOTS:
     void checkDriftImportAndVerify()
     {
         press(window(), Qt::Key_4, Qt::ControlModifier);
+        click(window(), u"Update meta-state"_s);
+        finishCommand();
         click(window(), u"Check for drift"_s);
         finishCommand();
         click(window(), u"Import…"_s);

@@ -63,7 +63,7 @@ QMenu *fillMenuBar(QMenuBar *bar, Workspace *workspace)
                                 {"run.sandbox", "run.cloud"},
                                 {"run.set-up", "run.overlay", "run.commit"}});
     menu(MenuText::tr("&Tools"), {{"tools.validate", "tools.account", "tools.found"},
-                                  {"state.drift", "state.import", "tools.bootstrap"},
+                                  {"state.sync", "state.drift", "state.import", "tools.bootstrap"},
                                   {"sandbox.reset", "sandbox.move-records"},
                                   {"tools.keys", "tools.settings"}});
     menu(MenuText::tr("&Help"), {{"help.manual", "help.what"}, {"help.about"}});

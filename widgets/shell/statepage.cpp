@@ -24,6 +24,12 @@ StatePage::StatePage(Workspace *workspace, ResourceOperations *resources) : m_vi
                 {tr("Check for drift"),
                  tr("Compares the meta-state with the resources in the account. No resource is changed."),
                  {u"state"_s, u"query"_s}});
+    QAction *sync =
+        command(u"state.sync"_s, u"refresh"_s,
+                {tr("Update meta-state"),
+                 tr("Reads from the state backends what other checkouts and CI jobs have applied, and "
+                    "records it in the meta-state. No resource is changed."),
+                 {u"state"_s, u"sync"_s}});
     QAction *adopt = command(u"state.import"_s, u"add"_s,
                              {tr("Import"),
                               tr("Adds this project's images and storages that exist in the account but are "
@@ -42,7 +48,7 @@ StatePage::StatePage(Workspace *workspace, ResourceOperations *resources) : m_vi
                 "to the sandbox. Nothing is deleted."),
              {u"sandbox"_s, u"move-records"_s},
              tr("Move")});
-    auto *header = new PageHeader(tr("State"), {drift, adopt, reset});
+    auto *header = new PageHeader(tr("State"), {sync, drift, adopt, reset});
     auto *records = new QWidget;
     auto *layout = new QVBoxLayout(records);
     layout->setContentsMargins(0, 0, 0, 0);

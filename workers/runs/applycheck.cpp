@@ -4,15 +4,22 @@
 
 #include "core/base/text.h"
 #include "core/gate/applycheck.h"
+#include "core/gate/guards.h"
+#include "core/gate/projectedstate.h"
 #include "core/gate/record.h"
+#include "core/gate/storedvalue.h"
 #include "workers/files/system.h"
+#include "workers/runs/backendclient.h"
 #include "workers/runs/planinputs.h"
+#include "workers/runs/sideeffects.h"
 #include "workers/runs/tree.h"
 #include "workers/runs/say.h"
+#include "workers/runs/verification.h"
 
 #include <QCoreApplication>
 #include <QDir>
 #include <QFileInfo>
+#include <QJsonArray>
 #include <QJsonDocument>
 
 using namespace Qt::StringLiterals;
@@ -45,6 +52,30 @@ std::optional<QByteArray> fileBytes(const QString &path)
 {
     QFile file(path);
     return file.open(QIODevice::ReadOnly) ? std::optional(file.readAll()) : std::nullopt;
+}
+
+// A run does this itself, under its lease. In a runner script nothing else stands before the side effects.
+std::optional<QString> planIsStale()
+{
+    constexpr int lockTimeoutSeconds = 0;
+    const QByteArray plan = contentsOf(u"tfplan"_s);
+    const QJsonDocument listed = QJsonDocument::fromJson(contentsOf(sideEffectsFile));
+    const Result<gate::PlanState> planned = gate::readPlanState(plan);
+    if (qEnvironmentVariableIsSet(runVariable.data()) || listed["sha256"_L1] != sha256Hex(plan) || listed["effects"_L1].toArray().isEmpty()
+        || (planned && planned->lineage == gate::projectedLineage))
+        return std::nullopt;
+    const gate::GateRecord record = gate::recordFrom(QJsonDocument::fromJson(contentsOf(u"tfplan.gate.json"_s)).object());
+    const BackendClient backend({record.tool, {}, QDir::currentPath()});
+    const Result<gate::StoredValue> now = backend.waitForLock(lockTimeoutSeconds).and_then([&] { return backend.pull(); }).and_then([](const QByteArray &state) {
+        return gate::readStoredValue(state, gate::sharedRecordsName);
+    });
+    if (!now)
+        return u"apply-check: "_s + now.error().message;
+    // An encrypted plan does not show its serial, but the gate compared the guards with the state.
+    const gate::Guards guards = gate::readGuards(contentsOf(record.guards)).value_or(gate::Guards());
+    if (planned ? planned->lineage == now->lineage && planned->serial == now->serial : guards.revision == now->revision)
+        return std::nullopt;
+    return u"STALE PLANFILE: "_s + tr("another run changed the state after the plan. Plan again.");
 }
 
 } // namespace
@@ -87,6 +118,8 @@ ApplyCheckAnswer applyCheck(const ApplyCheckRequest &request)
     if (!answer.allowed)
         return {false, answer.text};
     if (const std::optional<QString> why = planNotJudged())
+        return {false, *why};
+    if (const std::optional<QString> why = request.isApplied ? std::nullopt : planIsStale())
         return {false, *why};
     return {true, answer.text};
 }

@@ -16,6 +16,7 @@ struct ApplyCheckRequest {
     QStringList rootAliases;
     QStringList overlays;
     QString applyRuntime;
+    bool isApplied = false; ///< the plan is applied already, so the state has changed
 };
 
 struct ApplyCheckAnswer {

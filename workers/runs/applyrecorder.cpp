@@ -4,6 +4,7 @@
 
 #include "core/aws/addresses.h"
 #include "core/gate/planfile.h"
+#include "core/meta/applied.h"
 #include "core/terraform/backendstateless.h"
 #include "workers/files/atomic.h"
 #include "workers/runs/machines.h"
@@ -27,7 +28,8 @@ ApplyRecorder::ApplyRecorder(RunContext &context, const lifecycle::Root &root)
     : m_context(context), m_root(root),
       m_folder(QDir(context.request.root)
                    .filePath(targetPath(context.request.target,
-                                        u"_private/%1/%2/%3"_s.arg(root.lifecycle, root.name, root.phase))))
+                                        u"_private/%1/%2/%3"_s.arg(root.lifecycle, root.name, root.phase)))),
+      m_backend(context, root), m_commit(context.commit)
 {
 }
 
@@ -46,6 +48,11 @@ Result<void> ApplyRecorder::lock()
     return {};
 }
 
+Result<void> ApplyRecorder::acquire()
+{
+    return lock().and_then([this] { return m_backend.acquire(); });
+}
+
 Result<void> ApplyRecorder::begin()
 {
     return lock().and_then(
@@ -56,8 +63,10 @@ Result<void> ApplyRecorder::recover()
 {
     if (!QFile::exists(m_folder + applyMarker) && !QFile::exists(m_folder + unsavedState))
         return {};
-    if (Result<void> locked = lock(); !locked)
+    if (Result<void> locked = acquire(); !locked)
         return locked;
+    const auto unlock = qScopeGuard([this] { close(); });
+    m_commit.clear(); // the checkout may have changed since
     m_context.console.say(
         tr("%1: the last apply did not finish. Recording what it completed; this run plans the rest.")
             .arg(m_root.name));
@@ -73,11 +82,19 @@ Result<void> ApplyRecorder::recover()
         m_context.console.say(
             tr("%1: saved the state that the last apply could not write.").arg(m_root.name));
     }
-    return record(Outcome::Partial);
+    // The state may have changes of another checkout, which this one must not record as its own.
+    if (m_backend.followsAnotherCheckout()) {
+        QFile::remove(m_folder + applyMarker);
+        return {};
+    }
+    const Result<void> recorded = record(Outcome::Partial);
+    return m_backend.isOvertaken() ? Result<void>() : recorded;
 }
 
-void ApplyRecorder::discardTemporaryState() const
+void ApplyRecorder::close()
 {
+    m_backend.release(QFile::exists(m_folder + applyMarker));
+    m_lock.reset();
     if (!QFile::exists(m_folder + applyMarker))
         QDir(m_folder).remove(terraform::statelessStateFile);
 }
@@ -106,6 +123,8 @@ Result<QByteArray> ApplyRecorder::stateCommand(const QStringList &arguments) con
 
 std::optional<lifecycle::RootState> ApplyRecorder::readState(Outcome outcome) const
 {
+    if (m_backend.view() && m_backend.view()->state)
+        return m_backend.view()->state;
     if (outcome == Outcome::Unchanged) {
         if (auto planned = gate::planMember(contentsOf(m_folder + u"/tfplan"_s), "tfstate")
                                .and_then(lifecycle::readRootState))
@@ -121,12 +140,19 @@ std::optional<lifecycle::RootState> ApplyRecorder::readState(Outcome outcome) co
 
 Result<void> ApplyRecorder::record(Outcome outcome)
 {
-    const auto unlock = qScopeGuard([this] { m_lock.reset(); });
     if (QFile::exists(m_folder + unsavedState))
         return failure(
             u"state.unsaved"_s,
             tr("the backend did not accept the new state. It is kept in %1, and the next run saves it.")
                 .arg(m_folder + unsavedState));
+    const Result<void> read =
+        outcome == Outcome::Unchanged ? m_backend.checkUnchanged() : m_backend.refresh();
+    if (!read && outcome == Outcome::Unchanged)
+        return failure(u"run.stale"_s, read.error().message);
+    if (m_backend.isOvertaken()) {
+        QFile::remove(m_folder + applyMarker);
+        return failure(u"run.stale"_s, tr("another checkout applied it in the meantime. Run `state sync`."));
+    }
     lifecycle::AppliedRun applied;
     applied.occasion = {m_context.summary.runId, recordTime()};
     for (const auto &[instance, declared] : m_context.emission.launchParams.all())
@@ -135,7 +161,56 @@ Result<void> ApplyRecorder::record(Outcome outcome)
     applied.complete = outcome == Outcome::Applied || outcome == Outcome::Unchanged;
     applied.partial = outcome == Outcome::Partial;
     applied.account = m_context.accounts.value(m_root.runtime);
+    if (Result<void> recorded = recordLocally(applied); !recorded)
+        return recorded;
+    // The state that stateless mode builds for an empty plan is not the one that an apply leaves.
+    const bool isComparable =
+        outcome != Outcome::Unchanged || !m_backend.view() || !m_backend.view()->records;
+    const Result<void> shared =
+        read.and_then([&] { return share(isComparable ? applied.state : std::nullopt); });
+    const Result<void> positioned = recordPosition();
+    if (!shared)
+        return failure(shared.error().id, tr("meta-state has the result, but the backend's copy for other "
+                                             "checkouts does not. Apply again from here. Cause: %1")
+                                              .arg(shared.error().message));
+    return positioned;
+}
 
+Result<void> ApplyRecorder::share(const std::optional<lifecycle::RootState> &state)
+{
+    const std::optional<lifecycle::SharedRecords> records = m_backend.pendingRecords(state, m_commit);
+    return records ? lock().and_then([&] { return m_backend.publish(*records); }) : Result<void>();
+}
+
+// Writing the shared records gives the state a new serial.
+Result<void> ApplyRecorder::recordPosition()
+{
+    const std::optional<lifecycle::BackendView> &view = m_backend.view();
+    if (m_backend.isShared() && !view)
+        return {};
+    const Result<RecordStore> store = m_context.takeRecords();
+    if (Result<void> read = store.and_then([this](const RecordStore &) { return m_context.reloadRecords(); });
+        !read)
+        return read;
+    meta::AppliedRoots roots = meta::appliedRoots(m_context.tree.meta);
+    const meta::AppliedRoot before = roots.value(m_root.name);
+    meta::AppliedRoot &now = roots[m_root.name];
+    if (view && view->state) {
+        if (view->state->lineage != now.lineage || view->state->serial < now.serial)
+            return {};
+        now.serial = view->state->serial;
+        now.addresses = view->state->addresses;
+    }
+    now.revision = view ? view->revision() : 0;
+    if (now == before)
+        return {};
+    const yaml::Record file = m_context.tree.meta.files.value(meta::file::applied);
+    return m_context.writeRecords(*store, {{meta::file::applied, meta::encodeApplied(roots, file)}})
+        .and_then([this] { return m_context.reloadRecords(); });
+}
+
+Result<void> ApplyRecorder::recordLocally(const lifecycle::AppliedRun &applied)
+{
     const Result<RecordStore> store = m_context.takeRecords();
     if (!store)
         return std::unexpected(store.error());

@@ -5,17 +5,22 @@
 #include "core/base/names.h"
 #include "core/base/text.h"
 #include "core/lifecycle/bakeplan.h"
+#include "core/lifecycle/ondisk.h"
 #include "core/lifecycle/recording.h"
 #include "core/secrets/markers.h"
 #include "workers/files/atomic.h"
 #include "workers/files/emissionwriter.h"
 #include "workers/files/publicfiles.h"
 #include "workers/runs/commit.h"
+#include "workers/runs/githistory.h"
 #include "workers/runs/images.h"
 #include "workers/runs/initstamp.h"
+#include "workers/runs/metastatesync.h"
+#include "workers/runs/planinputs.h"
 #include "workers/runs/rootscheduler.h"
 #include "workers/runs/runchecks.h"
 #include "workers/runs/sandboxrecords.h"
+#include "workers/runs/sharedbackend.h"
 #include "workers/runs/verification.h"
 #include "workers/tools/installer.h"
 #include "workers/tools/providers.h"
@@ -59,6 +64,7 @@ Engine::Engine(RunRequest request, LoadedTree tree, Clock::Instant started, cons
     m_run.emitted = configurationForTarget(m_run.tree);
     m_run.id = m_run.summary.runId = csis::runId(m_run.started);
     m_run.opened = m_run.tree.configuration->opened;
+    m_run.stopWork = [this] { m_run.stopSource.request_stop(); };
     m_run.summary.requested = names(m_run.request.lifecycles);
     m_run.summary.dryRun = m_run.request.dryRun;
     m_run.summary.overlays = m_run.request.overlays;
@@ -102,7 +108,7 @@ bool Engine::sequence()
         return false;
     if (const auto resolved = resolveStockImages(m_run.request, m_run.tree, m_run.console.say); !resolved)
         return fail(resolved.error().message);
-    return prepare() && generate() && checkIntent(m_run) && applyAll();
+    return prepare() && generate() && checkIntent(m_run) && applyAll() && saveReview() && regenerate();
 }
 
 bool Engine::connectTarget()
@@ -119,13 +125,28 @@ bool Engine::connectTarget()
     m_run.console.say(m_run.request.dryRun ? m_run.target.description + u"; "_s + tr("dry run, not contacted") : m_run.target.description);
     if (!findSandboxRecords(m_run.request.root).sandbox.isEmpty())
         m_run.console.say(tr("warning: meta-state has records that sandbox runs of an older version wrote. Move them with `cs-image-system sandbox move-records`."));
-    if (!recordMoves(m_run))
-        return false;
     if (!m_run.plans())
-        return true;
+        return recordMoves(m_run);
     // This emission only names the root modules. The one that is written follows the recovery.
     m_run.emission = lifecycle::emitTree(*m_run.emitted, m_run.tree.meta, m_run.options());
-    return checkAccounts(m_run) && recoverApplies(m_run);
+    if (!checkAccounts(m_run))
+        return false;
+    openBackends();
+    if (!recoverApplies(m_run))
+        return false;
+    m_isBehind = !checkBackends(m_run) && m_run.blocked;
+    return m_run.error.isEmpty() && !stopped() && recordMoves(m_run);
+}
+
+void Engine::openBackends()
+{
+    const RunRequest &request = m_run.request;
+    const QString runtime = request.onlyRuntime.isEmpty() ? request.applyRuntime : request.onlyRuntime;
+    m_run.backends = SharedBackend::ofProject(m_run.tree, {m_run.target.environment, runtime, request.lockTimeoutSeconds});
+    if (!m_run.backends.isEmpty() && hasBackendErrors(m_run.tree, m_run.target.environment))
+        m_run.backends.clear(); // validation ends the run
+    if (!m_run.backends.isEmpty() && request.apply && request.overlays.isEmpty() && request.undeclare.isEmpty())
+        m_run.commit = committedConfiguration(m_run.tree);
 }
 
 lifecycle::Summary::Part &Engine::part(const QString &lifecycleName)
@@ -212,6 +233,8 @@ bool Engine::generate()
                 m_run.emission.files.append(file);
         }
     }
+    if (m_run.request.untilGate)
+        keepUnchangedFiles();
     const Result<QList<files::WrittenFile>> written = files::writeEmission(m_run.request.root, m_run.emission, targetPath(m_run.request.target, {}));
     m_records.reset();
     if (!written) {
@@ -268,6 +291,58 @@ bool Engine::generate()
         }
     }
     return true;
+}
+
+// A plan does not rewrite a file only to put its own run ID in it.
+void Engine::keepUnchangedFiles()
+{
+    const auto emitted = m_run.emission.files;
+    for (lifecycle::EmittedFile file : emitted) {
+        const QString path = file.path.startsWith("meta-state/"_L1) ? targetPath(m_run.request.target, file.path) : file.path;
+        const QByteArray onDisk = contentsOf(QDir(m_run.request.root).filePath(path));
+        if (onDisk.isEmpty() || !lifecycle::differsOnlyInRun(file, onDisk))
+            continue;
+        file.bytes = onDisk;
+        m_run.emission.replace(std::move(file));
+    }
+}
+
+bool Engine::isEmptyPlan(bool ok) const
+{
+    return ok && m_run.request.untilGate && m_run.summary.waiting.isEmpty() && m_run.plannedTerms.roots.size() == m_roots.size()
+        && std::ranges::all_of(m_run.plannedTerms.roots, &gate::PlanTerms::isEmpty);
+}
+
+bool Engine::saveReview()
+{
+    if (m_run.request.reviewFile.isEmpty() || stopped())
+        return true;
+    const Result<void> written = files::replaceFile(m_run.request.reviewFile, m_run.plannedTerms.encode());
+    return written || m_run.report(written.error().message);
+}
+
+// The files were generated from meta-state as it was before the apply, with the requests that are now carried out.
+bool Engine::regenerate()
+{
+    if (!m_run.plans() || !m_run.request.apply || stopped() || std::ranges::none_of(m_run.emission.roots, &lifecycle::Root::mayApply))
+        return true;
+    lifecycle::RunOptions options = m_run.options();
+    options.migrateState.clear();
+    options.allowedChanges.clear();
+    options.allowRemovals = 0;
+    const Result<RecordStore> store = m_run.takeRecords();
+    const auto written = store.and_then([this](const RecordStore &) { return m_run.reloadRecords(); }).and_then([&] {
+        lifecycle::Emission emission = lifecycle::emitTree(*m_run.emitted, m_run.tree.meta, options);
+        // Ephemeral instances are gone, and are listed again only by the run that launches them.
+        if (std::ranges::any_of(m_run.emitted->instances, &model::Instance::ephemeral)) {
+            for (const lifecycle::EmittedFile &file : std::exchange(emission.files, {})) {
+                if (file.path != "meta-state/launch-params.yaml"_L1)
+                    emission.files.append(file);
+            }
+        }
+        return files::writeEmission(m_run.request.root, emission, targetPath(m_run.request.target, {}));
+    });
+    return written || m_run.report(tr("Everything was applied, but the generated files could not be updated: %1").arg(written.error().message));
 }
 
 bool Engine::applyAll()
@@ -345,7 +420,7 @@ bool Engine::writeSummary(bool ok)
 
 Result<void> Engine::writeJournal(bool ok)
 {
-    if (m_run.request.keepsMetaState)
+    if (m_run.request.keepsMetaState || m_isBehind || isEmptyPlan(ok))
         return {};
     yaml::Record entry{yaml::Record::Map{}};
     entry.set(u"run"_s, m_run.summary.runId);

@@ -29,11 +29,16 @@ private:
     // engine.cpp: the sequence
     bool sequence();
     bool connectTarget();
+    void openBackends();
     bool validate();
     bool prepare();
     void tellBakes(const lifecycle::RunOptions &options);
     bool generate();
+    void keepUnchangedFiles();
     bool applyAll();
+    bool saveReview();
+    bool regenerate();
+    bool isEmptyPlan(bool ok) const;
     bool finish(bool ok);
     bool writeSummary(bool ok);
     Result<void> writeJournal(bool ok);
@@ -56,6 +61,7 @@ private:
     std::unique_ptr<RecordStore> m_records; ///< from the emission until it is written
     QList<PlannedRoot> m_roots;
     QByteArray m_summaryText;
+    bool m_isBehind = false; ///< then no tracked file is changed, so that the user can pull
     QList<operations::DrawnAlias> m_drawnAliases;
 };
 

@@ -10,6 +10,7 @@
 #include "workers/runs/approvals.h"
 #include "workers/runs/initstamp.h"
 #include "workers/runs/planinputs.h"
+#include "workers/runs/planreview.h"
 #include "workers/runs/say.h"
 #include "workers/runs/sideeffects.h"
 
@@ -24,7 +25,7 @@ using lifecycle::StepKind;
 
 ProjectRoot::ProjectRoot(RunContext &context, const PlannedRoot &planned, QString sibling)
     : RootRun(context, planned.deferred), m_context(context), m_root(*planned.root),
-      m_sibling(std::move(sibling)), m_recorder(context, m_root)
+      m_sibling(std::move(sibling)), m_recorder(context, m_root), m_termination(context, m_root)
 {
 }
 
@@ -55,7 +56,66 @@ Result<void> ProjectRoot::beforeStep(PlannedStep &step)
         for (const QString &item : std::as_const(m_context.request.undeclare))
             step.process.arguments += {u"--undeclare"_s, item};
     }
-    return step.kind == StepKind::Apply ? m_recorder.begin() : Result<void>();
+    if (Result<void> guarded = guardStep(step); !guarded || step.kind != StepKind::Apply)
+        return guarded;
+    m_termination.lift();
+    return m_recorder.begin();
+}
+
+Result<void> ProjectRoot::guardStep(const PlannedStep &step)
+{
+    BackendGuard &backend = m_recorder.backend();
+    // The teardown of ephemeral instances plans again.
+    if (step.kind == StepKind::Plan && std::exchange(m_isPlanApplied, false)) {
+        m_isChecked = false;
+        return backend.refresh();
+    }
+    const bool isSideEffect = step.kind == StepKind::Transition || step.kind == StepKind::Unmount;
+    if (m_isPlanApplied ||
+        (!isSideEffect && step.kind != StepKind::ApplyCheck && step.kind != StepKind::Apply))
+        return {};
+    if (!std::exchange(m_isChecked, true)) {
+        if (Result<void> held = m_recorder.acquire().and_then([&] { return backend.checkUnchanged(); });
+            !held)
+            return held;
+        // An apply that was killed while the question was open may not have saved its state.
+        if (const QList<gate::Block> blocks = backend.view() && backend.view()->state
+                                                  ? duplicateBlocks(m_context, m_root, m_gate.changes)
+                                                  : QList<gate::Block>();
+            !blocks.isEmpty())
+            return failure(u"run.stale"_s, gate::messagesOf(blocks).join(u'\n'));
+    }
+    // OpenTofu, run by hand or by a runner script, knows nothing of the lease.
+    return isSideEffect ? backend.checkIdle() : Result<void>();
+}
+
+QList<gate::Block> ProjectRoot::reviewPlan()
+{
+    const bool isTeardown = m_outcome.has_value();
+    const std::optional<gate::PlanTerms> terms = approvalTerms();
+    if (terms && !isTeardown)
+        m_context.plannedTerms.roots.insert(approvalKey(), hasChanges() ? *terms : gate::PlanTerms());
+    if (!hasChanges() || isTeardown)
+        return {};
+    QList<gate::Block> blocks;
+    if (terraform::estateAt(m_root.location).isEmpty())
+        blocks = duplicateBlocks(m_context, m_root, m_gate.changes);
+    else if (!m_recorder.backend().isShared())
+        blocks = policyTagBlocks(m_context, m_root, contentsOf(planJsonPath()));
+    if (const auto &approved = m_context.request.approved) {
+        // A plan that cannot be read matches none.
+        if (const auto block = (terms ? *approved : gate::ReviewedPlans())
+                                   .check(approvalKey(), terms.value_or(gate::PlanTerms())))
+            blocks.append(*block);
+    }
+    if (const QString problem =
+            m_gate.sideEffects.isEmpty() ? QString() : m_recorder.backend().leaseProblem();
+        !problem.isEmpty())
+        m_context.note(
+            tr("No lease keeps other runs out while the side effects of %1 are carried out. The plan "
+               "is checked again immediately before each. Cause: %2")
+                .arg(name(), problem));
+    return blocks;
 }
 
 Result<void> ProjectRoot::afterStep(const PlannedStep &step, const process::Outcome &outcome)
@@ -69,6 +129,7 @@ Result<void> ProjectRoot::afterStep(const PlannedStep &step, const process::Outc
         readSideEffects(step, outcome);
     else if (step.kind == StepKind::Apply && m_outcome != Applied)
         m_outcome = outcome.ok() ? Applied : Partial;
+    m_isPlanApplied = m_isPlanApplied || step.kind == StepKind::Apply;
     return {};
 }
 
@@ -146,7 +207,7 @@ void ProjectRoot::rememberApproval(const std::optional<gate::PlanTerms> &terms) 
 Result<void> ProjectRoot::record()
 {
     using enum ApplyRecorder::Outcome;
-    const auto discard = qScopeGuard([this] { m_recorder.discardTemporaryState(); });
+    const auto discard = qScopeGuard([this] { m_recorder.close(); });
     if (!m_outcome && hasSkippedApply())
         m_outcome = Unchanged;
     if (!m_outcome)
@@ -157,9 +218,14 @@ Result<void> ProjectRoot::record()
         rememberApproval(std::nullopt);
         dropReceipts();
     }
+    if (!recorded && m_outcome == Unchanged && recorded.error().id == "run.stale"_L1)
+        return recorded;
     if (!recorded)
         return failure(recorded.error().id,
                        tr("%1 was applied but not recorded: %2").arg(name(), recorded.error().message));
+    if (m_outcome != Partial)
+        m_termination.lift();
+    m_termination.enforce();
     return status() == Status::Ok ? checkEphemerals() : Result<void>();
 }
 

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "workers/runs/applyrecorder.h"
+#include "workers/runs/terminationprotection.h"
 
 namespace csis::runs {
 
@@ -21,11 +22,13 @@ private:
     Result<void> beforeStep(PlannedStep &step) override;
     Result<void> afterStep(const PlannedStep &step, const process::Outcome &outcome) override;
     void readGateResult(const process::Outcome &outcome) override;
+    QList<gate::Block> reviewPlan() override;
     Result<void> checkStillCurrent() override;
     std::optional<gate::PlanTerms> earlierApproval() const override;
     void rememberApproval(const std::optional<gate::PlanTerms> &terms) const override;
     Result<void> record() override;
 
+    Result<void> guardStep(const PlannedStep &step);
     void explainFailedPlan(int exitCode) const;
     void readSideEffects(const PlannedStep &step, const process::Outcome &outcome);
     QString approvalKey() const;
@@ -37,6 +40,9 @@ private:
     QString m_sibling;
     ApplyRecorder m_recorder;
     std::optional<ApplyRecorder::Outcome> m_outcome;
+    TerminationProtection m_termination;
+    bool m_isChecked = false;     ///< the current plan, under the lease
+    bool m_isPlanApplied = false; ///< so that the state is no longer the planned one
 };
 
 } // namespace csis::runs

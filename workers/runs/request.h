@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/gate/reviewedplans.h"
 #include "core/lifecycle/emit.h"
 #include "workers/runs/targetkind.h"
 
@@ -33,6 +34,9 @@ struct RunRequest {
     bool noMove = false; ///< it is not
     int allowRemovals = 0;
     bool upgradeProviders = false;
+    bool sync = false; ///< update meta-state from the backends even if the checkout has not seen their changes
+    QString reviewFile; ///< receives the plans of a run that stops after the gate
+    std::optional<gate::ReviewedPlans> approved; ///< any other plan is blocked
 };
 
 } // namespace csis::runs

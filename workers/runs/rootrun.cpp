@@ -169,7 +169,20 @@ void RootRun::finishStep(const process::Outcome &outcome)
         setStatus(Status::Failed);
     }
     if (reviews && nextKind() != StepKind::ListEffects)
-        announceGate();
+        finishReview();
+}
+
+void RootRun::finishReview()
+{
+    if (const QList<gate::Block> blocks = m_status == Status::Ok ? reviewPlan() : QList<gate::Block>(); !blocks.isEmpty()) {
+        m_gate.verdict = gate::Outcome::Refused;
+        m_gate.rule = blocks.first().rule;
+        m_gate.blocks = blocks;
+        setStatus(Status::Refused);
+        for (const gate::Block &block : blocks)
+            m_session.console.detail(u"%1: %2"_s.arg(name(), block.message));
+    }
+    announceGate();
 }
 
 void RootRun::close()
@@ -248,16 +261,22 @@ RootRun::Status RootRun::approve()
     return current ? Status::Ok : Status::Failed;
 }
 
+std::optional<gate::PlanTerms> RootRun::approvalTerms() const
+{
+    return m_terms.transform([this](gate::PlanTerms terms) {
+        for (const events::SideEffect &effect : m_gate.sideEffects)
+            terms.insert(effect.step + u' ' + effect.id, {{effect.kind}, {}});
+        return terms;
+    });
+}
+
 bool RootRun::confirm() const
 {
     using enum events::Answer::Choice;
     events::Ask question{u"apply."_s + name(), name(), m_digest, m_gate.counts.value_or(events::Counts())};
-    std::optional<gate::PlanTerms> terms = m_terms;
-    if (terms) {
-        question.fingerprint = gate::fingerprintOf(*terms);
-        for (const events::SideEffect &effect : m_gate.sideEffects)
-            terms->insert(effect.step + u' ' + effect.id, {{effect.kind}, {}});
-    }
+    const std::optional<gate::PlanTerms> terms = approvalTerms();
+    if (m_terms)
+        question.fingerprint = gate::fingerprintOf(*m_terms);
     if (const std::optional<gate::PlanTerms> earlier = earlierApproval(); terms && earlier == terms) {
         m_session.events.send(events::Answer{question.id, name(), Yes, true});
         m_session.console.say(tr("%1: you approved the same changes earlier").arg(name()));

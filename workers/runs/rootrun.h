@@ -65,6 +65,8 @@ protected:
     virtual Result<void> afterStep(const PlannedStep &, const process::Outcome &) { return {}; }
     /// Fills m_gate and m_terms after the gate step. By default, from the files that `gate-plan` wrote.
     virtual void readGateResult(const process::Outcome &outcome);
+    /// Called when a plan has passed the gate and its side effects are listed. Any block rejects it.
+    virtual QList<gate::Block> reviewPlan() { return {}; }
     /// Called before the question. Anything but Ok ends the root module with that status.
     virtual Status checkPlan() { return Status::Ok; }
     /// Called after the approval, because a question can stay open for hours.
@@ -77,6 +79,8 @@ protected:
 
     /// The plan's JSON in plaintext, which `gate-plan` writes.
     QString planJsonPath() const;
+    /// What an approval covers: the plan and its side effects.
+    std::optional<gate::PlanTerms> approvalTerms() const;
     bool hasSkippedApply() const { return m_hasSkippedApply; }
 
     RunSession &m_session;
@@ -90,6 +94,7 @@ private:
     void setStatus(Status status);
     QString planDigest() const;
     QString runFile(const QString &suffix) const;
+    void finishReview();
     void announceGate() const;
     Status approve();
     bool confirm() const;

@@ -9,6 +9,8 @@
 
 namespace csis::runs {
 
+class SharedBackend;
+
 /// The steps of one generated root module.
 struct PlannedRoot
 {
@@ -29,6 +31,10 @@ struct RunContext : RunSession
     lifecycle::Emission emission;
     lifecycle::Summary summary;
     QMap<QString, QString> accounts; ///< as STS reported them, by runtime
+    QList<std::shared_ptr<SharedBackend>> backends;
+    QString commit; ///< that holds the configuration of this run; empty if there is none
+    gate::ReviewedPlans plannedTerms;
+    std::stop_source stopSource;
 
     /// Whether the run plans, as opposed to only generating files.
     bool plans() const { return !request.dryRun && (request.apply || request.untilGate); }

@@ -135,7 +135,8 @@ private:
                                                        m_request.root,
                                                        {m_runtime.name},
                                                        m_request.tree.overlays,
-                                                       m_request.applyRuntime});
+                                                       m_request.applyRuntime,
+                                                       m_request.action == "restore"_L1});
             if (!check.allowed)
                 return failure(u"side-effect.ungated"_s, check.text);
             const Result<QString> account = verifyAccount(m_tree, m_runtime, {m_request.root}, m_environment);

@@ -69,6 +69,26 @@ public:
         return std::nullopt;
     }
 
+    Result<QList<live::Resource>> all(const QString &type)
+    {
+        if (!m_client)
+            return std::unexpected(m_client.error());
+        if (type != "instance"_L1) {
+            Listed &listed = type == "efs"_L1 ? m_fileSystems : m_volumes;
+            if (!listed)
+                listed = type == "efs"_L1 ? fileSystems() : m_client->volumesNamed({});
+            return *listed;
+        }
+        if (!m_machines)
+            m_machines = m_client->machinesNamed({});
+        return m_machines->transform([](const QList<live::Machine> &machines) {
+            QList<live::Resource> resources;
+            for (const live::Machine &machine : machines)
+                resources.append({machine.id, machine.state, 0, machine.tags, {}});
+            return resources;
+        });
+    }
+
 private:
     using Listed = std::optional<Result<QList<live::Resource>>>; ///< nothing until it is asked for
 
@@ -134,6 +154,34 @@ private:
     std::optional<Result<QList<live::Machine>>> m_machines;
 };
 
+/// The accounts of a project's runtimes, each signed in to when it is first needed.
+class Accounts
+{
+public:
+    Accounts(const config::Configuration &configuration, const QProcessEnvironment &environment) : m_configuration(configuration), m_environment(environment) {}
+
+    Account &operator()(const QString &name)
+    {
+        // Nobody waits long for an answer that a run can do without.
+        const cloud::Patience patience{.attempts = 2};
+        const auto known = m_accounts.find(name);
+        if (known != m_accounts.end())
+            return known->second;
+        const auto *runtime = m_configuration.builderAs<model::AwsRuntime>(config::BuilderClass::Runtime, name);
+        return m_accounts.emplace(name, Account(cloud::clientOf(*runtime, m_environment, patience))).first->second;
+    }
+
+    Result<QList<operations::Untracked>> untracked(const meta::MetaState &meta, const QList<model::ItemRef> &items)
+    {
+        return operations::findUntracked(m_configuration, meta, items, [this](const QString &runtime, const QString &type) { return (*this)(runtime).all(type); });
+    }
+
+private:
+    const config::Configuration &m_configuration;
+    const QProcessEnvironment &m_environment;
+    std::map<QString, Account> m_accounts;
+};
+
 bool sessionsLast(const config::Configuration &configuration, const QProcessEnvironment &environment, QStringList &lines)
 {
     const qint64 now = QDateTime::currentSecsSinceEpoch();
@@ -181,16 +229,7 @@ Result<ImageAccount> imageAccount(const config::Configuration &configuration, co
 
 operations::Reality askReality(const config::Configuration &configuration, const meta::MetaState &meta, const QProcessEnvironment &environment)
 {
-    // Nobody waits long for an answer that a run can do without.
-    const cloud::Patience patience{.attempts = 2};
-    std::map<QString, Account> accounts;
-    const auto account = [&](const QString &name) -> Account & {
-        const auto known = accounts.find(name);
-        if (known != accounts.end())
-            return known->second;
-        const auto *runtime = configuration.builderAs<model::AwsRuntime>(config::BuilderClass::Runtime, name);
-        return accounts.emplace(name, Account(cloud::clientOf(*runtime, environment, patience))).first->second;
-    };
+    Accounts account(configuration, environment);
     const operations::Questions questions = operations::questionsOf(configuration, meta);
     operations::Reality reality;
     for (const QString &runtime : questions.runtimes)
@@ -199,7 +238,19 @@ operations::Reality askReality(const config::Configuration &configuration, const
         reality.storages.insert(wanted.name, account(wanted.runtime).storage(wanted));
     for (const Wanted &wanted : questions.instances)
         reality.instances.insert(wanted.name, account(wanted.runtime).machine(wanted));
+    QList<model::ItemRef> declared;
+    for (const QString kind : {aws::storagesKind, aws::instancesKind}) {
+        for (const QString &name : configuration.names(kind))
+            declared.append({kind, name});
+    }
+    reality.untracked = account.untracked(meta, declared);
     return reality;
+}
+
+Result<QList<operations::Untracked>> askUntracked(const config::Configuration &configuration, const meta::MetaState &meta,
+                                                  const QList<model::ItemRef> &items, const QProcessEnvironment &environment)
+{
+    return Accounts(configuration, environment).untracked(meta, items);
 }
 
 Result<operations::StateReport> queryState(LoadedTree &tree, const QString &run, const QProcessEnvironment &environment, bool contact,

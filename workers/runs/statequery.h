@@ -13,6 +13,10 @@ namespace csis::runs {
 operations::Reality askReality(const config::Configuration &configuration, const meta::MetaState &meta, const QProcessEnvironment &environment);
 
 
+/// Asks the accounts for the untracked resources of some items.
+Result<QList<operations::Untracked>> askUntracked(const config::Configuration &configuration, const meta::MetaState &meta,
+                                                  const QList<model::ItemRef> &items, const QProcessEnvironment &environment);
+
 /// The state query of a run: with `contact` the accounts are asked, else the records are compared with each other, and what an
 /// older report says of the accounts stays. Writes the report and leaves it in `tree`; what cannot be written is an error.
 /// A missing resource is not hard drift when `allowed` lets the run create it again.

@@ -147,6 +147,24 @@ QString BuilderRoot::leaseStore() const
     return RecordStore::locate(backend->leaseStore, m_tree.configuration->root);
 }
 
+QList<ProviderPlace> BuilderRoot::providerPlaces() const
+{
+    return {{superSafeName(m_request.builder), m_runtime->region, m_runtime->credentials.profileName}};
+}
+
+Result<void> BuilderRoot::check()
+{
+    const Result<EstateRequest> request = estateRequest();
+    const Result<PendingApply> pending =
+        PendingApply::decode(runs::contentsOf(m_request.folder + u'/' + pendingFile));
+    if (!request || !pending)
+        return std::unexpected(request ? pending.error() : request.error());
+    EstateAccess access(*request, m_reporter);
+    m_stop = [&] { access.stop(); };
+    const auto forgetStop = qScopeGuard([this] { m_stop = {}; });
+    return access.signIn(providerPlaces()).and_then([&] { return access.beforeApply(*pending); });
+}
+
 Result<void> BuilderRoot::apply(const std::function<void(const QString &)> &output)
 {
     Result<EstateRequest> request = estateRequest();
@@ -156,8 +174,7 @@ Result<void> BuilderRoot::apply(const std::function<void(const QString &)> &outp
         return std::unexpected(request ? pending.error() : request.error());
     request->records = leaseStore();
     request->takesLease = true;
-    const QList<ProviderPlace> places{
-        {superSafeName(m_request.builder), m_runtime->region, m_runtime->credentials.profileName}};
+    const QList<ProviderPlace> places = providerPlaces();
     EstateAccess access(*request, m_reporter);
     Tool tool(request->tool, request->environment, request->root);
     tool.providers().setSandbox(request->isSandbox);

@@ -27,6 +27,8 @@ public:
     BuilderRoot(BuilderRequest request, runs::LoadedTree tree, Reporter reporter);
 
     Result<void> plan();
+    /// Fails if resources of the estate appeared or disappeared after the plan.
+    Result<void> check();
     /// `output` gets what OpenTofu prints.
     Result<void> apply(const std::function<void(const QString &)> &output);
     /// Discovers the outputs that instances read, unless this run has done so already.
@@ -42,6 +44,7 @@ private:
     Result<void> write(const QString &name, const Result<QByteArray> &bytes) const;
     Result<void> writeOutputs(const Result<QByteArray> &state) const;
     QString leaseStore() const;
+    QList<ProviderPlace> providerPlaces() const;
 
     BuilderRequest m_request;
     runs::LoadedTree m_tree;

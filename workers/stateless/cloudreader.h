@@ -3,7 +3,7 @@
 #pragma once
 
 #include "core/stateless/convergence.h"
-#include "workers/stateless/awssite.h"
+#include "workers/store/awssite.h"
 
 namespace csis::stateless {
 

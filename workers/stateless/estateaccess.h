@@ -3,9 +3,9 @@
 #pragma once
 
 #include "workers/stateless/estaterequest.h"
-#include "workers/stateless/lease.h"
 #include "workers/stateless/pendingapply.h"
 #include "workers/stateless/scratch.h"
+#include "workers/store/lease.h"
 
 #include <QObject>
 

@@ -3,7 +3,7 @@
 #include "workers/stateless/workspace.h"
 
 #include "core/terraform/backendstateless.h"
-#include "workers/stateless/recordstore.h"
+#include "workers/store/recordstore.h"
 #include "workers/stateless/say.h"
 #include "workers/tools/providers.h"
 

@@ -4,6 +4,7 @@
 #include "app/cli/console.h"
 #include "app/cli/usagecheck.h"
 #include "workers/runs/images.h"
+#include "workers/runs/metastatesync.h"
 #include "workers/runs/statequery.h"
 
 using namespace Qt::StringLiterals;
@@ -151,11 +152,13 @@ class StateCommand : public Command
 public:
     CommandInfo info() const override
     {
-        return {"state", "Check for drift, or import resources into meta-state", CommandGroup::Resources,
+        return {"state", "Check for drift, or update meta-state", CommandGroup::Resources,
                 {{"query", "Compare meta-state with the account", DryRun::readOnly(), {Globals::Project | Globals::Json}},
                  {"import", "Add the project's unrecorded images and storages to meta-state",
-                  DryRun::rejected(tr("`state query` lists the unrecorded resources.")), {Globals::Project | Globals::Json}}},
-                "state query --strict"};
+                  DryRun::rejected(tr("`state query` lists the unrecorded resources.")), {Globals::Project | Globals::Json}},
+                 {"sync", "Update meta-state with what other checkouts have applied",
+                  DryRun::supported(tr("Only lists what has changed.")), {Globals::Project | Globals::Json}}},
+                "state query --strict\nstate sync"};
     }
 
     void declare(OptionSet &options) override
@@ -169,6 +172,8 @@ public:
     {
         m_request.tree = treeOptions(global);
         const QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
+        if (action() == "sync"_L1)
+            return tell(global, runs::syncMetaState(m_request.tree, global.dryRun));
         if (action() == "import"_L1)
             return tell(global, runs::stateImport(m_request, environment));
         if (!global.json)

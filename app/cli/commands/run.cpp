@@ -7,10 +7,12 @@
 #include "app/cli/usagecheck.h"
 #include "core/config/runtimes.h"
 #include "workers/cloud/accounts.h"
+#include "workers/files/diskfiles.h"
 #include "workers/files/system.h"
 #include "workers/runs/engine.h"
 
 #include <QDateTime>
+#include <QFileInfo>
 
 #include <unistd.h>
 
@@ -34,6 +36,8 @@ struct RunArguments {
     QString applyRuntime;
     QString events;
     QString until;
+    QString out;
+    QString approved;
     int allowRemovals = 0;
     int lockTimeoutSeconds = runs::RunRequest().lockTimeoutSeconds;
     bool dryRun = true;
@@ -47,6 +51,7 @@ struct RunArguments {
     bool move = false;
     bool noMove = false;
     bool upgradeProviders = false;
+    bool sync = false;
     bool allowUnscopedBakes = false;
 };
 
@@ -92,6 +97,8 @@ QString contradiction(const RunArguments &arguments)
         return tr("--until gate needs --no-dry-run: a dry run plans nothing");
     if (arguments.ask && !arguments.until.isEmpty())
         return tr("--ask and --until gate cannot be combined: --until gate applies nothing");
+    if (arguments.dryRun && (arguments.sync || !arguments.out.isEmpty() || !arguments.approved.isEmpty()))
+        return tr("--sync, --out and --approved have no meaning in a dry run, which plans nothing");
     if (arguments.noTool && !arguments.dryRun && arguments.kind != RunKind::Generate)
         return tr("--no-tool is for generate and dry runs: planning requires OpenTofu or Terraform");
     if (!arguments.migrateState.isEmpty() && (!arguments.apply || !arguments.until.isEmpty()))
@@ -152,6 +159,22 @@ bool sessionsLast(const config::Configuration &configuration)
     return expired.isEmpty() && std::ranges::find(sessions, live::SessionState::Kind::Unreadable, &live::SessionState::kind) == sessions.end();
 }
 
+// The file of an earlier plan must not pass for that of a plan which is blocked.
+Result<void> prepareReviewFiles(const RunArguments &arguments, runs::RunRequest &request)
+{
+    const auto read = [](const QString &path) { return files::DiskFiles().read(QFileInfo(path).absoluteFilePath()).and_then(gate::ReviewedPlans::decode); };
+    if (!arguments.out.isEmpty()) {
+        request.reviewFile = QFileInfo(arguments.out).absoluteFilePath();
+        if (QFileInfo(request.reviewFile).size() > 0 && !(read(request.reviewFile) && QFile::remove(request.reviewFile)))
+            return failure(u"run.out"_s, tr("--out: %1 exists and is not a plan file that can be replaced; choose another name").arg(arguments.out));
+    }
+    if (arguments.approved.isEmpty())
+        return {};
+    return read(arguments.approved).transform([&](const gate::ReviewedPlans &plans) { request.approved = plans; }).transform_error([&](const Error &error) {
+        return Error{error.id, tr("--approved %1: %2").arg(arguments.approved, error.message)};
+    });
+}
+
 int executeRun(const RunArguments &arguments, const GlobalOptions &global)
 {
     const Clock::Instant started = files::SystemClock().now();
@@ -172,6 +195,9 @@ int executeRun(const RunArguments &arguments, const GlobalOptions &global)
     request.allowRemovals = arguments.allowRemovals;
     request.lockTimeoutSeconds = arguments.lockTimeoutSeconds;
     request.upgradeProviders = arguments.upgradeProviders;
+    request.sync = arguments.sync;
+    if (const Result<void> prepared = prepareReviewFiles(arguments, request); !prepared)
+        return refuse(prepared.error().message);
     if (request.target == runs::Target::Sandbox && (arguments.commit || !arguments.migrateState.isEmpty()))
         complain(tr("--commit and --migrate-state have no effect on the sandbox, which keeps its files and states under .csis"));
     request.only = arguments.only;
@@ -301,12 +327,16 @@ public:
             return;
         options.list("--allow-change", a.allowChange, "ADDRESS=RULE: allow a change that this gate rule blocks");
         options.number("--lock-timeout", a.lockTimeoutSeconds, "Seconds to wait for another run's state lock (default: 120)", 0, 86400);
-        if (a.kind == RunKind::Plan)
+        options.flag("--sync", a.sync, "First update meta-state, as `state sync` does");
+        if (a.kind == RunKind::Plan) {
+            options.text("--out", a.out, "Write an approval file for `apply --approved`");
             return;
+        }
         options.flag("--commit,!--no-commit", a.commit, "Commit the generated files and meta-state");
         options.list("--migrate-state", a.migrateState, "Move this root module's state to its new backend");
         if (a.kind == RunKind::Apply) {
             options.flag("--yes", a.yes, "Apply without asking; the gate still runs");
+            options.text("--approved", a.approved, "Apply without asking, but only plans that match this file from `plan --out`");
             return;
         }
         options.flag("--apply,!--no-apply", a.apply, "Plan and apply after generating (default)");
@@ -341,7 +371,7 @@ private:
         RunArguments arguments = m_arguments;
         arguments.dryRun = isPlanOrApply() ? global.dryRun : !global.noDryRun;
         if (arguments.kind == RunKind::Apply)
-            arguments.ask = !arguments.yes && !arguments.dryRun;
+            arguments.ask = !arguments.yes && arguments.approved.isEmpty() && !arguments.dryRun;
         if (arguments.kind == RunKind::Plan && !arguments.dryRun)
             arguments.until = u"gate"_s;
         if (isPlanOrApply() && arguments.lifecycles.isEmpty())

@@ -13,7 +13,7 @@
 #include "workers/runs/target.h"
 #include "workers/stateless/estateplanner.h"
 #include "workers/stateless/estaterun.h"
-#include "workers/stateless/recordstore.h"
+#include "workers/store/recordstore.h"
 #include "workers/tools/installer.h"
 #include "workers/tools/providers.h"
 

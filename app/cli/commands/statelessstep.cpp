@@ -32,6 +32,7 @@ public:
                 "Run one step for a builder that uses a stateless backend",
                 CommandGroup::Scripts,
                 {step("plan", "Discover the resources and save a plan"),
+                 step("check", "Check that the saved plan is still current"),
                  step("apply", "Apply the saved plan, which must have passed the gate"),
                  step("outputs", "Write the outputs for the root modules that read them"),
                  step("export", "Build a state from the tagged resources")}};
@@ -106,6 +107,8 @@ private:
         QObject::connect(&signals, &process::StopSignals::arrived, &root, &stateless::BuilderRoot::stop);
         if (action() == "plan"_L1)
             return root.plan();
+        if (action() == "check"_L1)
+            return root.check();
         if (action() == "apply"_L1)
             return root.apply(print);
         return action() == "outputs"_L1 ? root.refreshOutputs() : root.exportState();

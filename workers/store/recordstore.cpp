@@ -1,13 +1,13 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
-#include "workers/stateless/recordstore.h"
+#include "workers/store/recordstore.h"
 
 #include "core/base/text.h"
 #include "core/stateless/templates.h"
 #include "workers/files/atomic.h"
 #include "workers/process/filelock.h"
-#include "workers/stateless/awssite.h"
-#include "workers/stateless/say.h"
+#include "workers/store/awssite.h"
+#include "workers/store/say.h"
 
 #include <QDir>
 #include <QUrlQuery>

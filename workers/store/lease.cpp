@@ -1,9 +1,9 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
-#include "workers/stateless/lease.h"
+#include "workers/store/lease.h"
 
 #include "workers/cloud/awsclient.h"
-#include "workers/stateless/say.h"
+#include "workers/store/say.h"
 
 #include <QDeadlineTimer>
 #include <QJsonDocument>
@@ -13,19 +13,26 @@ using namespace Qt::StringLiterals;
 
 namespace csis::stateless {
 
-Lease::Lease(std::shared_ptr<RecordStore> store, const QString &estate, std::chrono::milliseconds duration)
+Lease::Lease(std::shared_ptr<RecordStore> store, const QString &estate, std::chrono::milliseconds duration,
+             const QString &token)
     : m_store(std::move(store)), m_key(estate + u"/lease.json"_s),
-      m_token(QUuid::createUuid().toString(QUuid::WithoutBraces)), m_duration(duration)
+      m_token(token.isEmpty() ? QUuid::createUuid().toString(QUuid::WithoutBraces) : token),
+      m_duration(duration)
 {
 }
 
 Lease::~Lease()
 {
+    std::ignore = release();
+}
+
+Result<void> Lease::release()
+{
     if (!m_renewal.joinable())
-        return;
+        return {};
     m_renewal.request_stop();
     m_renewal.join();
-    std::ignore = write(-m_duration, false); // if this fails, the lease expires
+    return write(-m_duration, false);
 }
 
 Result<void> Lease::acquire(const std::function<void()> &lost)
@@ -66,12 +73,14 @@ Result<void> Lease::write(std::chrono::milliseconds validFor, bool isAcquiring)
         return failure(
             u"stateless.lease"_s,
             say("%1 in the record store is damaged. Delete it when no apply is running.").arg(m_key));
-    if (isAcquiring ? expires.isValid() && expires > now : held["token"_L1] != m_token) {
+    if (held["token"_L1] != m_token && (!isAcquiring || (expires.isValid() && expires > now))) {
         return failure(u"stateless.lease"_s,
-                       say("Another apply holds the lease on this estate (%1). Try again when it has "
+                       say("Another apply holds the lease (%1). Try again when it has "
                            "finished. If it was killed, the lease expires at %2.")
                            .arg(held["holder"_L1].toString(), expires.toString(Qt::ISODate)));
     }
+    if (isAcquiring)
+        m_followsAnotherHolder = !stored->version.isEmpty() && held["token"_L1] != m_token;
     const QString holder =
         u"%1@%2, process %3"_s.arg(qEnvironmentVariable("USER"), QSysInfo::machineHostName(),
                                    QString::number(QCoreApplication::applicationPid()));
@@ -83,7 +92,7 @@ Result<void> Lease::write(std::chrono::milliseconds validFor, bool isAcquiring)
         return std::unexpected(written.error());
     if (!*written)
         return failure(u"stateless.lease"_s,
-                       say("Another apply holds the lease on this estate. Try again when it has finished."));
+                       say("Another apply holds the lease. Try again when it has finished."));
     return {};
 }
 

@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
-#include "workers/stateless/awssite.h"
+#include "workers/store/awssite.h"
 
-#include "workers/stateless/say.h"
+#include "workers/store/say.h"
 
 #include <QRegularExpression>
 #include <QUrl>

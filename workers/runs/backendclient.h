@@ -1,0 +1,63 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "workers/process/command.h"
+#include "workers/store/recordstore.h"
+
+#include <mutex>
+
+namespace csis::runs {
+
+/// Reads and writes one state through OpenTofu, so that every backend, sign-in and encryption works as it
+/// does in a plan. A state holds secrets, so no output goes into a log. Errors: "state.command", those of
+/// process::capture.
+class BackendClient
+{
+public:
+    /// `tool.arguments` come before those of each command, and `appended` after them.
+    explicit BackendClient(process::Command tool, QStringList appended = {});
+
+    /// Does nothing if the folder was last initialized with the same `stamp`.
+    Result<void> initialize(const QString &backendFile, const QByteArray &stamp,
+                            const std::stop_token &stop) const;
+    Result<QByteArray> pull(const std::stop_token &stop = {}) const;
+    /// OpenTofu takes the state lock, and rejects a state unless its serial is newer than the stored one.
+    Result<void> push(const QByteArray &state, int lockTimeoutSeconds) const;
+    /// Takes the state lock and releases it. The error names the holder.
+    Result<void> waitForLock(int timeoutSeconds, const std::stop_token &stop = {}) const;
+
+private:
+    Result<QByteArray> run(const QStringList &arguments, int extraSeconds, const std::stop_token &stop,
+                           const QByteArray &input = {}) const;
+
+    process::Command m_tool;
+    QStringList m_appended;
+};
+
+/// A store with a single value, which is a resource in a state. Keys are ignored.
+class StateStore : public stateless::RecordStore
+{
+public:
+    enum class Sharing { WithResources, Alone };
+
+    StateStore(BackendClient client, QLatin1StringView resource, Sharing sharing, int lockTimeoutSeconds);
+
+    Result<Value> get(const QString &) override { return read({}); }
+    Result<bool> putIf(const QString &key, const QByteArray &bytes, const QString &version) override;
+
+    Result<Value> read(const std::stop_token &stop);
+    /// The whole state, as last read.
+    QByteArray state() const;
+
+private:
+    BackendClient m_client;
+    QLatin1StringView m_resource;
+    Sharing m_sharing;
+    int m_lockTimeoutSeconds;
+    mutable std::mutex m_mutex;
+    QByteArray m_state;
+    QString m_version;
+};
+
+} // namespace csis::runs

@@ -1,0 +1,19 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "workers/runs/runcontext.h"
+
+namespace csis::runs {
+
+// Checks of a project's plan that need more than the gate has.
+
+/// Blocks each create for which AWS already has an untracked resource.
+QList<gate::Block> duplicateBlocks(const RunContext &context, const lifecycle::Root &root,
+                                   const QList<events::Change> &changes);
+
+/// Blocks a plan that drops a removal policy which a resource's tag has and meta-state lacks.
+QList<gate::Block> policyTagBlocks(const RunContext &context, const lifecycle::Root &root,
+                                   const QByteArray &planJson);
+
+} // namespace csis::runs
