@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: CSIS Studio contributors
 # SPDX-License-Identifier: Apache-2.0
-"""A project that format 1 applied: tests/data/format1/project is what that version left on disk."""
+"""Projects that earlier versions applied: tests/data/format*/project is what those left on disk."""
 
 import json
 import pathlib
@@ -10,31 +10,43 @@ import subprocess
 import yaml
 from project import ProjectTest
 
-FIXTURE = pathlib.Path(__file__).parent.parent / "data/format1/project"
+DATA = pathlib.Path(__file__).parent.parent / "data"
 
 
-class Format1(ProjectTest):
+class OldProject(ProjectTest):
     target = "cloud"
 
-    @classmethod
-    def create(cls):
-        shutil.copytree(FIXTURE, cls.root)
-        (cls.root / "dot-csis").rename(cls.root / ".csis")
-
-
-class Upgrade(Format1):
     def save(self, name, record):
         (self.root / "meta-state" / f"{name}.yaml").write_text(yaml.safe_dump(record))
 
-    def test_01_the_old_root_modules_create_the_resources(self):
+    def state(self, root):
+        return json.loads((self.root / "state" / f"{root}.tfstate").read_text())
+
+    def apply_old_root_modules(self):
         applied = self.record("applied")
         for folder in sorted(self.root.glob("generated/*/*/*-generation"), reverse=True):
             backend = next(folder.glob("*.tfbackend.hcl"))
             for arguments in (["init", f"-backend-config={backend}"], ["apply", "-auto-approve"]):
                 subprocess.run(["tofu", *arguments], cwd=folder, env=self.environment, stdout=subprocess.DEVNULL, check=True)
-            state = json.loads((self.root / "state" / f"{folder.parent.name}.tfstate").read_text())
+            state = self.state(folder.parent.name)
             applied["roots"][folder.parent.name].update(lineage=state["lineage"], serial=state["serial"])
         self.save("applied", applied)
+
+    def shared_records(self, root):
+        (holder,) = (one for one in self.state(root)["resources"] if one["name"] == "csis_meta_state")
+        return yaml.safe_load(holder["instances"][0]["attributes"]["input"]["value"])["files"]
+
+
+class Format1(OldProject):
+    @classmethod
+    def create(cls):
+        shutil.copytree(DATA / "format1/project", cls.root)
+        (cls.root / "dot-csis").rename(cls.root / ".csis")
+
+
+class Upgrade(Format1):
+    def test_01_the_old_root_modules_create_the_resources(self):
+        self.apply_old_root_modules()
         instances = self.record("instance-state")
         (instances["instances"]["analysis"]["current"]["instance_id"],) = self.running()
         self.save("instance-state", instances)
@@ -52,6 +64,24 @@ class Upgrade(Format1):
         self.assertEqual((run.count("create"), run.count("update", "replace", "destroy")), (1, 0))
         self.assertEqual(self.volume("cold")["SnapshotId"], snapshot)
         self.assertEqual([self.record("resources")["instances"]["analysis"]["id"]], self.running())
+        self.assertEqual([self.shared_records("machines")["resources.yaml"]["instances"]["analysis"]["id"]], self.running())
+
+
+class UpgradeFromFormat2(OldProject):
+    @classmethod
+    def create(cls):
+        shutil.copytree(DATA / "format2/project", cls.root)
+
+    def test_nothing_is_replaced_and_the_backend_gets_the_policies(self):
+        self.apply_old_root_modules()
+        recorded = self.record("resources")
+        ids = {entry["id"]: self.volume(name)["VolumeId"] for name, entry in recorded["storages"].items()}
+        (ids[recorded["instances"]["analysis"]["id"]],) = self.running()
+        for path in (self.root / "meta-state").glob("*.yaml"):
+            for old, new in ids.items():
+                path.write_text(path.read_text().replace(old, new))
+        self.assertEqual([gate["unchanged"] for gate in self.apply().named("gate")], [True, True])
+        self.assertTrue(self.shared_records("disks")["resources.yaml"]["storages"]["ledger"]["protect"])
 
 
 class SandboxRecords(Format1):

@@ -1,0 +1,3 @@
+storages:
+  - {name: results, groups: [research]}
+  - {name: ledger, groups: [research], protect: true}
