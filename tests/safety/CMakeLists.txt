@@ -1,6 +1,8 @@
 # SPDX-FileCopyrightText: CSIS Studio contributors
 # SPDX-License-Identifier: Apache-2.0
 csis_test(safety_intent SOURCES tst_intentproperty.cpp USES csis_test_trees TIMEOUT 300)
+csis_test(team_property SOURCES tst_teamproperty.cpp simulatedroot.h USES csis_test_trees csis_core_operations TIMEOUT 3000
+  ENVIRONMENT QTEST_FUNCTION_TIMEOUT=3000000)
 
 function(csis_story name class label)
   add_test(NAME ${name} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/story.sh ${class})
@@ -15,7 +17,14 @@ csis_story(safety_snapshots test_volumes.Snapshots e2e)
 csis_story(safety_buckets test_shared.Buckets e2e)
 csis_story(team_names test_team.Names long)
 csis_story(team_reviews test_team.Reviews long)
+csis_story(team_volumes test_clones.Volumes long)
+csis_story(team_side_effects test_clones.SideEffects long)
+csis_story(team_instances test_clones.Instances long)
+csis_story(team_by_tag test_clones.ByTag long)
+csis_story(team_property_s3 test_team_property.S3 soak)
+csis_story(team_property_state_server test_team_property.StateServer soak)
 csis_story(safety_upgrade test_upgrade.Upgrade long)
+csis_story(safety_upgrade_format2 test_upgrade.UpgradeFromFormat2 long)
 csis_story(safety_sandbox_records test_upgrade.SandboxRecords e2e)
 set_property(TEST safety_upgrade safety_sandbox_records APPEND PROPERTY ENVIRONMENT CSIS_PROVIDER_REUSE=off)
 csis_story(safety_reuse_sandbox test_reuse.Sandbox e2e)

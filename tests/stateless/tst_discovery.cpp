@@ -7,8 +7,8 @@
 #include "core/stateless/unowned.h"
 #include "core/stateless/untag.h"
 #include "tests/support/testmain.h"
-#include "workers/stateless/awssite.h"
-#include "workers/stateless/lease.h"
+#include "workers/store/awssite.h"
+#include "workers/store/lease.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
