@@ -58,14 +58,19 @@ bool contradicts(const meta::MetaState &meta, const Root &root, const BackendVie
                                                                      : meta::instanceId(meta, name) != id))
             return true;
     }
-    return backend.state && std::ranges::any_of(meta.storageState.keys(), [&](const QString &name) {
-               const QString address = aws::moduleAddress({aws::storagesKind, name});
-               return meta.storageState.value(name).state == "active"_L1 && !deployed.contains(name) &&
-                      !resources[name][u"retained"_s].boolean() &&
-                      !backend.state->digests.contains(address) &&
-                      backend.records->changes.contains(address) &&
-                      recordedRoot(meta, {aws::storagesKind, name}) == root.name;
-           });
+    // Only `state import` records a storage before the state has it.
+    const auto isInvented = [&](const QString &name) {
+        const QString address = aws::moduleAddress({aws::storagesKind, name});
+        const meta::StorageRecord record = meta.storageState.value(name);
+        const bool isImported = resources[name][u"retained"_s].boolean() ||
+                                (!record.history.isEmpty() && record.history.last().action == "import"_L1 &&
+                                 !backend.records->changes.contains(address));
+        return record.state == "active"_L1 && !isImported && !deployed.contains(name) &&
+               !backend.state->digests.contains(address) &&
+               recordedRoot(meta, {aws::storagesKind, name}) == root.name &&
+               (backend.records->changes.contains(address) || !record.facts.contains(u"adopted"_s));
+    };
+    return backend.state && std::ranges::any_of(meta.storageState.keys(), isInvented);
 }
 
 /// Builds the new meta-state in stages, each of which reads the result of the one before.
