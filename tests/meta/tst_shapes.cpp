@@ -112,7 +112,7 @@ users: [ann, bob]
     {u"pins.yaml"_s, R"(images: {webimg@aws-main: ami-0base}
 instances: {web: ami-0aaa}
 pending_replacements: {web: ami-0bbb}
-replacement_ids: {web: i-1}
+replacement_ids: {web: ''}
 upgrades:
 - {kind: instance, name: web, from: null, to: ami-0aaa, run: r1, op: bind, runtime: aws-main}
 )"},

@@ -12,7 +12,7 @@ from project import ProjectTest
 
 SIMULATED_TOFU = r"""#!/bin/bash
 here=$(dirname "$0")
-[[ $PWD != */_private/backends/* ]] || exit 0 # no shared meta-state
+[[ $PWD != */_private/backends/* ]] || { echo '{"version": 4, "serial": 1, "lineage": "a"}'; exit; }
 [[ $1 != *version ]] && echo "$1 ${AWS_ACCESS_KEY_ID:-}" >>"$here/calls"
 case $1 in
 *version) echo '{"terraform_version": "1.11.5"}' ;;
@@ -21,7 +21,6 @@ plan) seq 500; [ ! -e "$here/broken" ] || { echo "Error: no such subnet" >&2; ex
 show) [ -e applied ] && action=no-op || action=create
     echo '{"format_version": "1.2", "resource_changes": [{"address": "a.b", "change": {"actions": ["'$action'"]}}]}' ;;
 apply) [ ! -e "$here/slow" ] || { trap '' INT; echo waiting; sleep 33; }; touch applied ;;
-state) echo '{"version": 4, "serial": 1, "lineage": "a"}' ;;
 esac
 """
 
@@ -80,7 +79,7 @@ class Runs(ProjectTest):
         self.assertEqual(self.terminal("apply", "yes\n").count("Type yes"), 1)
         self.calls()
         self.assertIn("No changes.", self.terminal("apply"))
-        self.assertEqual(set(self.calls()), {"plan", "show", "state"})
+        self.assertEqual(set(self.calls()), {"plan", "show"})
 
     def test_04_an_edited_or_deleted_lock_file_wins(self):
         lock = "storage/disks/storage-generation/.terraform.lock.hcl"

@@ -80,7 +80,8 @@ Result<void> BackendGuard::tryLease()
             context.runner.get(),
             [&context, root] {
                 context.report(tr("The lease on %1 could not be renewed. Stopping.").arg(root));
-                context.stop();
+                if (!context.stopped()) // a second stop would terminate OpenTofu
+                    context.stop();
             },
             Qt::QueuedConnection);
     };
