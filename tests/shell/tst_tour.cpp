@@ -97,7 +97,7 @@ class TestTour : public QObject
             QVERIFY(window().grab().save(
                 u"%1/screenshots/page-%2-%3.png"_s.arg(buildDir(), page, dark ? u"dark"_s : u"light"_s)));
             QCOMPARE(window().size(), QSize(1280, 800));
-            QCOMPARE(clippedTexts(window()).join(u'\n'), QString());
+            QTRY_COMPARE(clippedTexts(window()).join(u'\n'), QString());
         }
     }
 
