@@ -54,7 +54,7 @@ std::optional<QByteArray> fileBytes(const QString &path)
     return file.open(QIODevice::ReadOnly) ? std::optional(file.readAll()) : std::nullopt;
 }
 
-// A run does this itself, under its lease. In a runner script nothing else stands before the side effects.
+// A run checks this itself, under its lease. A runner script has no other check before its side effects.
 std::optional<QString> planIsStale()
 {
     constexpr int lockTimeoutSeconds = 0;
