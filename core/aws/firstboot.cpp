@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/aws/firstboot.h"
 
+#include "core/aws/launchscripts.h"
 #include "core/base/text.h"
 #include "core/identity/accounts.h"
 
@@ -9,16 +10,6 @@ using namespace Qt::StringLiterals;
 
 namespace csis::aws {
 namespace {
-
-// Keys are written as the user, because a home directory on a mount may already exist and contain links.
-constexpr QLatin1StringView accountFunctions(R"sh(add_user() {
-  id "$1" >/dev/null 2>&1 || useradd -m -K HOME_MODE=0700 -p '*' ${2:+-u "$2"} -g "$3" -s "$4" "$1" || fail "cannot create user $1"
-  [ -z "$2" ] || [ "$(id -u "$1")" = "$2" ] || fail "user $1 exists with another uid"
-}
-add_keys() {
-  runuser -u "$1" -- sh -c 'umask 077; cd && mkdir -p .ssh && cd .ssh && touch authorized_keys && sort -u -o authorized_keys authorized_keys -' || fail "cannot write the keys of $1"
-}
-add_sudo() { echo "$1 ALL=(ALL) NOPASSWD:ALL" | install -D -m 440 /dev/stdin "/etc/sudoers.d/csis-$(id -u "$1")"; })sh");
 
 bool usesApt(const QString &osType)
 {
@@ -151,7 +142,7 @@ std::optional<FirstBoot> firstBootOf(const config::Configuration &configuration,
     const model::OsBuilder *os = stock ? osBuilderOf(configuration, image) : nullptr;
     if (!stock || !os)
         return std::nullopt;
-    FirstBoot boot{*stock, os->type, {{QString(accountFunctions), {}}}, {}, stock->sources};
+    FirstBoot boot{*stock, os->type, {{launchFunctions(u"accounts"_s), {}}}, {}, stock->sources};
     boot.sources += terraform::SourceList{
         {os->ref(), u"type"_s}, {runtime.ref(), u"region"_s}, {runtime.ref(), u"session_mechanism"_s}};
     // The administrator comes first: useradd would otherwise pick the uid after the highest declared one.

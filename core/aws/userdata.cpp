@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/aws/userdata.h"
 
-#include "core/aws/launchfunctions.h"
+#include "core/aws/launchscripts.h"
 #include "core/base/names.h"
 
 #include <algorithm>
@@ -158,10 +158,10 @@ private:
         const bool efs = types.contains("efs"_L1);
         if (!ebs && !efs && !m_instance.firstBoot)
             return false;
-        QString text = u"# functions\n"_s + shell::fail;
-        for (const auto &[used, function] : {std::pair(ebs || efs, shell::mounting), std::pair(ebs, shell::mountEbs), std::pair(efs, shell::mountEfs)}) {
+        QString text = u"# functions\n"_s + launchFunctions(u"fail"_s);
+        for (const auto &[used, function] : {std::pair(ebs || efs, u"mounting"_s), std::pair(ebs, u"mount-ebs"_s), std::pair(efs, u"mount-efs"_s)}) {
             if (used)
-                text.append(u'\n').append(function);
+                text.append(u'\n').append(launchFunctions(function));
         }
         m_text.line(hcl::templateText(text) + u"\n# end of functions"_s, storageSources());
         return true;
