@@ -25,15 +25,18 @@ import traceback
 
 sys.dont_write_bytecode = True  # what is installed, or checked out, stays as it is
 
+from actions import action_of  # noqa: E402
 from discovery_fixes import support_discovery  # noqa: E402
 from mending import mend_moto, profiles_on_demand, steady_backends  # noqa: E402
 from missing_apis import MissingApis  # noqa: E402
+from rejections import reject_like_aws, rules  # noqa: E402
 from s3_control import foreign_host, keep_creation_tags, use_path_style  # noqa: E402
 from seeding import SeedError, Seeder, read_seed  # noqa: E402
 
 EXIT_OK, EXIT_USAGE, EXIT_NO_MOTO, EXIT_NO_PORT, EXIT_BUSY = 0, 2, 3, 4, 5
 
 STOP_SIGNALS = {signal.SIGTERM, signal.SIGINT}
+REMEMBERED_ANSWERS = 256
 READS = re.compile(r"^(Describe|List|Get|Head|Search|Lookup)")
 
 
@@ -127,7 +130,9 @@ class Sandbox:
         self._started = datetime.datetime.now(datetime.timezone.utc).isoformat(timespec="seconds")
         self._requests = 0
         self._seed_files = []  # applied since the last journal entry
+        self._answered = {}  # the latest changes, by the ID that a client keeps when it retries
         replayed = sum(self._replay(entry) for entry in journal.entries()) if journal else 0
+        rules.enforced = True
         self.seed()
         if replayed:
             say(f"replayed {replayed} requests from the journal")
@@ -141,6 +146,7 @@ class Sandbox:
         with self._one_at_a_time:
             contents = read_seed(self._seed_path)
             Seeder(self._account, contents).run()
+            rules.free_plan = bool(contents.get("free_plan"))
             if contents not in self._seed_files:
                 self._seed_files.append(contents)
 
@@ -152,6 +158,7 @@ class Sandbox:
             read_seed(self._seed_path)
             moto_api_backend.reset()
             self._seed_files.clear()
+            self._answered.clear()
             if self._journal:
                 self._journal.clear()
             self.seed()
@@ -159,8 +166,13 @@ class Sandbox:
 
     def __call__(self, environ, start_response):
         begin = time.monotonic()
-        status, headers, chunks = self._answer(environ, self._body(environ))
-        self._say(f"{environ['REQUEST_METHOD']} {environ['PATH_INFO']} {status} {1000 * (time.monotonic() - begin):.0f} ms")
+        body = self._body(environ)
+        use_path_style(environ)
+        method, path = environ["REQUEST_METHOD"], environ["PATH_INFO"]
+        sent = {name[5:].lower().replace("_", "-"): value for name, value in environ.items() if name.startswith("HTTP_")}
+        action = action_of(method, path, environ.get("QUERY_STRING", ""), sent, body)
+        status, headers, chunks = self._answer(environ, body)
+        self._say(f"{method} {path} {status} {1000 * (time.monotonic() - begin):.0f} ms {action}".rstrip())
         start_response(status, headers)
         return chunks
 
@@ -172,7 +184,6 @@ class Sandbox:
         return stream.read(int(environ.get("CONTENT_LENGTH") or 0))
 
     def _answer(self, environ, body):
-        use_path_style(environ)
         if host := foreign_host(environ):
             return fault(environ, f"The sandbox does not forward requests to {host}. Use HTTPS, or add the host to NO_PROXY.")
         path = environ["PATH_INFO"]
@@ -180,18 +191,33 @@ class Sandbox:
             return self._control(environ["REQUEST_METHOD"], path)
         with self._one_at_a_time:
             self._requests += 1
-            if not self._journal or is_read(environ, body):
+            if is_read(environ, body):
                 return self._ask_moto(environ, body)
-            seed = int.from_bytes(os.urandom(8), "big")
-            kept = dict(environ)  # moto writes into what it is given
-            answer = self._ask_moto(environ, body, seed)
-            if answer[0][:1] in "23":
-                try:
-                    self._journal.add(seed, kept, body, self._seed_files)
-                    self._seed_files.clear()
-                except OSError as error:  # it was done: a fault would have it done once more
-                    self._say(f"not journalled: {error}")
+            # On a busy computer a client can lose an answer. Its retry must not make the change a second time.
+            invocation = environ.get("HTTP_AMZ_SDK_INVOCATION_ID")
+            if invocation in self._answered:
+                self._say("the next request is a retry, and gets its first answer again")
+                return self._answered[invocation]
+            answer = self._change(environ, body)
+            if invocation and answer[0][:1] in "23":
+                self._answered[invocation] = answer
+                if len(self._answered) > REMEMBERED_ANSWERS:
+                    del self._answered[next(iter(self._answered))]
             return answer
+
+    def _change(self, environ, body):
+        if not self._journal:
+            return self._ask_moto(environ, body)
+        seed = int.from_bytes(os.urandom(8), "big")
+        kept = dict(environ)  # moto writes into what it is given
+        answer = self._ask_moto(environ, body, seed)
+        if answer[0][:1] in "23":
+            try:
+                self._journal.add(seed, kept, body, self._seed_files)
+                self._seed_files.clear()
+            except OSError as error:  # it was done: a fault would have it done once more
+                self._say(f"not journalled: {error}")
+        return answer
 
     def _control(self, method, path):
         verbs = {"/_csis/reset": self.reset, "/moto-api/reset": self.reset, "/_csis/seed": self.seed}
@@ -322,6 +348,7 @@ def serve(options, say):
     keep_creation_tags()
     steady_backends()
     support_discovery()
+    reject_like_aws()
     if seed["instance_profiles"] is None:
         profiles_on_demand(str(seed["account_id"]))
     try:

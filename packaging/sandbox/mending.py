@@ -83,7 +83,7 @@ def machines_answer():
         answer = original(command, instance_id, plugin_name)
         script = "\n".join((command.parameters or {}).get("commands", []))
         lines = [" ".join(shlex.split(word)) for word in YES.findall(script)]
-        answer["StandardOutputContent"] = "".join(f"{line}\n" for line in lines)
+        answer["StandardOutputContent"] = "".join(f"{line}\n" for line in ["csis-sandbox: simulated", *lines])
         return answer
 
     Command.invocation_response = answered

@@ -128,6 +128,7 @@ class Seeder:
                 self._drop_default_vpc(ec2)
             with fixed(vpcs, "random_vpc_id", entry["id"]):
                 vpc = ec2.create_vpc(entry.get("cidr") or f"10.{number % 256}.0.0/16", is_default=bool(entry.get("default")))
+            vpc.enable_dns_hostnames = True
             if entry.get("default"):
                 ec2.default_vpc = vpc
         for entry in self.seed["subnets"]:
@@ -206,7 +207,7 @@ class Seeder:
             identifier = entry.get("id") or image_id(entry.get("region", self.seed["region"]), name)
             if "parameter" in entry:
                 self._parameter(ec2.region_name, entry["parameter"], identifier)
-            if identifier in ec2.amis:
+            if identifier in ec2.amis or identifier in ec2.deleted_amis:
                 continue
             self._begin(identifier)
             ec2.amis[identifier] = amis.Ami(

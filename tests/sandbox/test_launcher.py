@@ -17,12 +17,13 @@ sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "modules"))
 from harness import LAUNCHER, SEED, check, check_equal, find_python, main, request, sandbox  # noqa: E402
 
 
-def ec2(endpoint, action, region="us-east-2", **parameters):
+def ec2(endpoint, action, region="us-east-2", expect=200, invocation=None, **parameters):
     credential = f"AWS4-HMAC-SHA256 Credential=x/20260101/{region}/ec2/aws4_request, SignedHeaders=host, Signature=0"
     body = "&".join(f"{key}={value}" for key, value in {"Action": action, "Version": "2016-11-15", **parameters}.items())
     kind = "application/x-www-form-urlencoded; charset=utf-8"
-    status, text = request(endpoint + "/", body.encode(), "POST", {"Authorization": credential, "Content-Type": kind})
-    check(status == 200, f"{action} answers {status}: {text}")
+    headers = {"Authorization": credential, "Content-Type": kind} | ({"amz-sdk-invocation-id": invocation} if invocation else {})
+    status, text = request(endpoint + "/", body.encode(), "POST", headers)
+    check(status == expect, f"{action} answers {status}: {text}")
     return text
 
 
@@ -124,6 +125,31 @@ def survives_a_crash_and_a_changed_project(python, folder):
             check_equal(found(restored, tag), found(launched, tag), f"{tag} after a restart without the subnet")
 
 
+def rejects_like_aws(python, folder):
+    with sandbox(python, folder) as ready:
+        endpoint = ready["endpoint"]
+
+        def rejected(action, **parameters):
+            return found(ec2(endpoint, action, expect=400, **parameters), "Code")
+
+        launch = {"ImageId": "ami-0aaa0001", "MinCount": 1, "MaxCount": 1}
+        check_equal(rejected("RunInstances", **launch, InstanceType="t3.hugee"), {"InvalidParameterValue"}, "an unknown type")
+        small = {"BlockDeviceMapping.1.DeviceName": "/dev/sda1", "BlockDeviceMapping.1.Ebs.VolumeSize": 4}
+        check_equal(rejected("RunInstances", **launch, **small), {"InvalidBlockDeviceMapping"}, "a small root volume")
+        ec2(endpoint, "DeregisterImage", ImageId="ami-0aaa0001")
+        control(endpoint, "seed")
+        check_equal(rejected("RunInstances", **launch), {"InvalidAMIID.Unavailable"}, "a deregistered AMI")
+        ssm = {"VpcId": "vpc-11111111", "ServiceName": "com.amazonaws.us-east-2.ssm", "VpcEndpointType": "Interface"}
+        ec2(endpoint, "CreateVpcEndpoint", **ssm)
+        check_equal(rejected("CreateVpcEndpoint", **ssm), {"InvalidParameter"}, "a second endpoint with private DNS")
+
+        group = {"GroupName": "once", "GroupDescription": "x"}
+        first, retry = (ec2(endpoint, "CreateSecurityGroup", invocation="1", **group) for _ in range(2))
+        check_equal(found(retry, "groupId"), found(first, "groupId"), "the answer to a retry")
+        check_equal(rejected("CreateSecurityGroup", invocation="2", **group), {"InvalidGroup.Duplicate"}, "another request")
+        check("ms ec2:CreateSecurityGroup" in (folder / "log").read_text(), "the log does not name the action")
+
+
 def serves_as_proxy(python, folder):
     with sandbox(python, folder) as ready:
 
@@ -177,7 +203,7 @@ def refuses(python, folder):
 
 def test():
     python = find_python()
-    for part in (serves_as_proxy, seeded, survives_a_crash_and_a_changed_project, ends, refuses):
+    for part in (serves_as_proxy, rejects_like_aws, seeded, survives_a_crash_and_a_changed_project, ends, refuses):
         with tempfile.TemporaryDirectory(prefix="csis-sandbox-") as folder:
             part(python, pathlib.Path(folder))
             print(f"  {part.__name__}: as it should be", flush=True)
