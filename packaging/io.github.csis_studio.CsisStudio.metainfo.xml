@@ -1,9 +1,9 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <!-- SPDX-FileCopyrightText: CSIS Studio contributors -->
-<!-- SPDX-License-Identifier: Apache-2.0 -->
+<!-- SPDX-License-Identifier: Apache-2.0 OR CC0-1.0 -->
 <component type="desktop-application">
   <id>io.github.csis_studio.CsisStudio</id>
-  <metadata_license>Apache-2.0</metadata_license>
+  <metadata_license>CC0-1.0</metadata_license>
   <project_license>Apache-2.0</project_license>
   <name>CSIS Studio</name>
   <summary>Machines and storage on AWS from one YAML tree</summary>

@@ -9,6 +9,11 @@ csis_build() {
     local preset=$1 folder=$CSIS_TOP/build/$1
     shift
     cd -- "$CSIS_TOP" || exit 1
+    # ./run can be native on a system where ./test needs the private root, and the two have different libraries.
+    local system=root
+    [ "$CSIS_ENTRY" != native ] || system=native
+    if [ -e "$folder/csis-system" ] && [ "$(<"$folder/csis-system")" != "$system" ]; then rm -rf -- "$folder"; fi
+    mkdir -p -- "$folder" && echo "$system" >"$folder/csis-system"
     if [ ! -e "$folder/build.ninja" ] || [ CMakePresets.json -nt "$folder/build.ninja" ]; then
         csis_in cmake --preset "$preset" >&2 || csis_die "configuring failed; see above"
     fi

@@ -9,22 +9,7 @@
 CSIS_MOUNTS=()
 # How csis_in enters, set by csis_choose_entry: native, bwrap or chroot.
 CSIS_ENTRY=native
-
-# csis_choose_entry: finds the way into the root, or says in one sentence what to allow.
-csis_choose_entry() {
-    if [ "${CSIS_STUDIO_ENTRY:-bwrap}" = bwrap ] && command -v bwrap >/dev/null &&
-        bwrap --bind / / --dev-bind /dev /dev true 2>/dev/null; then
-        CSIS_ENTRY=bwrap
-    elif csis_is_root && unshare --mount --propagation private true 2>/dev/null; then
-        CSIS_ENTRY=chroot
-    elif csis_is_root; then
-        csis_die "the private Debian 13 cannot be entered: allow this container to mount (docker: --cap-add SYS_ADMIN" \
-            "--security-opt apparmor=unconfined --security-opt seccomp=unconfined)"
-    else
-        csis_die "the private Debian 13 cannot be entered: allow user name spaces for bwrap" \
-            "(sysctl kernel.unprivileged_userns_clone=1, on Ubuntu kernel.apparmor_restrict_unprivileged_userns=0)"
-    fi
-}
+CSIS_PATH=/usr/local/bin:/usr/bin:/bin:/usr/sbin:/sbin
 
 # csis_mount MODE SOURCE [TARGET]: notes a mount, when its source exists.
 csis_mount() {
@@ -38,6 +23,17 @@ csis_mount_folder() {
     '' | / | /bin | /boot | /dev | /etc | /lib | /lib64 | /proc | /run | /sbin | /sys | /usr | /usr/* | /var | /etc/* | /proc/* | /sys/* | /dev/*) ;;
     /*) csis_mount "$1" "$2" ;;
     esac
+}
+
+# csis_mount_named PATH: a file or directory that a variable names, read-only, unless it is visible already.
+csis_mount_named() {
+    local mount mode target
+    case $1 in /*) ;; *) return 0 ;; esac
+    for mount in "${CSIS_MOUNTS[@]}"; do
+        IFS=$'\t' read -r mode _ target <<<"$mount"
+        if [ "$mode" != tmpfs ] && [[ $1/ == "$target"/* ]]; then return 0; fi
+    done
+    case $1 in /etc/*/* | /etc/*.* | /usr/*/*/*) csis_mount ro "$1" ;; *) csis_mount_folder ro "$1" ;; esac
 }
 
 # csis_plan_mounts FOLDER…: what is seen inside: the user's folders, these folders, and the host's services.
@@ -75,19 +71,35 @@ csis_plan_mounts() {
         /*) csis_mount ro "${!name}" ;;
         esac
     done
-    csis_plan_tools "${1:-$PWD}"
+    csis_mount_named "${AWS_CA_BUNDLE:-}"
+    while IFS= read -r folder; do csis_mount_named "$folder"; done < <(csis_configured_mirrors)
+    csis_mount ro /usr/share/zoneinfo
+    csis_mount ro "$(realpath -e /etc/localtime 2>/dev/null)" /run/host/localtime
+    csis_plan_tools "${1:-$PWD}" /usr/local/bin
 }
 
-# The host's tofu and terraform, alone in /usr/local/bin.
+csis_is_elf() { [ "$(head -c 4 "$1" 2>/dev/null | tail -c 3)" = ELF ]; }
+
+# The host's time zone, as a value of TZ.
+csis_time_zone() {
+    local link
+    link=$(readlink "${CSIS_ETC:-/etc}/localtime") || link=
+    case $link in
+    *zoneinfo/*) printf '%s\n' "${link##*zoneinfo/}" ;;
+    *) echo :/run/host/localtime ;;
+    esac
+}
+
+# csis_plan_tools PROJECT FOLDER: the host's tofu and terraform, alone in FOLDER.
 csis_plan_tools() {
     local name file program
-    CSIS_MOUNTS+=($'tmpfs\t/usr/local/bin\t/usr/local/bin')
+    CSIS_MOUNTS+=($'tmpfs\t'"$2"$'\t'"$2")
     for name in tofu terraform; do
         file=$(command -v "$name" 2>/dev/null) || continue
         program=$(csis_program_behind "$name" "$1")
         file=$(realpath -e "${program:-$file}" 2>/dev/null) || continue
-        if [ "$(head -c 4 "$file" 2>/dev/null | tail -c 3)" = ELF ] && [ "${file##*/}" != snap ]; then
-            csis_mount ro "$file" "/usr/local/bin/$name"
+        if csis_is_elf "$file" && [ "${file##*/}" != snap ]; then
+            csis_mount ro "$file" "$2/$name"
         else
             csis_say "$name is a script ($file) that does not start $name, so it is ignored. Check that '$name version' works."
         fi
@@ -115,14 +127,14 @@ csis_environment() {
             unset+=(-u "$name")
         done
         # a bundle of certificates that is not there would stop every download
-        for name in SSL_CERT_FILE SSL_CERT_DIR CURL_CA_BUNDLE REQUESTS_CA_BUNDLE PIP_CERT AWS_CA_BUNDLE GIT_SSL_CAINFO; do
+        for name in SSL_CERT_FILE SSL_CERT_DIR CURL_CA_BUNDLE REQUESTS_CA_BUNDLE PIP_CERT GIT_SSL_CAINFO; do
             case ${!name:-} in
             '' | /etc/ssl/certs* | /tmp/* | "${HOME:-/nonexistent}"/*) ;;
             *) unset+=(-u "$name") ;;
             esac
         done
         # the root has no locale but C; Qt takes the language of its texts from LANG all the same
-        set+=(PATH=/usr/local/bin:/usr/bin:/bin:/usr/sbin:/sbin SHELL=/bin/bash "CSIS_STUDIO_INSIDE=$CSIS_ENTRY"
+        set+=("PATH=$CSIS_PATH" "TZ=${TZ:-$(csis_time_zone)}" SHELL=/bin/bash "CSIS_STUDIO_INSIDE=$CSIS_ENTRY"
             "LANG=${LC_ALL:-${LANG:-C.UTF-8}}" LC_CTYPE=C.UTF-8)
     fi
     if [ "$CSIS_ENTRY" = native ]; then

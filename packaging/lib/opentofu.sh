@@ -4,7 +4,10 @@
 #
 # Installs a pinned OpenTofu in the cache. Used by ./run, ./test and the installed programs.
 
-CSIS_OPENTOFU_VERSION=1.11.5
+# The checksums are those of the official tar.gz archives. Confirm new ones in two independent sources.
+CSIS_OPENTOFU_VERSION=1.12.6
+CSIS_OPENTOFU_SHA256_AMD64=50a6106fa4de523d09c87af85f3db1dd47535fc005727fdca6852146476b88ec
+CSIS_OPENTOFU_SHA256_ARM64=9bd0228a81bcd0c88f7045c74378f45a815779f19897191dff7d9efba9976b9e
 CSIS_OPENTOFU_RELEASES=${CSIS_OPENTOFU_RELEASES:-https://github.com/opentofu/opentofu/releases/download}
 
 # csis_install_once NAME DESCRIPTION FUNCTION [ARGUMENT...]: has FUNCTION create the folder that it gets as its first
@@ -41,14 +44,17 @@ csis_download() {
         --speed-limit 1000 --speed-time 60 --output "$2" -- "$1"
 }
 
-# csis_download_opentofu FOLDER: the official release, verified against its published SHA-256 checksum.
+# csis_download_opentofu FOLDER: the official release. Its checksum never comes from the server that has the archive.
 csis_download_opentofu() {
     local folder=$1 release=$CSIS_OPENTOFU_RELEASES/v$CSIS_OPENTOFU_VERSION archive expected actual
-    archive=tofu_${CSIS_OPENTOFU_VERSION}_linux_$(uname -m | sed 's/x86_64/amd64/; s/aarch64/arm64/').tar.gz
+    case $(uname -m) in
+    x86_64) archive=amd64 expected=$CSIS_OPENTOFU_SHA256_AMD64 ;;
+    aarch64) archive=arm64 expected=$CSIS_OPENTOFU_SHA256_ARM64 ;;
+    *) csis_die "there is no verified OpenTofu download for $(uname -m)" ;;
+    esac
+    archive=tofu_${CSIS_OPENTOFU_VERSION}_linux_$archive.tar.gz
+    expected=${CSIS_OPENTOFU_SHA256:-$expected}
     mkdir -p -- "$folder/bin" || return
-    csis_download "$release/tofu_${CSIS_OPENTOFU_VERSION}_SHA256SUMS" "$folder/SHA256SUMS" || return
-    expected=$(awk -v name="$archive" '$2 == name { print $1 }' "$folder/SHA256SUMS")
-    [ -n "$expected" ] || csis_die "the release has no checksum for $archive"
     csis_download "$release/$archive" "$folder/$archive" || return
     actual=$(sha256sum <"$folder/$archive" | cut -d' ' -f1)
     [ "$actual" = "$expected" ] || csis_die "checksum mismatch for $archive: expected $expected, got $actual"
@@ -66,6 +72,9 @@ csis_fetch_opentofu() {
 # csis_ensure_opentofu: installs it, links it as $CSIS_CACHE/bin/tofu and puts that first on PATH.
 csis_ensure_opentofu() {
     local name=opentofu-$CSIS_OPENTOFU_VERSION
+    if [ -n "${CSIS_OPENTOFU_SHA256:-}" ] && [ ! -d "$CSIS_CACHE/$name" ]; then
+        csis_say "CSIS_OPENTOFU_SHA256 replaces the checksum of the official OpenTofu release"
+    fi
     csis_install_once "$name" "OpenTofu $CSIS_OPENTOFU_VERSION" csis_fetch_opentofu || return
     mkdir -p -- "$CSIS_CACHE/bin" && ln -sf -- "../$name/bin/tofu" "$CSIS_CACHE/bin/tofu" || return
     export PATH=$CSIS_CACHE/bin:$PATH

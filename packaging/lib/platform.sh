@@ -4,7 +4,7 @@
 #
 # Which of three ways this machine goes: native, root (a private Debian 13) or other.
 
-# csis_platform: prints native, root or other. CSIS_STUDIO_MODE=native|root overrides what is found.
+# csis_platform [GROUP…]: prints native, root or other. CSIS_STUDIO_MODE=native|root overrides what is found.
 csis_platform() {
     case ${CSIS_STUDIO_MODE:-auto} in
     auto) ;;
@@ -24,7 +24,7 @@ csis_platform() {
         if [ -z "$version" ] || [ "${version%%.*}" -ge 13 ]; then echo native; else echo root; fi
         ;;
     ubuntu,* | *,*' debian '* | *,*' ubuntu '*)
-        if csis_apt_is_new_enough; then echo native; else echo root; fi
+        if csis_apt_is_new_enough "${@:-build}"; then echo native; else echo root; fi
         ;;
     *) echo other ;;
     esac
@@ -38,7 +38,7 @@ csis_os_field() {
     (unset "$1" && . "$file" && printf '%s\n' "${!1:-}")
 }
 
-# A derivative goes native when its apt offers Qt 6.8 or newer and every package of the list.
+# A derivative goes native when its apt offers Qt 6.8 or newer and every package of these groups.
 csis_apt_is_new_enough() {
     command -v apt-cache >/dev/null || return
     local qt name
@@ -47,7 +47,7 @@ csis_apt_is_new_enough() {
     dpkg --compare-versions "$qt" ge 6.8 || return
     while read -r name; do
         [ -n "$(csis_apt_candidate "$name")" ] || return
-    done < <(csis_packages "${CSIS_DEFAULT_GROUPS[@]}")
+    done < <(csis_packages "$@")
 }
 
 csis_apt_candidate() {

@@ -37,7 +37,7 @@ csis_make_root() {
     shift
     csis_check_place
     csis_sweep_leftovers
-    csis_need_host_packages
+    csis_check_subordinate_ids
     csis_warn_of_little_room
     new=$(mktemp -d "$CSIS_ROOT.new.XXXXXX") || exit 1
     CSIS_UNFINISHED=$new

@@ -6,15 +6,40 @@
 
 CSIS_REQUIREMENTS=${CSIS_REQUIREMENTS:-$CSIS_TOP/packaging/sandbox/requirements.txt}
 
+# csis_python_fits VERSION: whether every package in requirements.txt accepts this Python.
+csis_python_fits() {
+    case $1 in
+    3.14.1) return 1 ;;
+    3.12.* | 3.13.* | 3.14.*) ;;
+    *) return 1 ;;
+    esac
+}
+
+# csis_choose_python: sets CSIS_PYTHON and CSIS_PYTHON_VERSION. The first python3 on PATH may belong to pyenv or conda.
+csis_choose_python() {
+    local found=''
+    for CSIS_PYTHON in python3 "${CSIS_SYSTEM_PYTHON:-/usr/bin/python3}" python3.13 python3.12 python3.14; do
+        CSIS_PYTHON_VERSION=$(csis_in "$CSIS_PYTHON" -c 'import sys; print("%d.%d.%d" % sys.version_info[:3])' 2>/dev/null) || continue
+        if ! csis_python_fits "$CSIS_PYTHON_VERSION"; then
+            found+="${found:+, }$CSIS_PYTHON is $CSIS_PYTHON_VERSION"
+        elif ! csis_in "$CSIS_PYTHON" -c 'import pip, venv' >/dev/null 2>&1; then
+            found+="${found:+, }$CSIS_PYTHON has no pip"
+        else
+            return 0
+        fi
+    done
+    csis_die "the sandbox needs Python 3.12, 3.13 or 3.14 (not 3.14.1) with pip, but ${found:-there is no python3}." \
+        "Put one on PATH; on Debian 13, install python3-venv and python3-pip."
+}
+
 # csis_ensure_sandbox: makes it where it is missing and exports where it is.
 csis_ensure_sandbox() {
     export CSIS_SANDBOX_LAUNCHER=${CSIS_SANDBOX_LAUNCHER:-$CSIS_TOP/packaging/sandbox/launcher.py}
     [ -z "${CSIS_SANDBOX_PYTHON:-}" ] || return 0
     csis_make_cache
-    local version name venv
-    version=$(csis_in python3 -c 'import sys; print("%d.%d" % sys.version_info[:2])') ||
-        csis_die "python3 does not run in the environment"
-    name=$({ echo "python $version"; cat "$CSIS_REQUIREMENTS"; } | csis_hash)
+    local name venv
+    csis_choose_python
+    name=$({ echo "python ${CSIS_PYTHON_VERSION%.*}"; cat "$CSIS_REQUIREMENTS"; } | csis_hash)
     venv=$CSIS_CACHE/sandbox-venv-$name
     if [ ! -e "$venv/.complete" ]; then
         csis_begin_work "$CSIS_CACHE/sandbox-venv.lock"
@@ -35,11 +60,11 @@ csis_make_sandbox() {
     csis_say "installing the AWS emulator in $venv (first use only, about 30 seconds)"
     : >"$log"
     # pip of the environment around it fills it; one of its own would only cost time
-    if ! csis_work "$log" csis_in python3 -m venv --without-pip "$new" ||
-        ! csis_work "$log" csis_in python3 -m pip --python "$new/bin/python" install --no-input --quiet \
+    if ! csis_work "$log" csis_in "$CSIS_PYTHON" -m venv --without-pip "$new" ||
+        ! csis_work "$log" csis_in "$CSIS_PYTHON" -m pip --python "$new/bin/python" install --no-input --quiet \
             --disable-pip-version-check --require-hashes -r "$CSIS_REQUIREMENTS"; then
         tail -n 15 "$log" >&2
-        csis_die "cannot install the AWS emulator. Check that pip can download packages. Log: $log"
+        csis_die "cannot install the AWS emulator with Python $CSIS_PYTHON_VERSION: $(tail -n 1 "$log") (log: $log)"
     fi
     # Only the interpreter survives a rename; the other programs name the folder they were made in.
     find "$new/bin" -mindepth 1 ! -name 'python*' -delete

@@ -10,6 +10,8 @@ source "$CSIS_LIB/packages.sh"
 source "$CSIS_LIB/platform.sh"
 source "$CSIS_LIB/root.sh"
 source "$CSIS_LIB/enter.sh"
+source "$CSIS_LIB/hostcheck.sh"
+source "$CSIS_LIB/desktop.sh"
 source "$CSIS_LIB/mirror.sh"
 source "$CSIS_LIB/sandbox.sh"
 source "$CSIS_LIB/opentofu.sh"
@@ -26,20 +28,19 @@ csis_setup() {
         CSIS_ROOT=$CSIS_ROOT-$2
         shift 2
     fi
-    platform=$(csis_platform) || exit 1
+    # A private root always has every group, so that ./test does not have to make it again.
+    local needed=("${groups[@]}")
+    case ${CSIS_PURPOSE:-} in
+    studio | headless) needed=(build sandbox run) ;;
+    package) needed=(build sandbox package) ;;
+    esac
+    platform=$(csis_platform "${needed[@]}") || exit 1
     case $platform in
-    native)
-        # A private root always has every group, so that ./test does not have to make it again.
-        case ${CSIS_PURPOSE:-} in
-        studio | headless) groups=(build sandbox run) ;;
-        package) groups=(build sandbox package) ;;
-        esac
-        csis_ensure_native "${groups[@]}"
-        ;;
+    native) csis_ensure_native "${needed[@]}" ;;
     root)
-        csis_ensure_root "${groups[@]}" || exit 1
         csis_need_host_packages
         csis_choose_entry
+        csis_ensure_root "${groups[@]}" || exit 1
         ;;
     other)
         csis_explain_other
@@ -47,10 +48,6 @@ csis_setup() {
         ;;
     esac
     csis_ensure_toolchain "${CSIS_PURPOSE:-}" "${1:-$PWD}"
-    if [ -z "${CSIS_PROVIDER_MIRROR:-}" ]; then
-        CSIS_PROVIDER_MIRROR=$(csis_find_mirror)
-    fi
-    export CSIS_PROVIDER_MIRROR
     if [ "$platform" = root ]; then
         csis_plan_mounts "$@"
     fi
@@ -62,5 +59,20 @@ csis_ensure_native() {
     local wanted missing
     mapfile -t wanted < <(csis_packages "$@")
     mapfile -t missing < <(csis_missing_packages "${wanted[@]}")
-    [ "${#missing[@]}" = 0 ] || csis_apt_install "${missing[@]}"
+    if [[ " ${missing[*]} " == *' postgresql '* ]]; then
+        csis_install_without_cluster "${missing[@]}"
+    elif [ "${#missing[@]}" != 0 ]; then
+        csis_apt_install "${missing[@]}"
+    fi
+}
+
+# The tests start PostgreSQL themselves, so installing it must not create a cluster that starts at boot.
+csis_install_without_cluster() {
+    local setting=${CSIS_ETC:-/etc}/postgresql-common/createcluster.d/csis-studio.conf sudo=() status=0
+    csis_is_root || sudo=(sudo ${CI:+-n})
+    csis_apt_install postgresql-common
+    echo 'create_main_cluster = false' | "${sudo[@]}" install -D -m 644 /dev/stdin "$setting" || csis_die "cannot write $setting"
+    (csis_apt_install "$@") || status=$?
+    "${sudo[@]}" rm -f -- "$setting"
+    [ "$status" = 0 ] || exit "$status"
 }

@@ -4,6 +4,7 @@
 #
 # The versions of OpenTofu, Terraform, the providers and Vault that ./run and ./test use.
 
+CSIS_TESTED_OPENTOFU=1.11.5
 CSIS_AWS_PROVIDER_VERSION=6.46.0
 CSIS_PROVIDERS=("aws=$CSIS_AWS_PROVIDER_VERSION" external=2.4.0 null=3.3.0 random=3.9.0)
 CSIS_CURRENT_TOOLS=(terraform=1.15.5 vault=2.0.1)
@@ -18,33 +19,49 @@ csis_ensure_toolchain() {
     case $purpose in '' | package) return 0 ;; esac
     if [ "$purpose" = test ] || ! csis_tool_runs tofu "$project"; then
         if ! csis_has_micromamba && ! command -v curl >/dev/null; then csis_apt_install curl ca-certificates; fi
-        if ! csis_ensure_opentofu; then
+        if [ "$purpose" = test ] && csis_ensure_tested_opentofu; then
+            :
+        elif ! csis_ensure_opentofu && ! csis_fall_back_to_tested_opentofu; then
             csis_tool_runs tofu "$project" || csis_tool_runs terraform "$project" ||
                 csis_die "cannot install OpenTofu. Check your network connection, or install it yourself and add it to PATH."
             csis_say "cannot install OpenTofu $CSIS_OPENTOFU_VERSION; using the tofu or terraform on PATH"
         fi
     fi
     case $purpose in
-    headless) if csis_has_micromamba; then csis_ensure_providers; fi ;;
+    headless) if csis_has_micromamba; then csis_ensure_providers CSIS_PROVIDER_MIRROR; fi ;;
     test)
-        csis_ensure_providers
+        csis_ensure_providers CSIS_PROVIDER_MIRROR
         csis_ensure_test_tools
         ;;
     esac
 }
 
+# The build of conda-forge that the tests use.
+csis_ensure_tested_opentofu() {
+    local name=opentofu-$CSIS_TESTED_OPENTOFU
+    csis_has_micromamba || return
+    csis_install_once "$name" "OpenTofu $CSIS_TESTED_OPENTOFU" csis_conda_create "opentofu=$CSIS_TESTED_OPENTOFU" || return
+    export PATH=$CSIS_CACHE/$name/bin:$PATH
+}
+
+csis_fall_back_to_tested_opentofu() {
+    csis_ensure_tested_opentofu || return
+    csis_say "warning: cannot install OpenTofu $CSIS_OPENTOFU_VERSION; using $CSIS_TESTED_OPENTOFU, which no longer gets security fixes"
+}
+
 # csis_tool_runs NAME PROJECT: a version manager's shim may be on PATH with no version selected.
 csis_tool_runs() { CHECKPOINT_DISABLE=1 env -C "$2" "$1" version >/dev/null 2>&1 </dev/null; }
 
+# csis_ensure_providers VARIABLE: exports their directory, unless the user has named a mirror.
 csis_ensure_providers() {
     local name
     name=providers-$(csis_hash <<<"${CSIS_PROVIDERS[*]}")
     [ -z "${CSIS_PROVIDER_MIRROR:-}" ] || return 0
     if ! csis_install_once "$name" "AWS provider $CSIS_AWS_PROVIDER_VERSION" csis_fetch_providers; then
-        csis_say "cannot install the pinned providers; looking for a provider mirror on this computer"
+        csis_say "cannot install the pinned providers; OpenTofu will download them unless you set CSIS_PROVIDER_MIRROR"
         return 0
     fi
-    export CSIS_PROVIDER_MIRROR=$CSIS_CACHE/$name/plugins
+    export "$1=$CSIS_CACHE/$name/plugins"
 }
 
 # csis_fetch_providers FOLDER: FOLDER/plugins becomes a filesystem mirror for both OpenTofu and Terraform.
@@ -64,7 +81,7 @@ csis_fetch_providers() {
             for provider in "${CSIS_PROVIDERS[@]}"; do printf '%s = { version = "%s" }\n' "${provider%=*}" "${provider#*=}"; done
             printf '}\n}\n'
         } >"$1/main.tf"
-        env -u TF_DATA_DIR tofu -chdir="$1" init -input=false -no-color || return
+        env -u TF_DATA_DIR -u TF_WORKSPACE tofu -chdir="$1" init -input=false -no-color || return
         cp -rL -- "$1/.terraform/providers" "$plugins" && rm -rf -- "$1/.terraform" &&
             cp -al -- "$plugins/registry.opentofu.org" "$plugins/registry.terraform.io"
     fi

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: CSIS Studio contributors
 # SPDX-License-Identifier: Apache-2.0
 # The commands and their parts, tested with stand-ins for what takes minutes.
-foreach(part shellcheck packages platform root enter sandbox mirror treecopy mainjob commands)
+foreach(part shellcheck packages platform root enter sandbox host treecopy mainjob commands)
   add_test(NAME packaging-${part} COMMAND bash ${CMAKE_CURRENT_SOURCE_DIR}/tst_${part}.sh)
   set_tests_properties(packaging-${part} PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 120
     ENVIRONMENT "CSIS_SOURCE_DIR=${CMAKE_SOURCE_DIR}")

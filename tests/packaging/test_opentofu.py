@@ -32,12 +32,7 @@ class InstallOpenTofu(unittest.TestCase):
         self.home = Path(self.enterContext(tempfile.TemporaryDirectory(prefix="csis tofu ")))
         self.release = self.home / f"v{VERSION}"
         program = script(self.release / "tofu", "echo from the release")
-        self.sums = self.release / f"tofu_{VERSION}_SHA256SUMS"
         self.archives = [self.release / f"tofu_{VERSION}_linux_{cpu}.tar.gz" for cpu in ("amd64", "arm64")]
-        for path in self.archives:
-            with tarfile.open(path, "w:gz") as archive:
-                archive.add(program, "tofu")
-        self.sums.write_text("".join(f"{hashlib.sha256(path.read_bytes()).hexdigest()}  {path.name}\n" for path in self.archives))
         handler = functools.partial(http.server.SimpleHTTPRequestHandler, directory=self.home)
         server = self.enterContext(http.server.HTTPServer(("127.0.0.1", 0), handler))
         threading.Thread(target=server.serve_forever, args=(0.02,)).start()
@@ -47,6 +42,15 @@ class InstallOpenTofu(unittest.TestCase):
             (self.home / "bin" / name).symlink_to(shutil.which(name))
         url = f"http://127.0.0.1:{server.server_port}"
         self.environment = {"HOME": str(self.home), "PATH": str(self.home / "bin"), "CSIS_OPENTOFU_RELEASES": url}
+        self.publish(program)
+
+    def publish(self, program):
+        """Serves the program with a matching checksum file, and trusts that checksum."""
+        with tarfile.open(self.archives[0], "w:gz", compresslevel=1) as archive:
+            archive.add(program, "tofu")
+        shutil.copy(*self.archives)
+        checksum = self.environment["CSIS_OPENTOFU_SHA256"] = hashlib.sha256(self.archives[0].read_bytes()).hexdigest()
+        (self.release / f"tofu_{VERSION}_SHA256SUMS").write_text("".join(f"{checksum}  {path.name}\n" for path in self.archives))
 
     def install(self):
         return subprocess.run([PACKAGING / "install-tool", "opentofu"], env=self.environment, capture_output=True, text=True)
@@ -72,9 +76,15 @@ class InstallOpenTofu(unittest.TestCase):
             path.write_bytes(path.read_bytes() + b"\0")
         self.assert_fails("checksum mismatch")
 
-    def test_rejects_an_archive_without_a_checksum(self):
-        self.sums.write_text("")
-        self.assert_fails("no checksum")
+    @unittest.skipUnless(shutil.which("tofu"), "tofu is not on PATH")
+    def test_another_build_needs_its_own_checksum(self):
+        self.publish(os.path.realpath(shutil.which("tofu")))
+        trusted = self.environment.pop("CSIS_OPENTOFU_SHA256")
+        self.assert_fails("checksum mismatch")
+        self.environment["CSIS_OPENTOFU_SHA256"] = trusted
+        done = self.install()
+        self.assertIn("replaces the checksum", done.stderr)
+        self.assertIn("OpenTofu v", subprocess.check_output([done.stdout.strip(), "version"], text=True))
 
     def test_can_be_retried(self):
         moved = self.release.rename(self.home / "moved")
@@ -97,7 +107,7 @@ class InstallOpenTofu(unittest.TestCase):
         real = os.path.realpath(shutil.which("tofu"))
         (self.home / ".selected").write_text(real)
         shim = script(self.home / "shims/tofu", 'exec "$(cat .selected)" "$@"')
-        command = 'source "$0/lib/setup.sh"; csis_plan_tools "$1"; printf "%s\\n" "${CSIS_MOUNTS[@]}"'
+        command = 'source "$0/lib/setup.sh"; csis_plan_tools "$1" /usr/local/bin; printf "%s\\n" "${CSIS_MOUNTS[@]}"'
         environment = os.environ | {"PATH": f"{shim.parent}:{os.environ['PATH']}"}
         mounts = subprocess.check_output(["bash", "-euc", command, PACKAGING, self.home], env=environment, text=True)
         self.assertIn(f"ro\t{real}\t/usr/local/bin/tofu", mounts)

@@ -9,9 +9,10 @@ export CSIS_OS_RELEASE=$work/os-release
 # shellcheck source=packaging/lib/setup.sh
 source "$source_dir/packaging/lib/setup.sh"
 
+groups=(build tests)
 platform() {
     printf '%s\n' "$@" >"$CSIS_OS_RELEASE"
-    csis_platform
+    csis_platform "${groups[@]}"
 }
 # apt_offers VERSION NAME…: an apt-cache that knows Qt in this version and these packages alone (all: every one).
 apt_offers() {
@@ -41,6 +42,11 @@ same "a derivative with Qt 6.8" native "$(platform ID=ubuntu ID_LIKE=debian 'VER
 same "a derivative of a derivative" native "$(platform ID=linuxmint 'ID_LIKE="ubuntu debian"')"
 apt_offers 6.10.1-1 g++ cmake
 same "a derivative that lacks a package" root "$(platform ID=ubuntu ID_LIKE=debian)"
+# shellcheck disable=SC2046 # one word for each package
+apt_offers 6.10.1-1 $(csis_packages build)
+same "a derivative that lacks a package of the tests" root "$(platform ID=ubuntu ID_LIKE=debian)"
+groups=(build)
+same "which another command does not need" native "$(platform ID=ubuntu ID_LIKE=debian)"
 same "another system" other "$(platform ID=fedora 'VERSION_ID="42"')"
 same "an override" root "$(CSIS_STUDIO_MODE=root platform ID=fedora)"
 lacks "a wrong override" eval '(CSIS_STUDIO_MODE=magic platform ID=fedora) 2>/dev/null'

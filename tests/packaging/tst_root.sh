@@ -6,6 +6,8 @@
 # shellcheck source=harness.sh
 source "$(dirname -- "${BASH_SOURCE[0]}")/harness.sh"
 fake_mmdebstrap
+export CSIS_ETC=$work
+echo "$(id -un):100000:65536" | tee "$work/subuid" >"$work/subgid"
 export CSIS_STUDIO_ROOT=$work/cache/debian13 CSIS_PACKAGE_LIST=$work/list
 printf '[%s]\npackage-%s # why\n' build b tests t sandbox s run r >"$work/list"
 [ -e /usr/share/keyrings/debian-archive-keyring.gpg ] || echo '[host]' >>"$work/list"

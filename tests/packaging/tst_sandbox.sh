@@ -10,7 +10,7 @@ mkdir -p "$work/bin"
 cat >"$work/bin/python3" <<'FAKE'
 #!/usr/bin/env bash
 case "$1 $2" in
-'-c '*) echo 3.13 ;;
+'-c '*) if [ "${0##*/}" = python3 ]; then echo "${FIRST_PYTHON:-3.13.5}"; else echo "$SYSTEM_PYTHON"; fi ;;
 '-m venv')
     mkdir -p "$4/bin"
     cp "$0" "$4/bin/python"
@@ -49,4 +49,11 @@ same "and nothing is installed" 0 "$(wc -l <"$PIP_CALLS")"
 echo 'boto3==1 --hash=sha256:00' >>"$work/pins"
 lacks "other pins, another environment" test "$python" = "$(ensure)"
 same "a given Python is taken as it is" /my/python "$(CSIS_SANDBOX_PYTHON=/my/python ensure)"
+for name in system python3.12 python3.13 python3.14; do cp "$work/bin/python3" "$work/bin/$name"; done
+export CSIS_SYSTEM_PYTHON=$work/bin/system
+holds "the system's Python stands in for an old one on PATH" test -x "$(FIRST_PYTHON=3.11.7 SYSTEM_PYTHON=3.12.3 ensure)"
+for version in 3.11.7 3.14.1 3.15.0; do
+    FIRST_PYTHON=$version SYSTEM_PYTHON=$version ensure >/dev/null
+    holds "Python $version is rejected by name" grep -q "needs Python 3.12.*python3 is $version" "$work/messages"
+done
 finish
