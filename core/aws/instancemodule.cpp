@@ -65,6 +65,9 @@ private:
         image();
         argument("instance_type", m_instance.machineType,
                  runtime(u"default_machine_type"_s) + SourceList{own(u"machine_type"_s)});
+        if (m_instance.rootVolumeSize)
+            argument("root_volume_size", *m_instance.rootVolumeSize,
+                     {own(u"root_volume_size"_s), own(u"image"_s), {{u"images"_s, m_instance.image}, u"primary_disk_size"_s}});
         argument("associate_public_ip_address", false, {own(u"name"_s)});
         network();
         tags();

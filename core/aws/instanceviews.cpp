@@ -113,6 +113,8 @@ const InstanceViews::Launched &InstanceViews::launched(const QString &name)
         made.group = image->group;
         made.identity = identity::identityOf(m_scope.configuration, image->group);
         made.firstBoot = firstBootOf(m_scope.configuration, *image, m_runtime);
+        if (made.firstBoot)
+            made.rootVolumeSize = image->primaryDiskSize;
     }
     if (const meta::BuildRecord *head = newestBuild(m_scope.meta, made.image, m_runtime.name)) {
         made.head = head->buildId;
@@ -196,6 +198,10 @@ InstanceView InstanceViews::of(const model::Instance &instance)
     }
     view.tags = tagsOf(m_scope.configuration, instance);
     setRecord(view, m_scope);
+    view.rootVolumeSize = instance.rootVolumeSize;
+    // The image's size applies at launch only, so that editing an image never resizes a volume.
+    if (!view.rootVolumeSize && (!view.launched || view.replaced))
+        view.rootVolumeSize = image.rootVolumeSize;
     return view;
 }
 

@@ -44,6 +44,7 @@ struct InstanceView {
     QString ami;          ///< a build to launch; empty: the variable and the pattern
     QString build;        ///< "unbound" without a build
     QString machineType;
+    std::optional<int> rootVolumeSize;
     QString group;        ///< empty when the image has none
     std::optional<identity::GroupIdentity> identity;
     QString identityType;
@@ -94,6 +95,7 @@ private:
         QString head; ///< the newest build for the runtime
         bool headIsBaked = false;
         std::optional<FirstBoot> firstBoot;
+        std::optional<int> rootVolumeSize;
     };
     struct Owner {
         const model::AwsStorageBuilder *builder = nullptr;

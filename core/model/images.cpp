@@ -232,8 +232,8 @@ const Kind &imageKind()
                  {.name = u"variables"_s, .type = FieldType::Object, .effect = Effect::Build, .doc = Say::tr("Inputs of the bake.")})
             .add(&Image::architecture,
                  {.name = u"architecture"_s, .effect = Effect::Build, .doc = Say::tr("Processor, such as x86_64.")})
-            .add(&Image::primaryDiskSize, {.name = u"primary_disk_size"_s, .type = FieldType::Integer, .effect = Effect::Build,
-                                           .doc = Say::tr("Size of the root disk, in GB.")})
+            .add(&Image::primaryDiskSize, {.name = u"primary_disk_size"_s, .type = FieldType::Integer,
+                                           .doc = Say::tr("Size in GiB of the root volume of instances that are launched from a stock image.")})
             .add(&Image::retention, {.name = u"retention"_s, .type = FieldType::Any, .effect = Effect::Gate,
                                      .doc = Say::tr("How many builds are kept: {keep: number}.")})
             .add(&Image::release, {.name = u"release"_s, .type = FieldType::Any, .effect = Effect::Gate,

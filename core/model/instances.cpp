@@ -86,6 +86,9 @@ const Kind &instanceKind()
                                       .refersTo = u"runtime_builders"_s, .doc = Say::tr("The runtime it stands on.")})
             .add(&Instance::machineType, {.name = u"machine_type"_s,
                                           .doc = Say::tr("EC2 instance type; by default the runtime's.")})
+            .add(&Instance::rootVolumeSize,
+                 {.name = u"root_volume_size"_s, .type = FieldType::Integer,
+                  .doc = Say::tr("Size of the root volume in GiB; by default the image's. It can grow, but not shrink.")})
             .custom({.name = u"storages"_s, .type = FieldType::ObjectList, .doc = Say::tr("What is attached, and where."),
                      .object = [] { return &storageMappingKind(); }},
                     readStorages)

@@ -27,6 +27,7 @@ struct Instance : Item, RemovalPolicy {
     QString type;    ///< canonical instance builder
     QString runtime; ///< canonical
     QString machineType; ///< empty: the runtime's default
+    std::optional<int> rootVolumeSize;
     QList<StorageMapping> storages; ///< one a storage; a later mapping of the same storage has replaced the earlier
     QString availabilityZone;
     bool ephemeral = false;

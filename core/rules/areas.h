@@ -15,6 +15,7 @@ QList<Rule> instanceRules();
 QList<Rule> imageRules();
 QList<Rule> stockImageRules();
 QList<Rule> awsLimitRules();
+QList<Rule> rootVolumeRules();
 QList<Rule> unusedKeyRules();
 QList<Rule> policyRules();
 QList<Rule> placementRules();

@@ -53,7 +53,7 @@ const QList<Rule> &allRules()
     static const QList<Rule> rules = peopleRules() + storageRules() + dataLifecycleRules() + storageStateRules()
         + instanceRules() + imageRules() + policyRules() + placementRules() + stateRules() + launchRules() + aliasRules()
         + releaseRules() + reportRules() + readingRules() + namingRules() + itemRules() + templateRules() + collectorRules() + silenceRules()
-        + executableRules() + accountRules() + stockImageRules() + awsLimitRules() + unusedKeyRules();
+        + executableRules() + accountRules() + stockImageRules() + awsLimitRules() + rootVolumeRules() + unusedKeyRules();
     return rules;
 }
 

@@ -2,7 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Keys that are valid but have no effect where they are written.
 #include "core/aws/efsoptions.h"
+#include "core/aws/stockimage.h"
 #include "core/config/runtimes.h"
+#include "core/lifecycle/bakeplan.h"
 #include "core/model/registry.h"
 #include "core/rules/areas.h"
 #include "core/rules/facts.h"
@@ -90,8 +92,16 @@ void checkUnusedKeys(const Subject &subject, Findings &findings)
         for (const config::BuilderPtr &builder : builders)
             checkBuilderKeys(findings, builderClass, *builder);
     }
-    for (const model::Image &image : configuration.images)
+    for (const model::Image &image : configuration.images) {
         checkBakeKeys(findings, image, model::imageKind(), image.node);
+        const auto hasStockImage = [&](const QString &runtime) {
+            return aws::stockImageOf(configuration, image, runtime).has_value();
+        };
+        if (!image.node.find(u"primary_disk_size").isMissing() &&
+            std::ranges::none_of(lifecycle::bakedRuntimes(configuration, image), hasStockImage))
+            warnIfSet(findings, image, image.node, u"primary_disk_size",
+                      u"it applies to stock images only; set `root_volume_size` on the instances");
+    }
     for (const model::Storage &storage : configuration.storages) {
         if (const model::StorageTraits *traits = subject.facts->of(storage).traits)
             checkStorageKeys(subject, findings, storage, traits->capability);

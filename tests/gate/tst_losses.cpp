@@ -60,6 +60,7 @@ private Q_SLOTS:
         };
         constexpr LossClass loss = LossClass::Loss;
         constexpr LossClass exposure = LossClass::Exposure;
+        row("aws_instance", "root-volume-size", loss, R"({"root_block_device":[{"volume_size":30}]})", R"({"root_block_device":[{"volume_size":20}]})");
         row("aws_instance", "root-volume", loss, R"({"root_block_device":[{"delete_on_termination":false}]})", R"({"root_block_device":[{"delete_on_termination":true}]})");
         row("aws_instance", "data-volume", loss, R"({"ebs_block_device":[{"delete_on_termination":true},{"delete_on_termination":false}]})",
             R"({"ebs_block_device":[{"delete_on_termination":true},{"delete_on_termination":true}]})");
@@ -201,7 +202,8 @@ private Q_SLOTS:
         const auto row = [](const char *name, const QByteArray &change) { QTest::newRow(name) << change; };
         row("tags", updateOf("aws_instance", R"({"tags":{"a":"b"}})", R"({"tags":{"a":"c"}})"));
         row("root volume kept", updateOf("aws_instance", R"({"root_block_device":[{"delete_on_termination":true}]})", R"({"root_block_device":[{"delete_on_termination":true}]})"));
-        row("root volume as bad as before, or not known yet", updateOf("aws_instance", R"({"root_block_device":[{"delete_on_termination":true}]})", "{}", R"({"root_block_device":true})"));
+        row("root volume as bad as before, or not known yet", updateOf("aws_instance", R"({"root_block_device":[{"delete_on_termination":true}]})", R"({"root_block_device":[{}]})",
+                                                                       R"({"root_block_device":[{"delete_on_termination":true}]})"));
         row("root volume better", updateOf("aws_instance", R"({"root_block_device":[{"delete_on_termination":true}]})", R"({"root_block_device":[{"delete_on_termination":false}]})"));
         row("protection on", updateOf("aws_instance", R"({"disable_api_termination":false})", R"({"disable_api_termination":true})"));
         row("fewer hops", updateOf("aws_instance", R"({"metadata_options":[{"http_put_response_hop_limit":2}]})", R"({"metadata_options":[{"http_put_response_hop_limit":1}]})"));

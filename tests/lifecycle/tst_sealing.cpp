@@ -391,7 +391,8 @@ private Q_SLOTS:
                 for (qsizetype i = 0; i < 2; ++i) {
                     fault(u"not sound"_s, isSound(sealed[i]) ? QString() : formatDiagnostic(sealed[i].loaded.diagnostics.value(0)));
                     fault(u"shown"_s, shown(sealed[i].emission, place, values[i]));
-                    fault(u"later"_s, changedLater(world, *with(*tree, base.loaded, place, markers[i]), sealed[i]));
+                    if (place.key != "primary_disk_size"_L1) // it is written only until the instance is launched
+                        fault(u"later"_s, changedLater(world, *with(*tree, base.loaded, place, markers[i]), sealed[i]));
                     for (const EmittedFile &file : sealed[i].emission.files) { // these are run as they stand
                         if (file.path.contains("/run-"_L1) && file.bytes.contains(markers[i].toLatin1()))
                             fault(u"in a command"_s, file.path);

@@ -70,6 +70,7 @@ def test(root, _endpoint):
     check_equal(machine["iam_instance_profile"], "DemoSsmProfile", "the instance profile")
     check_equal(machine["associate_public_ip_address"], False, "the public address")
     check_equal(machine["metadata_options"][0]["http_tokens"], "required", "tokens of the metadata service")
+    check_equal([(one["encrypted"], one["volume_size"]) for one in machine["root_block_device"]], [(True, 8)], "the root volume")
     told = root.outputs()["instance_web"]
     check(told["instance_id"].startswith("i-") and told["ami_id"].startswith("ami-"), f"ids among the outputs: {told}")
     check(told["ami_id"] != "ami-0aaa0001", "the look-up by name took an image that does not match")
@@ -77,6 +78,7 @@ def test(root, _endpoint):
     check_equal(told["availability_zone"], "us-east-2a", "the zone")
     check_equal({k: v["device_name"] for k, v in told["ebs_volumes"].items()}, {"data": "/dev/xvdf", "my-vol.1": "/dev/xvdg"}, "the devices")
 
+    by_name += "\n  root_volume_size = 30"
     root.write(call(by_name, DATA, size="t3.large", script="second", role="node"))
     root.apply({INSTANCE: "update", attachment("my-vol.1"): "delete"}, "a detach with a resize")
     root.write(call(by_name, DATA, size="t3.large", script="third", role="node"))
@@ -85,6 +87,7 @@ def test(root, _endpoint):
     check_equal(after["instance_id"], told["instance_id"], "the machine after a change in place")
     check_equal(list(after["ebs_volumes"]), ["data"], "what stays attached")
     check_equal(root.resources()[INSTANCE]["instance_type"], "t3.large", "the size after the change")
+    check_equal(root.resources()[INSTANCE]["root_block_device"][0]["volume_size"], 30, "the root volume after it grew")
 
     pinned = 'ami_id = "ami-0aaa0001"'
     root.write(call(pinned, DATA, size="t3.large", role="node"))

@@ -55,6 +55,17 @@ variable "instance_type" {
   }
 }
 
+variable "root_volume_size" {
+  description = "Size of the root volume in GiB. Null: the AMI's size at launch, and no change afterward."
+  type        = number
+  default     = null
+
+  validation {
+    condition     = var.root_volume_size == null ? true : var.root_volume_size >= 1 && var.root_volume_size <= 65536 && floor(var.root_volume_size) == var.root_volume_size
+    error_message = "root_volume_size must be a whole number of GiB from 1 to 65536."
+  }
+}
+
 variable "associate_public_ip_address" {
   description = "Whether the instance gets a public address in its subnet."
   type        = bool
