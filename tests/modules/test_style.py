@@ -38,6 +38,7 @@ REFUSED = [
     ("aws_instance", "name", '" "', "name must have 1 to 256 characters."),
     ("aws_instance", "ami_id", '"webimg"', "ami_id must be empty or an image id that begins with 'ami-'."),
     ("aws_instance", "instance_type", '"medium"', "instance_type must be an EC2 instance type such as 't3.medium'."),
+    ("aws_instance", "root_volume_size", "0", "root_volume_size must be a whole number of GiB"),
     ("aws_instance", "ami_owners", "[]", "ami_owners must name at least one owner."),
     ("aws_instance", "ebs_volumes", VOLUMES % ("/dev/xvdf", "disk2"), "every device_name must be a device such as '/dev/xvdf'."),
     ("aws_instance", "ebs_volumes", VOLUMES % ("/dev/xvdf", "/dev/xvdf"), "two volumes have the same device_name."),

@@ -32,6 +32,13 @@ variable "instance_profiles" {
   nullable    = false
 }
 
+variable "readable_buckets" {
+  description = "Buckets that a role can list and read in full, by the name of its instance profile."
+  type        = map(list(string))
+  default     = {}
+  nullable    = false
+}
+
 variable "client_security_group" {
   description = "Whether to create a security group without rules that identifies the instances to EFS."
   type        = bool
