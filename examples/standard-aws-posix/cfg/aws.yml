@@ -10,10 +10,9 @@ runtime_builders:
     region: us-east-1
     account_id: "123456789012"
     # Used by instances that have no machine_type.
-    default_machine_type: t3.small
+    default_machine_type: t3.micro
     credentials:
-      # A profile in 
-      # /.aws/config. Do not store access keys in the project.
+      # A profile in ~/.aws/config. Do not store access keys in the project.
       profile_name: standard
     # Instances are reached through AWS Systems Manager and have no public address.
     session_mechanism: ssm

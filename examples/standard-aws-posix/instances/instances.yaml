@@ -5,7 +5,7 @@
 instances:
   - name: app
     image: server
-    machine_type: t3.small
+    machine_type: t3.micro
     storages:
       - name: homes
         mount_point: /mnt/homes
@@ -17,7 +17,7 @@ instances:
   - name: db
     image: server
     # More than the runtime's default.
-    machine_type: t3.large
+    machine_type: t3.small
     storages:
       - name: database
         mount_point: /var/lib/database
@@ -28,7 +28,7 @@ instances:
 
   - name: analysis
     image: desk
-    machine_type: m6i.large
+    machine_type: t3.small
     storages:
       - name: homes
         mount_point: /mnt/homes

@@ -5,7 +5,7 @@
 instances:
   - name: app
     image: server
-    machine_type: t3.small
+    machine_type: t3.micro
     storages:
       - name: exports
         mount_point: /mnt/exports
@@ -15,7 +15,7 @@ instances:
   - name: db
     image: server
     # More than the runtime's default.
-    machine_type: t3.large
+    machine_type: t3.small
     storages:
       - name: database
         mount_point: /var/lib/database

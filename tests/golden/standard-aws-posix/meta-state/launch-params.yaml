@@ -8,7 +8,7 @@ instances:
     identity_type: posix
     image: desk
     launched: false
-    machine_type: m6i.large
+    machine_type: t3.small
     mounts:
     - builder: shares
       group: analysts
@@ -37,7 +37,7 @@ instances:
     identity_type: posix
     image: server
     launched: false
-    machine_type: t3.small
+    machine_type: t3.micro
     mounts:
     - builder: shares
       group: engineering
@@ -65,7 +65,7 @@ instances:
     identity_type: posix
     image: server
     launched: false
-    machine_type: t3.large
+    machine_type: t3.small
     mounts:
     - builder: disks
       device: /dev/xvdf

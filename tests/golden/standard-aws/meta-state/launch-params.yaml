@@ -8,7 +8,7 @@ instances:
     identity_type: posix
     image: server
     launched: false
-    machine_type: t3.small
+    machine_type: t3.micro
     mounts:
     - builder: buckets
       group: operators
@@ -29,7 +29,7 @@ instances:
     identity_type: posix
     image: server
     launched: false
-    machine_type: t3.large
+    machine_type: t3.small
     mounts:
     - builder: disks
       device: /dev/xvdf

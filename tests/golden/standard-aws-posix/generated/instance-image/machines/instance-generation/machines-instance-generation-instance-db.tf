@@ -5,7 +5,7 @@ module "instance_db" {
   providers                   = { aws = aws.machines }
   name                        = "db"
   ami_id                      = data.aws_ssm_parameter.ami_db.insecure_value
-  instance_type               = "t3.large"
+  instance_type               = "t3.small"
   associate_public_ip_address = false
   vpc_security_group_ids      = [aws_security_group.csis_instances.id, "sg-0e2e2e2e2e2e00011"]
   subnet_id                   = "subnet-0e2e2e2e2e2e00021"
