@@ -135,7 +135,11 @@ void Controller::connectDesk()
         if (root == m_session.root())
             m_window.editPage()->preview()->setCommitted(nullptr, message);
     });
-    connect(m_window.runsPage()->view()->history(), &run::HistoryView::folderAsked, this, [](const QString &folder) { QDesktopServices::openUrl(QUrl::fromLocalFile(folder)); });
+    connect(m_window.runsPage()->view()->history(), &run::HistoryView::folderAsked, this, [this](const QString &folder) {
+        // In the private Debian 13, a launcher can start and still find no file manager.
+        if (!QDesktopServices::openUrl(QUrl::fromLocalFile(folder)) || qEnvironmentVariableIsSet("CSIS_STUDIO_INSIDE"))
+            m_window.workspace()->showMessage(look::MessageBar::Kind::Info, tr("The run's files are in %1").arg(folder));
+    });
     connectHistory();
 }
 

@@ -33,14 +33,14 @@ void addStateBuckets(BootstrapInputs &needs, const config::Configuration &config
             !backend->assumeRoleWithWebIdentity.isMapping())
             needs.stateBuckets.append(backend->bucket);
         else
-            needs.notes.append(
-                QCoreApplication::translate("csis::aws",
-                                            "The bucket of state backend '%1' was not checked: its region, "
-                                            "profile, role or endpoint differs from the runtime's.")
-                    .arg(backend->name));
+            needs.unchecked.append(QCoreApplication::translate(
+                                       "csis::aws",
+                                       "the bucket of state backend '%1', whose region, profile, role or "
+                                       "endpoint differs from the runtime's")
+                                       .arg(backend->name));
     }
     needs.stateBuckets.removeDuplicates();
-    needs.notes.removeDuplicates();
+    needs.unchecked.removeDuplicates();
 }
 
 void addInstanceProfiles(BootstrapInputs &needs, const config::Configuration &configuration,
@@ -60,15 +60,21 @@ void addInstanceProfiles(BootstrapInputs &needs, const config::Configuration &co
             continue;
         for (const model::Instance *instance : owner.instances) {
             const InstanceView view = views.of(*instance);
-            QStringList &locations = needs.instanceProfiles[view.identity && !view.identity->iamRole.isEmpty()
-                                                                ? view.identity->iamRole
-                                                                : shared];
+            const QString profile =
+                view.identity && !view.identity->iamRole.isEmpty() ? view.identity->iamRole : shared;
+            QStringList &locations = needs.instanceProfiles[profile];
             for (const MountView &mount : view.mounts) {
+                needs.usesEfs = needs.usesEfs || mount.type == "efs"_L1;
                 const auto *builder =
                     configuration.builderAs<model::S3Builder>(config::BuilderClass::Storage, mount.builder);
+                if (!builder)
+                    continue;
                 const QString own = configuration.storage(mount.storage)->bucketName;
-                if (builder && mount.groupAllowed)
-                    locations.append((own.isEmpty() ? builder->bucketName : own) + u'/' + view.group);
+                const QString bucket = own.isEmpty() ? builder->bucketName : own;
+                if (mount.groupAllowed)
+                    locations.append(bucket + u'/' + view.group);
+                if (mount.publicRead && !needs.readableBuckets[profile].contains(bucket))
+                    needs.readableBuckets[profile].append(bucket);
             }
             locations.removeDuplicates();
         }
@@ -125,8 +131,12 @@ QByteArray bootstrapRoot(const BootstrapInputs &inputs, const model::AwsRuntime 
         provider.attribute("profile", runtime.credentials.profileName);
     provider.attribute("allowed_account_ids", hcl::Value::texts({inputs.account}));
     QList<hcl::MapEntry> profiles;
-    for (const auto &[name, locations] : inputs.instanceProfiles.asKeyValueRange())
+    QList<hcl::MapEntry> readable;
+    for (const auto &[name, locations] : inputs.instanceProfiles.asKeyValueRange()) {
         profiles.append({name, hcl::Value::texts(locations)});
+        if (inputs.readableBuckets.contains(name))
+            readable.append({name, hcl::Value::texts(inputs.readableBuckets.value(name))});
+    }
     hcl::Body &call = file.block("module", {u"bootstrap"_s});
     call.attribute("source", moduleSource);
     call.attribute("name", inputs.name);
@@ -137,19 +147,24 @@ QByteArray bootstrapRoot(const BootstrapInputs &inputs, const model::AwsRuntime 
     call.attribute("interface_endpoints", hcl::Value::texts(inputs.interfaceEndpoints));
     call.attribute("s3_route_table_ids", hcl::Value::texts(inputs.s3RouteTables));
     call.attribute("instance_profiles", hcl::Value::map(std::move(profiles), hcl::Layout::Lines));
+    call.attribute("readable_buckets", hcl::Value::map(std::move(readable), hcl::Layout::Lines));
     return hcl::write(file).text;
 }
 
 QList<terraform::SourcedStep> bootstrapSteps(const config::Configuration &configuration,
-                                             const model::AwsRuntime &runtime, bool applies)
+                                             const model::AwsRuntime &runtime, bool applies, bool removes)
 {
     terraform::GatedRoot root;
     const model::Builder *builder = configuration.defaultBuilder(config::BuilderClass::Instance);
     setTool(root, configuration, builder ? *builder : runtime);
     root.appended = {u"-no-color"_s};
-    root.sanctions = {{u"module.bootstrap.aws_iam_role_policy.buckets"_s,
-                       u"no instance uses these buckets any more"_s,
-                       {}}};
+    root.sanctions = {
+        {u"module.bootstrap.aws_iam_role_policy.buckets"_s, u"no instance uses these buckets any more"_s, {}},
+        {u"module.bootstrap.aws_iam_role_policy_attachment.instance"_s,
+         u"a policy that cannot read all of Parameter Store replaces it"_s,
+         {}}};
+    if (removes)
+        root.sanctions = {{u"module.bootstrap"_s, u"bootstrap --remove"_s, {}}};
     root.guards = true;
     root.mayApply = applies;
     return terraform::gatedSequence(root);

@@ -17,10 +17,13 @@ struct BootstrapInputs
     QStringList stateBuckets;
     QMap<QString, QStringList>
         instanceProfiles; ///< each with the `bucket/prefix` locations that its instances use
+    QMap<QString, QStringList> readableBuckets; ///< by instance profile: the `public_read` buckets
+    bool usesEfs = false;
     bool clientGroup = false;
     QStringList interfaceEndpoints;
     QStringList s3RouteTables;
-    QStringList notes; ///< what the user should know before approving
+    QStringList notes;     ///< what the user should know before approving
+    QStringList unchecked; ///< what may still be missing afterward
 
     bool isEmpty() const
     {
@@ -40,7 +43,7 @@ QByteArray bootstrapRoot(const BootstrapInputs &inputs, const model::AwsRuntime 
 
 /// The commands of the root module, up to the gate or the apply.
 QList<terraform::SourcedStep> bootstrapSteps(const config::Configuration &configuration,
-                                             const model::AwsRuntime &runtime, bool applies);
+                                             const model::AwsRuntime &runtime, bool applies, bool removes);
 gate::Guards bootstrapGuards(const BootstrapInputs &inputs, const QList<gate::GuardSanction> &allowed);
 
 } // namespace csis::aws

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/base/result.h"
+#include "core/live/obstacle.h"
 
 #include <QByteArray>
 #include <QList>
@@ -59,6 +60,9 @@ struct AccountFacts {
     Result<QList<Subnet>> subnets = notAsked<QList<Subnet>>();
     Result<QList<SecurityGroup>> groups = notAsked<QList<SecurityGroup>>();
     Result<QList<Zone>> zones = notAsked<QList<Zone>>();
+    // Never cached unless both are empty.
+    Result<QList<Obstacle>> networkObstacles = QList<Obstacle>();
+    Result<QList<Obstacle>> roleObstacles = QList<Obstacle>();
 
     /// True when every question was answered.
     bool isComplete() const { return identity && vpcs && subnets && groups && zones; }

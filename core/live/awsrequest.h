@@ -21,7 +21,7 @@ QByteArray formBody(const AwsRequest &request);
 
 /// One question to a service that speaks JSON or REST.
 struct AwsCall {
-    QString service; ///< as the signature names it: "elasticfilesystem", "tagging", "s3"
+    QString service; ///< as botocore names it: "efs", "s3"
     QString name;    ///< for people
     QByteArray method = "GET";
     QString path;    ///< below the service's address, with the query, both percent-encoded
@@ -29,15 +29,8 @@ struct AwsCall {
     QByteArray contentType = "application/json";
     QByteArray target; ///< X-Amz-Target, of those that have one path for everything
     QList<QByteArray> headers; ///< each as "Name: value"
+    QString region; ///< if it is not the client's
 };
-
-/// The variable that names another address for a service; the signature's name is not always the one that it uses.
-QString endpointVariable(const QString &service);
-
-/// The service's own address in a region. China and the isolated partitions have other domains.
-QString serviceEndpoint(const QString &service, const QString &region, bool fips = false);
-/// The region in a request's signature. IAM has one per partition.
-QString signingRegion(const QString &service, const QString &region);
 
 /// The same question for one page of at most `size` entries, going on at `token` unless it is empty.
 AwsRequest paged(AwsRequest request, int size, const QString &token);

@@ -5,9 +5,6 @@
 #include "core/live/awselement.h"
 #include "core/live/say.h"
 
-#include <QJsonDocument>
-#include <QJsonObject>
-
 using namespace Qt::StringLiterals;
 
 namespace csis::live {
@@ -54,44 +51,10 @@ Result<AwsKeys> readAssumedRole(const QByteArray &xml)
     if (!answer)
         return std::unexpected(answer.error());
     const Element &keys = (*answer)["AssumeRoleResult"_L1]["Credentials"_L1];
-    AwsKeys made{keys["AccessKeyId"_L1].text, keys["SecretAccessKey"_L1].text, keys["SessionToken"_L1].text};
+    AwsKeys made{keys["AccessKeyId"_L1].text, keys["SecretAccessKey"_L1].text, keys["SessionToken"_L1].text, expiryOf(keys["Expiration"_L1].text)};
     if (made.id.isEmpty() || made.secret.isEmpty())
         return failure(u"aws.answer"_s, tr("the response has no credentials"));
     return made;
-}
-
-AwsFault readFault(const QByteArray &body)
-{
-    if (body.trimmed().startsWith('{')) {
-        // "com.amazonaws.ssm#InvalidInstanceId" or the bare name
-        const QJsonObject object = QJsonDocument::fromJson(body).object();
-        const QString message = object["message"_L1].toString(object["Message"_L1].toString());
-        return {object["__type"_L1].toString(object["ErrorCode"_L1].toString()).section(u'#', -1), message};
-    }
-    const Result<Element> answer = parse(body, {});
-    if (!answer)
-        return {};
-    // EC2 has a list of them, STS one, and of S3 it is the whole answer.
-    const Element &listed = (*answer)["Errors"_L1]["Error"_L1];
-    const Element &one = (*answer)["Error"_L1];
-    // S3 sends it bare.
-    const Element &fault = !listed.isMissing() ? listed : !one.isMissing() ? one : *answer;
-    return {fault["Code"_L1].text, fault["Message"_L1].text};
-}
-
-bool isThrottling(const AwsFault &fault)
-{
-    static const QStringList codes{u"Throttling"_s,           u"ThrottlingException"_s, u"ThrottledException"_s, u"RequestThrottled"_s,
-                                   u"RequestThrottledException"_s, u"RequestLimitExceeded"_s, u"TooManyRequestsException"_s, u"SlowDown"_s,
-                                   u"PriorRequestNotComplete"_s, u"EC2ThrottledException"_s};
-    return codes.contains(fault.code);
-}
-
-bool isStaleSession(const AwsFault &fault)
-{
-    static const QStringList codes{u"ExpiredToken"_s,         u"ExpiredTokenException"_s, u"RequestExpired"_s, u"AuthFailure"_s,
-                                   u"InvalidClientTokenId"_s, u"UnrecognizedClientException"_s, u"SignatureDoesNotMatch"_s};
-    return codes.contains(fault.code);
 }
 
 } // namespace csis::live

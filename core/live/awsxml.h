@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/live/account.h"
+#include "core/live/awserrors.h"
 #include "core/live/profiles.h"
 
 #include <QByteArray>
@@ -24,17 +25,5 @@ Result<Page<Zone>> readZones(const QByteArray &xml);
 Result<CallerIdentity> readCallerIdentity(const QByteArray &xml);
 /// The keys that AssumeRole answered.
 Result<AwsKeys> readAssumedRole(const QByteArray &xml);
-
-/// An error as the service words it, in XML or JSON; both empty when the body is none.
-struct AwsFault {
-    QString code;
-    QString message;
-};
-AwsFault readFault(const QByteArray &body);
-
-/// True when the service asks to come again later.
-bool isThrottling(const AwsFault &fault);
-/// True when it is the session that ended or the keys that are wrong, not a permission that lacks.
-bool isStaleSession(const AwsFault &fault);
 
 } // namespace csis::live

@@ -105,6 +105,21 @@ Result<SignIn> signInOf(const AwsSettings &settings, const QString &profile)
 
 } // namespace
 
+qint64 expiryOf(const QString &time)
+{
+    const QDateTime when = QDateTime::fromString(time, Qt::ISODate);
+    return when.isValid() ? when.toSecsSinceEpoch() : 0;
+}
+
+AwsKeys readProcessKeys(const QByteArray &json)
+{
+    const QJsonObject object = QJsonDocument::fromJson(json).object();
+    if (object["Version"_L1].toInt() != 1)
+        return {};
+    return {object["AccessKeyId"_L1].toString(), object["SecretAccessKey"_L1].toString(), object["SessionToken"_L1].toString(),
+            expiryOf(object["Expiration"_L1].toString())};
+}
+
 QString AwsSettings::value(const QString &profile, const QString &key) const
 {
     const Section own = keys.value(profile);

@@ -18,9 +18,15 @@ struct AwsKeys {
     QString id;
     QString secret;
     QString token; ///< of a temporary session; empty for lasting keys
+    qint64 expires = 0; ///< seconds since 1970; 0 if unknown
 
     bool isEmpty() const { return id.isEmpty() || secret.isEmpty(); }
 };
+
+/// AwsKeys::expires for an ISO 8601 time.
+qint64 expiryOf(const QString &time);
+/// Reads the output of a credential_process. The keys are empty if it has none.
+AwsKeys readProcessKeys(const QByteArray &json);
 
 /// The AWS configuration of a user: two files, one value.
 struct AwsSettings {

@@ -21,17 +21,13 @@ QString projectId(const QString &name)
 void fillAccount(const StarterValues &values, config::FileEditor &file)
 {
     const QString id = projectId(values.project);
-    // Bucket names are global, so they include the account and the region.
-    const auto bucket = [&](const QString &suffix) {
-        return QStringList{id, values.account, values.region, suffix}.join(u'-');
-    };
     if (file.at(u"id"_s).isScalar())
         file.set(u"id"_s, id);
     if (const QString runtime = u"runtime_builders.0"_s; file.at(runtime).isMapping()) {
         file.set(runtime + u".region"_s, values.region);
         file.set(runtime + u".account_id"_s, values.account);
         file.set(runtime + u".credentials.profile_name"_s, values.profile);
-        file.set(runtime + u".session_instance_profile"_s, u"csis-%1-%2"_s.arg(id, values.region));
+        file.set(runtime + u".session_instance_profile"_s, starterRole(values));
         file.set(runtime + u".networking.network"_s, values.subnets.first().vpc);
         file.remove(runtime + u".networking.addl_security_groups"_s);
         QStringList entries;
@@ -42,7 +38,7 @@ void fillAccount(const StarterValues &values, config::FileEditor &file)
         file.setList(runtime + u".networking.subnets"_s, entries);
     }
     if (const QString backend = u"state_backends.0"_s; file.at(backend).isMapping()) {
-        file.set(backend + u".bucket"_s, bucket(u"state"_s));
+        file.set(backend + u".bucket"_s, starterBucket(values, u"state"_s));
         file.set(backend + u".key"_s, id);
         file.set(backend + u".region"_s, values.region);
         file.set(backend + u".profile"_s, values.profile);
@@ -50,12 +46,22 @@ void fillAccount(const StarterValues &values, config::FileEditor &file)
     for (const QString &list : {u"storage_builders"_s, u"storages"_s}) {
         for (qsizetype i = 0; i < file.at(list).items().size(); ++i) {
             if (const QString key = u"%1.%2.bucket_name"_s.arg(list).arg(i); file.at(key).isScalar())
-                file.set(key, bucket(file.at(key).text().section(u'-', -1)));
+                file.set(key, starterBucket(values, file.at(key).text().section(u'-', -1)));
         }
     }
 }
 
 } // namespace
+
+QString starterBucket(const StarterValues &values, const QString &suffix)
+{
+    return QStringList{projectId(values.project), values.account, values.region, suffix}.join(u'-');
+}
+
+QString starterRole(const StarterValues &values)
+{
+    return u"csis-%1-%2"_s.arg(projectId(values.project), values.region);
+}
 
 Result<QByteArray> fillStarter(const StarterValues &values, const QString &path, const QByteArray &bytes)
 {

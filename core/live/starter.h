@@ -20,6 +20,10 @@ struct StarterValues
     QString publicKey;
 };
 
+/// Bucket names are global, so they include the account and the region.
+QString starterBucket(const StarterValues &values, const QString &suffix);
+QString starterRole(const StarterValues &values);
+
 /// One file of a standard template with the values filled in.
 Result<QByteArray> fillStarter(const StarterValues &values, const QString &path, const QByteArray &bytes);
 

@@ -98,6 +98,12 @@ yaml::Record checksRecord(const QList<Check> &checks)
     return list;
 }
 
+Check imageCheck(const Expectation &expectation, const QString &booted)
+{
+    return {u"booted image"_s, expectation.build.isEmpty() || expectation.build == booted,
+            expectation.build.isEmpty() ? u"booted %1"_s.arg(booted) : u"booted %1, expected %2"_s.arg(booted, expectation.build)};
+}
+
 } // namespace
 
 Expectation expectationOf(const config::Configuration &configuration, const meta::MetaState &meta, const model::Instance &instance,
@@ -125,6 +131,7 @@ QString verificationScript(const Expectation &expectation)
         lines.append(question(u"findmnt -rn "_s + shellQuote(mount), mountLine(mount), u"csis-mount: %1 NOT mounted"_s.arg(mount)));
     for (qsizetype i = 0; i < expectation.tests.size(); ++i)
         lines.append(question(expectation.tests[i].command, testLine(i), u"csis-test: %1 FAILED"_s.arg(i)));
+    lines.append(u"head -c 500 /var/lib/csis/launch-failed 2>/dev/null"_s);
     lines.append(u"true"_s);
     return lines.join(u'\n') + u'\n';
 }
@@ -149,16 +156,28 @@ bool hasLaunched(const QString &output)
     return output.split(u'\n').contains(launched);
 }
 
+bool isSimulated(const QString &output)
+{
+    return output.split(u'\n').contains(u"csis-sandbox: simulated"_s);
+}
+
+QList<Check> unreachedChecks(const Expectation &expectation, const QString &cause, const QString &booted)
+{
+    return {{u"SSM agent"_s, false, cause + u"; the launch script and the mounts were not checked"_s}, imageCheck(expectation, booted)};
+}
+
 QList<Check> judge(const Expectation &expectation, const QString &output, const QString &booted, int seconds)
 {
     const QStringList lines = output.split(u'\n');
     QList<Check> checks;
     const bool applied = lines.contains(launched);
-    checks.append({u"startup scripts"_s, applied,
-                   applied ? u"launch parameters applied"_s : u"no completion marker within %1s"_s.arg(seconds)});
-    const bool expected = expectation.build.isEmpty() || expectation.build == booted;
-    checks.append({u"booted image"_s, expected,
-                   expectation.build.isEmpty() ? u"booted %1"_s.arg(booted) : u"booted %1, expected %2"_s.arg(booted, expectation.build)});
+    QString startup = applied ? u"launch parameters applied"_s : u"no completion marker within %1s"_s.arg(seconds);
+    for (const QString &line : lines) {
+        if (!applied && line.startsWith("csis-launch: FAILED"_L1))
+            startup += u"; "_s + line;
+    }
+    checks.append({u"startup scripts"_s, applied, startup});
+    checks.append(imageCheck(expectation, booted));
     if (!expectation.mounts.isEmpty()) {
         QStringList missing;
         for (const QString &mount : expectation.mounts) {

@@ -55,6 +55,11 @@ struct Verification {
 /// True once the machine's launch script came to its end.
 bool hasLaunched(const QString &output);
 
+/// True if the sandbox's emulator answered instead of an instance.
+bool isSimulated(const QString &output);
+/// The checks for an instance that never ran the script. `cause` says why.
+QList<Check> unreachedChecks(const Expectation &expectation, const QString &cause, const QString &booted);
+
 /// Judges what a machine answered. `booted`: the image that the account says it runs; `seconds`: how long was waited.
 QList<Check> judge(const Expectation &expectation, const QString &output, const QString &booted, int seconds);
 

@@ -193,6 +193,25 @@ void judgeZonesOfAccount(const Subject &subject, Findings &findings)
     });
 }
 
+void checkDns(const Subject &subject, Findings &findings)
+{
+    eachAccount(subject, [&](const model::AwsRuntime &runtime, const AccountFacts &facts) {
+        for (const live::Obstacle &obstacle : facts.networkObstacles.value_or(QList<live::Obstacle>())) {
+            Diagnostic &added = findings.add(runtime.ref(), u"networking.network"_s, obstacle.message());
+            if (obstacle.kind == live::Obstacle::Kind::PrivateDns)
+                added.severity = Severity::Warning;
+        }
+    });
+}
+
+void checkRoles(const Subject &subject, Findings &findings)
+{
+    eachAccount(subject, [&](const model::AwsRuntime &runtime, const AccountFacts &facts) {
+        for (const live::Obstacle &obstacle : facts.roleObstacles.value_or(QList<live::Obstacle>()))
+            findings.add(runtime.ref(), u"session_instance_profile"_s, obstacle.message());
+    });
+}
+
 void judgeAnswers(const Subject &subject, Findings &findings)
 {
     eachRuntime(subject, [&](const model::AwsRuntime &runtime, const AccountFacts *answered) {
@@ -225,6 +244,8 @@ void judgeAnswers(const Subject &subject, Findings &findings)
             tell(facts.groups, u"security groups"_s);
             tell(facts.zones, u"availability zones"_s);
         }
+        tell(facts.networkObstacles, u"DNS settings"_s);
+        tell(facts.roleObstacles, u"instance roles"_s);
         for (const auto &[reason, what] : std::as_const(reasons))
             findings.add(runtime.ref(), network ? u"networking"_s : u"name"_s,
                          u"runtime '%1': %2 not checked -- the account could not be queried: %3"_s.arg(runtime.name, what.join(u", "_s), reason));
@@ -268,6 +289,14 @@ QList<Rule> accountRules()
         {u"account.zone-state"_s, u"Zones are available"_s, Severity::Warning, judgeZoneStates,
          u"Resources cannot be created in an unavailable zone. Checked by `validate --account`."_s,
          u"Use another zone, or wait and check again with `--refresh`."_s},
+        {u"account.dns"_s, u"The VPC resolves the names of SSM and EFS"_s, Severity::Error, checkDns,
+         u"EFS mounts and the SSM endpoints need the VPC's DNS resolution and DNS hostnames. An endpoint without private DNS is a warning, "
+         "because your own DNS may point to it. Checked by `validate --account`."_s,
+         u"Run the command in the message."_s, {}, {}, true},
+        {u"account.role-parameters"_s, u"An instance role can read all of Parameter Store"_s, Severity::Warning, checkRoles,
+         u"Every user of an instance can use its role, with or without sudo. `validate --account` looks for AWS's managed SSM policies "
+         "that allow this. It does not evaluate your own policies."_s,
+         u"Move the parameters that the instances need below `/csis/ROLE/`, then run `bootstrap`."_s},
         {u"account.unavailable"_s, u"The account could not be queried"_s, Severity::Warning, judgeAnswers,
          u"The affected checks were skipped. This does not mean that a resource is missing."_s,
          u"Renew the session, add the permission or restore the connection, then try again."_s},

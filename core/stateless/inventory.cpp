@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/stateless/inventory.h"
 
+#include "core/live/awstables.h"
 #include "core/stateless/say.h"
 #include "core/stateless/templates.h"
 
@@ -58,8 +59,10 @@ private:
     bool isWanted(const TypeRow &row, const QSet<QString> &services)
     {
         const QString nameInArns = catalog().services[row.service]["signingName"_L1].toString();
-        const bool inUse =
-            m_scope.allServices || services.contains(row.service) || services.contains(nameInArns);
+        const bool isNamed = services.contains(row.service) || services.contains(nameInArns);
+        if (!isNamed && live::isAbsentFromPartition(row.service, m_site.region))
+            return false;
+        const bool inUse = m_scope.allServices || isNamed;
         if (!isGlobalService(row.service))
             return inUse || !m_index;
         return m_site.includesGlobal && (inUse || mayHaveGlobalResources(nameInArns));
@@ -98,7 +101,7 @@ private:
 
     void addGap(const TypeRow &row, const Error &error, const QString &hint = {})
     {
-        if (error.id == "aws.session"_L1 || error.id == "cloud.cancelled"_L1)
+        if (error.id == "aws.session"_L1 || error.id == "http.cancelled"_L1)
             m_fatal = error;
         m_inventory.gaps.insert(row.type, error.message + hint);
     }

@@ -172,7 +172,9 @@ void readVault(Section &section, VaultSettings &settings)
 void readBucket(Section &section, BucketSettings &settings)
 {
     section.text(u"name"_s, settings.name);
-    section.url(u"endpoint"_s, settings.endpoint);
+    section.text(u"endpoint"_s, settings.endpoint);
+    if (!settings.endpoint.isEmpty())
+        section.url(u"endpoint"_s, settings.endpoint);
     section.text(u"region"_s, settings.region);
     section.text(u"prefix"_s, settings.prefix);
     section.path(u"ca_file"_s, settings.caFile);

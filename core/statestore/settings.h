@@ -61,7 +61,7 @@ struct VaultSettings {
 /// An S3-compatible bucket for backups.
 struct BucketSettings {
     QString name; ///< empty if no bucket is used
-    QString endpoint;
+    QString endpoint; ///< empty: AWS
     QString region = QStringLiteral("us-east-1");
     QString prefix;
     QString caFile;

@@ -236,16 +236,10 @@ def compile_type(source: Json, schema: Json) -> Json:
 
 def describe_service(name: str) -> Json:
     if name == GLOBAL_TAGGING:  # Route 53 and CloudFront resources are in the tag index of this region
-        return describe_service(TAGGING) | {"global": {"aws": {"host": "tagging.us-east-1.amazonaws.com", "region": "us-east-1"}}}
+        return describe_service(TAGGING) | {"global": True}
     model = SESSION.get_service_model(name)
-    endpoints = {}
-    for partition in SESSION.get_data("endpoints")["partitions"]:
-        entry = partition["services"].get(model.endpoint_prefix, {})
-        if entry.get("isRegionalized") is False:
-            endpoint = entry["endpoints"][entry["partitionEndpoint"]]
-            endpoints[partition["partition"]] = {"host": endpoint["hostname"], "region": endpoint["credentialScope"]["region"]}
-    variable = "AWS_ENDPOINT_URL_" + model.service_id.upper().replace(" ", "_")
-    return {"signingName": model.signing_name, "host": model.endpoint_prefix, "variable": variable, "global": endpoints}
+    entry = SESSION.get_data("endpoints")["partitions"][0]["services"].get(model.endpoint_prefix, {})
+    return {"signingName": model.signing_name} | ({"global": True} if entry.get("isRegionalized") is False else {})
 
 
 def reference_page(types: Json, version: str) -> str:

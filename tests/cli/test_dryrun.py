@@ -53,6 +53,7 @@ CASES = {
     "forget": [rejected("instance web")],
     "gate-plan": [rejected("--planfile tfplan"), Case("plan.json")],
     "generate": [dry_run("--no-dry-run --no-tool")],
+    "iam-policy": [Case("", "ec2:RunInstances")],
     "image prerequisites": [Case("workbench")],
     "image register": [rejected("workbench --ami ami-0a1b2c3d4e5f60031")],
     "init-config": [rejected("another")],
@@ -75,6 +76,7 @@ CASES = {
     "sandbox status": [Case()],
     "sandbox stop": [rejected()],
     "schema": [Case()],
+    "self-test": [Case("--profile quickstart --yes", "and then removes them")],
     "setup": [rejected()],
     "side-effect list": [rejected(f"stop:web {STEP}")],
     **{
@@ -144,8 +146,6 @@ class DryRun(ProjectTest):
         self.set("storages", "latest", groups=["research"])  # meta-state does not know of these two edits
         self.set("storages", "renamed", groups=["research"], moved_from=["spare"])
         self.remove("storages", "spare")
-        for vpc in self.ec2.describe_vpcs()["Vpcs"]:  # so that bootstrap can plan its endpoints
-            self.ec2.modify_vpc_attribute(VpcId=vpc["VpcId"], EnableDnsHostnames={"Value": True})
 
     def prepare_stateless_changes(self):
         (self.root / "records").mkdir()

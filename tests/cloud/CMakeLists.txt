@@ -10,3 +10,5 @@ add_dependencies(tst_cli_account cs-image-system)
 csis_test(cli_machines SOURCES tst_climachines.cpp fakemachine.cpp fakemachine.h standin.cpp standin.h USES csis_workers_process TIMEOUT 300
   ENVIRONMENT "CSIS_PROGRAM=$<TARGET_FILE:cs-image-system>")
 add_dependencies(tst_cli_machines cs-image-system)
+csis_test(cloud_connection SOURCES tst_connection.cpp standin.cpp standin.h USES csis_workers_cloud)
+csis_test(cloud_botocore SOURCES tst_botocore.cpp USES csis_workers_cloud TIMEOUT 300)

@@ -158,6 +158,12 @@ Reply FakeAccount::reply(const QByteArray &request) const
             inner += item(tag("zoneName", name) + tag("zoneState", closedZones.contains(name) ? "impaired" : "available"));
         return {200, answerOf(action, tag("availabilityZoneInfo", inner))};
     }
+    if (action == "DescribeRouteTables" || action == "DescribeVpcEndpoints")
+        return {200, answerOf(action, tag("routeTableSet", {}) + tag("vpcEndpointSet", {}))};
+    if (action == "DescribeVpcAttribute")
+        return {200, answerOf(action, tag("enableDnsSupport", tag("value", "true")) + tag("enableDnsHostnames", tag("value", "true")))};
+    if (action == "GetInstanceProfile")
+        return ec2Fault(404, "NoSuchEntity", "x");
     return {400, "unknown " + action};
 }
 

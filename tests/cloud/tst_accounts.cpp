@@ -57,7 +57,7 @@ QProcessEnvironment at(const QString &url)
 cloud::LookOptions options(const QString &folder, qint64 now = 1'000'000)
 {
     return {.cacheFolder = folder, .now = now,
-            .patience = {.attempts = 2, .pause = std::chrono::milliseconds(1), .longestPause = std::chrono::milliseconds(1), .connectMs = 2000, .timeoutMs = 400}};
+            .retries = {.attempts = 2, .throttledAttempts = 2, .pause = std::chrono::milliseconds(1), .longestPause = std::chrono::milliseconds(1), .connectMs = 2000, .timeoutMs = 400}};
 }
 
 QStringList texts(const QList<Diagnostic> &found, Severity severity)
@@ -382,7 +382,7 @@ private Q_SLOTS:
         const auto environment = box.environment(QProcessEnvironment::systemEnvironment(), configuration, *running);
         QVERIFY(environment.has_value());
         cloud::LookOptions how = options(folder.filePath(u"kept"_s));
-        how.patience = {};
+        how.retries = {};
         live::AccountLook look = cloud::lookAtAccounts(configuration, *environment, how);
         QList<Diagnostic> found = rules::judgeAccount(configuration, look);
         QCOMPARE(texts(found, Severity::Error), QStringList());
@@ -393,7 +393,7 @@ private Q_SLOTS:
         QCOMPARE(texts(found, Severity::Error).size(), 2);
         QVERIFY(box.stop().has_value());
         how.refresh = true;
-        how.patience = {.attempts = 1};
+        how.retries = {.attempts = 1};
         look = cloud::lookAtAccounts(configuration, *environment, how);
         found = rules::judgeAccount(configuration, look);
         QCOMPARE(texts(found, Severity::Error), QStringList());

@@ -26,9 +26,9 @@ namespace {
 
 const live::AwsKeys keys{u"AKIATESTKEY"_s, u"s3cr3t/of+the=test"_s, u"session-token-of-the-test"_s};
 
-cloud::Patience quick()
+cloud::RetryPolicy quick()
 {
-    return {.attempts = 4, .pause = std::chrono::milliseconds(1), .longestPause = std::chrono::milliseconds(5), .connectMs = 2000, .timeoutMs = 400};
+    return {.attempts = 4, .throttledAttempts = 6, .pause = std::chrono::milliseconds(1), .longestPause = std::chrono::milliseconds(5), .connectMs = 2000, .timeoutMs = 400};
 }
 
 QProcessEnvironment at(const QString &url)
@@ -41,7 +41,7 @@ QProcessEnvironment at(const QString &url)
 
 cloud::AwsClient client(const StandIn &service)
 {
-    return cloud::AwsClient(keys, u"us-east-2"_s, at(service.url()), {}, quick());
+    return cloud::AwsClient({keys, at(service.url())}, u"us-east-2"_s, quick());
 }
 
 Reply page(const QByteArray &id, const QByteArray &next)
@@ -154,17 +154,17 @@ private Q_SLOTS:
         };
         row("forbidden", test::ec2Fault(403, "UnauthorizedOperation", "You are not authorized to perform this operation."), "aws.fault",
             "DescribeVpcs: UnauthorizedOperation: You are not authorized to perform this operation.", 1);
-        row("session ended", test::ec2Fault(400, "RequestExpired", "Request has expired."), "aws.session", "DescribeVpcs: RequestExpired: Request has expired.", 1);
+        row("session ended", test::ec2Fault(400, "RequestExpired", "Request has expired."), "aws.session", "DescribeVpcs: RequestExpired: Request has expired.", 2);
         row("keys of nobody", test::ec2Fault(401, "AuthFailure", "AWS was not able to validate the provided access credentials"), "aws.session",
             "DescribeVpcs: AuthFailure: AWS was not able to validate the provided access credentials", 1);
         row("echoes the key", test::ec2Fault(403, "Denied", "no AKIATESTKEY with session-token-of-the-test"), "aws.fault", "DescribeVpcs: Denied: no *** with ***", 1);
         row("words that are none", {403, "<html>forbidden</html>"}, "aws.fault", "DescribeVpcs: status 403", 1);
         row("always 500", test::ec2Fault(500, "InternalError", "x"), "aws.fault", "DescribeVpcs: InternalError: x", 4);
-        row("always throttled", test::ec2Fault(503, "RequestLimitExceeded", "x"), "aws.fault", "DescribeVpcs: RequestLimitExceeded: x", 4);
+        row("always throttled", test::ec2Fault(503, "RequestLimitExceeded", "x"), "aws.fault", "DescribeVpcs: RequestLimitExceeded: x", 6);
         row("garbage", {200, "no XML at all"}, "aws.answer", "DescribeVpcs: the response is not valid XML", 1);
         row("cut XML", {200, "<DescribeVpcsResponse><vpcSet>"}, "aws.answer", "DescribeVpcs: the response is not valid XML", 1);
-        row("always cut off", {200, "<DescribeVpcsResponse><vpcSet/></DescribeVpcsResponse>", Reply::Mode::CutOff}, "cloud.cut-off", "closed the connection before the response was complete", 4);
-        row("never answers", {200, {}, Reply::Mode::Hang}, "cloud.timeout", "did not answer in time", 4);
+        row("always cut off", {200, "<DescribeVpcsResponse><vpcSet/></DescribeVpcsResponse>", Reply::Mode::CutOff}, "http.cut-off", "closed the connection before the response was complete", 4);
+        row("never answers", {200, {}, Reply::Mode::Hang}, "http.timeout", "did not answer in time", 4);
         row("redirect", {302, {}}, "aws.fault", "DescribeVpcs: status 302", 1);
     }
 
@@ -222,18 +222,18 @@ private Q_SLOTS:
             const StandIn service([](const QByteArray &) { return Reply{}; });
             gone = service.url();
         }
-        const auto vpcs = cloud::AwsClient(keys, u"us-east-2"_s, at(gone), {}, quick()).vpcs();
+        const auto vpcs = cloud::AwsClient({keys, at(gone)}, u"us-east-2"_s, quick()).vpcs();
         QVERIFY(!vpcs);
-        QCOMPARE(vpcs.error().id, u"cloud.network"_s);
+        QCOMPARE(vpcs.error().id, u"http.network"_s);
         QVERIFY2(vpcs.error().message.contains(u"cannot be reached"_s), qPrintable(vpcs.error().message));
     }
 
     void aCallCanBeTakenBack()
     {
         const StandIn service([](const QByteArray &) { return Reply{200, {}, Reply::Mode::Hang}; });
-        cloud::Patience patient = quick();
+        cloud::RetryPolicy patient = quick();
         patient.timeoutMs = 60000;
-        const cloud::AwsClient asking(keys, u"us-east-2"_s, at(service.url()), {}, patient);
+        const cloud::AwsClient asking({keys, at(service.url())}, u"us-east-2"_s, patient);
         std::stop_source stop;
         std::thread later([&] {
             while (service.requests().isEmpty())
@@ -245,21 +245,9 @@ private Q_SLOTS:
         const auto vpcs = asking.vpcs(stop.get_token());
         later.join();
         QVERIFY(!vpcs);
-        QCOMPARE(vpcs.error().id, u"cloud.cancelled"_s);
+        QCOMPARE(vpcs.error().id, u"http.cancelled"_s);
         QVERIFY2(clock.elapsed() < 20000, "it waited for the answer");
         QVERIFY(!cloud::waitFor(std::chrono::hours(1), stop.get_token()));
-    }
-
-    void whereTheQuestionsGo()
-    {
-        QProcessEnvironment environment;
-        const auto ec2 = [&](const QString &own) { return cloud::AwsClient(keys, u"eu-west-1"_s, environment, own).endpointOf(u"ec2"_s); };
-        QCOMPARE(ec2({}), u"https://ec2.eu-west-1.amazonaws.com/"_s);
-        QCOMPARE(ec2(u"http://profile:1"_s), u"http://profile:1/"_s);
-        environment.insert(u"AWS_ENDPOINT_URL"_s, u"http://all:2/"_s);
-        QCOMPARE(ec2(u"http://profile:1"_s), u"http://all:2/"_s);
-        environment.insert(u"AWS_ENDPOINT_URL_EC2"_s, u"http://ec2:3"_s);
-        QCOMPARE(ec2(u"http://profile:1"_s), u"http://ec2:3/"_s);
     }
 
     void keysOfAProgram()
@@ -393,23 +381,6 @@ private Q_SLOTS:
         const auto user = cloud::readSettings(cloud::awsHome(environment));
         QVERIFY2(user.has_value(), user ? "" : qPrintable(user.error().message));
         QVERIFY(!user->settings.hasProfile(u"default"_s));
-    }
-
-    // A library that does not sign must not send: it would send the keys.
-    void whatCannotBeSignedIsNotSent()
-    {
-        const StandIn service([](const QByteArray &) { return Reply{200, "x"}; });
-        cloud::HttpRequest request;
-        request.url = service.url();
-        request.body = "Action=GetCallerIdentity";
-        request.keys = keys;
-        request.service = u"sts"_s;
-        request.region = QString(9'000'000, u'x'); // more than it takes
-        const auto answer = cloud::send(request, at(service.url()));
-        QVERIFY(!answer);
-        QCOMPARE(answer.error().id, u"cloud.request"_s);
-        QVERIFY(!answer.error().message.contains(keys.secret));
-        QCOMPARE(service.requests().size(), 0);
     }
 
     void anEncryptedKeyIsNoKey()

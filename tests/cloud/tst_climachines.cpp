@@ -349,7 +349,7 @@ private Q_SLOTS:
         m_machine->hasAgent = false;
         const Printed printed = call({u"verify"_s, u"instance"_s, u"analysis"_s, u"--timeout"_s, u"1"_s});
         QCOMPARE(printed.exit, 1);
-        QVERIFY2(printed.err.contains(u"startup scripts: no completion marker within 1s"_s), qPrintable(printed.err));
+        QVERIFY2(printed.err.contains(u"SSM agent: it never connected within 1s"_s), qPrintable(printed.err));
     }
 
     void aStoppedMachineIsSkipped()

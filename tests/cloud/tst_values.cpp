@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // What services answer, how profiles sign in, how long sessions last, what programs print: bytes in, values out.
 #include "core/live/awsrequest.h"
+#include "core/live/awstables.h"
 #include "core/live/awsxml.h"
 #include "core/live/executables.h"
 #include "core/live/sessions.h"
@@ -171,7 +172,7 @@ private Q_SLOTS:
     {
         const live::AwsFault ec2 = live::readFault("<Response><Errors><Error><Code>RequestLimitExceeded</Code><Message>slow down</Message></Error></Errors></Response>");
         QCOMPARE(ec2.code, u"RequestLimitExceeded"_s);
-        QVERIFY(live::isThrottling(ec2));
+        QVERIFY(live::isThrottlingCode(ec2.code));
         const live::AwsFault sts = live::readFault("<ErrorResponse><Error><Type>Sender</Type><Code>ExpiredToken</Code><Message>expired</Message></Error></ErrorResponse>");
         QCOMPARE(sts.message, u"expired"_s);
         QVERIFY(live::isStaleSession(sts));
@@ -184,11 +185,6 @@ private Q_SLOTS:
         QCOMPARE(live::formBody(live::paged({u"ec2"_s, u"DescribeVpcs"_s, {}}, 1000, u"a+b/="_s)),
                  QByteArray("Action=DescribeVpcs&Version=2016-11-15&MaxResults=1000&NextToken=a%2Bb%2F%3D"));
         QCOMPARE(live::formBody({u"sts"_s, u"GetCallerIdentity"_s, {}}), QByteArray("Action=GetCallerIdentity&Version=2011-06-15"));
-        QCOMPARE(live::serviceEndpoint(u"ec2"_s, u"eu-west-1"_s), u"https://ec2.eu-west-1.amazonaws.com"_s);
-        QCOMPARE(live::serviceEndpoint(u"sts"_s, u"cn-north-1"_s), u"https://sts.cn-north-1.amazonaws.com.cn"_s);
-        QCOMPARE(live::serviceEndpoint(u"ec2"_s, u"eusc-de-east-1"_s), u"https://ec2.eusc-de-east-1.amazonaws.eu"_s);
-        QCOMPARE(live::serviceEndpoint(u"sts"_s, u"us-east-2"_s, true), u"https://sts-fips.us-east-2.amazonaws.com"_s);
-        QCOMPARE(live::serviceEndpoint(u"iam"_s, u"eu-west-1"_s), u"https://iam.amazonaws.com"_s);
     }
 
     void profilesAsWritten()

@@ -124,6 +124,8 @@ class Volumes(OnS3, Team):
         self.colleague.pull()
         self.colleague.apply("--approved", reviewed, answer="")
         self.assertEqual(tags(self.volume("other"))["Team"], "b")
+        self.colleague.set("storages", "other", on_remove="retain")  # which no plan shows
+        self.assertIn("policy of module.storage_other", self.colleague.apply("--approved", reviewed, answer="", code=1).text)
         for option, command in (("--approved", "apply"), ("--out", "plan")):
             self.assertIn(option, self.cli(command, option, str(self.root / "cfg/aws.yml"), code=2).stderr)
 

@@ -80,7 +80,13 @@ class UpgradeFromFormat2(OldProject):
         for path in (self.root / "meta-state").glob("*.yaml"):
             for old, new in ids.items():
                 path.write_text(path.read_text().replace(old, new))
-        self.assertEqual([gate["unchanged"] for gate in self.apply().named("gate")], [True, True])
+        run = self.apply()
+        self.assertEqual([gate["unchanged"] for gate in run.named("gate")], [True, True])
+        self.assertIn("create unencrypted root volumes", run.text)
+        self.cli("upgrade-modules", "--write")
+        run = self.plan("instance-image")
+        self.assertEqual([gate["unchanged"] for gate in run.named("gate")], [True])
+        self.assertIn("have an unencrypted root volume: analysis", run.text)
         self.assertTrue(self.shared_records("disks")["resources.yaml"]["storages"]["ledger"]["protect"])
 
 

@@ -39,8 +39,7 @@ struct SimulatedAws
     // Only the code may decide what happens, so the message is replaced.
     void fail(const QString &action, const QString &code, const QString &message = u"placeholder"_s)
     {
-        Error error =
-            responseBody({}, cloud::HttpAnswer{400, "{\"__type\":\"" + code.toUtf8() + "\"}"}).error();
+        Error error = responseBody({}, net::Response{400, "{\"__type\":\"" + code.toUtf8() + "\"}"}).error();
         error.message = message;
         responses[action] = std::unexpected(error);
     }

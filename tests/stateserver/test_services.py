@@ -92,6 +92,18 @@ class BucketBackup(Case):
         other.kill().cli("restore", "--bucket", names[1], env=keys)
         self.assertEqual(other.start().read("team/web"), state(2))
 
+    def test_profile_and_page_tokens(self):
+        config = self.folder() / "config"
+        keys = '{"Version": 1, "AccessKeyId": "bucket-key", "SecretAccessKey": "bucket-secret"}'
+        config.write_text(f"[profile backup]\ncredential_process = /bin/echo '{keys}'\nendpoint_url = {self.bucket.pop('endpoint')}\n")
+        env = {"AWS_CONFIG_FILE": str(config), "AWS_PROFILE": "backup", "AWS_EC2_METADATA_DISABLED": "true"}
+        server = Server(self, **self.settings).start()
+        server.write("team/web", state(1))
+        for name in "abc":  # the emulator's page token is the last key
+            self.s3("PUT", f"/prod/csis-state-0%2B{name}")
+        name = server.json("backup", "--bucket", env=env)["backup"]
+        self.assertEqual(server.json("backups", env=env)["backups"], [name])
+
     def test_access_key_from_vault(self):
         vault = Vault(self)
         self.bucket["vault_path"] = "backup"

@@ -5,6 +5,7 @@
 #include "core/base/text.h"
 #include "core/config/runtimes.h"
 #include "core/rules/rules.h"
+#include "workers/cloud/obstacles.h"
 #include "workers/cloud/say.h"
 #include "workers/files/atomic.h"
 
@@ -21,7 +22,7 @@ namespace {
 constexpr int ownerOnly = 0600;
 
 // Kept under whatever decides whose answer it is: what the user's files say now, and of keys the id.
-Result<QString> keptFile(const model::AwsRuntime &runtime, const QProcessEnvironment &environment, const QString &folder)
+Result<QString> keptFile(const model::AwsRuntime &runtime, const aws::BootstrapInputs &needs, const QProcessEnvironment &environment, const QString &folder)
 {
     if (const Result<void> opened = isOpened(runtime); !opened)
         return std::unexpected(opened.error());
@@ -35,8 +36,9 @@ Result<QString> keptFile(const model::AwsRuntime &runtime, const QProcessEnviron
             return std::unexpected(read.error());
         user = std::move(*read);
     }
-    const AwsClient client({}, runtime.region, environment, user.settings.value(profile, u"endpoint_url"_s));
-    const QString whose = QStringList{runtime.region, profile, keyId + environment.value(u"AWS_ROLE_ARN"_s), user.digest, client.endpointOf(u"ec2"_s)}.join(u'\n');
+    const QString endpoint = AwsConnection({{}, withProfileSettings(runtime, environment)}, runtime.region).urlOf({.service = u"ec2"_s}).value_or(QString());
+    const QString whose = QStringList{runtime.region, profile, keyId + environment.value(u"AWS_ROLE_ARN"_s), user.digest, endpoint, needs.subnet,
+                                      needs.usesEfs ? u"efs"_s : QString(), (needs.interfaceEndpoints + needs.instanceProfiles.keys()).join(u' ')}.join(u'\n');
     const QString base =
         folder.isEmpty() ? QStandardPaths::writableLocation(QStandardPaths::GenericCacheLocation) + u"/csis-studio/accounts"_s : folder;
     return base + u'/' + sha256Hex(whose.toUtf8()) + u".json"_s;
@@ -94,26 +96,23 @@ bool isRefuted(const config::Configuration &configuration, const model::AwsRunti
 
 } // namespace
 
-Result<AwsClient> clientOf(const model::AwsRuntime &runtime, const QProcessEnvironment &environment, const Patience &patience,
+Result<AwsClient> clientOf(const model::AwsRuntime &runtime, const QProcessEnvironment &environment, const RetryPolicy &retries,
                            const std::stop_token &stop)
 {
-    const Result<Access> access = accessOf(runtime, environment, patience, stop);
+    const Result<Access> access = accessOf(runtime, environment, retries, stop);
     if (!access)
         return std::unexpected(access.error());
     if (access->keys.isEmpty())
         return failure(u"aws.session"_s, tr("there are no credentials"));
-    QProcessEnvironment settings = environment;
-    if (access->fips && !settings.contains(u"AWS_USE_FIPS_ENDPOINT"_s))
-        settings.insert(u"AWS_USE_FIPS_ENDPOINT"_s, u"true"_s);
-    return AwsClient(access->keys, runtime.region, settings, access->endpoint, patience);
+    return AwsClient(*access, runtime.region, retries);
 }
 
 live::AccountFacts askAccount(const model::AwsRuntime &runtime, const QProcessEnvironment &environment, const LookOptions &options,
-                              const std::stop_token &stop)
+                              const std::stop_token &stop, const aws::BootstrapInputs &needs)
 {
     const qint64 asked = options.now ? options.now : QDateTime::currentSecsSinceEpoch();
     const auto none = [&](const Error &error) { return unanswered(runtime, error, asked); };
-    const Result<AwsClient> made = clientOf(runtime, environment, options.patience, stop);
+    const Result<AwsClient> made = clientOf(runtime, environment, options.retries, stop);
     if (!made)
         return none(made.error());
     const AwsClient &client = *made;
@@ -129,13 +128,17 @@ live::AccountFacts askAccount(const model::AwsRuntime &runtime, const QProcessEn
     facts.subnets = client.subnets(stop);
     facts.groups = client.securityGroups(stop);
     facts.zones = client.zones(stop);
+    if (!stop.stop_requested() && live::presenceOf(facts.subnets, needs.subnet) == live::Presence::There) {
+        facts.networkObstacles = networkObstacles(client, needs);
+        facts.roleObstacles = roleObstacles(client, needs);
+    }
     return facts;
 }
 
-Result<live::CallerIdentity> askIdentity(const model::AwsRuntime &runtime, const QProcessEnvironment &environment, const Patience &patience,
+Result<live::CallerIdentity> askIdentity(const model::AwsRuntime &runtime, const QProcessEnvironment &environment, const RetryPolicy &retries,
                                          const std::stop_token &stop)
 {
-    const Result<AwsClient> client = clientOf(runtime, environment, patience, stop);
+    const Result<AwsClient> client = clientOf(runtime, environment, retries, stop);
     return client ? identityOf(*client, runtime, environment, stop) : std::unexpected(client.error());
 }
 
@@ -157,7 +160,8 @@ live::AccountLook lookAtAccounts(const config::Configuration &configuration, con
     look.now = own.now;
     QMap<QString, live::AccountFacts> answered; // runtimes that sign in alike are asked once
     for (const model::AwsRuntime *runtime : config::awsRuntimes(configuration)) {
-        const Result<QString> file = keptFile(*runtime, environment, own.cacheFolder);
+        const aws::BootstrapInputs needs = aws::bootstrapNeeds(configuration, *runtime);
+        const Result<QString> file = keptFile(*runtime, needs, environment, own.cacheFolder);
         if (!file) {
             look.runtimes.insert(runtime->name, unanswered(*runtime, file.error(), own.now));
             continue;
@@ -167,9 +171,10 @@ live::AccountLook lookAtAccounts(const config::Configuration &configuration, con
         if (facts)
             facts->profile = runtime->credentials.profileName; // another tree may have named it another way
         if (!facts || (!answered.contains(path) && isRefuted(configuration, *runtime, *facts))) {
-            facts = askAccount(*runtime, environment, own, stop);
+            facts = askAccount(*runtime, environment, own, stop, needs);
             // What cannot be kept is asked again, no more.
-            if (facts->isComplete()) {
+            const auto isClear = [](const Result<QList<live::Obstacle>> &obstacles) { return obstacles && obstacles->isEmpty(); };
+            if (facts->isComplete() && isClear(facts->networkObstacles) && isClear(facts->roleObstacles)) {
                 static_cast<void>(files::replaceFile(path, live::encodeFacts(*facts), {.root = {}, .mode = ownerOnly}));
                 dropOld(QFileInfo(path).path(), own.oldest);
             }

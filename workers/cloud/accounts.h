@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/aws/bootstraproot.h"
 #include "core/config/configuration.h"
 #include "core/live/account.h"
 #include "workers/cloud/credentials.h"
@@ -14,19 +15,19 @@ struct LookOptions {
     QString cacheFolder;    ///< where answers are kept; empty: the user's cache
     qint64 oldest = 86400;  ///< seconds; an older answer is asked for anew
     qint64 now = 0;         ///< seconds since 1970; 0: the computer's time
-    Patience patience = {};
+    RetryPolicy retries = {};
 };
 
 /// A client with the credentials of a runtime, for its region. Errors: those of accessOf, "aws.session".
-Result<AwsClient> clientOf(const model::AwsRuntime &runtime, const QProcessEnvironment &environment, const Patience &patience = {},
+Result<AwsClient> clientOf(const model::AwsRuntime &runtime, const QProcessEnvironment &environment, const RetryPolicy &retries = {},
                            const std::stop_token &stop = {});
 
 /// Asks for what one runtime's network is made of. Whatever cannot be had is an error in its place.
 live::AccountFacts askAccount(const model::AwsRuntime &runtime, const QProcessEnvironment &environment, const LookOptions &options,
-                              const std::stop_token &stop = {});
+                              const std::stop_token &stop = {}, const aws::BootstrapInputs &needs = {});
 
 /// Whose the credentials of a runtime are.
-Result<live::CallerIdentity> askIdentity(const model::AwsRuntime &runtime, const QProcessEnvironment &environment, const Patience &patience = {},
+Result<live::CallerIdentity> askIdentity(const model::AwsRuntime &runtime, const QProcessEnvironment &environment, const RetryPolicy &retries = {},
                                          const std::stop_token &stop = {});
 
 /// A look in which nothing was answered, and why.

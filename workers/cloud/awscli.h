@@ -3,7 +3,6 @@
 #pragma once
 
 #include "core/live/profiles.h"
-#include "core/model/awsruntime.h"
 
 #include <QProcessEnvironment>
 
@@ -17,8 +16,5 @@ bool hasAwsCli(const QProcessEnvironment &environment);
 /// empty profile uses the CLI's default credential chain. Error: "aws.session".
 Result<live::AwsKeys> exportCredentials(const QString &profile, const QString &region,
                                         const QProcessEnvironment &environment, const std::stop_token &stop);
-
-/// An environment in which the AWS CLI and OpenTofu sign in as the runtime does.
-QProcessEnvironment environmentFor(const model::AwsRuntime &runtime, QProcessEnvironment environment);
 
 } // namespace csis::cloud

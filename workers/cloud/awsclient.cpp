@@ -4,11 +4,7 @@
 
 #include "workers/cloud/say.h"
 
-#include <QRandomGenerator>
-
-#include <algorithm>
-#include <condition_variable>
-#include <mutex>
+#include <QUrl>
 
 using namespace Qt::StringLiterals;
 
@@ -17,16 +13,6 @@ namespace {
 
 constexpr int pageSize = 500; // the most that every question takes
 constexpr int mostPages = 500; // a service that always has another page does not keep us for ever
-
-bool mayPass(const Error &error)
-{
-    return error.id == "cloud.timeout"_L1 || error.id == "cloud.cut-off"_L1 || error.id == "cloud.network"_L1;
-}
-
-bool mayPass(int status, const live::AwsFault &fault)
-{
-    return status == 429 || status == 500 || status >= 502 || live::isThrottling(fault);
-}
 
 // What was removed by a question whose answer got lost is not known any more when it is asked again.
 bool isUnknown(const Error &error, const QString &code)
@@ -44,133 +30,31 @@ QList<std::pair<QString, QString>> tagged(const QString &name)
 
 } // namespace
 
-bool waitFor(std::chrono::milliseconds time, const std::stop_token &stop)
+Result<QByteArray> AwsClient::call(const live::AwsCall &call, const std::stop_token &stop) const
 {
-    std::mutex mutex;
-    std::unique_lock lock(mutex);
-    std::condition_variable_any woken;
-    woken.wait_for(lock, stop, time, [&stop] { return stop.stop_requested(); });
-    return !stop.stop_requested();
-}
-
-AwsClient::AwsClient(live::AwsKeys keys, QString region, QProcessEnvironment environment, QString endpoint, Patience patience)
-    : m_keys(std::move(keys)), m_region(std::move(region)), m_environment(std::move(environment)), m_endpoint(std::move(endpoint)),
-      m_patience(patience)
-{
-}
-
-QString AwsClient::endpointOf(const QString &service) const
-{
-    QString own = m_environment.value(live::endpointVariable(service));
-    if (own.isEmpty())
-        own = m_environment.value(u"AWS_ENDPOINT_URL"_s);
-    if (own.isEmpty())
-        own = m_endpoint;
-    if (own.isEmpty())
-        own = live::serviceEndpoint(service, m_region, m_environment.value(u"AWS_USE_FIPS_ENDPOINT"_s).toLower() == "true"_L1);
-    return own.endsWith(u'/') ? own : own + u'/';
-}
-
-QString AwsClient::withoutKeys(QString text) const
-{
-    for (const QString &key : {m_keys.id, m_keys.secret, m_keys.token}) {
-        if (!key.isEmpty())
-            text.replace(key, u"***"_s);
-    }
-    return text;
-}
-
-HttpRequest AwsClient::signedFor(const QString &service) const
-{
-    HttpRequest http;
-    http.url = endpointOf(service);
-    http.keys = m_keys;
-    http.service = service;
-    http.region = live::signingRegion(service, m_region);
-    http.connectMs = m_patience.connectMs;
-    http.timeoutMs = m_patience.timeoutMs;
-    return http;
-}
-
-Error AwsClient::faultOf(const HttpAnswer &answer, const QString &name) const
-{
-    const live::AwsFault fault = live::readFault(answer.body);
-    const QString words = fault.code.isEmpty() ? tr("status %1").arg(answer.status) : fault.code + u": "_s + fault.message;
-    return {live::isStaleSession(fault) ? u"aws.session"_s : u"aws.fault"_s, name + u": "_s + withoutKeys(words), fault.code};
-}
-
-// The answer, or why there was none. What may pass is asked again; the last answer counts then.
-Result<HttpAnswer> AwsClient::persist(const HttpRequest &request, const QString &name, const std::stop_token &stop) const
-{
-    Result<HttpAnswer> last = failure(u"cloud.cancelled"_s, tr("cancelled"));
-    std::chrono::milliseconds pause = m_patience.pause;
-    for (int attempt = 0; attempt < m_patience.attempts; ++attempt) {
-        if (attempt > 0) {
-            // Many that were sent away together do not come back together.
-            const int percent = 50 + int(QRandomGenerator::global()->bounded(51));
-            if (!waitFor(pause * percent / 100, stop))
-                return failure(u"cloud.cancelled"_s, tr("cancelled"));
-            pause = std::min(pause * 2, m_patience.longestPause);
-        }
-        last = send(request, m_environment, stop);
-        if (!last) {
-            last = failure(last.error().id, name + u": "_s + withoutKeys(last.error().message));
-            if (!mayPass(last.error()))
-                break;
-        } else if (last->status < 300 || !mayPass(last->status, live::readFault(last->body))) {
-            break;
-        }
-    }
-    return last;
+    const Result<net::Response> response = m_connection.send(call, stop);
+    if (!response)
+        return std::unexpected(response.error());
+    if (response->status == 200)
+        return response->body;
+    return std::unexpected(m_connection.errorIn(*response, call.name));
 }
 
 Result<QByteArray> AwsClient::ask(const live::AwsRequest &request, const std::stop_token &stop) const
 {
-    HttpRequest http = signedFor(request.service);
-    http.body = live::formBody(request);
-    const Result<HttpAnswer> answer = persist(http, request.action, stop);
-    if (!answer)
-        return std::unexpected(answer.error());
-    return answer->status == 200 ? Result<QByteArray>(answer->body) : std::unexpected(faultOf(*answer, request.action));
-}
-
-Result<HttpAnswer> AwsClient::call(const live::AwsCall &call, const std::stop_token &stop) const
-{
-    HttpRequest http = signedFor(call.service);
-    http.url += call.path.startsWith(u'/') ? call.path.sliced(1) : call.path;
-    http.body = call.body;
-    http.method = call.method;
-    http.contentType = call.contentType;
-    http.headers += call.headers;
-    if (!call.target.isEmpty())
-        http.headers.append("X-Amz-Target: " + call.target);
-    const Result<HttpAnswer> answer = persist(http, call.name, stop);
-    if (answer && answer->status >= 300) {
-        if (const Error fault = faultOf(*answer, call.name); fault.id == "aws.session"_L1)
-            return std::unexpected(fault);
-    }
-    return answer;
-}
-
-Result<QByteArray> AwsClient::bodyOf(const live::AwsCall &asked, const std::stop_token &stop) const
-{
-    const Result<HttpAnswer> answer = call(asked, stop);
-    if (!answer)
-        return std::unexpected(answer.error());
-    if (answer->status == 200)
-        return answer->body;
-    return std::unexpected(faultOf(*answer, asked.name));
+    return call({.service = request.service, .name = request.action, .method = "POST", .body = live::formBody(request),
+                 .contentType = "application/x-www-form-urlencoded; charset=utf-8"}, stop);
 }
 
 Result<QByteArray> AwsClient::call(const QString &service, const QString &target, const QByteArray &json, const std::stop_token &stop) const
 {
-    return bodyOf({.service = service, .name = target.section(u'.', -1), .method = "POST", .body = json,
-                   .contentType = "application/x-amz-json-1.1", .target = target.toLatin1()}, stop);
+    return call({.service = service, .name = target.section(u'.', -1), .method = "POST", .body = json,
+                 .contentType = "application/x-amz-json-1.1", .target = target.toLatin1()}, stop);
 }
 
 Result<QByteArray> AwsClient::get(const QString &service, const QString &path, const std::stop_token &stop) const
 {
-    return bodyOf({.service = service, .name = path.section(u'?', 0, 0), .path = path}, stop);
+    return call({.service = service, .name = path.section(u'?', 0, 0), .path = path}, stop);
 }
 
 template<class T>
@@ -256,6 +140,24 @@ Result<QList<live::Resource>> AwsClient::volumesNamed(const QString &name, const
 Result<QList<live::Resource>> AwsClient::snapshotsNamed(const QString &name, const std::stop_token &stop) const
 {
     return pages<live::Resource>({u"ec2"_s, u"DescribeSnapshots"_s, tagged(name) << std::pair(u"Owner.1"_s, u"self"_s)}, live::readSnapshots, stop);
+}
+
+Result<QList<live::Resource>> AwsClient::fileSystems() const
+{
+    QList<live::Resource> all;
+    QString marker;
+    for (int page = 0; page < mostPages; ++page) {
+        const QString more = marker.isEmpty() ? QString() : u"?Marker="_s + QString::fromLatin1(QUrl::toPercentEncoding(marker));
+        const Result<QByteArray> body = get(u"efs"_s, u"2015-02-01/file-systems"_s + more);
+        const auto answer = body ? live::readFileSystems(*body) : std::unexpected(body.error());
+        if (!answer)
+            return std::unexpected(answer.error());
+        all += answer->items;
+        if (answer->next.isEmpty() || answer->next == marker)
+            return all;
+        marker = answer->next;
+    }
+    return failure(u"aws.answer"_s, tr("the list of file systems has too many pages"));
 }
 
 Result<void> AwsClient::deregisterImage(const QString &id, const std::stop_token &stop) const

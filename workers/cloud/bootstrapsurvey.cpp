@@ -14,12 +14,6 @@ using namespace Qt::StringLiterals;
 namespace csis::cloud {
 namespace {
 
-Result<QString> vpcOfSubnet(const AwsClient &client, const QString &subnet)
-{
-    return describe(client, u"DescribeSubnets"_s, "subnetSet"_L1, {{u"SubnetId.1"_s, subnet}})
-        .transform([](const QList<live::Element> &found) { return found.value(0)["vpcId"_L1].text; });
-}
-
 Result<void> dropExistingBuckets(const AwsClient &client, aws::BootstrapInputs &needs)
 {
     for (const QString &bucket : std::exchange(needs.stateBuckets, {})) {
@@ -52,30 +46,30 @@ Result<void> dropExistingRoutes(const AwsClient &client, aws::BootstrapInputs &n
 {
     if (needs.interfaceEndpoints.isEmpty())
         return {};
-    const Result<QString> vpc = vpcOfSubnet(client, needs.subnet);
-    if (!vpc)
-        return std::unexpected(vpc.error());
-    const QueryParameters inVpc = ec2Filters({{u"vpc-id"_s, *vpc}});
-    const auto tables = describe(client, u"DescribeRouteTables"_s, "routeTableSet"_L1, inVpc);
-    const auto endpoints = describe(client, u"DescribeVpcEndpoints"_s, "vpcEndpointSet"_L1, inVpc);
-    if (!tables || !endpoints)
-        return std::unexpected(tables ? endpoints.error() : tables.error());
-    const SubnetRoutes routes = routesOf(*tables, needs.subnet);
-    if (routes.egress == Egress::Nat) {
+    const Result<SubnetNetwork> network = networkOfSubnet(client, needs.subnet);
+    if (!network)
+        return std::unexpected(network.error());
+    if (network->routes.egress == Egress::Nat) {
         needs.interfaceEndpoints.clear();
         return {};
     }
-    needs.s3RouteTables = {routes.table};
-    for (const live::Element &endpoint : *endpoints) {
-        const QString state = endpoint["state"_L1].text.toLower();
-        if (state != "available"_L1 && state != "pending"_L1)
-            continue;
-        const QString service = endpoint["serviceName"_L1].text.section(u'.', -1);
-        needs.interfaceEndpoints.removeAll(service);
-        if (service == "s3"_L1 && std::ranges::contains(endpoint["routeTableIdSet"_L1].children, routes.table,
-                                                        &live::Element::text))
+    needs.s3RouteTables = {network->routes.table};
+    QStringList reused;
+    for (const VpcEndpoint &endpoint : network->endpoints) {
+        const bool servesS3 =
+            endpoint.service == "s3"_L1 && endpoint.routeTables.contains(network->routes.table);
+        if (servesS3)
             needs.s3RouteTables.clear();
+        if ((needs.interfaceEndpoints.removeAll(endpoint.service) > 0 || servesS3) &&
+            endpoint.name != needs.name + u'-' + endpoint.service)
+            reused.append(
+                u"%1 (%2)"_s.arg(endpoint.id, endpoint.name.isEmpty() ? endpoint.service : endpoint.name));
     }
+    if (!reused.isEmpty())
+        needs.notes.append(
+            tr("This project uses endpoints that it did not create: %1. If their owner removes them, "
+               "run bootstrap again.")
+                .arg(reused.join(u", "_s)));
     needs.notes.append(tr("Instances in %1 have no internet access. Amazon Linux installs packages through "
                           "the S3 endpoint; other distributions need a NAT gateway.")
                            .arg(needs.subnet));
@@ -85,7 +79,73 @@ Result<void> dropExistingRoutes(const AwsClient &client, aws::BootstrapInputs &n
     return {};
 }
 
+// Fails if an instance or a security group still relies on the roles or the client group.
+Result<void> checkUnused(const AwsClient &client, const aws::BootstrapInputs &managed,
+                         aws::BootstrapInputs &kept)
+{
+    const Result<QString> vpc = vpcOfSubnet(client, managed.subnet);
+    const Result<QString> group = managed.clientGroup ? findClientGroup(client, managed) : QString();
+    const auto reservations = describe(client, u"DescribeInstances"_s, "reservationSet"_L1, {});
+    const auto groups = describe(client, u"DescribeSecurityGroups"_s, "securityGroupInfo"_L1, {});
+    if (!vpc || !group)
+        return std::unexpected(vpc ? group.error() : vpc.error());
+    if (!reservations || !groups)
+        return std::unexpected(groups ? reservations.error() : groups.error());
+    const auto hasGroup = [&](const live::Element &list) {
+        return !group->isEmpty() && std::ranges::any_of(list.children, [&](const live::Element &one) {
+            return one["groupId"_L1].text == *group;
+        });
+    };
+    QStringList users;
+    QStringList neighbors;
+    for (const live::Element &reservation : *reservations) {
+        for (const live::Element &instance : reservation["instancesSet"_L1].children) {
+            const QString profile = instance["iamInstanceProfile"_L1]["arn"_L1].text.section(u'/', -1);
+            if (instance["instanceState"_L1]["name"_L1].text == "terminated"_L1)
+                continue;
+            if (managed.instanceProfiles.contains(profile) || hasGroup(instance["groupSet"_L1]))
+                users.append(instance["instanceId"_L1].text);
+            else if (instance["vpcId"_L1].text == *vpc)
+                neighbors.append(instance["instanceId"_L1].text);
+        }
+    }
+    for (const live::Element &other : *groups) {
+        if (std::ranges::any_of(other["ipPermissions"_L1].children,
+                                [&](const live::Element &rule) { return hasGroup(rule["groups"_L1]); }))
+            users.append(other["groupId"_L1].text);
+    }
+    if (!users.isEmpty())
+        return failure(
+            u"bootstrap.in-use"_s,
+            tr("The instance profile or the security group is still used by %1. Remove the project's "
+               "instances and file systems first.")
+                .arg(users.join(u", "_s)));
+    if (!neighbors.isEmpty() && !(managed.interfaceEndpoints + managed.s3RouteTables).isEmpty())
+        kept.notes.append(
+            tr("Other instances in %1 may rely on the endpoints for SSM and S3: %2. If they belong to "
+               "another project, run its bootstrap afterward.")
+                .arg(*vpc, neighbors.join(u", "_s)));
+    return {};
+}
+
 } // namespace
+
+Result<aws::BootstrapInputs> findKept(const AwsClient &client, const aws::BootstrapInputs &managed)
+{
+    aws::BootstrapInputs kept{.name = managed.name, .account = managed.account, .subnet = managed.subnet};
+    for (const QString &bucket : managed.stateBuckets) {
+        const auto listing =
+            client
+                .get(u"s3"_s,
+                     QString::fromLatin1(QUrl::toPercentEncoding(bucket)) + u"?max-keys=1&versions="_s)
+                .and_then([](const QByteArray &body) { return live::parse(body, "ListVersionsResult"_L1); });
+        if (!listing && listing.error().code != "NoSuchBucket"_L1)
+            return std::unexpected(listing.error());
+        if (listing && !((*listing)["Version"_L1].isMissing() && (*listing)["DeleteMarker"_L1].isMissing()))
+            kept.stateBuckets.append(bucket);
+    }
+    return checkUnused(client, managed, kept).transform([&] { return kept; });
+}
 
 Result<QString> findClientGroup(const AwsClient &client, const aws::BootstrapInputs &inputs)
 {

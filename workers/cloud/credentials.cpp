@@ -6,6 +6,7 @@
 #include "core/secrets/markers.h"
 #include "workers/cloud/awscli.h"
 #include "workers/cloud/say.h"
+#include "workers/cloud/toolsignin.h"
 #include "workers/process/command.h"
 
 #include <QDateTime>
@@ -74,13 +75,32 @@ bool usesAmbientRole(const live::AwsSettings &settings, const QString &profile)
         && settings.value(profile, u"source_profile"_s).isEmpty();
 }
 
+QProcessEnvironment withSettings(const live::AwsSettings &settings, const QString &profile, QProcessEnvironment environment)
+{
+    for (const QString &key : {u"endpoint_url"_s, u"ignore_configured_endpoint_urls"_s, u"use_fips_endpoint"_s, u"ca_bundle"_s, u"max_attempts"_s}) {
+        const QString variable = u"AWS_"_s + key.toUpper();
+        if (const QString value = settings.value(profile, key); !value.isEmpty() && environment.value(variable).isEmpty())
+            environment.insert(variable, value);
+    }
+    return environment;
+}
+
+QString selectedProfile(const QProcessEnvironment &environment)
+{
+    for (const QString &variable : {u"AWS_PROFILE"_s, u"AWS_DEFAULT_PROFILE"_s}) {
+        if (!environment.value(variable).isEmpty())
+            return environment.value(variable);
+    }
+    return u"default"_s;
+}
+
 /// Follows a profile to its keys.
 class Path
 {
 public:
-    Path(live::AwsSettings settings, AwsHome home, QString region, const QProcessEnvironment &environment, const Patience &patience,
+    Path(live::AwsSettings settings, AwsHome home, QString region, const QProcessEnvironment &environment, const RetryPolicy &retries,
          const std::stop_token &stop)
-        : m_settings(std::move(settings)), m_home(std::move(home)), m_region(std::move(region)), m_environment(environment), m_patience(patience),
+        : m_settings(std::move(settings)), m_home(std::move(home)), m_region(std::move(region)), m_environment(environment), m_retries(retries),
           m_stop(stop)
     {
     }
@@ -121,7 +141,7 @@ private:
 
     Result<live::AwsKeys> roleKeys(const live::SignIn &way, const live::AwsKeys &own) const
     {
-        const AwsClient client(own, m_region, m_environment, m_settings.value(way.profile, u"endpoint_url"_s), m_patience);
+        const AwsClient client({own, withSettings(m_settings, way.profile, m_environment)}, m_region, m_retries);
         Result<live::AwsKeys> opened = client.assumeRole(way, m_stop);
         if (!opened)
             return failure(opened.error().id, tr("profile '%1' cannot assume its role: %2").arg(way.profile, opened.error().message));
@@ -147,9 +167,8 @@ private:
             return refuse(printed.error().message);
         if (printed->exitCode != 0)
             return refuse(tr("it ended with %1").arg(printed->exitCode));
-        const QJsonObject object = QJsonDocument::fromJson(printed->out).object();
-        live::AwsKeys keys{object["AccessKeyId"_L1].toString(), object["SecretAccessKey"_L1].toString(), object["SessionToken"_L1].toString()};
-        if (object["Version"_L1].toInt() != 1 || keys.isEmpty())
+        live::AwsKeys keys = live::readProcessKeys(printed->out);
+        if (keys.isEmpty())
             return refuse(tr("it printed none"));
         return keys;
     }
@@ -170,23 +189,20 @@ private:
             return failure(u"aws.sign-in"_s, tr("the SSO token of profile '%1' must be refreshed, which requires the AWS CLI 2.9 or later").arg(way.profile));
         if (expired)
             return renew(tr("has ended"));
-        QString address = m_environment.value(u"AWS_ENDPOINT_URL_SSO"_s);
-        if (address.isEmpty())
-            address = live::serviceEndpoint(u"portal.sso"_s, way.ssoRegion);
-        HttpRequest request;
-        request.url = address + u"/federation/credentials?role_name=%1&account_id=%2"_s.arg(
-                                    QString::fromLatin1(QUrl::toPercentEncoding(way.ssoRole)),
-                                    QString::fromLatin1(QUrl::toPercentEncoding(way.ssoAccount)));
-        request.headers = {"x-amz-sso_bearer_token: " + session.token.toUtf8()};
-        request.connectMs = m_patience.connectMs;
-        request.timeoutMs = m_patience.timeoutMs;
-        const Result<HttpAnswer> answer = send(request, m_environment, m_stop);
+        QProcessEnvironment settings = withSettings(m_settings, way.profile, m_environment);
+        settings.remove(u"AWS_ENDPOINT_URL"_s); // an emulator must not get the token
+        const QString path = u"federation/credentials?role_name=%1&account_id=%2"_s.arg(QString::fromLatin1(QUrl::toPercentEncoding(way.ssoRole)),
+                                                                                       QString::fromLatin1(QUrl::toPercentEncoding(way.ssoAccount)));
+        const Result<net::Response> answer =
+            AwsConnection({{}, settings}, way.ssoRegion, m_retries)
+                .send({.service = u"sso"_s, .name = u"GetRoleCredentials"_s, .path = path, .headers = {"x-amz-sso_bearer_token: " + session.token.toUtf8()}}, m_stop);
         if (!answer)
             return std::unexpected(answer.error());
         if (answer->status == 401)
             return renew(tr("has ended"));
         const QJsonObject role = QJsonDocument::fromJson(answer->body).object()["roleCredentials"_L1].toObject();
-        live::AwsKeys keys{role["accessKeyId"_L1].toString(), role["secretAccessKey"_L1].toString(), role["sessionToken"_L1].toString()};
+        live::AwsKeys keys{role["accessKeyId"_L1].toString(), role["secretAccessKey"_L1].toString(), role["sessionToken"_L1].toString(),
+                           role["expiration"_L1].toInteger() / 1000};
         if (answer->status != 200 || keys.isEmpty())
             return failure(u"aws.session"_s, tr("the session of profile '%1' gives no keys for role %2 of account %3 (status %4)")
                                                  .arg(way.profile, way.ssoRole, way.ssoAccount)
@@ -198,7 +214,7 @@ private:
     AwsHome m_home;
     QString m_region;
     const QProcessEnvironment &m_environment;
-    const Patience &m_patience;
+    const RetryPolicy &m_retries;
     const std::stop_token &m_stop;
 };
 
@@ -248,25 +264,32 @@ QString profileOf(const model::AwsRuntime &runtime, const QProcessEnvironment &e
         return runtime.credentials.profileName;
     if (!runtime.credentials.accessKeyId.isEmpty() || !environmentKeys(environment).isEmpty())
         return {};
-    const QString named = environment.value(u"AWS_PROFILE"_s);
-    return named.isEmpty() ? u"default"_s : named;
+    return selectedProfile(environment);
 }
 
-Result<Access> accessOf(const model::AwsRuntime &runtime, const QProcessEnvironment &environment, const Patience &patience,
+QProcessEnvironment withProfileSettings(const model::AwsRuntime &runtime, QProcessEnvironment environment)
+{
+    const QString &declared = runtime.credentials.profileName;
+    const QString profile = declared.isEmpty() ? selectedProfile(environmentFor(runtime, environment)) : declared;
+    const live::AwsSettings settings = readSettings(awsHome(environment)).value_or(UserSettings()).settings;
+    return withSettings(settings, profile, std::move(environment));
+}
+
+Result<Access> accessOf(const model::AwsRuntime &runtime, const QProcessEnvironment &environment, const RetryPolicy &retries,
                         const std::stop_token &stop)
 {
     if (const Result<void> opened = isOpened(runtime); !opened)
         return std::unexpected(opened.error());
     if (runtime.credentials.profileName.isEmpty() && !runtime.credentials.accessKeyId.isEmpty())
-        return Access{{runtime.credentials.accessKeyId, runtime.credentials.secretAccessKey, runtime.credentials.sessionToken}, {}};
+        return Access{{runtime.credentials.accessKeyId, runtime.credentials.secretAccessKey, runtime.credentials.sessionToken}, withProfileSettings(runtime, environment)};
     const QString profile = profileOf(runtime, environment);
     if (profile.isEmpty())
-        return Access{environmentKeys(environment), {}};
+        return Access{environmentKeys(environment), withProfileSettings(runtime, environment)};
     const AwsHome home = awsHome(environment);
     const Result<UserSettings> user = readSettings(home);
     if (!user)
         return std::unexpected(user.error());
-    const Path path(user->settings, home, runtime.region, environment, patience, stop);
+    const Path path(user->settings, home, runtime.region, environment, retries, stop);
     const QString &declared = runtime.credentials.profileName;
     const bool webIdentity = declared.isEmpty() && !environment.value(u"AWS_WEB_IDENTITY_TOKEN_FILE"_s).isEmpty();
     Result<live::AwsKeys> keys = webIdentity ? failure(u"aws.sign-in"_s, tr("signing in with a web identity requires the AWS CLI 2.9 or later")) : path.keys(profile);
@@ -277,7 +300,10 @@ Result<Access> accessOf(const model::AwsRuntime &runtime, const QProcessEnvironm
         keys.error().message += tr("; container and instance roles require the AWS CLI 2.9 or later");
     if (!keys)
         return std::unexpected(keys.error());
-    return Access{*keys, user->settings.value(profile, u"endpoint_url"_s), user->settings.value(profile, u"use_fips_endpoint"_s).toLower() == "true"_L1};
+    const auto renew = [runtime, environment, retries](const std::stop_token &token) {
+        return accessOf(runtime, environment, retries, token).transform([](const Access &access) { return access.keys; });
+    };
+    return Access{*keys, withSettings(user->settings, profile, environment), renew};
 }
 
 live::SessionState sessionOf(const QString &profile, const QProcessEnvironment &environment, qint64 now)

@@ -30,17 +30,13 @@ Result<UserSettings> readSettings(const AwsHome &home);
 /// keys that count, "default" when nothing is named.
 QString profileOf(const model::AwsRuntime &runtime, const QProcessEnvironment &environment);
 
-/// Keys to ask with, and the address that the profile names for every service.
-struct Access {
-    live::AwsKeys keys;
-    QString endpoint;
-    bool fips = false; ///< the profile's use_fips_endpoint
-};
+/// Adds the profile's endpoint, FIPS, CA bundle and retry settings as AWS_* variables, unless those are set.
+QProcessEnvironment withProfileSettings(const model::AwsRuntime &runtime, QProcessEnvironment environment);
 
 /// The keys of a runtime: its own, its profile's, those of the environment. A role is opened, a program asked, the
 /// session of `aws sso login` used. Errors: "aws.profile", "aws.sign-in", "aws.session" (with what to do), "aws.file",
 /// "aws.encrypted" (no identity opens what the tree says), those of AwsClient::ask.
-Result<Access> accessOf(const model::AwsRuntime &runtime, const QProcessEnvironment &environment, const Patience &patience = {},
+Result<Access> accessOf(const model::AwsRuntime &runtime, const QProcessEnvironment &environment, const RetryPolicy &retries = {},
                         const std::stop_token &stop = {});
 
 /// That the tree's own text decides who signs in and is encrypted still: nobody can be asked with it, and nothing be kept

@@ -99,4 +99,37 @@ SubnetRoutes routesOf(const QList<live::Element> &tables, const QString &subnet)
     return routes;
 }
 
+Result<QString> vpcOfSubnet(const AwsClient &client, const QString &subnet)
+{
+    return describe(client, u"DescribeSubnets"_s, "subnetSet"_L1, {{u"SubnetId.1"_s, subnet}})
+        .transform([](const QList<live::Element> &found) { return found.value(0)["vpcId"_L1].text; });
+}
+
+Result<SubnetNetwork> networkOfSubnet(const AwsClient &client, const QString &subnet)
+{
+    const Result<QString> vpc = vpcOfSubnet(client, subnet);
+    if (!vpc)
+        return std::unexpected(vpc.error());
+    const QueryParameters inVpc = ec2Filters({{u"vpc-id"_s, *vpc}});
+    const auto tables = describe(client, u"DescribeRouteTables"_s, "routeTableSet"_L1, inVpc);
+    const auto endpoints = describe(client, u"DescribeVpcEndpoints"_s, "vpcEndpointSet"_L1, inVpc);
+    if (!tables || !endpoints)
+        return std::unexpected(tables ? endpoints.error() : tables.error());
+    SubnetNetwork network{*vpc, routesOf(*tables, subnet), {}};
+    for (const live::Element &item : *endpoints) {
+        const QString state = item["state"_L1].text.toLower();
+        if (state != "available"_L1 && state != "pending"_L1)
+            continue;
+        VpcEndpoint endpoint{item["vpcEndpointId"_L1].text,
+                             item["tagSet"_L1].tags().value(u"Name"_s),
+                             item["serviceName"_L1].text.section(u'.', -1),
+                             item["privateDnsEnabled"_L1].text.toLower() == "true"_L1,
+                             {}};
+        for (const live::Element &table : item["routeTableIdSet"_L1].children)
+            endpoint.routeTables.append(table.text);
+        network.endpoints.append(endpoint);
+    }
+    return network;
+}
+
 } // namespace csis::cloud

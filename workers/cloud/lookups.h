@@ -39,4 +39,23 @@ struct SubnetRoutes
 /// Selects the subnet's route table, or the main one, from the VPC's DescribeRouteTables entries.
 SubnetRoutes routesOf(const QList<live::Element> &tables, const QString &subnet);
 
+struct VpcEndpoint
+{
+    QString id;
+    QString name;
+    QString service; ///< "ssm", "s3"
+    bool hasPrivateDns = false;
+    QStringList routeTables;
+};
+
+struct SubnetNetwork
+{
+    QString vpc;
+    SubnetRoutes routes;
+    QList<VpcEndpoint> endpoints; ///< of the whole VPC; available or pending
+};
+
+Result<QString> vpcOfSubnet(const AwsClient &client, const QString &subnet);
+Result<SubnetNetwork> networkOfSubnet(const AwsClient &client, const QString &subnet);
+
 } // namespace csis::cloud

@@ -70,7 +70,7 @@ Result<live::Invocation> runOnMachine(const AwsClient &client, const QString &ma
                 return answer;
         }
         if (!waitFor(pause, stop))
-            return failure(u"cloud.cancelled"_s, tr("cancelled"));
+            return failure(u"http.cancelled"_s, tr("cancelled"));
         pause = std::min(pause * 2, longestPause);
     }
     return failure(u"machine.timeout"_s, tr("the command on %1 did not end within %2 s").arg(machine).arg(seconds));

@@ -15,7 +15,10 @@ using namespace std::chrono_literals;
 namespace csis::cloud {
 namespace {
 
-constexpr auto pollInterval = 5s;
+std::chrono::milliseconds pollPause(const AwsClient &client)
+{
+    return std::min<std::chrono::milliseconds>(5s, client.connection().retries().longestPause);
+}
 
 Result<live::Element> askEc2(const AwsClient &client, const QString &action,
                              const QList<std::pair<QString, QString>> &parameters)
@@ -32,16 +35,38 @@ bool isNotFound(const Error &error)
 
 Result<live::Element> askS3(const AwsClient &client, const live::AwsCall &call)
 {
-    const Result<HttpAnswer> answer = client.call(call);
-    if (!answer)
-        return std::unexpected(answer.error());
-    if (answer->status == 200)
-        return live::parse(answer->body, {});
-    const live::AwsFault fault = live::readFault(answer->body);
-    return failure(
-        u"aws.fault"_s,
-        u"%1: %2 %3: %4"_s.arg(call.name, QString::number(answer->status), fault.code, fault.message),
-        fault.code);
+    return client.call(call).and_then([](const QByteArray &body) { return live::parse(body, {}); });
+}
+
+// What is awaited goes on in AWS, so an outage on the way there is no reason to give it up.
+Result<live::Element> pollEc2(const AwsClient &client, const QString &action,
+                              const QList<std::pair<QString, QString>> &parameters, const Progress &progress)
+{
+    const QDeadlineTimer deadline(15min);
+    for (bool isFirst = true;; isFirst = false) {
+        Result<live::Element> answer = askEc2(client, action, parameters);
+        if (answer || !isTransient(answer.error()) || deadline.hasExpired())
+            return answer;
+        if (isFirst)
+            progress(tr("Trying again for up to 15 minutes: %1").arg(answer.error().message));
+        waitFor(pollPause(client), {});
+    }
+}
+
+// S3 reports an error for each key that it did not delete, and expects the transient ones to be retried.
+Result<qsizetype> countRetryable(const live::Element &result, const QString &bucket, bool mayRetry)
+{
+    qsizetype count = 0;
+    for (const live::Element &error : result.children) {
+        if (error.name != "Error"_L1)
+            continue;
+        if (!mayRetry || !isTransient({{}, {}, error["Code"_L1].text}))
+            return failure(u"bucket.not-empty"_s,
+                           tr("Cannot delete %1 from bucket %2: %3")
+                               .arg(error["Key"_L1].text, bucket, error["Message"_L1].text));
+        ++count;
+    }
+    return count;
 }
 
 // White space is written as character references, because an XML parser would normalize it.
@@ -120,9 +145,9 @@ Result<QString> startSnapshot(const AwsClient &client, const QString &volume, co
 Result<void> awaitSnapshot(const AwsClient &client, const QString &snapshot, const Progress &progress)
 {
     const QDeadlineTimer becomesVisible(1min);
-    for (QString shown;; waitFor(pollInterval, {})) {
+    for (QString shown;; waitFor(pollPause(client), {})) {
         const Result<live::Element> answer =
-            askEc2(client, u"DescribeSnapshots"_s, {{u"SnapshotId.1"_s, snapshot}});
+            pollEc2(client, u"DescribeSnapshots"_s, {{u"SnapshotId.1"_s, snapshot}}, progress);
         if (!answer && isNotFound(answer.error()) && !becomesVisible.hasExpired())
             continue;
         if (!answer)
@@ -153,7 +178,7 @@ Result<void> stopInstance(const AwsClient &client, const QString &instance, cons
     const QList<std::pair<QString, QString>> which{{u"InstanceId.1"_s, instance}};
     bool requested = false;
     for (const QDeadlineTimer deadline(15min); !deadline.hasExpired();) {
-        const Result<live::Element> answer = askEc2(client, u"DescribeInstances"_s, which);
+        const Result<live::Element> answer = pollEc2(client, u"DescribeInstances"_s, which, progress);
         if (!answer)
             return std::unexpected(answer.error());
         const QString state = (*answer)["reservationSet"_L1]["item"_L1]["instancesSet"_L1]["item"_L1]
@@ -167,7 +192,7 @@ Result<void> stopInstance(const AwsClient &client, const QString &instance, cons
             continue;
         }
         progress(tr("Instance %1 is %2").arg(instance, state));
-        waitFor(pollInterval, {});
+        waitFor(pollPause(client), {});
     }
     return failure(
         u"instance.timeout"_s,
@@ -180,7 +205,9 @@ Result<void> emptyBucket(const AwsClient &client, const QString &bucket, const Q
 {
     const QByteArray expectedOwner = "x-amz-expected-bucket-owner: " + QUrl::toPercentEncoding(owner);
     const QString path = QString::fromLatin1(QUrl::toPercentEncoding(bucket));
+    const RetryPolicy &retries = client.connection().retries();
     QByteArrayList previous;
+    int fruitlessRounds = 0;
     // Each round deletes the first page, so no marker has to survive an interruption.
     for (qsizetype deleted = 0;;) {
         const auto listing = askS3(client, {.service = u"s3"_s,
@@ -206,13 +233,17 @@ Result<void> emptyBucket(const AwsClient &client, const QString &bucket, const Q
                                            .body = body,
                                            .contentType = "application/xml",
                                            .headers = {expectedOwner, checksum}});
-        if (!result)
-            return std::unexpected(result.error());
-        if (const live::Element &error = (*result)["Error"_L1]; !error.isMissing())
-            return failure(u"bucket.not-empty"_s,
-                           tr("Cannot delete %1 from bucket %2: %3")
-                               .arg(error["Key"_L1].text, bucket, error["Message"_L1].text));
-        deleted += objects.size();
+        const Result<qsizetype> failed = result.and_then([&](const live::Element &answer) {
+            return countRetryable(answer, bucket, fruitlessRounds + 1 < retries.throttledAttempts);
+        });
+        if (!failed)
+            return std::unexpected(failed.error());
+        fruitlessRounds = *failed < objects.size() ? 0 : fruitlessRounds + 1;
+        if (*failed > 0) {
+            previous.clear();
+            waitFor(std::min(retries.pause * (1 << std::min(fruitlessRounds, 10)), retries.longestPause), {});
+        }
+        deleted += objects.size() - *failed;
         progress(tr("Objects deleted from %1: %2").arg(bucket, QString::number(deleted)));
     }
 }

@@ -38,10 +38,13 @@ QString Command::line() const
 Result<QString> resolveProgram(const QString &program, const QProcessEnvironment &environment)
 {
     const auto usable = [](const QFileInfo &info) { return info.isFile() && info.isExecutable(); };
+    const QString hint = environment.contains(u"CSIS_STUDIO_INSIDE"_s)
+        ? u". "_s + tr("This program runs in a private Debian 13, which sees only part of your computer; see docs/dev/environment.md")
+        : QString();
     if (QDir::isAbsolutePath(program)) {
         const QFileInfo info(program);
         if (!info.exists())
-            return failure(u"process.not-found"_s, tr("%1 does not exist").arg(program));
+            return failure(u"process.not-found"_s, tr("%1 does not exist").arg(program) + hint);
         if (!usable(info))
             return failure(u"process.not-executable"_s, tr("%1 is not an executable file").arg(program));
         return program;
@@ -56,7 +59,7 @@ Result<QString> resolveProgram(const QString &program, const QProcessEnvironment
         if (usable(QFileInfo(candidate)))
             return candidate;
     }
-    return failure(u"process.not-found"_s, tr("'%1' is not on PATH (%2)").arg(program, path));
+    return failure(u"process.not-found"_s, tr("'%1' is not on PATH (%2)").arg(program, path) + hint);
 }
 
 void prependPath(QProcessEnvironment &environment, const QString &folder)

@@ -49,18 +49,4 @@ Result<QString> verifyAccount(const LoadedTree &tree, const model::AwsRuntime &r
     return account;
 }
 
-QProcessEnvironment withDeclaredKeys(QProcessEnvironment environment, const model::AwsRuntime &runtime)
-{
-    const model::AwsCredentials &keys = runtime.credentials;
-    if (!keys.profileName.isEmpty() || keys.accessKeyId.isEmpty())
-        return environment;
-    environment.remove(u"AWS_PROFILE"_s);
-    environment.remove(u"AWS_SESSION_TOKEN"_s);
-    environment.insert(u"AWS_ACCESS_KEY_ID"_s, keys.accessKeyId);
-    environment.insert(u"AWS_SECRET_ACCESS_KEY"_s, keys.secretAccessKey);
-    if (!keys.sessionToken.isEmpty())
-        environment.insert(u"AWS_SESSION_TOKEN"_s, keys.sessionToken);
-    return environment;
-}
-
 } // namespace csis::runs

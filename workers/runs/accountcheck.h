@@ -12,8 +12,4 @@ namespace csis::runs {
 Result<QString> verifyAccount(const LoadedTree &tree, const model::AwsRuntime &runtime,
                               const QStringList &roots, const QProcessEnvironment &environment);
 
-/// `environment` with the access keys that a runtime declares, so that OpenTofu signs in as our own checks
-/// do.
-QProcessEnvironment withDeclaredKeys(QProcessEnvironment environment, const model::AwsRuntime &runtime);
-
 } // namespace csis::runs

@@ -15,6 +15,7 @@
 #include "workers/runs/tree.h"
 #include "workers/runs/say.h"
 #include "workers/runs/verification.h"
+#include "workers/tools/variables.h"
 
 #include <QCoreApplication>
 #include <QDir>
@@ -58,11 +59,12 @@ std::optional<QByteArray> fileBytes(const QString &path)
 std::optional<QString> planIsStale()
 {
     constexpr int lockTimeoutSeconds = 0;
-    const QByteArray plan = contentsOf(u"tfplan"_s);
     const QJsonDocument listed = QJsonDocument::fromJson(contentsOf(sideEffectsFile));
+    if (qEnvironmentVariableIsSet(runVariable.data()) || listed["effects"_L1].toArray().isEmpty())
+        return std::nullopt;
+    const QByteArray plan = contentsOf(u"tfplan"_s);
     const Result<gate::PlanState> planned = gate::readPlanState(plan);
-    if (qEnvironmentVariableIsSet(runVariable.data()) || listed["sha256"_L1] != sha256Hex(plan) || listed["effects"_L1].toArray().isEmpty()
-        || (planned && planned->lineage == gate::projectedLineage))
+    if (listed["sha256"_L1] != sha256Hex(plan) || (planned && planned->lineage == gate::projectedLineage))
         return std::nullopt;
     const gate::GateRecord record = gate::recordFrom(QJsonDocument::fromJson(contentsOf(u"tfplan.gate.json"_s)).object());
     const BackendClient backend({record.tool, {}, QDir::currentPath()});
@@ -72,6 +74,8 @@ std::optional<QString> planIsStale()
     if (!now)
         return u"apply-check: "_s + now.error().message;
     // An encrypted plan does not show its serial, but the gate compared the guards with the state.
+    if (!planned && record.guards.isEmpty())
+        return tr("apply-check: the plan is encrypted and `gate_guards` is off, so a script cannot tell whether it is stale. Use `cs-image-system apply`.");
     const gate::Guards guards = gate::readGuards(contentsOf(record.guards)).value_or(gate::Guards());
     if (planned ? planned->lineage == now->lineage && planned->serial == now->serial : guards.revision == now->revision)
         return std::nullopt;
@@ -117,6 +121,11 @@ ApplyCheckAnswer applyCheck(const ApplyCheckRequest &request)
     const gate::ApplyAnswer answer = gate::applyCheck(question, *flag);
     if (!answer.allowed)
         return {false, answer.text};
+    // A runner script hands its caller's variables to OpenTofu.
+    if (const Result<void> usable = tools::checkToolVariables(QProcessEnvironment::systemEnvironment()); !usable)
+        return {false, u"apply-check: "_s + usable.error().message};
+    if (!qEnvironmentVariableIsEmpty("TF_DATA_DIR"))
+        return {false, tr("apply-check: TF_DATA_DIR is set, so root modules would share one backend setting. Run `unset TF_DATA_DIR` and try again.")};
     if (const std::optional<QString> why = planNotJudged())
         return {false, *why};
     if (const std::optional<QString> why = request.isApplied ? std::nullopt : planIsStale())

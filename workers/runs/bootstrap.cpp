@@ -7,16 +7,19 @@
 #include "core/base/text.h"
 #include "core/config/fileeditor.h"
 #include "workers/cloud/accounts.h"
-#include "workers/cloud/awscli.h"
 #include "workers/cloud/bootstrapsurvey.h"
+#include "workers/cloud/obstacles.h"
+#include "workers/cloud/toolsignin.h"
 #include "workers/files/atomic.h"
 #include "workers/files/diskfiles.h"
 #include "workers/files/system.h"
 #include "workers/files/treetemplate.h"
 #include "workers/process/aside.h"
+#include "workers/runs/accountcheck.h"
 #include "workers/runs/runcontext.h"
 #include "workers/runs/say.h"
 #include "workers/tools/providers.h"
+#include "workers/tools/variables.h"
 
 #include <QDir>
 #include <QLockFile>
@@ -57,7 +60,8 @@ public:
     /// Returns the closing message.
     Result<QString> run()
     {
-        const Result<aws::BootstrapInputs> inputs = process::aside([this] { return survey(); });
+        const Result<aws::BootstrapInputs> inputs =
+            process::aside([this] { return m_request.remove ? surveyRemoval() : survey(); });
         if (!inputs)
             return std::unexpected(inputs.error());
         m_session.events.send(events::TargetChecked{
@@ -75,37 +79,126 @@ public:
                 tr("Cannot lock %1. Another bootstrap is running, or the directory is not writable.")
                     .arg(m_folder));
         const Result<bool> changes =
-            inputs->isEmpty() ? false : generate(*inputs).and_then([&] { return runRoot(inputs->account); });
+            (m_request.remove ? m_managed : *inputs).isEmpty()
+                ? false
+                : generate(*inputs).and_then([&] { return runRoot(inputs->account); });
         if (!changes)
             return std::unexpected(changes.error());
+        if (m_request.remove)
+            return finishRemoval(*inputs, *changes);
+        const QString unchecked = inputs->unchecked.isEmpty()
+                                      ? QString()
+                                      : u' ' + tr("Not checked: %1.").arg(inputs->unchecked.join(u"; "_s));
+        const QString nothingMissing = unchecked.isEmpty()
+                                           ? tr("Nothing is missing.")
+                                           : tr("Nothing is missing, as far as it was checked.");
         if (m_request.planOnly)
-            return *changes ? tr("Nothing was applied.") : tr("Nothing is missing.");
-        return declareClientGroup(*inputs).transform([&] {
-            return *changes ? tr("The account is ready. Next: cs-image-system apply")
-                            : tr("Nothing is missing.");
+            return QString((*changes ? tr("Nothing was applied.") : nothingMissing) + unchecked);
+        return declareClientGroup(*inputs).transform([&]() -> QString {
+            if (*changes && unchecked.isEmpty())
+                return tr("The account is ready. Next: cs-image-system apply");
+            return (*changes ? tr("The plan was applied.") : nothingMissing) + unchecked;
         });
     }
 
 private:
+    Result<aws::BootstrapInputs> needs() const
+    {
+        return verifyAccount(m_tree, m_runtime, {}, QProcessEnvironment::systemEnvironment())
+            .transform([this](const QString &account) {
+                aws::BootstrapInputs all = aws::bootstrapNeeds(*m_tree.configuration, m_runtime);
+                all.account = account;
+                return all;
+            });
+    }
+
+    // An unreadable state fails the plan.
+    QByteArray state() const
+    {
+        return files::DiskFiles().read(m_folder + u"/terraform.tfstate"_s).value_or(QByteArray());
+    }
+
     Result<aws::BootstrapInputs> survey() const
     {
-        const auto caller = m_client.callerIdentity();
-        if (!caller)
-            return std::unexpected(caller.error());
-        if (!m_runtime.accountId.isEmpty() && m_runtime.accountId != caller->account)
-            return failure(u"bootstrap.account"_s,
-                           tr("Runtime '%1' declares account %2, but the credentials belong to %3.")
-                               .arg(m_runtime.name, m_runtime.accountId, caller->account));
-        aws::BootstrapInputs needs = aws::bootstrapNeeds(*m_tree.configuration, m_runtime);
-        needs.account = caller->account;
-        if (m_request.noEndpoints)
-            needs.interfaceEndpoints.clear();
-        auto missing = cloud::findMissing(m_client, needs);
-        if (missing) // an unreadable state fails the plan
-            aws::keepManaged(
-                *missing, needs,
-                files::DiskFiles().read(m_folder + u"/terraform.tfstate"_s).value_or(QByteArray()));
-        return missing;
+        Result<aws::BootstrapInputs> all = needs();
+        if (!all)
+            return all;
+        if (m_request.noEndpoints && !std::exchange(all->interfaceEndpoints, {}).isEmpty())
+            all->unchecked.append(tr("whether instances can reach SSM (--no-endpoints)"));
+        const auto obstacles = cloud::networkObstacles(m_client, *all);
+        if (!obstacles)
+            return std::unexpected(obstacles.error());
+        QStringList messages;
+        for (const live::Obstacle &obstacle : *obstacles)
+            messages.append(obstacle.message());
+        if (std::ranges::contains(*obstacles, live::Obstacle::Kind::PrivateDns, &live::Obstacle::kind))
+            messages.append(tr("If your own DNS points to the endpoints, use --no-endpoints."));
+        if (!messages.isEmpty())
+            return failure(u"bootstrap.network"_s, messages.join(u'\n'));
+        return cloud::findMissing(m_client, *all).transform([&](aws::BootstrapInputs missing) {
+            aws::keepManaged(missing, *all, state());
+            reviewRoles(missing, *all);
+            return missing;
+        });
+    }
+
+    void reviewRoles(aws::BootstrapInputs &planned, const aws::BootstrapInputs &all) const
+    {
+        for (const QString &name : all.instanceProfiles.keys()) {
+            if (!planned.instanceProfiles.contains(name))
+                planned.unchecked.append(
+                    tr("whether the existing instance profile %1 allows SSM and the project's buckets")
+                        .arg(name));
+        }
+        const auto broad = cloud::roleObstacles(m_client, all);
+        if (!broad)
+            planned.unchecked.append(tr("whether the instance roles can read all of Parameter Store (%1)")
+                                         .arg(broad.error().message));
+        for (const live::Obstacle &role : broad.value_or(QList<live::Obstacle>())) {
+            const bool isReplaced = planned.instanceProfiles.contains(role.resource) &&
+                                    role.detail.endsWith("/AmazonSSMManagedInstanceCore"_L1);
+            planned.notes.append(
+                isReplaced ? tr("Role %1 can read all of Parameter Store. This plan limits it to /csis/%1/, "
+                                "so move the parameters that its instances need there first.")
+                                 .arg(role.resource)
+                           : role.message());
+        }
+    }
+
+    Result<aws::BootstrapInputs> surveyRemoval()
+    {
+        return needs().and_then([this](const aws::BootstrapInputs &all) -> Result<aws::BootstrapInputs> {
+            m_managed = {.name = all.name, .account = all.account, .subnet = all.subnet};
+            aws::keepManaged(m_managed, all, state());
+            if (m_managed.isEmpty())
+                return m_managed;
+            m_removedGroup =
+                m_managed.clientGroup ? cloud::findClientGroup(m_client, all).value_or(QString()) : QString();
+            return cloud::findKept(m_client, m_managed);
+        });
+    }
+
+    Result<QString> finishRemoval(const aws::BootstrapInputs &kept, bool changes) const
+    {
+        if (m_managed.isEmpty())
+            return tr("Nothing was removed: %1 has no state with resources. Only the checkout that ran "
+                      "bootstrap has one.")
+                .arg(m_folder);
+        if (m_request.planOnly)
+            return tr("Nothing was applied.");
+        QStringList groups = aws::viewOf(m_runtime).additionalGroups;
+        if (changes && groups.removeAll(m_removedGroup) > 0) {
+            if (const Result<void> saved = saveClientGroups(groups); !saved)
+                return failure(saved.error().id,
+                               tr("Remove %1 from addl_security_groups in %2 yourself: %3")
+                                   .arg(m_removedGroup, m_runtime.file, saved.error().message));
+        }
+        if (kept.stateBuckets.isEmpty())
+            return tr("Everything that bootstrap created was removed.");
+        return tr("The state bucket %1 is kept because it is not empty. Everything else was removed. To "
+                  "remove it too, "
+                  "empty it, including old versions, and run this command again.")
+            .arg(kept.stateBuckets.join(u", "_s));
     }
 
     Result<void> generate(const aws::BootstrapInputs &inputs)
@@ -126,7 +219,9 @@ private:
                     m_folder + u'/' + terraform::guardsFile(),
                     gate::encodeGuards(aws::bootstrapGuards(inputs, m_request.allowedChanges)));
             })
-            .and_then([this] {
+            .and_then([this] { return cloud::withCliProfiles(m_environment); })
+            .and_then([this](const QProcessEnvironment &environment) {
+                m_environment = environment;
                 return prepareTools(m_folder + u"/.tools"_s, *m_tree.configuration, false, m_environment);
             });
     }
@@ -136,7 +231,7 @@ private:
     {
         RootSteps steps(u"bootstrap"_s, m_runtime.name);
         for (const terraform::SourcedStep &one :
-             aws::bootstrapSteps(*m_tree.configuration, m_runtime, !m_request.planOnly))
+             aws::bootstrapSteps(*m_tree.configuration, m_runtime, !m_request.planOnly, m_request.remove))
             steps.steps.append(steps.describe(one.step, stepCommand(one.step, m_folder, m_environment)));
         BootstrapRoot root(m_session, steps, [&] {
             return checkUnedited(m_tree, m_request.tree.overlays, m_runtime.name).and_then([&] {
@@ -159,8 +254,7 @@ private:
     // The credentials are read again, as the apply will read them.
     Result<void> checkAccount(const QString &planned) const
     {
-        return cloud::clientOf(m_runtime, QProcessEnvironment::systemEnvironment())
-            .and_then([](const cloud::AwsClient &client) { return client.callerIdentity(); })
+        return cloud::askIdentity(m_runtime, QProcessEnvironment::systemEnvironment())
             .and_then([&](const live::CallerIdentity &caller) -> Result<void> {
                 if (caller.account == planned)
                     return {};
@@ -168,6 +262,24 @@ private:
                                                       "AWS account after the plan. Plan again.")
                                                        .arg(m_runtime.name));
             });
+    }
+
+    Result<void> saveClientGroups(const QStringList &groups) const
+    {
+        const QByteArray before = m_tree.texts.value(m_runtime.file);
+        config::FileEditor file(m_runtime.file, before);
+        const QList<yaml::Node> entries = file.at(u"runtime_builders"_s).items();
+        const auto entry = std::ranges::find(
+            entries, m_runtime.displayName, [](const yaml::Node &node) { return node.find(u"name").text(); });
+        const QString key =
+            u"runtime_builders.%1.networking.addl_security_groups"_s.arg(entry - entries.begin());
+        groups.isEmpty() ? file.remove(key) : file.setList(key, groups);
+        return file.result()
+            .and_then([&](const QByteArray &bytes) {
+                return files::saveDocument(QDir(m_request.tree.root).filePath(m_runtime.file), bytes,
+                                           sha256Hex(before));
+            })
+            .transform([](const QString &) {});
     }
 
     Result<void> declareClientGroup(const aws::BootstrapInputs &inputs) const
@@ -180,17 +292,7 @@ private:
         if (group->isEmpty())
             return failure(u"bootstrap.group"_s,
                            tr("The new security group is not visible yet. Run bootstrap again."));
-        const QByteArray before = m_tree.texts.value(m_runtime.file);
-        config::FileEditor file(m_runtime.file, before);
-        const QList<yaml::Node> entries = file.at(u"runtime_builders"_s).items();
-        const auto entry = std::ranges::find(
-            entries, m_runtime.displayName, [](const yaml::Node &node) { return node.find(u"name").text(); });
-        file.setList(u"runtime_builders.%1.networking.addl_security_groups"_s.arg(entry - entries.begin()),
-                     {*group});
-        const auto saved = file.result().and_then([&](const QByteArray &bytes) {
-            return files::saveDocument(QDir(m_request.tree.root).filePath(m_runtime.file), bytes,
-                                       sha256Hex(before));
-        });
+        const Result<void> saved = saveClientGroups({*group});
         if (!saved)
             return failure(saved.error().id, tr("Add %1 to addl_security_groups in %2 yourself: %3")
                                                  .arg(*group, m_runtime.file, saved.error().message));
@@ -205,6 +307,8 @@ private:
     cloud::AwsClient m_client;
     QString m_folder;
     QProcessEnvironment m_environment;
+    aws::BootstrapInputs m_managed; ///< what a removal starts from
+    QString m_removedGroup;
 };
 
 } // namespace
@@ -214,6 +318,9 @@ CommandAnswer bootstrapAccount(const BootstrapRequest &request, RunSession &sess
     if (request.tree.target == Target::Sandbox)
         return refusal(
             tr("bootstrap: the sandbox already provides what the project needs; use --target cloud"));
+    if (const Result<void> usable = tools::checkToolVariables(QProcessEnvironment::systemEnvironment());
+        !usable)
+        return refusal(u"bootstrap: "_s + usable.error().message);
     const Clock::Instant now = files::SystemClock().now();
     const Result<LoadedTree> tree = loadTree(request.tree, now);
     if (const auto failed = loadFailure(tree))

@@ -15,6 +15,7 @@ struct BootstrapRequest
     bool planOnly = false;
     bool ask = true;
     bool noEndpoints = false;
+    bool remove = false; ///< destroy what earlier runs created
     QList<gate::GuardSanction> allowedChanges;
 };
 

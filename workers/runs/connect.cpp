@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/runs/connect.h"
 
-#include "workers/cloud/awscli.h"
+#include "workers/cloud/toolsignin.h"
 #include "workers/files/system.h"
 #include "workers/process/foreground.h"
 #include "workers/runs/say.h"

@@ -24,6 +24,7 @@
 #include "workers/runs/verification.h"
 #include "workers/tools/installer.h"
 #include "workers/tools/providers.h"
+#include "workers/tools/variables.h"
 
 #include <QCoreApplication>
 #include <QDir>
@@ -113,6 +114,8 @@ bool Engine::sequence()
 
 bool Engine::connectTarget()
 {
+    if (const Result<void> usable = tools::checkToolVariables(QProcessEnvironment::systemEnvironment()); !usable && m_run.plans())
+        return m_run.report(usable.error().message);
     if (!m_run.request.noTool) {
         if (const auto installed = tools::installOpenTofuIfNeeded(*m_run.tree.configuration); !installed)
             return fail(installed.error().message);
@@ -167,6 +170,8 @@ bool Engine::validate()
         if (diagnostic.severity == Severity::Error) {
             m_run.summary.validationErrors.append(diagnostic.message);
             m_run.console.say(u"validation: "_s + formatDiagnostic(diagnostic));
+        } else if (diagnostic.id == "modules.outdated"_L1) {
+            m_run.note(diagnostic.message);
         }
     }
     const qsizetype errors = errorCount(found);

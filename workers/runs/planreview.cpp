@@ -4,6 +4,7 @@
 
 #include "core/aws/addresses.h"
 #include "core/aws/policytag.h"
+#include "core/base/text.h"
 #include "core/lifecycle/sharedrecords.h"
 #include "core/meta/resources.h"
 #include "workers/process/aside.h"
@@ -118,6 +119,46 @@ QList<gate::Block> policyTagBlocks(const RunContext &context, const lifecycle::R
             module, gate::overwriteRule));
     }
     return blocks;
+}
+
+gate::PlanTerms policyChanges(const RunContext &context, const lifecycle::Root &root)
+{
+    const meta::Resources resources(context.tree.meta);
+    gate::PlanTerms terms;
+    const auto compare = [&](const auto &item, bool finalSnapshot) {
+        if (item.type != root.name)
+            return;
+        const meta::ResourceRecord record = resources.find(item.kind, item.name);
+        const QString declared =
+            aws::policyTagValue(item.protect, item.onRemove == "retain"_L1, finalSnapshot);
+        if (!record.root.isEmpty() &&
+            declared != aws::policyTagValue(record.protect, record.retain, record.finalSnapshot))
+            terms.insert(u"policy of "_s + aws::moduleAddress(item.ref()),
+                         {{u"update"_s}, {{u"after.policy"_s, sha256Hex(declared.toUtf8()).toLatin1()}}});
+    };
+    if (lifecycle::itemKindOf(root) == aws::storagesKind) {
+        for (const model::Storage &storage : context.emitted->storages)
+            compare(storage, storage.finalSnapshot);
+    } else {
+        for (const model::Instance &instance : context.emitted->instances)
+            compare(instance, false);
+    }
+    return terms;
+}
+
+QStringList unencryptedInstances(const RunContext &context, const QByteArray &planJson)
+{
+    const auto declared =
+        itemsByAddress(aws::instancesKind, context.tree.configuration->names(aws::instancesKind));
+    QStringList names;
+    const QJsonArray changes = QJsonDocument::fromJson(planJson)["resource_changes"_L1].toArray();
+    for (const QJsonValue &entry : changes) {
+        const QString module = moduleCallOf(entry["address"_L1].toString());
+        if (declared.contains(module) &&
+            entry["change"_L1]["after"_L1]["root_block_device"_L1][0]["encrypted"_L1] == false)
+            names.append(declared.value(module).name);
+    }
+    return names;
 }
 
 } // namespace csis::runs

@@ -16,4 +16,10 @@ QList<gate::Block> duplicateBlocks(const RunContext &context, const lifecycle::R
 QList<gate::Block> policyTagBlocks(const RunContext &context, const lifecycle::Root &root,
                                    const QByteArray &planJson);
 
+/// The changes of `protect`, `on_remove` and `final_snapshot` that an apply would record. No plan shows them.
+gate::PlanTerms policyChanges(const RunContext &context, const lifecycle::Root &root);
+
+/// The instances that a plan leaves with an unencrypted root volume.
+QStringList unencryptedInstances(const RunContext &context, const QByteArray &planJson);
+
 } // namespace csis::runs

@@ -91,21 +91,30 @@ Result<void> ProjectRoot::guardStep(const PlannedStep &step)
 
 QList<gate::Block> ProjectRoot::reviewPlan()
 {
-    const bool isTeardown = m_outcome.has_value();
-    const std::optional<gate::PlanTerms> terms = approvalTerms();
-    if (terms && !isTeardown)
-        m_context.plannedTerms.roots.insert(approvalKey(), hasChanges() ? *terms : gate::PlanTerms());
-    if (!hasChanges() || isTeardown)
+    if (m_outcome) // the teardown of ephemeral instances
         return {};
+    const bool isReadable = approvalTerms().has_value();
+    gate::PlanTerms terms = policyChanges(m_context, m_root);
+    if (hasChanges())
+        terms.insert(approvalTerms().value_or(gate::PlanTerms()));
+    if (isReadable)
+        m_context.plannedTerms.roots.insert(approvalKey(), terms);
+    if (const QStringList names = m_root.lifecycle == "storage"_L1
+                                      ? QStringList()
+                                      : unencryptedInstances(m_context, contentsOf(planJsonPath()));
+        !names.isEmpty())
+        m_context.note(
+            tr("These instances have an unencrypted root volume: %1. `replace NAME` launches a new instance "
+               "with an encrypted one; the files on the old one are lost.")
+                .arg(names.join(u", "_s)));
     QList<gate::Block> blocks;
-    if (terraform::estateAt(m_root.location).isEmpty())
+    if (hasChanges() && terraform::estateAt(m_root.location).isEmpty())
         blocks = duplicateBlocks(m_context, m_root, m_gate.changes);
-    else if (!m_recorder.backend().isShared())
+    else if (hasChanges() && !m_recorder.backend().isShared())
         blocks = policyTagBlocks(m_context, m_root, contentsOf(planJsonPath()));
-    if (const auto &approved = m_context.request.approved) {
+    if (const auto &approved = m_context.request.approved; approved && (hasChanges() || !terms.isEmpty())) {
         // A plan that cannot be read matches none.
-        if (const auto block = (terms ? *approved : gate::ReviewedPlans())
-                                   .check(approvalKey(), terms.value_or(gate::PlanTerms())))
+        if (const auto block = (isReadable ? *approved : gate::ReviewedPlans()).check(approvalKey(), terms))
             blocks.append(*block);
     }
     if (const QString problem =

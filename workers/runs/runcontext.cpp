@@ -8,6 +8,7 @@
 #include "core/stateless/stamping.h"
 #include "core/terraform/backendstateless.h"
 #include "core/terraform/gated.h"
+#include "workers/cloud/toolsignin.h"
 #include "workers/files/diskfiles.h"
 #include "workers/files/materialize.h"
 #include "workers/runs/accountcheck.h"
@@ -73,7 +74,7 @@ process::Command RunContext::commandOf(const lifecycle::Root &root, const lifecy
     }
     if (const auto *runtime =
             emitted->builderAs<model::AwsRuntime>(config::BuilderClass::Runtime, root.runtime))
-        command.environment = withDeclaredKeys(command.environment, *runtime);
+        command.environment = cloud::environmentFor(*runtime, command.environment);
     if (const QString name = u"TF_ENCRYPTION"_s;
         command.environment.contains(name) && !terraform::estateAt(root.location).isEmpty())
         command.environment.insert(

@@ -8,9 +8,9 @@
 #include "core/gate/storedvalue.h"
 #include "core/model/statelessbackend.h"
 #include "core/terraform/backendstateless.h"
+#include "workers/cloud/toolsignin.h"
 #include "workers/files/atomic.h"
 #include "workers/files/materialize.h"
-#include "workers/runs/accountcheck.h"
 #include "workers/runs/planinputs.h"
 #include "workers/runs/say.h"
 #include "workers/runs/target.h"
@@ -69,8 +69,7 @@ SharedBackend::SharedBackend(config::ConfigurationPtr configuration, const model
 {
     const config::Configuration &sealed = m_configuration->forEmission();
     m_binding = terraform::bindWorkspace(sealed, builder, aws::runtimeOf(sealed, builder));
-    m_options.environment = withDeclaredKeys(m_options.environment, *aws::runtimeOf(sealed, builder));
-    m_options.environment.remove(u"TF_DATA_DIR"_s);
+    m_options.environment = cloud::environmentFor(*aws::runtimeOf(sealed, builder), m_options.environment);
 }
 
 bool SharedBackend::isStateless() const
@@ -121,7 +120,6 @@ Result<BackendClient> SharedBackend::connect(const QString &workspace, const QSt
 
 Result<void> SharedBackend::open(const std::stop_token &stop)
 {
-    constexpr int attempts = 3;
     if (m_records)
         return {};
     if (!isStateless()) {
@@ -137,7 +135,7 @@ Result<void> SharedBackend::open(const std::stop_token &stop)
     return stateless::RecordStore::open(
                stateless::RecordStore::locate(store, m_configuration->root),
                {superSafeName(m_root.name), runtime.region, runtime.credentials.profileName},
-               m_options.environment, attempts)
+               m_options.environment, 0)
         .transform([this](const auto &opened) { m_records = m_leases = opened; });
 }
 

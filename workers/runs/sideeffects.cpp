@@ -99,11 +99,8 @@ private:
         return ids;
     }
 
-    // The sandbox does not have the account's AMIs, and launches any.
     Result<bool> canLaunch(const QString &ami) const
     {
-        if (m_request.tree.target == Target::Sandbox)
-            return true;
         if (ami.isEmpty()) {
             m_progress(tr(
                 "warning: the AMI of a replacement is known only during the apply, so it was not checked"));

@@ -76,7 +76,7 @@ public:
         if (type != "instance"_L1) {
             Listed &listed = type == "efs"_L1 ? m_fileSystems : m_volumes;
             if (!listed)
-                listed = type == "efs"_L1 ? fileSystems() : m_client->volumesNamed({});
+                listed = type == "efs"_L1 ? m_client->fileSystems() : m_client->volumesNamed({});
             return *listed;
         }
         if (!m_machines)
@@ -113,38 +113,19 @@ private:
     Result<std::optional<live::Resource>> fileSystem(const Wanted &wanted)
     {
         if (!m_fileSystems)
-            m_fileSystems = fileSystems();
+            m_fileSystems = m_client->fileSystems();
         if (!*m_fileSystems)
             return std::unexpected(m_fileSystems->error());
         for (const live::Resource &one : **m_fileSystems) {
             if (wanted.id.isEmpty() ? one.tags.value(u"Name"_s) != wanted.lookup : one.id != wanted.id)
                 continue;
             live::Resource found = one;
-            const Result<QByteArray> body = m_client->get(u"elasticfilesystem"_s, u"2015-02-01/file-systems/%1/lifecycle-configuration"_s.arg(one.id));
+            const Result<QByteArray> body = m_client->get(u"efs"_s, u"2015-02-01/file-systems/%1/lifecycle-configuration"_s.arg(one.id));
             if (const Result<bool> has = body ? live::readFileSystemLifecycle(*body) : std::unexpected(body.error()))
                 found.hasLifecycle = *has;
             return found;
         }
         return std::nullopt;
-    }
-
-    Result<QList<live::Resource>> fileSystems() const
-    {
-        constexpr int mostPages = 100;
-        QList<live::Resource> all;
-        QString marker;
-        for (int page = 0; page < mostPages; ++page) {
-            const QString more = marker.isEmpty() ? QString() : u"?Marker="_s + QString::fromLatin1(QUrl::toPercentEncoding(marker));
-            const Result<QByteArray> body = m_client->get(u"elasticfilesystem"_s, u"2015-02-01/file-systems"_s + more);
-            const auto answer = body ? live::readFileSystems(*body) : std::unexpected(body.error());
-            if (!answer)
-                return std::unexpected(answer.error());
-            all += answer->items;
-            if (answer->next.isEmpty() || answer->next == marker)
-                return all;
-            marker = answer->next;
-        }
-        return failure(u"aws.answer"_s, tr("the list of file systems has too many pages"));
     }
 
     Result<cloud::AwsClient> m_client;
@@ -163,12 +144,12 @@ public:
     Account &operator()(const QString &name)
     {
         // Nobody waits long for an answer that a run can do without.
-        const cloud::Patience patience{.attempts = 2};
+        const cloud::RetryPolicy retries{.attempts = 2};
         const auto known = m_accounts.find(name);
         if (known != m_accounts.end())
             return known->second;
         const auto *runtime = m_configuration.builderAs<model::AwsRuntime>(config::BuilderClass::Runtime, name);
-        return m_accounts.emplace(name, Account(cloud::clientOf(*runtime, m_environment, patience))).first->second;
+        return m_accounts.emplace(name, Account(cloud::clientOf(*runtime, m_environment, retries))).first->second;
     }
 
     Result<QList<operations::Untracked>> untracked(const meta::MetaState &meta, const QList<model::ItemRef> &items)
@@ -207,8 +188,8 @@ Result<ImageAccount> imageAccount(const config::Configuration &configuration, co
     if (!runtime)
         return failure(u"runtime.unknown"_s, tr("its runtime is not declared in this project"));
     // An image is deregistered while the records are held, and nobody waits for those longer than a minute.
-    const cloud::Patience patience{.timeoutMs = 12000};
-    Result<cloud::AwsClient> client = cloud::clientOf(*runtime, environment, patience);
+    const cloud::RetryPolicy retries{.timeoutMs = 12000};
+    Result<cloud::AwsClient> client = cloud::clientOf(*runtime, environment, retries);
     if (!client)
         return std::unexpected(client.error());
     if (target == Target::Cloud) {

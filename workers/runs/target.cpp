@@ -5,6 +5,7 @@
 #include "core/config/runtimes.h"
 #include "core/lifecycle/sandboxed.h"
 #include "core/live/executables.h"
+#include "workers/cloud/toolsignin.h"
 #include "workers/process/command.h"
 #include "workers/runs/runfolder.h"
 #include "workers/sandbox/sandbox.h"
@@ -113,10 +114,19 @@ Result<TargetEnvironment> prepareTarget(const QString &root, Target target, cons
     if (target == Target::Cloud) {
         if (const auto tools = prepareTools(*folder + u"/tools"_s, *tree.configuration, false, made.environment); !tools)
             return std::unexpected(tools.error());
+        const Result<QProcessEnvironment> signedIn = cloud::withCliProfiles(made.environment);
+        if (!signedIn)
+            return std::unexpected(signedIn.error());
+        made.environment = *signedIn;
         const QStringList named = accounts(tree.configuration->forEmission());
         made.description = tr("Target: cloud, %1").arg(named.isEmpty() ? tr("no account named") : named.join(u"; "_s));
+        if (const QStringList redirects = sandbox::endpointVariables(made.environment); !redirects.isEmpty())
+            made.description += u"; "_s + tr("endpoints replaced by %1").arg(redirects.join(u", "_s));
         return made;
     }
+    if (const QString pinned = made.environment.value(u"CSIS_SANDBOX_PROVIDER_MIRROR"_s);
+        !pinned.isEmpty() && made.environment.value(u"CSIS_PROVIDER_MIRROR"_s).isEmpty())
+        made.environment.insert(u"CSIS_PROVIDER_MIRROR"_s, pinned);
     sandbox::Sandbox sandbox(root);
     if (!QDir().mkpath(sandbox.folder()))
         return failure(u"run.unwritable"_s, tr("%1 cannot be created").arg(sandbox.folder()));

@@ -21,6 +21,13 @@ QMap<QString, QString> textsOf(const config::ConfigurationPtr &configuration)
     return configuration && configuration->opened ? configuration->opened->texts : QMap<QString, QString>();
 }
 
+bool hasOldInstanceModule(const config::Configuration &configuration)
+{
+    const QString path = QDir(configuration.root).absoluteFilePath(configuration.settings.config.moduleSourceBase + u"/aws_instance/variables.tf"_s);
+    const Result<QByteArray> variables = files::DiskFiles().read(path);
+    return variables && !variables->contains("\"root_volume_size\"");
+}
+
 } // namespace
 
 Result<LoadedTree> loadTree(const TreeOptions &options, Clock::Instant started)
@@ -66,7 +73,8 @@ Validated validateTree(const LoadedTree &tree, bool dryRun, const QProcessEnviro
     found = tree.diagnostics;
     if (tree.configuration) {
         const live::ExecutableLook executables = tools::askExecutables(*tree.configuration, environment);
-        const rules::Subject subject{*tree.configuration, tree.meta, dryRun, tree.stateReport, migrating, &executables, account};
+        const rules::Subject subject{*tree.configuration, tree.meta, dryRun, tree.stateReport, migrating, &executables, account, nullptr,
+                                     hasOldInstanceModule(*tree.configuration)};
         found += rules::validate(subject);
         result.silenced = rules::finish(found, subject, tree.texts, tree.documents);
     }

@@ -26,6 +26,7 @@ constexpr std::chrono::milliseconds betweenQuestions{5000};
 struct Heard {
     QString output;
     int seconds = 0;
+    QString status; ///< of the last command that SSM accepted
 };
 
 // A machine that was just launched has no agent yet, and its script takes its time.
@@ -41,6 +42,8 @@ Result<Heard> hear(const cloud::AwsClient &client, const live::Machine &machine,
         if (!answer && answer.error().id != "machine.unreachable"_L1)
             return std::unexpected(answer.error());
         if (answer)
+            heard.status = answer->status;
+        if (answer && !answer->out.isEmpty())
             heard.output = answer->out;
         const qint64 left = qint64(request.timeout) * 1000 - clock.elapsed();
         heard.seconds = int(clock.elapsed() / 1000);
@@ -48,6 +51,14 @@ Result<Heard> hear(const cloud::AwsClient &client, const live::Machine &machine,
             return heard;
         cloud::waitFor(std::min<std::chrono::milliseconds>(betweenQuestions, std::chrono::milliseconds(left)), {});
     }
+}
+
+QString whyUnheard(const Heard &heard)
+{
+    if (!heard.status.isEmpty())
+        return u"SSM reports %1 for the command, with no output"_s.arg(heard.status);
+    return u"it never connected within %1s; the instance needs a role that allows SSM, and a route to SSM through NAT or VPC endpoints "
+           "with private DNS (see `bootstrap --plan` and `validate --account`)"_s.arg(heard.seconds);
 }
 
 void hideOpened(operations::Verification &verification, const secrets::Opened *opened)
@@ -107,10 +118,11 @@ CommandAnswer verifyInstance(const VerifyRequest &request, const QProcessEnviron
     verification.run = environment.value(QString(runVariable), runId(started));
     verification.ephemeral = instance.ephemeral;
     verification.time = recordTime();
-    verification.simulated = tree->target == Target::Sandbox;
-    verification.checks = operations::judge(expectation, heard->output, machine->image, heard->seconds);
+    verification.simulated = tree->target == Target::Sandbox || operations::isSimulated(heard->output);
+    verification.checks = heard->output.isEmpty() ? operations::unreachedChecks(expectation, whyUnheard(*heard), machine->image)
+                                                  : operations::judge(expectation, heard->output, machine->image, heard->seconds);
     verification.evidence = heard->output.split(u'\n', Qt::SkipEmptyParts);
-    verification.hasTests = !expectation.tests.isEmpty();
+    verification.hasTests = !expectation.tests.isEmpty() && !heard->output.isEmpty();
     hideOpened(verification, configuration.opened.get());
     if (const auto recorded = recordVerification(request.tree, verification); !recorded)
         return refusal(u"verify %1: %2"_s.arg(instance.name, recorded.error().message));

@@ -16,6 +16,7 @@
 #include <QJsonObject>
 #include <QLockFile>
 #include <QProcess>
+#include <QRegularExpression>
 #include <QThread>
 
 #include <algorithm>
@@ -76,6 +77,27 @@ bool waitForEnd(qint64 pid, qint64 start, int timeoutMs, const std::stop_token &
 }
 
 } // namespace
+
+QStringList endpointVariables(const QProcessEnvironment &environment)
+{
+    static const QRegularExpression endpoint(u"\\A(AWS_ENDPOINT_URL.*|(TF_)?AWS_(S3|STS|IAM|DYNAMODB)_ENDPOINT)\\z"_s);
+    QStringList names = environment.keys().filter(endpoint);
+    names.removeIf([&](const QString &name) { return environment.value(name).isEmpty(); });
+    names.sort();
+    return names;
+}
+
+QProcessEnvironment withoutRedirects(QProcessEnvironment environment)
+{
+    // A provider that is running already has its own endpoints and credentials.
+    const QStringList others{u"AWS_IGNORE_CONFIGURED_ENDPOINT_URLS"_s, u"TF_REATTACH_PROVIDERS"_s};
+    for (const QString &name : endpointVariables(environment) + others) {
+        const bool isOwn = name == "AWS_ENDPOINT_URL"_L1 || environment.value(name) == "http://s3-control.sandbox.invalid"_L1;
+        if (!isOwn)
+            environment.remove(name);
+    }
+    return environment;
+}
 
 Result<Launcher> findLauncher()
 {
@@ -269,6 +291,7 @@ Result<QProcessEnvironment> Sandbox::environment(QProcessEnvironment base, const
 {
     if (const auto written = writeAwsFiles(configuration, running); !written)
         return std::unexpected(written.error());
+    base = withoutRedirects(base);
     for (const QString &name : base.keys()) {
         if (name.startsWith("AWS_"_L1) || name == "CSIS_AWS_DIR"_L1)
             base.remove(name);

@@ -55,6 +55,11 @@ private:
     QString m_folder;
 };
 
+/// The variables that are set and replace an AWS endpoint for this program, OpenTofu or the provider.
+QStringList endpointVariables(const QProcessEnvironment &environment);
+/// Removes what could lead past the sandbox from an environment that `sandbox env` has set up.
+QProcessEnvironment withoutRedirects(QProcessEnvironment environment);
+
 /// The launcher and the Python to run it with: CSIS_SANDBOX_LAUNCHER and CSIS_SANDBOX_PYTHON, else what is installed
 /// beside the program.
 struct Launcher {

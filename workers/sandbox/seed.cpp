@@ -136,6 +136,12 @@ QByteArray seedFor(const config::Configuration &configuration, const meta::MetaS
         if (runtime && pin->startsWith("ami-"_L1))
             seed.image(u"pinned-"_s + *pin, runtime->region, *pin);
     }
+    for (const meta::BuildRecord &build : meta.lineage) {
+        for (const model::AwsRuntime *runtime : all) {
+            if (build.buildId.startsWith("ami-"_L1) && (build.runtime.isEmpty() || build.runtime == runtime->name))
+                seed.image(u"recorded-"_s + build.buildId, runtime->region, build.buildId);
+        }
+    }
     for (const config::BuilderPtr &builder : configuration.builders.value(BuilderClass::StateBackend)) {
         if (const auto *backend = dynamic_cast<const model::S3Backend *>(builder.get()))
             seed.bucket(backend->bucket);

@@ -27,7 +27,7 @@ StateClient::StateClient(statestore::ServerLogin login, std::stop_token stop)
 {
 }
 
-QString StateClient::describe(const Response &response)
+QString StateClient::describe(const net::Response &response)
 {
     const QJsonObject body = QJsonDocument::fromJson(response.body).object();
     if (body[u"error"].isString())
@@ -51,10 +51,10 @@ Result<QJsonObject> StateClient::send(const QByteArray &method, const QString &u
 {
     if (!url.startsWith("https://"_L1) && !url.startsWith("http://"_L1))
         return failure(u"http.address"_s, tr("The address must start with https:// or http://."));
-    const auto tls = loadTlsFiles(m_login.caFile, m_login.certificateFile, m_login.keyFile);
+    const auto tls = net::loadTlsFiles(m_login.caFile, m_login.certificateFile, m_login.keyFile);
     if (!tls)
         return std::unexpected(tls.error());
-    const Request request{
+    const net::Request request{
         .method = method,
         .url = url,
         .body = body.isEmpty() ? QByteArray() : QJsonDocument(body).toJson(),
@@ -64,7 +64,7 @@ Result<QJsonObject> StateClient::send(const QByteArray &method, const QString &u
         .tls = {.authorities = orVariable(tls->authorities, "TF_HTTP_CLIENT_CA_CERTIFICATE_PEM"),
                 .certificate = orVariable(tls->certificate, "TF_HTTP_CLIENT_CERTIFICATE_PEM"),
                 .privateKey = orVariable(tls->privateKey, "TF_HTTP_CLIENT_PRIVATE_KEY_PEM")}};
-    const auto response = transfer(request, m_stop);
+    const auto response = net::transfer(request, m_stop);
     if (!response)
         return std::unexpected(response.error());
     if (response->status != 200)

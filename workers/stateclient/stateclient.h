@@ -5,7 +5,7 @@
 #include "core/statestore/catalog.h"
 #include "core/statestore/serverlogin.h"
 #include "core/statestore/statediff.h"
-#include "workers/stateclient/transfer.h"
+#include "workers/net/transfer.h"
 
 #include <QCoreApplication>
 
@@ -35,7 +35,7 @@ public:
 
 private:
     Result<QJsonValue> call(const QByteArray &method, const QString &target, QStringView field) const;
-    static QString describe(const Response &response);
+    static QString describe(const net::Response &response);
 
     statestore::ServerLogin m_login;
     std::stop_token m_stop;

@@ -9,8 +9,8 @@
 #include "core/stateless/knownresources.h"
 #include "core/stateless/stamping.h"
 #include "core/terraform/backendstateless.h"
+#include "workers/cloud/toolsignin.h"
 #include "workers/files/atomic.h"
-#include "workers/runs/accountcheck.h"
 #include "workers/runs/planinputs.h"
 #include "workers/runs/verification.h"
 #include "workers/stateless/say.h"
@@ -63,7 +63,7 @@ Result<EstateRequest> BuilderRoot::estateRequest() const
     request.root = m_request.folder;
     request.tool = m_request.tool;
     request.environment = m_tree.target == runs::Target::Cloud
-                              ? runs::withDeclaredKeys(tools::toolEnvironment(), *m_runtime)
+                              ? cloud::environmentFor(*m_runtime, tools::toolEnvironment())
                               : tools::toolEnvironment();
     request.isSandbox = m_tree.target == runs::Target::Sandbox;
     request.planArguments = m_request.arguments;

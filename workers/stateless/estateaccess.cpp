@@ -22,8 +22,7 @@ Result<void> EstateAccess::openStore(const QList<ProviderPlace> &places)
     if (m_store || m_request.records.isEmpty() || !provider.isKnown)
         return {};
     const auto store = aside([&] {
-        return RecordStore::open(m_request.records, provider, m_request.environment,
-                                 m_request.discoveryAttempts());
+        return RecordStore::open(m_request.records, provider, m_request.environment, m_request.attempts);
     });
     if (!store)
         return std::unexpected(store.error());
@@ -50,7 +49,7 @@ Result<QString> EstateAccess::lock()
 Result<void> EstateAccess::signIn(const QList<ProviderPlace> &places)
 {
     return aside([&] {
-               return CloudReader::open(places, m_request.environment, m_request.discoveryAttempts(),
+               return CloudReader::open(places, m_request.environment, m_request.attempts,
                                         m_stop.get_token());
            })
         .transform([this](CloudReader reader) { m_reader.emplace(std::move(reader)); });

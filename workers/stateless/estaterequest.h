@@ -29,8 +29,6 @@ struct EstateRequest : EstateSettings
     QList<gate::GuardSanction> allowedChanges;
     bool allServices = false;
     int parallelism = 10;
-
-    int discoveryAttempts() const { return attempts > 0 ? attempts : 4; }
 };
 
 /// Receives what a stateless run reports while it works.

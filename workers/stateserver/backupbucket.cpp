@@ -2,12 +2,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/stateserver/backupbucket.h"
 
+#include "workers/cloud/credentials.h"
 #include "workers/stateserver/vault.h"
 
 #include <QCryptographicHash>
 #include <QDateTime>
 #include <QFile>
-#include <QThread>
 #include <QUrl>
 #include <QXmlStreamReader>
 
@@ -17,7 +17,6 @@ namespace csis::stateserver {
 namespace {
 
 constexpr qint64 uploadPartSize = qint64(16) << 20; // S3 allows 10,000 parts
-constexpr int bucketAttempts = 3;
 
 QStringList xmlTexts(const QByteArray &xml, QStringView element)
 {
@@ -40,40 +39,53 @@ std::unexpected<Error> bucketFailure(const QString &message)
     return failure(u"backup.bucket"_s, message);
 }
 
+Result<live::AwsKeys> keysFromVault(const statestore::ServerSettings &settings)
+{
+    const auto secret = readVaultSecret(settings.vault, settings.bucket.vaultPath);
+    if (!secret)
+        return bucketFailure(u"cannot get the bucket's access key from Vault. "_s + secret.error().message);
+    live::AwsKeys keys{secret->fields[u"access_key_id"].toString(),
+                       secret->fields[u"secret_access_key"].toString(),
+                       secret->fields[u"session_token"].toString()};
+    if (keys.isEmpty())
+        return bucketFailure(u"the secret %1 must have the fields access_key_id and secret_access_key"_s.arg(
+            settings.bucket.vaultPath));
+    return keys;
+}
+
+Result<cloud::Access> bucketAccess(const statestore::ServerSettings &settings)
+{
+    const QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
+    if (!settings.bucket.vaultPath.isEmpty()) {
+        return keysFromVault(settings).transform([&](const live::AwsKeys &keys) {
+            return cloud::Access{keys, environment,
+                                 [settings](const std::stop_token &) { return keysFromVault(settings); }};
+        });
+    }
+    model::AwsRuntime runtime;
+    runtime.region = settings.bucket.region;
+    return cloud::accessOf(runtime, environment).or_else([](const Error &error) -> Result<cloud::Access> {
+        return bucketFailure(u"no access key for the bucket (%1); set AWS_PROFILE, AWS_ACCESS_KEY_ID and "
+                             "AWS_SECRET_ACCESS_KEY, or backup_bucket.vault_path"_s.arg(error.message));
+    });
+}
+
 } // namespace
 
 Result<BackupBucket> BackupBucket::open(const statestore::ServerSettings &settings)
 {
-    if (settings.bucket.name.isEmpty())
+    const statestore::BucketSettings &bucket = settings.bucket;
+    if (bucket.name.isEmpty())
         return bucketFailure(u"no bucket is configured; add backup_bucket to the configuration"_s);
-    const auto tls = stateclient::loadTlsFiles(settings.bucket.caFile);
-    if (!tls)
-        return std::unexpected(tls.error());
-    const bool usesVault = !settings.bucket.vaultPath.isEmpty();
-    const auto secret =
-        usesVault ? readVaultSecret(settings.vault, settings.bucket.vaultPath) : VaultSecret();
-    if (!secret)
-        return bucketFailure(u"cannot get the bucket's access key from Vault. "_s + secret.error().message);
-    const auto credential = [&](QStringView field, const char *variable) {
-        return usesVault ? secret->fields[field].toString().toUtf8() : qgetenv(variable);
-    };
-    BackupBucket bucket;
-    bucket.m_settings = settings.bucket;
-    bucket.m_signing = {.headers = {"Content-Type: application/octet-stream"},
-                        .user = credential(u"access_key_id", "AWS_ACCESS_KEY_ID"),
-                        .password = credential(u"secret_access_key", "AWS_SECRET_ACCESS_KEY"),
-                        .s3Region = settings.bucket.region.toUtf8(),
-                        .tls = *tls};
-    if (const QByteArray token = credential(u"session_token", "AWS_SESSION_TOKEN"); !token.isEmpty())
-        bucket.m_signing.headers.append("X-Amz-Security-Token: " + token);
-    if (bucket.m_signing.user.isEmpty() || bucket.m_signing.password.isEmpty()) {
-        return bucketFailure(
-            usesVault
-                ? u"the secret %1 must have the fields access_key_id and secret_access_key"_s.arg(
-                      settings.bucket.vaultPath)
-                : u"no access key for the bucket; set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or backup_bucket.vault_path"_s);
-    }
-    return bucket;
+    return bucketAccess(settings).transform([&](cloud::Access access) {
+        if (!bucket.endpoint.isEmpty()) {
+            access.environment.insert(u"AWS_ENDPOINT_URL_S3"_s, bucket.endpoint);
+            access.environment.remove(u"AWS_IGNORE_CONFIGURED_ENDPOINT_URLS"_s);
+        }
+        if (!bucket.caFile.isEmpty())
+            access.environment.insert(u"AWS_CA_BUNDLE"_s, bucket.caFile);
+        return BackupBucket(bucket, {std::move(access), bucket.region, {.connectMs = 10000, .timeoutMs = 0}});
+    });
 }
 
 QString BackupBucket::objectPath(const QString &name) const
@@ -81,35 +93,19 @@ QString BackupBucket::objectPath(const QString &name) const
     return u'/' + m_settings.prefix + name;
 }
 
-Result<stateclient::Response> BackupBucket::send(const QByteArray &method, const QString &target,
-                                                 const QByteArray &body, QIODevice *sink) const
+Result<net::Response> BackupBucket::send(const QByteArray &method, const QString &target,
+                                         const QByteArray &body, QIODevice *sink) const
 {
-    stateclient::Request request = m_signing;
-    request.method = method;
-    request.url = m_settings.endpoint + u'/' + m_settings.name + target;
-    request.body = body;
-    request.sink = sink;
-    request.headers.append("x-amz-content-sha256: " +
-                           QCryptographicHash::hash(body, QCryptographicHash::Sha256).toHex());
+    live::AwsCall call{u"s3"_s, u"bucket "_s + m_settings.name, method, m_settings.name + target,
+                       body,    "application/octet-stream"};
     if (method == "PUT") // buckets with Object Lock require it
-        request.headers.append("Content-MD5: " +
-                               QCryptographicHash::hash(body, QCryptographicHash::Md5).toBase64());
-    auto response = stateclient::transfer(request);
-    for (int attempt = 1; attempt < bucketAttempts && (!response || response->status >= 500); ++attempt) {
-        QThread::sleep(std::chrono::seconds(attempt));
-        if (sink && !sink->reset())
-            break;
-        response = stateclient::transfer(request);
-    }
-    if (!response)
+        call.headers.append("Content-MD5: " +
+                            QCryptographicHash::hash(body, QCryptographicHash::Md5).toBase64());
+    Result<net::Response> response = m_connection.send(call, {}, sink);
+    if (!response || response->status / 100 == 2)
         return response;
-    // Completing an upload can fail with status 200 and an error document.
-    const QStringList codes = xmlTexts(response->body, u"Code");
-    if (response->status / 100 == 2 && codes.isEmpty())
-        return response;
-    return bucketFailure(u"bucket %1 returned HTTP %2 %3: %4"_s.arg(
-        m_settings.name, QString::number(response->status), codes.value(0),
-        xmlTexts(response->body, u"Message").value(0)));
+    return std::unexpected(m_connection.errorIn(
+        *response, u"%1 returned HTTP %2"_s.arg(call.name, QString::number(response->status))));
 }
 
 Result<void> BackupBucket::uploadParts(const QString &object, const QString &uploadId,
@@ -127,7 +123,7 @@ Result<void> BackupBucket::uploadParts(const QString &object, const QString &upl
         if (!sent)
             return std::unexpected(sent.error());
         parts += u"<Part><PartNumber>%1</PartNumber><ETag>%2</ETag></Part>"_s.arg(number).arg(
-            QString::fromLatin1(sent->etag).toHtmlEscaped());
+            QString::fromLatin1(sent->headers.value("etag")).toHtmlEscaped());
     }
     const auto completed = send("POST", object + u"?uploadId="_s + uploadId,
                                 "<CompleteMultipartUpload>" + parts.toUtf8() + "</CompleteMultipartUpload>");

@@ -3,21 +3,21 @@
 #pragma once
 
 #include "core/statestore/settings.h"
-#include "workers/stateclient/transfer.h"
+#include "workers/cloud/awsconnection.h"
 
 #include <functional>
 
 namespace csis::stateserver {
 
 /// The backups in an S3-compatible bucket. Other objects in it are never listed or deleted.
-/// Errors: "backup.bucket", "http.failed".
+/// Errors: "backup.bucket" and those of cloud::AwsConnection::send.
 class BackupBucket
 {
 public:
     /// Returns the next `size` bytes of an archive; fewer only at its end.
     using Source = std::function<Result<QByteArray>(qint64 size)>;
 
-    /// Takes the access key from Vault or from the environment.
+    /// Takes the access key from Vault, or signs in as the CLI does.
     static Result<BackupBucket> open(const statestore::ServerSettings &settings);
 
     /// Streams an archive and returns its name. If anything fails, no object appears.
@@ -30,14 +30,18 @@ public:
     Result<QStringList> prune(const QString &newest) const;
 
 private:
-    BackupBucket() = default;
-    Result<stateclient::Response> send(const QByteArray &method, const QString &target,
-                                       const QByteArray &body = {}, QIODevice *sink = nullptr) const;
+    BackupBucket(statestore::BucketSettings settings, cloud::AwsConnection connection)
+        : m_settings(std::move(settings)), m_connection(std::move(connection))
+    {
+    }
+
+    Result<net::Response> send(const QByteArray &method, const QString &target, const QByteArray &body = {},
+                               QIODevice *sink = nullptr) const;
     Result<void> uploadParts(const QString &object, const QString &uploadId, const Source &source) const;
     QString objectPath(const QString &name) const;
 
     statestore::BucketSettings m_settings;
-    stateclient::Request m_signing; ///< what all requests share
+    cloud::AwsConnection m_connection;
 };
 
 } // namespace csis::stateserver

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/stateserver/postgresstore.h"
 
-#include "workers/stateclient/transfer.h"
+#include "workers/net/transfer.h"
 #include "workers/stateserver/asowner.h"
 
 #include <QDirIterator>
@@ -70,7 +70,7 @@ Result<void> importRows(PostgresSession &session, const QString &directory)
     QDirIterator entries(directory, QDir::Files, QDirIterator::Subdirectories);
     while (done && entries.hasNext()) {
         const QString path = entries.next();
-        done = stateclient::readWholeFile(path).and_then([&](const QByteArray &bytes) {
+        done = net::readWholeFile(path).and_then([&](const QByteArray &bytes) {
             return session.replace(path.sliced(directory.size() + 1), bytes);
         });
     }
@@ -111,9 +111,8 @@ Result<std::unique_ptr<PostgresSession>> PostgresStore::begin(const QByteArray &
         m_idle.clear(); // the database restarted, so the other connections are dead too
     }
     guard.unlock();
-    const auto password = m_settings.passwordFile.isEmpty()
-                              ? QByteArray()
-                              : stateclient::readWholeFile(m_settings.passwordFile);
+    const auto password =
+        m_settings.passwordFile.isEmpty() ? QByteArray() : net::readWholeFile(m_settings.passwordFile);
     if (!password)
         return std::unexpected(password.error());
     const AsOwner owner(m_user == StoreUser::Server ? QString() : m_data); // for peer authentication

@@ -18,7 +18,7 @@ namespace {
 Result<QJsonObject> sourceOutputs(const StateClient &client, const PublishOptions &options)
 {
     if (!options.valuesFile.isEmpty()) {
-        return stateclient::readWholeFile(options.valuesFile == "-"_L1 ? u"/dev/stdin"_s : options.valuesFile)
+        return net::readWholeFile(options.valuesFile == "-"_L1 ? u"/dev/stdin"_s : options.valuesFile)
             .transform([](const QByteArray &text) { return QJsonDocument::fromJson(text).object(); });
     }
     const auto state = client.send("GET", options.address);

@@ -4,7 +4,7 @@
 
 #include "core/statestore/passwords.h"
 #include "workers/files/systemrandom.h"
-#include "workers/stateclient/transfer.h"
+#include "workers/net/transfer.h"
 
 #include <QJsonDocument>
 #include <QUrl>
@@ -18,23 +18,23 @@ namespace {
 Result<QJsonObject> vaultRequest(const statestore::VaultSettings &vault, const QString &path,
                                  const QJsonObject &body, const std::stop_token &stop)
 {
-    const auto token = stateclient::readWholeFile(vault.tokenFile);
-    const auto tls = stateclient::loadTlsFiles(vault.caFile);
+    const auto token = net::readWholeFile(vault.tokenFile);
+    const auto tls = net::loadTlsFiles(vault.caFile);
     if (!token || !tls)
         return std::unexpected(token ? tls.error() : token.error());
     const QString location = vault.mount + u"/data/"_s + path;
-    stateclient::Request request{.url = vault.address + u"/v1/"_s +
-                                        QString::fromLatin1(QUrl::toPercentEncoding(location, "/")),
-                                 .headers = {"X-Vault-Token: " + token->trimmed(), "X-Vault-Request: true",
-                                             "Content-Type: application/json"},
-                                 .tls = *tls};
+    net::Request request{.url = vault.address + u"/v1/"_s +
+                                QString::fromLatin1(QUrl::toPercentEncoding(location, "/")),
+                         .headers = {"X-Vault-Token: " + token->trimmed(), "X-Vault-Request: true",
+                                     "Content-Type: application/json"},
+                         .tls = *tls};
     if (!vault.nameSpace.isEmpty())
         request.headers.append("X-Vault-Namespace: " + vault.nameSpace.toUtf8());
     if (!body.isEmpty()) {
         request.method = "POST";
         request.body = QJsonDocument(body).toJson();
     }
-    const auto response = stateclient::transfer(request, stop);
+    const auto response = net::transfer(request, stop);
     if (!response)
         return std::unexpected(response.error());
     const QJsonObject reply = QJsonDocument::fromJson(response->body).object();

@@ -9,7 +9,7 @@
 #include <stop_token>
 
 /// A blocking client of the KV version 2 engine. The token file is read for every request, so an agent can
-/// renew it. Errors: "vault.failed", "http.failed", "file.unreadable".
+/// renew it. Errors: "vault.failed", those of net::transfer, "file.unreadable".
 namespace csis::stateserver {
 
 struct VaultSecret

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/store/awssite.h"
 
+#include "workers/cloud/credentials.h"
 #include "workers/store/say.h"
 
 #include <QRegularExpression>
@@ -10,6 +11,39 @@
 using namespace Qt::StringLiterals;
 
 namespace csis::stateless {
+namespace {
+
+Result<cloud::Access> providerAccess(const ProviderPlace &provider, const QString &region,
+                                     const QProcessEnvironment &environment, const std::stop_token &stop)
+{
+    model::AwsRuntime runtime;
+    runtime.credentials.profileName = provider.profile;
+    runtime.region = region;
+    Result<cloud::Access> access = cloud::accessOf(runtime, environment, {}, stop);
+    if (access && access->keys.isEmpty())
+        return failure(
+            u"aws.session"_s,
+            say("No AWS credentials were found. Set AWS_PROFILE, or `profile` in the provider block."));
+    if (!access || provider.roles.isEmpty())
+        return access;
+    access->renew = nullptr;
+    for (const AssumedRole &role : provider.roles) {
+        const Result<live::AwsKeys> keys =
+            cloud::AwsClient(*access, region)
+                .assumeRole(
+                    {.role = role.arn, .sessionName = role.sessionName, .externalId = role.externalId}, stop);
+        if (!keys)
+            return std::unexpected(keys.error());
+        access->keys = *keys;
+    }
+    access->renew = [=](const std::stop_token &token) {
+        return providerAccess(provider, region, environment, token)
+            .transform([](const cloud::Access &renewed) { return renewed.keys; });
+    };
+    return access;
+}
+
+} // namespace
 
 QString AwsSite::regionOf(const ProviderPlace &provider, const QProcessEnvironment &environment)
 {
@@ -29,101 +63,51 @@ Result<AwsSite> AwsSite::signIn(const ProviderPlace &provider, const QProcessEnv
                                 int attempts, const std::stop_token &stop)
 {
     static const QRegularExpression regionName(u"\\A[a-z0-9-]+\\z"_s);
-    AwsSite site;
-    site.m_provider = provider;
-    site.m_environment = environment;
-    site.m_patience.attempts = attempts;
-    site.m_place.region = regionOf(provider, environment);
-    if (!regionName.match(site.m_place.region).hasMatch())
+    CloudPlace place;
+    place.region = regionOf(provider, environment);
+    if (!regionName.match(place.region).hasMatch())
         return failure(
             u"stateless.region"_s,
             say("No valid region is configured. Set `region` in the provider block, or AWS_REGION."));
-    const Result<live::CallerIdentity> caller =
-        site.renew(stop).and_then([&] { return site.client({}).callerIdentity(stop); });
-    if (!caller)
-        return std::unexpected(caller.error());
-    site.m_place.account = caller->account;
-    site.m_place.partition = caller->arn.section(u':', 1, 1);
-    return site;
+    QProcessEnvironment settings = environment;
+    if (attempts > 0)
+        settings.insert(u"AWS_MAX_ATTEMPTS"_s, QString::number(attempts));
+    return providerAccess(provider, place.region, settings, stop).and_then([&](const cloud::Access &access) {
+        const cloud::AwsClient client(access, place.region);
+        return client.callerIdentity(stop).transform([&](const live::CallerIdentity &caller) {
+            place.account = caller.account;
+            place.partition = caller.arn.section(u':', 1, 1);
+            return AwsSite(client.connection(), place);
+        });
+    });
 }
 
-Result<void> AwsSite::renew(const std::stop_token &stop)
+Result<net::Response> AwsSite::send(const ApiRequest &request, const QByteArrayList &headers,
+                                    const std::stop_token &stop) const
 {
-    model::AwsRuntime runtime;
-    runtime.credentials.profileName = m_provider.profile;
-    runtime.region = m_place.region;
-    Result<cloud::Access> access = cloud::accessOf(runtime, m_environment, m_patience, stop);
-    if (!access)
-        return std::unexpected(access.error());
-    if (access->keys.isEmpty())
-        return failure(
-            u"aws.session"_s,
-            say("No AWS credentials were found. Set AWS_PROFILE, or `profile` in the provider block."));
-    for (const AssumedRole &role : std::as_const(m_provider.roles)) {
-        live::SignIn request;
-        request.role = role.arn;
-        request.sessionName = role.sessionName;
-        request.externalId = role.externalId;
-        const Result<live::AwsKeys> keys =
-            cloud::AwsClient(access->keys, m_place.region, m_environment, access->endpoint, m_patience)
-                .assumeRole(request, stop);
-        if (!keys)
-            return std::unexpected(keys.error());
-        access->keys = *keys;
+    live::AwsCall call{request.service, request.action,      request.method, request.path,
+                       request.body,    request.contentType, request.target, request.headers + headers};
+    // Route 53 and CloudFront resources are in the tag index of one region.
+    if (call.service == "globaltagging"_L1) {
+        call.service = u"resourcegroupstaggingapi"_s;
+        call.region = u"us-east-1"_s;
     }
-    m_access = *access;
-    return {};
+    return m_connection.send(call, stop);
 }
 
-// `service` is an entry of the catalog, or null for STS.
-cloud::AwsClient AwsSite::client(const QJsonValue &service) const
-{
-    const QString signingName = service["signingName"_L1].toString();
-    const QString host = service["host"_L1].toString();
-    const QJsonValue global = service["global"_L1][m_place.partition];
-    QString endpoint = m_access.endpoint;
-    if (endpoint.isEmpty() && global.isObject())
-        endpoint = u"https://"_s + global["host"_L1].toString();
-    else if (endpoint.isEmpty() && host != signingName)
-        endpoint = live::serviceEndpoint(host, m_place.region);
-    QProcessEnvironment environment = m_environment;
-    if (service.isObject())
-        environment.insert(live::endpointVariable(signingName),
-                           m_environment.value(service["variable"_L1].toString()));
-    return {m_access.keys, global["region"_L1].toString(m_place.region), environment, endpoint, m_patience};
-}
-
-Result<cloud::HttpAnswer> AwsSite::send(const ApiRequest &request, const QByteArrayList &headers,
-                                        const std::stop_token &stop)
-{
-    const QJsonValue service = catalog().services[request.service];
-    const live::AwsCall call{service["signingName"_L1].toString(),
-                             request.action,
-                             request.method,
-                             request.path,
-                             request.body,
-                             request.contentType,
-                             request.target,
-                             request.headers + headers};
-    Result<cloud::HttpAnswer> response = client(service).call(call, stop);
-    if (!response && response.error().id == "aws.session"_L1 && renew(stop))
-        response = client(service).call(call, stop);
-    return response;
-}
-
-Result<QByteArray> AwsSite::fetch(const ApiRequest &request, const std::stop_token &stop)
+Result<QByteArray> AwsSite::fetch(const ApiRequest &request, const std::stop_token &stop) const
 {
     return responseBody(request, send(request, {}, stop));
 }
 
-Result<QByteArray> responseBody(const ApiRequest &request, const Result<cloud::HttpAnswer> &response)
+Result<QByteArray> responseBody(const ApiRequest &request, const Result<net::Response> &response)
 {
     static const QRegularExpression absent(u"NotFound|NoSuch|NonExistent|DoesNotExist|InvalidResourceId"_s);
     if (!response)
         return std::unexpected(response.error());
     if (response->status < 300)
         return response->body;
-    const live::AwsFault fault = live::readFault(response->body);
+    const live::AwsFault fault = live::readFault(response->body, response->headers);
     const QString reason = fault.code.isEmpty() ? say("HTTP status %1").arg(response->status) : fault.code;
     return failure(
         response->status == 404 || fault.code.contains(absent) ? QString(notFoundError) : u"aws.fault"_s,

@@ -4,7 +4,7 @@
 
 #include "core/stateless/lister.h"
 #include "core/stateless/source.h"
-#include "workers/cloud/credentials.h"
+#include "workers/cloud/awsconnection.h"
 
 namespace csis::stateless {
 
@@ -14,31 +14,30 @@ class AwsSite
 public:
     /// The provider's region, else that of the environment or the profile. Empty if there is none.
     static QString regionOf(const ProviderPlace &provider, const QProcessEnvironment &environment);
-    /// Resolves credentials and assumes the provider's roles. Errors: those of cloud::accessOf,
-    /// "stateless.region".
+    /// Resolves credentials and assumes the provider's roles. `attempts` is 0 for the default. Errors: those
+    /// of cloud::accessOf, "stateless.region".
     static Result<AwsSite> signIn(const ProviderPlace &provider, const QProcessEnvironment &environment,
                                   int attempts, const std::stop_token &stop);
 
     const CloudPlace &place() const { return m_place; }
-    /// Returns the response whatever its status. Signs in again if the session has expired.
-    Result<cloud::HttpAnswer> send(const ApiRequest &request, const QByteArrayList &headers,
-                                   const std::stop_token &stop);
+    /// Returns the response whatever its status.
+    Result<net::Response> send(const ApiRequest &request, const QByteArrayList &headers,
+                               const std::stop_token &stop) const;
     /// A Transport.
-    Result<QByteArray> fetch(const ApiRequest &request, const std::stop_token &stop);
+    Result<QByteArray> fetch(const ApiRequest &request, const std::stop_token &stop) const;
 
 private:
-    Result<void> renew(const std::stop_token &stop);
-    cloud::AwsClient client(const QJsonValue &service) const;
+    AwsSite(cloud::AwsConnection connection, CloudPlace place)
+        : m_connection(std::move(connection)), m_place(std::move(place))
+    {
+    }
 
-    ProviderPlace m_provider;
-    QProcessEnvironment m_environment;
-    cloud::Patience m_patience;
-    cloud::Access m_access;
+    cloud::AwsConnection m_connection;
     CloudPlace m_place;
 };
 
 /// The body of a successful response, or AWS's error.
-Result<QByteArray> responseBody(const ApiRequest &request, const Result<cloud::HttpAnswer> &response);
+Result<QByteArray> responseBody(const ApiRequest &request, const Result<net::Response> &response);
 
 ApiRequest getObjectRequest(const QString &bucket, const QString &key);
 

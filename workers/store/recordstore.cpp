@@ -12,8 +12,6 @@
 #include <QDir>
 #include <QUrlQuery>
 
-#include <mutex>
-
 using namespace Qt::StringLiterals;
 
 namespace csis::stateless {
@@ -95,7 +93,7 @@ public:
                 return std::unexpected(etag.error());
             if (etag->isEmpty())
                 return Value();
-            const Result<cloud::HttpAnswer> response = send(request, {"If-Match: " + etag->toLatin1()});
+            const Result<net::Response> response = send(request, {"If-Match: " + etag->toLatin1()});
             if (!isConflict(response))
                 return responseBody(request, response).transform([&](const QByteArray &bytes) {
                     return Value{bytes, *etag};
@@ -109,7 +107,7 @@ public:
         const ApiRequest request{
             u"s3"_s, u"PutObject"_s,     "PUT", getObjectRequest(m_bucket, m_prefix + key).path,
             bytes,   "application/json", {}};
-        const Result<cloud::HttpAnswer> response =
+        const Result<net::Response> response =
             send(request,
                  {version.isEmpty() ? "If-None-Match: *"_ba : QByteArray("If-Match: " + version.toLatin1())});
         // A write that was retried after a lost response conflicts with itself.
@@ -119,14 +117,13 @@ public:
     }
 
 private:
-    static bool isConflict(const Result<cloud::HttpAnswer> &response)
+    static bool isConflict(const Result<net::Response> &response)
     {
         return response && (response->status == 412 || response->status == 409);
     }
 
-    Result<cloud::HttpAnswer> send(const ApiRequest &request, const QByteArrayList &headers)
+    Result<net::Response> send(const ApiRequest &request, const QByteArrayList &headers) const
     {
-        const std::scoped_lock lock(m_mutex);
         return m_site.send(request, headers, {});
     }
 
@@ -148,7 +145,6 @@ private:
         return first["Key"_L1] == key ? first["ETag"_L1].toString().simplified() : QString();
     }
 
-    std::mutex m_mutex;
     AwsSite m_site;
     QString m_bucket;
     QString m_prefix;

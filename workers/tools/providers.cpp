@@ -5,6 +5,7 @@
 #include "workers/files/atomic.h"
 #include "workers/process/command.h"
 #include "workers/tools/say.h"
+#include "workers/tools/variables.h"
 
 #include <QCoreApplication>
 #include <QDir>
@@ -117,6 +118,7 @@ Result<QString> linkTool(const QString &name, const QString &target, const QStri
 QProcessEnvironment toolEnvironment()
 {
     QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
+    dropUnsafeToolVariables(environment);
     environment.insert(u"TF_IN_AUTOMATION"_s, u"1"_s);
     environment.insert(u"TF_INPUT"_s, u"0"_s);
     environment.insert(u"CHECKPOINT_DISABLE"_s, u"1"_s);

@@ -45,6 +45,10 @@ public:
         options.flag("--plan", m_request.planOnly, "Show the plan and the gate result without applying");
         options.flag("--yes", m_yes, "Apply without prompting");
         options.flag("--no-endpoints", m_request.noEndpoints, "Do not create VPC endpoints");
+        options
+            .flag("--remove", m_request.remove,
+                  "Remove what bootstrap created, except a state bucket that is not empty")
+            .excludes("--no-endpoints");
         options.list("--allow-change", m_allowChange,
                      "ADDRESS=RULE: allow a change that this gate rule blocks");
         options.text("--events", m_events, eventsHelp);

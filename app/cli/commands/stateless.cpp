@@ -7,10 +7,12 @@
 #include "app/cli/usagecheck.h"
 #include "core/events/codec.h"
 #include "core/stateless/onboarding.h"
+#include "workers/cloud/toolsignin.h"
 #include "workers/files/atomic.h"
 #include "workers/files/largefile.h"
 #include "workers/files/system.h"
 #include "workers/runs/target.h"
+#include "workers/sandbox/sandbox.h"
 #include "workers/stateless/estateplanner.h"
 #include "workers/stateless/estaterun.h"
 #include "workers/store/recordstore.h"
@@ -84,12 +86,12 @@ Result<QString> statelessTool(const QString &asked, const QProcessEnvironment &e
 Result<QProcessEnvironment> statelessEnvironment(const GlobalOptions &global)
 {
     if (global.target != runs::Target::Sandbox)
-        return tools::toolEnvironment();
+        return cloud::withCliProfiles(tools::toolEnvironment());
     const QString root = treeRoot(global);
     const Result<runs::LoadedTree> tree = runs::loadTree(treeOptions(global), files::SystemClock().now());
     // After `sandbox env`, the environment points to the sandbox from any directory.
     if ((!tree || !tree->loads) && runs::defaultTarget() == runs::Target::Sandbox && qEnvironmentVariable("AWS_ENDPOINT_URL").startsWith("http://127.0.0.1:"_L1))
-        return tools::toolEnvironment();
+        return sandbox::withoutRedirects(tools::toolEnvironment());
     if (!tree || !tree->loads)
         return failure(u"sandbox.tree"_s, tree ? tr("The configuration has errors. Run `validate` to see them.") : tree.error().message);
     const Result<runs::TargetEnvironment> target = runs::prepareTarget(root, runs::Target::Sandbox, *tree, true);
@@ -408,7 +410,7 @@ public:
         options.flag("--strict", m_options.strict, "Treat untested types, undecided checks and incomplete discovery as errors");
         options.flag("--all-services", m_options.allServices, "Look for removed resources in every supported service, without the tag index")
             .onlyFor(online);
-        options.number("--attempts", m_options.attempts, "How often to try each AWS request (default for discovery: 4)", 1, stateless::maxAttempts)
+        options.number("--attempts", m_options.attempts, "How often to try each AWS request (default for discovery: 4, or 10 if throttled)", 1, stateless::maxAttempts)
             .onlyFor(online);
         options.number("--parallelism", m_options.parallelism, "How many resources to change at once (default: 10)", 1, 256)
             .onlyFor(applying);

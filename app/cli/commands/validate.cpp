@@ -44,7 +44,7 @@ public:
     {
         options.text("--format", m_format, "The output format; github prints workflow annotations", OptionSet::Presence::Optional,
                      {u"text"_s, u"json"_s, u"sarif"_s, u"github"_s});
-        options.flag("--account", m_account, "Also check that VPCs, subnets, security groups and zones exist in the account");
+        options.flag("--account", m_account, "Also check the VPCs, subnets, security groups, zones, DNS settings and instance roles in the account");
         options.flag("--refresh", m_refresh, "Ignore cached responses").needs("--account");
         options.flag("--sarif", m_sarif, "Same as --format sarif");
     }

@@ -5,12 +5,13 @@
 #include "core/base/result.h"
 
 #include <QByteArrayList>
+#include <QHash>
 
 #include <stop_token>
 
 class QIODevice;
 
-namespace csis::stateclient {
+namespace csis::net {
 
 /// PEM text. Without `authorities`, the system's certificate authorities are trusted.
 struct TlsOptions
@@ -29,25 +30,29 @@ Result<QByteArray> readWholeFile(const QString &path);
 struct Request
 {
     QByteArray method = "GET";
-    QString url;
+    QString url; ///< percent-encoded; it is sent as it is
     QByteArray body;
     QByteArrayList headers;
-    QByteArray user; ///< for basic authentication, or the access key ID if `s3Region` is set
+    QByteArray user; ///< for basic authentication
     QByteArray password;
-    QByteArray s3Region; ///< if set, the request is signed with AWS Signature Version 4
     TlsOptions tls;
-    QIODevice *sink = nullptr; ///< receives the body of a 200 response, of any size
+    QString noProxy; ///< if set, replaces the process's NO_PROXY
+    int connectMs = 10000;
+    int timeoutMs = 0;                          ///< 0: no limit, unless it stalls for a minute
+    qsizetype largestBody = qsizetype(1) << 30; ///< the state server's highest limits.state_mb
+    QIODevice *sink = nullptr;                  ///< receives the body of a 200 response, of any size
 };
 
 struct Response
 {
     int status = 0;
     QByteArray body;
-    QByteArray etag;
+    QHash<QByteArray, QByteArray> headers; ///< names in lower case
 };
 
-/// Sends a request and blocks until it completes, stalls for a minute or is stopped. Redirects are not
-/// followed. Any HTTP status is a success. Error: "http.failed", which never quotes what was sent.
+/// Sends a request and blocks until it ends. Redirects are not followed, and any HTTP status is a success.
+/// Errors: "http.cancelled", "http.request" (nothing was sent), "http.timeout", "http.network",
+/// "http.cut-off", "http.too-large", "http.unwritable". None quotes what was sent.
 Result<Response> transfer(const Request &request, const std::stop_token &stop = {});
 
-} // namespace csis::stateclient
+} // namespace csis::net

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
-#include "workers/stateclient/transfer.h"
+#include "workers/net/transfer.h"
 
 #include <QCoreApplication>
 #include <QFile>
@@ -13,16 +13,15 @@
 
 using namespace Qt::StringLiterals;
 
-namespace csis::stateclient {
+namespace csis::net {
 namespace {
-
-constexpr qsizetype largestResponse = qsizetype(1) << 30; // the highest limits.state_mb
 
 struct TransferState
 {
     CURL *curl;
     QIODevice *sink;
     std::stop_token stop;
+    qsizetype largestBody;
     QByteArray body;
 };
 
@@ -39,7 +38,7 @@ size_t receive(char *bytes, size_t, size_t size, void *context)
     if (state.sink && statusCode(state.curl) == 200)
         return state.sink->write(bytes, qint64(size)) == qint64(size) ? size : 0;
     state.body.append(bytes, qsizetype(size));
-    return state.body.size() <= largestResponse ? size : 0;
+    return state.body.size() <= state.largestBody ? size : 0;
 }
 
 int checkStop(void *context, curl_off_t, curl_off_t, curl_off_t, curl_off_t)
@@ -47,11 +46,58 @@ int checkStop(void *context, curl_off_t, curl_off_t, curl_off_t, curl_off_t)
     return static_cast<TransferState *>(context)->stop.stop_requested() ? 1 : 0;
 }
 
-std::unexpected<Error> transferFailure(const Request &request, const QString &reason)
+class TransferErrors
 {
-    const QString host = QUrl(request.url).adjusted(QUrl::RemoveUserInfo).authority();
-    return failure(u"http.failed"_s,
-                   QCoreApplication::translate("StateClient", "Request to %1 failed: %2").arg(host, reason));
+    Q_DECLARE_TR_FUNCTIONS(csis::net)
+
+public:
+    explicit TransferErrors(const Request &request)
+        : m_host(QUrl(request.url).adjusted(QUrl::RemoveUserInfo).authority())
+    {
+    }
+
+    std::unexpected<Error> notSent(const QString &reason) const
+    {
+        return failure(u"http.request"_s, tr("the request to %1 cannot be made: %2").arg(m_host, reason));
+    }
+
+    std::unexpected<Error> lineBreak() const
+    {
+        return notSent(tr("a token or header contains a line break"));
+    }
+
+    std::unexpected<Error> failed(CURLcode code, const TransferState &state, const QString &detail) const
+    {
+        if (state.body.size() > state.largestBody)
+            return failure(u"http.too-large"_s, tr("the response from %1 is too large").arg(m_host));
+        if (code == CURLE_WRITE_ERROR && state.sink)
+            return failure(u"http.unwritable"_s,
+                           tr("cannot save the response from %1: %2").arg(m_host, state.sink->errorString()));
+        switch (code) {
+        case CURLE_ABORTED_BY_CALLBACK:
+            return failure(u"http.cancelled"_s, tr("cancelled"));
+        case CURLE_OPERATION_TIMEDOUT:
+            return failure(u"http.timeout"_s, tr("%1 did not answer in time").arg(m_host));
+        case CURLE_PARTIAL_FILE:
+        case CURLE_GOT_NOTHING:
+            return failure(u"http.cut-off"_s,
+                           tr("%1 closed the connection before the response was complete").arg(m_host));
+        default:
+            return failure(u"http.network"_s, tr("%1 cannot be reached: %2").arg(m_host, detail));
+        }
+    }
+
+private:
+    QString m_host;
+};
+
+QHash<QByteArray, QByteArray> responseHeaders(CURL *curl)
+{
+    QHash<QByteArray, QByteArray> headers;
+    for (curl_header *header = curl_easy_nextheader(curl, CURLH_HEADER, -1, nullptr); header;
+         header = curl_easy_nextheader(curl, CURLH_HEADER, -1, header))
+        headers.insert(QByteArray(header->name).toLower(), header->value);
+    return headers;
 }
 
 } // namespace
@@ -62,7 +108,7 @@ Result<QByteArray> readWholeFile(const QString &path)
     if (!file.open(QIODevice::ReadOnly))
         return failure(
             u"file.unreadable"_s,
-            QCoreApplication::translate("StateClient", "Cannot read %1: %2").arg(path, file.errorString()));
+            QCoreApplication::translate("csis::net", "Cannot read %1: %2").arg(path, file.errorString()));
     return file.readAll();
 }
 
@@ -85,15 +131,18 @@ Result<Response> transfer(const Request &request, const std::stop_token &stop)
 {
     static const CURLcode initialized = curl_global_init(CURL_GLOBAL_DEFAULT);
     std::unique_ptr<curl_slist, decltype(&curl_slist_free_all)> headers(nullptr, curl_slist_free_all);
-    for (const QByteArray &line : request.headers) {
+    const TransferErrors errors(request);
+    // The empty ones switch off libcurl's defaults.
+    const QByteArrayList common{"User-Agent: csis-studio/" CSIS_VERSION, "Expect:", "Content-Type:"};
+    for (const QByteArray &line : request.headers + common) {
         if (line.contains('\n') || line.contains('\r'))
-            return transferFailure(request, QCoreApplication::translate(
-                                                "StateClient", "a token or header contains a line break"));
+            return errors.lineBreak();
         headers.reset(curl_slist_append(headers.release(), line.constData()));
     }
     std::array<char, CURL_ERROR_SIZE> detail{};
     const std::unique_ptr<CURL, decltype(&curl_easy_cleanup)> curl(curl_easy_init(), curl_easy_cleanup);
-    TransferState state{.curl = curl.get(), .sink = request.sink, .stop = stop};
+    TransferState state{
+        .curl = curl.get(), .sink = request.sink, .stop = stop, .largestBody = request.largestBody};
     CURLcode code = curl ? initialized : CURLE_FAILED_INIT;
     const auto set = [&](CURLoption option, auto value) {
         if (code == CURLE_OK)
@@ -110,7 +159,9 @@ Result<Response> transfer(const Request &request, const std::stop_token &stop)
     set(CURLOPT_HTTPHEADER, headers.get());
     set(CURLOPT_ERRORBUFFER, detail.data());
     set(CURLOPT_NOSIGNAL, 1L);
-    set(CURLOPT_CONNECTTIMEOUT, 10L);
+    set(CURLOPT_PATH_AS_IS, 1L);
+    set(CURLOPT_CONNECTTIMEOUT_MS, long(request.connectMs));
+    set(CURLOPT_TIMEOUT_MS, long(request.timeoutMs));
     set(CURLOPT_LOW_SPEED_LIMIT, 1L);
     set(CURLOPT_LOW_SPEED_TIME, 60L);
     set(CURLOPT_WRITEFUNCTION, receive);
@@ -123,26 +174,23 @@ Result<Response> transfer(const Request &request, const std::stop_token &stop)
     setPem(CURLOPT_SSLKEY_BLOB, request.tls.privateKey);
     if (!request.tls.authorities.isEmpty())
         set(CURLOPT_CAPATH, static_cast<const char *>(nullptr));
-    if (!request.s3Region.isEmpty())
-        set(CURLOPT_AWS_SIGV4, QByteArray("aws:amz:" + request.s3Region + ":s3").constData());
+    if (!request.noProxy.isEmpty())
+        set(CURLOPT_NOPROXY, request.noProxy.toUtf8().constData());
     if (!request.user.isEmpty()) {
         set(CURLOPT_USERNAME, request.user.constData());
         set(CURLOPT_PASSWORD, request.password.constData());
     }
-    if (!request.body.isEmpty() || request.method == "POST") {
+    if (!request.body.isEmpty() || request.method == "POST" || request.method == "PUT") {
         set(CURLOPT_POSTFIELDSIZE_LARGE, curl_off_t(request.body.size()));
         set(CURLOPT_POSTFIELDS, request.body.constData());
     }
-    if (code == CURLE_OK)
-        code = curl_easy_perform(curl.get());
     if (code != CURLE_OK)
-        return transferFailure(request,
-                               QString::fromUtf8(detail.front() ? detail.data() : curl_easy_strerror(code)));
-    Response response{.status = statusCode(curl.get()), .body = state.body};
-    if (curl_header *etag = nullptr;
-        curl_easy_header(curl.get(), "ETag", 0, CURLH_HEADER, -1, &etag) == CURLHE_OK)
-        response.etag = etag->value;
-    return response;
+        return errors.notSent(QString::fromUtf8(curl_easy_strerror(code)));
+    code = curl_easy_perform(curl.get());
+    if (code != CURLE_OK)
+        return errors.failed(code, state,
+                             QString::fromUtf8(detail.front() ? detail.data() : curl_easy_strerror(code)));
+    return Response{statusCode(curl.get()), state.body, responseHeaders(curl.get())};
 }
 
-} // namespace csis::stateclient
+} // namespace csis::net
