@@ -1,0 +1,239 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "core/aws/iampolicy.h"
+
+#include "core/aws/bootstraproot.h"
+#include "core/aws/instanceroot.h"
+#include "core/terraform/backends.h"
+
+#include <QJsonArray>
+
+using namespace Qt::StringLiterals;
+
+// tests/boot/test_first_account.py compares these lists with the requests that the tutorial really sends.
+namespace csis::aws {
+namespace {
+
+class PolicyWriter
+{
+public:
+    explicit PolicyWriter(const PolicyScope &scope) : m_scope(scope) {}
+
+    QJsonObject document() const { return {{u"Version"_s, u"2012-10-17"_s}, {u"Statement"_s, m_statements}}; }
+
+    void addReading()
+    {
+        allowInRegion("Read", m_scope.hasFileSystems
+                                  ? "ec2:Describe* elasticfilesystem:Describe* elasticfilesystem:List*"
+                                  : "ec2:Describe*");
+        allow("ReadRoles", "iam:GetInstanceProfile iam:GetRole iam:ListAttachedRolePolicies",
+              rolesAndProfiles());
+        allow("ReadStockImages", "ssm:GetParameter",
+              arns(u"ssm:%1:*:parameter"_s.arg(m_scope.region), m_scope.imageParameters));
+    }
+
+    void addState()
+    {
+        allow("ListState", "s3:GetBucketLocation s3:ListBucket", arns(u"s3:::"_s, stateBuckets()));
+        allow("State", "s3:DeleteObject s3:GetObject s3:PutObject",
+              arns(u"s3:::"_s, m_scope.stateLocations, u"*"_s));
+        allow("StateLocks", "dynamodb:DeleteItem dynamodb:DescribeTable dynamodb:GetItem dynamodb:PutItem",
+              arns(u"dynamodb:*:%1:table/"_s.arg(m_scope.account), m_scope.lockTables));
+    }
+
+    void addNetwork()
+    {
+        allowInRegion(
+            "SecurityGroupsAndTags",
+            "ec2:AuthorizeSecurityGroupEgress ec2:AuthorizeSecurityGroupIngress ec2:CreateSecurityGroup "
+            "ec2:CreateTags ec2:DeleteSecurityGroup ec2:DeleteTags ec2:RevokeSecurityGroupEgress "
+            "ec2:RevokeSecurityGroupIngress");
+    }
+
+    void addInstances()
+    {
+        allowInRegion(
+            "Instances",
+            "ec2:AssociateIamInstanceProfile ec2:AttachVolume ec2:DetachVolume "
+            "ec2:DisassociateIamInstanceProfile "
+            "ec2:ModifyInstanceAttribute ec2:ModifyInstanceMetadataOptions "
+            "ec2:ModifyNetworkInterfaceAttribute "
+            "ec2:ModifyVolume ec2:ReplaceIamInstanceProfileAssociation ec2:RunInstances ec2:StartInstances "
+            "ec2:StopInstances ec2:TerminateInstances");
+        allow("PassRoles", "iam:PassRole", iamArns(u"role/"_s),
+              equals(u"iam:PassedToService"_s, u"ec2.amazonaws.com"_s));
+        if (!m_scope.usesSsm)
+            return;
+        allowInRegion("Verify", "ssm:GetCommandInvocation ssm:SendCommand");
+        allowInRegion("Connect",
+                      "ssm:ResumeSession ssm:StartSession ssm:TerminateSession ssmmessages:OpenDataChannel");
+    }
+
+    void addStorages()
+    {
+        if (m_scope.hasVolumes)
+            allowInRegion(
+                "Volumes",
+                "ec2:CreateSnapshot ec2:CreateVolume ec2:DeleteSnapshot ec2:DeleteVolume ec2:ModifyVolume");
+        if (m_scope.hasFileSystems) {
+            allowInRegion(
+                "FileSystems",
+                "ec2:CreateNetworkInterface ec2:DeleteNetworkInterface ec2:ModifyNetworkInterfaceAttribute "
+                "elasticfilesystem:CreateAccessPoint elasticfilesystem:CreateFileSystem "
+                "elasticfilesystem:CreateMountTarget elasticfilesystem:DeleteAccessPoint "
+                "elasticfilesystem:DeleteFileSystem elasticfilesystem:DeleteFileSystemPolicy "
+                "elasticfilesystem:DeleteMountTarget elasticfilesystem:ModifyMountTargetSecurityGroups "
+                "elasticfilesystem:PutFileSystemPolicy elasticfilesystem:PutLifecycleConfiguration "
+                "elasticfilesystem:TagResource elasticfilesystem:UntagResource "
+                "elasticfilesystem:UpdateFileSystem");
+            allow("FirstFileSystem", "iam:CreateServiceLinkedRole", {u"*"_s},
+                  equals(u"iam:AWSServiceName"_s, u"elasticfilesystem.amazonaws.com"_s));
+        }
+        allow("Buckets",
+              "s3:CreateBucket s3:DeleteBucket s3:DeleteBucketPolicy s3:DeleteObject s3:DeleteObjectVersion "
+              "s3:Get* s3:List* "
+              "s3:PutBucketOwnershipControls s3:PutBucketPolicy s3:PutBucketPublicAccessBlock "
+              "s3:PutBucketTagging "
+              "s3:PutLifecycleConfiguration s3:PutObject s3:TagResource s3:UntagResource",
+              withObjects(m_scope.buckets));
+    }
+
+    void addBootstrap()
+    {
+        allow("BootstrapStateBucket",
+              "s3:CreateBucket s3:DeleteBucket s3:DeleteObject s3:DeleteObjectVersion s3:Get* s3:List* "
+              "s3:PutBucketPublicAccessBlock s3:PutBucketVersioning",
+              withObjects(stateBuckets()));
+        allow("BootstrapRoles",
+              "iam:AddRoleToInstanceProfile iam:AttachRolePolicy iam:CreateInstanceProfile iam:CreateRole "
+              "iam:DeleteInstanceProfile iam:DeleteRole iam:DeleteRolePolicy iam:DetachRolePolicy "
+              "iam:GetRolePolicy "
+              "iam:ListInstanceProfilesForRole iam:ListRolePolicies iam:PassRole iam:PutRolePolicy "
+              "iam:RemoveRoleFromInstanceProfile",
+              rolesAndProfiles());
+        if (!m_scope.usesSsm)
+            return;
+        allowInRegion("BootstrapEndpoints",
+                      "ec2:CreateVpcEndpoint ec2:DeleteVpcEndpoints ec2:ModifyVpcEndpoint");
+        allow("BootstrapPrivateDns", "route53:AssociateVPCWithHostedZone", {u"*"_s});
+    }
+
+private:
+    static QJsonObject equals(const QString &key, const QString &value)
+    {
+        return {{u"StringEquals"_s, QJsonObject{{key, value}}}};
+    }
+
+    // A statement without resources is left out.
+    void allow(const char *id, const char *actions, const QStringList &resources,
+               const QJsonObject &condition = {})
+    {
+        if (resources.isEmpty())
+            return;
+        QJsonObject statement{
+            {u"Sid"_s, QLatin1StringView(id)},
+            {u"Effect"_s, u"Allow"_s},
+            {u"Action"_s, QJsonArray::fromStringList(QString::fromLatin1(actions).split(u' '))},
+            {u"Resource"_s, QJsonArray::fromStringList(resources)}};
+        if (!condition.isEmpty())
+            statement.insert(u"Condition"_s, condition);
+        m_statements.append(statement);
+    }
+
+    void allowInRegion(const char *id, const char *actions)
+    {
+        allow(id, actions, {u"*"_s}, equals(u"aws:RequestedRegion"_s, m_scope.region));
+    }
+
+    QStringList arns(const QString &prefix, const QStringList &names, const QString &suffix = {}) const
+    {
+        QStringList all;
+        for (const QString &name : names)
+            all.append(u"arn:%1:%2%3%4"_s.arg(m_scope.partition, prefix, name, suffix));
+        all.removeDuplicates();
+        return all;
+    }
+
+    QStringList iamArns(const QString &kind) const
+    {
+        return arns(u"iam::%1:%2"_s.arg(m_scope.account, kind), m_scope.roles);
+    }
+    QStringList rolesAndProfiles() const { return iamArns(u"role/"_s) + iamArns(u"instance-profile/"_s); }
+    QStringList withObjects(const QStringList &buckets) const
+    {
+        return arns(u"s3:::"_s, buckets) + arns(u"s3:::"_s, buckets, u"/*"_s);
+    }
+
+    QStringList stateBuckets() const
+    {
+        QStringList buckets;
+        for (const QString &location : m_scope.stateLocations)
+            buckets.append(location.section(u'/', 0, 0));
+        return buckets;
+    }
+
+    const PolicyScope &m_scope;
+    QJsonArray m_statements;
+};
+
+void addBuilder(PolicyScope &scope, const config::Configuration &configuration, const model::Builder &builder,
+                const model::AwsRuntime &runtime)
+{
+    const auto *backend = dynamic_cast<const model::S3Backend *>(
+        terraform::bindWorkspace(configuration, builder, &runtime).backend);
+    if (backend && configuration.settings.config.useStateBackends) {
+        scope.stateLocations.append(backend->bucket + u'/' +
+                                    (backend->key == u'/' ? QString() : backend->key));
+        if (!backend->dynamodbTable.isEmpty())
+            scope.lockTables.append(backend->dynamodbTable);
+    }
+    // Builders decide, not entries: a policy must still cover the removal of the last entry.
+    scope.hasInstances |= dynamic_cast<const model::TofuInstanceBuilder *>(&builder) != nullptr;
+    scope.hasFileSystems |= dynamic_cast<const model::EfsBuilder *>(&builder) != nullptr;
+    scope.hasVolumes |= dynamic_cast<const model::EbsBuilder *>(&builder) != nullptr;
+    const auto *buckets = dynamic_cast<const model::S3Builder *>(&builder);
+    for (const model::Storage &storage : configuration.storages) {
+        if (buckets && storage.type == builder.name)
+            scope.buckets.append(storage.bucketName.isEmpty() ? buckets->bucketName : storage.bucketName);
+    }
+}
+
+} // namespace
+
+PolicyScope policyScopeOf(const config::Configuration &configuration, const model::AwsRuntime &runtime,
+                          const QString &partition)
+{
+    using enum config::BuilderClass;
+    PolicyScope scope{partition, runtime.accountId.isEmpty() ? u"*"_s : runtime.accountId, runtime.region};
+    const BootstrapInputs needs = bootstrapNeeds(configuration, runtime);
+    scope.roles = needs.instanceProfiles.keys();
+    scope.usesSsm = !needs.interfaceEndpoints.isEmpty();
+    for (const config::BuilderPtr &builder :
+         configuration.builders.value(Storage) + configuration.builders.value(Instance)) {
+        if (runtimeOf(configuration, *builder) == &runtime)
+            addBuilder(scope, configuration, *builder, runtime);
+    }
+    for (const model::Image &image : configuration.images) {
+        const QString parameter =
+            stockImageOf(configuration, image, runtime.name).value_or(StockImage()).ssmParameter;
+        if (!parameter.isEmpty())
+            scope.imageParameters.append(parameter.startsWith(u'/') ? parameter : QString(u'/' + parameter));
+    }
+    return scope;
+}
+
+QJsonObject iamPolicy(const PolicyScope &scope, bool withBootstrap)
+{
+    PolicyWriter writer(scope);
+    writer.addReading();
+    writer.addState();
+    writer.addNetwork();
+    if (scope.hasInstances)
+        writer.addInstances();
+    writer.addStorages();
+    if (withBootstrap)
+        writer.addBootstrap();
+    return writer.document();
+}
+
+} // namespace csis::aws

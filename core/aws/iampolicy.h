@@ -1,0 +1,35 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/config/configuration.h"
+
+#include <QJsonObject>
+
+namespace csis::aws {
+
+/// What an IAM policy has to cover in one account and region. Names can contain the wildcard `*`.
+struct PolicyScope
+{
+    QString partition;
+    QString account;
+    QString region;
+    QStringList stateLocations; ///< "bucket/prefix/"
+    QStringList lockTables;
+    QStringList buckets;
+    QStringList roles; ///< each with an instance profile of the same name
+    QStringList imageParameters;
+    bool hasInstances = false;
+    bool hasVolumes = false;
+    bool hasFileSystems = false;
+    bool usesSsm = false;
+};
+
+PolicyScope policyScopeOf(const config::Configuration &configuration, const model::AwsRuntime &runtime,
+                          const QString &partition);
+
+/// The permissions to plan, apply, verify, connect and remove. `withBootstrap` adds those to create and
+/// remove what `bootstrap` manages.
+QJsonObject iamPolicy(const PolicyScope &scope, bool withBootstrap);
+
+} // namespace csis::aws
