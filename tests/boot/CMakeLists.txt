@@ -1,9 +1,15 @@
 # SPDX-FileCopyrightText: CSIS Studio contributors
 # SPDX-License-Identifier: Apache-2.0
 find_package(Python3 3.11 REQUIRED COMPONENTS Interpreter)
-foreach(name validation keys signin images launch_script first_account qemu)
+foreach(name validation keys signin images launch_script defaults first_account real_aws qemu)
   add_test(NAME boot_${name} COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_${name}.py)
   set_tests_properties(boot_${name} PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 300 ENVIRONMENT "CSIS_PROGRAM=$<TARGET_FILE:cs-image-system>")
 endforeach()
-set_tests_properties(boot_first_account PROPERTIES LABELS long TIMEOUT 1800)
+foreach(case Passing Failing)
+  string(TOLOWER ${case} name)
+  add_test(NAME boot_self_test_${name} COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_self_test.py ${case})
+  set_tests_properties(boot_self_test_${name} PROPERTIES SKIP_RETURN_CODE 77 ENVIRONMENT "CSIS_PROGRAM=$<TARGET_FILE:cs-image-system>")
+endforeach()
+set_tests_properties(boot_first_account boot_real_aws boot_self_test_passing boot_self_test_failing PROPERTIES LABELS long TIMEOUT 1800)
+set_tests_properties(boot_first_account boot_self_test_passing PROPERTIES COST 300)
 set_tests_properties(boot_qemu PROPERTIES LABELS heavy TIMEOUT 1800)

@@ -147,9 +147,9 @@ class ProjectTest(unittest.TestCase):
             time.sleep(0.5)
 
     def start_emulator(self, **variables):
-        """An account that has nothing but a default VPC."""
+        """An account that has nothing but a default VPC, on the Free plan."""
         seed, ready = self.home / "seed.json", self.home / "ready.json"
-        seed.write_text('{"instance_profiles": []}')
+        seed.write_text('{"instance_profiles": [], "free_plan": true}')
         launcher = SOURCE / "packaging/sandbox/launcher.py"
         self.start(
             [EMULATOR, "-B", launcher, "--seed", seed, "--ready", ready, "--log", self.home / "emulator.log"], env=self.env | variables
@@ -158,9 +158,9 @@ class ProjectTest(unittest.TestCase):
         url = json.loads(ready.read_text())["endpoint"]
         self.env |= {"AWS_ENDPOINT_URL": url, "HTTP_PROXY": url, "AWS_ENDPOINT_URL_S3_CONTROL": "http://s3-control.sandbox.invalid"}
 
-    def aws(self, service):
+    def aws(self, service, url=None):
         import botocore.session
 
         return botocore.session.get_session().create_client(
-            service, "us-east-2", endpoint_url=self.env["AWS_ENDPOINT_URL"], aws_access_key_id="test", aws_secret_access_key="test"
+            service, "us-east-2", endpoint_url=url or self.env["AWS_ENDPOINT_URL"], aws_access_key_id="test", aws_secret_access_key="test"
         )

@@ -1,37 +1,80 @@
 # SPDX-FileCopyrightText: CSIS Studio contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Runs the commands in the standard template's README against an emulator with only AWS's defaults and public images."""
+"""Follows the first-account tutorial, including its cleanup, in a strict account with keys that expire."""
 
 import base64
 import json
 import os
 import re
 import shlex
-import shutil
 
-from support import EMULATOR, KEY, SOURCE, TOFU, ProjectTest, main
+from strictaws import StrictAccount, denied_by, error
+from support import EMULATOR, INSTANCES, KEY, SOURCE, STORAGES, TOFU, main
+
+KEY_ERROR = "<DeleteResult><Error><Key>a</Key><Code>InternalError</Code><Message>Try again</Message></Error></DeleteResult>"
 
 
-class FirstAccount(ProjectTest):
-    def test_readme(self):
-        (self.home / "bin/tofu").unlink()
-        self.start_emulator(MOTO_EC2_LOAD_DEFAULT_AMIS="true", MOTO_IAM_LOAD_MANAGED_POLICIES="true")
+class FirstAccount(StrictAccount):
+    def test_tutorial(self):
         self.assertEqual(self.aws("ec2").describe_images(Owners=["self"])["Images"], [])
-        self.assertEqual(self.aws("iam").list_instance_profiles()["InstanceProfiles"], [])
-        self.project = self.home
+        self.assert_account_is_empty()
         self.write(".ssh/id_ed25519.pub", KEY)
-        readme = (SOURCE / "examples/standard-aws/README.md").read_text()
-        readme = readme.replace("PROFILE", "quickstart").replace("NAME", "first").replace("~", str(self.home))
-        setup, login = re.findall(r"```sh\n(.*?)```", readme, re.DOTALL)
-        for program, *arguments in map(shlex.split, setup.splitlines()):
+        self.env["TF_DATA_DIR"] = str(self.home / "shared-data")
+        text = (SOURCE / "docs/tutorials/first-account.md").read_text()
+        text = text.replace("PROFILE", "expiring").replace("NAME", "first").replace("~", str(self.home))
+        create, policy, prepare, deploy, log_in, *cleanup = re.findall(r"```sh\n(.*?)```", text, re.DOTALL)
+        self.follow(create)
+        administrator, everyday = json.loads(self.follow(policy).stdout), json.loads(self.cli("iam-policy").stdout)
+        self.check_unapproved_bootstrap()
+        self.follow(prepare)
+        self.assertEqual(denied_by(administrator, self.requests), [])
+        self.assertIn(("iam:CreateRole", "arn:aws:iam::123456789012:role/csis-lab-us-east-2"), denied_by(everyday, self.requests))
+
+        self.requests.clear()
+        self.follow(deploy)
+        self.assertGreater(len({request.key for request in self.requests}), 3)
+        self.check_deployment()
+        verify, connect = log_in.splitlines()
+        self.assertIn("simulated", self.follow(verify).text)
+        self.assertIn("AWS-StartSSHSession", self.follow(connect + " --print").stdout)
+        self.assertEqual(denied_by(everyday, self.requests), [])
+        self.check_bootstrap_again()
+
+        self.requests.clear()
+        self.edit(STORAGES, "protect: true", "protect: false")
+        self.write(INSTANCES, "instances: []\n")
+        self.follow(cleanup[0])
+        self.write(STORAGES, "storages: []\n")
+        faults = self.once("s3:DeleteObjects", (200, {}, KEY_ERROR)), self.once("ec2:DescribeSnapshots", error("RequestExpired"))
+        self.follow(cleanup[1])
+        self.assertEqual(faults, ([], []))
+        self.assertEqual(denied_by(everyday, self.requests), [])
+        self.assertIn("is kept because it is not empty", self.follow(cleanup[2]).text)
+        self.assertNotIn("addl_security_groups:", self.read("cfg/aws.yml"))
+        self.empty_state_bucket()
+        self.assertIn("Everything that bootstrap created was removed", self.follow(cleanup[2]).text)
+        self.assertEqual(denied_by(administrator, self.requests), [])
+        self.assert_account_is_empty()
+        self.assertEqual(self.rejected, [])
+
+    def follow(self, commands):
+        for program, *arguments in map(shlex.split, commands.splitlines()):
             if program == "cd":
                 self.project /= arguments[0]
                 continue
-            if arguments == ["bootstrap"]:
-                self.check_unapproved_bootstrap()
-            output = self.cli(*arguments, answers="yes\n" * 5).text
-            print("$", *arguments, "\n", output[-1500:], flush=True)
+            result = self.cli(*arguments, answers="yes\n" * 5)
+            print("$", *arguments, "\n", result.stderr[-700:], flush=True)
+        return result
 
+    def check_unapproved_bootstrap(self):
+        self.edit("cfg/aws.yml", "123456789012", "999999999999")
+        self.assertIn("credentials belong to", self.cli("bootstrap", "--yes", code=1).text)
+        self.edit("cfg/aws.yml", "999999999999", "123456789012")
+        self.assertIn("Not approved", self.cli("bootstrap", answers="no\n", code=1).text)
+        self.assertEqual(self.aws("s3").list_buckets()["Buckets"], [])
+
+    def check_deployment(self):
+        self.cli("plan")
         plans = [json.loads(path.read_text()) for path in max(self.project.glob(".csis/runs/2*")).rglob("*.plan.json")]
         self.assertEqual(len(plans), 3)
         self.assertEqual({action for plan in plans for one in plan["resource_changes"] for action in one["change"]["actions"]}, {"no-op"})
@@ -42,21 +85,30 @@ class FirstAccount(ProjectTest):
             self.assertRegex(ec2.describe_images(ImageIds=[one["ImageId"]])["Images"][0]["Name"], "^al2023-ami-")
             script = ec2.describe_instance_attribute(InstanceId=one["InstanceId"], Attribute="userData")["UserData"]["Value"]
             self.assertIn(KEY, base64.b64decode(script).decode())
-        self.assertEqual(
-            {one["ServiceName"].split(".")[-1] for one in ec2.describe_vpc_endpoints()["VpcEndpoints"]}, {"s3", "ssm", "ssmmessages"}
-        )
-        self.assertIn("AWS-StartSSHSession", self.cli(*shlex.split(login)[1:], "--print").stdout)
+        self.assertEqual([one["Encrypted"] for one in ec2.describe_volumes()["Volumes"]], [True] * 3)
+        endpoints = ec2.describe_vpc_endpoints()["VpcEndpoints"]
+        self.assertEqual({one["ServiceName"].split(".")[-1] for one in endpoints}, {"s3", "ssm", "ssmmessages"})
         self.cli("state", "query", "--strict")
-        self.assertIn("Nothing is missing", self.cli("bootstrap").stdout)
-        shutil.rmtree(self.project / "_bootstrap")
-        self.assertIn("Nothing is missing", self.cli("bootstrap").stdout)
 
-    def check_unapproved_bootstrap(self):
-        self.edit("cfg/aws.yml", "123456789012", "999999999999")
-        self.assertIn("credentials belong to", self.cli("bootstrap", "--yes", code=1).text)
-        self.edit("cfg/aws.yml", "999999999999", "123456789012")
-        self.assertIn("Not approved", self.cli("bootstrap", answers="no\n", code=1).text)
-        self.assertEqual(self.aws("s3").list_buckets()["Buckets"], [])
+    def check_bootstrap_again(self):
+        lab = self.project
+        self.assertIn("Nothing is missing.", self.cli("bootstrap").stdout)
+        self.assertRegex(self.cli("bootstrap", "--remove", "--yes", code=1).text, "still used by i-")
+        (lab / "_bootstrap").rename(self.home / "first-checkout")
+        self.assertIn("Not checked: whether the existing instance profile", self.cli("bootstrap").stdout)
+        self.assertIn("Nothing was removed", self.cli("bootstrap", "--remove", "--yes").stdout)
+        (lab / "_bootstrap").rename(self.home / "second-checkout")
+        (self.home / "first-checkout").rename(lab / "_bootstrap")
+        self.init_project("neighbor")
+        self.assertRegex(self.cli("bootstrap", "--plan").text, r"did not create: .*vpce-\w+ \(csis-lab-ssm\)")
+        self.project = lab
+
+    def empty_state_bucket(self):
+        s3 = self.aws("s3")
+        (bucket,) = (one["Name"] for one in s3.list_buckets()["Buckets"])
+        listing = s3.list_object_versions(Bucket=bucket)
+        for one in listing["Versions"] + listing.get("DeleteMarkers", []):
+            s3.delete_object(Bucket=bucket, Key=one["Key"], VersionId=one["VersionId"])
 
 
 main(emulator=EMULATOR, tofu=TOFU, provider_mirror=os.environ.get("CSIS_PROVIDER_MIRROR"))

@@ -15,6 +15,7 @@ import shutil
 import socket
 import subprocess
 
+from strictaws import StrictAccount
 from support import IDENTITY, INSTANCES, PEOPLE, TOFU, ProjectTest, main
 
 GUEST = pathlib.Path(os.environ.get("CSIS_QEMU_GUEST", ""))
@@ -31,7 +32,7 @@ INSTANCE = """<DescribeInstancesResponse><reservationSet><item><instancesSet><it
 <tagSet><item><key>Name</key><value>analysis</value></item></tagSet></item></instancesSet></item></reservationSet></DescribeInstancesResponse>"""
 
 
-class Qemu(ProjectTest):
+class Guest(ProjectTest):
     def setUp(self):
         super().setUp()
         subprocess.run(["ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-C", "it's ${not} $(code)", "-f", self.project / "key"], check=True)
@@ -117,6 +118,8 @@ class Qemu(ProjectTest):
         self.ssh("csisadmin", "sudo systemctl poweroff --force")
         self.guest.wait(400)
 
+
+class Qemu(Guest):
     def verify(self, code):
         return self.cli("verify", "instance", "analysis", "--timeout", "1", code=code).text
 
@@ -178,6 +181,30 @@ class Qemu(ProjectTest):
         self.unmount(0)
         self.assertNotIn(MOUNT, self.output("bob", "cat /etc/fstab /proc/mounts"))
         self.assertIn("data disks mounted: FAILED", self.verify(1))
+
+
+class SelfTest(StrictAccount):
+    """`self-test` against the emulator, with its SSM commands sent to a guest in which the volume is not mounted."""
+
+    def test_a_missing_mount_fails(self):
+        guest = Guest()
+        guest.setUp()
+        self.addCleanup(guest.doCleanups)
+        guest.new_root_volume()
+        guest.boot(r"user-data-exit=\d+\s")
+        guest.output("csisadmin", "sudo mount -m -t tmpfs none /mnt/share")
+
+        def run_in_guest(request):
+            if request.action in ("ssm:SendCommand", "ssm:GetCommandInvocation"):
+                status, answer = guest.respond("", {"X-Amz-Target": request.action.replace("ssm:", "AmazonSSM.")}, request.body.decode())
+                return status, {}, json.dumps(answer)
+
+        self.intercept = run_in_guest
+        self.assertIn("FAILED. Everything", self.cli("self-test", "--profile", "expiring", "--yes", code=1).stdout)
+        report = self.read("csis-self-test/report.md")
+        self.assertIn("| Check: startup scripts | passed |", report)
+        self.assertIn("| Check: data disks mounted | FAILED | 0 | 1 mount(s), 2 declared; not mounted: /mnt/volume |", report)
+        self.assert_account_is_empty()
 
 
 main(

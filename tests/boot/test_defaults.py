@@ -1,0 +1,129 @@
+# SPDX-FileCopyrightText: CSIS Studio contributors
+# SPDX-License-Identifier: Apache-2.0
+"""Root volumes, the templates, the user's variables and an unreachable instance, with a simulated OpenTofu and AWS."""
+
+import json
+import re
+
+from support import IDENTITY, INSTANCES, SOURCE, ProjectTest, main
+
+IMAGES = "images/images.yaml"
+INSTANCE = """<DescribeInstancesResponse><reservationSet><item><instancesSet><item><instanceId>i-1</instanceId>
+<imageId>ami-0a1b2c3d4e5f60031</imageId><instanceState><name>running</name></instanceState>
+</item></instancesSet></item></reservationSet></DescribeInstancesResponse>"""
+
+
+class RootVolumes(ProjectTest):
+    def sizes(self):
+        return re.findall(r"root_volume_size = (\d+)", self.generate("*-instance-analysis.tf", "--no-dry-run"))
+
+    def test_the_image_sizes_new_instances_only(self):
+        self.assertEqual(self.sizes(), [])
+        self.edit(IMAGES, "  - name: workbench\n", "  - name: workbench\n    primary_disk_size: 100\n")
+        self.assertNotIn("no effect", self.cli("validate").text)
+        self.assertEqual(self.sizes(), ["100"])
+        self.mark_launched()
+        self.assertEqual(self.sizes(), [])
+        self.edit(INSTANCES, "  - name: analysis\n", "  - name: analysis\n    root_volume_size: 120\n")
+        self.assertEqual(self.sizes(), ["120"])
+        self.edit(INSTANCES, "root_volume_size: 120", "root_volume_size: 0")
+        self.assertIn("must be from 1 to 65536", self.cli("validate", code=1).text)
+
+    def test_an_old_copy_of_the_modules(self):
+        self.write(
+            "tfmodules/aws_instance/variables.tf", (SOURCE / "tests/data/format1/project/tfmodules/aws_instance/variables.tf").read_text()
+        )
+        self.assertIn("create unencrypted root volumes", self.cli("validate").text)
+        self.edit(INSTANCES, "  - name: analysis\n", "  - name: analysis\n    root_volume_size: 30\n")
+        self.assertIn("cannot size a root volume", self.cli("validate", code=1).text)
+        self.cli("upgrade-modules", "--write")
+        self.assertNotIn("root volume", self.cli("validate").text)
+
+
+class Templates(ProjectTest):
+    def test_the_free_plan_allows_their_instance_types(self):
+        text = "".join(path.read_text() for path in SOURCE.glob("examples/standard-*/*/*.y*ml"))
+        self.assertEqual(set(re.findall(r"machine_type: (\S+)", text)), {"t3.micro", "t3.small"})
+
+    def test_the_manual_lists_the_printed_permissions(self):
+        self.cli("init-config", "posix", "--from", "standard-aws-posix")
+        self.project /= "posix"
+        self.edit("cfg/state.yml", "use_lockfile: true", "dynamodb_table: locks")
+        printed = {one["Sid"]: one["Action"] for one in json.loads(self.cli("iam-policy", "--bootstrap").stdout)["Statement"]}
+        rows = re.findall(r"^\| `(\w+)` \|[^|]*\|(.*)\|$", (SOURCE / "docs/reference/iam-permissions.md").read_text(), re.MULTILINE)
+        self.assertEqual({name: re.findall("`(.*?)`", actions) for name, actions in rows}, printed)
+
+
+class Variables(ProjectTest):
+    def test_those_that_move_a_state_or_narrow_a_plan_stop_the_run(self):
+        for name, value in [
+            ("TF_WORKSPACE", "prod"),
+            ("TF_CLI_ARGS", "-no-color -target module.storage_results"),
+            ("TF_CLI_ARGS_plan", "--refresh=false"),
+            ("TF_CLI_ARGS_plan", "-destroy"),
+            ("TF_CLI_ARGS_apply", "-lock=false"),
+            ("TF_CLI_ARGS_init", "-backend-config 'path=hidden'"),
+            ("TF_VAR_ephemeral_present", "false"),
+        ]:
+            self.env[name] = value
+            for command in (["apply", "--yes"], ["plan", "--target", "sandbox"], ["bootstrap"], ["apply-check", "--lifecycle", "storage"]):
+                with self.subTest(name=name, value=value, command=command):
+                    result = self.cli(*command, code=None)
+                    self.assertNotEqual(result.returncode, 0)
+                    self.assertIn(f"`unset {name}`", result.text)
+                    self.assertNotIn("hidden", result.text)
+            del self.env[name]
+
+    def test_harmless_ones_reach_opentofu(self):
+        self.env |= {"TF_WORKSPACE": "default", "TF_CLI_ARGS_init": "-no-color -backend-config=password=x", "TF_DATA_DIR": "/shared"}
+        self.program("tofu", f"""env >>{self.home}/seen; echo '{{"terraform_version": "1.11.0"}}'""")
+        text = self.cli("plan", "storage", code=1).text
+        self.assertNotIn("unset", text)
+        self.assertIn("endpoints replaced by AWS_ENDPOINT_URL", text)
+        self.assertIn("-backend-config=password=x", (self.home / "seen").read_text())
+        self.assertNotIn("TF_DATA_DIR", (self.home / "seen").read_text())
+
+    def test_none_leads_out_of_the_sandbox(self):
+        outside = [
+            "TF_AWS_S3_ENDPOINT",
+            "AWS_ENDPOINT_URL_EC2",
+            "AWS_IGNORE_CONFIGURED_ENDPOINT_URLS",
+            "AWS_PROFILE",
+            "TF_REATTACH_PROVIDERS",
+        ]
+        self.env |= dict.fromkeys(outside, "true")
+        self.addCleanup(self.cli, "sandbox", "stop")
+        self.cli("sandbox", "start")
+        changes = json.loads(self.cli("sandbox", "env", "--json").stdout)
+        self.assertEqual({name: changes[name] for name in outside}, dict.fromkeys(outside))
+
+
+class Verify(ProjectTest):
+    def verify(self, ssm):
+        def respond(_path, headers, body):
+            return ssm(headers["X-Amz-Target"]) if headers["X-Amz-Target"] else (200, IDENTITY if "GetCallerIdentity" in body else INSTANCE)
+
+        self.env["AWS_ENDPOINT_URL"] = self.serve(respond)
+        self.generate("*.tf", "--no-dry-run")
+        self.mark_launched()
+        return self.cli("verify", "instance", "analysis", "--timeout", "1", code=1).text
+
+    def answering(self, **invocation):
+        return self.verify(lambda target: (200, {"Command": {"CommandId": "c"}} if target.endswith("SendCommand") else invocation))
+
+    def test_an_agent_that_never_connects(self):
+        text = self.verify(lambda _: (400, {"__type": "InvalidInstanceId"}))
+        self.assertRegex(text, "SSM agent: FAILED .it never connected.*role.*endpoints.*were not checked")
+        self.assertNotRegex(text, "not mounted|completion marker")
+
+    def test_a_command_that_is_not_delivered(self):
+        text = self.answering(Status="TimedOut")
+        self.assertIn("SSM reports TimedOut", text)
+        self.assertNotIn("not mounted", text)
+
+    def test_the_launch_script_says_why_it_failed(self):
+        output = "csis-launch: missing\ncsis-launch: FAILED: cannot mount /mnt/homes\n"
+        self.assertIn("cannot mount /mnt/homes", self.answering(Status="Success", ResponseCode=0, StandardOutputContent=output))
+
+
+main()

@@ -1,0 +1,129 @@
+# SPDX-FileCopyrightText: CSIS Studio contributors
+# SPDX-License-Identifier: Apache-2.0
+"""Where a real account differs from the plain emulator: sign-in, throttling, DNS settings and instance roles."""
+
+import json
+import os
+import shutil
+import subprocess
+import time
+
+from strictaws import ISSUE_KEY, StrictAccount
+from support import EMULATOR, SOURCE, STORAGES, TOFU, main
+
+BROAD, NARROW = "AmazonSSMManagedInstanceCore", "AmazonSSMManagedEC2InstanceDefaultPolicy"
+
+
+class RealAws(StrictAccount):
+    def test_all(self):
+        """One emulator serves all of them, because it takes seconds to start."""
+        for check in (self.ca_bundle, self.aws_login, self.discovery, self.dns_settings, self.instance_roles):
+            with self.subTest(check.__name__):
+                self.project, self.intercept = self.home, lambda request: None
+                check()
+        self.assertEqual(self.rejected, [])
+
+    def add_profile(self, name, settings):
+        self.write(".aws/config", self.read(".aws/config") + f"[profile {name}]\nregion = us-east-2\n{settings}\n")
+
+    def ca_bundle(self):
+        pem = self.home / "proxy.pem"
+        options = "req -x509 -newkey ed25519 -nodes -subj /CN=proxy -addext subjectAltName=IP:127.0.0.1".split()
+        subprocess.run(["openssl", *options, "-keyout", pem, "-out", pem], check=True, capture_output=True)
+        settings = f"credential_process = issue-key\nendpoint_url = {self.start_proxy(pem)}\nmax_attempts = 1"
+        self.add_profile("untrusting", settings)
+        self.add_profile("trusting", f"{settings}\nca_bundle = {pem}")
+        plain = self.env.pop("AWS_ENDPOINT_URL")
+        try:
+            self.assertIn("certificate", self.cli("init-config", "tls", "--profile", "untrusting", code=1).text)
+            self.cli("init-config", "tls", "--profile", "trusting")
+        finally:
+            self.env["AWS_ENDPOINT_URL"] = plain
+
+    def aws_login(self):
+        self.add_profile("login", "login_session = arn:aws:iam::123456789012:user/test")
+        self.program("aws", f'grep -q login_session "${{AWS_CONFIG_FILE:-$HOME/.aws/config}}" || exit 1\n{ISSUE_KEY}')
+        self.init_project("login", profile="login")
+        self.write(STORAGES, "storages:\n  - {name: database, groups: [operators]}\n")
+        self.write("instances/instances.yaml", "instances: []\n")
+        self.create_bucket("login-123456789012-us-east-2-state")
+        self.env["TMPDIR"] = str(self.home / "tmp")
+        (self.home / "tmp").mkdir()
+        self.assertIn("1 to add", self.cli("plan", "storage", "--verbose").text)
+        self.assertEqual(list(self.home.glob("tmp/csis-aws*")), [])
+
+    def create_bucket(self, name):
+        self.aws("s3").create_bucket(Bucket=name, CreateBucketConfiguration={"LocationConstraint": "us-east-2"})
+
+    def discovery(self):
+        def fault(code):
+            return 400, {}, json.dumps({"__type": code})
+
+        def throttle_queues(request):
+            if request.action == "sqs:ListQueues":
+                first.append(time.monotonic())
+                return fault("ThrottlingException") if first[-1] < first[0] + 2 else None
+
+        first, self.intercept = [], throttle_queues
+        pending = [
+            self.once("kinesis:ListStreams", fault("LimitExceededException")),
+            self.once("lambda:ListFunctions", (200, {}, '{"Functions": [], "NextMarker": "ab+c/d=="}')),
+            self.once("lambda:ListFunctions", (403, {"x-amzn-ErrorType": "ExpiredTokenException"}, '{"message": "expired"}')),
+        ]
+        self.create_bucket("records")
+        self.write(
+            "estate/main.tf",
+            'provider "aws" {\n  region = "us-gov-west-1"\n  profile = "expiring"\n}\nresource "aws_sqs_queue" "one" { name = "one" }\n',
+        )
+        # The same key would not be tried again, so each call needs a new one.
+        self.program("issue-key", ISSUE_KEY.replace("mocktoken", "'$$'"))
+        self.project /= "estate"
+        self.requests.clear()
+        text = self.cli("stateless", "plan", "--estate", "e", "--all-services", "--records", "s3://records/a+b?region=us-east-2").text
+        self.assertIn("1 to create", text)
+        self.assertNotRegex(text, "(?i)lambda|kinesis|cloudfront")
+        self.assertEqual(pending, [[], [], []])
+        self.assertGreater(len(first), 4)
+        self.assertRegex(" ".join(request.query for request in self.requests), "(?s)(?=.*a%2Bb)(?=.*ab%2Bc)")
+        self.assertEqual([request for request in self.requests if request.action.startswith("cloudfront:")], [])
+
+    def dns_settings(self):
+        ec2 = self.aws("ec2")
+        vpc = ec2.create_vpc(CidrBlock="10.9.0.0/16")["Vpc"]["VpcId"]
+        subnet = ec2.create_subnet(VpcId=vpc, CidrBlock="10.9.1.0/24", AvailabilityZone="us-east-2a")["Subnet"]["SubnetId"]
+        for service in ("ssm", "ssmmessages"):
+            name = f"com.amazonaws.us-east-2.{service}"
+            ec2.create_vpc_endpoint(VpcId=vpc, ServiceName=name, VpcEndpointType="Interface", SubnetIds=[subnet], PrivateDnsEnabled=False)
+        self.init_project("dns", "--from", "standard-aws-posix", "--vpc", vpc)
+        for command in (["bootstrap", "--yes"], ["validate", "--account"]):
+            text = self.cli(*command, code=1).text
+            self.assertIn(f"--vpc-id {vpc} --enable-dns-hostnames", text)
+            self.assertEqual(text.count("--private-dns-enabled"), 2)
+        ec2.modify_vpc_attribute(VpcId=vpc, EnableDnsHostnames={"Value": True})
+        self.assertNotIn("dns-hostnames", self.cli("validate", "--account").text)
+
+    def instance_roles(self):
+        iam, role = self.aws("iam"), "csis-roles-us-east-2"
+        self.init_project("roles")
+        self.edit(STORAGES, "groups: [operators]\n    lifecycle", "public_read: true\n    lifecycle")
+        old = self.home / "old-version"
+        shutil.copytree(SOURCE / "tfmodules", old / "tfmodules")
+        (old / "examples").mkdir()
+        self.write(old / "tfmodules/aws_bootstrap/main.tf", (SOURCE / "tfmodules/aws_bootstrap/main.tf").read_text().replace(NARROW, BROAD))
+        self.env["CSIS_DATA_DIR"] = str(old)
+        self.assertIn("Not checked: whether instances can reach SSM", self.cli("bootstrap", "--yes", "--no-endpoints").stdout)
+        del self.env["CSIS_DATA_DIR"]
+        self.assertIn(f"role {role} can read all secrets", self.cli("validate", "--account").text)
+        self.assertIn(f"limits it to /csis/{role}/", self.cli("bootstrap", "--yes", "--no-endpoints").text)
+        self.assertNotIn("Parameter Store", self.cli("validate", "--account").text)
+        self.assertEqual([one["PolicyName"] for one in iam.list_attached_role_policies(RoleName=role)["AttachedPolicies"]], [NARROW])
+        (parameters,), (buckets,) = (
+            iam.get_role_policy(RoleName=role, PolicyName=name)["PolicyDocument"]["Statement"]
+            for name in ("csis-parameters", "csis-buckets")
+        )
+        self.assertEqual(parameters["Resource"], f"arn:aws:ssm:*:123456789012:parameter/csis/{role}/*")
+        self.assertEqual(buckets["Action"], ["s3:GetObject", "s3:ListBucket"])
+        self.assertIn("arn:aws:s3:::roles-123456789012-us-east-2-exports/*", buckets["Resource"])
+
+
+main(emulator=EMULATOR, tofu=TOFU, provider_mirror=os.environ.get("CSIS_PROVIDER_MIRROR"))
