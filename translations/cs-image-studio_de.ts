@@ -147,18 +147,6 @@
         <source>The response is not from csis-state-server. Check the address.</source>
         <translation>Die Antwort stammt nicht von csis-state-server. Prüfen Sie die Adresse.</translation>
     </message>
-    <message>
-        <source>Request to %1 failed: %2</source>
-        <translation>Anfrage an %1 fehlgeschlagen: %2</translation>
-    </message>
-    <message>
-        <source>Cannot read %1: %2</source>
-        <translation>%1 kann nicht gelesen werden: %2</translation>
-    </message>
-    <message>
-        <source>a token or header contains a line break</source>
-        <translation>ein Token oder Header enthält einen Zeilenumbruch</translation>
-    </message>
 </context>
 <context>
     <name>StateMove</name>
@@ -469,12 +457,12 @@
         <translation>Was eine flüchtige Maschine zeigt, wird verzeichnet, bevor sie geht.</translation>
     </message>
     <message>
-        <source>The bucket of state backend &apos;%1&apos; was not checked: its region, profile, role or endpoint differs from the runtime&apos;s.</source>
-        <translation>Der Bucket des Backends „%1“ wurde nicht geprüft: Region, Profil, Rolle oder Endpunkt weichen von der Laufzeit ab.</translation>
-    </message>
-    <message>
         <source>The storage is unmounted before it is detached: %1.</source>
         <translation>Der Speicher wird vor dem Trennen ausgehängt: %1.</translation>
+    </message>
+    <message>
+        <source>the bucket of state backend &apos;%1&apos;, whose region, profile, role or endpoint differs from the runtime&apos;s</source>
+        <translation>den Bucket des State-Backends &apos;%1&apos;, dessen Region, Profil, Rolle oder Endpunkt von der Runtime abweicht</translation>
     </message>
 </context>
 <context>
@@ -1246,6 +1234,42 @@
         <source>--approved %1: %2</source>
         <translation>--approved %1: %2</translation>
     </message>
+    <message>
+        <source>iam-policy: select an AWS runtime with --runtime</source>
+        <translation>iam-policy: Wählen Sie mit --runtime eine AWS-Runtime</translation>
+    </message>
+    <message>
+        <source>The policy does not cover the discovery and the lease store of stateless backend &apos;%1&apos;.</source>
+        <translation>Die Richtlinie deckt die Ressourcensuche und den Lease-Speicher des zustandslosen Backends &apos;%1&apos; nicht ab.</translation>
+    </message>
+    <message>
+        <source>Only lists what the test would create.</source>
+        <translation>Listet nur auf, was der Test erstellen würde.</translation>
+    </message>
+    <message>
+        <source>self-test: this tests an AWS account; use --target cloud</source>
+        <translation>self-test: Dieser Befehl testet ein AWS-Konto; verwenden Sie --target cloud</translation>
+    </message>
+    <message>
+        <source>Continue?</source>
+        <translation>Fortfahren?</translation>
+    </message>
+    <message>
+        <source>Not approved; nothing was changed. Use --yes to skip the prompt.</source>
+        <translation>Nicht freigegeben; nichts wurde geändert. Mit --yes entfällt die Rückfrage.</translation>
+    </message>
+    <message>
+        <source>%1 holds the unfinished test %2. This removes what is left of it in account %3, %4.</source>
+        <translation>%1 enthält den nicht abgeschlossenen Test %2. Seine Reste im Konto %3, %4 werden jetzt entfernt.</translation>
+    </message>
+    <message>
+        <source>The test %1 creates these in account %2, %3, %4, and then removes them:</source>
+        <translation>Der Test %1 erstellt Folgendes im Konto %2, %3, %4 und entfernt es danach:</translation>
+    </message>
+    <message>
+        <source>AWS bills for them while they exist.</source>
+        <translation>AWS berechnet diese Ressourcen, solange sie bestehen.</translation>
+    </message>
 </context>
 <context>
     <name>csis::cloud</name>
@@ -1262,18 +1286,6 @@
         <translation>abgebrochen</translation>
     </message>
     <message>
-        <source>%1 did not answer in time</source>
-        <translation>%1 hat nicht rechtzeitig geantwortet</translation>
-    </message>
-    <message>
-        <source>%1 cannot be reached: %2</source>
-        <translation>%1 ist nicht erreichbar: %2</translation>
-    </message>
-    <message>
-        <source>no connection can be made</source>
-        <translation>es kommt keine Verbindung zustande</translation>
-    </message>
-    <message>
         <source>%1 cannot be read: %2</source>
         <translation>%1 kann nicht gelesen werden: %2</translation>
     </message>
@@ -1284,10 +1296,6 @@
     <message>
         <source>it is larger than any such file is</source>
         <translation>sie ist größer, als es eine solche Datei je ist</translation>
-    </message>
-    <message>
-        <source>the request to %1 cannot be made: %2</source>
-        <translation>die Anfrage an %1 kann nicht gestellt werden: %2</translation>
     </message>
     <message>
         <source>the account has no machine named &apos;%1&apos;</source>
@@ -1422,14 +1430,6 @@
         <translation>Profil „%1“ hat keine Region. Geben Sie eine mit --region an.</translation>
     </message>
     <message>
-        <source>the response from %1 is too large</source>
-        <translation>die Antwort von %1 ist zu groß</translation>
-    </message>
-    <message>
-        <source>%1 closed the connection before the response was complete</source>
-        <translation>%1 hat die Verbindung vor dem Ende der Antwort geschlossen</translation>
-    </message>
-    <message>
         <source>the parameter&apos;s value is not an AMI ID</source>
         <translation>der Wert des Parameters ist keine AMI-ID</translation>
     </message>
@@ -1476,6 +1476,30 @@
     <message>
         <source>Objects deleted from %1: %2</source>
         <translation>Aus %1 gelöschte Objekte: %2</translation>
+    </message>
+    <message>
+        <source>the list of file systems has too many pages</source>
+        <translation>die Liste der Dateisysteme hat zu viele Seiten</translation>
+    </message>
+    <message>
+        <source>This project uses endpoints that it did not create: %1. If their owner removes them, run bootstrap again.</source>
+        <translation>Dieses Projekt verwendet Endpunkte, die es nicht erstellt hat: %1. Wenn ihr Besitzer sie entfernt, führen Sie bootstrap erneut aus.</translation>
+    </message>
+    <message>
+        <source>The instance profile or the security group is still used by %1. Remove the project&apos;s instances and file systems first.</source>
+        <translation>Das Instanzprofil oder die Sicherheitsgruppe wird noch von %1 verwendet. Entfernen Sie zuerst die Instanzen und Dateisysteme des Projekts.</translation>
+    </message>
+    <message>
+        <source>Other instances in %1 may rely on the endpoints for SSM and S3: %2. If they belong to another project, run its bootstrap afterward.</source>
+        <translation>Andere Instanzen in %1 benötigen möglicherweise die Endpunkte für SSM und S3: %2. Wenn sie zu einem anderen Projekt gehören, führen Sie danach dessen bootstrap aus.</translation>
+    </message>
+    <message>
+        <source>Trying again for up to 15 minutes: %1</source>
+        <translation>Neue Versuche für bis zu 15 Minuten: %1</translation>
+    </message>
+    <message>
+        <source>Cannot create a temporary directory: %1</source>
+        <translation>Temporäres Verzeichnis kann nicht erstellt werden: %1</translation>
     </message>
 </context>
 <context>
@@ -3110,7 +3134,7 @@
     </message>
     <message>
         <source>%1 was renamed to &apos;%2&apos;</source>
-        <translation>%1 wurde in '%2' umbenannt</translation>
+        <translation>%1 wurde in &apos;%2&apos; umbenannt</translation>
     </message>
     <message>
         <source>%1 (%2, by %3)</source>
@@ -3126,7 +3150,7 @@
     </message>
     <message>
         <source>The request to replace instance &apos;%1&apos; is closed: it was made for %2, which has been replaced or removed.</source>
-        <translation>Der Auftrag, die Instanz '%1' zu ersetzen, ist erledigt: Er galt für %2, und diese wurde bereits ersetzt oder entfernt.</translation>
+        <translation>Der Auftrag, die Instanz &apos;%1&apos; zu ersetzen, ist erledigt: Er galt für %2, und diese wurde bereits ersetzt oder entfernt.</translation>
     </message>
     <message>
         <source>an earlier instance</source>
@@ -3261,6 +3285,38 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
     <message>
         <source>The example project %1 was not found</source>
         <translation>Das Beispielprojekt %1 wurde nicht gefunden</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos; is not the name of an AWS region</source>
+        <translation>&apos;%1&apos; ist nicht der Name einer AWS-Region</translation>
+    </message>
+    <message>
+        <source>%1 has no FIPS endpoint in %2; switch off use_fips_endpoint</source>
+        <translation>%1 hat in %2 keinen FIPS-Endpunkt; schalten Sie use_fips_endpoint aus</translation>
+    </message>
+    <message>
+        <source>%1 has no endpoint in %2</source>
+        <translation>%1 hat in %2 keinen Endpunkt</translation>
+    </message>
+    <message>
+        <source>%1 has %2 switched off, which EFS mounts and SSM endpoints need. Run `aws ec2 modify-vpc-attribute --vpc-id %1 %3`.</source>
+        <translation>In %1 ist die Einstellung %2 ausgeschaltet, die EFS-Mounts und SSM-Endpunkte benötigen. Führen Sie `aws ec2 modify-vpc-attribute --vpc-id %1 %3` aus.</translation>
+    </message>
+    <message>
+        <source>DNS hostnames</source>
+        <translation>DNS-Hostnamen</translation>
+    </message>
+    <message>
+        <source>DNS resolution</source>
+        <translation>DNS-Auflösung</translation>
+    </message>
+    <message>
+        <source>The %2 endpoint %1 has no private DNS, so instances cannot reach it unless your own DNS points to it. Run `aws ec2 modify-vpc-endpoint --vpc-endpoint-id %1 --private-dns-enabled`.</source>
+        <translation>Der %2-Endpunkt %1 hat kein privates DNS. Instanzen erreichen ihn daher nur, wenn Ihr eigenes DNS auf ihn zeigt. Führen Sie `aws ec2 modify-vpc-endpoint --vpc-endpoint-id %1 --private-dns-enabled` aus.</translation>
+    </message>
+    <message>
+        <source>Every user of an instance with role %1 can read all secrets in Parameter Store, through %2. Run `cs-image-system bootstrap` in the checkout that created the role, or replace that policy with AmazonSSMManagedEC2InstanceDefaultPolicy.</source>
+        <translation>Jeder Benutzer einer Instanz mit der Rolle %1 kann über %2 alle Geheimnisse im Parameter Store lesen. Führen Sie `cs-image-system bootstrap` in dem Checkout aus, der die Rolle erstellt hat, oder ersetzen Sie diese Richtlinie durch AmazonSSMManagedEC2InstanceDefaultPolicy.</translation>
     </message>
 </context>
 <context>
@@ -3821,10 +3877,6 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
     <message>
         <source>Processor, such as x86_64.</source>
         <translation>Prozessor, etwa x86_64.</translation>
-    </message>
-    <message>
-        <source>Size of the root disk, in GB.</source>
-        <translation>Größe des Wurzeldatenträgers, in GB.</translation>
     </message>
     <message>
         <source>How many builds are kept: {keep: number}.</source>
@@ -4858,6 +4910,53 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
         <source>A shared directory or `s3://BUCKET/PREFIX`. A lease stored there lets only one apply run at a time.</source>
         <translation>Ein gemeinsames Verzeichnis oder `s3://BUCKET/PREFIX`. Eine dort gespeicherte Sperre verhindert gleichzeitiges Anwenden.</translation>
     </message>
+    <message>
+        <source>Size in GiB of the root volume of instances that are launched from a stock image.</source>
+        <translation>Größe des Root-Volumes in GiB für Instanzen, die von einem Standard-Image gestartet werden.</translation>
+    </message>
+    <message>
+        <source>Size of the root volume in GiB; by default the image&apos;s. It can grow, but not shrink.</source>
+        <translation>Größe des Root-Volumes in GiB; standardmäßig die des Images. Es kann wachsen, aber nicht schrumpfen.</translation>
+    </message>
+</context>
+<context>
+    <name>csis::net</name>
+    <message>
+        <source>the request to %1 cannot be made: %2</source>
+        <translation>die Anfrage an %1 kann nicht gestellt werden: %2</translation>
+    </message>
+    <message>
+        <source>a token or header contains a line break</source>
+        <translation>ein Token oder Header enthält einen Zeilenumbruch</translation>
+    </message>
+    <message>
+        <source>the response from %1 is too large</source>
+        <translation>die Antwort von %1 ist zu groß</translation>
+    </message>
+    <message>
+        <source>cannot save the response from %1: %2</source>
+        <translation>die Antwort von %1 kann nicht gespeichert werden: %2</translation>
+    </message>
+    <message>
+        <source>cancelled</source>
+        <translation>abgebrochen</translation>
+    </message>
+    <message>
+        <source>%1 did not answer in time</source>
+        <translation>%1 hat nicht rechtzeitig geantwortet</translation>
+    </message>
+    <message>
+        <source>%1 closed the connection before the response was complete</source>
+        <translation>%1 hat die Verbindung vor dem Ende der Antwort geschlossen</translation>
+    </message>
+    <message>
+        <source>%1 cannot be reached: %2</source>
+        <translation>%1 ist nicht erreichbar: %2</translation>
+    </message>
+    <message>
+        <source>Cannot read %1: %2</source>
+        <translation>%1 kann nicht gelesen werden: %2</translation>
+    </message>
 </context>
 <context>
     <name>csis::operations</name>
@@ -4892,6 +4991,30 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
     <message>
         <source>instance &apos;%1&apos; was launched after its last verification; verify it again</source>
         <translation>Instanz „%1“ wurde nach ihrer letzten Überprüfung gestartet; überprüfen Sie sie erneut</translation>
+    </message>
+    <message>
+        <source>a %1 instance with Amazon Linux, without a public address</source>
+        <translation>eine %1-Instanz mit Amazon Linux, ohne öffentliche Adresse</translation>
+    </message>
+    <message>
+        <source>a 1 GiB EBS volume, and an EFS file system with one mount target</source>
+        <translation>ein EBS-Volume mit 1 GiB und ein EFS-Dateisystem mit einem Mount-Ziel</translation>
+    </message>
+    <message>
+        <source>the buckets %1 and %2</source>
+        <translation>die Buckets %1 und %2</translation>
+    </message>
+    <message>
+        <source>the role and instance profile %1, and security groups</source>
+        <translation>die Rolle und das Instanzprofil %1 sowie Sicherheitsgruppen</translation>
+    </message>
+    <message>
+        <source>VPC endpoints for SSM and S3, unless the subnet has a route to them; they carry the SSM traffic of the whole VPC while they exist</source>
+        <translation>VPC-Endpunkte für SSM und S3, sofern das Subnetz keine Route dorthin hat; solange sie bestehen, läuft der SSM-Verkehr der ganzen VPC über sie</translation>
+    </message>
+    <message>
+        <source>it is not the progress file of a self-test</source>
+        <translation>es ist nicht die Fortschrittsdatei eines Selbsttests</translation>
     </message>
 </context>
 <context>
@@ -5562,6 +5685,10 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
     <message>
         <source>the lock %1 cannot be acquired</source>
         <translation>die Sperre %1 kann nicht gesetzt werden</translation>
+    </message>
+    <message>
+        <source>This program runs in a private Debian 13, which sees only part of your computer; see docs/dev/environment.md</source>
+        <translation>Dieses Programm läuft in einem privaten Debian 13, das nur einen Teil Ihres Computers sieht; siehe docs/dev/environment.md</translation>
     </message>
 </context>
 <context>
@@ -6748,10 +6875,6 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
         <translation>Das Konto ist bereit. Nächster Schritt: cs-image-system apply</translation>
     </message>
     <message>
-        <source>Runtime &apos;%1&apos; declares account %2, but the credentials belong to %3.</source>
-        <translation>Laufzeit „%1“ deklariert Konto %2, die Zugangsdaten gehören aber zu %3.</translation>
-    </message>
-    <message>
         <source>The gate blocked the plan; nothing was applied. The root module is in %1.</source>
         <translation>Das Gate hat den Plan blockiert; nichts wurde angewendet. Das Root-Modul liegt in %1.</translation>
     </message>
@@ -7056,10 +7179,6 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
         <translation>%1 enthält den migrierten Zustand nicht; nichts wird erfasst, der alte Zustand ist unverändert</translation>
     </message>
     <message>
-        <source>the list of file systems has too many pages</source>
-        <translation>die Liste der Dateisysteme hat zu viele Seiten</translation>
-    </message>
-    <message>
         <source>its runtime is not declared in this project</source>
         <translation>die Laufzeit ist in diesem Projekt nicht deklariert</translation>
     </message>
@@ -7189,7 +7308,7 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
     </message>
     <message>
         <source>Cannot compare meta-state with the backend of &apos;%1&apos;: %2</source>
-        <translation>Der Meta-Zustand kann nicht mit dem Backend von '%1' verglichen werden: %2</translation>
+        <translation>Der Meta-Zustand kann nicht mit dem Backend von &apos;%1&apos; verglichen werden: %2</translation>
     </message>
     <message>
         <source>and %1 more</source>
@@ -7201,15 +7320,15 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
     </message>
     <message>
         <source>The backend of &apos;%1&apos; has an older copy of meta-state than this checkout: it was restored from a backup or edited. If that was a mistake, restore the newer one.</source>
-        <translation>Das Backend von '%1' hat eine ältere Kopie des Meta-Zustands als dieser Checkout: Es wurde aus einer Sicherung wiederhergestellt oder bearbeitet. Falls das ein Versehen war, stellen Sie den neueren Stand wieder her.</translation>
+        <translation>Das Backend von &apos;%1&apos; hat eine ältere Kopie des Meta-Zustands als dieser Checkout: Es wurde aus einer Sicherung wiederhergestellt oder bearbeitet. Falls das ein Versehen war, stellen Sie den neueren Stand wieder her.</translation>
     </message>
     <message>
         <source>meta-state is behind the backend of &apos;%1&apos;:</source>
-        <translation>Der Meta-Zustand ist älter als das Backend von '%1':</translation>
+        <translation>Der Meta-Zustand ist älter als das Backend von &apos;%1&apos;:</translation>
     </message>
     <message>
         <source>meta-state was behind the backend of &apos;%1&apos;.</source>
-        <translation>Der Meta-Zustand war älter als das Backend von '%1'.</translation>
+        <translation>Der Meta-Zustand war älter als das Backend von &apos;%1&apos;.</translation>
     </message>
     <message>
         <source>Pull the latest commit. If that does not help, update meta-state with `cs-image-system state sync`, which changes no resource.</source>
@@ -7269,7 +7388,7 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
     </message>
     <message>
         <source>DUPLICATE: %1 already has the tags of %2 &apos;%3&apos; but is in no state, probably after an interrupted apply. %4 If it belongs to something else, pass --allow-change %5=duplicate.</source>
-        <translation>DUPLICATE: %1 hat bereits die Tags von %2 '%3', steht aber in keinem Zustand, vermutlich nach einem unterbrochenen Apply. %4 Wenn sie zu etwas anderem gehört, geben Sie --allow-change %5=duplicate an.</translation>
+        <translation>DUPLICATE: %1 hat bereits die Tags von %2 &apos;%3&apos;, steht aber in keinem Zustand, vermutlich nach einem unterbrochenen Apply. %4 Wenn sie zu etwas anderem gehört, geben Sie --allow-change %5=duplicate an.</translation>
     </message>
     <message>
         <source>CHECKOUT BEHIND: the tags of %1 have the policy %2, which this checkout has not seen and the plan ignores. Pull the latest commit, or pass --allow-change %1=overwrite.</source>
@@ -7290,6 +7409,134 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
     <message>
         <source>warning: cannot switch off termination protection for %1: %2. Switch it off in the EC2 console before you remove the instance.</source>
         <translation>Warnung: Der Terminierungsschutz für %1 kann nicht ausgeschaltet werden: %2. Schalten Sie ihn in der EC2-Konsole aus, bevor Sie die Instanz entfernen.</translation>
+    </message>
+    <message>
+        <source>apply-check: the plan is encrypted and `gate_guards` is off, so a script cannot tell whether it is stale. Use `cs-image-system apply`.</source>
+        <translation>apply-check: Der Plan ist verschlüsselt und `gate_guards` ist aus, daher kann ein Skript nicht erkennen, ob er veraltet ist. Verwenden Sie `cs-image-system apply`.</translation>
+    </message>
+    <message>
+        <source>apply-check: TF_DATA_DIR is set, so root modules would share one backend setting. Run `unset TF_DATA_DIR` and try again.</source>
+        <translation>apply-check: TF_DATA_DIR ist gesetzt, daher hätten alle Root-Module dieselbe Backend-Einstellung. Führen Sie `unset TF_DATA_DIR` aus und versuchen Sie es erneut.</translation>
+    </message>
+    <message>
+        <source>Not checked: %1.</source>
+        <translation>Nicht geprüft: %1.</translation>
+    </message>
+    <message>
+        <source>Nothing is missing, as far as it was checked.</source>
+        <translation>Soweit geprüft, fehlt nichts.</translation>
+    </message>
+    <message>
+        <source>The plan was applied.</source>
+        <translation>Der Plan wurde angewendet.</translation>
+    </message>
+    <message>
+        <source>whether instances can reach SSM (--no-endpoints)</source>
+        <translation>ob Instanzen SSM erreichen können (--no-endpoints)</translation>
+    </message>
+    <message>
+        <source>If your own DNS points to the endpoints, use --no-endpoints.</source>
+        <translation>Wenn Ihr eigenes DNS auf die Endpunkte zeigt, verwenden Sie --no-endpoints.</translation>
+    </message>
+    <message>
+        <source>whether the existing instance profile %1 allows SSM and the project&apos;s buckets</source>
+        <translation>ob das vorhandene Instanzprofil %1 SSM und die Buckets des Projekts erlaubt</translation>
+    </message>
+    <message>
+        <source>whether the instance roles can read all of Parameter Store (%1)</source>
+        <translation>ob die Instanzrollen den ganzen Parameter Store lesen können (%1)</translation>
+    </message>
+    <message>
+        <source>Role %1 can read all of Parameter Store. This plan limits it to /csis/%1/, so move the parameters that its instances need there first.</source>
+        <translation>Die Rolle %1 kann den ganzen Parameter Store lesen. Dieser Plan beschränkt sie auf /csis/%1/; verschieben Sie die Parameter, die ihre Instanzen benötigen, zuerst dorthin.</translation>
+    </message>
+    <message>
+        <source>Nothing was removed: %1 has no state with resources. Only the checkout that ran bootstrap has one.</source>
+        <translation>Nichts wurde entfernt: %1 hat keinen State mit Ressourcen. Nur der Checkout, in dem bootstrap ausgeführt wurde, hat einen.</translation>
+    </message>
+    <message>
+        <source>Remove %1 from addl_security_groups in %2 yourself: %3</source>
+        <translation>Entfernen Sie %1 selbst aus addl_security_groups in %2: %3</translation>
+    </message>
+    <message>
+        <source>Everything that bootstrap created was removed.</source>
+        <translation>Alles, was bootstrap erstellt hat, wurde entfernt.</translation>
+    </message>
+    <message>
+        <source>The state bucket %1 is kept because it is not empty. Everything else was removed. To remove it too, empty it, including old versions, and run this command again.</source>
+        <translation>Der State-Bucket %1 bleibt erhalten, weil er nicht leer ist. Alles andere wurde entfernt. Um auch ihn zu entfernen, leeren Sie ihn samt alten Versionen und führen Sie diesen Befehl erneut aus.</translation>
+    </message>
+    <message>
+        <source>These instances have an unencrypted root volume: %1. `replace NAME` launches a new instance with an encrypted one; the files on the old one are lost.</source>
+        <translation>Diese Instanzen haben ein unverschlüsseltes Root-Volume: %1. `replace NAME` startet eine neue Instanz mit einem verschlüsselten; die Dateien auf dem alten gehen verloren.</translation>
+    </message>
+    <message>
+        <source>%1 is not empty and holds no unfinished self-test. Choose another directory with --dir.</source>
+        <translation>%1 ist nicht leer und enthält keinen unvollendeten Selbsttest. Wählen Sie mit --dir ein anderes Verzeichnis.</translation>
+    </message>
+    <message>
+        <source>Name the AWS profile with --profile.</source>
+        <translation>Geben Sie das AWS-Profil mit --profile an.</translation>
+    </message>
+    <message>
+        <source>self-test: cannot lock %1. Another self-test is running, or the directory is not writable.</source>
+        <translation>self-test: %1 kann nicht gesperrt werden. Ein anderer Selbsttest läuft, oder das Verzeichnis ist nicht beschreibbar.</translation>
+    </message>
+    <message>
+        <source>interrupted</source>
+        <translation>unterbrochen</translation>
+    </message>
+    <message>
+        <source>`%1` exited with code %2 %3</source>
+        <translation>`%1` wurde mit Code %2 beendet %3</translation>
+    </message>
+    <message>
+        <source> (simulated)</source>
+        <translation> (simuliert)</translation>
+    </message>
+    <message>
+        <source>the instance is not running, so nothing was checked</source>
+        <translation>die Instanz läuft nicht, daher wurde nichts geprüft</translation>
+    </message>
+    <message>
+        <source>the second plan changes %1</source>
+        <translation>der zweite Plan ändert %1</translation>
+    </message>
+    <message>
+        <source>The profile now signs in to another account than the test used.</source>
+        <translation>Das Profil meldet sich jetzt bei einem anderen Konto an als während des Tests.</translation>
+    </message>
+    <message>
+        <source>These are in no state, so delete them yourself: %1</source>
+        <translation>Diese Ressourcen stehen in keinem State; löschen Sie sie selbst: %1</translation>
+    </message>
+    <message>
+        <source>The self-test FAILED.</source>
+        <translation>Der Selbsttest ist FEHLGESCHLAGEN.</translation>
+    </message>
+    <message>
+        <source>The self-test passed, but it was simulated and says nothing about AWS.</source>
+        <translation>Der Selbsttest wurde bestanden, war aber simuliert und sagt nichts über AWS aus.</translation>
+    </message>
+    <message>
+        <source>The self-test passed.</source>
+        <translation>Der Selbsttest wurde bestanden.</translation>
+    </message>
+    <message>
+        <source>Everything that it created was removed.</source>
+        <translation>Alles, was er erstellt hat, wurde entfernt.</translation>
+    </message>
+    <message>
+        <source>The cleanup is NOT complete, and AWS bills for what is left. Run the same command again to resume it.</source>
+        <translation>Die Bereinigung ist NICHT abgeschlossen, und AWS berechnet, was übrig ist. Führen Sie denselben Befehl erneut aus, um sie fortzusetzen.</translation>
+    </message>
+    <message>
+        <source>Report: %1</source>
+        <translation>Bericht: %1</translation>
+    </message>
+    <message>
+        <source>endpoints replaced by %1</source>
+        <translation>Endpunkte ersetzt durch %1</translation>
     </message>
 </context>
 <context>
@@ -12019,6 +12266,10 @@ Stellen Sie sicher, dass der Vorgang beendet ist. Läuft er noch, kann er seinen
         <source>Following a run that was started outside this window.</source>
         <translation>Ein außerhalb dieses Fensters gestarteter Lauf wird verfolgt.</translation>
     </message>
+    <message>
+        <source>The run&apos;s files are in %1</source>
+        <translation>Die Dateien des Laufs liegen in %1</translation>
+    </message>
 </context>
 <context>
     <name>csis::studio::StatelessController</name>
@@ -12482,6 +12733,22 @@ Stellen Sie sicher, dass der Vorgang beendet ist. Läuft er noch, kann er seinen
     <message>
         <source>OpenTofu is not installed yet. The first run downloads it.</source>
         <translation>OpenTofu ist noch nicht installiert. Der erste Lauf lädt es herunter.</translation>
+    </message>
+    <message>
+        <source>it selects another state than the project&apos;s</source>
+        <translation>sie wählt einen anderen State als den des Projekts</translation>
+    </message>
+    <message>
+        <source>it decides whether ephemeral instances are planned</source>
+        <translation>sie entscheidet, ob kurzlebige Instanzen geplant werden</translation>
+    </message>
+    <message>
+        <source>its option %1 can change the state that is used or what is planned</source>
+        <translation>ihre Option %1 kann ändern, welcher State verwendet oder was geplant wird</translation>
+    </message>
+    <message>
+        <source>%1 is set, and %2. Run `unset %1` and try again.</source>
+        <translation>Die Variable %1 ist gesetzt, und %2. Führen Sie `unset %1` aus und versuchen Sie es erneut.</translation>
     </message>
 </context>
 <context>
