@@ -177,6 +177,8 @@ QList<Loss> lossesOf(const Change &change, const dom::object &object)
     if (change.action == PlanAction::Update && stripsOwnership(values))
         losses.append({u"ownership-tags"_s, LossClass::Loss, u"its ownership tags would be removed, so stateless mode would no longer find it"_s, {}, {}});
     for (const LossRule *rule : rulesOf(change.type)) {
+        if (!rule->onReplace && change.action != PlanAction::Update)
+            continue;
         // A new object computes many values; one that is only updated keeps what it has.
         if (!(changes || rule->onCreate) || !meets(*rule, rule->path, values, change.action != PlanAction::Replace))
             continue;

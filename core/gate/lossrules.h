@@ -45,6 +45,7 @@ struct LossRule {
     std::string_view word;
     std::string_view text;
     bool onCreate = false; ///< a resource of its own that says something of one that may stand already
+    bool onReplace = true; ///< false for a limit that only an existing resource has
 };
 
 /// True for two values that are not the same; none is as null.

@@ -15,7 +15,7 @@ inline constexpr LossClass loss = LossClass::Loss;
 inline constexpr LossRule lossRules[] = {
     // machines
     {"aws_instance", "root-volume", loss, "root_block_device[].delete_on_termination", Test::TurnsOn, "", "its root volume would be deleted with the instance"},
-    {"aws_instance", "root-volume-size", loss, "root_block_device[].volume_size", Test::Shrinks, "", "its root volume cannot shrink"},
+    {"aws_instance", "root-volume-size", loss, "root_block_device[].volume_size", Test::Shrinks, "", "its root volume cannot shrink", false, false},
     {"aws_instance", "data-volume", loss, "ebs_block_device[].delete_on_termination", Test::TurnsOn, "", "a data volume would be deleted with the instance"},
     {"aws_instance", "termination-protection", loss, "disable_api_termination", Test::TurnsOff, "", "termination protection would be disabled"},
     {"aws_instance", "stop-protection", loss, "disable_api_stop", Test::TurnsOff, "", "stop protection would be disabled"},

@@ -377,6 +377,14 @@ private Q_SLOTS:
         QCOMPARE(passes(other, one), same);
         QVERIFY(passes(one, one) && passes(other, other));
     }
+    void aReplacementMayHaveASmallerRootVolume()
+    {
+        for (const QByteArray after : {"{}", R"({"volume_size":8})"}) {
+            const QByteArray values = R"(,"before":{"root_block_device":[{"volume_size":30}]},"after":{"root_block_device":[)" + after + "]}";
+            const auto plan = gate::readPlan(planOf(changeOf("aws_instance.a", R"(["delete","create"])", values)), {true, false});
+            QVERIFY(plan->changes[0].losses.isEmpty());
+        }
+    }
     void replacementsAreClassedByWhatIsKnown()
     {
         const QByteArray values = R"(,"before":{"metadata_options":[{"http_put_response_hop_limit":1}],"iam_instance_profile":"a"},"after":{"iam_instance_profile":"a"},"after_unknown":{"metadata_options":true})";
