@@ -150,6 +150,14 @@ class Instances(ProjectTest):
         self.assertEqual(self.apply("instance-image").count("create", "replace", "destroy"), 0)
         self.assertEqual(self.running(), instances)
 
+    def test_01_an_apply_leaves_a_stopped_instance_alone(self):
+        instances = self.running()
+        self.cli("stop", "analysis", "--yes")
+        self.assertEqual(self.apply("instance-image").count("create", "update", "replace", "destroy"), 0)
+        self.assertEqual(self.running(), [])
+        self.cli("start", "analysis")
+        self.assertEqual(self.running(), instances)
+
     def test_02_the_advice_for_a_missing_instance_works(self):
         volume = self.volume("chosen")["VolumeId"]
         self.ec2.terminate_instances(InstanceIds=self.running())

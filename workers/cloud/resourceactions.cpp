@@ -53,6 +53,22 @@ Result<live::Element> pollEc2(const AwsClient &client, const QString &action,
     }
 }
 
+struct InstanceState
+{
+    QString name;
+    QString reason; ///< for the last stop
+};
+
+Result<InstanceState> pollInstance(const AwsClient &client, const QString &instance, const Progress &progress)
+{
+    return pollEc2(client, u"DescribeInstances"_s, {{u"InstanceId.1"_s, instance}}, progress)
+        .transform([](const live::Element &answer) {
+            const live::Element &item = answer["reservationSet"_L1]["item"_L1]["instancesSet"_L1]["item"_L1];
+            return InstanceState{item["instanceState"_L1]["name"_L1].text,
+                                 item["stateReason"_L1]["message"_L1].text};
+        });
+}
+
 // S3 reports an error for each key that it did not delete, and expects the transient ones to be retried.
 Result<qsizetype> countRetryable(const live::Element &result, const QString &bucket, bool mayRetry)
 {
@@ -173,19 +189,17 @@ Result<void> deleteSnapshot(const AwsClient &client, const QString &snapshot)
     return {};
 }
 
-Result<void> stopInstance(const AwsClient &client, const QString &instance, const Progress &progress)
+Result<bool> stopInstance(const AwsClient &client, const QString &instance, const Progress &progress)
 {
     const QList<std::pair<QString, QString>> which{{u"InstanceId.1"_s, instance}};
     bool requested = false;
     for (const QDeadlineTimer deadline(15min); !deadline.hasExpired();) {
-        const Result<live::Element> answer = pollEc2(client, u"DescribeInstances"_s, which, progress);
-        if (!answer)
-            return std::unexpected(answer.error());
-        const QString state = (*answer)["reservationSet"_L1]["item"_L1]["instancesSet"_L1]["item"_L1]
-                                       ["instanceState"_L1]["name"_L1]
-                                           .text;
+        const Result<InstanceState> found = pollInstance(client, instance, progress);
+        if (!found)
+            return std::unexpected(found.error());
+        const QString &state = found->name;
         if (state == "stopped"_L1 || state == "terminated"_L1)
-            return {};
+            return state == "stopped"_L1;
         if (state == "running"_L1 && !std::exchange(requested, true)) {
             if (const auto stopping = askEc2(client, u"StopInstances"_s, which); !stopping)
                 return std::unexpected(stopping.error());
@@ -198,6 +212,40 @@ Result<void> stopInstance(const AwsClient &client, const QString &instance, cons
         u"instance.timeout"_s,
         tr("Instance %1 did not stop within 15 minutes. Stop it in the AWS console, then run again.")
             .arg(instance));
+}
+
+Result<void> startInstance(const AwsClient &client, const QString &instance, const Progress &progress)
+{
+    // EC2 can report the old state for a moment after the request. It also accepts a start that then fails,
+    // as when a volume's key cannot be used.
+    std::optional<QDeadlineTimer> becomesVisible;
+    bool hasBegun = false;
+    for (const QDeadlineTimer deadline(15min); !deadline.hasExpired();) {
+        const Result<InstanceState> state = pollInstance(client, instance, progress);
+        if (!state)
+            return std::unexpected(state.error());
+        if (state->name == "running"_L1)
+            return {};
+        const bool isStopped = state->name == "stopped"_L1;
+        hasBegun = hasBegun || state->name == "pending"_L1;
+        if (state->name == "terminated"_L1 ||
+            (isStopped && (hasBegun || (becomesVisible && becomesVisible->hasExpired()))))
+            return failure(u"instance.not-started"_s,
+                           tr("Instance %1 did not start and is %2. AWS gives this reason: %3")
+                               .arg(instance, state->name, state->reason));
+        if (isStopped && !becomesVisible) {
+            if (const auto starting = askEc2(client, u"StartInstances"_s, {{u"InstanceId.1"_s, instance}});
+                !starting)
+                return std::unexpected(starting.error());
+            becomesVisible.emplace(1min);
+            continue;
+        }
+        progress(tr("Instance %1 is %2").arg(instance, state->name));
+        waitFor(pollPause(client), {});
+    }
+    return failure(
+        u"instance.timeout"_s,
+        tr("Instance %1 did not start within 15 minutes. Check it in the AWS console.").arg(instance));
 }
 
 Result<void> emptyBucket(const AwsClient &client, const QString &bucket, const QString &owner,

@@ -21,8 +21,11 @@ Result<QString> startSnapshot(const AwsClient &client, const QString &volume, co
 /// Waits as long as the snapshot takes, which can be hours.
 Result<void> awaitSnapshot(const AwsClient &client, const QString &snapshot, const Progress &progress);
 Result<void> deleteSnapshot(const AwsClient &client, const QString &snapshot);
-/// Shuts an instance down cleanly and waits up to 15 minutes for it.
-Result<void> stopInstance(const AwsClient &client, const QString &instance, const Progress &progress);
+/// Shuts an instance down cleanly and waits up to 15 minutes for it. Returns false if it is terminated
+/// instead.
+Result<bool> stopInstance(const AwsClient &client, const QString &instance, const Progress &progress);
+/// Starts an instance and waits up to 15 minutes until it runs.
+Result<void> startInstance(const AwsClient &client, const QString &instance, const Progress &progress);
 /// Deletes all objects, versions and delete markers. S3 rejects the requests unless `owner` owns the bucket.
 Result<void> emptyBucket(const AwsClient &client, const QString &bucket, const QString &owner,
                          const Progress &progress);

@@ -32,14 +32,19 @@ std::optional<CommandAnswer> loadFailure(const Result<LoadedTree> &tree)
     return answer;
 }
 
-Result<live::Machine> MachineAccess::machine(const meta::MetaState &meta) const
+QString MachineAccess::recordedId(const meta::MetaState &meta) const
 {
     const yaml::Record current = meta.instanceState.value(instance->name).raw[u"current"_s];
-    return cloud::machineNamed(client, instance->name, current[u"instance_id"_s].text());
+    return current[u"instance_id"_s].text();
+}
+
+Result<live::Machine> MachineAccess::machine(const meta::MetaState &meta) const
+{
+    return cloud::machineNamed(client, instance->name, recordedId(meta));
 }
 
 Result<MachineAccess> accessTo(const QString &verb, const config::Configuration &configuration, const QString &name,
-                               const QProcessEnvironment &environment)
+                               const QProcessEnvironment &environment, SessionUse session)
 {
     const model::Instance *instance = configuration.instance(name);
     if (!instance)
@@ -48,7 +53,7 @@ Result<MachineAccess> accessTo(const QString &verb, const config::Configuration 
     const model::AwsRuntime *runtime = builder ? aws::runtimeOf(configuration, *builder) : nullptr;
     if (!runtime)
         return failure(u"machine.unknown"_s, u"%1: instance '%2' names runtime '%3', which is not configured"_s.arg(verb, name, instance->runtime));
-    if (runtime->sessionMechanism.isEmpty()) {
+    if (session == SessionUse::Required && runtime->sessionMechanism.isEmpty()) {
         return failure(u"machine.session"_s,
                        u"%1: "_s.arg(verb) + tr("runtime '%1' has no session_mechanism, so its instances cannot be reached").arg(runtime->name));
     }

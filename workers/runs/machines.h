@@ -26,14 +26,19 @@ struct MachineAccess {
     const model::AwsRuntime *runtime = nullptr;
     cloud::AwsClient client;
 
+    /// Empty if meta-state has none.
+    QString recordedId(const meta::MetaState &meta) const;
     /// The machine as the account has it. Errors: those of cloud::machineNamed.
     Result<live::Machine> machine(const meta::MetaState &meta) const;
 };
 
+/// Whether the caller runs anything on the instance, which needs the runtime's session mechanism.
+enum class SessionUse { Required, None };
+
 /// Errors, each with `verb` in front ("unmount"): "machine.unknown" (no such instance, or its runtime is none here),
 /// "machine.session" (the runtime has no session mechanism), those of cloud::clientOf.
 Result<MachineAccess> accessTo(const QString &verb, const config::Configuration &configuration, const QString &instance,
-                               const QProcessEnvironment &environment);
+                               const QProcessEnvironment &environment, SessionUse session = SessionUse::Required);
 
 /// UTC, "2026-02-01T09:00:00+00:00": as records have it.
 QString recordTime();

@@ -154,7 +154,7 @@ private:
         if (kind == "check"_L1)
             return checkDetached(client, id);
         if (kind == "stop"_L1)
-            return cloud::stopInstance(client, id, m_progress);
+            return cloud::stopInstance(client, id, m_progress).transform([](bool) {});
         if (kind == "empty"_L1)
             return cloud::emptyBucket(client, id, account, m_progress);
         if (kind == "snapshot"_L1)

@@ -1,0 +1,99 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "workers/runs/power.h"
+#include "app/cli/commands/answers.h"
+#include "app/cli/console.h"
+#include "app/cli/runconsole.h"
+
+using namespace Qt::StringLiterals;
+
+namespace csis::cli {
+namespace {
+
+/// What `start` and `stop` share.
+class PowerCommand : public Command
+{
+public:
+    void declare(OptionSet &options) override
+    {
+        options.text("instance", m_instance, "The instance's name, host name or alias",
+                     OptionSet::Presence::Required);
+    }
+
+protected:
+    int change(const GlobalOptions &global, runs::PowerRequest::Action action, bool isApproved) const
+    {
+        QString shown;
+        const auto progress = [&shown](const QString &line) {
+            if (std::exchange(shown, line) != line)
+                complain(line);
+        };
+        const auto approves = [isApproved](const QString &question) { return isApproved || ask(question); };
+        return tell(global, runs::changePower({treeOptions(global), action, m_instance, global.dryRun,
+                                               approves, progress}));
+    }
+
+private:
+    static bool ask(const QString &question)
+    {
+        RunConsole console;
+        console.answers.acceptShortAnswers();
+        complainRaw(question + u" [y/N] "_s);
+        return console.answers.approves({}, {});
+    }
+
+    QString m_instance;
+};
+
+class StartCommand : public PowerCommand
+{
+public:
+    CommandInfo info() const override
+    {
+        return {"start",
+                "Start a stopped instance",
+                CommandGroup::Resources,
+                DryRun::supported(tr("Only names the instance.")),
+                {Globals::Project | Globals::Json},
+                "start db"};
+    }
+
+    int execute(const GlobalOptions &global) override
+    {
+        return change(global, runs::PowerRequest::Action::Start, true);
+    }
+};
+
+class StopCommand : public PowerCommand
+{
+public:
+    CommandInfo info() const override
+    {
+        return {"stop",
+                "Shut an instance down and keep its volumes",
+                CommandGroup::Resources,
+                DryRun::supported(tr("Only names the instance.")),
+                {Globals::Project | Globals::Json},
+                "stop db"};
+    }
+
+    void declare(OptionSet &options) override
+    {
+        PowerCommand::declare(options);
+        options.flag("--yes", m_yes, "Stop without prompting");
+    }
+
+    int execute(const GlobalOptions &global) override
+    {
+        return change(global, runs::PowerRequest::Action::Stop, m_yes);
+    }
+
+private:
+    bool m_yes = false;
+};
+
+const RegisterCommand<StartCommand> registerStart;
+const RegisterCommand<StopCommand> registerStop;
+
+} // namespace
+} // namespace csis::cli
