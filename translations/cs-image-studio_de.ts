@@ -599,10 +599,6 @@
         <translation>%1 Datei(en) unter %2/ sind veraltet; führen Sie `generate` aus</translation>
     </message>
     <message>
-        <source>connect: --command and --identity require --user</source>
-        <translation>connect: --command und --identity erfordern --user</translation>
-    </message>
-    <message>
         <source>Declared by an overlay, for this command only.</source>
         <translation>Durch ein Overlay deklariert, nur für diesen Befehl.</translation>
     </message>
@@ -1270,6 +1266,22 @@
         <source>AWS bills for them while they exist.</source>
         <translation>AWS berechnet diese Ressourcen, solange sie bestehen.</translation>
     </message>
+    <message>
+        <source>connect: --command, --forward and --identity require --user</source>
+        <translation>connect: --command, --forward und --identity erfordern --user</translation>
+    </message>
+    <message>
+        <source>connect: --forward takes PORT or LOCAL:PORT, each from 1 to 65535, not &apos;%1&apos;</source>
+        <translation>connect: --forward erwartet PORT oder LOCAL:PORT, jeweils von 1 bis 65535, nicht &apos;%1&apos;</translation>
+    </message>
+    <message>
+        <source>Only names the instance.</source>
+        <translation>Nennt nur die Instanz.</translation>
+    </message>
+    <message>
+        <source>Prints the entries instead of writing the file.</source>
+        <translation>Gibt die Einträge aus, statt die Datei zu schreiben.</translation>
+    </message>
 </context>
 <context>
     <name>csis::cloud</name>
@@ -1500,6 +1512,14 @@
     <message>
         <source>Cannot create a temporary directory: %1</source>
         <translation>Temporäres Verzeichnis kann nicht erstellt werden: %1</translation>
+    </message>
+    <message>
+        <source>Instance %1 did not start and is %2. AWS gives this reason: %3</source>
+        <translation>Die Instanz %1 wurde nicht gestartet und hat den Zustand %2. AWS nennt diesen Grund: %3</translation>
+    </message>
+    <message>
+        <source>Instance %1 did not start within 15 minutes. Check it in the AWS console.</source>
+        <translation>Die Instanz %1 ist nicht innerhalb von 15 Minuten gestartet. Prüfen Sie sie in der AWS-Konsole.</translation>
     </message>
 </context>
 <context>
@@ -6911,18 +6931,6 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
         <translation>--commit: git kennt keinen Autor; setzen Sie user.name und user.email (git config)</translation>
     </message>
     <message>
-        <source>connect: instances in the sandbox are simulated, so there is nothing to log in to</source>
-        <translation>connect: Instanzen in der Sandbox sind simuliert, daher ist keine Anmeldung möglich</translation>
-    </message>
-    <message>
-        <source>connect: instance &apos;%1&apos; has not been launched; run `cs-image-system apply` first</source>
-        <translation>connect: Instanz „%1“ wurde nicht gestartet; führen Sie zuerst `cs-image-system apply` aus</translation>
-    </message>
-    <message>
-        <source>connect: instance &apos;%1&apos; (%2) is %3, not running</source>
-        <translation>connect: Instanz „%1“ (%2) ist %3 und läuft nicht</translation>
-    </message>
-    <message>
         <source>connect: `%1` is not on PATH; install the AWS CLI and its Session Manager plugin</source>
         <translation>connect: `%1` ist nicht im PATH; installieren Sie die AWS CLI und ihr Session-Manager-Plugin</translation>
     </message>
@@ -7537,6 +7545,78 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
     <message>
         <source>endpoints replaced by %1</source>
         <translation>Endpunkte ersetzt durch %1</translation>
+    </message>
+    <message>
+        <source>%1: instances in the sandbox are simulated, so there is nothing to log in to</source>
+        <translation>%1: Instanzen in der Sandbox sind simuliert, daher ist keine Anmeldung möglich</translation>
+    </message>
+    <message>
+        <source>connect: instance &apos;%1&apos; (%2) is %3, not running; run `cs-image-system start %1`</source>
+        <translation>connect: Die Instanz &apos;%1&apos; (%2) läuft nicht, sondern hat den Zustand %3; führen Sie `cs-image-system start %1` aus</translation>
+    </message>
+    <message>
+        <source>instance &apos;%1&apos; is not declared</source>
+        <translation>die Instanz &apos;%1&apos; ist nicht deklariert</translation>
+    </message>
+    <message>
+        <source>instance &apos;%1&apos; has not been launched; run `cs-image-system apply` first</source>
+        <translation>die Instanz &apos;%1&apos; wurde noch nicht gestartet; führen Sie zuerst `cs-image-system apply` aus</translation>
+    </message>
+    <message>
+        <source>If another checkout replaced it, pull or run `cs-image-system state sync`.</source>
+        <translation>Wenn ein anderer Checkout sie ersetzt hat, holen Sie dessen Commits oder führen Sie `cs-image-system state sync` aus.</translation>
+    </message>
+    <message>
+        <source>instance %1 was terminated in the meantime</source>
+        <translation>die Instanz %1 wurde inzwischen beendet</translation>
+    </message>
+    <message>
+        <source>Instance %1 is stopped. AWS still bills for its volumes.</source>
+        <translation>Die Instanz %1 ist angehalten. AWS berechnet ihre Volumes weiterhin.</translation>
+    </message>
+    <message>
+        <source>Instance %1 is running.</source>
+        <translation>Die Instanz %1 läuft.</translation>
+    </message>
+    <message>
+        <source>Would stop instance %1.</source>
+        <translation>Die Instanz %1 würde angehalten.</translation>
+    </message>
+    <message>
+        <source>Would start instance %1.</source>
+        <translation>Die Instanz %1 würde gestartet.</translation>
+    </message>
+    <message>
+        <source>Stop instance %1? This ends every session and program on it, and erases instance store disks. EBS volumes are kept.</source>
+        <translation>Instanz %1 anhalten? Alle Sitzungen und Programme darauf werden beendet, und Instance-Store-Datenträger werden gelöscht. EBS-Volumes bleiben erhalten.</translation>
+    </message>
+    <message>
+        <source>Not approved; nothing was changed. Use --yes to skip the prompt.</source>
+        <translation>Nicht freigegeben; nichts wurde geändert. Mit --yes entfällt die Rückfrage.</translation>
+    </message>
+    <message>
+        <source>ssh-config: &apos;%1&apos; is not a valid name; use letters, digits and _ . @ -</source>
+        <translation>ssh-config: &apos;%1&apos; ist kein gültiger Name; verwenden Sie Buchstaben, Ziffern und _ . @ -</translation>
+    </message>
+    <message>
+        <source>ssh-config: a key file or profile cannot have control characters, &quot;, \ or ${ in its name: %1</source>
+        <translation>ssh-config: Der Name einer Schlüsseldatei oder eines Profils darf keine Steuerzeichen, &quot;, \ oder ${ enthalten: %1</translation>
+    </message>
+    <message>
+        <source>%1 was not written by this command, so it is kept. Choose a new file with --out.</source>
+        <translation>%1 stammt nicht von diesem Befehl und bleibt daher erhalten. Wählen Sie mit --out eine neue Datei.</translation>
+    </message>
+    <message>
+        <source>ssh-config: runtime &apos;%1&apos; names no profile, so ssh uses the AWS credentials of its own environment</source>
+        <translation>ssh-config: Die Runtime &apos;%1&apos; nennt kein Profil, daher verwendet ssh die AWS-Zugangsdaten seiner eigenen Umgebung</translation>
+    </message>
+    <message>
+        <source>ssh-config: there is no instance to log in to, so nothing was written</source>
+        <translation>ssh-config: Es gibt keine Instanz für eine Anmeldung, daher wurde nichts geschrieben</translation>
+    </message>
+    <message>
+        <source>Wrote %1. Add this line once at the top of ~/.ssh/config:</source>
+        <translation>%1 wurde geschrieben. Fügen Sie diese Zeile einmal am Anfang von ~/.ssh/config ein:</translation>
     </message>
 </context>
 <context>

@@ -7,6 +7,7 @@ are simulated: the scripts that the CLI sends to SSM run in the guest over SSH.
 """
 
 import concurrent.futures
+import functools
 import json
 import os
 import pathlib
@@ -16,7 +17,7 @@ import socket
 import subprocess
 
 from strictaws import StrictAccount
-from support import IDENTITY, INSTANCES, PEOPLE, TOFU, ProjectTest, main
+from support import IDENTITY, INSTANCES, PEOPLE, PROGRAM, TOFU, ProjectTest, main
 
 GUEST = pathlib.Path(os.environ.get("CSIS_QEMU_GUEST", ""))
 MOUNT = "/mnt/results"
@@ -139,6 +140,29 @@ class Qemu(Guest):
             code=code,
         ).text
 
+    def check_daily_access(self):
+        """The simulated AWS CLI connects its standard input and output to the guest's SSH port."""
+        self.program("aws", f"exec bash -c 'exec 3<>/dev/tcp/127.0.0.1/{self.port}; cat <&3 & cat >&3; kill $!'")
+        self.program("session-manager-plugin", "exit 1")
+        self.cli("ssh-config", "--user", "bob", "--identity", "key", "--out", "hosts.conf")
+        options = "-F hosts.conf -oStrictHostKeyChecking=no -oUserKnownHostsFile=/dev/null -oKexAlgorithms=curve25519-sha256"
+        self.write("sent", "copied\n")
+        run = functools.partial(subprocess.check_output, shell=True, cwd=self.project, env=self.env, stdin=subprocess.DEVNULL, text=True)
+        self.assertEqual(run(f"scp {options} sent analysis: && ssh {options} analysis cat sent"), "copied\n")
+
+        self.program("ssh", f'exec {shutil.which("ssh")} {options} "$@"')
+        with socket.create_server(("127.0.0.1", 0)) as probe:
+            port = probe.getsockname()[1]
+        session = f"connect analysis --user bob --identity key --forward {port}:22 --command".split()
+        wait = "echo ready; until [ -e done ]; do sleep 1; done"
+        connected = self.start([PROGRAM, *session, wait], cwd=self.project, env=self.env, stdout=subprocess.PIPE)
+        with connected.stdout:
+            self.assertEqual(connected.stdout.readline(), b"ready\n")
+            with socket.create_connection(("127.0.0.1", port), 120) as forwarded:
+                self.assertIn(b"SSH-2.0-OpenSSH", forwarded.recv(100))
+            self.output("bob", "touch done")
+            self.assertEqual(connected.wait(120), 0)
+
     def test_life_of_an_instance(self):
         self.generate("*.tf", "--no-dry-run")
         self.new_root_volume()
@@ -146,6 +170,7 @@ class Qemu(Guest):
         self.boot(r"user-data-exit=\d+\s")
         self.assertIn("user-data-exit=0", self.console()[-3000:])
         self.assertEqual(self.output("bob", f"echo kept >{FILE}; stat -c %u:%g {FILE}; hostname; cat /ran"), "6002:5002\nanalysis-001\n2 x")
+        self.check_daily_access()
         self.assertEqual(self.ssh("bob", "sudo -n true").returncode, 1)
         self.assertIn("Permission denied", self.ssh("carol", "true").stderr)
         self.verify(0)

@@ -83,6 +83,8 @@ CASES = {
         f"side-effect {action}": [rejected(f"results {STEP} --no-dry-run")]
         for action in ("check-detached", "stop", "snapshot", "final-snapshot", "empty", "delete-snapshot", "restore")
     },
+    "ssh-config": [Case("--user bob --out hosts.conf", "Host web")],
+    "start": [Case("web", "is running")],
     "state import": [rejected()],
     "state query": [Case()],
     "state sync": [Case("", "meta-state")],
@@ -98,6 +100,8 @@ CASES = {
     "stateless onboard": [Case("added", "estate.csis.hcl")],
     "stateless plan": [Case("added --estate added", "aws_sns_topic.added")],
     **{f"stateless-step {action}": [rejected(STATELESS_STEP)] for action in ("plan", "check", "apply", "outputs", "export")},
+    "status": [Case("", "running")],
+    "stop": [Case("web --yes", "Would stop")],
     "undelete": [rejected("storage results")],
     "unmount": [rejected("storage --instance web --storage results --mount-point /mnt/results --confirm")],
     "upgrade": [rejected("instance web")],

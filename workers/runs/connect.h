@@ -6,15 +6,26 @@
 
 namespace csis::runs {
 
+/// A port of this computer that leads to a port of the instance.
+struct PortForward
+{
+    int local = 0;
+    int remote = 0;
+};
+
 struct ConnectRequest
 {
     TreeOptions tree;
     QString instance; ///< a name, host name or alias
     QString user;     ///< log in as this user over SSH; empty: a Session Manager shell
     QString identityFile;
-    QStringList command; ///< requires `user`
+    QStringList command;         ///< requires `user`
+    QList<PortForward> forwards; ///< require `user`
     bool printOnly = false;
 };
+
+/// The value of ssh's ProxyCommand that reaches an instance through SSM.
+QString sshProxyCommand(const model::AwsRuntime &runtime, const QString &id);
 
 /// Opens a session on an instance through SSM and returns the session's exit code.
 CommandAnswer connectToInstance(const ConnectRequest &request);

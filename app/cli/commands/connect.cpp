@@ -4,10 +4,23 @@
 #include "app/cli/commands/answers.h"
 #include "app/cli/console.h"
 
+#include <QRegularExpression>
+
 using namespace Qt::StringLiterals;
 
 namespace csis::cli {
 namespace {
+
+std::optional<runs::PortForward> parseForward(const QString &text)
+{
+    static const QRegularExpression ports(uR"(\A(?:([1-9]\d{0,4}):)?([1-9]\d{0,4})\z)"_s);
+    const QRegularExpressionMatch found = ports.match(text);
+    const runs::PortForward forward{found.captured(found.hasCaptured(1) ? 1 : 2).toInt(),
+                                    found.captured(2).toInt()};
+    if (!found.hasMatch() || std::max(forward.local, forward.remote) > std::numeric_limits<quint16>::max())
+        return std::nullopt;
+    return forward;
+}
 
 class ConnectCommand : public Command
 {
@@ -19,7 +32,7 @@ public:
                 CommandGroup::Main,
                 DryRun::supported(tr("Same as --print.")),
                 {Globals::Project | Globals::Json},
-                "connect db\nconnect db --user NAME --command uptime"};
+                "connect db\nconnect db --user NAME --command uptime\nconnect db --user NAME --forward 8888"};
     }
 
     void declare(OptionSet &options) override
@@ -29,13 +42,27 @@ public:
         options.text("--user", m_request.user, "Log in as this user, with SSH tunneled through SSM");
         options.text("--identity", m_request.identityFile, "The SSH private key file (requires --user)");
         options.text("--command", m_command, "Run this instead of a shell (requires --user)");
+        options.list("--forward", m_forwards,
+                     "Forward PORT, or LOCAL:PORT, to the instance during the session (requires --user)");
         options.flag("--print", m_request.printOnly, "Print the command instead of running it");
     }
 
     int execute(const GlobalOptions &global) override
     {
-        if (m_request.user.isEmpty() && !(m_command + m_request.identityFile).isEmpty())
-            return tell(global, {2, {}, {tr("connect: --command and --identity require --user")}});
+        if (m_request.user.isEmpty() &&
+            !((m_command + m_request.identityFile).isEmpty() && m_forwards.isEmpty()))
+            return tell(global, {2, {}, {tr("connect: --command, --forward and --identity require --user")}});
+        for (const QString &text : std::as_const(m_forwards)) {
+            const std::optional<runs::PortForward> forward = parseForward(text);
+            if (!forward)
+                return tell(
+                    global,
+                    {2,
+                     {},
+                     {tr("connect: --forward takes PORT or LOCAL:PORT, each from 1 to 65535, not '%1'")
+                          .arg(text)}});
+            m_request.forwards.append(*forward);
+        }
         m_request.tree = treeOptions(global);
         m_request.printOnly = m_request.printOnly || global.dryRun;
         if (!m_command.isEmpty())
@@ -46,6 +73,7 @@ public:
 private:
     runs::ConnectRequest m_request;
     QString m_command;
+    QStringList m_forwards;
 };
 
 const RegisterCommand<ConnectCommand> registerConnect;
