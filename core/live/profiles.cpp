@@ -132,12 +132,15 @@ AwsSettings readAwsSettings(QByteArrayView config, QByteArrayView credentials)
     AwsSettings settings;
     const auto read = sectionsOf(config);
     for (const auto &[heading, section] : read.asKeyValueRange()) {
+        // The AWS CLI quotes a name that has spaces.
+        const QStringList words = splitShellWords(heading);
+        const QString name = words.size() == 2 ? words.last() : heading.section(u' ', 1);
         if (heading == "default"_L1)
             settings.profiles.insert(heading, section);
         else if (heading.startsWith("profile "_L1))
-            settings.profiles.insert(heading.sliced(8), section);
+            settings.profiles.insert(name, section);
         else if (heading.startsWith("sso-session "_L1))
-            settings.ssoSessions.insert(heading.sliced(12), section);
+            settings.ssoSessions.insert(name, section);
     }
     settings.keys = sectionsOf(credentials);
     return settings;
