@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/gate/sections.h"
 
+#include "core/gate/drift.h"
+
 #include <algorithm>
 
 using namespace Qt::StringLiterals;
@@ -11,21 +13,6 @@ namespace {
 
 namespace dom = json::dom;
 using Type = dom::element_type;
-
-// A run switches it on for `protect` after the apply, so the state learns of it only at the next one.
-bool isOnlyTerminationProtection(const dom::element &change)
-{
-    const auto before = json::member(change, "before");
-    const auto after = json::member(change, "after");
-    if (!before || !after || !after->is_object() || !json::isTrue(json::member(*after, "disable_api_termination")))
-        return false;
-    for (const auto field : json::membersOf(*after)) {
-        const auto earlier = json::member(*before, field.key);
-        if (field.key != "disable_api_termination" && (!earlier || json::canonical(*earlier) != json::canonical(field.value)))
-            return false;
-    }
-    return true;
-}
 
 struct ActionRow {
     std::string_view first;
@@ -113,7 +100,7 @@ void readDrift(const dom::array &entries, GuardFacts &facts)
         switch (actionOf(actions)) {
         case PlanAction::NoOp: break;
         case PlanAction::Update:
-            if (!isOnlyTerminationProtection(*change))
+            if (!isExpectedDrift(*change))
                 facts.drifted.append(json::toText(*address));
             break;
         case PlanAction::Delete:

@@ -253,6 +253,18 @@ private Q_SLOTS:
         const gate::Verdict verdict = judged(planOf(standing, R"("resource_drift":[{"address":"a.a","change":{"actions":["update"]}}],)"));
         QCOMPARE(verdict.notes, (QStringList{u"Changed outside: a.a"_s, u"Plan passes the apply gate."_s}));
     }
+    void aMapThatBecomesEmptyIsNoDrift()
+    {
+        const auto isShown = [&](const QByteArray &after) {
+            const QByteArray drift = R"("resource_drift":[{"address":"a.a","change":{"actions":["update"],"before":{"disk":[{"tags":null,"size":8}]},"after":{"disk":[)"
+                + after + "]}}}],";
+            return judged(planOf(standing, drift)).notes.contains(u"Changed outside: a.a"_s);
+        };
+        QVERIFY(!isShown(R"({"tags":{},"size":8})"));
+        QVERIFY(isShown(R"({"tags":{},"size":9})"));
+        QVERIFY(isShown(R"({"tags":{"a":"b"},"size":8})"));
+        QVERIFY(isShown(""));
+    }
     void aPlanReadWithoutGuardsIsNotEvaluated()
     {
         gate::Verdict verdict = gate::judge(*gate::readPlan(planOf(standing)), {});
