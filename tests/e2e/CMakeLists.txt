@@ -22,6 +22,7 @@ add_dependencies(tst_runnerscripts cs-image-system)
 csis_test(stateplaces SOURCES tst_stateplaces.cpp ROWS theWholeWay:local theWholeWay:s3 theWholeWay:http LABELS long TIMEOUT 2700
   ENVIRONMENT "QTEST_FUNCTION_TIMEOUT=3600000" "CSIS_PROGRAM=$<TARGET_FILE:cs-image-system>" "CSIS_SANDBOX_LAUNCHER=${CMAKE_SOURCE_DIR}/packaging/sandbox/launcher.py")
 add_dependencies(tst_stateplaces cs-image-system)
+set_tests_properties(stateplaces_local PROPERTIES LABELS soak) # most other tests use a local backend too
 csis_test(machinelife SOURCES tst_machinelife.cpp ../cloud/standin.cpp ../cloud/standin.h LABELS e2e TIMEOUT 3000
   ENVIRONMENT "QTEST_FUNCTION_TIMEOUT=900000" "CSIS_PROGRAM=$<TARGET_FILE:cs-image-system>" "CSIS_SANDBOX_LAUNCHER=${CMAKE_SOURCE_DIR}/packaging/sandbox/launcher.py")
 add_dependencies(tst_machinelife cs-image-system)
