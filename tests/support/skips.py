@@ -16,7 +16,8 @@ from typing import NamedTuple
 
 EXPECTED = Path(__file__).resolve().parents[1] / "expected-skips.txt"
 QT_TEST = re.compile(r"^SKIP +: \w+::(\w+\(.*?\)) (.*)$", re.MULTILINE)
-UNITTEST = re.compile(r"^(?:(\w+) \(.*)?(?:\.\.\. )?skipped ['\"](.*)['\"]$", re.MULTILINE)
+# A server that the test started can print on the same line.
+UNITTEST = re.compile(r"^(?:(\w+) \(.*)?(?:\.\.\. )?skipped ['\"](.*)['\"]", re.MULTILINE)
 UNITTEST_TOTAL = re.compile(r"^OK \(skipped=(\d+)", re.MULTILINE)
 
 
