@@ -157,6 +157,7 @@ class Sandbox:
         with self._one_at_a_time:
             read_seed(self._seed_path)
             moto_api_backend.reset()
+            self._moto.lifecycle_policies.reset()
             self._seed_files.clear()
             self._answered.clear()
             if self._journal:

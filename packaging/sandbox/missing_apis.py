@@ -9,6 +9,8 @@ from collections.abc import Callable, Iterator
 from types import SimpleNamespace
 from typing import Any, NamedTuple
 
+from lifecycle_policies import LifecyclePolicies
+
 Json = dict[str, Any]
 CREDENTIAL_SCOPE = re.compile(r"Credential=[^/]*/\d+/([^/]*)/")
 
@@ -89,6 +91,7 @@ class MissingApis:
 
     def __init__(self, moto: Any) -> None:
         self._moto = moto
+        self.lifecycle_policies = LifecyclePolicies()
         self._clients: dict[tuple[str, str], Any] = {}
 
     def __call__(self, environ: Json, start_response: Any) -> Any:
@@ -100,6 +103,8 @@ class MissingApis:
             application = json_response(self._cloud_control(region, action, json.load(environ["wsgi.input"])))
         elif api.startswith("ResourceGroupsTaggingAPI") and action == "GetResources":
             application = json_response(self._tag_index(region, json.load(environ["wsgi.input"])))
+        elif f"/{region}/dlm/" in environ.get("HTTP_AUTHORIZATION", ""):
+            application = self.lifecycle_policies.answer(region, self._account(region), environ)
         elif path.startswith("/service/GraniteServiceVersion20100801/"):
             application = self._cloudwatch_cbor(region, path.rpartition("/")[2], environ["wsgi.input"].read())
         elif path == "/2015-02-01/file-systems/replication-configurations":  # the emulator cannot create one
@@ -130,8 +135,10 @@ class MissingApis:
         if kind.service.removesuffix("v2") not in self._moto.app_instances:  # never used, and slow to load
             return []
         client = self._client(kind.service, region)
-        account = self._client("sts", region).get_caller_identity()["Account"]
-        return list(kind.resources(client, f"arn:aws:{client.meta.service_model.signing_name}:{region}:{account}:"))
+        return list(kind.resources(client, f"arn:aws:{client.meta.service_model.signing_name}:{region}:{self._account(region)}:"))
+
+    def _account(self, region: str) -> str:
+        return str(self._client("sts", region).get_caller_identity()["Account"])
 
     def _cloud_control(self, region: str, action: str, request: Json) -> Json:
         kind = TYPES.get(request.get("TypeName", ""))
