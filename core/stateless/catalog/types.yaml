@@ -861,6 +861,8 @@ aws_codeartifact_domain: {layer: 1, service: codeartifact, list: {cloudControl: 
 aws_codeartifact_repository: {layer: 2, service: codeartifact, list: {cloudControl: "AWS::CodeArtifact::Repository"}}
 aws_prometheus_workspace: {layer: 2, service: amp, list: {cloudControl: "AWS::APS::Workspace", id: "{Identifier!last}"}}
 aws_scheduler_schedule_group: {layer: 1, service: scheduler, name: "{name}", automatic: {"{@id}": default}, list: {cloudControl: "AWS::Scheduler::ScheduleGroup"}}
+aws_scheduler_schedule: {name: "{group_name}/{name}"}
+aws_dlm_lifecycle_policy: {layer: 2, list: {call: dlm.GetLifecyclePolicies, id: "{PolicyId}"}}
 aws_xray_group: {layer: 1, service: xray, automatic: {"{@id!last}": Default}, list: {cloudControl: "AWS::XRay::Group"}}
 
 # ---- Types with no reliable sign of ownership in AWS. They need a record store.

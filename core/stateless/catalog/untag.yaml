@@ -6,6 +6,7 @@ acm: {RemoveTagsFromCertificate: {CertificateArn: "{arn}", Tags: &pairs [{Key: "
 autoscaling: {DeleteTags: {Tags: [{ResourceType: auto-scaling-group, ResourceId: "{id}", Key: "{@key}"}]}}
 cloudfront: {UntagResource: {Resource: "{arn}", TagKeys: {Items: &keys ["{@key}"]}}}
 cloudwatch: {UntagResource: {ResourceARN: "{arn}", TagKeys: *keys}}
+dlm: {UntagResource: {ResourceArn: "{arn}", TagKeys: *keys}}
 dynamodb: {UntagResource: {ResourceArn: "{arn}", TagKeys: *keys}}
 ec2: {DeleteTags: {Resources: ["{id}"], Tags: *pairs}}
 ecr: {UntagResource: {resourceArn: "{arn}", tagKeys: *keys}}
