@@ -46,6 +46,11 @@ Result<QByteArray> AwsClient::ask(const live::AwsRequest &request, const std::st
                  .contentType = "application/x-www-form-urlencoded; charset=utf-8"}, stop);
 }
 
+Result<live::Element> AwsClient::query(const live::AwsRequest &request, const std::stop_token &stop) const
+{
+    return ask(request, stop).and_then([](const QByteArray &body) { return live::parse(body, {}); });
+}
+
 Result<QByteArray> AwsClient::call(const QString &service, const QString &target, const QByteArray &json, const std::stop_token &stop) const
 {
     return call({.service = service, .name = target.section(u'.', -1), .method = "POST", .body = json,

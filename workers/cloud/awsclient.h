@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/live/awselement.h"
 #include "core/live/resources.h"
 #include "workers/cloud/awsconnection.h"
 
@@ -19,6 +20,8 @@ public:
     Result<QByteArray> call(const live::AwsCall &call, const std::stop_token &stop = {}) const;
     /// The same of a service that speaks the query protocol.
     Result<QByteArray> ask(const live::AwsRequest &request, const std::stop_token &stop = {}) const;
+    /// The parsed response of such a service.
+    Result<live::Element> query(const live::AwsRequest &request, const std::stop_token &stop = {}) const;
     /// The same of a service that speaks JSON; `target` as in "AmazonSSM.SendCommand".
     Result<QByteArray> call(const QString &service, const QString &target, const QByteArray &json, const std::stop_token &stop = {}) const;
     /// The same of a service that is asked by paths ("efs", "s3").

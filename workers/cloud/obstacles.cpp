@@ -11,19 +11,13 @@ namespace {
 
 using Obstacles = QList<live::Obstacle>;
 
-Result<live::Element> askParsed(const AwsClient &client, const live::AwsRequest &request)
-{
-    return client.ask(request).and_then([](const QByteArray &body) { return live::parse(body, {}); });
-}
-
 Result<Obstacles> dnsObstacles(const AwsClient &client, const QString &vpc)
 {
     using enum live::Obstacle::Kind;
     Obstacles found;
     for (const auto &[attribute, kind] : {std::pair("enableDnsSupport"_L1, DnsResolution),
                                           std::pair("enableDnsHostnames"_L1, DnsHostnames)}) {
-        const Result<live::Element> answer = askParsed(
-            client, {u"ec2"_s, u"DescribeVpcAttribute"_s, {{u"VpcId"_s, vpc}, {u"Attribute"_s, attribute}}});
+        const Result<live::Element> answer = client.query({u"ec2"_s, u"DescribeVpcAttribute"_s, {{u"VpcId"_s, vpc}, {u"Attribute"_s, attribute}}});
         if (!answer)
             return std::unexpected(answer.error());
         if ((*answer)[attribute]["value"_L1].text.toLower() != "true"_L1)
@@ -66,7 +60,7 @@ Result<Obstacles> roleObstacles(const AwsClient &client, const aws::BootstrapInp
     Obstacles found;
     for (const QString &name : needs.instanceProfiles.keys()) {
         const Result<live::Element> profile =
-            askParsed(client, {u"iam"_s, u"GetInstanceProfile"_s, {{u"InstanceProfileName"_s, name}}});
+            client.query({u"iam"_s, u"GetInstanceProfile"_s, {{u"InstanceProfileName"_s, name}}});
         if (!profile && profile.error().code != "NoSuchEntity"_L1)
             return std::unexpected(profile.error());
         const QString role = profile ? (*profile)["GetInstanceProfileResult"_L1]["InstanceProfile"_L1]
@@ -76,7 +70,7 @@ Result<Obstacles> roleObstacles(const AwsClient &client, const aws::BootstrapInp
         if (role.isEmpty())
             continue;
         const Result<live::Element> attached =
-            askParsed(client, {u"iam"_s, u"ListAttachedRolePolicies"_s, {{u"RoleName"_s, role}}});
+            client.query({u"iam"_s, u"ListAttachedRolePolicies"_s, {{u"RoleName"_s, role}}});
         if (!attached)
             return std::unexpected(attached.error());
         for (const live::Element &policy :

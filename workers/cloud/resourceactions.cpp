@@ -23,9 +23,7 @@ std::chrono::milliseconds pollPause(const AwsClient &client)
 Result<live::Element> askEc2(const AwsClient &client, const QString &action,
                              const QList<std::pair<QString, QString>> &parameters)
 {
-    return client.ask({u"ec2"_s, action, parameters}).and_then([](const QByteArray &body) {
-        return live::parse(body, {});
-    });
+    return client.query({u"ec2"_s, action, parameters});
 }
 
 bool isNotFound(const Error &error)
@@ -246,6 +244,14 @@ Result<void> startInstance(const AwsClient &client, const QString &instance, con
     return failure(
         u"instance.timeout"_s,
         tr("Instance %1 did not start within 15 minutes. Check it in the AWS console.").arg(instance));
+}
+
+Result<QString> launchScriptOf(const AwsClient &client, const QString &instance)
+{
+    return askEc2(client, u"DescribeInstanceAttribute"_s, {{u"InstanceId"_s, instance}, {u"Attribute"_s, u"userData"_s}})
+        .transform([](const live::Element &answer) {
+            return QString::fromUtf8(QByteArray::fromBase64(answer["userData"_L1]["value"_L1].text.toLatin1()));
+        });
 }
 
 Result<void> emptyBucket(const AwsClient &client, const QString &bucket, const QString &owner,

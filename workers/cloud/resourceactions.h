@@ -26,6 +26,9 @@ Result<void> deleteSnapshot(const AwsClient &client, const QString &snapshot);
 Result<bool> stopInstance(const AwsClient &client, const QString &instance, const Progress &progress);
 /// Starts an instance and waits up to 15 minutes until it runs.
 Result<void> startInstance(const AwsClient &client, const QString &instance, const Progress &progress);
+/// The user data of an instance.
+Result<QString> launchScriptOf(const AwsClient &client, const QString &instance);
+
 /// Deletes all objects, versions and delete markers. S3 rejects the requests unless `owner` owns the bucket.
 Result<void> emptyBucket(const AwsClient &client, const QString &bucket, const QString &owner,
                          const Progress &progress);
