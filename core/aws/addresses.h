@@ -17,12 +17,6 @@ inline QString moduleAddress(const model::ItemRef &item)
 }
 
 /// The address, within a storage's module, of the resource that holds the data.
-inline QString dataAddress(const QString &capability)
-{
-    if (capability == QLatin1StringView("ebs"))
-        return QStringLiteral("aws_ebs_volume.this");
-    return capability == QLatin1StringView("efs") ? QStringLiteral("aws_efs_file_system.this[0]")
-                                                  : QStringLiteral("aws_s3_bucket.this");
-}
+QString dataAddress(const QString &capability);
 
 } // namespace csis::aws

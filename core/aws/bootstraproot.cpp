@@ -3,6 +3,7 @@
 #include "core/aws/bootstraproot.h"
 
 #include "core/aws/instanceroot.h"
+#include "core/aws/serviceroles.h"
 #include "core/base/names.h"
 #include "core/terraform/backends.h"
 
@@ -93,6 +94,7 @@ BootstrapInputs bootstrapNeeds(const config::Configuration &configuration, const
     needs.clientGroup = view.additionalGroups.isEmpty();
     if (!view.session.isEmpty())
         needs.interfaceEndpoints = {u"ssm"_s, u"ssmmessages"_s};
+    needs.serviceRoles = serviceRolesOf(configuration, runtime);
     addStateBuckets(needs, configuration, runtime);
     addInstanceProfiles(needs, configuration, runtime);
     return needs;
@@ -114,6 +116,8 @@ void keepManaged(BootstrapInputs &missing, const BootstrapInputs &needs, const Q
                 list->append(key);
             else if (name == "instance"_L1)
                 missing.instanceProfiles.insert(key, needs.instanceProfiles.value(key));
+            else if (name == "service"_L1)
+                missing.serviceRoles.insert(key, key.section(u'-', -1));
             else if (name == "clients"_L1)
                 missing.clientGroup = true;
         }
@@ -148,6 +152,8 @@ QByteArray bootstrapRoot(const BootstrapInputs &inputs, const model::AwsRuntime 
     call.attribute("s3_route_table_ids", hcl::Value::texts(inputs.s3RouteTables));
     call.attribute("instance_profiles", hcl::Value::map(std::move(profiles), hcl::Layout::Lines));
     call.attribute("readable_buckets", hcl::Value::map(std::move(readable), hcl::Layout::Lines));
+    if (!inputs.serviceRoles.isEmpty()) // older copies of the module lack the variable
+        call.attribute("service_roles", tagsValue(inputs.serviceRoles));
     return hcl::write(file).text;
 }
 

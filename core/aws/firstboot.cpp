@@ -2,9 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/aws/firstboot.h"
 
-#include "core/aws/launchscripts.h"
 #include "core/base/text.h"
-#include "core/identity/accounts.h"
 
 using namespace Qt::StringLiterals;
 
@@ -14,64 +12,6 @@ namespace {
 bool usesApt(const QString &osType)
 {
     return osType == "debian"_L1 || osType == "ubuntu"_L1;
-}
-
-void appendKeys(QList<ScriptPart> &parts, const QString &user, const QStringList &keys,
-                const terraform::SourceList &sources)
-{
-    if (keys.isEmpty())
-        return;
-    QString text = u"add_keys %1 <<'END'\n"_s.arg(shellQuote(user));
-    for (const QString &key : keys)
-        text += u' ' + key.simplified() + u'\n'; // sshd skips the space, and no key can end the here-document
-    parts.append({text + u"END"_s, sources});
-}
-
-QList<ScriptPart> administratorParts(const config::Configuration &configuration, const model::OsBuilder &os)
-{
-    const QStringList keys = configuration.settings.config.adminPublicKeys + os.adminPublicKeys;
-    if (keys.isEmpty())
-        return {};
-    const terraform::SourceList sources{{os.ref(), u"admin_user"_s},
-                                        {os.ref(), u"admin_public_keys"_s},
-                                        {terraform::settingsRef(), u"admin_public_keys"_s}};
-    QList<ScriptPart> parts{
-        {u"add_user %1 '' users /bin/bash\nadd_sudo %1"_s.arg(shellQuote(os.adminUser)), sources}};
-    appendKeys(parts, os.adminUser, keys, sources);
-    return parts;
-}
-
-QList<ScriptPart> groupParts(const config::Configuration &configuration, const model::Group &group)
-{
-    const auto *builder =
-        configuration.builderAs<model::PosixGroupBuilder>(config::BuilderClass::Group, group.type);
-    if (!builder || group.unmanaged)
-        return {};
-    const QString groupName = shellQuote(group.name);
-    QList<ScriptPart> parts{
-        {uR"sh([ "$(getent group %1 | cut -d: -f3)" = "$GID" ] || groupadd -g "$GID" %1 || fail "cannot create group $GID")sh"_s
-             .arg(groupName),
-         {{group.ref(), u"unmanaged"_s}}}};
-    for (const identity::Account &account : identity::accountsOf(configuration, group)) {
-        const model::User &user = *account.user;
-        terraform::SourceList why{{group.ref(), account.admin ? u"admins"_s : u"members"_s},
-                                  {user.ref(), u"is_enabled"_s}};
-        if (account.admin)
-            why.append({group.ref(), u"include_root_group_in_admins"_s});
-        const QString name = shellQuote(user.name);
-        parts.append({u"add_user %1 %2 %3 %4"_s.arg(name, QString::number(user.uid.value_or(0)),
-                                                    account.inGroup ? groupName : u"users"_s,
-                                                    shellQuote(builder->shell)),
-                      why + terraform::SourceList{{group.ref(), u"in_both"_s},
-                                                  {builder->ref(), u"shell"_s},
-                                                  {user.ref(), u"uid"_s}}});
-        if (account.admin && builder->adminSudo)
-            parts.append(
-                {u"add_sudo "_s + name, why + terraform::SourceList{{builder->ref(), u"admin_sudo"_s}}});
-        appendKeys(parts, user.name, user.publicKeys,
-                   why + terraform::SourceList{{user.ref(), u"public_keys"_s}});
-    }
-    return parts;
 }
 
 QString sessionAgentScript(const QString &osType, const QString &region)
@@ -135,6 +75,19 @@ QString prerequisiteScript(const QString &osType, const QStringList &storageType
     return lines.join(u'\n');
 }
 
+// A launch script that is repeated after a failure must not bring back accounts that were removed since.
+QList<ScriptPart> accountScript(const AccountList &accounts, bool isLive)
+{
+    if (!isLive)
+        return accounts.commands();
+    QList<ScriptPart> parts{{accountsProgramInstaller() + u"\nread -rd '' LIST <<'END' || :"_s, {}}};
+    parts += accounts.entries();
+    parts.append({uR"sh(END
+/usr/local/sbin/csis-accounts adopt <<<"$LIST" || fail 'cannot record the accounts'
+[ -e /var/lib/csis/accounts.applied ] || /usr/local/sbin/csis-accounts apply <<<"$LIST" || fail 'cannot create the accounts')sh"_s, {}});
+    return parts;
+}
+
 std::optional<FirstBoot> firstBootOf(const config::Configuration &configuration, const model::Image &image,
                                      const model::AwsRuntime &runtime)
 {
@@ -142,13 +95,9 @@ std::optional<FirstBoot> firstBootOf(const config::Configuration &configuration,
     const model::OsBuilder *os = stock ? osBuilderOf(configuration, image) : nullptr;
     if (!stock || !os)
         return std::nullopt;
-    FirstBoot boot{*stock, os->type, {{launchFunctions(u"accounts"_s), {}}}, {}, stock->sources};
+    FirstBoot boot{*stock, os->type, AccountList::declared(configuration, image, *os), {}, stock->sources};
     boot.sources += terraform::SourceList{
         {os->ref(), u"type"_s}, {runtime.ref(), u"region"_s}, {runtime.ref(), u"session_mechanism"_s}};
-    // The administrator comes first: useradd would otherwise pick the uid after the highest declared one.
-    boot.accounts += administratorParts(configuration, *os);
-    if (const model::Group *group = configuration.group(image.group))
-        boot.accounts += groupParts(configuration, *group);
     if (!runtime.sessionMechanism.isEmpty())
         boot.sessionAgent = sessionAgentScript(os->type, runtime.region);
     return boot;

@@ -2,30 +2,25 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/aws/accountlist.h"
 #include "core/aws/stockimage.h"
 
 namespace csis::aws {
-
-/// Lines of a shell script, not yet escaped for `templatefile`, and the keys they come from.
-struct ScriptPart
-{
-    QString text;
-    terraform::SourceList sources;
-
-    friend bool operator==(const ScriptPart &, const ScriptPart &) = default;
-};
 
 /// What the launch script does on a stock image in place of a bake.
 struct FirstBoot
 {
     StockImage image;
     QString osType;
-    QList<ScriptPart> accounts;
+    AccountList accounts;
     QString sessionAgent;          ///< installs the SSM agent; empty without a session mechanism
     terraform::SourceList sources; ///< of the OS type and the agent
 
     friend bool operator==(const FirstBoot &, const FirstBoot &) = default;
 };
+
+/// The accounts part of a launch script. With live updates it also installs the program that keeps them up to date.
+QList<ScriptPart> accountScript(const AccountList &accounts, bool isLive);
 
 /// Nothing unless the image has a stock image on this runtime.
 std::optional<FirstBoot> firstBootOf(const config::Configuration &configuration, const model::Image &image,

@@ -4,6 +4,7 @@
 
 #include "core/aws/bootstraproot.h"
 #include "core/aws/instanceroot.h"
+#include "core/aws/serviceroles.h"
 #include "core/terraform/backends.h"
 
 #include <QJsonArray>
@@ -62,8 +63,15 @@ public:
             "ec2:StopInstances ec2:TerminateInstances");
         allow("PassRoles", "iam:PassRole", iamArns(u"role/"_s),
               equals(u"iam:PassedToService"_s, u"ec2.amazonaws.com"_s));
+        allow("Schedules", "scheduler:CreateSchedule scheduler:DeleteSchedule scheduler:GetSchedule scheduler:UpdateSchedule",
+              arns(u"scheduler:%1:%2:"_s.arg(m_scope.region, m_scope.account), {u"schedule/default/csis-*"_s}));
         if (!m_scope.usesSsm)
             return;
+        allow("AccountLists",
+              "ssm:AddTagsToResource ssm:DeleteParameter ssm:GetParameter ssm:GetParameters ssm:ListTagsForResource "
+              "ssm:PutParameter ssm:RemoveTagsFromResource",
+              arns(u"ssm:%1:%2:parameter/csis/"_s.arg(m_scope.region, m_scope.account), m_scope.roles, u"/accounts/*"_s));
+        allowInRegion("DescribeParameters", "ssm:DescribeParameters");
         allowInRegion("Verify", "ssm:GetCommandInvocation ssm:SendCommand");
         allowInRegion("Connect",
                       "ssm:ResumeSession ssm:StartSession ssm:TerminateSession ssmmessages:OpenDataChannel");
@@ -71,10 +79,14 @@ public:
 
     void addStorages()
     {
-        if (m_scope.hasVolumes)
+        if (m_scope.hasVolumes) {
             allowInRegion(
                 "Volumes",
                 "ec2:CreateSnapshot ec2:CreateVolume ec2:DeleteSnapshot ec2:DeleteVolume ec2:ModifyVolume");
+            allowInRegion("Backups", "dlm:CreateLifecyclePolicy dlm:DeleteLifecyclePolicy dlm:GetLifecyclePolicy "
+                                     "dlm:ListTagsForResource dlm:TagResource dlm:UntagResource dlm:UpdateLifecyclePolicy");
+        }
+        allow("PassServiceRoles", "iam:PassRole", serviceRoleArns());
         if (m_scope.hasFileSystems) {
             allowInRegion(
                 "FileSystems",
@@ -83,17 +95,17 @@ public:
                 "elasticfilesystem:CreateMountTarget elasticfilesystem:DeleteAccessPoint "
                 "elasticfilesystem:DeleteFileSystem elasticfilesystem:DeleteFileSystemPolicy "
                 "elasticfilesystem:DeleteMountTarget elasticfilesystem:ModifyMountTargetSecurityGroups "
-                "elasticfilesystem:PutFileSystemPolicy elasticfilesystem:PutLifecycleConfiguration "
+                "elasticfilesystem:PutBackupPolicy elasticfilesystem:PutFileSystemPolicy elasticfilesystem:PutLifecycleConfiguration "
                 "elasticfilesystem:TagResource elasticfilesystem:UntagResource "
                 "elasticfilesystem:UpdateFileSystem");
             allow("FirstFileSystem", "iam:CreateServiceLinkedRole", {u"*"_s},
-                  equals(u"iam:AWSServiceName"_s, u"elasticfilesystem.amazonaws.com"_s));
+                  equals(u"iam:AWSServiceName"_s, QJsonArray{u"backup.amazonaws.com"_s, u"elasticfilesystem.amazonaws.com"_s}));
         }
         allow("Buckets",
               "s3:CreateBucket s3:DeleteBucket s3:DeleteBucketPolicy s3:DeleteObject s3:DeleteObjectVersion "
               "s3:Get* s3:List* "
               "s3:PutBucketOwnershipControls s3:PutBucketPolicy s3:PutBucketPublicAccessBlock "
-              "s3:PutBucketTagging "
+              "s3:PutBucketTagging s3:PutBucketVersioning "
               "s3:PutLifecycleConfiguration s3:PutObject s3:TagResource s3:UntagResource",
               withObjects(m_scope.buckets));
     }
@@ -119,7 +131,7 @@ public:
     }
 
 private:
-    static QJsonObject equals(const QString &key, const QString &value)
+    static QJsonObject equals(const QString &key, const QJsonValue &value)
     {
         return {{u"StringEquals"_s, QJsonObject{{key, value}}}};
     }
@@ -158,7 +170,9 @@ private:
     {
         return arns(u"iam::%1:%2"_s.arg(m_scope.account, kind), m_scope.roles);
     }
-    QStringList rolesAndProfiles() const { return iamArns(u"role/"_s) + iamArns(u"instance-profile/"_s); }
+    QStringList serviceRoleArns() const { return arns(u"iam::%1:role/"_s.arg(m_scope.account), m_scope.serviceRoles); }
+
+    QStringList rolesAndProfiles() const { return iamArns(u"role/"_s) + iamArns(u"instance-profile/"_s) + serviceRoleArns(); }
     QStringList withObjects(const QStringList &buckets) const
     {
         return arns(u"s3:::"_s, buckets) + arns(u"s3:::"_s, buckets, u"/*"_s);
@@ -207,6 +221,8 @@ PolicyScope policyScopeOf(const config::Configuration &configuration, const mode
     PolicyScope scope{partition, runtime.accountId.isEmpty() ? u"*"_s : runtime.accountId, runtime.region};
     const BootstrapInputs needs = bootstrapNeeds(configuration, runtime);
     scope.roles = needs.instanceProfiles.keys();
+    for (const QLatin1StringView purpose : {backupsPurpose, schedulesPurpose})
+        scope.serviceRoles.append(serviceRoleName(configuration.settings, runtime, purpose));
     scope.usesSsm = !needs.interfaceEndpoints.isEmpty();
     for (const config::BuilderPtr &builder :
          configuration.builders.value(Storage) + configuration.builders.value(Instance)) {

@@ -23,6 +23,7 @@ struct PolicyScope
     bool hasVolumes = false;
     bool hasFileSystems = false;
     bool usesSsm = false;
+    QStringList serviceRoles = {};
 };
 
 PolicyScope policyScopeOf(const config::Configuration &configuration, const model::AwsRuntime &runtime,

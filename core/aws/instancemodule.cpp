@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/aws/instancemodule.h"
 
+#include "core/aws/instanceschedule.h"
 #include "core/aws/userdata.h"
 #include "core/base/text.h"
 #include "core/secrets/markers.h"
@@ -72,6 +73,20 @@ private:
         network();
         tags();
         userData();
+        accounts();
+        if (m_instance.schedule)
+            argument("schedule", scheduleArgument(*m_instance.schedule, m_root.scheduleRole),
+                     runtime(u"region"_s) + SourceList{{terraform::settingsRef(), u"id"_s}, own(u"ephemeral"_s), own(u"schedule"_s)});
+    }
+
+    void accounts()
+    {
+        if (!m_instance.fetchesAccounts())
+            return;
+        QList<hcl::Value> lines;
+        for (const ScriptPart &entry : m_instance.firstBoot->accounts.entries())
+            lines.append(entry.text);
+        argument("accounts", hcl::Value::list(std::move(lines), hcl::Layout::Lines), groupSources(m_instance) + firstBootSources(m_instance));
     }
 
     /// A run that contacts AWS records the AMI first. Until then the root module looks it up itself.

@@ -4,6 +4,7 @@
 
 #include "core/aws/addresses.h"
 #include "core/aws/imagevariables.h"
+#include "core/aws/instanceparts.h"
 #include "core/aws/securitygroup.h"
 #include "core/aws/statelesssteps.h"
 #include "core/aws/transitions.h"
@@ -137,7 +138,8 @@ void addMoves(terraform::StateChanges &changes, const QString &instance, const m
 
 void importRetained(terraform::StateChanges &changes, const InstanceView &instance, const meta::ResourceRecord &record)
 {
-    QMap<QString, QString> parts{{u"aws_instance.this"_s, record.id}};
+    QMap<QString, QString> parts = keptParts(instance, record);
+    parts.insert(u"aws_instance.this"_s, record.id);
     for (const MountView &mount : instance.mounts) {
         for (const QString &name : record.movedMounts.value(mount.storage) + QStringList{mount.storage}) {
             if (record.parts.contains(attachmentPart(name)))
@@ -322,6 +324,8 @@ std::optional<InstanceRoot> instanceRoot(const Scope &scope, const InstanceOwner
                 importRetained(changes, made->view, record);
             else
                 addMoves(changes, instance->name, record);
+            if (!record.retained)
+                gated.sanctions += droppedParts(made->view, record, made->view.replaced || scope.recreated.contains(made->view.module()));
             if (made->view.replaced)
                 replace(gated, result, scope, made->view);
             else

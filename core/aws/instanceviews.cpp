@@ -4,20 +4,25 @@
 
 #include "core/aws/hostname.h"
 #include "core/aws/policytag.h"
+#include "core/aws/serviceroles.h"
 #include "core/base/names.h"
 #include "core/terraform/modulesource.h"
 
 #include <algorithm>
+
+#include <QRegularExpression>
 
 using namespace Qt::StringLiterals;
 
 namespace csis::aws {
 namespace {
 
+constexpr int lastDevice = 20;
+
 // Devices go by letter from f in the order of the mounts that need one.
 QString deviceName(int index)
 {
-    return u"/dev/xvd"_s + QChar(u'f' + std::min(index, 20));
+    return u"/dev/xvd"_s + QChar(u'f' + std::min(index, lastDevice));
 }
 
 // The image builder that bakes the image for a runtime: the one declared there, else the primary one.
@@ -73,10 +78,18 @@ void setRecord(InstanceView &view, const Scope &scope)
     }
     view.aliasName = record->alias;
     // A volume stays where it is attached when one before it goes; another name would attach it anew.
+    int next = 0;
     for (MountView &mount : view.mounts) {
         const auto known = std::ranges::find(record->mounts, mount.storage, &meta::LaunchMount::storage);
-        if (known != record->mounts.end() && !known->device.isEmpty() && !mount.device.isEmpty())
-            mount.device = known->device;
+        if (mount.device.isEmpty())
+            continue;
+        if (known != record->mounts.end()) {
+            mount.device = known->device.isEmpty() ? mount.device : known->device;
+            continue;
+        }
+        while (next < lastDevice && std::ranges::contains(record->mounts, deviceName(next), &meta::LaunchMount::device))
+            ++next;
+        mount.device = deviceName(next++);
     }
     for (const meta::LaunchMount &mount : record->mounts) {
         if (std::ranges::find(view.mounts, mount.storage, &MountView::storage) == view.mounts.end())
@@ -96,6 +109,7 @@ InstanceRootView viewOf(const Scope &scope, const model::TofuInstanceBuilder &bu
     view.moduleSource = terraform::moduleSource(settings.config.moduleSourceBase, u"aws_instance"_s, view.place.folder);
     view.alias = superSafeName(builder.name);
     view.configTag = configTag(settings);
+    view.scheduleRole = serviceRoleName(settings, runtime, schedulesPurpose);
     return view;
 }
 
@@ -113,8 +127,10 @@ const InstanceViews::Launched &InstanceViews::launched(const QString &name)
         made.group = image->group;
         made.identity = identity::identityOf(m_scope.configuration, image->group);
         made.firstBoot = firstBootOf(m_scope.configuration, *image, m_runtime);
-        if (made.firstBoot)
+        if (made.firstBoot) {
             made.rootVolumeSize = image->primaryDiskSize;
+            made.accountText = textOf(made.firstBoot->accounts.entries());
+        }
     }
     if (const meta::BuildRecord *head = newestBuild(m_scope.meta, made.image, m_runtime.name)) {
         made.head = head->buildId;
@@ -156,12 +172,8 @@ QList<MountView> InstanceViews::mountsOf(const model::Instance &instance, const 
 
 qsizetype InstanceViews::accountScriptSize(const QString &image)
 {
-    qsizetype size = 0;
-    if (const auto &boot = launched(image).firstBoot) {
-        for (const ScriptPart &part : boot->accounts)
-            size += 3 * part.text.size();
-    }
-    return size;
+    const qsizetype program = m_scope.configuration.settings.config.liveUpdates ? accountsProgramInstaller().size() : 0;
+    return program + 4 * launched(image).accountText.size();
 }
 
 InstanceView InstanceViews::of(const model::Instance &instance)
@@ -186,14 +198,20 @@ InstanceView InstanceViews::of(const model::Instance &instance)
     view.machineType = instance.machineType.isEmpty() ? m_runtime.defaultMachineType : instance.machineType;
     view.mounts = mountsOf(instance, view.group);
     view.ephemeral = instance.ephemeral;
+    view.runtime = m_runtime.ref();
+    view.isLive = m_scope.configuration.settings.config.liveUpdates && !m_runtime.sessionMechanism.isEmpty() && !view.ephemeral;
+    view.profile = view.identity ? view.identity->iamRole : QString();
+    if (view.profile.isEmpty() && !m_runtime.sessionMechanism.isEmpty())
+        view.profile = m_runtime.sessionInstanceProfile;
+    if (!view.ephemeral)
+        view.schedule = instance.schedule;
     view.teardown = (instance.onFailure.isEmpty() ? m_runtime.onFailure : instance.onFailure) == "teardown"_L1;
     view.userdata = instance.userdata.trimmed();
     if (const auto &opened = m_scope.configuration.opened) {
         QString texts = view.userdata;
         for (const MountView &mount : std::as_const(view.mounts))
             texts += u' ' + mount.mountPoint;
-        for (const ScriptPart &part : view.firstBoot ? view.firstBoot->accounts : QList<ScriptPart>())
-            texts += u' ' + part.text;
+        texts += u' ' + image.accountText;
         view.opened = opened->of(texts);
     }
     view.tags = tagsOf(m_scope.configuration, instance);
@@ -252,9 +270,35 @@ terraform::SourceList firstBootSources(const InstanceView &instance)
     if (!instance.firstBoot)
         return {};
     terraform::SourceList sources = instance.firstBoot->sources;
-    for (const ScriptPart &part : instance.firstBoot->accounts)
+    for (const ScriptPart &part : instance.firstBoot->accounts.entries())
         sources += part.sources;
-    return sources;
+    return sources + liveSources(instance);
+}
+
+terraform::SourceList liveSources(const InstanceView &instance)
+{
+    return {{terraform::settingsRef(), u"live_updates"_s}, {instance.runtime, u"session_mechanism"_s},
+            {instance.runtime, u"session_instance_profile"_s}, instance.key(u"ephemeral"_s)};
+}
+
+// The profile is part of the parameter's name, in which IAM's `+=,@` are not allowed.
+bool InstanceView::fetchesAccounts() const
+{
+    static const QRegularExpression usable(uR"(\A([\w.-]+\z|ENC\[))"_s);
+    return isLive && firstBoot && usable.match(profile).hasMatch();
+}
+
+bool usesPublicAccessPoint(const InstanceView &instance, const MountView &mount)
+{
+    return (mount.publicRead && !mount.groupAllowed) || instance.group.isEmpty();
+}
+
+ScriptPart mountReport(const InstanceView &instance, const MountView &mount)
+{
+    const QString subject = u"csis-mount: "_s + mount.mountPoint;
+    return {u"findmnt -rn %1 >/dev/null 2>&1 && echo %2 || echo %3"_s.arg(singleQuoted(mount.mountPoint), singleQuoted(subject + u" mounted"_s),
+                                                                         singleQuoted(subject + u" NOT mounted"_s)),
+            mountSources(instance, mount)};
 }
 
 terraform::SourceList mountSources(const InstanceView &instance, const MountView &mount)

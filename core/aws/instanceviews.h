@@ -15,6 +15,7 @@ struct InstanceRootView {
     QString moduleSource;
     QString alias;
     QString configTag; ///< empty when the tag is off
+    QString scheduleRole;
 
     friend bool operator==(const InstanceRootView &, const InstanceRootView &) = default;
 };
@@ -58,6 +59,10 @@ struct InstanceView {
     QMap<QString, QString> opened;
     model::Tags tags;
     std::optional<FirstBoot> firstBoot; ///< set on a stock image
+    QString profile;       ///< its instance profile
+    model::ItemRef runtime;
+    bool isLive = false;   ///< an apply updates it through SSM
+    std::optional<model::Schedule> schedule;
     // The record of the machine that stands, and what this run does to it.
     bool launched = false;
     QString launchedRun;
@@ -66,6 +71,8 @@ struct InstanceView {
     QString replacedBy;    ///< the build that replaces it
     QList<meta::LaunchMount> detached; ///< recorded mounts that the declaration dropped
 
+    /// Whether it reads its accounts from Parameter Store at boot.
+    bool fetchesAccounts() const;
     model::ItemRef ref() const { return {QStringLiteral("instances"), name}; }
     terraform::Source key(const QString &name) const { return {ref(), name}; }
     QString module() const { return QStringLiteral("module.instance_") + label; }
@@ -96,6 +103,7 @@ private:
         bool headIsBaked = false;
         std::optional<FirstBoot> firstBoot;
         std::optional<int> rootVolumeSize;
+        QString accountText;
     };
     struct Owner {
         const model::AwsStorageBuilder *builder = nullptr;
@@ -122,6 +130,12 @@ meta::LaunchParameters launchParameters(const InstanceRootView &root, const Inst
 terraform::SourceList groupSources(const InstanceView &instance);
 /// The keys behind the lines that only a stock image's launch script has.
 terraform::SourceList firstBootSources(const InstanceView &instance);
+/// The keys that decide whether an instance gets live updates.
+terraform::SourceList liveSources(const InstanceView &instance);
+/// Whether an EFS storage is mounted through its read-only access point.
+bool usesPublicAccessPoint(const InstanceView &instance, const MountView &mount);
+/// The line that tells the console whether a mount succeeded.
+ScriptPart mountReport(const InstanceView &instance, const MountView &mount);
 /// Why a mount's lines read as they do.
 terraform::SourceList mountSources(const InstanceView &instance, const MountView &mount);
 

@@ -21,6 +21,11 @@ bool Scope::mayApply(const model::ApplyFlag &flag, const model::Builder &builder
     return flag.allows(builder.name, {runtime});
 }
 
+bool ignoresTag(const model::AwsRuntime &runtime, const QString &key)
+{
+    return std::ranges::any_of(runtime.ignoreTags, [&](const QString &one) { return one.endsWith(u'*') ? key.startsWith(one.chopped(1)) : key == one; });
+}
+
 QString generationFolder(const config::Configuration &configuration)
 {
     return QDir::cleanPath(configuration.settings.generationDirectory);
@@ -124,6 +129,16 @@ terraform::Workspace headOf(const config::Configuration &configuration, const Pl
     if (!runtime.accountId.isEmpty()) {
         provider.settings.append({"allowed_account_ids", hcl::Value::texts({runtime.accountId}), u"account_id"_s});
         provider.settingSources.append({chosen, {runtime.ref(), u"is_default"_s}, {runtime.ref(), u"account_id"_s}});
+    }
+    for (const bool isPrefix : {false, true}) {
+        QStringList keys;
+        for (const QString &key : runtime.ignoreTags) {
+            if (key.endsWith(u'*') == isPrefix)
+                keys.append(key.chopped(isPrefix ? 1 : 0));
+        }
+        if (!keys.isEmpty())
+            provider.ignoreTags.append({.name = isPrefix ? "key_prefixes" : "keys", .value = hcl::Value::texts(keys),
+                                        .others = {chosen, {runtime.ref(), u"is_default"_s}, {runtime.ref(), u"ignore_tags"_s}}});
     }
     head.configureProvider(std::move(provider));
     head.bind(terraform::bindWorkspace(configuration, builder, &runtime));

@@ -21,6 +21,7 @@ struct Scope {
     QStringList migrating = {}; ///< roots whose state this run moves
     QMap<QString, QString> aliases = {}; ///< drawn from the pool for machines that this run launches, by instance
     QStringList givenUp = {}; ///< ephemeral machines that are torn down without being verified again
+    QStringList recreated = {}; ///< module calls whose vanished resources the user allows to be created again
 
     /// The one runtime whose roots are emitted, empty for all.
     QString runtimeScope() const { return onlyRuntime.isEmpty() ? applyRuntime : onlyRuntime; }
@@ -69,6 +70,9 @@ RuntimeView viewOf(const model::AwsRuntime &runtime);
 
 /// The runtime of a builder; null when it is not one of AWS.
 const model::AwsRuntime *runtimeOf(const config::Configuration &configuration, const model::Builder &builder);
+
+/// Whether `ignore_tags` covers a tag.
+bool ignoresTag(const model::AwsRuntime &runtime, const QString &key);
 
 /// The value of the tag `csis_config`, empty when the tag is off.
 QString configTag(const model::GlobalSettings &settings);

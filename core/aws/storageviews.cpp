@@ -3,6 +3,7 @@
 #include "core/aws/storageviews.h"
 
 #include "core/aws/policytag.h"
+#include "core/aws/serviceroles.h"
 #include "core/base/names.h"
 #include "core/terraform/modulesource.h"
 
@@ -29,13 +30,9 @@ StorageRootView viewOf(const Scope &scope, const model::AwsStorageBuilder &build
     view.tags = builder.variableTags;
     if (const QString tag = configTag(settings); !tag.isEmpty())
         view.tags.insert(u"csis_config"_s, tag);
-    if (const auto *ebs = dynamic_cast<const model::EbsBuilder *>(&builder)) {
-        view.size = ebs->size;
-        view.volumeType = ebs->volumeType;
-        view.encrypted = ebs->encrypted;
-    } else if (const auto *efs = dynamic_cast<const model::EfsBuilder *>(&builder)) {
+    view.backupRole = serviceRoleName(settings, runtime, backupsPurpose);
+    if (const auto *efs = dynamic_cast<const model::EfsBuilder *>(&builder)) {
         view.performanceMode = efs->performanceMode;
-        view.encrypted = efs->encrypted;
     } else if (const auto *s3 = dynamic_cast<const model::S3Builder *>(&builder)) {
         view.bucketName = s3->bucketName;
         view.forceDestroy = s3->forceDestroy;
@@ -63,6 +60,13 @@ StorageView viewOf(const Scope &scope, const model::Storage &storage, const QStr
         view.lifecycle.insert(entry.key.text(), entry.value.text());
     view.fileSystemId = adoptedFileSystem(storage, scope.meta);
     view.efs = efsOptionsOf(storage, !view.fileSystemId.isEmpty());
+    const model::Builder *builder = scope.configuration.builder(config::BuilderClass::Storage, storage.type);
+    if (const auto *ebs = dynamic_cast<const model::EbsBuilder *>(builder))
+        view.volume = volumeSettingsOf(*ebs, storage);
+    view.encrypted = isEncrypted(builder, storage);
+    view.snapshotId = storage.snapshotId;
+    if (storage.backup && storage.backup->enabled && view.fileSystemId.isEmpty())
+        view.backup = storage.backup;
     view.tags = tagsOf(scope.configuration, storage);
     view.attachments = attachments;
     view.finalSnapshot = storage.finalSnapshot;
@@ -76,6 +80,16 @@ StorageView viewOf(const Scope &scope, const model::Storage &storage, const QStr
             ++view.generation;
     }
     return view;
+}
+
+std::optional<bool> isEncrypted(const model::Builder *builder, const model::Storage &storage)
+{
+    if (storage.encrypted)
+        return storage.encrypted;
+    if (const auto *ebs = dynamic_cast<const model::EbsBuilder *>(builder))
+        return ebs->encrypted;
+    const auto *efs = dynamic_cast<const model::EfsBuilder *>(builder);
+    return efs ? efs->encrypted : std::nullopt;
 }
 
 StorageView leftView(const QString &name, const meta::StorageRecord &record)

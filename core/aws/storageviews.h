@@ -4,6 +4,7 @@
 
 #include "core/aws/efsoptions.h"
 #include "core/aws/place.h"
+#include "core/aws/volumesettings.h"
 #include "core/meta/resources.h"
 
 namespace csis::aws {
@@ -21,11 +22,9 @@ struct StorageRootView {
     QString moduleSource;
     QString alias;       ///< of the provider
     model::Tags tags;    ///< of the builder's variables, with the configuration's tag
-    int size = 0;
-    QString volumeType;
+    QString backupRole;
     QString performanceMode;
     QString bucketName;
-    std::optional<bool> encrypted;
     std::optional<bool> forceDestroy;
     bool mayApply = false;
 
@@ -52,6 +51,10 @@ struct StorageView {
     QMap<QString, QString> lifecycle;
     QString fileSystemId;
     EfsOptions efs;
+    VolumeSettings volume;
+    std::optional<bool> encrypted;
+    QString snapshotId;
+    std::optional<model::Backup> backup; ///< set if it is enabled
     model::Tags tags;
     QStringList attachments; ///< instances that mount it
 
@@ -62,6 +65,8 @@ struct StorageView {
 
 StorageRootView viewOf(const Scope &scope, const model::AwsStorageBuilder &builder, const model::AwsRuntime &runtime);
 StorageView viewOf(const Scope &scope, const model::Storage &storage, const QStringList &attachments);
+/// The storage's own `encrypted`, or else its builder's.
+std::optional<bool> isEncrypted(const model::Builder *builder, const model::Storage &storage);
 /// A storage that is recorded and left the declaration.
 StorageView leftView(const QString &name, const meta::StorageRecord &record);
 

@@ -3,6 +3,7 @@
 #include "core/aws/transitions.h"
 
 #include "core/aws/addresses.h"
+#include "core/aws/storagetype.h"
 #include "core/meta/applied.h"
 
 using namespace Qt::StringLiterals;
@@ -10,30 +11,19 @@ using namespace Qt::StringLiterals;
 namespace csis::aws {
 namespace {
 
-// Access points, prefix markers, policies and lifecycle rules hold no data and follow the keys of their
-// storage.
-bool isDeclaredPart(const StorageView &storage, const QString &part)
-{
-    if (part.startsWith("aws_efs_access_point.this["_L1) || part.startsWith("aws_s3_object.group_prefix["_L1))
-        return storage.allowedGroups.contains(part.section(u'"', 1, -2));
-    if (part.endsWith(".public_read[0]"_L1))
-        return storage.publicRead;
-    return !part.startsWith("aws_s3_bucket_lifecycle_configuration."_L1) || !storage.lifecycle.isEmpty();
-}
-
-QList<terraform::Sanction> editedParts(const StorageView &storage)
+QList<terraform::Sanction> editedParts(const StorageType &type, const StorageView &storage)
 {
     const bool modeChanged =
         !storage.recorded.shareMode.isEmpty() && storage.recorded.shareMode != storage.shareMode;
     QList<terraform::Sanction> sanctions;
     for (auto part = storage.recorded.parts.keyBegin(); part != storage.recorded.parts.keyEnd(); ++part) {
-        if (isDeclaredPart(storage, *part) &&
+        if (type.declaresPart(storage, *part) &&
             !(modeChanged && part->startsWith("aws_efs_access_point.this["_L1)))
             continue;
         sanctions.append({moduleAddress(storage.ref()) + u'.' + *part,
                           u"the settings of storage %1 changed"_s.arg(storage.name),
                           {storage.key(u"groups"_s), storage.key(u"public_read"_s),
-                           storage.key(u"share_mode"_s), storage.key(u"lifecycle"_s)}});
+                           storage.key(u"share_mode"_s), storage.key(u"lifecycle"_s), storage.key(u"backup"_s)}});
     }
     return sanctions;
 }
@@ -42,6 +32,7 @@ QList<terraform::Sanction> editedParts(const StorageView &storage)
 
 Transition transitionOf(const StorageRootView &root, const StorageView &storage)
 {
+    const StorageType &type = StorageType::of(root.capability);
     Transition transition;
     const QString from = storage.current.value_or(QString());
     if ((from != "active"_L1 && from != "archived"_L1) || (!storage.declared && storage.recorded.retain))
@@ -54,7 +45,7 @@ Transition transitionOf(const StorageRootView &root, const StorageView &storage)
     const bool isArchived = root.archives && from == "archived"_L1;
 
     if (isLive(root, storage)) {
-        transition.sanctions = editedParts(storage);
+        transition.sanctions = editedParts(type, storage);
         const bool deleteIsPending =
             !snapshot.id.isEmpty() && snapshot.volume != storage.recorded.id && !snapshot.keep;
         if (isArchived || deleteIsPending)
@@ -71,7 +62,7 @@ Transition transitionOf(const StorageRootView &root, const StorageView &storage)
                                      ? u"storage %1 is declared %2"_s.arg(storage.name, storage.state)
                                      : u"storage %1 is no longer declared"_s.arg(storage.name),
                                  sources});
-    effect(root.capability == "s3"_L1 ? u"empty"_s : u"check-detached"_s);
+    effect(type.effectBeforeDeletion());
     if (root.archives && (storage.state == "archived"_L1 || storage.finalSnapshot))
         effect(storage.state == "archived"_L1 ? u"snapshot"_s : u"final-snapshot"_s);
     return transition;
@@ -94,12 +85,12 @@ void addStateChanges(terraform::StateChanges &changes, const StorageRootView &ro
     if (!storage.recorded.retained || !isLive(root, storage))
         return;
     QMap<QString, QString> parts;
-    for (const auto &[part, id] : storage.recorded.parts.asKeyValueRange()) {
-        // The empty objects that mark prefixes are written again instead.
-        if (isDeclaredPart(storage, part) && !part.startsWith("aws_s3_object."_L1))
-            parts.insert(part, root.capability == "s3"_L1 ? bucketOf(root, storage) : id);
+    const StorageType &type = StorageType::of(root.capability);
+    for (const QString &part : storage.recorded.parts.keys()) {
+        if (const QString id = type.importId(root, storage, part); !id.isEmpty() && type.declaresPart(storage, part))
+            parts.insert(part, id);
     }
-    changes.import(module, parts, u"retained storage %1 is declared again"_s.arg(storage.name), source);
+    changes.import(module, parts, u"storage %1 exists already and was retained or imported"_s.arg(storage.name), source);
 }
 
 QList<terraform::Sanction> unfinishedResources(const meta::MetaState &meta, const QString &root)

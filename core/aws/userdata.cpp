@@ -3,6 +3,7 @@
 #include "core/aws/userdata.h"
 
 #include "core/aws/launchscripts.h"
+#include "core/aws/storagetype.h"
 #include "core/base/names.h"
 
 #include <algorithm>
@@ -25,12 +26,7 @@ QString single(const QString &text)
 // A comment holds one line, whatever a name holds.
 QString comment(const QString &text)
 {
-    QString line = text;
-    for (QChar &c : line) {
-        if (c.category() == QChar::Other_Control)
-            c = u' ';
-    }
-    return u"# "_s + hcl::templateText(line);
+    return hcl::templateText(shellComment(text));
 }
 
 hcl::Expression output(const MountView &mount)
@@ -58,7 +54,7 @@ hcl::Value efsMap(const InstanceView &instance)
     for (const MountView &mount : instance.mounts) {
         if (mount.type != "efs"_L1)
             continue;
-        const bool open = (mount.publicRead && !mount.groupAllowed) || instance.group.isEmpty();
+        const bool open = usesPublicAccessPoint(instance, mount);
         const hcl::Expression point = open ? output(mount).dot("public_read_access_point_id")
                                            : output(mount).dot("access_point_ids").at(instance.group);
         entries.append({mount.storage, hcl::Value::map({{u"access_point_id"_s, point},
@@ -123,7 +119,6 @@ private:
                                                                                          m_instance.hostname)),
                     self());
         m_text.line(u"# Runs at first boot only."_s, self());
-        m_text.line(u"# Any change other than a removed mount takes effect when the instance is replaced."_s, self());
         m_text.line(u"set -euo pipefail"_s, self());
         m_text.line(u"hostnamectl set-hostname '%1' || true"_s.arg(single(m_instance.hostname)), self());
         if (m_instance.firstBoot) // sudo complains about a host name that does not resolve
@@ -153,16 +148,15 @@ private:
     /// Writes the shell functions that the script calls. False if it calls none.
     bool functions()
     {
-        const QStringList types = storageTypes();
-        const bool ebs = types.contains("ebs"_L1);
-        const bool efs = types.contains("efs"_L1);
-        if (!ebs && !efs && !m_instance.firstBoot)
+        QStringList names;
+        for (const MountView &mount : m_instance.mounts)
+            names += StorageType::of(mount.type).mountFunctions();
+        names.removeDuplicates();
+        if (names.isEmpty() && !m_instance.firstBoot)
             return false;
         QString text = u"# functions\n"_s + launchFunctions(u"fail"_s);
-        for (const auto &[used, function] : {std::pair(ebs || efs, u"mounting"_s), std::pair(ebs, u"mount-ebs"_s), std::pair(efs, u"mount-efs"_s)}) {
-            if (used)
-                text.append(u'\n').append(launchFunctions(function));
-        }
+        for (const QString &name : std::as_const(names))
+            text.append(u'\n').append(launchFunctions(name));
         m_text.line(hcl::templateText(text) + u"\n# end of functions"_s, storageSources());
         return true;
     }
@@ -172,15 +166,19 @@ private:
         if (!m_instance.firstBoot)
             return;
         const int first = m_text.lines();
-        for (const ScriptPart &part : m_instance.firstBoot->accounts)
+        for (const ScriptPart &part : accountScript(m_instance.firstBoot->accounts, m_instance.isLive))
             m_text.line(hcl::templateText(part.text), part.sources);
-        m_text.span(first, {m_instance.key(u"image"_s), {{u"images"_s, m_instance.image}, u"group"_s}});
+        m_text.span(first, liveSources(m_instance) + SourceList{m_instance.key(u"image"_s), {{u"images"_s, m_instance.image}, u"group"_s}});
     }
 
     void prerequisites()
     {
-        if (const auto &boot = m_instance.firstBoot)
-            m_text.line(hcl::templateText(prerequisiteScript(boot->osType, storageTypes(), boot->sessionAgent)), storageSources() + boot->sources);
+        const auto &boot = m_instance.firstBoot;
+        if (!boot)
+            return;
+        m_text.line(hcl::templateText(prerequisiteScript(boot->osType, storageTypes(), boot->sessionAgent)), storageSources() + boot->sources);
+        if (m_instance.isLive)
+            m_text.line(u"need curl curl"_s, liveSources(m_instance) + boot->sources);
     }
 
     void alias()
@@ -197,40 +195,13 @@ private:
     void mount(const MountView &mount)
     {
         const SourceList why = mountSources(m_instance, mount);
-        const auto line = [&](const QString &text) { m_text.line(text, why); };
-        const QString mp = single(mount.mountPoint);
-        line(comment(u"mount storage %1 (%2) at %3"_s.arg(mount.storage, mount.type, mount.mountPoint)));
-        line(u"mkdir -p '%1'"_s.arg(mp));
-        if (mount.type == "s3"_L1) {
-            line(comment(u"storage %1: objects are reached with the AWS CLI, nothing is mounted"_s.arg(mount.storage)));
-            return;
-        }
-        const QString key = QString::fromUtf8(hcl::quoted(mount.storage));
-        if (mount.type == "ebs"_L1) {
-            line(u"DEV='%1'"_s.arg(mount.device));
-            line(u"VOL=\"${ebs[%1].volume_id}\""_s.arg(key));
-            line(u"BYID=\"/dev/disk/by-id/nvme-Amazon_Elastic_Block_Store_$(printf '%s' \"$VOL\" | tr -d -)\""_s);
-            line(u"mount_ebs '%1'"_s.arg(mp));
-        } else {
-            line(u"EFS_ID=\"${efs[%1].file_system_id}\""_s.arg(key));
-            line(u"EFS_AP=\"${efs[%1].access_point_id}\""_s.arg(key));
-            const bool signsIn = m_instance.identity && !m_instance.identity->iamRole.isEmpty();
-            line(u"mount_efs '%1'"_s.arg(mp) + (signsIn ? u" iam"_s : QString()));
-        }
-        line(u"findmnt -rn '%1' >/dev/null 2>&1 && echo 'csis-mount: %1 mounted' || echo 'csis-mount: %1 NOT mounted'"_s
-                 .arg(mp));
-        if (mount.type == "ebs"_L1 && !m_instance.group.isEmpty())
-            subtree(mount, why);
-    }
-
-    void subtree(const MountView &mount, const SourceList &why)
-    {
-        const QString folder = single(mount.mountPoint + u'/' + m_instance.group);
-        const SourceList grouped = why + groupSources(m_instance);
-        m_text.line(u"mkdir -p '%1'"_s.arg(folder), grouped);
-        m_text.line(u"chgrp \"$GID\" '%1'"_s.arg(folder), grouped);
-        m_text.line(u"chmod %1 '%2'"_s.arg(mount.shareMode, folder),
-                    grouped + SourceList{{{u"storages"_s, mount.storage}, u"share_mode"_s}});
+        const StorageType &type = StorageType::of(mount.type);
+        m_text.line(comment(u"mount storage %1 (%2) at %3"_s.arg(mount.storage, mount.type, mount.mountPoint)), why);
+        m_text.line(u"mkdir -p '%1'"_s.arg(single(mount.mountPoint)), why);
+        for (const MountVariable &variable : type.mountVariables(m_instance, mount))
+            m_text.line(u"%1=\"${%2[%3].%4}\""_s.arg(variable.name, mount.type, QString::fromUtf8(hcl::quoted(mount.storage)), variable.attribute), why);
+        for (const ScriptPart &part : type.mountCommands(m_instance, mount))
+            m_text.line(hcl::templateText(part.text), part.sources);
     }
 
     void enrollment()

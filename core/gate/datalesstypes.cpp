@@ -9,9 +9,15 @@ using namespace Qt::StringLiterals;
 
 namespace csis::gate {
 
+bool isAccountList(QStringView address)
+{
+    return address.startsWith("module.instance_"_L1) && address.contains(".aws_ssm_parameter.accounts["_L1);
+}
+
 bool holdsNoData(QStringView type)
 {
     static constexpr std::array types{
+        "aws_dlm_lifecycle_policy"_L1,
         "aws_efs_access_point"_L1,
         "aws_efs_backup_policy"_L1,
         "aws_efs_file_system_policy"_L1,
@@ -27,6 +33,7 @@ bool holdsNoData(QStringView type)
         "aws_s3_bucket_public_access_block"_L1,
         "aws_s3_bucket_server_side_encryption_configuration"_L1,
         "aws_s3_bucket_versioning"_L1,
+        "aws_scheduler_schedule"_L1,
         "aws_security_group"_L1,
         "aws_security_group_rule"_L1,
         "aws_volume_attachment"_L1,

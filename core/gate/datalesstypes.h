@@ -10,4 +10,7 @@ namespace csis::gate {
 /// nothing. A type that is not known counts as one with data.
 bool holdsNoData(QStringView type);
 
+/// Whether the address is a parameter that the instance module derives from the declared accounts.
+bool isAccountList(QStringView address);
+
 } // namespace csis::gate

@@ -126,7 +126,7 @@ Result<RootState> readRootState(const QByteArray &json)
             continue;
         const QJsonObject attributes = instances.first()["attributes"_L1].toObject();
         machine = {attributes["id"_L1].toString(), attributes["ami"_L1].toString(), attributes["private_dns"_L1].toString(),
-                   attributes["private_ip"_L1].toString(), machine.parts};
+                   attributes["private_ip"_L1].toString(), machine.parts, attributes["root_block_device"_L1][0]["volume_size"_L1].toInt()};
     }
     return state;
 }

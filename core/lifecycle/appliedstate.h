@@ -15,6 +15,7 @@ struct StateMachine {
     QString hostname; ///< the provider's private name; empty when the state has none
     QString address{}; ///< private IP address
     QMap<QString, QString> parts{}; ///< import IDs of the module's resources, by address within the module
+    int rootVolumeSize = 0;
 };
 
 /// What the records need to know of a root's state.

@@ -284,8 +284,13 @@ Emission Emitter::emit(const config::Configuration &configuration, const meta::M
     const config::Configuration &tree = configuration.forEmission();
     Circumstances now(tree, meta, options);
     now.blocked = reviewIntent(configuration, meta, options).blockedItems();
+    QStringList recreated;
+    for (const gate::GuardSanction &allowed : options.allowedChanges) {
+        if (allowed.rule == "recreate"_L1)
+            recreated.append(allowed.address.section(u'.', 0, 1));
+    }
     const aws::Scope scope{tree, meta, options.runId, options.dryRun, options.onlyRuntime, options.applyRuntime, options.overlays,
-                           options.migrateState, options.aliases, options.givenUp};
+                           options.migrateState, options.aliases, options.givenUp, recreated};
     std::optional<Emission> made = m_memory->amended(scope, now);
     if (!made) {
         made = Generation(*m_memory, scope, now).take();

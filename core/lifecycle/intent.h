@@ -17,8 +17,8 @@ struct Remedy
 /// A reason why a run must not go ahead with the configuration as it is.
 struct Block
 {
-    QString reason; ///< "rename", "removals", "protected", "builder", "bucket", "name-reused", "attached" or
-                    ///< "behind"
+    QString reason; ///< "rename", "removals", "protected", "builder", "bucket", "name-reused", "attached",
+                    ///< "snapshot" or "behind"
     QString message;
     QList<model::ItemRef> items; ///< no destroy is allowed for these
     QList<Remedy> remedies;

@@ -3,6 +3,7 @@
 #include "core/lifecycle/recording.h"
 
 #include "core/aws/addresses.h"
+#include "core/aws/storageviews.h"
 #include "core/lifecycle/emit.h"
 #include "core/gate/projectedstate.h"
 #include "core/lifecycle/resourcerecording.h"
@@ -42,11 +43,13 @@ void move(meta::StorageRecord &record, bool existed, const QString &to, const QS
     record.history.append(transition);
 }
 
-// The builder's settings as applied, from which Studio tells resizes and replacements. Encrypted ones are not recorded.
-void noteSettings(QMap<QString, QString> &facts, const config::Configuration &configuration, const QString &root)
+// The settings as applied, from which Studio tells resizes and replacements. Encrypted ones are not recorded.
+void noteSettings(QMap<QString, QString> &facts, const config::Configuration &configuration, const model::Storage &storage)
 {
-    const model::Builder *builder = configuration.builder(BuilderClass::Storage, root);
-    const bool isSecret = builder && std::ranges::contains(configuration.encryptedValues, builder->ref(), &config::EncryptedValue::item);
+    const model::Builder *builder = configuration.builder(BuilderClass::Storage, storage.type);
+    const bool isSecret = builder && std::ranges::any_of(configuration.encryptedValues, [&](const config::EncryptedValue &value) {
+        return value.item == builder->ref() || (value.item == storage.ref() && (value.key == "size"_L1 || value.key == "encrypted"_L1));
+    });
     const auto note = [&](const QString &key, const QString &value) {
         facts.remove(key);
         if (!isSecret && !value.isEmpty())
@@ -54,11 +57,11 @@ void noteSettings(QMap<QString, QString> &facts, const config::Configuration &co
     };
     const auto flag = [](std::optional<bool> value) { return !value ? QString() : *value ? u"true"_s : u"false"_s; };
     if (const auto *ebs = dynamic_cast<const model::EbsBuilder *>(builder)) {
-        note(u"size"_s, QString::number(ebs->size));
-        note(u"encrypted"_s, flag(ebs->encrypted));
+        note(u"size"_s, QString::number(aws::volumeSettingsOf(*ebs, storage).size));
+        note(u"encrypted"_s, flag(aws::isEncrypted(builder, storage)));
     } else if (const auto *efs = dynamic_cast<const model::EfsBuilder *>(builder)) {
         note(u"performance_mode"_s, efs->performanceMode);
-        note(u"encrypted"_s, flag(efs->encrypted));
+        note(u"encrypted"_s, flag(aws::isEncrypted(builder, storage)));
     }
 }
 
@@ -104,7 +107,7 @@ void recordStorages(const config::Configuration &configuration, const meta::Meta
         }
         if (!run.partial) {
             record.facts.insert(u"builder"_s, root.name); // a retained archive may come back under another builder
-            noteSettings(record.facts, configuration, root.name);
+            noteSettings(record.facts, configuration, storage);
         }
         changed = changed || record.facts != before;
     }
@@ -354,6 +357,8 @@ QMap<QString, QString> storageFacts(const config::Configuration &configuration, 
     }
     if (!storage.fileSystemId.isEmpty() && builder->traits().capability == "efs"_L1)
         known.insert(u"adopted"_s, storage.fileSystemId);
+    if (!storage.snapshotId.isEmpty())
+        known.insert(u"snapshot_id"_s, storage.snapshotId);
     if (builder->traits().archives)
         known.insert(u"archive"_s, archiveName(storage.name));
     return known;

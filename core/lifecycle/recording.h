@@ -21,6 +21,7 @@ struct AppliedRun {
     bool complete = true;                               ///< every step of the root was done, not only the apply
     bool partial = false;                               ///< the apply failed or was killed: only what `state` shows counts
     QString account{};                                  ///< as STS reported it
+    QMap<QString, QString> launchScripts{};             ///< by ID, of the instances whose contents are not recorded yet
 };
 
 struct Recorded {

@@ -22,6 +22,16 @@ Result<QJsonObject> objectOf(const QByteArray &json)
     return document.object();
 }
 
+QMap<QString, QString> settingsIn(const Element &item, std::initializer_list<std::pair<QLatin1StringView, QLatin1StringView>> elementByKey)
+{
+    QMap<QString, QString> settings;
+    for (const auto &[key, element] : elementByKey) {
+        if (!item[element].isMissing())
+            settings.insert(key, item[element].text);
+    }
+    return settings;
+}
+
 } // namespace
 
 Result<Page<Machine>> readMachines(const QByteArray &xml)
@@ -38,7 +48,7 @@ Result<Page<Machine>> readMachines(const QByteArray &xml)
             if (item["instanceId"_L1].text.isEmpty())
                 return noId("instanceId"_L1);
             page.items.append({item["instanceId"_L1].text, item["imageId"_L1].text, item["instanceState"_L1]["name"_L1].text,
-                               item["privateDnsName"_L1].text, item["tagSet"_L1].tags()});
+                               item["privateDnsName"_L1].text, item["tagSet"_L1].tags(), settingsIn(item, {{"machine_type"_L1, "instanceType"_L1}})});
         }
     }
     page.next = (*answer)["nextToken"_L1].text;
@@ -48,14 +58,17 @@ Result<Page<Machine>> readMachines(const QByteArray &xml)
 Result<Page<Resource>> readVolumes(const QByteArray &xml)
 {
     return readPage<Resource>(xml, "DescribeVolumesResponse"_L1, "volumeSet"_L1, "volumeId"_L1, [](const Element &item) {
-        return Resource{item["volumeId"_L1].text, item["status"_L1].text, item["size"_L1].text.toInt(), item["tagSet"_L1].tags(), {}};
+        return Resource{item["volumeId"_L1].text, item["status"_L1].text, item["size"_L1].text.toInt(), item["tagSet"_L1].tags(), {},
+                        settingsIn(item, {{"size"_L1, "size"_L1}, {"volume_type"_L1, "volumeType"_L1}, {"iops"_L1, "iops"_L1}, {"throughput"_L1, "throughput"_L1},
+                                          {"encrypted"_L1, "encrypted"_L1}, {"availability_zone"_L1, "availabilityZone"_L1}})};
     });
 }
 
 Result<Page<Resource>> readSnapshots(const QByteArray &xml)
 {
     return readPage<Resource>(xml, "DescribeSnapshotsResponse"_L1, "snapshotSet"_L1, "snapshotId"_L1, [](const Element &item) {
-        return Resource{item["snapshotId"_L1].text, item["status"_L1].text, item["volumeSize"_L1].text.toInt(), item["tagSet"_L1].tags(), {}};
+        return Resource{item["snapshotId"_L1].text, item["status"_L1].text, item["volumeSize"_L1].text.toInt(), item["tagSet"_L1].tags(), {},
+                        settingsIn(item, {{"volume"_L1, "volumeId"_L1}, {"started"_L1, "startTime"_L1}, {"encrypted"_L1, "encrypted"_L1}})};
     });
 }
 
@@ -89,6 +102,9 @@ Result<Page<Resource>> readFileSystems(const QByteArray &json)
             found.tags.insert(tag["Key"_L1].toString(), tag["Value"_L1].toString());
         if (const QString name = value["Name"_L1].toString(); !name.isEmpty() && !found.tags.contains(u"Name"_s))
             found.tags.insert(u"Name"_s, name);
+        found.settings = {{u"encrypted"_s, value["Encrypted"_L1].toBool() ? u"true"_s : u"false"_s},
+                          {u"performance_mode"_s, value["PerformanceMode"_L1].toString()},
+                          {u"mount_targets"_s, value["NumberOfMountTargets"_L1].toInt() > 0 ? u"existing"_s : u"create"_s}};
         page.items.append(found);
     }
     page.next = (*answer)["NextMarker"_L1].toString();

@@ -17,6 +17,7 @@ struct Machine {
     QString state; ///< "pending", "running", "stopping", "stopped", "shutting-down", "terminated"
     QString hostname; ///< the provider's private name
     AwsTags tags;
+    QMap<QString, QString> settings = {}; ///< machine_type
 
     QString name() const { return tags.value(QStringLiteral("Name")); }
     /// Neither gone nor on its way out.
@@ -32,6 +33,8 @@ struct Resource {
     AwsTags tags;
     /// What a file system or a bucket does with old data by itself. Nothing: it was not asked.
     std::optional<bool> hasLifecycle;
+    /// Named like the YAML keys where there is one. A snapshot has `volume`, `started` and `encrypted`.
+    QMap<QString, QString> settings = {};
 
     friend bool operator==(const Resource &, const Resource &) = default;
 };

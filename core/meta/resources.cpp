@@ -20,6 +20,22 @@ yaml::Record stringList(const QStringList &strings)
     return yaml::Record::List(strings.begin(), strings.end());
 }
 
+QMap<QString, QString> stringsByKey(const yaml::Record &map)
+{
+    QMap<QString, QString> strings;
+    for (const auto &[key, value] : map.map())
+        strings.insert(key, value.text());
+    return strings;
+}
+
+yaml::Record stringMap(const QMap<QString, QString> &strings)
+{
+    yaml::Record map;
+    for (const auto &[key, value] : strings.asKeyValueRange())
+        map.set(key, value);
+    return map;
+}
+
 // Default values are left out to keep the file short.
 void setUnlessDefault(yaml::Record &record, const QString &key, const yaml::Record &value)
 {
@@ -62,8 +78,10 @@ ResourceRecord Resources::find(const QString &kind, const QString &name) const
     record.formerNames = stringsIn(entry[u"former_names"_s]);
     for (const auto &[storage, names] : entry[u"moved_mounts"_s].map())
         record.movedMounts.insert(storage, stringsIn(names));
-    for (const auto &[address, id] : entry[u"parts"_s].map())
-        record.parts.insert(address, id.text());
+    record.parts = stringsByKey(entry[u"parts"_s]);
+    record.settings = stringsByKey(entry[u"settings"_s]);
+    record.tags = stringsByKey(entry[u"tags"_s]);
+    record.contents = InstanceContents::decode(entry[u"contents"_s]);
     record.groups = stringsIn(entry[u"groups"_s]);
     record.shareMode = entry[u"share_mode"_s].text();
     const yaml::Record &snapshot = entry[u"snapshot"_s];
@@ -77,9 +95,6 @@ void Resources::set(const QString &kind, const QString &name, const ResourceReco
     yaml::Record mounts;
     for (const auto &[storage, names] : record.movedMounts.asKeyValueRange())
         mounts.set(storage, stringList(names));
-    yaml::Record parts;
-    for (const auto &[address, id] : record.parts.asKeyValueRange())
-        parts.set(address, id);
     yaml::Record snapshot;
     if (!record.snapshot.id.isEmpty()) {
         snapshot = yaml::Record::Map{{u"id"_s, record.snapshot.id},
@@ -99,7 +114,10 @@ void Resources::set(const QString &kind, const QString &name, const ResourceReco
                                    {u"moved_from"_s, stringList(record.movedFrom)},
                                    {u"former_names"_s, stringList(record.formerNames)},
                                    {u"moved_mounts"_s, mounts},
-                                   {u"parts"_s, parts},
+                                   {u"parts"_s, stringMap(record.parts)},
+{u"settings"_s, stringMap(record.settings)},
+{u"tags"_s, stringMap(record.tags)},
+{u"contents"_s, record.contents.encode()},
                                    {u"groups"_s, stringList(record.groups)},
                                    {u"share_mode"_s, record.shareMode},
                                    {u"snapshot"_s, snapshot}};

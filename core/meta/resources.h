@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/meta/instancecontents.h"
 #include "core/meta/records.h"
 
 namespace csis::meta {
@@ -41,6 +42,10 @@ struct ResourceRecord
     QStringList groups;
     QString shareMode;
     SnapshotRecord snapshot;
+    /// What the last complete apply set, for the drift check. The value of an encrypted one is empty.
+    QMap<QString, QString> settings;
+    QMap<QString, QString> tags;
+    InstanceContents contents;
 
     /// Call when the state uses the current name.
     void completeRename();

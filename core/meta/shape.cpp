@@ -193,10 +193,13 @@ Shape applied()
 Shape resources()
 {
     const Shape snapshot = fields(each(text, {u"id"_s, u"name"_s, u"volume"_s}) + each(boolean, {u"complete"_s, u"keep"_s}));
+    const Shape account = fields({{u"settings"_s, text}, {u"sudo"_s, boolean}, {u"keys"_s, listed(text)}});
+    const Shape contents = fields({{u"instance"_s, text}, {u"accounts"_s, named(account)}, {u"file_systems"_s, named(named(text))}, {u"fetches_accounts"_s, boolean}});
     const Shape entry = fields(each(text, {u"root"_s, u"file"_s, u"id"_s, u"created_as"_s, u"share_mode"_s})
                                + each(boolean, {u"protect"_s, u"retain"_s, u"final_snapshot"_s, u"retained"_s})
                                + each(listed(text), {u"moved_from"_s, u"former_names"_s, u"groups"_s})
-                               + QList<Field>{{u"moved_mounts"_s, named(listed(text))}, {u"parts"_s, named(text)}, {u"snapshot"_s, snapshot}});
+                               + each(named(text), {u"parts"_s, u"settings"_s, u"tags"_s})
+                               + QList<Field>{{u"moved_mounts"_s, named(listed(text))}, {u"snapshot"_s, snapshot}, {u"contents"_s, contents}});
     return fields(each(named(entry), {u"storages"_s, u"instances"_s}));
 }
 

@@ -141,6 +141,9 @@ const Kind &awsRuntimeKind()
             .object(&AwsRuntime::networking,
                     {.name = u"networking"_s, .type = FieldType::Object, .doc = Say::tr("Network, subnets and security groups.")},
                     awsNetworkingKind)
+            .add(&AwsRuntime::ignoreTags,
+                 {.name = u"ignore_tags"_s, .type = FieldType::TextList, .mayBeEncrypted = false,
+                  .doc = Say::tr("Tags that other systems own. Plans and drift checks leave them alone. End a key with * to match a prefix.")})
             .add(&AwsRuntime::stateConfiguration,
                  {.name = u"state_configuration"_s, .type = FieldType::Reference, .defaultText = u"default"_s,
                   .refersTo = u"state_backends"_s,

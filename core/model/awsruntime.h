@@ -49,6 +49,7 @@ struct AwsRuntime : Builder {
     std::optional<AwsNetworking> networking;
     QString sessionMechanism; ///< "ssm" or empty
     QString sessionInstanceProfile;
+    QStringList ignoreTags; ///< keys, or prefixes that end in `*`
     QString iamInstanceProfile; ///< build machines only
     bool ephemeral = false;
     std::optional<int> retentionKeep;

@@ -33,7 +33,7 @@ const Kind &storageMappingKind()
                                                .doc = Say::tr("Absolute folder on the machine.")})
             .add(&StorageMapping::minSize, {.name = u"min_size"_s, .type = FieldType::Integer, .defaultText = u"100"_s,
                                             .effect = Effect::None, .doc = Say::tr("Accepted; the roots do not read it."),
-                                            .governedBy = Say::tr("a disk's size is its builder's `size:`")})
+                                            .governedBy = Say::tr("a disk's size is its `size:` or its builder's")})
             .add(&StorageMapping::description,
                  {.name = u"description"_s, .effect = Effect::Documentation, .doc = Say::tr("Free text for people.")})
             .add(&StorageMapping::tags, {.name = u"tags"_s, .type = FieldType::TextMap, .effect = Effect::None,
@@ -107,6 +107,8 @@ const Kind &instanceKind()
                                           .choices = {u"pinned"_s, u"follow"_s},
                                           .doc = Say::tr("pinned keeps the launched build; follow plans a replacement when a newer one "
                                                          "exists.")})
+            .object(&Instance::schedule, {.name = u"schedule"_s, .type = FieldType::Object,
+                                          .doc = Say::tr("When AWS starts and stops the instance.")}, scheduleKind)
             .add(&Instance::userdata, {.name = u"userdata"_s, .doc = Say::tr("Shell lines at the end of the launch script.")})
             .checked({.name = u"groups"_s, .type = FieldType::TextList,
                       .retired = u"Instance '%1' declares 'groups'; V2 removed per-instance groups (and the ALL magic value): the "

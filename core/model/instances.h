@@ -4,6 +4,7 @@
 
 #include "core/model/builder.h"
 #include "core/model/removalpolicy.h"
+#include "core/model/schedule.h"
 
 namespace csis::model {
 
@@ -35,6 +36,7 @@ struct Instance : Item, RemovalPolicy {
     QString teardownAfter;
     QString imagePolicy = QStringLiteral("pinned");
     QString userdata;
+    std::optional<Schedule> schedule;
 };
 
 const schema::Kind &tofuInstanceBuilderKind();

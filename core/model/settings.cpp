@@ -132,6 +132,9 @@ const Kind &configMapKind()
             .add(&ConfigMap::csisConfigTag,
                  {.name = u"csis_config_tag"_s, .type = FieldType::Boolean, .defaultText = u"false"_s,
                   .doc = Say::tr("Every AWS resource carries a tag with the configuration's id.")})
+            .add(&ConfigMap::liveUpdates,
+                 {.name = u"live_updates"_s, .type = FieldType::Boolean, .defaultText = u"false"_s,
+                  .doc = Say::tr("An apply updates the accounts, mounts and file systems of running instances through SSM.")})
             .add(&ConfigMap::gateGuards,
                  {.name = u"gate_guards"_s, .type = FieldType::Boolean, .defaultText = u"true"_s, .effect = Effect::Gate,
                   .doc = Say::tr("The gate also blocks data loss other than destroys, unknown plan content and a lost state.")})

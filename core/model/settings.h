@@ -36,6 +36,7 @@ struct ConfigMap {
     int expectedRunMinutes = 30;
     bool csisConfigTag = false;
     bool gateGuards = true;
+    bool liveUpdates = false;
     QStringList knownTypes;
 };
 

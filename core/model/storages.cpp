@@ -12,6 +12,7 @@ namespace csis::model {
 namespace {
 
 const QStringList storageTypes{u"tf-aws-ebs"_s, u"tf-aws-efs"_s, u"tf-aws-s3"_s};
+const QStringList volumeTypes{u"gp3"_s, u"gp2"_s, u"io1"_s, u"io2"_s, u"st1"_s, u"sc1"_s, u"standard"_s};
 
 template<class T> Describe<T> awsStorage(const QString &type, const QString &doc)
 {
@@ -51,7 +52,7 @@ const Kind &ebsVariablesKind()
     static const Kind kind =
         variables<EbsBuilder>()
             .add(&EbsBuilder::volumeType, {.name = u"volume_type"_s,
-                                           .choices = {u"gp3"_s, u"gp2"_s, u"io1"_s, u"io2"_s, u"st1"_s, u"sc1"_s, u"standard"_s},
+                                           .choices = volumeTypes,
                                            .doc = Say::tr("Type of volume; the module's default is gp3.")})
             .add(&EbsBuilder::encrypted, encrypted())
             .done();
@@ -123,7 +124,7 @@ const Kind &ebsBuilderKind()
     static const Kind kind = [] {
         auto d = awsStorage<EbsBuilder>(u"tf-aws-ebs"_s, Say::tr("Block volumes: each attached to one instance at a time."));
         d.add(&EbsBuilder::size, {.name = u"size"_s, .type = FieldType::Integer, .defaultText = u"100"_s,
-                                  .doc = Say::tr("Size of every volume of this builder, in GB."),
+                                  .doc = Say::tr("Size in GiB of the volumes that have no `size` of their own."),
                                   .check = atLeast(1, Say::tr("storage builder '%1': size must be positive, got %2"))});
         addVariables(d, ebsVariablesKind);
         return d.done();
@@ -181,6 +182,21 @@ const Kind &storageKind()
                                    .refusal = u"Storage '%1' has unknown state '%2'; expected one of %3"_s})
             .add(&Storage::availabilityZone, {.name = u"availability_zone"_s,
                                               .doc = Say::tr("Zone of a volume; by default the runtime's.")})
+            .add(&Storage::size, {.name = u"size"_s, .type = FieldType::Integer,
+                                  .doc = Say::tr("EBS only. Size in GiB; by default the builder's. It can grow, but not shrink.")})
+            .add(&Storage::volumeType, {.name = u"volume_type"_s, .choices = volumeTypes,
+                                        .doc = Say::tr("EBS only. Type of volume; by default the builder's.")})
+            .add(&Storage::iops, {.name = u"iops"_s, .type = FieldType::Integer,
+                                  .doc = Say::tr("EBS only. Provisioned operations per second, for gp3, io1 and io2.")})
+            .add(&Storage::throughput, {.name = u"throughput"_s, .type = FieldType::Integer,
+                                        .doc = Say::tr("EBS only. Provisioned throughput in MiB/s, for gp3.")})
+            .add(&Storage::encrypted, {.name = u"encrypted"_s, .type = FieldType::Boolean,
+                                       .doc = Say::tr("EBS and EFS. Encrypts at rest; by default as the builder says. It cannot be changed later.")})
+            .add(&Storage::snapshotId, {.name = u"snapshot_id"_s, .mayBeEncrypted = false,
+                                        .doc = Say::tr("EBS only. The snapshot that a new volume is restored from.")})
+            .object(&Storage::backup, {.name = u"backup"_s, .type = FieldType::Object,
+                                       .doc = Say::tr("Scheduled snapshots for EBS, automatic backups for EFS, and versioning for S3.")},
+                    backupKind)
             .add(&Storage::bucketName, {.name = u"bucket_name"_s,
                                         .doc = Say::tr("Bucket; by default the builder's, else the storage's name.")})
             .add(&Storage::lifecycle, {.name = u"lifecycle"_s, .type = FieldType::Any,

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/model/backup.h"
 #include "core/model/builder.h"
 #include "core/model/removalpolicy.h"
 
@@ -62,6 +63,13 @@ struct Storage : Item, RemovalPolicy {
     QString availabilityZone;
     QString bucketName;
     yaml::Node lifecycle;
+    std::optional<int> size; ///< this and the following override the builder's
+    QString volumeType;
+    std::optional<bool> encrypted;
+    std::optional<int> iops;
+    std::optional<int> throughput;
+    QString snapshotId;
+    std::optional<Backup> backup;
     QString fileSystemId; ///< `config.file_system_id`: adopts an existing EFS
 };
 

@@ -100,7 +100,7 @@ void checkTags(const Subject &subject, Findings &findings)
     const QStringList named = common + QStringList{u"Name"_s};
     for (const aws::InstanceOwner &owner : aws::instanceOwners(subject.configuration)) {
         for (const model::Instance *instance : owner.instances)
-            checkItem(*instance, named, true);
+            checkItem(*instance, instance->schedule ? named + QStringList{u"csis_schedule"_s} : named, true);
     }
     for (const Facts::Owner &owner : subject.facts->owners()) {
         const auto *builder = dynamic_cast<const model::AwsStorageBuilder *>(owner.builder);
@@ -112,31 +112,7 @@ void checkTags(const Subject &subject, Findings &findings)
             added.append(u"csis:group"_s); // on access points
         checkEach(*builder, builder->variableTags, builder->node.find(u"variables"), type == "ebs"_L1);
         for (const model::Storage *storage : owner.storages)
-            checkItem(*storage, added, type == "ebs"_L1);
-    }
-}
-
-void checkVolumeSizes(const Subject &subject, Findings &findings)
-{
-    static const QMap<QString, std::pair<int, int>> limits{
-        {u"gp2"_s, {1, 16384}},   {u"gp3"_s, {1, 65536}},   {u"io1"_s, {4, 16384}},    {u"io2"_s, {4, 65536}},
-        {u"st1"_s, {125, 16384}}, {u"sc1"_s, {125, 16384}}, {u"standard"_s, {1, 1024}}};
-    for (const Facts::Owner &owner : subject.facts->owners()) {
-        const auto *builder = dynamic_cast<const model::EbsBuilder *>(owner.builder);
-        if (!builder || builder->size < 1 || secrets::isMarker(builder->volumeType))
-            continue;
-        const auto limit = limits.constFind(builder->volumeType.isEmpty() ? u"gp3"_s : builder->volumeType);
-        if (limit == limits.cend())
-            findings.add(builder->ref(), u"variables.volume_type"_s,
-                         u"storage builder '%1': volume_type must be one of %2"_s.arg(
-                             builder->name, listText(limits.keys())));
-        else if (builder->size < limit->first || builder->size > limit->second)
-            findings.add(builder->ref(), u"size"_s,
-                         u"storage builder '%1': %2 volumes must have %3 to %4 GiB, but `size` is %5"_s
-                             .arg(builder->name, limit.key())
-                             .arg(limit->first)
-                             .arg(limit->second)
-                             .arg(builder->size));
+            checkItem(*storage, storage->backup && type == "ebs"_L1 ? added + QStringList{u"csis_backup"_s} : added, type == "ebs"_L1);
     }
 }
 
@@ -154,7 +130,7 @@ void checkGroupQuota(const Subject &subject, Findings &findings)
 void checkUserDataSize(const Subject &subject, Findings &findings)
 {
     // Generating every script would be slow, so only those that could be too large are generated.
-    constexpr qsizetype fixedText = 6500;
+    constexpr qsizetype fixedText = 7500;
     constexpr qsizetype perItem = 500;
     const config::Configuration &configuration = subject.configuration;
     const aws::Scope scope{.configuration = configuration, .meta = subject.meta};
@@ -236,9 +212,6 @@ QList<Rule> awsLimitRules()
          u"A resource can have 50 tags, with keys of up to 128 characters and values of up to 256. The prefix `aws:` is "
          "reserved. S3 and EFS also restrict punctuation."_s,
          u"Shorten, rename or remove the tag."_s, u"tags: {Note: \"raw (old), cold\"}"_s, u"tags: {Note: raw - old - cold}"_s},
-        {u"limits.volume-size"_s, u"A volume's size suits its type"_s, Severity::Error, checkVolumeSizes,
-         u"Each EBS volume type has a size range. st1 and sc1 start at 125 GiB, which is more than the default size."_s,
-         u"Change the builder's `size` or `volume_type`."_s, u"variables: {volume_type: st1}"_s, u"size: 125\nvariables: {volume_type: st1}"_s},
         {u"limits.security-groups"_s, u"Security groups exceed the default quota"_s, Severity::Warning, checkGroupQuota,
          u"By default a network interface can have five security groups, and one is generated."_s,
          u"List at most four under `addl_security_groups`, or have AWS raise the quota."_s},

@@ -29,7 +29,7 @@ public:
         };
         look(storageState, inStorageState());
         look(storage, inStorages());
-        look(identity, inIdentity());
+        look(meta::file::identity, inIdentity());
         look(launchParams, inLaunches());
         look(pins, inPins());
         look(lineage, inLineage());

@@ -53,7 +53,8 @@ const QList<Rule> &allRules()
     static const QList<Rule> rules = peopleRules() + storageRules() + dataLifecycleRules() + storageStateRules()
         + instanceRules() + imageRules() + policyRules() + placementRules() + stateRules() + launchRules() + aliasRules()
         + releaseRules() + reportRules() + readingRules() + namingRules() + itemRules() + templateRules() + collectorRules() + silenceRules()
-        + executableRules() + accountRules() + stockImageRules() + awsLimitRules() + rootVolumeRules() + unusedKeyRules();
+        + executableRules() + accountRules() + stockImageRules() + awsLimitRules() + volumeRules() + moduleCopyRules()
+        + operationRules() + unusedKeyRules();
     return rules;
 }
 

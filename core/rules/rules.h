@@ -21,7 +21,7 @@ struct Subject {
     const live::ExecutableLook *executables = nullptr; ///< what this computer answered; null: not asked
     const live::AccountLook *account = nullptr;        ///< what the account answered; null: not asked
     const Facts *facts = nullptr; ///< looked up by validate for all rules
-    bool hasOldInstanceModule = false; ///< the project's copy cannot encrypt or size a root volume
+    QMap<QString, QByteArray> moduleVariables = {}; ///< variables.tf of the project's modules, by module; absent if not read
 };
 
 class Findings;

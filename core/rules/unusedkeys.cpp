@@ -46,19 +46,26 @@ void checkStorageKeys(const Subject &subject, Findings &findings, const model::S
         warnIfSet(findings, storage, storage.node, key, reason);
     };
     if (type != "ebs"_L1) {
-        warn(u"availability_zone", u"it applies to EBS only");
+        for (const QStringView key : {u"availability_zone", u"size", u"volume_type", u"iops", u"throughput", u"snapshot_id"})
+            warn(key, u"it applies to EBS only");
+        warnIfSet(findings, storage, storage.node.find(u"backup"), u"every_hours", u"it applies to EBS only");
         warn(u"final_snapshot", u"it applies to EBS only; use `protect` or `on_remove: retain`");
     }
-    if (type == "s3"_L1)
+    if (type == "s3"_L1) {
         warn(u"share_mode", u"a bucket has no file modes");
-    else
+        warn(u"encrypted", u"S3 encrypts every bucket");
+    } else {
         warn(u"bucket_name", u"it applies to S3 only");
+    }
+    if (type == "efs"_L1)
+        warnIfSet(findings, storage, storage.node.find(u"backup"), u"keep_days", u"EFS keeps automatic backups for 35 days");
     if (type != "efs"_L1) {
         warn(u"mount_targets", u"it applies to EFS only");
         warn(u"mount_policy", u"it applies to EFS only");
         warnIfSet(findings, storage, storage.config, u"file_system_id", u"it applies to EFS only");
     } else if (!aws::adoptedFileSystem(storage, subject.meta).isEmpty()) {
         warn(u"lifecycle", u"an adopted file system keeps its own lifecycle policy");
+        warn(u"backup", u"an adopted file system keeps its own backup policy");
     } else if (!storage.fileSystemId.isEmpty()) {
         warnIfSet(
             findings, storage, storage.config, u"file_system_id",
@@ -109,6 +116,8 @@ void checkUnusedKeys(const Subject &subject, Findings &findings)
     for (const model::Instance &instance : configuration.instances) {
         for (const model::StorageMapping &mapping : instance.storages)
             warnIfSet(findings, instance, mapping.node, u"type", u"the storage's own builder is used");
+        if (instance.ephemeral)
+            warnIfSet(findings, instance, instance.node, u"schedule", u"an ephemeral instance is destroyed in the same run");
         if (instance.ephemeral || (instance.onFailure.isEmpty() && instance.teardownAfter.isEmpty()))
             continue;
         for (const QStringView key : {u"on_failure", u"teardown_after"})

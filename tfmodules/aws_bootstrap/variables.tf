@@ -59,3 +59,10 @@ variable "s3_route_table_ids" {
   default     = []
   nullable    = false
 }
+
+variable "service_roles" {
+  description = "Roles that AWS services assume, by name: backups (Data Lifecycle Manager) or schedules (EventBridge Scheduler)."
+  type        = map(string)
+  default     = {}
+  nullable    = false
+}

@@ -128,3 +128,25 @@ variable "ebs_volumes" {
     error_message = "ebs_volumes: two volumes have the same device_name."
   }
 }
+
+variable "accounts" {
+  description = "Lines of the account list that the instance fetches at boot. It requires iam_instance_profile. Empty: none is stored."
+  type        = list(string)
+  default     = []
+  nullable    = false
+}
+
+variable "schedule" {
+  description = "Cron expressions by action (start, stop), their IANA time zone, and the name of the role that EventBridge Scheduler assumes."
+  type = object({
+    actions   = map(string)
+    role      = string
+    time_zone = string
+  })
+  default = null
+
+  validation {
+    condition     = var.schedule == null ? true : length(setsubtract(keys(var.schedule.actions), ["start", "stop"])) == 0
+    error_message = "schedule: the actions are start and stop."
+  }
+}

@@ -86,3 +86,25 @@ variable "tags" {
   default     = {}
   nullable    = false
 }
+
+variable "throughput" {
+  description = "Provisioned throughput in MiB/s, for gp3. Null: EC2's default, or what the volume has."
+  type        = number
+  default     = null
+}
+
+variable "snapshot_id" {
+  description = "Snapshot to restore the volume from, unless snapshot_name is set. Read when the volume is created."
+  type        = string
+  default     = null
+}
+
+variable "backup" {
+  description = "Scheduled snapshots, and the name of the role that Data Lifecycle Manager assumes. Null: none."
+  type = object({
+    every_hours = number
+    keep_days   = number
+    role        = string
+  })
+  default = null
+}

@@ -158,3 +158,10 @@ variable "tags" {
   default     = {}
   nullable    = false
 }
+
+variable "backup" {
+  description = "Whether AWS Backup takes a daily backup and keeps it for 35 days."
+  type        = bool
+  default     = false
+  nullable    = false
+}

@@ -50,8 +50,18 @@ resource "aws_s3_bucket_policy" "public_read" {
   })
 }
 
+resource "aws_s3_bucket_versioning" "this" {
+  count = var.backup == null ? 0 : 1
+
+  bucket = aws_s3_bucket.this.id
+
+  versioning_configuration {
+    status = "Enabled"
+  }
+}
+
 resource "aws_s3_bucket_lifecycle_configuration" "this" {
-  count = length(var.lifecycle_rules) > 0 ? 1 : 0
+  count = length(var.lifecycle_rules) > 0 || var.backup != null ? 1 : 0
 
   bucket = aws_s3_bucket.this.id
 
@@ -81,6 +91,23 @@ resource "aws_s3_bucket_lifecycle_configuration" "this" {
         content {
           days = expiration.value.expire_days
         }
+      }
+    }
+  }
+
+  dynamic "rule" {
+    for_each = var.backup == null ? [] : [var.backup]
+
+    content {
+      id     = "csis-backup"
+      status = "Enabled"
+
+      filter {
+        prefix = ""
+      }
+
+      noncurrent_version_expiration {
+        noncurrent_days = rule.value.keep_days
       }
     }
   }

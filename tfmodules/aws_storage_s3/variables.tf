@@ -90,3 +90,9 @@ variable "tags" {
   default     = {}
   nullable    = false
 }
+
+variable "backup" {
+  description = "Enables versioning, and keeps an overwritten or deleted object for keep_days. Null: versioning is not managed."
+  type        = object({ keep_days = number })
+  default     = null
+}

@@ -42,6 +42,18 @@ Result<void> dropExistingProfiles(const AwsClient &client, aws::BootstrapInputs 
     return {};
 }
 
+Result<void> dropExistingServiceRoles(const AwsClient &client, aws::BootstrapInputs &needs)
+{
+    for (const QString &name : needs.serviceRoles.keys()) {
+        const Result<bool> exists = roleExists(client, name);
+        if (!exists)
+            return std::unexpected(exists.error());
+        if (*exists)
+            needs.serviceRoles.remove(name);
+    }
+    return {};
+}
+
 Result<void> dropExistingRoutes(const AwsClient &client, aws::BootstrapInputs &needs)
 {
     if (needs.interfaceEndpoints.isEmpty())
@@ -130,6 +142,14 @@ Result<void> checkUnused(const AwsClient &client, const aws::BootstrapInputs &ma
 
 } // namespace
 
+Result<bool> roleExists(const AwsClient &client, const QString &name)
+{
+    const auto found = client.ask({u"iam"_s, u"GetRole"_s, {{u"RoleName"_s, name}}});
+    if (!found && found.error().code != "NoSuchEntity"_L1)
+        return std::unexpected(found.error());
+    return found.has_value();
+}
+
 Result<aws::BootstrapInputs> findKept(const AwsClient &client, const aws::BootstrapInputs &managed)
 {
     aws::BootstrapInputs kept{.name = managed.name, .account = managed.account, .subnet = managed.subnet};
@@ -159,7 +179,7 @@ Result<QString> findClientGroup(const AwsClient &client, const aws::BootstrapInp
 
 Result<aws::BootstrapInputs> findMissing(const AwsClient &client, aws::BootstrapInputs needs)
 {
-    for (const auto drop : {dropExistingBuckets, dropExistingProfiles, dropExistingRoutes}) {
+    for (const auto drop : {dropExistingBuckets, dropExistingProfiles, dropExistingServiceRoles, dropExistingRoutes}) {
         if (const Result<void> status = drop(client, needs); !status)
             return std::unexpected(status.error());
     }

@@ -17,4 +17,6 @@ Result<aws::BootstrapInputs> findKept(const AwsClient &client, const aws::Bootst
 /// The ID of the security group that bootstrap creates, or an empty string if it does not exist.
 Result<QString> findClientGroup(const AwsClient &client, const aws::BootstrapInputs &inputs);
 
+Result<bool> roleExists(const AwsClient &client, const QString &name);
+
 } // namespace csis::cloud

@@ -21,11 +21,15 @@ QMap<QString, QString> textsOf(const config::ConfigurationPtr &configuration)
     return configuration && configuration->opened ? configuration->opened->texts : QMap<QString, QString>();
 }
 
-bool hasOldInstanceModule(const config::Configuration &configuration)
+QMap<QString, QByteArray> moduleVariables(const config::Configuration &configuration)
 {
-    const QString path = QDir(configuration.root).absoluteFilePath(configuration.settings.config.moduleSourceBase + u"/aws_instance/variables.tf"_s);
-    const Result<QByteArray> variables = files::DiskFiles().read(path);
-    return variables && !variables->contains("\"root_volume_size\"");
+    const QDir modules(QDir(configuration.root).absoluteFilePath(configuration.settings.config.moduleSourceBase));
+    QMap<QString, QByteArray> variables;
+    for (const QString &module : {u"aws_instance"_s, u"aws_storage_ebs"_s, u"aws_storage_efs"_s, u"aws_storage_s3"_s}) {
+        if (const Result<QByteArray> text = files::DiskFiles().read(modules.filePath(module + u"/variables.tf"_s)))
+            variables.insert(module, *text);
+    }
+    return variables;
 }
 
 } // namespace
@@ -74,7 +78,7 @@ Validated validateTree(const LoadedTree &tree, bool dryRun, const QProcessEnviro
     if (tree.configuration) {
         const live::ExecutableLook executables = tools::askExecutables(*tree.configuration, environment);
         const rules::Subject subject{*tree.configuration, tree.meta, dryRun, tree.stateReport, migrating, &executables, account, nullptr,
-                                     hasOldInstanceModule(*tree.configuration)};
+                                     moduleVariables(*tree.configuration)};
         found += rules::validate(subject);
         result.silenced = rules::finish(found, subject, tree.texts, tree.documents);
     }

@@ -4,6 +4,7 @@
 #
 # Keys are written as the user, because a home directory on a mount may already exist and contain links.
 
+add_group() { [ "$(getent group "$1" | cut -d: -f3)" = "$2" ] || groupadd -g "$2" "$1" || fail "cannot create group $2"; }
 add_user() {
   id "$1" >/dev/null 2>&1 || useradd -m -K HOME_MODE=0700 -p '*' ${2:+-u "$2"} -g "$3" -s "$4" "$1" || fail "cannot create user $1"
   [ -z "$2" ] || [ "$(id -u "$1")" = "$2" ] || fail "user $1 exists with another uid"

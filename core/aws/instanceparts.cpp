@@ -1,0 +1,66 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "core/aws/instanceparts.h"
+
+#include "core/secrets/markers.h"
+
+using namespace Qt::StringLiterals;
+
+namespace csis::aws {
+namespace {
+
+constexpr auto accountsPrefix = "aws_ssm_parameter.accounts["_L1;
+constexpr auto schedulePrefix = "aws_scheduler_schedule.this["_L1;
+
+// The module splits the list into parameters of 4,000 base64 characters.
+qsizetype accountParameterCount(const InstanceView &instance)
+{
+    constexpr qsizetype bytesEach = 3000;
+    if (!instance.fetchesAccounts())
+        return 0;
+    QString text = textOf(instance.firstBoot.value_or(FirstBoot()).accounts.entries()).chopped(1);
+    for (const auto &[marker, plain] : instance.opened.asKeyValueRange())
+        text.replace(marker, plain);
+    return (text.toUtf8().size() + bytesEach - 1) / bytesEach;
+}
+
+bool isDeclared(const InstanceView &instance, const QString &part, const QString &id)
+{
+    const QString key = part.section(u'"', 1, 1);
+    if (part.startsWith(schedulePrefix))
+        return instance.schedule && !(key == "start"_L1 ? instance.schedule->start : instance.schedule->stop).isEmpty();
+    return key.toInt() < accountParameterCount(instance) &&
+           (id.isEmpty() || secrets::isMarker(instance.profile) || id.section(u'/', 2, 2) == instance.profile);
+}
+
+bool isOptionalPart(const QString &part)
+{
+    return part.startsWith(accountsPrefix) || part.startsWith(schedulePrefix);
+}
+
+} // namespace
+
+QList<terraform::Sanction> droppedParts(const InstanceView &instance, const meta::ResourceRecord &record, bool getsNewId)
+{
+    QList<terraform::Sanction> sanctions;
+    for (const auto &[part, id] : record.parts.asKeyValueRange()) {
+        if (!isOptionalPart(part) || (!getsNewId && isDeclared(instance, part, id)))
+            continue;
+        const QString reason = getsNewId ? u"it belongs to the old instance %1"_s : u"the settings of instance %1 changed"_s;
+        sanctions.append({instance.module() + u'.' + part, reason.arg(instance.name),
+                          liveSources(instance) + firstBootSources(instance) + terraform::SourceList{instance.key(u"schedule"_s)}});
+    }
+    return sanctions;
+}
+
+QMap<QString, QString> keptParts(const InstanceView &instance, const meta::ResourceRecord &record)
+{
+    QMap<QString, QString> parts;
+    for (const auto &[part, id] : record.parts.asKeyValueRange()) {
+        if (isOptionalPart(part) && isDeclared(instance, part, id))
+            parts.insert(part, id.isEmpty() ? u"/csis/%1/accounts/%2/%3"_s.arg(instance.profile, record.id, part.section(u'"', 1, 1)) : id);
+    }
+    return parts;
+}
+
+} // namespace csis::aws

@@ -1,0 +1,92 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/aws/instanceviews.h"
+#include "core/aws/storageviews.h"
+
+namespace csis::aws {
+
+/// Appends the arguments of a storage's module call, each with the keys that it comes from.
+class StorageArguments
+{
+public:
+    StorageArguments(hcl::Body &body, terraform::Sources &sources, const StorageRootView &root, const StorageView &storage)
+        : root(root), storage(storage), m_body(body), m_sources(sources)
+    {
+    }
+
+    terraform::Source own(const QString &key) const { return storage.key(key); }
+    terraform::Source builder(const QString &key) const { return {root.builder, key}; }
+    terraform::SourceList runtime(const QString &key) const;
+
+    void add(const QByteArray &name, const hcl::Value &value, const terraform::SourceList &sources);
+    void addIfSet(const QByteArray &name, const QString &value, const terraform::SourceList &sources);
+    template<typename T>
+    void addIfSet(const QByteArray &name, const std::optional<T> &value, const terraform::SourceList &sources)
+    {
+        if (value)
+            add(name, *value, sources);
+    }
+
+    const StorageRootView &root;
+    const StorageView &storage;
+
+private:
+    hcl::Body &m_body;
+    terraform::Sources &m_sources;
+};
+
+/// An ID that the commands of a mount read from a shell variable.
+struct MountVariable
+{
+    QString name;
+    QString attribute; ///< of the storage's entry in the launch script's template variables
+    QString part;      ///< the resource of the storage's module that has this ID
+};
+
+/// What differs between EBS, EFS and S3: the module call, mounting, removal and drift.
+class StorageType
+{
+public:
+    /// `capability` is "ebs", "efs" or "s3".
+    static const StorageType &of(const QString &capability);
+
+    StorageType() = default;
+    virtual ~StorageType() = default;
+    Q_DISABLE_COPY_MOVE(StorageType)
+
+    /// The address, within the module, of the resource that holds the data.
+    virtual QString dataAddress() const = 0;
+    /// All arguments except `source`, `providers` and `tags`.
+    virtual void writeArguments(StorageArguments &call) const = 0;
+
+    /// The files in core/aws/launch whose functions mountCommands() calls.
+    virtual QStringList mountFunctions() const = 0;
+    virtual QList<MountVariable> mountVariables(const InstanceView &instance, const MountView &mount) const = 0;
+    /// Shell lines that can be repeated safely. The mount point exists.
+    virtual QList<ScriptPart> mountCommands(const InstanceView &instance, const MountView &mount) const = 0;
+
+    /// The side effect that must precede the storage's deletion.
+    virtual QString effectBeforeDeletion() const = 0;
+    /// Whether the configuration still asks for a recorded resource of the module. Those that it may drop hold no data.
+    virtual bool declaresPart(const StorageView &storage, const QString &part) const = 0;
+    /// The ID by which a recorded resource is imported; empty if it is created again instead.
+    virtual QString importId(const StorageRootView &root, const StorageView &storage, const QString &part) const = 0;
+
+    /// What the drift check compares, named as in `live::Resource::settings`.
+    virtual QMap<QString, QString> settings(const StorageView &storage) const = 0;
+    /// The tags that the module adds to the declared ones.
+    virtual model::Tags moduleTags(const StorageRootView &root, const StorageView &storage) const = 0;
+    /// What the module manages and the drift check does not compare.
+    virtual QString uncompared() const = 0;
+};
+
+const StorageType &ebsStorageType();
+const StorageType &efsStorageType();
+const StorageType &s3StorageType();
+
+/// The tags of the builder and the storage.
+model::Tags declaredTags(const StorageRootView &root, const StorageView &storage);
+
+} // namespace csis::aws

@@ -1,0 +1,48 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/yaml/record.h"
+
+#include <QMap>
+#include <QStringList>
+
+namespace csis::meta {
+
+/// A login account on an instance. Its values may be encrypted in the project, so only digests are recorded.
+struct AccountRecord
+{
+    QString settings; ///< of uid, group and shell; empty while a change is unconfirmed
+    bool sudo = false;
+    QStringList keys; ///< sorted
+
+    friend bool operator==(const AccountRecord &, const AccountRecord &) = default;
+};
+
+/// A mounted storage, or the root volume.
+struct FileSystemRecord
+{
+    QString volume; ///< EBS only
+    QString size;   ///< in GiB, or a digest if that is encrypted; empty if unknown
+
+    friend bool operator==(const FileSystemRecord &, const FileSystemRecord &) = default;
+};
+
+/// What is set up inside an instance, which no OpenTofu state knows. `accounts` errs on the side of access: it
+/// includes whatever the instance may have fetched by itself.
+struct InstanceContents
+{
+    static constexpr QLatin1StringView rootVolume{"/"};
+
+    QString instance; ///< its ID; empty if nothing is recorded
+    QMap<QString, AccountRecord> accounts;
+    QMap<QString, FileSystemRecord> fileSystems; ///< by storage name, or `rootVolume`
+    bool fetchesAccounts = false;                ///< at boot
+
+    static InstanceContents decode(const yaml::Record &record);
+    yaml::Record encode() const;
+
+    friend bool operator==(const InstanceContents &, const InstanceContents &) = default;
+};
+
+} // namespace csis::meta

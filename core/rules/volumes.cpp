@@ -1,0 +1,178 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+// The sizes and settings of root volumes and EBS storages.
+#include "core/aws/addresses.h"
+#include "core/aws/stockimage.h"
+#include "core/aws/volumesettings.h"
+#include "core/meta/resources.h"
+#include "core/rules/facts.h"
+#include "core/secrets/markers.h"
+#include "core/rules/areas.h"
+#include "core/rules/findings.h"
+
+#include <QRegularExpression>
+
+using namespace Qt::StringLiterals;
+
+namespace csis::rules {
+namespace {
+
+constexpr int largestRootVolume = 65536;
+
+void checkRootVolumeSizes(const Subject &subject, Findings &findings)
+{
+    const auto check = [&](const model::Item &item, const QString &key, std::optional<int> size) {
+        if (size && (*size < 1 || *size > largestRootVolume))
+            findings.add(item.ref(), key, u"'%1': `%2` must be from 1 to 65536 GiB"_s.arg(item.name, key));
+    };
+    for (const model::Instance &instance : subject.configuration.instances)
+        check(instance, u"root_volume_size"_s, instance.rootVolumeSize);
+    for (const model::Image &image : subject.configuration.images)
+        check(image, u"primary_disk_size"_s, image.primaryDiskSize);
+}
+
+/// What EBS allows for a volume type.
+struct VolumeLimits
+{
+    int leastSize = 1;
+    int mostSize = 0;
+    int leastIops = 0;
+    int mostIops = 0; ///< 0 if IOPS cannot be provisioned
+    int iopsPerGib = 0;
+};
+
+const QMap<QString, VolumeLimits> &volumeLimits()
+{
+    static const QMap<QString, VolumeLimits> limits{{u"gp2"_s, {1, 16384}},
+                                                    {u"gp3"_s, {1, 65536, 3000, 80000, 500}},
+                                                    {u"io1"_s, {4, 16384, 100, 64000, 50}},
+                                                    {u"io2"_s, {4, 65536, 100, 256000, 1000}},
+                                                    {u"st1"_s, {125, 16384}},
+                                                    {u"sc1"_s, {125, 16384}},
+                                                    {u"standard"_s, {1, 1024}}};
+    return limits;
+}
+
+void checkTypeAndSize(Findings &findings, const model::Item &item, const QString &typeKey, const aws::VolumeSettings &volume)
+{
+    const QString subject = u"%1 '%2'"_s.arg(item.kind == aws::storagesKind ? u"storage"_s : u"storage builder"_s, item.name);
+    const auto limit = volumeLimits().constFind(volume.effectiveType());
+    if (limit == volumeLimits().cend())
+        findings.add(item.ref(), typeKey, u"%1: volume_type must be one of %2"_s.arg(subject, listText(volumeLimits().keys())));
+    else if (volume.size < limit->leastSize || volume.size > limit->mostSize)
+        findings.add(item.ref(), u"size"_s,
+                     u"%1: %2 volumes must have %3 to %4 GiB, but `size` is %5"_s.arg(subject, limit.key(), QString::number(limit->leastSize),
+                                                                                      QString::number(limit->mostSize), QString::number(volume.size)));
+}
+
+void checkSpeed(Findings &findings, const model::Storage &storage, const aws::VolumeSettings &volume)
+{
+    constexpr int leastThroughput = 125;
+    constexpr int mostThroughput = 2000;
+    const QString type = volume.effectiveType();
+    const VolumeLimits limit = volumeLimits().value(type);
+    const auto check = [&](const QString &key, int value, int least, int most) {
+        if (most == 0)
+            findings.add(storage.ref(), key, u"storage '%1': %2 volumes have no `%3` setting; remove it or use gp3"_s.arg(storage.name, type, key));
+        else if (value < least || value > most)
+            findings.add(storage.ref(), key,
+                         u"storage '%1': `%2` must be from %3 to %4 for a %5 volume of this %6"_s.arg(
+                             storage.name, key, QString::number(least), QString::number(most), type, key == "iops"_L1 ? u"size"_s : u"`iops`"_s));
+    };
+    if (volume.iops)
+        check(u"iops"_s, *volume.iops, limit.leastIops, int(std::clamp<qint64>(qint64(volume.size) * limit.iopsPerGib, limit.leastIops, limit.mostIops)));
+    if (volume.throughput)
+        check(u"throughput"_s, *volume.throughput, leastThroughput,
+              type == "gp3"_L1 ? std::clamp(volume.iops.value_or(limit.leastIops) / 4, leastThroughput, mostThroughput) : 0);
+}
+
+void checkVolumes(const Subject &subject, Findings &findings)
+{
+    static const QRegularExpression snapshotId(uR"(\A(snap-[0-9a-f]{8,17})?\z)"_s);
+    for (const Facts::Owner &owner : subject.facts->owners()) {
+        const auto *builder = dynamic_cast<const model::EbsBuilder *>(owner.builder);
+        if (!builder || builder->size < 1 || secrets::isMarker(builder->volumeType))
+            continue;
+        checkTypeAndSize(findings, *builder, u"variables.volume_type"_s, aws::volumeSettingsOf(*builder, {}));
+        for (const model::Storage *storage : owner.storages) {
+            const aws::VolumeSettings volume = aws::volumeSettingsOf(*builder, *storage);
+            if (!storage->snapshotId.isEmpty() && !snapshotId.match(storage->snapshotId).hasMatch())
+                findings.add(storage->ref(), u"snapshot_id"_s,
+                             u"storage '%1': '%2' is not a snapshot ID; `snapshot list` shows them"_s.arg(storage->name, storage->snapshotId));
+            if (secrets::isMarker(volume.type))
+                continue;
+            if (storage->size || !storage->volumeType.isEmpty())
+                checkTypeAndSize(findings, *storage, u"volume_type"_s, volume);
+            if ((volume.iops || volume.throughput) && volumeLimits().contains(volume.effectiveType()))
+                checkSpeed(findings, *storage, volume);
+        }
+    }
+}
+
+void checkShrinking(const Subject &subject, Findings &findings)
+{
+    const config::Configuration &configuration = subject.configuration;
+    const auto check = [&](const model::Item &item, const model::ItemRef &where, const QString &key, int size, const QString &applied) {
+        if (size > 0 && size < applied.toInt())
+            findings.add(where, key,
+                         u"'%1': its volume has %2 GiB and cannot shrink to %3; set `%4` to at least %2"_s.arg(item.name, applied, QString::number(size), key));
+    };
+    for (const auto &[name, record] : subject.meta.storageState.asKeyValueRange()) {
+        const model::Storage *storage = record.state == "destroyed"_L1 ? nullptr : configuration.storage(name);
+        const auto *builder = storage ? dynamic_cast<const model::EbsBuilder *>(subject.facts->of(*storage).builder) : nullptr;
+        if (builder && storage->state == "active"_L1)
+            check(*storage, storage->size ? storage->ref() : builder->ref(), u"size"_s, aws::volumeSettingsOf(*builder, *storage).size, record.facts.value(u"size"_s));
+    }
+    const meta::Resources resources(subject.meta);
+    for (const model::Instance &instance : configuration.instances) {
+        if (instance.rootVolumeSize && !subject.meta.pins.pendingReplacements.contains(instance.name))
+            check(instance, instance.ref(), u"root_volume_size"_s, *instance.rootVolumeSize,
+                  resources.find(instance.kind, instance.name).settings.value(u"root_volume_size"_s));
+    }
+}
+
+void checkCreationKeys(const Subject &subject, Findings &findings)
+{
+    const meta::Resources resources(subject.meta);
+    for (const auto &[name, launch] : subject.meta.launchParams.asKeyValueRange()) {
+        const model::Instance *instance = launch.launched ? subject.configuration.instance(name) : nullptr;
+        const model::Image *image = instance ? subject.facts->imageOf(*instance) : nullptr;
+        if (!image || !image->primaryDiskSize || instance->rootVolumeSize || subject.meta.pins.pendingReplacements.contains(name))
+            continue;
+        const int size = resources.find(instance->kind, name).settings.value(u"root_volume_size"_s).toInt();
+        if (size > 0 && size < *image->primaryDiskSize)
+            findings.add(image->ref(), u"primary_disk_size"_s,
+                         u"`primary_disk_size` applies at launch, so instance '%1' keeps its root volume of %2 GiB; set `root_volume_size` on the instance to grow it"_s.arg(
+                             name, QString::number(size)));
+    }
+    for (const auto &[name, record] : subject.meta.storageState.asKeyValueRange()) {
+        const model::Storage *storage = record.state == "destroyed"_L1 ? nullptr : subject.configuration.storage(name);
+        if (storage && !storage->snapshotId.isEmpty() && storage->snapshotId != record.facts.value(u"snapshot_id"_s))
+            findings.add(storage->ref(), u"snapshot_id"_s,
+                         u"storage '%1' exists already, so `snapshot_id` has no effect; `snapshot restore %2 --as NAME` restores it as another storage"_s.arg(name, storage->snapshotId));
+    }
+}
+
+} // namespace
+
+QList<Rule> volumeRules()
+{
+    // clang-format off
+    return {
+        {u"limits.root-volume-size"_s, u"A root volume's size is within AWS's limits"_s, Severity::Error, checkRootVolumeSizes,
+         u"EC2 rejects any other size. The size must also be at least that of the AMI, which only AWS checks."_s,
+         u"Correct the size, or remove the key to use the AMI's size."_s, u"root_volume_size: 0"_s, u"root_volume_size: 30"_s},
+        {u"limits.volume-size"_s, u"A volume's size suits its type"_s, Severity::Error, checkVolumes,
+         u"Each EBS volume type has a size range. st1 and sc1 start at 125 GiB, which is more than the default size."_s,
+         u"Change the builder's `size` or `volume_type`."_s, u"variables: {volume_type: st1}"_s, u"size: 125\nvariables: {volume_type: st1}"_s},
+        {u"volume.shrinks"_s, u"A volume does not shrink"_s, Severity::Error, checkShrinking,
+         u"EBS can only grow a volume."_s,
+         u"Restore the size. To use less space, add a smaller storage, copy the data, and remove the old one."_s},
+        {u"volume.creation-only"_s, u"A key applies only to a new volume"_s, Severity::Warning, checkCreationKeys,
+         u"`primary_disk_size` and `snapshot_id` are read when a volume is created."_s,
+         u"Set `root_volume_size` on the instance, or restore the snapshot as another storage."_s},
+    };
+    // clang-format on
+}
+
+} // namespace csis::rules
