@@ -348,6 +348,8 @@ std::optional<InstanceRoot> instanceRoot(const Scope &scope, const InstanceOwner
         gated.sanctions.append(Sanction{moduleAddress(item), u"instance %1 is no longer declared"_s.arg(name), {{item, u"name"_s}}});
         stopFirst(gated, name, scope.meta.launchParams.value(name).mounts);
     }
+    if (std::ranges::any_of(root.instances, [](const MadeInstancePtr &made) { return made->view.isLive && made->view.launched; }))
+        gated.effects.append({u"update-instances"_s, gated.root, liveSources(root.instances.first()->view)});
     changes.addTo(result, root.view.place.path(u"-state-changes.tf"_s));
     const bool isBlocked = std::ranges::any_of(root.decommissioned, [&](const QString &name) { return blocked.contains({instancesKind, name}); });
     if (root.instances.isEmpty() && !root.hasRetained && !isBlocked) {

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/aws/storageroot.h"
 
+#include "core/aws/addresses.h"
 #include "core/aws/statelesssteps.h"
 #include "core/aws/transitions.h"
 
@@ -148,6 +149,8 @@ std::optional<StorageRoot> storageRoot(const Scope &scope, const StorageOwner &o
         const Transition transition = transitionOf(root.view, storage);
         gated.sanctions += transition.sanctions;
         gated.effects += transition.effects;
+        if (expiresOnlyNewVersions(storage))
+            result.allowed.append({moduleAddress(storage.ref()), u"new-expiry"_s, u"storage %1 has kept no old versions so far"_s.arg(storage.name)});
         addStateChanges(changes, root.view, storage);
     }
     changes.addTo(result, root.view.place.path(u"-state-changes.tf"_s));

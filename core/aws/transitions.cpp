@@ -68,6 +68,13 @@ Transition transitionOf(const StorageRootView &root, const StorageView &storage)
     return transition;
 }
 
+bool expiresOnlyNewVersions(const StorageView &storage)
+{
+    const QMap<QString, QString> &parts = storage.recorded.parts;
+    return storage.backup && !storage.recorded.retained && parts.contains(s3StorageType().dataAddress()) &&
+           !parts.contains(u"aws_s3_bucket_versioning.this[0]"_s) && !storage.lifecycle.contains(u"expire_days"_s);
+}
+
 void addStateChanges(terraform::StateChanges &changes, const StorageRootView &root,
                      const StorageView &storage)
 {

@@ -16,6 +16,9 @@ struct Transition
 
 Transition transitionOf(const StorageRootView &root, const StorageView &storage);
 
+/// Whether `backup` is new on a bucket of ours that has no other expiry, so that nothing which it holds today expires.
+bool expiresOnlyNewVersions(const StorageView &storage);
+
 /// Adds the blocks that rename, retain or re-import a storage.
 void addStateChanges(terraform::StateChanges &changes, const StorageRootView &root,
                      const StorageView &storage);

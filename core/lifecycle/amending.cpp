@@ -56,7 +56,7 @@ bool isSameButText(aws::InstanceView before, const aws::InstanceView &now)
 bool isSameButText(aws::StorageView before, const aws::StorageView &now)
 {
     before.tags = now.tags;
-    if (now.recorded.retained || (now.current && before.lifecycle.isEmpty() != now.lifecycle.isEmpty()))
+    if (now.recorded.retained || (now.current && (now.backup || before.lifecycle.isEmpty() != now.lifecycle.isEmpty())))
         return before == now; // imports and allowed destroys depend on the other keys
     before.lifecycle = now.lifecycle;
     before.zone = now.zone;

@@ -79,9 +79,11 @@ private:
 
     void checkStorage(const QString &name, const meta::StorageRecord &state)
     {
-        if (state.state == "destroyed"_L1)
-            return;
         const model::ItemRef item{aws::storagesKind, name};
+        if (state.state == "destroyed"_L1) {
+            offerSnapshot(item, state);
+            return;
+        }
         meta::ResourceRecord record = m_resources.find(item.kind, name);
         record.root = state.facts.value(u"builder"_s);
         const model::Storage *storage = m_configuration.storage(name);
@@ -104,6 +106,29 @@ private:
                      "rename, add `moved_from: [%1]` to '%2'. Otherwise give '%2' another bucket_name.")
                       .arg(name, user->name));
         }
+    }
+
+    // A `snapshot_id` that the deleted volume was created from is a leftover, not a choice.
+    void offerSnapshot(const model::ItemRef &item, const meta::StorageRecord &state)
+    {
+        const model::Storage *storage = m_configuration.storage(item.name);
+        if (!storage || storage->state != "active"_L1)
+            return;
+        const meta::ResourceRecord record = m_resources.find(item.kind, item.name);
+        const QString module = aws::moduleAddress(item);
+        const bool isChosen = !storage->snapshotId.isEmpty() && storage->snapshotId != state.facts.value(u"snapshot_id"_s);
+        const bool isAllowed = std::ranges::any_of(m_options.allowedChanges, [&](const gate::GuardSanction &allowed) {
+            return allowed.rule == "recreate"_L1 && gate::sanctions(module, allowed.address);
+        });
+        if (!record.snapshot.complete || record.snapshot.volume != record.id || record.retained || isChosen || isAllowed)
+            return;
+        m_review.blocks.append(
+            {u"snapshot"_s,
+             tr("Storage '%1' was deleted, and its data is in snapshot %2. To restore it, run `undelete storage %1`. "
+                "To create the volume without that data, run again with --allow-change %3=recreate.")
+                 .arg(item.name, record.snapshot.id, module),
+             {item},
+             {{tr("Create it without the data"), {u"--allow-change"_s, module + u"=recreate"_s}}}});
     }
 
     void checkRetained(const model::Storage &storage, const meta::StorageRecord &state)

@@ -53,11 +53,14 @@ void moveMounts(meta::MetaState &meta, meta::Resources &resources, const Move &m
                 entry.set(u"storage"_s, move.to);
         }
         launch->raw.set(u"mounts"_s, raw);
-        if (!launch->launched || mount->type != "ebs"_L1)
-            continue;
         meta::ResourceRecord instance = resources.find(aws::instancesKind, launch.key());
-        renameKey(instance.movedMounts, move);
-        instance.movedMounts[move.to] = namesAfter(instance.movedMounts.value(move.to), move);
+        if (!launch->launched || (mount->type != "ebs"_L1 && instance.contents.instance.isEmpty()))
+            continue;
+        renameKey(instance.contents.fileSystems, move);
+        if (mount->type == "ebs"_L1) {
+            renameKey(instance.movedMounts, move);
+            instance.movedMounts[move.to] = namesAfter(instance.movedMounts.value(move.to), move);
+        }
         resources.set(aws::instancesKind, launch.key(), instance);
     }
 }

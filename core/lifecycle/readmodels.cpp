@@ -147,7 +147,7 @@ meta::LaunchParameters recordedParameters(const aws::InstanceView &instance, con
     if (record == meta.launchParams.constEnd())
         return declared;
     // The machine that stands keeps its record until the apply that changes it.
-    if (record->launched && (instance.replaced || !instance.detached.isEmpty()))
+    if (record->launched && (instance.replaced || !instance.detached.isEmpty() || declared.mounts.size() != record->mounts.size()))
         return *record;
     meta::LaunchParameters params = declared;
     params.raw = record->raw;

@@ -380,7 +380,7 @@ Recorded recordApplied(const config::Configuration &whole, const meta::MetaState
     // A lost, older or foreign state says nothing about what an unfinished apply did.
     if (run.partial && (!run.state || (!before.lineage.isEmpty() && (run.state->lineage != before.lineage || run.state->serial < before.serial))))
         return recorded;
-    recordResources(configuration, meta, root, run, recorded.files);
+    recordResources(whole, meta, root, run, recorded.files);
     if (root.lifecycle == lifecycleName(Lifecycle::Storage))
         recordStorages(configuration, meta, root, run, recorded.files);
     else if (root.lifecycle == lifecycleName(Lifecycle::InstanceImage))
@@ -400,7 +400,8 @@ QStringList unappliedMounts(const config::Configuration &configuration, const me
             const model::Storage *storage = configuration.storage(mapping.storage);
             if (!storage || storage->type != producer)
                 continue;
-            if (meta.storageState.value(storage->name).state != active || !resources.find(storage->kind, storage->name).movedFrom.isEmpty())
+            const meta::ResourceRecord record = resources.find(storage->kind, storage->name);
+            if (meta.storageState.value(storage->name).state != active || !record.movedFrom.isEmpty() || record.retained)
                 names.append(storage->name);
         }
     }

@@ -3,6 +3,8 @@
 #include "core/lifecycle/resourcerecording.h"
 
 #include "core/aws/addresses.h"
+#include "core/lifecycle/appliedsettings.h"
+#include "core/lifecycle/instanceupdates.h"
 #include "core/meta/resources.h"
 
 #include <algorithm>
@@ -17,7 +19,7 @@ class ResourceRecorder
 public:
     ResourceRecorder(const config::Configuration &configuration, const meta::MetaState &meta,
                      const Root &root, const AppliedRun &run)
-        : m_configuration(configuration), m_meta(meta), m_root(root), m_run(run), m_resources(meta)
+        : m_decrypted{.configuration = configuration, .meta = meta}, m_configuration(configuration.forEmission()), m_meta(meta), m_root(root), m_run(run), m_resources(meta)
     {
     }
 
@@ -44,6 +46,8 @@ public:
             // An archive that outlived its storage belongs to no later volume of the same name.
             if (storage.state == "destroyed"_L1 && !m_run.partial)
                 record.snapshot.keep = true;
+            if (const model::Storage *decrypted = m_decrypted.configuration.storage(storage.name); decrypted && !m_run.partial)
+                recordSettings(record, m_decrypted, *decrypted);
             m_resources.set(storage.kind, storage.name, record);
         }
         for (const auto &[name, state] : m_meta.storageState.asKeyValueRange()) {
@@ -54,11 +58,17 @@ public:
 
     void instances()
     {
+        InstanceUpdates updates(m_decrypted.configuration, m_meta);
         for (const model::Instance &instance : m_configuration.instances) {
             if (instance.type != m_root.name || instance.ephemeral)
                 continue;
             meta::ResourceRecord record = observe(instance, instance);
             record.id = record.parts.value(u"aws_instance.this"_s, record.id);
+            for (QString &id : record.parts) { // a parameter is named after the instance profile
+                if (!isPublicValue(m_decrypted.configuration, id))
+                    id.clear();
+            }
+            observeInside(updates, instance.name, record);
             m_resources.set(instance.kind, instance.name, record);
         }
         for (const QString &name : m_meta.launchParams.keys()) {
@@ -98,6 +108,18 @@ private:
         return record;
     }
 
+    void observeInside(InstanceUpdates &updates, const QString &name, meta::ResourceRecord &record) const
+    {
+        const model::Instance *instance = m_decrypted.configuration.instance(name);
+        const std::optional<aws::InstanceView> view = instance ? updates.viewOf(*instance) : std::nullopt;
+        if (!view)
+            return;
+        const std::optional<meta::InstanceContents> known = updates.known(name, record.id, m_run.launchScripts);
+        record.contents = known ? updates.afterApply(*view, *known, !m_run.partial) : meta::InstanceContents();
+        if (!m_run.partial)
+            recordSettings(record, m_decrypted, *view, m_run.state ? m_run.state->modules.value(view->module()).rootVolumeSize : 0);
+    }
+
     void recordRemoval(const model::ItemRef &item)
     {
         if (m_configuration.item(item) ||
@@ -111,6 +133,8 @@ private:
         record.retained = record.retain;
         if (!record.retain) {
             record.parts.clear();
+            record.settings.clear();
+            record.tags.clear();
             record.snapshot.keep = true;
         }
         if (record.retain || !record.snapshot.id.isEmpty())
@@ -119,6 +143,7 @@ private:
             m_resources.remove(item.kind, item.name);
     }
 
+    aws::Scope m_decrypted;
     const config::Configuration &m_configuration;
     const meta::MetaState &m_meta;
     const Root &m_root;

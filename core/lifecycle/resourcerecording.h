@@ -7,7 +7,7 @@
 namespace csis::lifecycle {
 
 /// Adds resources.yaml to `files` when an apply changed the IDs or the removal policy of a root's storages or
-/// instances.
+/// instances. `configuration` has its values decrypted.
 void recordResources(const config::Configuration &configuration, const meta::MetaState &meta,
                      const Root &root, const AppliedRun &run, RecordFiles &files);
 

@@ -4,9 +4,11 @@
 
 #include "core/aws/addresses.h"
 #include "core/aws/instanceviews.h"
+#include "core/aws/storagetype.h"
 #include "core/base/jsontext.h"
 #include "core/meta/resources.h"
 #include "core/operations/say.h"
+#include "core/operations/settingsdrift.h"
 #include "core/operations/verification.h"
 
 #include <QJsonArray>
@@ -57,6 +59,7 @@ public:
             storages();
             instances();
             untracked();
+            m_report.notCompared.removeDuplicates();
         }
         return std::move(m_report);
     }
@@ -197,6 +200,10 @@ private:
             add(u"storage"_s, name, foreign, detail);
             return;
         }
+        if (record->state == "active"_L1) {
+            compareSettings({aws::storagesKind, name}, ownerOf(name), found.settings, found.tags);
+            m_report.notCompared.append(aws::StorageType::of(typeOf(name)).uncompared());
+        }
         if (record->state == "destroyed"_L1) {
             add(u"storage"_s, name, stale, u"recorded destroyed but %1 still exists"_s.arg(found.id));
         } else if (record->state == "active"_L1 && !sound.contains(found.state)) {
@@ -204,6 +211,19 @@ private:
         } else if (record->state == "active"_L1 && declared && !declared->lifecycle.entries().isEmpty() && found.hasLifecycle == false) {
             add(u"storage"_s, name, stale, u"declares a data lifecycle that the resource does not carry yet (run storage)"_s);
         }
+    }
+
+    void compareSettings(const model::ItemRef &item, const QString &builderName, const QMap<QString, QString> &settings, const live::AwsTags &tags)
+    {
+        const model::Builder *builder = m_configuration.builder(item.kind == aws::storagesKind ? config::BuilderClass::Storage : config::BuilderClass::Instance, builderName);
+        const model::AwsRuntime *runtime = builder ? aws::runtimeOf(m_configuration, *builder) : nullptr;
+        if (!runtime)
+            return;
+        const SettingsDrift found = compareWithApplied(meta::Resources(m_meta).find(item.kind, item.name), *runtime, settings, tags);
+        for (const QString &difference : found.differences)
+            add(item.kind.chopped(1), item.name, changed, difference);
+        if (!found.skipped.isEmpty())
+            m_report.notCompared.append(u"%1 of %2"_s.arg(found.skipped.join(u", "_s), item.name));
     }
 
     void untracked()
@@ -262,6 +282,9 @@ private:
             standingEphemeral(*instance, machine);
             return;
         }
+        if (instance)
+            compareSettings(instance->ref(), instance->type, machine.settings, machine.tags);
+        m_report.notCompared.append(u"the security groups, profiles, metadata options, root volumes, schedules and account lists of instances"_s);
         const QString pin = m_meta.pins.instances.value(name);
         if (pin.isEmpty() || pin == machine.image)
             return;
@@ -326,6 +349,7 @@ QByteArray StateReport::encode() const
                        {u"drift"_s, list},
                        {u"unavailable"_s, QJsonArray::fromStringList(unavailable)},
                        {u"notes"_s, QJsonArray::fromStringList(notes)},
+                       {u"not_compared"_s, QJsonArray::fromStringList(notCompared)},
                        {u"summary"_s, summary}});
 }
 
@@ -342,6 +366,8 @@ QStringList StateReport::lines() const
         text.append(u"  %1%2%3: %4%5"_s.arg(one.drift.leftJustified(8), one.kind.leftJustified(9), one.name, one.detail,
                                             one.hard ? u" [HARD]"_s : QString()));
     }
+    if (!notCompared.isEmpty())
+        text.append(u"  not compared (`plan` does that): "_s + notCompared.join(u"; "_s));
     for (const Drift &one : drift) {
         if (one.hard && (one.kind == "storage"_L1 || one.kind == "instance"_L1)) {
             text.append(u"  Check the account and the region of %1. If it is gone for good, apply with --allow-change %2=recreate to create it again, empty."_s
@@ -372,6 +398,7 @@ QByteArray withRecordsOf(const StateReport &now, const QByteArray &older)
         merged.unavailable.append(one.toString());
     for (const QJsonValue &one : before[u"notes"_s].toArray())
         merged.notes.append(one.toString());
+    merged.notCompared = before[u"not_compared"_s].toVariant().toStringList();
     return merged.encode();
 }
 

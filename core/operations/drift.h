@@ -27,6 +27,7 @@ struct StateReport {
     QList<Drift> drift;
     QStringList unavailable; ///< what could not be asked, and why
     QStringList notes;       ///< what is so on purpose: a machine that is switched off
+    QStringList notCompared; ///< what is managed, and only a plan compares
 
     bool isHard() const;
     /// True when something is missing, foreign or changed, or could not be asked.

@@ -1,9 +1,11 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
 #include "core/aws/addresses.h"
+#include "core/aws/place.h"
 #include "core/meta/resources.h"
 #include "core/operations/drift.h"
 #include "core/operations/say.h"
+#include "core/operations/storageimport.h"
 
 #include <algorithm>
 
@@ -74,28 +76,20 @@ void importImages(const meta::MetaState &meta, const Reality &reality, const QSt
         change.files.insert(QString(meta::file::lineage), meta::encodeLineage(lineage, meta.files.value(QString(meta::file::lineage))));
 }
 
-void importStorages(const config::Configuration &configuration, const meta::MetaState &meta, const Reality &reality, const QString &run,
-                    RecordChange &change)
+void importStorages(const config::Configuration &configuration, const Reality &reality, const QString &run, meta::MetaState &meta, RecordChange &change)
 {
-    QMap<QString, meta::StorageRecord> records = meta.storageState;
     for (const auto &[name, answer] : reality.storages.asKeyValueRange()) {
         const model::Storage *storage = configuration.storage(name);
-        if (!answer || !*answer || records.contains(name) || !storage)
-            continue;
         // An interrupted rename leaves the new Name tag on a volume that is recorded under its old name.
-        const meta::Resources resources(meta);
-        if (std::ranges::any_of(meta.storageState.keys(), [&](const QString &other) { return resources.find(aws::storagesKind, other).id == (*answer)->id; }))
+        if (!answer || !*answer || meta.storageState.contains(name) || !storage || !storageWithId(meta, (*answer)->id).isEmpty())
             continue;
-        meta::StorageRecord record;
-        record.state = u"active"_s;
-        record.facts = lifecycle::storageFacts(configuration, *storage);
-        record.history = {{std::nullopt, u"active"_s, run, 1, u"import"_s}};
-        lifecycle::sealState(record, configuration, *storage);
-        records.insert(name, record);
+        if (const QString owner = (*answer)->tags.value(u"csis_config"_s); !owner.isEmpty() && owner != aws::configTag(configuration.settings)) {
+            change.lines.append(u"not storage %1, because %2 belongs to project %3"_s.arg(name, (*answer)->id, owner));
+            continue;
+        }
+        change.files.insert(recordImport(configuration, *storage, (*answer)->id, run, meta));
         change.lines.append(u"storage %1 -> active (imported)"_s.arg(name));
     }
-    if (records.size() != meta.storageState.size())
-        change.files.insert(QString(meta::file::storageState), meta::encodeStorageState(records, meta.files.value(QString(meta::file::storageState))));
 }
 
 // The next apply imports it into the state, as it does a retained storage that is declared again.
@@ -129,8 +123,9 @@ RecordChange importState(const config::Configuration &configuration, const meta:
     if (what.images)
         importImages(meta, reality, run, change);
     if (what.storages) {
-        importStorages(configuration, meta, reality, run, change);
-        adoptUntracked(configuration, meta, reality, change);
+        meta::MetaState imported = meta;
+        importStorages(configuration, reality, run, imported, change);
+        adoptUntracked(configuration, imported, reality, change);
     }
     return change;
 }

@@ -14,8 +14,13 @@ namespace csis::rules {
 namespace {
 
 // Equal, or what is declared is what was recorded with some mounts gone.
-bool mountsAllowed(const QList<meta::LaunchMount> &recorded, const QList<meta::LaunchMount> &declared)
+bool mountsAllowed(const QList<meta::LaunchMount> &recorded, const QList<meta::LaunchMount> &declared, bool isLive)
 {
+    if (isLive) { // a mount may also be added
+        return std::ranges::all_of(declared, [&](const meta::LaunchMount &mount) {
+            return recorded.contains(mount) || !std::ranges::contains(recorded, mount.storage, &meta::LaunchMount::storage);
+        });
+    }
     qsizetype at = 0;
     for (const meta::LaunchMount &mount : recorded) {
         if (at < declared.size() && mount == declared[at])
@@ -47,7 +52,7 @@ bool sameUserdata(const QString &recorded, QString declared)
     return recorded == declared || recorded == declared.remove(eaten);
 }
 
-QList<Changed> changes(const meta::LaunchParameters &recorded, const meta::LaunchParameters &declared)
+QList<Changed> changes(const meta::LaunchParameters &recorded, const meta::LaunchParameters &declared, bool isLive)
 {
     QList<Changed> changed;
     const auto compare = [&](bool same, const QString &parameter, const QString &key) {
@@ -62,7 +67,7 @@ QList<Changed> changes(const meta::LaunchParameters &recorded, const meta::Launc
     compare(recorded.hostname.isEmpty() || recorded.hostname == declared.hostname, u"hostname"_s, u"name"_s);
     compare(recorded.identityType == declared.identityType, u"identity_type"_s, u"image"_s);
     compare(recorded.image == declared.image, u"image"_s, u"image"_s);
-    compare(mountsAllowed(recorded.mounts, declared.mounts), u"mounts"_s, u"storages"_s);
+    compare(mountsAllowed(recorded.mounts, declared.mounts, isLive), u"mounts"_s, u"storages"_s);
     compare(recorded.session == declared.session, u"session"_s, u"name"_s);
     compare(sameUserdata(recorded.userdata, declared.userdata), u"userdata"_s, u"userdata"_s);
     return changed;
@@ -86,17 +91,23 @@ void judgeLaunched(const Subject &subject, Findings &findings)
             continue; // the machine that comes may differ
         aws::InstanceRootView root;
         root.runtime = aws::viewOf(*runtime);
-        const QList<Changed> changed = changes(cleared(*recorded, subject.configuration.opened.get()), aws::launchParameters(root, view, {}, {}));
+        const meta::LaunchParameters before = cleared(*recorded, subject.configuration.opened.get());
+        const meta::LaunchParameters now = aws::launchParameters(root, view, {}, {});
+        const QList<Changed> changed = changes(before, now, view.isLive);
         if (changed.isEmpty())
             continue;
         QStringList parameters;
         for (const Changed &one : changed)
             parameters.append(one.parameter);
+        QString advice;
+        if (parameters == QStringList{u"mounts"_s})
+            advice = changes(before, now, true).isEmpty() ? u". To keep the instance, set `config.live_updates: true`"_s
+                                                          : u". To keep the instance, detach the storage, apply, and attach it again with live updates"_s;
         const QString run = recorded->launchedRun.isEmpty() ? recorded->run : recorded->launchedRun;
         findings.add(instance.ref(), changed.first().key,
                      u"instance '%1' was launched (run %2) and its launch parameters changed (%3); launch parameters are "
                      "immutable after launch -- replace the instance (upgrade instance, or decommission and redeclare) (N26)"_s
-                         .arg(instance.name, run, parameters.join(u", "_s)));
+                         .arg(instance.name, run, parameters.join(u", "_s)) + advice);
     }
 }
 
@@ -106,8 +117,8 @@ QList<Rule> launchRules()
 {
     return {
         {u"launch.immutable"_s, u"Launch parameters do not change after launch"_s, Severity::Error, judgeLaunched,
-         u"An instance reads them only at first boot. You can remove a mount or change the instance type; any other "
-         "change requires a new instance."_s,
+         u"An instance reads them only at first boot. You can remove a mount, add one with live updates, or change the instance "
+         "type; any other change requires a new instance."_s,
          u"Undo the change, or run `replace INSTANCE` or `upgrade instance INSTANCE`."_s},
     };
 }

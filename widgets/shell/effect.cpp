@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "widgets/shell/effect.h"
 
+#include "core/aws/storageviews.h"
 #include "core/base/names.h"
 #include "widgets/look/icons.h"
 #include "widgets/shell/statetables.h"
@@ -43,8 +44,6 @@ QString changesOf(const meta::LaunchParameters &recorded, const meta::LaunchPara
         changes.append(EffectView::tr("group %1 → %2").arg(recorded.group, declared.group));
     if (recorded.mounts != declared.mounts)
         changes.append(EffectView::tr("storages attached"));
-    if (recorded.userDataSha256 != declared.userDataSha256)
-        changes.append(EffectView::tr("launch script"));
     if (recorded.hostname != declared.hostname)
         changes.append(EffectView::tr("hostname"));
     if (recorded.session != declared.session)
@@ -118,15 +117,16 @@ void addSettingChanges(Sentences &sentences, const config::Configuration &tree, 
             }
             const QString text = declared.toInt() > applied.toInt() ? EffectView::tr("Storage %1 will be resized from %2 GB to %3 GB.")
                                                                     : EffectView::tr("Storage %1 would shrink from %2 GB to %3 GB, which EBS does not support.");
-            return {look::Role::Change, u"chip-change"_s, text.arg(storage.displayName, applied, declared), tree.locate(builder->ref(), key)};
+            return {look::Role::Change, u"chip-change"_s, text.arg(storage.displayName, applied, declared),
+                    tree.locate(storage.size ? storage.ref() : builder->ref(), key)};
         });
     };
     const auto flag = [](std::optional<bool> value) { return value ? QVariant(*value).toString() : QString(); };
     if (const auto *volume = dynamic_cast<const model::EbsBuilder *>(builder)) {
-        compare(u"size"_s, QString::number(volume->size));
-        compare(u"encrypted"_s, flag(volume->encrypted));
+        compare(u"size"_s, QString::number(aws::volumeSettingsOf(*volume, storage).size));
+        compare(u"encrypted"_s, flag(aws::isEncrypted(builder, storage)));
     } else if (const auto *fileSystem = dynamic_cast<const model::EfsBuilder *>(builder)) {
-        compare(u"encrypted"_s, flag(fileSystem->encrypted));
+        compare(u"encrypted"_s, flag(aws::isEncrypted(builder, storage)));
         compare(u"performance_mode"_s, fileSystem->performanceMode);
     }
 }
@@ -187,11 +187,11 @@ void addInstances(Sentences &sentences, const rules::Verdict &verdict, const con
             });
             continue;
         }
-        if (!declared || isAsRecorded(*record, *declared))
+        if (!declared || isAsRecorded(*record, *declared) || changesOf(*record, *declared).isEmpty())
             continue;
         sentences.add(instance, [&] -> EffectLine {
             const QString text = record->machineType == declared->machineType ? EffectView::tr("Instance %1 will change: %2.")
-                                                                              : EffectView::tr("Instance %1 will be stopped and resized: %2.");
+                                                                              : EffectView::tr("Instance %1 will be resized, which restarts it: %2.");
             return {look::Role::Change, u"chip-change"_s, text.arg(instance.displayName, changesOf(*record, *declared)),
                     tree.locate(instance.ref())};
         });
@@ -222,6 +222,12 @@ Effects effectsOf(const rules::Verdict &verdict, int most)
         });
     }
     for (const Diagnostic &problem : verdict.diagnostics) {
+        if (const model::Instance *outdated = problem.id == "instance.pending"_L1 ? tree.instance(problem.arguments.value(u"instance"_s)) : nullptr) {
+            sentences.add(*outdated, [&] -> EffectLine {
+                return problem.severity == Severity::Info ? EffectLine{look::Role::Change, u"chip-change"_s, problem.message, problem.where}
+                                                          : EffectLine{look::Role::Warning, u"warning"_s, problem.message, problem.where};
+            });
+        }
         const model::Item *item = problem.id == "launch.immutable"_L1 ? tree.itemAt(problem.where.file, problem.where.range.begin.line) : nullptr;
         if (item)
             sentences.add(*item, [&] -> EffectLine {

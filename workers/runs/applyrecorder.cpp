@@ -7,6 +7,7 @@
 #include "core/meta/applied.h"
 #include "core/terraform/backendstateless.h"
 #include "workers/files/atomic.h"
+#include "workers/runs/instanceupdater.h"
 #include "workers/runs/machines.h"
 #include "workers/runs/planinputs.h"
 #include "workers/runs/say.h"
@@ -161,6 +162,13 @@ Result<void> ApplyRecorder::record(Outcome outcome)
     applied.complete = outcome == Outcome::Applied || outcome == Outcome::Unchanged;
     applied.partial = outcome == Outcome::Partial;
     applied.account = m_context.accounts.value(m_root.runtime);
+    if (applied.state) {
+        QMap<QString, QString> instances;
+        for (const model::Instance &instance : m_context.emitted->instances)
+            instances.insert(instance.name, applied.state->modules.value(aws::moduleAddress(instance.ref())).id);
+        // The end of the run reports those that cannot be read.
+        applied.launchScripts = readLaunchScripts(*m_context.emitted, m_context.tree.meta, instances, m_context.target.environment).byId;
+    }
     if (Result<void> recorded = recordLocally(applied); !recorded)
         return recorded;
     // The state that stateless mode builds for an empty plan is not the one that an apply leaves.

@@ -109,7 +109,9 @@ bool Engine::sequence()
         return false;
     if (const auto resolved = resolveStockImages(m_run.request, m_run.tree, m_run.console.say); !resolved)
         return fail(resolved.error().message);
-    return prepare() && generate() && checkIntent(m_run) && applyAll() && saveReview() && regenerate();
+    const bool applied = prepare() && generate() && checkIntent(m_run) && applyAll();
+    notePendingUpdates(m_run);
+    return applied && saveReview() && regenerate();
 }
 
 bool Engine::connectTarget()
@@ -170,7 +172,7 @@ bool Engine::validate()
         if (diagnostic.severity == Severity::Error) {
             m_run.summary.validationErrors.append(diagnostic.message);
             m_run.console.say(u"validation: "_s + formatDiagnostic(diagnostic));
-        } else if (diagnostic.id == "modules.outdated"_L1) {
+        } else if (diagnostic.id == "modules.outdated"_L1 || diagnostic.id == "volume.creation-only"_L1) {
             m_run.note(diagnostic.message);
         }
     }

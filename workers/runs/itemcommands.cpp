@@ -3,15 +3,14 @@
 #include "workers/runs/itemcommands.h"
 
 #include "core/aws/addresses.h"
-#include "core/base/text.h"
 #include "core/config/resourceedits.h"
 #include "core/lifecycle/moves.h"
 #include "core/meta/resources.h"
 #include "workers/files/atomic.h"
 #include "workers/files/system.h"
+#include "workers/runs/projectedits.h"
 #include "workers/runs/recordchanges.h"
 #include "workers/runs/say.h"
-#include "workers/tools/providers.h"
 
 #include <QDir>
 
@@ -20,60 +19,15 @@ using namespace Qt::StringLiterals;
 namespace csis::runs {
 namespace {
 
-Result<void> saveEdited(const LoadedTree &tree, const QString &file, const QByteArray &bytes)
+// A volume cannot be smaller than its snapshot, and the entry that had its size may be gone.
+operations::EntryKeys deletedVolumeKeys(const LoadedTree &tree, const QString &name)
 {
-    const QString &root = tree.configuration->root;
-    const QString known = tree.texts.contains(file) ? sha256Hex(tree.texts.value(file)) : QString();
-    return files::saveDocument(QDir(root).filePath(file), bytes, known, root).transform([](const QString &) {
-    });
-}
-
-QList<Diagnostic> errorsOf(const LoadedTree &tree)
-{
-    QList<Diagnostic> errors = validateTree(tree, true, tools::toolEnvironment()).found;
-    errors.removeIf([](const Diagnostic &diagnostic) { return diagnostic.severity != Severity::Error; });
-    return errors;
-}
-
-Result<void> requireNoNewErrors(const TreeOptions &options, const LoadedTree &before)
-{
-    const Result<LoadedTree> after = loadTree(options, files::SystemClock().now());
-    if (!after)
-        return std::unexpected(after.error());
-    const QList<Diagnostic> known = errorsOf(before);
-    for (const Diagnostic &error : errorsOf(*after)) {
-        if (!std::ranges::contains(known, error.id, &Diagnostic::id))
-            return failure(error.id, error.message);
-    }
-    return {};
-}
-
-Result<void> declareActive(const LoadedTree &tree, const QString &name, const meta::ResourceRecord &record)
-{
-    const model::Storage *declared = tree.configuration->storage(name);
-    if (declared && declared->state == "active"_L1)
+    const QMap<QString, QString> facts = tree.meta.storageState.value(name).facts;
+    const auto *builder = tree.configuration->builderAs<model::EbsBuilder>(config::BuilderClass::Storage, facts.value(u"builder"_s));
+    const model::Storage *entry = tree.configuration->storage(name);
+    if (!builder || facts.value(u"size"_s).toInt() <= (entry ? entry->size.value_or(builder->size) : builder->size))
         return {};
-    const QString file = declared ? declared->file
-                         : record.file.startsWith("storages/"_L1) && !record.file.contains(".."_L1)
-                             ? record.file
-                             : u"storages/storages.yaml"_s;
-    yaml::Source source{file, tree.texts.value(file)};
-    if (yaml::read(source).root.find(u"storages").isMissing())
-        source.bytes += source.bytes.isEmpty() ? "storages:\n" : "\nstorages:\n";
-    QString entry = u"name: %1\ntype: %2\nfinal_snapshot: true"_s.arg(
-        yaml::writeScalar(name),
-        yaml::writeScalar(tree.meta.storageState.value(name).facts.value(u"builder"_s)));
-    if (!record.groups.isEmpty())
-        entry += u"\ngroups:"_s;
-    for (const QString &group : record.groups)
-        entry += u"\n  - "_s + yaml::writeScalar(group);
-    const yaml::Node root = yaml::read(source).root;
-    const Result<QList<TextEdit>> edits =
-        declared
-            ? yaml::setKey(source, root, config::entryPath(tree.loaded(), *declared), u"state"_s, u"active"_s)
-            : yaml::appendItem(source, root, {{u"storages"_s}}, entry);
-    return edits.and_then(
-        [&](const QList<TextEdit> &list) { return saveEdited(tree, file, yaml::apply(source, list)); });
+    return {{u"size"_s, facts.value(u"size"_s)}};
 }
 
 } // namespace
@@ -140,14 +94,15 @@ CommandAnswer undeleteStorage(const TreeOptions &options, const QString &name)
             if (states.value(name).state != "destroyed"_L1)
                 return failure(
                     u"undelete.refused"_s,
-                    tr("Meta-state has no destroyed storage named '%1'. Check the name and --target.")
+                    tr("Meta-state has no destroyed storage named '%1'. Check the name and --target. To get the data of an "
+                       "earlier volume back beside the current one, use `snapshot list` and `snapshot restore`.")
                         .arg(name));
             if (!record.snapshot.complete)
                 return failure(u"undelete.refused"_s,
                                tr("Storage '%1' was destroyed without `final_snapshot: true`, so there is no "
-                                  "snapshot to restore.")
+                                  "snapshot to restore. If `snapshot list %1` shows a backup, pass it with --snapshot.")
                                    .arg(name));
-            if (const Result<void> declared = declareActive(tree, name, record); !declared)
+            if (const Result<void> declared = declareAgain(tree, name, deletedVolumeKeys(tree, name)); !declared)
                 return std::unexpected(declared.error());
             meta::StorageRecord &state = states[name];
             state.history.append({state.state, u"archived"_s, occasion.run, state.generation, u"undelete"_s});

@@ -16,6 +16,12 @@ QList<gate::Block> duplicateBlocks(const RunContext &context, const lifecycle::R
 QList<gate::Block> policyTagBlocks(const RunContext &context, const lifecycle::Root &root,
                                    const QByteArray &planJson);
 
+/// Blocks each change of type that would start a stopped instance, as the provider does.
+QList<gate::Block> startBlocks(const RunContext &context, const QByteArray &planJson);
+
+/// Blocks a new backup policy or schedule whose role does not exist. AWS may accept it and then never run it.
+QList<gate::Block> missingRoleBlocks(const RunContext &context, const lifecycle::Root &root, const QList<events::Change> &changes);
+
 /// The changes of `protect`, `on_remove` and `final_snapshot` that an apply would record. No plan shows them.
 gate::PlanTerms policyChanges(const RunContext &context, const lifecycle::Root &root);
 

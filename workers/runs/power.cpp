@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/runs/power.h"
 
+#include "core/lifecycle/instanceupdates.h"
 #include "workers/files/system.h"
 #include "workers/runs/instancefinder.h"
 #include "workers/runs/say.h"
@@ -40,13 +41,16 @@ Result<void> stop(const FoundInstance &found, const cloud::Progress &progress)
 StatusReport instanceStatus(const LoadedTree &tree, const QStringList &names)
 {
     InstanceFinder finder(u"status"_s, tree, SessionUse::None);
+    QMap<QString, QStringList> pending;
+    for (const lifecycle::PendingUpdate &update : lifecycle::InstanceUpdates(*tree.configuration, tree.meta).pending())
+        pending.insert(update.instance, update.changes);
     StatusReport report;
     for (const QString &name : names.isEmpty() ? declaredAndLaunched(tree) : names) {
         const Result<FoundInstance> found = finder.find(name);
         if (found) {
             const QString &declared = found->access.instance->name;
             report.instances.append({declared, found->machine.state, found->machine.id,
-                                     tree.meta.launchParams.value(declared).hostname});
+                                     tree.meta.launchParams.value(declared).hostname, pending.value(declared)});
         } else if (found.error().id == "machine.not-launched"_L1) {
             report.instances.append({name, u"not-launched"_s});
         } else {

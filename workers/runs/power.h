@@ -13,6 +13,7 @@ struct InstanceStatus
     QString state; ///< EC2's, or "not-launched", "missing" or "unknown"
     QString id;
     QString hostname;
+    QStringList pending = {}; ///< as far as meta-state knows
 };
 
 struct StatusReport

@@ -9,6 +9,7 @@
 #include "core/terraform/backendstateless.h"
 #include "workers/runs/approvals.h"
 #include "workers/runs/initstamp.h"
+#include "workers/runs/instanceupdater.h"
 #include "workers/runs/planinputs.h"
 #include "workers/runs/planreview.h"
 #include "workers/runs/say.h"
@@ -45,6 +46,9 @@ QString ProjectRoot::reasonToSkip(const PlannedStep &step) const
                        isInitialized(step.process)
                    ? tr("already initialized")
                    : QString();
+    if (step.kind == StepKind::Transition && step.process.arguments.contains(updateInstancesAction) &&
+        !std::ranges::contains(m_gate.sideEffects, u"update"_s, &events::SideEffect::kind))
+        return tr("no running instance needs an update");
     // The first apply creates the state, which other root modules read.
     return meta::appliedRoots(m_context.tree.meta).contains(name()) ? RootRun::reasonToSkip(step) : QString();
 }
@@ -112,6 +116,8 @@ QList<gate::Block> ProjectRoot::reviewPlan()
         blocks = duplicateBlocks(m_context, m_root, m_gate.changes);
     else if (hasChanges() && !m_recorder.backend().isShared())
         blocks = policyTagBlocks(m_context, m_root, contentsOf(planJsonPath()));
+    if (hasChanges())
+        blocks += startBlocks(m_context, contentsOf(planJsonPath())) + missingRoleBlocks(m_context, m_root, m_gate.changes);
     if (const auto &approved = m_context.request.approved; approved && (hasChanges() || !terms.isEmpty())) {
         // A plan that cannot be read matches none.
         if (const auto block = (isReadable ? *approved : gate::ReviewedPlans()).check(approvalKey(), terms))

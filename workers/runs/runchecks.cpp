@@ -5,6 +5,7 @@
 #include "core/aws/addresses.h"
 #include "core/lifecycle/intent.h"
 #include "core/lifecycle/recording.h"
+#include "workers/runs/instanceupdater.h"
 #include "workers/runs/rootscheduler.h"
 #include "workers/runs/say.h"
 
@@ -99,6 +100,17 @@ bool recoverApplies(RunContext &context)
             return context.report(recovered.error().message);
     }
     return true;
+}
+
+void notePendingUpdates(const RunContext &context)
+{
+    if (context.plans() && !context.stopped()) {
+        for (const QString &sentence : describePendingUpdates(*context.emitted, context.tree.meta, context.target.environment))
+            context.note(sentence);
+        return;
+    }
+    for (const lifecycle::PendingUpdate &update : lifecycle::InstanceUpdates(*context.emitted, context.tree.meta).pending())
+        context.note(lifecycle::InstanceUpdates::describe(update));
 }
 
 bool checkIntent(RunContext &context)

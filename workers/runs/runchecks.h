@@ -18,4 +18,7 @@ bool recoverApplies(RunContext &context);
 /// otherwise.
 bool checkIntent(RunContext &context);
 
+/// Adds a note for each instance that does not have the declared accounts and file systems.
+void notePendingUpdates(const RunContext &context);
+
 } // namespace csis::runs

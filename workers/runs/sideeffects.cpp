@@ -17,9 +17,11 @@
 #include "workers/providers/reuse.h"
 #include "workers/runs/accountcheck.h"
 #include "workers/runs/applycheck.h"
+#include "workers/runs/instanceupdater.h"
 #include "workers/runs/planinputs.h"
 #include "workers/runs/recordchanges.h"
 #include "workers/runs/say.h"
+#include "workers/runs/snapshots.h"
 #include "workers/runs/target.h"
 
 #include <QDir>
@@ -65,10 +67,14 @@ private:
         const QJsonObject plan = QJsonDocument::fromJson(*json).object();
         if (plan.isEmpty())
             return failure(u"side-effect.plan"_s, tr("The plan cannot be read. Plan again."));
-        const auto effects =
-            operations::resolveSideEffects(m_request.items, plan, *m_tree.configuration, m_tree.meta,
+        QStringList steps = m_request.items;
+        const bool updatesInstances = steps.removeOne(updateInstancesAction + u':' + m_request.root);
+        auto effects =
+            operations::resolveSideEffects(steps, plan, *m_tree.configuration, m_tree.meta,
                                            {[this](const QString &name) { return snapshotsNamed(name); },
                                             [this](const QString &ami) { return canLaunch(ami); }});
+        if (effects && updatesInstances)
+            effects = updater().list(plan).transform([&](const auto &updates) { return *effects + updates; });
         if (!effects)
             return std::unexpected(effects.error());
         QJsonArray entries;
@@ -80,6 +86,8 @@ private:
         return files::replaceFile(QDir::current().filePath(sideEffectsFile), QJsonDocument(file).toJson(),
                                   {.mode = 0600});
     }
+
+    InstanceUpdater updater() const { return {m_tree, m_request.root, m_environment, m_progress}; }
 
     Result<QStringList> snapshotsNamed(const QString &name) const
     {
@@ -123,29 +131,35 @@ private:
             return failure(
                 u"side-effect.unlisted"_s,
                 tr("No side effects were listed for this plan. Start the runner script from the beginning."));
-        const QJsonArray effects = listed["effects"_L1].toArray();
-        for (const QJsonValue &effect : effects) {
-            if (effect["step"_L1].toString() != m_request.action + u':' + m_item)
-                continue;
-            const ApplyCheckAnswer check = applyCheck({m_request.lifecycle,
-                                                       m_request.tree.root,
-                                                       m_request.root,
-                                                       {m_runtime.name},
-                                                       m_request.tree.overlays,
-                                                       m_request.applyRuntime,
-                                                       m_request.action == "restore"_L1});
-            if (!check.allowed)
-                return failure(u"side-effect.ungated"_s, check.text);
-            const Result<QString> account = verifyAccount(m_tree, m_runtime, {m_request.root}, m_environment);
-            const Result<cloud::AwsClient> client = account.and_then(
-                [this](const QString &) { return cloud::clientOf(m_runtime, m_environment); });
-            if (!client)
-                return std::unexpected(client.error());
-            m_progress(effect["text"_L1].toString());
-            return act(*client, effect["kind"_L1].toString(), effect["id"_L1].toString(), *account);
+        QList<QJsonValue> effects;
+        for (const QJsonValue &effect : listed["effects"_L1].toArray()) {
+            if (effect["step"_L1].toString() == m_request.action + u':' + m_item)
+                effects.append(effect);
         }
-        m_progress(tr("This plan does not need '%1' for %2.").arg(m_request.action, m_item));
-        return {};
+        if (effects.isEmpty()) {
+            m_progress(tr("This plan does not need '%1' for %2.").arg(m_request.action, m_item));
+            return {};
+        }
+        const bool updatesInstances = m_request.action == updateInstancesAction;
+        const ApplyCheckAnswer check =
+            applyCheck({m_request.lifecycle, m_request.tree.root, m_request.root, {m_runtime.name}, m_request.tree.overlays,
+                        m_request.applyRuntime, updatesInstances || m_request.action == "restore"_L1});
+        if (!check.allowed)
+            return failure(u"side-effect.ungated"_s, check.text);
+        const Result<QString> account = verifyAccount(m_tree, m_runtime, {m_request.root}, m_environment);
+        const Result<cloud::AwsClient> client =
+            account.and_then([this](const QString &) { return cloud::clientOf(m_runtime, m_environment); });
+        if (!client)
+            return std::unexpected(client.error());
+        if (updatesInstances) {
+            QMap<QString, QString> instances;
+            for (const QJsonValue &effect : std::as_const(effects))
+                instances.insert(effect["item"_L1].toString(), effect["id"_L1].toString());
+            return updater().perform(*client, instances);
+        }
+        const QJsonValue &effect = effects.first();
+        m_progress(effect["text"_L1].toString());
+        return act(*client, effect["kind"_L1].toString(), effect["id"_L1].toString(), *account);
     }
 
     Result<void> act(const cloud::AwsClient &client, const QString &kind, const QString &id,
@@ -188,8 +202,7 @@ private:
         const bool isFinal = m_request.action == "final-snapshot"_L1;
         const QString name = u"csis-%1-%2-%3-%4"_s.arg(hclLabel(m_item), isFinal ? u"final"_s : u"archive"_s,
                                                        volume, runId(files::SystemClock().now()));
-        const Result<QString> id =
-            cloud::startSnapshot(client, volume, {{u"Name"_s, name}, {u"csis_storage"_s, m_item}});
+        const Result<QString> id = cloud::startSnapshot(client, volume, snapshotTags(*m_tree.configuration, m_item, name));
         if (!id)
             return std::unexpected(id.error());
         m_progress(tr("Started snapshot %1").arg(*id));

@@ -8,8 +8,10 @@
 #include "workers/cloud/accounts.h"
 #include "workers/files/atomic.h"
 #include "workers/files/system.h"
+#include "workers/runs/instanceupdater.h"
 #include "workers/runs/recordchanges.h"
 #include "workers/runs/say.h"
+#include "workers/runs/storageimport.h"
 #include "workers/runs/target.h"
 
 #include <QDateTime>
@@ -107,6 +109,16 @@ private:
         const Result<QByteArray> lifecycle = m_client->get(u"s3"_s, name + u"?lifecycle="_s);
         if (lifecycle || lifecycle.error().code == "NoSuchLifecycleConfiguration"_L1)
             found.hasLifecycle = lifecycle.has_value();
+        const auto setting = [&](const QString &resource) {
+            return m_client->get(u"s3"_s, name + u'?' + resource + u'=').and_then([](const QByteArray &xml) { return live::parse(xml, {}); });
+        };
+        if (const auto block = setting(u"publicAccessBlock"_s); block || block.error().code == "NoSuchPublicAccessBlockConfiguration"_L1) {
+            constexpr qsizetype switches = 4;
+            const bool isBlocked = block && std::ranges::count_if(block->children, [](const live::Element &one) { return one.text.toLower() == "true"_L1; }) == switches;
+            found.settings.insert(u"public_access"_s, isBlocked ? u"blocked"_s : u"not blocked"_s);
+        }
+        if (const auto versioning = setting(u"versioning"_s))
+            found.settings.insert(u"versioning"_s, (*versioning)["Status"_L1].isMissing() ? u"off"_s : (*versioning)["Status"_L1].text);
         return found;
     }
 
@@ -228,6 +240,11 @@ operations::Reality askReality(const config::Configuration &configuration, const
     return reality;
 }
 
+Result<std::optional<live::Resource>> askStorage(const config::Configuration &configuration, const Wanted &wanted, const QProcessEnvironment &environment)
+{
+    return Accounts(configuration, environment)(wanted.runtime).storage(wanted);
+}
+
 Result<QList<operations::Untracked>> askUntracked(const config::Configuration &configuration, const meta::MetaState &meta,
                                                   const QList<model::ItemRef> &items, const QProcessEnvironment &environment)
 {
@@ -275,6 +292,7 @@ CommandAnswer stateQuery(const StateRequest &request, const QProcessEnvironment 
     if (!report)
         return {1, {}, {u"state: "_s + report.error().message}};
     answer.out = report->lines();
+    answer.err += describePendingUpdates(*tree->configuration, tree->meta, *environment);
     if (json)
         *json = QJsonDocument::fromJson(report->encode()).object();
     answer.exit = report->isHard() || (request.strict && (report->isStrictlyWrong() || !lasting)) ? 1 : 0;
@@ -291,6 +309,11 @@ CommandAnswer stateImport(const StateRequest &request, const QProcessEnvironment
     if (!environment)
         return refusal(u"state: "_s + environment.error().message);
     operations::Reality reality = askReality(*tree->configuration, tree->meta, *environment);
+    CommandAnswer adapted = request.import.storages ? importForeignStorages(request.tree, *tree, reality) : CommandAnswer();
+    if (!adapted.out.isEmpty())
+        tree = loadTree(request.tree, started);
+    if (const auto failed = loadFailure(tree))
+        return *failed;
     const QList<meta::BuildRecord> before = tree->meta.lineage;
     const auto takeOver = [&](const LoadedTree &now, const lifecycle::Occasion &occasion) -> Result<operations::RecordChange> {
         const auto isIn = [](const QList<meta::BuildRecord> &lineage, const QString &id) {
@@ -303,12 +326,17 @@ CommandAnswer stateImport(const StateRequest &request, const QProcessEnvironment
         }
         operations::RecordChange change = operations::importState(now.configuration->forEmission(), now.meta, reality, request.import, occasion.run);
         const QString imported = change.lines.join(u", "_s);
-        change.lines = {imported.isEmpty() ? u"nothing foreign to import"_s : u"imported: "_s + imported};
+        change.lines = adapted.out;
+        if (!imported.isEmpty() || adapted.out.isEmpty())
+            change.lines.append(imported.isEmpty() ? u"nothing foreign to import"_s : u"imported: "_s + imported);
         for (const QString &one : operations::compareState(*now.configuration, now.meta, reality, occasion.run).unavailable)
             change.lines.append(u"  unavailable: "_s + one);
         return change;
     };
-    return changeRecords(*tree, request.tree.root, {runId(started), recordTime()}, takeOver);
+    CommandAnswer answer = changeRecords(*tree, request.tree.root, {runId(started), recordTime()}, takeOver);
+    answer.err += adapted.err;
+    answer.exit = std::max(answer.exit, adapted.exit);
+    return answer;
 }
 
 CommandAnswer disposeImages(const StateRequest &request, const operations::Disposal &disposal, bool dryRun, const QProcessEnvironment &caller)

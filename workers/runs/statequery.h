@@ -13,6 +13,9 @@ namespace csis::runs {
 operations::Reality askReality(const config::Configuration &configuration, const meta::MetaState &meta, const QProcessEnvironment &environment);
 
 
+/// Asks for one storage; nothing if it does not exist.
+Result<std::optional<live::Resource>> askStorage(const config::Configuration &configuration, const operations::Wanted &wanted, const QProcessEnvironment &environment);
+
 /// Asks the accounts for the untracked resources of some items.
 Result<QList<operations::Untracked>> askUntracked(const config::Configuration &configuration, const meta::MetaState &meta,
                                                   const QList<model::ItemRef> &items, const QProcessEnvironment &environment);

@@ -3,9 +3,11 @@
 #include "app/cli/commands/answers.h"
 #include "app/cli/console.h"
 #include "app/cli/usagecheck.h"
+#include "core/base/names.h"
 #include "workers/runs/images.h"
 #include "workers/runs/metastatesync.h"
 #include "workers/runs/statequery.h"
+#include "workers/runs/storageimport.h"
 
 using namespace Qt::StringLiterals;
 
@@ -158,7 +160,7 @@ public:
                   DryRun::rejected(tr("`state query` lists the unrecorded resources.")), {Globals::Project | Globals::Json}},
                  {"sync", "Update meta-state with what other checkouts have applied",
                   DryRun::supported(tr("Only lists what has changed.")), {Globals::Project | Globals::Json}}},
-                "state query --strict\nstate sync"};
+                "state query --strict\nstate import --storage legacy --id vol-0123456789abcdef0\nstate sync"};
     }
 
     void declare(OptionSet &options) override
@@ -166,7 +168,11 @@ public:
         options.flag("--strict", m_request.strict, "Exit with code 1 on drift, a failed request, or a session that expires soon").onlyFor({"query"});
         options.flag("--images,!--no-images", m_request.import.images, "Include images (default)").onlyFor({"import"});
         options.flag("--storages,!--no-storages", m_request.import.storages, "Include storages (default)").onlyFor({"import"});
+        options.text("--storage", m_storage, "Import only this declared storage").onlyFor({"import"});
+        options.text("--id", m_id, "The ID of its volume or file system, or the name of its bucket").needs("--storage").onlyFor({"import"});
     }
+
+    QString validate(const GlobalOptions &) const override { return m_storage.isEmpty() == m_id.isEmpty() ? QString() : tr("--storage needs --id."); }
 
     int execute(const GlobalOptions &global) override
     {
@@ -174,6 +180,8 @@ public:
         const QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
         if (action() == "sync"_L1)
             return tell(global, runs::syncMetaState(m_request.tree, global.dryRun));
+        if (action() == "import"_L1 && !m_storage.isEmpty())
+            return tell(global, runs::importStorage(m_request.tree, safeName(m_storage), m_id));
         if (action() == "import"_L1)
             return tell(global, runs::stateImport(m_request, environment));
         if (!global.json)
@@ -188,6 +196,8 @@ public:
 
 private:
     runs::StateRequest m_request;
+    QString m_storage;
+    QString m_id;
 };
 
 const RegisterCommand<StateCommand> registerState;

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/cli/commands/answers.h"
 #include "app/cli/console.h"
+#include "app/cli/table.h"
 #include "workers/files/system.h"
 #include "workers/runs/power.h"
 
@@ -12,21 +13,15 @@ using namespace Qt::StringLiterals;
 namespace csis::cli {
 namespace {
 
-QStringList statusTable(QList<runs::InstanceStatus> rows)
+QStringList statusTable(const QList<runs::InstanceStatus> &instances)
 {
-    rows.prepend({u"NAME"_s, u"STATE"_s, u"ID"_s, u"HOSTNAME"_s});
-    QStringList lines(rows.size());
-    using Row = runs::InstanceStatus;
-    for (const auto column : {&Row::name, &Row::state, &Row::id, &Row::hostname}) {
-        qsizetype width = 0;
-        for (const Row &row : rows)
-            width = std::max(width, (row.*column).size());
-        for (qsizetype i = 0; i < rows.size(); ++i)
-            lines[i] += (rows[i].*column).leftJustified(width + 2);
+    QList<QStringList> rows{{u"NAME"_s, u"STATE"_s, u"ID"_s, u"HOSTNAME"_s, {}}};
+    for (const runs::InstanceStatus &one : instances) {
+        rows.append({one.name, one.state, one.id, one.hostname, one.pending.join(u"; "_s)});
+        if (!one.pending.isEmpty())
+            rows.first().last() = u"PENDING"_s;
     }
-    for (QString &line : lines)
-        line = line.trimmed();
-    return lines;
+    return tableLines(rows);
 }
 
 class StatusCommand : public Command
@@ -57,7 +52,8 @@ public:
             instances.append(QJsonObject{{u"name"_s, one.name},
                                          {u"state"_s, one.state},
                                          {u"id"_s, one.id},
-                                         {u"hostname"_s, one.hostname}});
+                                         {u"hostname"_s, one.hostname},
+{u"pending"_s, QJsonArray::fromStringList(one.pending)}});
         printJson(QJsonObject{{u"exit"_s, code},
                               {u"instances"_s, instances},
                               {u"problems"_s, QJsonArray::fromStringList(report.problems)}});

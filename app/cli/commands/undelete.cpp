@@ -4,6 +4,7 @@
 #include "app/cli/console.h"
 #include "core/base/names.h"
 #include "workers/runs/itemcommands.h"
+#include "workers/runs/snapshots.h"
 
 using namespace Qt::StringLiterals;
 
@@ -28,16 +29,20 @@ public:
     {
         options.text("kind", m_kind, "What to restore", OptionSet::Presence::Required, {u"storage"_s});
         options.text("name", m_name, "The name of the storage", OptionSet::Presence::Required);
+        options.text("--snapshot", m_snapshot, "Restore this snapshot instead of the last final one");
     }
 
     int execute(const GlobalOptions &global) override
     {
+        if (!m_snapshot.isEmpty())
+            return tell(global, runs::undeleteFromSnapshot(treeOptions(global), safeName(m_name), m_snapshot));
         return tell(global, runs::undeleteStorage(treeOptions(global), safeName(m_name)));
     }
 
 private:
     QString m_kind;
     QString m_name;
+    QString m_snapshot;
 };
 
 const RegisterCommand<UndeleteCommand> undeleteCommand;

@@ -14,6 +14,8 @@ config:
   module_source_base: ../../tfmodules
   # Tag every resource with the project's ID.
   csis_config_tag: true
+  # An apply updates the accounts, mounts and file systems of running instances.
+  live_updates: true
   # SSH public keys of csisadmin, an emergency account with sudo on every instance.
   admin_public_keys:
     - ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIEz5j7pF8Dx5H3Y0ILQGtxDJHRPDui7bWMs6y1zeIJpG admin@example.org

@@ -54,7 +54,7 @@ instance_builders:
         version: ">= 5.0, < 7.0"
 
 storage_builders:
-  # All volumes of a builder have the same size and type. For another size, add a builder.
+  # A storage can override the size and the volume type.
   - name: disks
     type: tf-aws-ebs
     is_default: true

@@ -7,14 +7,18 @@ storages:
   - name: database
     final_snapshot: true
     groups: [engineering]
-    tags:
-      Backup: daily
+    # A snapshot every day.
+    backup:
+      keep_days: 14
 
   # An EFS file system. `protect` blocks any run that would delete it.
   - name: homes
     type: shares
     protect: true
     groups: [engineering, analysts]
+    # A daily backup, kept for 35 days.
+    backup:
+      enabled: true
     lifecycle:
       # Files not accessed for 30 days move to Infrequent Access.
       ia_days: 30
@@ -25,6 +29,8 @@ storages:
     protect: true
     groups: [analysts]
     share_mode: "2775"
+    backup:
+      enabled: true
 
   # An S3 bucket. Objects move to a cheaper class after 30 days and are DELETED after a year.
   - name: exports
@@ -32,6 +38,9 @@ storages:
     protect: true
     bucket_name: standard-posix-example-exports
     groups: [engineering, analysts]
+    # Overwritten and deleted objects can be recovered for this long.
+    backup:
+      keep_days: 30
     lifecycle:
       transition_days: 30
       storage_class: STANDARD_IA

@@ -13,6 +13,8 @@ config:
   use_state_backends: true
   module_source_base: ../../tfmodules
   csis_config_tag: true
+  # An apply updates the accounts, mounts and file systems of running instances.
+  live_updates: true
   # SSH public keys of csisadmin, an emergency account with sudo on every instance.
   admin_public_keys: []
   preflight:

@@ -7,8 +7,9 @@ storages:
   - name: database
     final_snapshot: true
     groups: [operators]
-    tags:
-      Backup: daily
+    # A snapshot every day.
+    backup:
+      keep_days: 14
 
   # An S3 bucket. Objects move to a cheaper class after 30 days and are DELETED after a year.
   - name: exports
@@ -16,6 +17,9 @@ storages:
     protect: true
     bucket_name: standard-aws-example-exports
     groups: [operators]
+    # Overwritten and deleted objects can be recovered for this long.
+    backup:
+      keep_days: 30
     lifecycle:
       transition_days: 30
       storage_class: STANDARD_IA

@@ -1,0 +1,89 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "app/cli/commands/answers.h"
+#include "app/cli/console.h"
+#include "app/cli/table.h"
+#include "core/base/names.h"
+#include "workers/files/system.h"
+#include "workers/runs/snapshots.h"
+
+#include <QJsonArray>
+
+using namespace Qt::StringLiterals;
+
+namespace csis::cli {
+namespace {
+
+class SnapshotCommand : public Command
+{
+public:
+    CommandInfo info() const override
+    {
+        constexpr Globals globals{Globals::Project | Globals::Json};
+        return {"snapshot",
+                "Take, list and restore snapshots of EBS storages",
+                CommandGroup::Resources,
+                {{"create", "Take a snapshot of a storage", DryRun::rejected(tr("`snapshot list` shows the existing snapshots.")), globals},
+                 {"list", "List the snapshots of a storage, or of all storages", DryRun::readOnly(), globals},
+                 {"restore", "Declare a new storage that is restored from a snapshot",
+                  DryRun::rejected(tr("Omit it to only declare the storage, and then run `plan` to see the effect.")), globals}},
+                "snapshot create results\nsnapshot list\nsnapshot restore snap-0123456789abcdef0 --as results-monday"};
+    }
+
+    void declare(OptionSet &options) override
+    {
+        options.text("name", m_name, "The storage; for restore, the snapshot's ID");
+        options.text("--as", m_newName, "The name of the new storage").onlyFor({"restore"});
+    }
+
+    QString validate(const GlobalOptions &) const override
+    {
+        if (action() == "create"_L1 && m_name.isEmpty())
+            return tr("snapshot create needs the name of a storage.");
+        if (action() == "restore"_L1 && (m_name.isEmpty() || m_newName.isEmpty()))
+            return tr("snapshot restore needs a snapshot ID and --as NAME.");
+        return {};
+    }
+
+    int execute(const GlobalOptions &global) override
+    {
+        if (action() == "create"_L1)
+            return tell(global, runs::createSnapshot(treeOptions(global), safeName(m_name), complain));
+        if (action() == "restore"_L1)
+            return tell(global, runs::restoreSnapshot(treeOptions(global), m_name, m_newName));
+        return list(global);
+    }
+
+private:
+    int list(const GlobalOptions &global) const
+    {
+        const auto tree = runs::loadTree(treeOptions(global), files::SystemClock().now());
+        if (const auto failed = runs::loadFailure(tree))
+            return tell(global, *failed);
+        const auto found = runs::listSnapshots(*tree, safeName(m_name));
+        if (!found)
+            return tell(global, runs::refusal(found.error().message));
+        QList<QStringList> rows{{u"STORAGE"_s, u"ID"_s, u"STARTED"_s, u"STATE"_s, u"GIB"_s, u"VOLUME"_s, u"NAME"_s}};
+        QJsonArray entries;
+        for (const auto &[storage, snapshot] : *found) {
+            const QString started = snapshot.settings.value(u"started"_s);
+            const QString volume = snapshot.settings.value(u"volume"_s);
+            const QString name = snapshot.tags.value(u"Name"_s);
+            rows.append({storage, snapshot.id, started, snapshot.state, QString::number(snapshot.size), volume, name});
+            entries.append(QJsonObject{{u"storage"_s, storage}, {u"id"_s, snapshot.id}, {u"started"_s, started}, {u"state"_s, snapshot.state},
+                                       {u"size"_s, snapshot.size}, {u"volume"_s, volume}, {u"name"_s, name}});
+        }
+        if (!global.json)
+            return tell(global, {0, found->isEmpty() ? QStringList{tr("There are no snapshots.")} : tableLines(rows), {}});
+        printJson(QJsonObject{{u"exit"_s, 0}, {u"snapshots"_s, entries}});
+        return 0;
+    }
+
+    QString m_name;
+    QString m_newName;
+};
+
+const RegisterCommand<SnapshotCommand> registerSnapshot;
+
+} // namespace
+} // namespace csis::cli

@@ -1,0 +1,248 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "core/lifecycle/instanceupdates.h"
+
+#include "core/aws/addresses.h"
+#include "core/aws/volumesettings.h"
+#include "core/base/text.h"
+#include "core/lifecycle/appliedsettings.h"
+
+#include <QRegularExpression>
+
+#include <algorithm>
+
+using namespace Qt::StringLiterals;
+
+namespace csis::lifecycle {
+namespace {
+
+using meta::InstanceContents;
+
+QString shortDigest(const QString &text)
+{
+    constexpr qsizetype length = 16;
+    return sha256Hex(text.toUtf8()).left(length);
+}
+
+QStringList sortedSet(QStringList values)
+{
+    values.sort();
+    values.removeDuplicates();
+    return values;
+}
+
+QMap<QString, meta::AccountRecord> accountRecords(const aws::AccountList &list)
+{
+    QMap<QString, meta::AccountRecord> records;
+    for (const aws::Login &login : list.logins) {
+        meta::AccountRecord &record = records[login.name];
+        record.settings = shortDigest(QStringList{login.uid, login.group, login.shell}.join(u' '));
+        record.sudo = login.sudo;
+        for (const QString &key : login.keys)
+            record.keys.append(shortDigest(key.section(u' ', 1, 1))); // its comment grants nothing
+        record.keys = sortedSet(record.keys);
+    }
+    return records;
+}
+
+bool hasAll(const QStringList &sorted, const QStringList &wanted)
+{
+    return std::ranges::includes(sorted, wanted);
+}
+
+InstanceContents launchedContents(const QString &id, const QString &script)
+{
+    static const QRegularExpression mountComment(uR"(\A# mount storage (\S+) \()"_s);
+    InstanceContents contents{id, accountRecords(aws::AccountList::fromLaunchScript(script)), {}, false};
+    for (const QString &line : aws::generatedLinesOf(script)) {
+        if (const QRegularExpressionMatch match = mountComment.match(line); match.hasMatch())
+            contents.fileSystems.insert(match.captured(1), {});
+        contents.fetchesAccounts = contents.fetchesAccounts || line.startsWith("install_accounts <<"_L1);
+    }
+    return contents;
+}
+
+} // namespace
+
+InstanceUpdates::InstanceUpdates(const config::Configuration &configuration, const meta::MetaState &meta)
+    : m_configuration(configuration), m_meta(meta), m_scope{.configuration = configuration, .meta = meta}, m_resources(meta)
+{
+}
+
+std::optional<aws::InstanceView> InstanceUpdates::viewOf(const model::Instance &instance)
+{
+    const auto *builder = m_configuration.builderAs<model::TofuInstanceBuilder>(config::BuilderClass::Instance, instance.type);
+    const model::AwsRuntime *runtime = builder ? aws::runtimeOf(m_configuration, *builder) : nullptr;
+    if (!runtime || instance.ephemeral)
+        return std::nullopt;
+    return m_views.try_emplace(runtime, m_scope, *runtime).first->second.of(instance);
+}
+
+std::optional<InstanceContents> InstanceUpdates::known(const QString &name, const QString &id, const QMap<QString, QString> &launchScripts) const
+{
+    if (id.isEmpty())
+        return std::nullopt;
+    if (InstanceContents recorded = InstanceContents::decode(m_resources.record()[aws::instancesKind][name][u"contents"_s]); recorded.instance == id)
+        return recorded;
+    if (!launchScripts.contains(id))
+        return std::nullopt;
+    return launchedContents(id, launchScripts.value(id));
+}
+
+bool InstanceUpdates::needsLaunchScript(const model::Instance &instance, const QString &id)
+{
+    if (id.isEmpty() || known(instance.name, id))
+        return false;
+    const std::optional<aws::InstanceView> view = viewOf(instance);
+    return view && (view->firstBoot || view->isLive);
+}
+
+std::optional<aws::AccountList> InstanceUpdates::declaredAccounts(const aws::InstanceView &view, const InstanceContents &known) const
+{
+    if (view.firstBoot)
+        return view.firstBoot->accounts;
+    // The image had a stock image when this instance was launched.
+    const model::Image *image = known.accounts.isEmpty() ? nullptr : m_configuration.image(view.image);
+    const model::OsBuilder *os = image ? aws::osBuilderOf(m_configuration, *image) : nullptr;
+    if (!os)
+        return std::nullopt;
+    return aws::AccountList::declared(m_configuration, *image, *os);
+}
+
+int InstanceUpdates::declaredSize(const aws::InstanceView &view, const QString &storage) const
+{
+    if (storage == InstanceContents::rootVolume)
+        return m_configuration.instance(view.name)->rootVolumeSize.value_or(0);
+    const model::Storage *declared = m_configuration.storage(storage);
+    const auto *builder = m_configuration.builderAs<model::EbsBuilder>(config::BuilderClass::Storage, declared->type);
+    return builder ? aws::volumeSettingsOf(*builder, *declared).size : 0;
+}
+
+meta::FileSystemRecord InstanceUpdates::fileSystem(const aws::InstanceView &view, const QString &storage) const
+{
+    const int size = declaredSize(view, storage);
+    if (size == 0)
+        return {};
+    const QString volume = m_resources.record()[aws::storagesKind][storage][u"id"_s].text();
+    const QString text = QString::number(size);
+    return {volume, isPublicValue(m_configuration, text) ? text : shortDigest(view.name + text)};
+}
+
+InstanceContents InstanceUpdates::declared(const aws::InstanceView &view, const InstanceContents &known)
+{
+    InstanceContents contents{known.instance, known.accounts, {}, view.fetchesAccounts()};
+    if (const std::optional<aws::AccountList> accounts = declaredAccounts(view, known)) {
+        if (!m_accountsByImage.contains(view.image))
+            m_accountsByImage.insert(view.image, accountRecords(*accounts));
+        contents.accounts = m_accountsByImage.value(view.image);
+    }
+    for (const aws::MountView &mount : view.mounts)
+        contents.fileSystems.insert(mount.storage, fileSystem(view, mount.storage));
+    if (declaredSize(view, InstanceContents::rootVolume) > 0)
+        contents.fileSystems.insert(InstanceContents::rootVolume, fileSystem(view, InstanceContents::rootVolume));
+    return contents;
+}
+
+void InstanceUpdates::compareAccount(const QString &name, const meta::AccountRecord &known, const meta::AccountRecord &declared, PendingUpdate &update)
+{
+    const bool losesKey = !hasAll(declared.keys, known.keys);
+    const bool losesSudo = known.sudo && !declared.sudo;
+    if (losesKey || losesSudo)
+        update.revoked.append(name);
+    if (losesKey)
+        update.changes.append(tr("remove a key of %1").arg(name));
+    if (losesSudo)
+        update.changes.append(tr("remove sudo from %1").arg(name));
+    if (!hasAll(known.keys, declared.keys))
+        update.changes.append(tr("add a key of %1").arg(name));
+    if (declared.sudo && !known.sudo)
+        update.changes.append(tr("give sudo to %1").arg(name));
+    if (known.settings != declared.settings && !(known.settings.isEmpty() && (losesKey || losesSudo)))
+        update.changes.append(tr("update the account of %1").arg(name));
+}
+
+PendingUpdate InstanceUpdates::compare(const aws::InstanceView &view, const InstanceContents &known)
+{
+    const InstanceContents wanted = declared(view, known);
+    PendingUpdate update{view.name, view.isLive, {}, {}, {}};
+    for (const QString &name : known.accounts.keys()) {
+        if (wanted.accounts.contains(name))
+            continue;
+        update.revoked.append(name);
+        update.changes.append(tr("remove the access of %1 and end their sessions").arg(name));
+    }
+    for (const auto &[name, account] : wanted.accounts.asKeyValueRange()) {
+        if (known.accounts.contains(name))
+            compareAccount(name, known.accounts.value(name), account, update);
+        else
+            update.changes.append(tr("add the account of %1").arg(name));
+    }
+    if (!view.isLive)
+        return update;
+    for (const auto &[name, record] : wanted.fileSystems.asKeyValueRange()) {
+        const auto present = known.fileSystems.constFind(name);
+        const bool isMounted = present != known.fileSystems.cend();
+        if (isMounted && *present == record)
+            continue;
+        update.storages.append(name);
+        const QString size = QString::number(declaredSize(view, name));
+        if (name == InstanceContents::rootVolume)
+            update.changes.append(tr("grow the root file system to %1 GiB").arg(size));
+        else if (isMounted && (present->volume.isEmpty() || present->volume == record.volume))
+            update.changes.append(tr("grow the file system of %1 to %2 GiB").arg(name, size));
+        else
+            update.changes.append(tr("mount %1").arg(name));
+    }
+    if (wanted.fetchesAccounts && !known.fetchesAccounts)
+        update.changes.append(tr("set up fetching the accounts at boot"));
+    return update;
+}
+
+InstanceContents InstanceUpdates::afterApply(const aws::InstanceView &view, InstanceContents known, bool isComplete)
+{
+    const InstanceContents wanted = declared(view, known);
+    if (isComplete) {
+        known.fileSystems.removeIf([&](const auto &entry) { return !wanted.fileSystems.contains(entry.key()); });
+        // A new instance has formatted or grown its file systems by itself.
+        if (!view.launched || view.replaced)
+            known.fileSystems = wanted.fileSystems;
+    }
+    if (!wanted.fetchesAccounts)
+        return known;
+    // The instance may fetch this list at any boot, so a later removal must count as pending.
+    for (const auto &[name, account] : wanted.accounts.asKeyValueRange()) {
+        meta::AccountRecord &record = known.accounts[name];
+        if (record != account)
+            record = {{}, record.sudo || account.sudo, sortedSet(record.keys + account.keys)};
+    }
+    return known;
+}
+
+QList<PendingUpdate> InstanceUpdates::pending(const QMap<QString, QString> &launchScripts)
+{
+    QList<PendingUpdate> updates;
+    for (const QString &name : m_meta.launchParams.keys()) {
+        const model::Instance *instance = m_configuration.instance(name);
+        const std::optional<InstanceContents> contents = instance ? known(name, meta::instanceId(m_meta, name), launchScripts) : std::nullopt;
+        const std::optional<aws::InstanceView> view = contents ? viewOf(*instance) : std::nullopt;
+        if (!contents || !view || !view->launched || view->replaced)
+            continue;
+        if (PendingUpdate update = compare(*view, *contents); !update.isEmpty())
+            updates.append(std::move(update));
+    }
+    return updates;
+}
+
+QString InstanceUpdates::describe(const PendingUpdate &update)
+{
+    QStringList sentences;
+    if (!update.revoked.isEmpty())
+        sentences.append(tr("Access to instance '%1' is not yet revoked for %2.").arg(update.instance, update.revoked.join(u", "_s)));
+    sentences.append(tr("Pending on instance '%1': %2.").arg(update.instance, update.changes.join(u"; "_s)));
+    sentences.append(update.isLive ? tr("An apply does this while the instance is running.")
+                                   : tr("An apply does this only with `config.live_updates: true` and `session_mechanism: ssm`. Set them, or run `replace %1`.")
+                                         .arg(update.instance));
+    return sentences.join(u' ');
+}
+
+} // namespace csis::lifecycle

@@ -1,0 +1,70 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/aws/instanceviews.h"
+#include "core/meta/resources.h"
+
+#include <QCoreApplication>
+
+#include <map>
+
+namespace csis::lifecycle {
+
+/// What an instance lacks of the configuration, or still has beyond it.
+struct PendingUpdate
+{
+    QString instance;
+    bool isLive = false;  ///< an apply carries it out
+    QStringList changes;  ///< for people
+    QStringList revoked;  ///< the accounts that keep a login, a key or sudo which the configuration took away
+    QStringList storages; ///< to mount or grow; may include the root volume
+
+    bool isEmpty() const { return changes.isEmpty(); }
+};
+
+/// Compares what is set up inside instances with the configuration, whose values must be decrypted.
+class InstanceUpdates
+{
+    Q_DECLARE_TR_FUNCTIONS(csis::lifecycle::InstanceUpdates)
+
+public:
+    InstanceUpdates(const config::Configuration &configuration, const meta::MetaState &meta);
+    ~InstanceUpdates() = default;
+    Q_DISABLE_COPY_MOVE(InstanceUpdates)
+
+    /// Nothing for an instance that is ephemeral or externally managed.
+    std::optional<aws::InstanceView> viewOf(const model::Instance &instance);
+
+    /// What the instance with this ID has: as recorded, or else according to its entry in `launchScripts`.
+    std::optional<meta::InstanceContents> known(const QString &name, const QString &id, const QMap<QString, QString> &launchScripts = {}) const;
+    /// Whether there is anything to compare, and known() would need the launch script.
+    bool needsLaunchScript(const model::Instance &instance, const QString &id);
+
+    /// Nothing if the project does not manage the instance's accounts.
+    std::optional<aws::AccountList> declaredAccounts(const aws::InstanceView &view, const meta::InstanceContents &known) const;
+    meta::InstanceContents declared(const aws::InstanceView &view, const meta::InstanceContents &known);
+    /// The size in GiB that a file system should have; 0 if it has none. `storage` may be the root volume.
+    int declaredSize(const aws::InstanceView &view, const QString &storage) const;
+
+    PendingUpdate compare(const aws::InstanceView &view, const meta::InstanceContents &known);
+    /// What to record after an apply, which may have detached storages and published the account list.
+    meta::InstanceContents afterApply(const aws::InstanceView &view, meta::InstanceContents known, bool isComplete);
+
+    /// The updates of all launched instances whose contents are known.
+    QList<PendingUpdate> pending(const QMap<QString, QString> &launchScripts = {});
+    static QString describe(const PendingUpdate &update);
+
+private:
+    static void compareAccount(const QString &name, const meta::AccountRecord &known, const meta::AccountRecord &declared, PendingUpdate &update);
+    meta::FileSystemRecord fileSystem(const aws::InstanceView &view, const QString &storage) const;
+
+    const config::Configuration &m_configuration;
+    const meta::MetaState &m_meta;
+    aws::Scope m_scope;
+    meta::Resources m_resources;
+    std::map<const model::AwsRuntime *, aws::InstanceViews> m_views;
+    QHash<QString, QMap<QString, meta::AccountRecord>> m_accountsByImage;
+};
+
+} // namespace csis::lifecycle

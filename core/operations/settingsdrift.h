@@ -1,0 +1,24 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/live/resources.h"
+#include "core/meta/resources.h"
+#include "core/model/awsruntime.h"
+
+namespace csis::operations {
+
+struct SettingsDrift
+{
+    QStringList differences;
+    QStringList skipped; ///< what was encrypted, unreadable or never recorded
+};
+
+/// Compares a resource's settings and tags in AWS with those of the last apply. An edit that is not applied yet is no drift.
+SettingsDrift compareWithApplied(const meta::ResourceRecord &record, const model::AwsRuntime &runtime,
+                                 const QMap<QString, QString> &settings, const live::AwsTags &tags);
+
+/// Whether the product has to leave a tag alone: AWS's own, an ownership tag, or one in `ignore_tags`.
+bool isUnmanagedTag(const model::AwsRuntime &runtime, const QString &key);
+
+} // namespace csis::operations

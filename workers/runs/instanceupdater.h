@@ -1,0 +1,53 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/lifecycle/instanceupdates.h"
+#include "core/operations/sideeffects.h"
+#include "workers/cloud/resourceactions.h"
+#include "workers/runs/tree.h"
+
+namespace csis::runs {
+
+/// The action of `side-effect` that updates the running instances of a root module.
+inline constexpr QLatin1StringView updateInstancesAction{"update-instances"};
+
+/// Lists and performs the live updates of one root module.
+class InstanceUpdater
+{
+public:
+    InstanceUpdater(LoadedTree &tree, QString root, QProcessEnvironment environment, cloud::Progress progress);
+
+    /// One side effect for each running instance that the plan keeps and that has something to catch up on. Error
+    /// "side-effect.unsafe" if the plan attaches a restored volume to a stopped instance.
+    Result<QList<operations::SideEffect>> list(const QJsonObject &plan) const;
+
+    /// Tries every instance, given as IDs by name, and records what succeeded. An unreachable instance stays pending, and
+    /// is an error only if it keeps access that should be revoked.
+    Result<void> perform(const cloud::AwsClient &client, const QMap<QString, QString> &instances);
+
+private:
+    Result<void> update(const cloud::AwsClient &client, const QString &name, const QString &id);
+    Result<void> record(const QString &name, const meta::InstanceContents &contents);
+
+    LoadedTree &m_tree;
+    config::ConfigurationPtr m_configuration;
+    QString m_root;
+    QProcessEnvironment m_environment;
+    cloud::Progress m_progress;
+};
+
+struct LaunchScripts
+{
+    QMap<QString, QString> byId;
+    QStringList problems;
+};
+
+/// Reads the launch scripts of those instances, given as IDs by name, whose contents meta-state does not record.
+LaunchScripts readLaunchScripts(const config::Configuration &configuration, const meta::MetaState &meta,
+                                const QMap<QString, QString> &instances, const QProcessEnvironment &environment);
+
+/// The pending updates of all instances, and why some could not be checked, as sentences.
+QStringList describePendingUpdates(const config::Configuration &configuration, const meta::MetaState &meta, const QProcessEnvironment &environment);
+
+} // namespace csis::runs
