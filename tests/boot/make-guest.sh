@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: Apache-2.0
 #
 # usage: make-guest.sh DIR   (as root)
-# Builds the Debian 13 guest for test_qemu.py: DIR/root.img, DIR/vmlinuz and DIR/initrd.
+# Builds the Debian 13 guest for guest.py: DIR/root.img, DIR/vmlinuz and DIR/initrd.
 # xfsprogs, psmisc and sudo are not installed. They are in an apt repository inside the guest, so the launch script
 # has to install them and needs no network. A small unit stands in for cloud-init and runs the user data once.
 set -euo pipefail
@@ -15,7 +15,7 @@ chmod 755 "$root"
 
 # shellcheck disable=SC2016 # mmdebstrap passes the guest's directory to each hook as $1
 mmdebstrap --variant=apt \
-    --include=linux-image-cloud-amd64,tiny-initramfs,systemd-sysv,udev,dbus,openssh-server,python3,e2fsprogs \
+    --include=linux-image-cloud-amd64,tiny-initramfs,systemd-sysv,udev,dbus,openssh-server,python3,e2fsprogs,curl,cloud-guest-utils,fdisk \
     --customize-hook='APT_CONFIG=$MMDEBSTRAP_APT_CONFIG apt-get clean' \
     --customize-hook='APT_CONFIG=$MMDEBSTRAP_APT_CONFIG apt-get -y --download-only install xfsprogs psmisc sudo' \
     --customize-hook='mkdir "$1/srv/apt" && mv "$1"/var/cache/apt/archives/*.deb "$1/srv/apt"' \
@@ -29,9 +29,11 @@ echo '127.0.0.1 localhost' >"$root/etc/hosts"
 : >"$root/etc/resolv.conf"
 printf '[Match]\nType=ether\n[Network]\nAddress=10.0.2.15/24\nLinkLocalAddressing=no\n' >"$root/etc/systemd/network/guest.network"
 
-# The kernel names an NVMe disk after its model, which QEMU cannot set. This rule adds the name that EBS volumes have.
+# The kernel names an NVMe disk after its model, which QEMU cannot set. These rules add the name that EBS volumes have,
+# also to virtio disks, which QEMU can resize while they are in use.
 cat >"$root/etc/udev/rules.d/70-ebs.rules" <<'RULE'
 KERNEL=="nvme*n1", ENV{ID_SERIAL_SHORT}=="vol*", SYMLINK+="disk/by-id/nvme-Amazon_Elastic_Block_Store_$env{ID_SERIAL_SHORT}"
+KERNEL=="vd?", ATTR{serial}=="vol*", SYMLINK+="disk/by-id/nvme-Amazon_Elastic_Block_Store_$attr{serial}"
 RULE
 cat >"$root/etc/systemd/system/user-data.service" <<'UNIT'
 [Unit]
@@ -52,4 +54,4 @@ cp "$root"/boot/vmlinuz-* "$out/vmlinuz"
 cp "$root"/boot/initrd.img-* "$out/initrd"
 chroot "$root" dpkg --purge --force-depends tiny-initramfs # or each package installation rebuilds the initrd
 sed -i '/Depends:.*linux-initramfs-tool/d' "$root/var/lib/dpkg/status"
-mke2fs -q -F -t ext4 -U 0c515000-0000-4000-8000-000000000001 -d "$root" "$out/root.img" 900M
+mke2fs -q -F -t ext4 -U 0c515000-0000-4000-8000-000000000001 -d "$root" "$out/root.img" 1000M

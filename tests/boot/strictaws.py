@@ -68,11 +68,14 @@ class Request(typing.NamedTuple):
             resource = iam + (
                 "instance-profile/" + form["InstanceProfileName"] if "InstanceProfileName" in form else "role/" + form["RoleName"]
             )
-        elif self.action == "ssm:GetParameter":
-            resource = "arn:aws:ssm:us-east-2::parameter" + re.search(r'"Name": ?"([^"]*)', self.body.decode())[1]
+        elif self.action.startswith("ssm:") and (name := re.search(r'"(?:Name|ResourceId)": ?"(/[^"]*)', self.body.decode())):
+            resource = f"arn:aws:ssm:us-east-2:{'' if name[1].startswith('/aws/') else '123456789012'}:parameter{name[1]}"
+        elif self.action.startswith("scheduler:"):
+            resource = "arn:aws:scheduler:us-east-2:123456789012:schedule/default/" + self.path.rpartition("/")[2]
         needed = {(action, resource) for action in PERMISSIONS.get(self.action, [self.action])}
         if role := form.get("IamInstanceProfile.Name") or (self.action == "iam:AddRoleToInstanceProfile" and form["RoleName"]):
             needed.add(("iam:PassRole", iam + "role/" + role))
+        needed |= {("iam:PassRole", role) for role in re.findall(r'RoleArn": ?"([^"]*)', self.body.decode(errors="replace"))}
         if "TagSpecification.1.ResourceType" in form:
             needed.add(("ec2:CreateTags", "*"))
         return needed
@@ -192,4 +195,6 @@ class StrictAccount(ProjectTest):
         left += [one for one in ec2.describe_vpc_endpoints()["VpcEndpoints"] if one["State"] != "deleted"]
         left += [one for one in ec2.describe_security_groups()["SecurityGroups"] if one["GroupName"] != "default"]
         left += iam.list_roles()["Roles"] + iam.list_instance_profiles()["InstanceProfiles"]
+        left += self.aws("dlm").get_lifecycle_policies()["Policies"] + self.aws("scheduler").list_schedules()["Schedules"]
+        left += self.aws("ssm").get_parameters_by_path(Path="/csis", Recursive=True)["Parameters"]
         self.assertEqual(left + self.aws("s3").list_buckets()["Buckets"] + self.aws("efs").describe_file_systems()["FileSystems"], [])

@@ -33,6 +33,8 @@ class RootVolumes(ProjectTest):
         self.write(
             "tfmodules/aws_instance/variables.tf", (SOURCE / "tests/data/format1/project/tfmodules/aws_instance/variables.tf").read_text()
         )
+        self.assertIn("do not support `live_updates`", self.cli("validate", code=1).text)
+        self.edit("cfg/_config.yml", "  live_updates: true\n", "")
         self.assertIn("create unencrypted root volumes", self.cli("validate").text)
         self.edit(INSTANCES, "  - name: analysis\n", "  - name: analysis\n    root_volume_size: 30\n")
         self.assertIn("cannot size a root volume", self.cli("validate", code=1).text)

@@ -24,6 +24,7 @@ class FirstAccount(StrictAccount):
         text = text.replace("PROFILE", "expiring").replace("NAME", "first").replace("~", str(self.home))
         create, policy, prepare, deploy, log_in, *cleanup = re.findall(r"```sh\n(.*?)```", text, re.DOTALL)
         self.follow(create)
+        self.edit(INSTANCES, "    image: server\n", '    image: server\n    schedule: {start: "08:00", stop: "19:00", time_zone: UTC}\n')
         administrator, everyday = json.loads(self.follow(policy).stdout), json.loads(self.cli("iam-policy").stdout)
         self.check_unapproved_bootstrap()
         self.follow(prepare)

@@ -40,7 +40,7 @@ EXTRA = [
 VALUES = {
     "public_keys": [KEY], "admin_public_keys": [KEY], "members": ["alice"], "admins": ["bob"], "groups": ["operators"], "group": "operators",
     "address": "https://localhost/b", "lock_address": "https://localhost/b", "unlock_address": "https://localhost/b", "version": ">= 5.1",
-    "ami_id": "ami-12345678", "update_method": "PUT", "lock_method": "PUT", "unlock_method": "PUT", "lifecycle": {"ia_days": 7},
+    "ami_id": "ami-12345678", "update_method": "PUT", "lock_method": "PUT", "unlock_method": "PUT", "lifecycle": {"ia_days": 7}, "every_hours": 12,
     "session_mechanism": "", "account_id": "210987654321", "mount_point": "/other", "gid": 7001, "uid": 7001,
     "availability_zone": "us-east-2b",
 }  # fmt: skip
@@ -149,6 +149,7 @@ class Keys(ProjectTest):
             entry = {name: VALUES.get(name, "first").replace("5.1", "5") for name in schema.get("required", [])}
             entry |= {
                 "stock_image": {"ami_id": "ami-11111111", "preinstalled": ["efs"]},
+                "schedule": {"start": "08:00", "stop": "19:00", "time_zone": "UTC"},
                 "availability_zones": {"name": "us-east-2a", "is_default": True},
             }.get(key, {})
             entry |= {"role_arn": "first"} if key.startswith("assume_role") else {}

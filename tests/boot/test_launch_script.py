@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: CSIS Studio contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Runs the generated EFS steps with simulated system programs. test_qemu.py covers accounts and EBS on a real system."""
+"""Runs the generated EFS steps with simulated system programs. The QEMU tests cover accounts and EBS on a real system."""
 
 import shutil
 import subprocess

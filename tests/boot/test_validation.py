@@ -156,4 +156,46 @@ class Validation(ProjectTest):
         self.assertIn(f"add_keys first <<'END' {KEY} END", self.generate("user-data-db*"))
 
 
+class Operation(ProjectTest):
+    def problems(self, file, before, after, code=1):
+        original = self.read(file)
+        self.edit(file, before, after)
+        text = self.cli("validate", code=code).text
+        self.write(file, original)
+        return text
+
+    def test_volume_settings(self):
+        for keys, problem in {
+            "size: 0": "gp3 volumes must have 1 to 65536 GiB",
+            "volume_type: st1": "st1 volumes must have 125 to 16384 GiB",
+            "volume_type: gp2, iops: 3000": "gp2 volumes have no `iops` setting",
+            "iops: 10001": "`iops` must be from 3000 to 10000",
+            "throughput: 751": "`throughput` must be from 125 to 750",
+            "snapshot_id: latest": "not a snapshot ID",
+            "backup: {every_hours: 5}": "every_hours must be 1, 2, 3",
+            "backup: {keep_days: 0}": "keep_days must be from 1",
+        }.items():
+            entry = f"storages:\n  - {{name: new, groups: [research], {keys}}}\n"
+            self.assertIn(problem, self.problems(STORAGES, "storages:\n", entry))
+
+    def test_schedules(self):
+        for keys, problem in {
+            "time_zone: UTC": "needs `start`, `stop`, or both",
+            "start: '8:00', stop: '08:00', time_zone: UTC": "with different times",
+            "stop: '24:00', time_zone: UTC": "not a time of day",
+            "stop: '19:00'": "time_zone",
+            "stop: '19:00', time_zone: Berlin": "not a known time zone",
+            "stop: '19:00', time_zone: UTC, days: [monday]": "'monday' is not a day",
+            "stop: '19:00', time_zone: UTC, days: []": "`days` is empty",
+        }.items():
+            self.assertIn(problem, self.problems(INSTANCES, "    image:", f"    schedule: {{{keys}}}\n    image:"))
+        for zone in ("Europe/Berlin", "Asia/Kolkata", "America/New_York"):
+            schedule = f"    schedule:\n      stop: 19:00\n      time_zone: {zone}\n    image:"
+            self.assertNotIn("warning", self.problems(INSTANCES, "    image:", schedule, code=0))
+
+    def test_ignored_tags(self):
+        for keys, problem in {"'csis*'": "covers the tag csis_config", "Role": "declares the tag Role"}.items():
+            self.assertIn(problem, self.problems("cfg/aws.yml", "    region:", f"    ignore_tags: [{keys}]\n    region:"))
+
+
 main()

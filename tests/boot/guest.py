@@ -1,0 +1,156 @@
+# SPDX-FileCopyrightText: CSIS Studio contributors
+# SPDX-License-Identifier: Apache-2.0
+"""Boots Debian under QEMU with the generated user data and an NVMe disk.
+
+CSIS_QEMU_GUEST names the output directory of make-guest.sh. The guest has no network access. EC2, SSM and cloud-init
+are simulated: the scripts that the CLI sends to SSM run in the guest over SSH.
+"""
+
+import concurrent.futures
+import json
+import os
+import pathlib
+import re
+import shutil
+import socket
+import subprocess
+
+from support import IDENTITY, INSTANCES, PEOPLE, TOFU, ProjectTest, main
+
+GUEST = pathlib.Path(os.environ.get("CSIS_QEMU_GUEST", ""))
+# Without KVM the guest is slow, so it skips what the test does not need.
+UNUSED = "systemd-logind systemd-modules-load systemd-binfmt systemd-journal-flush systemd-journal-catalog-update systemd-random-seed ldconfig modprobe@"
+FASTER = " cryptomgr.notests systemd.ssh_auto=no systemd.default_device_timeout_sec=900 modprobe.blacklist=ata_piix,ata_generic,powernow_k8,acpi_cpufreq"
+FASTER += " systemd.default_timeout_start_sec=900"
+FASTER += "".join(f" systemd.mask={unit}.service" for unit in UNUSED.split())
+# The guest's only route leads to the test's loopback server, which stands in for the metadata service and for SSM.
+ENDPOINTS = ["AWS_EC2_METADATA_SERVICE_ENDPOINT=http://10.0.2.100", "AWS_ENDPOINT_URL_SSM=http://10.0.2.100"]
+FASTER += "".join(f" systemd.setenv={one}" for one in ENDPOINTS)
+NVME = "nvme,drive=data,serial=vol0123456789abcdef0"
+INSTANCE = """<DescribeInstancesResponse><reservationSet><item><instancesSet><item><instanceId>i-1</instanceId>
+<imageId>ami-0a1b2c3d4e5f60031</imageId><instanceState><name>running</name></instanceState>
+<tagSet><item><key>Name</key><value>analysis</value></item></tagSet></item></instancesSet></item></reservationSet></DescribeInstancesResponse>"""
+
+
+class Guest(ProjectTest):
+    instance_id = "i-1"
+    data_disk = NVME
+
+    def setUp(self):
+        super().setUp()
+        subprocess.run(["ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-C", "it's ${not} $(code)", "-f", self.project / "key"], check=True)
+        key = self.read("key.pub").strip()
+        self.edit(PEOPLE, "uid: 6002", f"uid: 6002\n    public_keys:\n      - {key}")
+        self.edit("cfg/_config.yml", "admin_public_keys:", f"admin_public_keys:\n    - {key}")
+        self.edit(
+            INSTANCES, "      - name: homes\n        mount_point: /mnt/homes\n", "    userdata: a=(x y); echo ${#a[@]} ${a%#} >>/ran\n"
+        )
+        self.agent = self.enterContext(concurrent.futures.ThreadPoolExecutor())
+        self.env["AWS_ENDPOINT_URL"] = self.serve(self.respond)
+        port = self.env["AWS_ENDPOINT_URL"].rpartition(":")[2]
+        self.program("relay", f"exec bash -c 'exec 3<>/dev/tcp/127.0.0.1/{port}; cat <&3 & cat >&3; kill $!' 2>/dev/null")
+        self.write("data.img", "")
+        os.truncate(self.project / "data.img", 400 << 20)
+
+    def metadata(self, path):
+        profile = {"InstanceProfileArn": "arn:aws:iam::123456789012:instance-profile/QuickstartSession"}
+        keys = {"AccessKeyId": "ASIAGUEST", "SecretAccessKey": "mocksecret", "Token": "mock/token+1="}
+        return {
+            "api/token": "token",
+            "placement/region": "us-east-2",
+            "instance-id": self.instance_id,
+            "iam/info": json.dumps(profile, indent=2, separators=(",", " : ")),
+            "iam/security-credentials/": "role",
+            "iam/security-credentials/role": json.dumps(keys, indent=2, separators=(",", " : ")),
+        }[path.removeprefix("/latest/").removeprefix("meta-data/")]
+
+    def respond(self, path, headers, body):
+        if path.startswith("/latest/"):
+            return 200, self.metadata(path)
+        if headers["X-Amz-Target"] == "AmazonSSM.GetParameter":
+            return 400, {"__type": "ParameterNotFound"}
+        if headers["X-Amz-Target"] == "AmazonSSM.SendCommand":
+            script = "\n".join(json.loads(body)["Parameters"]["commands"])
+            self.invocation = self.agent.submit(self.ssh, "csisadmin", f"sudo env {' '.join(ENDPOINTS)} sh", script)
+            return 200, {"Command": {"CommandId": "c"}}
+        if headers["X-Amz-Target"] and not self.invocation.done():
+            return 200, {"Status": "InProgress"}
+        if headers["X-Amz-Target"]:
+            result = self.invocation.result()
+            status = "Failed" if result.returncode else "Success"
+            output = {"StandardOutputContent": result.stdout, "StandardErrorContent": result.stderr}
+            return 200, {"Status": status, "ResponseCode": result.returncode} | output
+        return 200, IDENTITY if "GetCallerIdentity" in body else INSTANCE
+
+    def ssh_command(self, user, command, key="key"):
+        options = [
+            "BatchMode=yes",
+            "StrictHostKeyChecking=no",
+            "UserKnownHostsFile=/dev/null",
+            "IdentityAgent=none",
+            "ConnectTimeout=120",
+            "KexAlgorithms=curve25519-sha256",
+        ]
+        return [
+            "ssh",
+            "-F/dev/null",
+            *[f"-o{one}" for one in options],
+            "-i",
+            self.project / key,
+            f"-p{self.port}",
+            f"{user}@127.0.0.1",
+            command,
+        ]
+
+    def ssh(self, user, command, script="", key="key"):
+        return subprocess.run(self.ssh_command(user, command, key), input=script, capture_output=True, text=True, check=False)
+
+    def output(self, user, command):
+        result = self.ssh(user, command)
+        self.assertEqual(result.returncode, 0, result.stderr)
+        return result.stdout.strip()
+
+    def new_root_volume(self, script=None):
+        self.write("user-data", script or self.user_data("analysis"))
+        subprocess.run(["cp", "--sparse=always", GUEST / "root.img", self.project], check=True)
+        commands = "write user-data user-data\ncd /usr/bin\nsymlink amazon-ssm-agent true\n"
+        subprocess.run(["debugfs", "-w", "-f-", "root.img"], input=commands, cwd=self.project, text=True, capture_output=True, check=True)
+
+    def boot(self, until, attached=True, more=()):
+        with socket.socket() as probe:
+            probe.bind(("127.0.0.1", 0))
+            self.port = probe.getsockname()[1]
+        self.write("console", "")
+        kernel = "root=UUID=0c515000-0000-4000-8000-000000000001 rw console=ttyS0 mitigations=off systemd.setenv=CSIS_MOUNT_WAIT=3"
+        options = f"""-m 512 -cpu qemu64,+rdrand,-svm -nodefaults -display none -serial file:console -monitor unix:monitor,server,nowait
+            -drive file=root.img,format=raw,if=none,id=root -device nvme,drive=root,serial=root -drive file=data.img,format=raw,if=none,id=data
+            -nic user,model=virtio-net-pci,restrict=on,hostfwd=tcp:127.0.0.1:{self.port}-:22,guestfwd=tcp:10.0.2.100:80-cmd:{self.home}/bin/relay""".split()
+        options += (["-device", self.data_disk] if attached else []) + list(more)
+        self.guest = self.start(
+            ["qemu-system-x86_64", "-kernel", GUEST / "vmlinuz", "-initrd", GUEST / "initrd", "-append", kernel + FASTER, *options],
+            cwd=self.project,
+        )
+        try:
+            self.wait_for(lambda: re.search(until + "|Kernel panic", self.console()) or self.guest.poll() is not None, 900)
+        finally:
+            print(self.console()[-1500:], flush=True)
+
+    def console(self):
+        return (self.project / "console").read_text(errors="replace")
+
+    def monitor(self, *commands):
+        with socket.socket(socket.AF_UNIX) as monitor:
+            monitor.connect(str(self.project / "monitor"))
+            monitor.sendall("".join(f"{command}\n" for command in commands).encode())
+            received = b""
+            while received.count(b"(qemu)") <= len(commands):
+                received += monitor.recv(65536)
+
+    def power_off(self):
+        self.ssh("csisadmin", "sudo systemctl poweroff --force")
+        self.guest.wait(400)
+
+
+def main_with_guest(**requirements):
+    programs = {name: shutil.which(name) for name in ["qemu-system-x86_64", "debugfs", "ssh"]}
+    main(CSIS_QEMU_GUEST=(GUEST / "root.img").exists(), tofu=TOFU, **programs, **requirements)
