@@ -46,7 +46,7 @@ storage_builders:
     is_default: true
     executable: tofu
     required_plugins: *aws
-    # Size in GiB of every volume of this builder.
+    # Size in GiB of a volume that has no size of its own.
     size: 20
     variables:
       volume_type: gp3

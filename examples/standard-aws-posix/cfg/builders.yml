@@ -3,7 +3,7 @@
 # Builders. Each storage or instance builder generates one OpenTofu root module.
 
 group_builders:
-  # Groups and accounts are created on each instance at first boot.
+  # Groups and accounts are created on each instance.
   - name: people
     type: posix
     is_default: true
