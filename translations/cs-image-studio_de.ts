@@ -1282,6 +1282,30 @@
         <source>Prints the entries instead of writing the file.</source>
         <translation>Gibt die Einträge aus, statt die Datei zu schreiben.</translation>
     </message>
+    <message>
+        <source>--storage needs --id.</source>
+        <translation>--storage erfordert --id.</translation>
+    </message>
+    <message>
+        <source>`snapshot list` shows the existing snapshots.</source>
+        <translation>`snapshot list` zeigt die vorhandenen Snapshots.</translation>
+    </message>
+    <message>
+        <source>Omit it to only declare the storage, and then run `plan` to see the effect.</source>
+        <translation>Lassen Sie die Option weg, um den Speicher nur zu deklarieren, und sehen Sie sich die Wirkung dann mit `plan` an.</translation>
+    </message>
+    <message>
+        <source>snapshot create needs the name of a storage.</source>
+        <translation>snapshot create benötigt den Namen eines Speichers.</translation>
+    </message>
+    <message>
+        <source>snapshot restore needs a snapshot ID and --as NAME.</source>
+        <translation>snapshot restore benötigt eine Snapshot-ID und --as NAME.</translation>
+    </message>
+    <message>
+        <source>There are no snapshots.</source>
+        <translation>Es gibt keine Snapshots.</translation>
+    </message>
 </context>
 <context>
     <name>csis::cloud</name>
@@ -3040,6 +3064,73 @@
     </message>
 </context>
 <context>
+    <name>csis::lifecycle::InstanceUpdates</name>
+    <message>
+        <source>remove a key of %1</source>
+        <translation>einen Schlüssel von %1 entfernen</translation>
+    </message>
+    <message>
+        <source>remove sudo from %1</source>
+        <translation>%1 sudo entziehen</translation>
+    </message>
+    <message>
+        <source>add a key of %1</source>
+        <translation>einen Schlüssel von %1 hinzufügen</translation>
+    </message>
+    <message>
+        <source>give sudo to %1</source>
+        <translation>%1 sudo gewähren</translation>
+    </message>
+    <message>
+        <source>set up the account of %1</source>
+        <translation>das Konto von %1 einrichten</translation>
+    </message>
+    <message>
+        <source>update the account of %1</source>
+        <translation>das Konto von %1 aktualisieren</translation>
+    </message>
+    <message>
+        <source>remove the access of %1 and end their sessions</source>
+        <translation>%1 den Zugang entziehen und die Sitzungen beenden</translation>
+    </message>
+    <message>
+        <source>add the account of %1</source>
+        <translation>das Konto von %1 anlegen</translation>
+    </message>
+    <message>
+        <source>grow the root file system to %1 GiB</source>
+        <translation>das Root-Dateisystem auf %1 GiB vergrößern</translation>
+    </message>
+    <message>
+        <source>grow the file system of %1 to %2 GiB</source>
+        <translation>das Dateisystem von %1 auf %2 GiB vergrößern</translation>
+    </message>
+    <message>
+        <source>mount %1</source>
+        <translation>%1 einhängen</translation>
+    </message>
+    <message>
+        <source>set up fetching the accounts at boot</source>
+        <translation>das Abrufen der Konten beim Start einrichten</translation>
+    </message>
+    <message>
+        <source>Access to instance &apos;%1&apos; is not yet revoked for %2.</source>
+        <translation>Der Zugang zur Instanz „%1“ ist für %2 noch nicht entzogen.</translation>
+    </message>
+    <message>
+        <source>Pending on instance &apos;%1&apos;: %2.</source>
+        <translation>Ausstehend auf der Instanz „%1“: %2.</translation>
+    </message>
+    <message>
+        <source>An apply does this while the instance is running.</source>
+        <translation>Das Anwenden erledigt dies, solange die Instanz läuft.</translation>
+    </message>
+    <message>
+        <source>An apply does this only with `config.live_updates: true` and `session_mechanism: ssm`. Set them, or run `replace %1`.</source>
+        <translation>Das Anwenden erledigt dies nur mit `config.live_updates: true` und `session_mechanism: ssm`. Setzen Sie beides, oder führen Sie `replace %1` aus.</translation>
+    </message>
+</context>
+<context>
     <name>csis::lifecycle::IntentReviewer</name>
     <message>
         <source>Removing storage &apos;%1&apos; would delete the bucket that storage &apos;%2&apos; declares. If this is a rename, add `moved_from: [%1]` to &apos;%2&apos;. Otherwise give &apos;%2&apos; another bucket_name.</source>
@@ -3108,6 +3199,14 @@
     <message>
         <source>&apos;%2&apos; lists &apos;%1&apos; in `moved_from`, but another resource still has the name &apos;%2&apos;, so this run would remove &apos;%1&apos;. To rename it, undo that edit, first rename or remove the old &apos;%2&apos;, and apply. To remove &apos;%1&apos;, delete it from `moved_from`.</source>
         <translation>&apos;%2&apos; nennt &apos;%1&apos; in `moved_from`, aber eine andere Ressource heißt noch &apos;%2&apos;. Dieser Lauf würde daher &apos;%1&apos; entfernen. Zum Umbenennen machen Sie die Änderung rückgängig, benennen zuerst das alte &apos;%2&apos; um oder entfernen es, und wenden das an. Um &apos;%1&apos; zu entfernen, löschen Sie es aus `moved_from`.</translation>
+    </message>
+    <message>
+        <source>Storage &apos;%1&apos; was deleted, and its data is in snapshot %2. To restore it, run `undelete storage %1`. To create the volume without that data, run again with --allow-change %3=recreate.</source>
+        <translation>Der Speicher „%1“ wurde gelöscht, und seine Daten liegen im Snapshot %2. Führen Sie `undelete storage %1` aus, um ihn wiederherzustellen. Um das Volume ohne diese Daten anzulegen, wiederholen Sie den Lauf mit --allow-change %3=recreate.</translation>
+    </message>
+    <message>
+        <source>Create it without the data</source>
+        <translation>Ohne die Daten anlegen</translation>
     </message>
 </context>
 <context>
@@ -4203,10 +4302,6 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
         <translation>Blockspeicher: jeder zu einer Zeit an einer Instanz.</translation>
     </message>
     <message>
-        <source>Size of every volume of this builder, in GB.</source>
-        <translation>Größe jedes Datenträgers dieses Builders, in GB.</translation>
-    </message>
-    <message>
         <source>storage builder &apos;%1&apos;: size must be positive, got %2</source>
         <translation>Speicher-Builder „%1“: size muss positiv sein, ist aber %2</translation>
     </message>
@@ -4337,10 +4432,6 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
     <message>
         <source>Plugins that the bake requires.</source>
         <translation>Erweiterungen, die der Bau braucht.</translation>
-    </message>
-    <message>
-        <source>a disk&apos;s size is its builder&apos;s `size:`</source>
-        <translation>die Größe eines Datenträgers ist `size:` seines Builders</translation>
     </message>
     <message>
         <source>the runtime of its builder governs</source>
@@ -4791,10 +4882,6 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
         <translation>Benutzer-ID auf jeder Instanz, mindestens 1024. Für posix-Benutzer erforderlich.</translation>
     </message>
     <message>
-        <source>OpenSSH public keys, installed at the first boot of a stock image.</source>
-        <translation>Öffentliche OpenSSH-Schlüssel, die beim ersten Start eines fertigen Images installiert werden.</translation>
-    </message>
-    <message>
         <source>Marks an account that is used for automation.</source>
         <translation>Kennzeichnet ein Konto für die Automatisierung.</translation>
     </message>
@@ -4938,6 +5025,110 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
         <source>Size of the root volume in GiB; by default the image&apos;s. It can grow, but not shrink.</source>
         <translation>Größe des Root-Volumes in GiB; standardmäßig die des Images. Es kann wachsen, aber nicht schrumpfen.</translation>
     </message>
+    <message>
+        <source>Tags that other systems own. Plans and drift checks leave them alone. End a key with * to match a prefix.</source>
+        <translation>Tags, die anderen Systemen gehören. Pläne und Drift-Prüfungen lassen sie unberührt. Ein * am Ende steht für ein Präfix.</translation>
+    </message>
+    <message>
+        <source>storage &apos;%1&apos;: keep_days must be from 1 to 36500, but is %2</source>
+        <translation>Speicher „%1“: keep_days muss zwischen 1 und 36500 liegen, ist aber %2</translation>
+    </message>
+    <message>
+        <source>storage &apos;%1&apos;: every_hours must be 1, 2, 3, 4, 6, 8, 12 or 24, but is %2</source>
+        <translation>Speicher „%1“: every_hours muss 1, 2, 3, 4, 6, 8, 12 oder 24 sein, ist aber %2</translation>
+    </message>
+    <message>
+        <source>backup</source>
+        <translation>Sicherung</translation>
+    </message>
+    <message>
+        <source>Backups that AWS takes by itself.</source>
+        <translation>Sicherungen, die AWS selbst erstellt.</translation>
+    </message>
+    <message>
+        <source>Whether new backups are taken.</source>
+        <translation>Ob neue Sicherungen erstellt werden.</translation>
+    </message>
+    <message>
+        <source>How long EBS keeps a snapshot, and S3 an old version. EFS keeps backups for 35 days.</source>
+        <translation>Wie lange EBS einen Snapshot und S3 eine alte Version aufbewahrt. EFS bewahrt Sicherungen 35 Tage auf.</translation>
+    </message>
+    <message>
+        <source>EBS only. Hours between snapshots: 1, 2, 3, 4, 6, 8, 12 or 24.</source>
+        <translation>Nur EBS. Stunden zwischen zwei Snapshots: 1, 2, 3, 4, 6, 8, 12 oder 24.</translation>
+    </message>
+    <message>
+        <source>a disk&apos;s size is its `size:` or its builder&apos;s</source>
+        <translation>die Größe eines Volumes ist sein `size:` oder das seines Builders</translation>
+    </message>
+    <message>
+        <source>When AWS starts and stops the instance.</source>
+        <translation>Wann AWS die Instanz startet und stoppt.</translation>
+    </message>
+    <message>
+        <source>OpenSSH public keys, installed on the instances of a stock image.</source>
+        <translation>Öffentliche OpenSSH-Schlüssel, die auf den Instanzen eines Standard-Images installiert werden.</translation>
+    </message>
+    <message>
+        <source>instance &apos;%1&apos;: &apos;%2&apos; is not a time of day; write hours and minutes, such as &quot;19:00&quot;</source>
+        <translation>Instanz „%1“: „%2“ ist keine Uhrzeit; schreiben Sie Stunden und Minuten, etwa &quot;19:00&quot;</translation>
+    </message>
+    <message>
+        <source>schedule</source>
+        <translation>Zeitplan</translation>
+    </message>
+    <message>
+        <source>Time of day to start it, such as &quot;08:00&quot;.</source>
+        <translation>Uhrzeit, zu der sie startet, etwa &quot;08:00&quot;.</translation>
+    </message>
+    <message>
+        <source>Time of day to stop it. A time before `start` means the next day.</source>
+        <translation>Uhrzeit, zu der sie stoppt. Eine Uhrzeit vor `start` meint den nächsten Tag.</translation>
+    </message>
+    <message>
+        <source>Days of the week, from mon to sun; by default every day.</source>
+        <translation>Wochentage, von mon bis sun; standardmäßig jeder Tag.</translation>
+    </message>
+    <message>
+        <source>IANA time zone, such as Europe/Berlin or UTC.</source>
+        <translation>IANA-Zeitzone, etwa Europe/Berlin oder UTC.</translation>
+    </message>
+    <message>
+        <source>An apply updates the accounts, mounts and file systems of running instances through SSM.</source>
+        <translation>Das Anwenden aktualisiert Konten, Einhängungen und Dateisysteme laufender Instanzen über SSM.</translation>
+    </message>
+    <message>
+        <source>Size in GiB of the volumes that have no `size` of their own.</source>
+        <translation>Größe der Volumes ohne eigenes `size`, in GiB.</translation>
+    </message>
+    <message>
+        <source>EBS only. Size in GiB; by default the builder&apos;s. It can grow, but not shrink.</source>
+        <translation>Nur EBS. Größe in GiB; standardmäßig die des Builders. Sie kann wachsen, aber nicht schrumpfen.</translation>
+    </message>
+    <message>
+        <source>EBS only. Type of volume; by default the builder&apos;s.</source>
+        <translation>Nur EBS. Volume-Typ; standardmäßig der des Builders.</translation>
+    </message>
+    <message>
+        <source>EBS only. Provisioned operations per second, for gp3, io1 and io2.</source>
+        <translation>Nur EBS. Bereitgestellte Operationen pro Sekunde, für gp3, io1 und io2.</translation>
+    </message>
+    <message>
+        <source>EBS only. Provisioned throughput in MiB/s, for gp3.</source>
+        <translation>Nur EBS. Bereitgestellter Durchsatz in MiB/s, für gp3.</translation>
+    </message>
+    <message>
+        <source>EBS and EFS. Encrypts at rest; by default as the builder says. It cannot be changed later.</source>
+        <translation>EBS und EFS. Verschlüsselt die gespeicherten Daten; standardmäßig wie im Builder. Lässt sich später nicht ändern.</translation>
+    </message>
+    <message>
+        <source>EBS only. The snapshot that a new volume is restored from.</source>
+        <translation>Nur EBS. Der Snapshot, aus dem ein neues Volume wiederhergestellt wird.</translation>
+    </message>
+    <message>
+        <source>Scheduled snapshots for EBS, automatic backups for EFS, and versioning for S3.</source>
+        <translation>Geplante Snapshots für EBS, automatische Sicherungen für EFS und Versionierung für S3.</translation>
+    </message>
 </context>
 <context>
     <name>csis::net</name>
@@ -5035,6 +5226,14 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
     <message>
         <source>it is not the progress file of a self-test</source>
         <translation>es ist nicht die Fortschrittsdatei eines Selbsttests</translation>
+    </message>
+    <message>
+        <source>its `%1` is %2, but storage &apos;%3&apos; would have %4</source>
+        <translation>sein `%1` ist %2, der Speicher „%3“ hätte aber %4</translation>
+    </message>
+    <message>
+        <source>%1 cannot be imported without replacing it: %2. Change the configuration, and import it again.</source>
+        <translation>%1 lässt sich nicht importieren, ohne es zu ersetzen: %2. Ändern Sie die Konfiguration, und importieren Sie erneut.</translation>
     </message>
 </context>
 <context>
@@ -7011,14 +7210,6 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
         <translation>„%1“ lässt sich nicht umbenennen: %2</translation>
     </message>
     <message>
-        <source>Meta-state has no destroyed storage named &apos;%1&apos;. Check the name and --target.</source>
-        <translation>Der Meta-Zustand enthält keinen gelöschten Speicher namens „%1“. Prüfen Sie den Namen und --target.</translation>
-    </message>
-    <message>
-        <source>Storage &apos;%1&apos; was destroyed without `final_snapshot: true`, so there is no snapshot to restore.</source>
-        <translation>Speicher „%1“ wurde ohne `final_snapshot: true` gelöscht, daher gibt es keinen Snapshot zum Wiederherstellen.</translation>
-    </message>
-    <message>
         <source>Storage &apos;%1&apos; is declared again. The next apply restores it from snapshot %2 of %3.</source>
         <translation>Speicher „%1“ ist wieder deklariert. Das nächste Anwenden stellt ihn aus Snapshot %2 von %3 wieder her.</translation>
     </message>
@@ -7617,6 +7808,170 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
     <message>
         <source>Wrote %1. Add this line once at the top of ~/.ssh/config:</source>
         <translation>%1 wurde geschrieben. Fügen Sie diese Zeile einmal am Anfang von ~/.ssh/config ein:</translation>
+    </message>
+    <message>
+        <source>Instance &apos;%1&apos; is stopped, and could mistake the restored storage &apos;%2&apos; for its original when it boots. Run `start %1`, and apply again.</source>
+        <translation>Die Instanz „%1“ ist gestoppt und könnte beim Start den wiederhergestellten Speicher „%2“ mit dem Original verwechseln. Führen Sie `start %1` aus, und wenden Sie erneut an.</translation>
+    </message>
+    <message>
+        <source>check its accounts</source>
+        <translation>ihre Konten prüfen</translation>
+    </message>
+    <message>
+        <source>Update instance %1 (%2): %3</source>
+        <translation>Instanz %1 (%2) aktualisieren: %3</translation>
+    </message>
+    <message>
+        <source>Instance %1 (%2) is not up to date: %3</source>
+        <translation>Die Instanz %1 (%2) ist nicht aktuell: %3</translation>
+    </message>
+    <message>
+        <source>The plan was applied. Fix the cause, and apply again.</source>
+        <translation>Der Plan wurde angewendet. Beheben Sie die Ursache, und wenden Sie erneut an.</translation>
+    </message>
+    <message>
+        <source>it is no longer declared</source>
+        <translation>sie ist nicht mehr deklariert</translation>
+    </message>
+    <message>
+        <source>Updating instance %1 (%2)</source>
+        <translation>Instanz %1 (%2) wird aktualisiert</translation>
+    </message>
+    <message>
+        <source>Systems Manager reports %1</source>
+        <translation>Systems Manager meldet %1</translation>
+    </message>
+    <message>
+        <source>Instance %1 stays pending: %2</source>
+        <translation>Die Aktualisierung der Instanz %1 steht weiter aus: %2</translation>
+    </message>
+    <message>
+        <source>warning: instance %1 cannot fetch its accounts at boot. Its role must be allowed to read the parameters under /csis/%2/. %3</source>
+        <translation>Warnung: Die Instanz %1 kann ihre Konten beim Start nicht abrufen. Ihre Rolle muss die Parameter unter /csis/%2/ lesen dürfen. %3</translation>
+    </message>
+    <message>
+        <source>Updated instance %1 (simulated)</source>
+        <translation>Instanz %1 aktualisiert (simuliert)</translation>
+    </message>
+    <message>
+        <source>Updated instance %1</source>
+        <translation>Instanz %1 aktualisiert</translation>
+    </message>
+    <message>
+        <source>The accounts of instance &apos;%1&apos; were not checked: %2</source>
+        <translation>Die Konten der Instanz „%1“ wurden nicht geprüft: %2</translation>
+    </message>
+    <message>
+        <source>Meta-state has no destroyed storage named &apos;%1&apos;. Check the name and --target. To get the data of an earlier volume back beside the current one, use `snapshot list` and `snapshot restore`.</source>
+        <translation>Der Meta-Zustand enthält keinen gelöschten Speicher namens „%1“. Prüfen Sie den Namen und --target. Mit `snapshot list` und `snapshot restore` holen Sie die Daten eines früheren Volumes neben das aktuelle zurück.</translation>
+    </message>
+    <message>
+        <source>Storage &apos;%1&apos; was destroyed without `final_snapshot: true`, so there is no snapshot to restore. If `snapshot list %1` shows a backup, pass it with --snapshot.</source>
+        <translation>Der Speicher „%1“ wurde ohne `final_snapshot: true` gelöscht, daher gibt es keinen Snapshot zum Wiederherstellen. Wenn `snapshot list %1` eine Sicherung zeigt, übergeben Sie sie mit --snapshot.</translation>
+    </message>
+    <message>
+        <source>Instance &apos;%1&apos; is stopped, and changing its type would start it. Run `start %1` and apply again, or set its `machine_type` to %2.</source>
+        <translation>Die Instanz „%1“ ist gestoppt, und ein Wechsel des Typs würde sie starten. Führen Sie `start %1` aus und wenden Sie erneut an, oder setzen Sie ihren `machine_type` auf %2.</translation>
+    </message>
+    <message>
+        <source>Whether the role %1 exists was not checked: %2</source>
+        <translation>Ob die Rolle %1 existiert, wurde nicht geprüft: %2</translation>
+    </message>
+    <message>
+        <source>%1 needs the role %2. Run `bootstrap` to create it, and apply again.</source>
+        <translation>%1 benötigt die Rolle %2. Legen Sie sie mit `bootstrap` an, und wenden Sie erneut an.</translation>
+    </message>
+    <message>
+        <source>Nothing was changed, because the entry would not be valid: %1</source>
+        <translation>Es wurde nichts geändert, weil der Eintrag ungültig wäre: %1</translation>
+    </message>
+    <message>
+        <source>no running instance needs an update</source>
+        <translation>keine laufende Instanz benötigt eine Aktualisierung</translation>
+    </message>
+    <message>
+        <source>Meta-state has no applied EBS storage named &apos;%1&apos;. Check the name and --target. EFS backups are in AWS Backup, and old S3 versions in the bucket.</source>
+        <translation>Der Meta-Zustand enthält keinen angewendeten EBS-Speicher namens „%1“. Prüfen Sie den Namen und --target. EFS-Sicherungen liegen in AWS Backup, alte S3-Versionen im Bucket.</translation>
+    </message>
+    <message>
+        <source>Builder &apos;%1&apos; has no AWS runtime.</source>
+        <translation>Der Builder „%1“ hat keine AWS-Runtime.</translation>
+    </message>
+    <message>
+        <source>%1 is not among the snapshots that `%2` shows. For any other snapshot, set `snapshot_id` on a new storage.</source>
+        <translation>%1 gehört nicht zu den Snapshots, die `%2` zeigt. Für jeden anderen Snapshot setzen Sie `snapshot_id` an einem neuen Speicher.</translation>
+    </message>
+    <message>
+        <source>Snapshot %1 is %2. Only a completed one can be restored.</source>
+        <translation>Der Snapshot %1 ist %2. Nur ein abgeschlossener lässt sich wiederherstellen.</translation>
+    </message>
+    <message>
+        <source>Storage &apos;%1&apos; is %2, so it has no volume.</source>
+        <translation>Der Speicher „%1“ ist %2 und hat daher kein Volume.</translation>
+    </message>
+    <message>
+        <source>Meta-state has no volume ID for storage &apos;%1&apos;. Run `apply` to record it.</source>
+        <translation>Der Meta-Zustand enthält keine Volume-ID für den Speicher „%1“. Führen Sie `apply` aus, um sie aufzuzeichnen.</translation>
+    </message>
+    <message>
+        <source>Started snapshot %1. It continues in AWS if you stop waiting.</source>
+        <translation>Snapshot %1 gestartet. Er läuft in AWS weiter, wenn Sie nicht warten.</translation>
+    </message>
+    <message>
+        <source>Snapshot %1 of storage &apos;%2&apos; (%3) is complete. It is kept until you delete it.</source>
+        <translation>Der Snapshot %1 des Speichers „%2“ (%3) ist abgeschlossen. Er bleibt erhalten, bis Sie ihn löschen.</translation>
+    </message>
+    <message>
+        <source>Storage &apos;%1&apos; exists already. A restore never overwrites one; choose another name.</source>
+        <translation>Der Speicher „%1“ existiert bereits. Eine Wiederherstellung überschreibt nie; wählen Sie einen anderen Namen.</translation>
+    </message>
+    <message>
+        <source>Storage &apos;%1&apos; is declared. The next apply restores it from %2. To read it, add it to an instance&apos;s `storages`.</source>
+        <translation>Der Speicher „%1“ ist deklariert. Das nächste Anwenden stellt ihn aus %2 wieder her. Um ihn zu lesen, tragen Sie ihn in `storages` einer Instanz ein.</translation>
+    </message>
+    <message>
+        <source>Meta-state has no destroyed storage named &apos;%1&apos;. To restore the snapshot beside the current volume, run `snapshot restore %2 --as NAME`.</source>
+        <translation>Der Meta-Zustand enthält keinen gelöschten Speicher namens „%1“. Mit `snapshot restore %2 --as NAME` stellen Sie den Snapshot neben dem aktuellen Volume wieder her.</translation>
+    </message>
+    <message>
+        <source>Storage &apos;%1&apos; is declared again. The next apply restores it from snapshot %2.</source>
+        <translation>Der Speicher „%1“ ist wieder deklariert. Das nächste Anwenden stellt ihn aus dem Snapshot %2 wieder her.</translation>
+    </message>
+    <message>
+        <source>Storage &apos;%1&apos; exists already. Declare another storage for %2.</source>
+        <translation>Der Speicher „%1“ existiert bereits. Deklarieren Sie für %2 einen anderen Speicher.</translation>
+    </message>
+    <message>
+        <source>Storage &apos;%1&apos; must be active and have no `config.file_system_id` to be imported.</source>
+        <translation>Der Speicher „%1“ muss aktiv sein und darf keine `config.file_system_id` haben, um importiert zu werden.</translation>
+    </message>
+    <message>
+        <source>%1 is already storage &apos;%2&apos;. To change its name, use `rename`.</source>
+        <translation>%1 ist bereits der Speicher „%2“. Mit `rename` ändern Sie seinen Namen.</translation>
+    </message>
+    <message>
+        <source>Storage &apos;%1&apos; is managed externally.</source>
+        <translation>Der Speicher „%1“ wird extern verwaltet.</translation>
+    </message>
+    <message>
+        <source>%1 has no %2 storage &apos;%3&apos;. Check the ID, the region, and the `type` of storage &apos;%4&apos;.</source>
+        <translation>In %1 gibt es keinen %2-Speicher „%3“. Prüfen Sie die ID, die Region und den `type` des Speichers „%4“.</translation>
+    </message>
+    <message>
+        <source>Storage &apos;%1&apos; is not declared. Add its entry first.</source>
+        <translation>Der Speicher „%1“ ist nicht deklariert. Fügen Sie zuerst seinen Eintrag hinzu.</translation>
+    </message>
+    <message>
+        <source>The next apply imports %1 as storage &apos;%2&apos;.</source>
+        <translation>Das nächste Anwenden importiert %1 als Speicher „%2“.</translation>
+    </message>
+    <message>
+        <source>Added `%1` to its entry in %2.</source>
+        <translation>`%1` wurde zu seinem Eintrag in %2 hinzugefügt.</translation>
+    </message>
+    <message>
+        <source>warning: it has the tag of project %1. Make sure that project no longer manages it.</source>
+        <translation>Warnung: Er trägt das Tag des Projekts %1. Stellen Sie sicher, dass dieses Projekt ihn nicht mehr verwaltet.</translation>
     </message>
 </context>
 <context>
@@ -8893,10 +9248,6 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
         <translation>Rechnername</translation>
     </message>
     <message>
-        <source>launch script</source>
-        <translation>Startskript</translation>
-    </message>
-    <message>
         <source>session type</source>
         <translation>Sitzungstyp</translation>
     </message>
@@ -8929,10 +9280,6 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
         <translation>Instanz %1 wird geändert: %2.</translation>
     </message>
     <message>
-        <source>Instance %1 will be stopped and resized: %2.</source>
-        <translation>Instanz %1 wird gestoppt und in der Größe geändert: %2.</translation>
-    </message>
-    <message>
         <source>Instance %1 is no longer declared and will be removed if the gate allows it.</source>
         <translation>Instanz %1 ist nicht mehr deklariert und wird entfernt, wenn das Gate es erlaubt.</translation>
     </message>
@@ -8962,6 +9309,10 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
     <message>
         <source>Estimated from the meta-state. A plan gives the exact changes.</source>
         <translation>Aus dem Meta-Zustand geschätzt. Ein Plan zeigt die genauen Änderungen.</translation>
+    </message>
+    <message>
+        <source>Instance %1 will be resized, which restarts it: %2.</source>
+        <translation>Die Größe der Instanz %1 wird geändert, wodurch sie neu startet: %2.</translation>
     </message>
 </context>
 <context>

@@ -24,7 +24,8 @@ QStringList oneLineEach(QStringList keys)
     return keys;
 }
 
-Login memberLogin(const identity::Account &account, const model::Group &group, const model::PosixGroupBuilder &builder)
+Login memberLogin(const identity::Account &account, const model::Group &group,
+                  const model::PosixGroupBuilder &builder)
 {
     const model::User &user = *account.user;
     SourceList why{{group.ref(), account.admin ? u"admins"_s : u"members"_s}, {user.ref(), u"is_enabled"_s}};
@@ -36,7 +37,8 @@ Login memberLogin(const identity::Account &account, const model::Group &group, c
             builder.shell,
             account.admin && builder.adminSudo,
             oneLineEach(user.publicKeys),
-            why + SourceList{{group.ref(), u"in_both"_s}, {builder.ref(), u"shell"_s}, {user.ref(), u"uid"_s}},
+            why +
+                SourceList{{group.ref(), u"in_both"_s}, {builder.ref(), u"shell"_s}, {user.ref(), u"uid"_s}},
             why + SourceList{{builder.ref(), u"admin_sudo"_s}},
             why + SourceList{{user.ref(), u"public_keys"_s}}};
 }
@@ -53,16 +55,23 @@ QStringList unquotedWords(const QString &line)
 
 } // namespace
 
-AccountList AccountList::declared(const config::Configuration &configuration, const model::Image &image, const model::OsBuilder &os)
+AccountList AccountList::declared(const config::Configuration &configuration, const model::Image &image,
+                                  const model::OsBuilder &os)
 {
     AccountList list;
     // The administrator comes first: useradd would otherwise pick the uid after the highest declared one.
-    if (const QStringList keys = configuration.settings.config.adminPublicKeys + os.adminPublicKeys; !keys.isEmpty()) {
-        const SourceList why{{os.ref(), u"admin_user"_s}, {os.ref(), u"admin_public_keys"_s}, {terraform::settingsRef(), u"admin_public_keys"_s}};
-        list.logins.append({os.adminUser, {}, u"users"_s, u"/bin/bash"_s, true, oneLineEach(keys), why, why, why});
+    if (const QStringList keys = configuration.settings.config.adminPublicKeys + os.adminPublicKeys;
+        !keys.isEmpty()) {
+        const SourceList why{{os.ref(), u"admin_user"_s},
+                             {os.ref(), u"admin_public_keys"_s},
+                             {terraform::settingsRef(), u"admin_public_keys"_s}};
+        list.logins.append(
+            {os.adminUser, {}, u"users"_s, u"/bin/bash"_s, true, oneLineEach(keys), why, why, why});
     }
     const model::Group *group = configuration.group(image.group);
-    const auto *builder = group ? configuration.builderAs<model::PosixGroupBuilder>(config::BuilderClass::Group, group->type) : nullptr;
+    const auto *builder =
+        group ? configuration.builderAs<model::PosixGroupBuilder>(config::BuilderClass::Group, group->type)
+              : nullptr;
     if (!builder || group->unmanaged)
         return list;
     list.group = group->name;
@@ -83,7 +92,12 @@ AccountList AccountList::fromLaunchScript(const QString &script)
         if (command == "add_user"_L1 && words.size() == 5)
             list.logins.append({words[1], words[2], words[3], words[4], false, {}});
         else if (command == "user"_L1 && words.size() >= 6)
-            list.logins.append({words[1], words[2] == u'-' ? QString() : words[2], words[3], line.section(u' ', 5), words[4] == "sudo"_L1, {}});
+            list.logins.append({words[1],
+                                words[2] == u'-' ? QString() : words[2],
+                                words[3],
+                                line.section(u' ', 5),
+                                words[4] == "sudo"_L1,
+                                {}});
         else if (list.logins.isEmpty())
             continue;
         else if (readsKeys || command == "key"_L1)
@@ -100,16 +114,19 @@ QList<ScriptPart> AccountList::commands() const
 {
     QList<ScriptPart> parts{{launchFunctions(u"accounts"_s), {}}};
     if (!group.isEmpty())
-        parts.append({u"add_group %1 \"$GID\""_s.arg(shellQuote(group)), {{{u"groups"_s, group}, u"unmanaged"_s}}});
+        parts.append(
+            {u"add_group %1 \"$GID\""_s.arg(shellQuote(group)), {{{u"groups"_s, group}, u"unmanaged"_s}}});
     for (const Login &login : logins) {
         const QString name = shellQuote(login.name);
-        parts.append({u"add_user %1 %2 %3 %4"_s.arg(name, login.uid.isEmpty() ? u"''"_s : login.uid, shellQuote(login.group), shellQuote(login.shell)),
+        parts.append({u"add_user %1 %2 %3 %4"_s.arg(name, login.uid.isEmpty() ? u"''"_s : login.uid,
+                                                    shellQuote(login.group), shellQuote(login.shell)),
                       login.sources});
         if (login.sudo)
             parts.append({u"add_sudo "_s + name, login.sudoSources});
         // sshd skips the space, and no key can end the here-document.
         if (!login.keys.isEmpty())
-            parts.append({u"add_keys %1 <<'END'\n %2\nEND"_s.arg(name, login.keys.join("\n "_L1)), login.keySources});
+            parts.append(
+                {u"add_keys %1 <<'END'\n %2\nEND"_s.arg(name, login.keys.join("\n "_L1)), login.keySources});
     }
     return parts;
 }
@@ -119,10 +136,14 @@ QList<ScriptPart> AccountList::entries() const
     QList<ScriptPart> parts{{u"accounts 1"_s, {}}};
     if (!group.isEmpty()) {
         const model::ItemRef item{u"groups"_s, group};
-        parts.append({u"group %1 %2"_s.arg(group, QString::number(gid)).simplified(), {{item, u"unmanaged"_s}, {item, u"gid"_s}}});
+        parts.append({u"group %1 %2"_s.arg(group, QString::number(gid)).simplified(),
+                      {{item, u"unmanaged"_s}, {item, u"gid"_s}}});
     }
     for (const Login &login : logins) {
-        parts.append({u"user %1 %2 %3 %4 %5"_s.arg(login.name, login.uid.isEmpty() ? u"-"_s : login.uid, login.group, login.sudo ? u"sudo"_s : u"-"_s, login.shell).simplified(),
+        parts.append({u"user %1 %2 %3 %4 %5"_s
+                          .arg(login.name, login.uid.isEmpty() ? u"-"_s : login.uid, login.group,
+                               login.sudo ? u"sudo"_s : u"-"_s, login.shell)
+                          .simplified(),
                       login.sources + login.sudoSources});
         for (const QString &key : login.keys)
             parts.append({u"key %1 %2"_s.arg(login.name, key).simplified(), login.keySources});
@@ -132,7 +153,8 @@ QList<ScriptPart> AccountList::entries() const
 
 const QString &accountsProgramInstaller()
 {
-    static const QString text = launchFunctions(u"install-accounts"_s) + u"\ninstall_accounts <<'PROGRAM'\n#!/bin/bash\n"_s +
+    static const QString text = launchFunctions(u"install-accounts"_s) +
+                                u"\ninstall_accounts <<'PROGRAM'\n#!/bin/bash\n"_s +
                                 launchFunctions(u"live-accounts"_s) + u"\nPROGRAM"_s;
     return text;
 }

@@ -30,7 +30,8 @@ struct AccountList
     int gid = 0;
     QList<Login> logins;
 
-    static AccountList declared(const config::Configuration &configuration, const model::Image &image, const model::OsBuilder &os);
+    static AccountList declared(const config::Configuration &configuration, const model::Image &image,
+                                const model::OsBuilder &os);
     /// Reads the rendered launch script of this or any earlier version, up to the instance's own `userdata`.
     static AccountList fromLaunchScript(const QString &script);
 

@@ -18,7 +18,7 @@ struct BootstrapInputs
     QMap<QString, QStringList>
         instanceProfiles; ///< each with the `bucket/prefix` locations that its instances use
     QMap<QString, QStringList> readableBuckets; ///< by instance profile: the `public_read` buckets
-    QMap<QString, QString> serviceRoles; ///< purposes by role name
+    QMap<QString, QString> serviceRoles;        ///< purposes by role name
     bool usesEfs = false;
     bool clientGroup = false;
     QStringList interfaceEndpoints;
@@ -28,8 +28,8 @@ struct BootstrapInputs
 
     bool isEmpty() const
     {
-        return stateBuckets.isEmpty() && instanceProfiles.isEmpty() && serviceRoles.isEmpty() && !clientGroup &&
-               interfaceEndpoints.isEmpty() && s3RouteTables.isEmpty();
+        return stateBuckets.isEmpty() && instanceProfiles.isEmpty() && serviceRoles.isEmpty() &&
+               !clientGroup && interfaceEndpoints.isEmpty() && s3RouteTables.isEmpty();
     }
 };
 

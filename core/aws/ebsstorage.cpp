@@ -19,8 +19,10 @@ public:
     {
         const StorageView &storage = call.storage;
         const VolumeSettings &volume = storage.volume;
-        call.addIfSet("volume_type", volume.type, {call.builder(u"variables.volume_type"_s), call.own(u"volume_type"_s)});
-        call.addIfSet("encrypted", storage.encrypted, {call.builder(u"variables.encrypted"_s), call.own(u"encrypted"_s)});
+        call.addIfSet("volume_type", volume.type,
+                      {call.builder(u"variables.volume_type"_s), call.own(u"volume_type"_s)});
+        call.addIfSet("encrypted", storage.encrypted,
+                      {call.builder(u"variables.encrypted"_s), call.own(u"encrypted"_s)});
         call.add("name", storage.name, {call.own(u"name"_s)});
         call.add("size", volume.size, {call.builder(u"size"_s), call.own(u"size"_s)});
         call.addIfSet("iops", volume.iops, {call.own(u"iops"_s)});
@@ -36,7 +38,8 @@ public:
                                       {u"keep_days"_s, storage.backup->keepDays},
                                       {u"role"_s, call.root.backupRole}},
                                      hcl::Layout::Lines),
-                     call.runtime(u"region"_s) + SourceList{{terraform::settingsRef(), u"id"_s}, call.own(u"backup"_s)});
+                     call.runtime(u"region"_s) +
+                         SourceList{{terraform::settingsRef(), u"id"_s}, call.own(u"backup"_s)});
     }
 
     QStringList mountFunctions() const override { return {u"mounting"_s, u"mount-ebs"_s}; }
@@ -77,7 +80,8 @@ public:
     QMap<QString, QString> settings(const StorageView &storage) const override
     {
         const VolumeSettings &volume = storage.volume;
-        QMap<QString, QString> values{{u"size"_s, QString::number(volume.size)}, {u"volume_type"_s, volume.effectiveType()}};
+        QMap<QString, QString> values{{u"size"_s, QString::number(volume.size)},
+                                      {u"volume_type"_s, volume.effectiveType()}};
         if (volume.iops)
             values.insert(u"iops"_s, QString::number(*volume.iops));
         if (volume.throughput)

@@ -20,10 +20,13 @@ public:
     void writeArguments(StorageArguments &call) const override
     {
         const StorageView &storage = call.storage;
-        call.addIfSet("performance_mode", call.root.performanceMode, {call.builder(u"variables.performance_mode"_s)});
-        call.addIfSet("encrypted", storage.encrypted, {call.builder(u"variables.encrypted"_s), call.own(u"encrypted"_s)});
+        call.addIfSet("performance_mode", call.root.performanceMode,
+                      {call.builder(u"variables.performance_mode"_s)});
+        call.addIfSet("encrypted", storage.encrypted,
+                      {call.builder(u"variables.encrypted"_s), call.own(u"encrypted"_s)});
         call.add("name", moduleName(storage), {call.own(u"name"_s)});
-        call.addIfSet("existing_file_system_id", storage.fileSystemId, {call.own(u"config.file_system_id"_s)});
+        call.addIfSet("existing_file_system_id", storage.fileSystemId,
+                      {call.own(u"config.file_system_id"_s)});
         writeDays(call, "transition_to_ia", u"ia_days"_s);
         writeDays(call, "transition_to_archive", u"archive_days"_s);
         writeAccessPoints(call);
@@ -39,9 +42,11 @@ public:
 
     QList<MountVariable> mountVariables(const InstanceView &instance, const MountView &mount) const override
     {
-        const QString point = usesPublicAccessPoint(instance, mount) ? u"aws_efs_access_point.public_read[0]"_s
-                                                                     : accessPointOf(instance.group);
-        return {{u"EFS_ID"_s, u"file_system_id"_s, dataAddress()}, {u"EFS_AP"_s, u"access_point_id"_s, point}};
+        const QString point = usesPublicAccessPoint(instance, mount)
+                                  ? u"aws_efs_access_point.public_read[0]"_s
+                                  : accessPointOf(instance.group);
+        return {{u"EFS_ID"_s, u"file_system_id"_s, dataAddress()},
+                {u"EFS_AP"_s, u"access_point_id"_s, point}};
     }
 
     QList<ScriptPart> mountCommands(const InstanceView &instance, const MountView &mount) const override
@@ -96,7 +101,8 @@ private:
     {
         const QString value = call.storage.lifecycle.value(key);
         if (!value.isEmpty())
-            call.add(name, (value == "1"_L1 ? u"AFTER_%1_DAY"_s : u"AFTER_%1_DAYS"_s).arg(value), {call.own(u"lifecycle."_s + key)});
+            call.add(name, (value == "1"_L1 ? u"AFTER_%1_DAY"_s : u"AFTER_%1_DAYS"_s).arg(value),
+                     {call.own(u"lifecycle."_s + key)});
     }
 
     static void writeAccessPoints(StorageArguments &call)
@@ -130,13 +136,15 @@ private:
                 roles.append({group.group, group.iamRole});
         }
         if (!roles.isEmpty())
-            call.add("access_point_roles", hcl::Value::map(std::move(roles)), sources + SourceList{call.own(u"groups"_s)});
+            call.add("access_point_roles", hcl::Value::map(std::move(roles)),
+                     sources + SourceList{call.own(u"groups"_s)});
     }
 
     static void writeMountTargets(StorageArguments &call)
     {
         const RuntimeView &network = call.root.runtime;
-        if (!call.storage.efs.createsMountTargets || network.privateSubnets.isEmpty() || network.additionalGroups.isEmpty())
+        if (!call.storage.efs.createsMountTargets || network.privateSubnets.isEmpty() ||
+            network.additionalGroups.isEmpty())
             return;
         const SourceList sources = call.runtime(u"networking"_s);
         if (network.vpc != "default"_L1) // otherwise the module uses the VPC of the first subnet

@@ -84,7 +84,8 @@ QList<ScriptPart> accountScript(const AccountList &accounts, bool isLive)
     parts += accounts.entries();
     parts.append({uR"sh(END
 /usr/local/sbin/csis-accounts adopt <<<"$LIST" || fail 'cannot record the accounts'
-[ -e /var/lib/csis/accounts.applied ] || /usr/local/sbin/csis-accounts apply <<<"$LIST" || fail 'cannot create the accounts')sh"_s, {}});
+[ -e /var/lib/csis/accounts.applied ] || /usr/local/sbin/csis-accounts apply <<<"$LIST" || fail 'cannot create the accounts')sh"_s,
+                  {}});
     return parts;
 }
 

@@ -19,7 +19,8 @@ struct FirstBoot
     friend bool operator==(const FirstBoot &, const FirstBoot &) = default;
 };
 
-/// The accounts part of a launch script. With live updates it also installs the program that keeps them up to date.
+/// The accounts part of a launch script. With live updates it also installs the program that keeps them up to
+/// date.
 QList<ScriptPart> accountScript(const AccountList &accounts, bool isLive);
 
 /// Nothing unless the image has a stock image on this runtime.

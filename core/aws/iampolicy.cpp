@@ -63,14 +63,19 @@ public:
             "ec2:StopInstances ec2:TerminateInstances");
         allow("PassRoles", "iam:PassRole", iamArns(u"role/"_s),
               equals(u"iam:PassedToService"_s, u"ec2.amazonaws.com"_s));
-        allow("Schedules", "scheduler:CreateSchedule scheduler:DeleteSchedule scheduler:GetSchedule scheduler:UpdateSchedule",
-              arns(u"scheduler:%1:%2:"_s.arg(m_scope.region, m_scope.account), {u"schedule/default/csis-*"_s}));
+        allow(
+            "Schedules",
+            "scheduler:CreateSchedule scheduler:DeleteSchedule scheduler:GetSchedule "
+            "scheduler:UpdateSchedule",
+            arns(u"scheduler:%1:%2:"_s.arg(m_scope.region, m_scope.account), {u"schedule/default/csis-*"_s}));
         if (!m_scope.usesSsm)
             return;
         allow("AccountLists",
-              "ssm:AddTagsToResource ssm:DeleteParameter ssm:GetParameter ssm:GetParameters ssm:ListTagsForResource "
+              "ssm:AddTagsToResource ssm:DeleteParameter ssm:GetParameter ssm:GetParameters "
+              "ssm:ListTagsForResource "
               "ssm:PutParameter ssm:RemoveTagsFromResource",
-              arns(u"ssm:%1:%2:parameter/csis/"_s.arg(m_scope.region, m_scope.account), m_scope.roles, u"/accounts/*"_s));
+              arns(u"ssm:%1:%2:parameter/csis/"_s.arg(m_scope.region, m_scope.account), m_scope.roles,
+                   u"/accounts/*"_s));
         allowInRegion("DescribeParameters", "ssm:DescribeParameters");
         allowInRegion("Verify", "ssm:GetCommandInvocation ssm:SendCommand");
         allowInRegion("Connect",
@@ -83,8 +88,10 @@ public:
             allowInRegion(
                 "Volumes",
                 "ec2:CreateSnapshot ec2:CreateVolume ec2:DeleteSnapshot ec2:DeleteVolume ec2:ModifyVolume");
-            allowInRegion("Backups", "dlm:CreateLifecyclePolicy dlm:DeleteLifecyclePolicy dlm:GetLifecyclePolicy "
-                                     "dlm:ListTagsForResource dlm:TagResource dlm:UntagResource dlm:UpdateLifecyclePolicy");
+            allowInRegion(
+                "Backups",
+                "dlm:CreateLifecyclePolicy dlm:DeleteLifecyclePolicy dlm:GetLifecyclePolicy "
+                "dlm:ListTagsForResource dlm:TagResource dlm:UntagResource dlm:UpdateLifecyclePolicy");
         }
         allow("PassServiceRoles", "iam:PassRole", serviceRoleArns());
         if (m_scope.hasFileSystems) {
@@ -95,11 +102,13 @@ public:
                 "elasticfilesystem:CreateMountTarget elasticfilesystem:DeleteAccessPoint "
                 "elasticfilesystem:DeleteFileSystem elasticfilesystem:DeleteFileSystemPolicy "
                 "elasticfilesystem:DeleteMountTarget elasticfilesystem:ModifyMountTargetSecurityGroups "
-                "elasticfilesystem:PutBackupPolicy elasticfilesystem:PutFileSystemPolicy elasticfilesystem:PutLifecycleConfiguration "
+                "elasticfilesystem:PutBackupPolicy elasticfilesystem:PutFileSystemPolicy "
+                "elasticfilesystem:PutLifecycleConfiguration "
                 "elasticfilesystem:TagResource elasticfilesystem:UntagResource "
                 "elasticfilesystem:UpdateFileSystem");
             allow("FirstFileSystem", "iam:CreateServiceLinkedRole", {u"*"_s},
-                  equals(u"iam:AWSServiceName"_s, QJsonArray{u"backup.amazonaws.com"_s, u"elasticfilesystem.amazonaws.com"_s}));
+                  equals(u"iam:AWSServiceName"_s,
+                         QJsonArray{u"backup.amazonaws.com"_s, u"elasticfilesystem.amazonaws.com"_s}));
         }
         allow("Buckets",
               "s3:CreateBucket s3:DeleteBucket s3:DeleteBucketPolicy s3:DeleteObject s3:DeleteObjectVersion "
@@ -170,9 +179,15 @@ private:
     {
         return arns(u"iam::%1:%2"_s.arg(m_scope.account, kind), m_scope.roles);
     }
-    QStringList serviceRoleArns() const { return arns(u"iam::%1:role/"_s.arg(m_scope.account), m_scope.serviceRoles); }
+    QStringList serviceRoleArns() const
+    {
+        return arns(u"iam::%1:role/"_s.arg(m_scope.account), m_scope.serviceRoles);
+    }
 
-    QStringList rolesAndProfiles() const { return iamArns(u"role/"_s) + iamArns(u"instance-profile/"_s) + serviceRoleArns(); }
+    QStringList rolesAndProfiles() const
+    {
+        return iamArns(u"role/"_s) + iamArns(u"instance-profile/"_s) + serviceRoleArns();
+    }
     QStringList withObjects(const QStringList &buckets) const
     {
         return arns(u"s3:::"_s, buckets) + arns(u"s3:::"_s, buckets, u"/*"_s);

@@ -28,9 +28,11 @@ bool isDeclared(const InstanceView &instance, const QString &part, const QString
 {
     const QString key = part.section(u'"', 1, 1);
     if (part.startsWith(schedulePrefix))
-        return instance.schedule && !(key == "start"_L1 ? instance.schedule->start : instance.schedule->stop).isEmpty();
+        return instance.schedule &&
+               !(key == "start"_L1 ? instance.schedule->start : instance.schedule->stop).isEmpty();
     return key.toInt() < accountParameterCount(instance) &&
-           (id.isEmpty() || secrets::isMarker(instance.profile) || id.section(u'/', 2, 2) == instance.profile);
+           (id.isEmpty() || secrets::isMarker(instance.profile) ||
+            id.section(u'/', 2, 2) == instance.profile);
 }
 
 bool isOptionalPart(const QString &part)
@@ -40,15 +42,18 @@ bool isOptionalPart(const QString &part)
 
 } // namespace
 
-QList<terraform::Sanction> droppedParts(const InstanceView &instance, const meta::ResourceRecord &record, bool getsNewId)
+QList<terraform::Sanction> droppedParts(const InstanceView &instance, const meta::ResourceRecord &record,
+                                        bool getsNewId)
 {
     QList<terraform::Sanction> sanctions;
     for (const auto &[part, id] : record.parts.asKeyValueRange()) {
         if (!isOptionalPart(part) || (!getsNewId && isDeclared(instance, part, id)))
             continue;
-        const QString reason = getsNewId ? u"it belongs to the old instance %1"_s : u"the settings of instance %1 changed"_s;
+        const QString reason =
+            getsNewId ? u"it belongs to the old instance %1"_s : u"the settings of instance %1 changed"_s;
         sanctions.append({instance.module() + u'.' + part, reason.arg(instance.name),
-                          liveSources(instance) + firstBootSources(instance) + terraform::SourceList{instance.key(u"schedule"_s)}});
+                          liveSources(instance) + firstBootSources(instance) +
+                              terraform::SourceList{instance.key(u"schedule"_s)}});
     }
     return sanctions;
 }
@@ -58,7 +63,9 @@ QMap<QString, QString> keptParts(const InstanceView &instance, const meta::Resou
     QMap<QString, QString> parts;
     for (const auto &[part, id] : record.parts.asKeyValueRange()) {
         if (isOptionalPart(part) && isDeclared(instance, part, id))
-            parts.insert(part, id.isEmpty() ? u"/csis/%1/accounts/%2/%3"_s.arg(instance.profile, record.id, part.section(u'"', 1, 1)) : id);
+            parts.insert(part, id.isEmpty() ? u"/csis/%1/accounts/%2/%3"_s.arg(instance.profile, record.id,
+                                                                               part.section(u'"', 1, 1))
+                                            : id);
     }
     return parts;
 }

@@ -8,11 +8,12 @@
 
 namespace csis::aws {
 
-// Besides the instance and its attachments, a module has the account list and the schedules. They hold no data and are
-// named after the instance's ID.
+// Besides the instance and its attachments, a module has the account list and the schedules. They hold no
+// data and are named after the instance's ID.
 
 /// Allows destroying the recorded ones that the configuration dropped, or that go with the instance.
-QList<terraform::Sanction> droppedParts(const InstanceView &instance, const meta::ResourceRecord &record, bool getsNewId);
+QList<terraform::Sanction> droppedParts(const InstanceView &instance, const meta::ResourceRecord &record,
+                                        bool getsNewId);
 
 /// The import IDs of the recorded ones that are still declared.
 QMap<QString, QString> keptParts(const InstanceView &instance, const meta::ResourceRecord &record);

@@ -21,7 +21,9 @@ QString cronExpression(const QString &time, const QStringList &days, int daysLat
             names.append(week[(i + daysLater) % week.size()].toUpper());
     }
     const int minute = minuteOfDay(time);
-    return u"cron(%1 %2 ? * %3 *)"_s.arg(minute % 60).arg(minute / 60).arg(names.isEmpty() ? u"*"_s : names.join(u','));
+    return u"cron(%1 %2 ? * %3 *)"_s.arg(minute % 60)
+        .arg(minute / 60)
+        .arg(names.isEmpty() ? u"*"_s : names.join(u','));
 }
 
 } // namespace

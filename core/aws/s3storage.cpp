@@ -21,7 +21,8 @@ public:
         call.add("bucket_name", bucketOf(call.root, storage),
                  {call.builder(u"bucket_name"_s), call.own(u"name"_s), call.own(u"bucket_name"_s)});
         if (!storage.lifecycle.isEmpty())
-            call.add("lifecycle_rules", hcl::Value::list({lifecycleRule(storage.lifecycle)}), {call.own(u"lifecycle"_s)});
+            call.add("lifecycle_rules", hcl::Value::list({lifecycleRule(storage.lifecycle)}),
+                     {call.own(u"lifecycle"_s)});
         if (!storage.allowedGroups.isEmpty()) {
             QStringList groups = storage.allowedGroups;
             groups.sort();
@@ -30,7 +31,8 @@ public:
         if (storage.publicRead)
             call.add("public_read", true, {call.own(u"public_read"_s)});
         if (storage.backup)
-            call.add("backup", hcl::Value::map({{u"keep_days"_s, storage.backup->keepDays}}, hcl::Layout::OneLine),
+            call.add("backup",
+                     hcl::Value::map({{u"keep_days"_s, storage.backup->keepDays}}, hcl::Layout::OneLine),
                      {call.own(u"backup"_s)});
     }
 
@@ -40,7 +42,8 @@ public:
 
     QList<ScriptPart> mountCommands(const InstanceView &instance, const MountView &mount) const override
     {
-        return {{shellComment(u"storage %1: objects are reached with the AWS CLI, nothing is mounted"_s.arg(mount.storage)),
+        return {{shellComment(u"storage %1: objects are reached with the AWS CLI, nothing is mounted"_s.arg(
+                     mount.storage)),
                  mountSources(instance, mount)}};
     }
 
@@ -58,7 +61,8 @@ public:
     }
 
     // The empty objects that mark prefixes are written again.
-    QString importId(const StorageRootView &root, const StorageView &storage, const QString &part) const override
+    QString importId(const StorageRootView &root, const StorageView &storage,
+                     const QString &part) const override
     {
         return part.startsWith("aws_s3_object."_L1) ? QString() : bucketOf(root, storage);
     }

@@ -10,17 +10,20 @@ using namespace Qt::StringLiterals;
 
 namespace csis::aws {
 
-QString serviceRoleName(const model::GlobalSettings &settings, const model::AwsRuntime &runtime, QLatin1StringView purpose)
+QString serviceRoleName(const model::GlobalSettings &settings, const model::AwsRuntime &runtime,
+                        QLatin1StringView purpose)
 {
     constexpr qsizetype longestProject = 32; // IAM allows 64 characters
     constexpr qsizetype digestLength = 6;
     QString project = superSafeName(settings.id).replace(u'_', u'-');
     if (project.size() > longestProject)
-        project = project.left(longestProject - digestLength) + sha256Hex(project.toUtf8()).left(digestLength);
+        project =
+            project.left(longestProject - digestLength) + sha256Hex(project.toUtf8()).left(digestLength);
     return u"csis-%1-%2-%3"_s.arg(project, runtime.region, purpose);
 }
 
-QMap<QString, QString> serviceRolesOf(const config::Configuration &configuration, const model::AwsRuntime &runtime)
+QMap<QString, QString> serviceRolesOf(const config::Configuration &configuration,
+                                      const model::AwsRuntime &runtime)
 {
     using enum config::BuilderClass;
     QMap<QString, QString> roles;

@@ -11,9 +11,11 @@ namespace csis::aws {
 inline constexpr QLatin1StringView backupsPurpose{"backups"};
 inline constexpr QLatin1StringView schedulesPurpose{"schedules"};
 
-QString serviceRoleName(const model::GlobalSettings &settings, const model::AwsRuntime &runtime, QLatin1StringView purpose);
+QString serviceRoleName(const model::GlobalSettings &settings, const model::AwsRuntime &runtime,
+                        QLatin1StringView purpose);
 
 /// The purposes of the roles that the runtime's storages and instances need, by role name.
-QMap<QString, QString> serviceRolesOf(const config::Configuration &configuration, const model::AwsRuntime &runtime);
+QMap<QString, QString> serviceRolesOf(const config::Configuration &configuration,
+                                      const model::AwsRuntime &runtime);
 
 } // namespace csis::aws

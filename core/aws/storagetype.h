@@ -11,7 +11,8 @@ namespace csis::aws {
 class StorageArguments
 {
 public:
-    StorageArguments(hcl::Body &body, terraform::Sources &sources, const StorageRootView &root, const StorageView &storage)
+    StorageArguments(hcl::Body &body, terraform::Sources &sources, const StorageRootView &root,
+                     const StorageView &storage)
         : root(root), storage(storage), m_body(body), m_sources(sources)
     {
     }
@@ -63,16 +64,19 @@ public:
 
     /// The files in core/aws/launch whose functions mountCommands() calls.
     virtual QStringList mountFunctions() const = 0;
-    virtual QList<MountVariable> mountVariables(const InstanceView &instance, const MountView &mount) const = 0;
+    virtual QList<MountVariable> mountVariables(const InstanceView &instance,
+                                                const MountView &mount) const = 0;
     /// Shell lines that can be repeated safely. The mount point exists.
     virtual QList<ScriptPart> mountCommands(const InstanceView &instance, const MountView &mount) const = 0;
 
     /// The side effect that must precede the storage's deletion.
     virtual QString effectBeforeDeletion() const = 0;
-    /// Whether the configuration still asks for a recorded resource of the module. Those that it may drop hold no data.
+    /// Whether the configuration still asks for a recorded resource of the module. Those that it may drop
+    /// hold no data.
     virtual bool declaresPart(const StorageView &storage, const QString &part) const = 0;
     /// The ID by which a recorded resource is imported; empty if it is created again instead.
-    virtual QString importId(const StorageRootView &root, const StorageView &storage, const QString &part) const = 0;
+    virtual QString importId(const StorageRootView &root, const StorageView &storage,
+                             const QString &part) const = 0;
 
     /// What the drift check compares, named as in `live::Resource::settings`.
     virtual QMap<QString, QString> settings(const StorageView &storage) const = 0;

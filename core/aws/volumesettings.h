@@ -23,7 +23,8 @@ struct VolumeSettings
 inline VolumeSettings volumeSettingsOf(const model::EbsBuilder &builder, const model::Storage &storage)
 {
     return {storage.size.value_or(builder.size),
-            storage.volumeType.isEmpty() ? builder.volumeType : storage.volumeType, storage.iops, storage.throughput};
+            storage.volumeType.isEmpty() ? builder.volumeType : storage.volumeType, storage.iops,
+            storage.throughput};
 }
 
 } // namespace csis::aws

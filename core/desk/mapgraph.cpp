@@ -67,7 +67,8 @@ QList<MapNode> declaredNodes(const config::Configuration &project)
         const model::StorageTraits traits = builder ? builder->traits() : model::StorageTraits();
         const auto *volume = dynamic_cast<const model::EbsBuilder *>(builder);
         const bool active = storage.state == "active"_L1;
-        const QString detail = volume ? MapText::tr("%1 GB").arg(aws::volumeSettingsOf(*volume, storage).size) : storage.type;
+        const QString detail =
+            volume ? MapText::tr("%1 GB").arg(aws::volumeSettingsOf(*volume, storage).size) : storage.type;
         nodes.append({storage.ref(), storage.displayName,
                       traits.capability.toUpper() + u" · "_s + (active ? detail : storage.state),
                       traits.capability,

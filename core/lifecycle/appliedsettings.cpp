@@ -12,7 +12,8 @@ using namespace Qt::StringLiterals;
 namespace csis::lifecycle {
 namespace {
 
-QMap<QString, QString> withoutSecrets(const config::Configuration &configuration, QMap<QString, QString> values)
+QMap<QString, QString> withoutSecrets(const config::Configuration &configuration,
+                                      QMap<QString, QString> values)
 {
     for (QString &value : values) {
         if (!isPublicValue(configuration, value))
@@ -33,7 +34,8 @@ bool isPublicValue(const config::Configuration &configuration, const QString &va
 void recordSettings(meta::ResourceRecord &record, const aws::Scope &scope, const model::Storage &storage)
 {
     const config::Configuration &configuration = scope.configuration;
-    const auto *builder = configuration.builderAs<model::AwsStorageBuilder>(config::BuilderClass::Storage, storage.type);
+    const auto *builder =
+        configuration.builderAs<model::AwsStorageBuilder>(config::BuilderClass::Storage, storage.type);
     const model::AwsRuntime *runtime = builder ? aws::runtimeOf(configuration, *builder) : nullptr;
     record.settings.clear();
     record.tags.clear();
@@ -48,16 +50,19 @@ void recordSettings(meta::ResourceRecord &record, const aws::Scope &scope, const
     record.tags = withoutSecrets(configuration, tags);
 }
 
-void recordSettings(meta::ResourceRecord &record, const aws::Scope &scope, const aws::InstanceView &instance, int rootVolumeSize)
+void recordSettings(meta::ResourceRecord &record, const aws::Scope &scope, const aws::InstanceView &instance,
+                    int rootVolumeSize)
 {
     const config::Configuration &configuration = scope.configuration;
     model::Tags tags{{u"Name"_s, instance.name}};
     tags.insert(instance.tags);
     if (const QString project = aws::configTag(configuration.settings); !project.isEmpty())
         tags.insert(u"csis_config"_s, project);
-    const auto *runtime = configuration.builderAs<model::AwsRuntime>(config::BuilderClass::Runtime, instance.runtime.name);
+    const auto *runtime =
+        configuration.builderAs<model::AwsRuntime>(config::BuilderClass::Runtime, instance.runtime.name);
     if (instance.schedule && runtime)
-        tags.insert(u"csis_schedule"_s, aws::serviceRoleName(configuration.settings, *runtime, aws::schedulesPurpose));
+        tags.insert(u"csis_schedule"_s,
+                    aws::serviceRoleName(configuration.settings, *runtime, aws::schedulesPurpose));
     QMap<QString, QString> settings{{u"machine_type"_s, instance.machineType}};
     if (const int size = std::max(rootVolumeSize, instance.rootVolumeSize.value_or(0)); size > 0)
         settings.insert(u"root_volume_size"_s, QString::number(size));

@@ -15,6 +15,7 @@ bool isPublicValue(const config::Configuration &configuration, const QString &va
 void recordSettings(meta::ResourceRecord &record, const aws::Scope &scope, const model::Storage &storage);
 
 /// `rootVolumeSize` is what the state has.
-void recordSettings(meta::ResourceRecord &record, const aws::Scope &scope, const aws::InstanceView &instance, int rootVolumeSize);
+void recordSettings(meta::ResourceRecord &record, const aws::Scope &scope, const aws::InstanceView &instance,
+                    int rootVolumeSize);
 
 } // namespace csis::lifecycle

@@ -58,6 +58,8 @@ InstanceContents launchedContents(const QString &id, const QString &script)
         if (const QRegularExpressionMatch match = mountComment.match(line); match.hasMatch())
             contents.fileSystems.insert(match.captured(1), {});
         contents.fetchesAccounts = contents.fetchesAccounts || line.startsWith("install_accounts <<"_L1);
+        contents.managesAccounts =
+            contents.managesAccounts || contents.fetchesAccounts || line.startsWith("add_user() {"_L1);
     }
     return contents;
 }
@@ -65,24 +67,29 @@ InstanceContents launchedContents(const QString &id, const QString &script)
 } // namespace
 
 InstanceUpdates::InstanceUpdates(const config::Configuration &configuration, const meta::MetaState &meta)
-    : m_configuration(configuration), m_meta(meta), m_scope{.configuration = configuration, .meta = meta}, m_resources(meta)
+    : m_configuration(configuration), m_meta(meta), m_scope{.configuration = configuration, .meta = meta},
+      m_resources(meta)
 {
 }
 
 std::optional<aws::InstanceView> InstanceUpdates::viewOf(const model::Instance &instance)
 {
-    const auto *builder = m_configuration.builderAs<model::TofuInstanceBuilder>(config::BuilderClass::Instance, instance.type);
+    const auto *builder =
+        m_configuration.builderAs<model::TofuInstanceBuilder>(config::BuilderClass::Instance, instance.type);
     const model::AwsRuntime *runtime = builder ? aws::runtimeOf(m_configuration, *builder) : nullptr;
     if (!runtime || instance.ephemeral)
         return std::nullopt;
     return m_views.try_emplace(runtime, m_scope, *runtime).first->second.of(instance);
 }
 
-std::optional<InstanceContents> InstanceUpdates::known(const QString &name, const QString &id, const QMap<QString, QString> &launchScripts) const
+std::optional<InstanceContents> InstanceUpdates::known(const QString &name, const QString &id,
+                                                       const QMap<QString, QString> &launchScripts) const
 {
     if (id.isEmpty())
         return std::nullopt;
-    if (InstanceContents recorded = InstanceContents::decode(m_resources.record()[aws::instancesKind][name][u"contents"_s]); recorded.instance == id)
+    if (InstanceContents recorded =
+            InstanceContents::decode(m_resources.record()[aws::instancesKind][name][u"contents"_s]);
+        recorded.instance == id)
         return recorded;
     if (!launchScripts.contains(id))
         return std::nullopt;
@@ -97,12 +104,15 @@ bool InstanceUpdates::needsLaunchScript(const model::Instance &instance, const Q
     return view && (view->firstBoot || view->isLive);
 }
 
-std::optional<aws::AccountList> InstanceUpdates::declaredAccounts(const aws::InstanceView &view, const InstanceContents &known) const
+std::optional<aws::AccountList> InstanceUpdates::declaredAccounts(const aws::InstanceView &view,
+                                                                  const InstanceContents &known) const
 {
+    if (!known.managesAccounts)
+        return std::nullopt;
     if (view.firstBoot)
         return view.firstBoot->accounts;
     // The image had a stock image when this instance was launched.
-    const model::Image *image = known.accounts.isEmpty() ? nullptr : m_configuration.image(view.image);
+    const model::Image *image = m_configuration.image(view.image);
     const model::OsBuilder *os = image ? aws::osBuilderOf(m_configuration, *image) : nullptr;
     if (!os)
         return std::nullopt;
@@ -114,11 +124,13 @@ int InstanceUpdates::declaredSize(const aws::InstanceView &view, const QString &
     if (storage == InstanceContents::rootVolume)
         return m_configuration.instance(view.name)->rootVolumeSize.value_or(0);
     const model::Storage *declared = m_configuration.storage(storage);
-    const auto *builder = m_configuration.builderAs<model::EbsBuilder>(config::BuilderClass::Storage, declared->type);
+    const auto *builder =
+        m_configuration.builderAs<model::EbsBuilder>(config::BuilderClass::Storage, declared->type);
     return builder ? aws::volumeSettingsOf(*builder, *declared).size : 0;
 }
 
-meta::FileSystemRecord InstanceUpdates::fileSystem(const aws::InstanceView &view, const QString &storage) const
+meta::FileSystemRecord InstanceUpdates::fileSystem(const aws::InstanceView &view,
+                                                   const QString &storage) const
 {
     const int size = declaredSize(view, storage);
     if (size == 0)
@@ -130,7 +142,11 @@ meta::FileSystemRecord InstanceUpdates::fileSystem(const aws::InstanceView &view
 
 InstanceContents InstanceUpdates::declared(const aws::InstanceView &view, const InstanceContents &known)
 {
-    InstanceContents contents{known.instance, known.accounts, {}, view.fetchesAccounts()};
+    InstanceContents contents{known.instance,
+                              known.accounts,
+                              {},
+                              known.managesAccounts && view.fetchesAccounts(),
+                              known.managesAccounts};
     if (const std::optional<aws::AccountList> accounts = declaredAccounts(view, known)) {
         if (!m_accountsByImage.contains(view.image))
             m_accountsByImage.insert(view.image, accountRecords(*accounts));
@@ -139,11 +155,13 @@ InstanceContents InstanceUpdates::declared(const aws::InstanceView &view, const 
     for (const aws::MountView &mount : view.mounts)
         contents.fileSystems.insert(mount.storage, fileSystem(view, mount.storage));
     if (declaredSize(view, InstanceContents::rootVolume) > 0)
-        contents.fileSystems.insert(InstanceContents::rootVolume, fileSystem(view, InstanceContents::rootVolume));
+        contents.fileSystems.insert(InstanceContents::rootVolume,
+                                    fileSystem(view, InstanceContents::rootVolume));
     return contents;
 }
 
-void InstanceUpdates::compareAccount(const QString &name, const meta::AccountRecord &known, const meta::AccountRecord &declared, PendingUpdate &update)
+void InstanceUpdates::compareAccount(const QString &name, const meta::AccountRecord &known,
+                                     const meta::AccountRecord &declared, PendingUpdate &update)
 {
     const bool losesKey = !hasAll(declared.keys, known.keys);
     const bool losesSudo = known.sudo && !declared.sudo;
@@ -158,7 +176,9 @@ void InstanceUpdates::compareAccount(const QString &name, const meta::AccountRec
     if (declared.sudo && !known.sudo)
         update.changes.append(tr("give sudo to %1").arg(name));
     if (known.settings != declared.settings && !(known.settings.isEmpty() && (losesKey || losesSudo)))
-        update.changes.append(tr("update the account of %1").arg(name));
+        update.changes.append(
+            (known.settings.isEmpty() ? tr("set up the account of %1") : tr("update the account of %1"))
+                .arg(name));
 }
 
 PendingUpdate InstanceUpdates::compare(const aws::InstanceView &view, const InstanceContents &known)
@@ -198,11 +218,13 @@ PendingUpdate InstanceUpdates::compare(const aws::InstanceView &view, const Inst
     return update;
 }
 
-InstanceContents InstanceUpdates::afterApply(const aws::InstanceView &view, InstanceContents known, bool isComplete)
+InstanceContents InstanceUpdates::afterApply(const aws::InstanceView &view, InstanceContents known,
+                                             bool isComplete)
 {
     const InstanceContents wanted = declared(view, known);
     if (isComplete) {
-        known.fileSystems.removeIf([&](const auto &entry) { return !wanted.fileSystems.contains(entry.key()); });
+        known.fileSystems.removeIf(
+            [&](const auto &entry) { return !wanted.fileSystems.contains(entry.key()); });
         // A new instance has formatted or grown its file systems by itself.
         if (!view.launched || view.replaced)
             known.fileSystems = wanted.fileSystems;
@@ -223,7 +245,8 @@ QList<PendingUpdate> InstanceUpdates::pending(const QMap<QString, QString> &laun
     QList<PendingUpdate> updates;
     for (const QString &name : m_meta.launchParams.keys()) {
         const model::Instance *instance = m_configuration.instance(name);
-        const std::optional<InstanceContents> contents = instance ? known(name, meta::instanceId(m_meta, name), launchScripts) : std::nullopt;
+        const std::optional<InstanceContents> contents =
+            instance ? known(name, meta::instanceId(m_meta, name), launchScripts) : std::nullopt;
         const std::optional<aws::InstanceView> view = contents ? viewOf(*instance) : std::nullopt;
         if (!contents || !view || !view->launched || view->replaced)
             continue;
@@ -237,10 +260,12 @@ QString InstanceUpdates::describe(const PendingUpdate &update)
 {
     QStringList sentences;
     if (!update.revoked.isEmpty())
-        sentences.append(tr("Access to instance '%1' is not yet revoked for %2.").arg(update.instance, update.revoked.join(u", "_s)));
+        sentences.append(tr("Access to instance '%1' is not yet revoked for %2.")
+                             .arg(update.instance, update.revoked.join(u", "_s)));
     sentences.append(tr("Pending on instance '%1': %2.").arg(update.instance, update.changes.join(u"; "_s)));
     sentences.append(update.isLive ? tr("An apply does this while the instance is running.")
-                                   : tr("An apply does this only with `config.live_updates: true` and `session_mechanism: ssm`. Set them, or run `replace %1`.")
+                                   : tr("An apply does this only with `config.live_updates: true` and "
+                                        "`session_mechanism: ssm`. Set them, or run `replace %1`.")
                                          .arg(update.instance));
     return sentences.join(u' ');
 }

@@ -37,26 +37,30 @@ public:
     std::optional<aws::InstanceView> viewOf(const model::Instance &instance);
 
     /// What the instance with this ID has: as recorded, or else according to its entry in `launchScripts`.
-    std::optional<meta::InstanceContents> known(const QString &name, const QString &id, const QMap<QString, QString> &launchScripts = {}) const;
+    std::optional<meta::InstanceContents> known(const QString &name, const QString &id,
+                                                const QMap<QString, QString> &launchScripts = {}) const;
     /// Whether there is anything to compare, and known() would need the launch script.
     bool needsLaunchScript(const model::Instance &instance, const QString &id);
 
     /// Nothing if the project does not manage the instance's accounts.
-    std::optional<aws::AccountList> declaredAccounts(const aws::InstanceView &view, const meta::InstanceContents &known) const;
+    std::optional<aws::AccountList> declaredAccounts(const aws::InstanceView &view,
+                                                     const meta::InstanceContents &known) const;
     meta::InstanceContents declared(const aws::InstanceView &view, const meta::InstanceContents &known);
     /// The size in GiB that a file system should have; 0 if it has none. `storage` may be the root volume.
     int declaredSize(const aws::InstanceView &view, const QString &storage) const;
 
     PendingUpdate compare(const aws::InstanceView &view, const meta::InstanceContents &known);
     /// What to record after an apply, which may have detached storages and published the account list.
-    meta::InstanceContents afterApply(const aws::InstanceView &view, meta::InstanceContents known, bool isComplete);
+    meta::InstanceContents afterApply(const aws::InstanceView &view, meta::InstanceContents known,
+                                      bool isComplete);
 
     /// The updates of all launched instances whose contents are known.
     QList<PendingUpdate> pending(const QMap<QString, QString> &launchScripts = {});
     static QString describe(const PendingUpdate &update);
 
 private:
-    static void compareAccount(const QString &name, const meta::AccountRecord &known, const meta::AccountRecord &declared, PendingUpdate &update);
+    static void compareAccount(const QString &name, const meta::AccountRecord &known,
+                               const meta::AccountRecord &declared, PendingUpdate &update);
     meta::FileSystemRecord fileSystem(const aws::InstanceView &view, const QString &storage) const;
 
     const config::Configuration &m_configuration;

@@ -116,15 +116,19 @@ private:
             return;
         const meta::ResourceRecord record = m_resources.find(item.kind, item.name);
         const QString module = aws::moduleAddress(item);
-        const bool isChosen = !storage->snapshotId.isEmpty() && storage->snapshotId != state.facts.value(u"snapshot_id"_s);
-        const bool isAllowed = std::ranges::any_of(m_options.allowedChanges, [&](const gate::GuardSanction &allowed) {
-            return allowed.rule == "recreate"_L1 && gate::sanctions(module, allowed.address);
-        });
-        if (!record.snapshot.complete || record.snapshot.volume != record.id || record.retained || isChosen || isAllowed)
+        const bool isChosen =
+            !storage->snapshotId.isEmpty() && storage->snapshotId != state.facts.value(u"snapshot_id"_s);
+        const bool isAllowed =
+            std::ranges::any_of(m_options.allowedChanges, [&](const gate::GuardSanction &allowed) {
+                return allowed.rule == "recreate"_L1 && gate::sanctions(module, allowed.address);
+            });
+        if (!record.snapshot.complete || record.snapshot.volume != record.id || record.retained || isChosen ||
+            isAllowed)
             return;
         m_review.blocks.append(
             {u"snapshot"_s,
-             tr("Storage '%1' was deleted, and its data is in snapshot %2. To restore it, run `undelete storage %1`. "
+             tr("Storage '%1' was deleted, and its data is in snapshot %2. To restore it, run `undelete "
+                "storage %1`. "
                 "To create the volume without that data, run again with --allow-change %3=recreate.")
                  .arg(item.name, record.snapshot.id, module),
              {item},

@@ -19,7 +19,9 @@ class ResourceRecorder
 public:
     ResourceRecorder(const config::Configuration &configuration, const meta::MetaState &meta,
                      const Root &root, const AppliedRun &run)
-        : m_decrypted{.configuration = configuration, .meta = meta}, m_configuration(configuration.forEmission()), m_meta(meta), m_root(root), m_run(run), m_resources(meta)
+        : m_decrypted{.configuration = configuration, .meta = meta},
+          m_configuration(configuration.forEmission()), m_meta(meta), m_root(root), m_run(run),
+          m_resources(meta)
     {
     }
 
@@ -46,7 +48,8 @@ public:
             // An archive that outlived its storage belongs to no later volume of the same name.
             if (storage.state == "destroyed"_L1 && !m_run.partial)
                 record.snapshot.keep = true;
-            if (const model::Storage *decrypted = m_decrypted.configuration.storage(storage.name); decrypted && !m_run.partial)
+            if (const model::Storage *decrypted = m_decrypted.configuration.storage(storage.name);
+                decrypted && !m_run.partial)
                 recordSettings(record, m_decrypted, *decrypted);
             m_resources.set(storage.kind, storage.name, record);
         }
@@ -114,10 +117,13 @@ private:
         const std::optional<aws::InstanceView> view = instance ? updates.viewOf(*instance) : std::nullopt;
         if (!view)
             return;
-        const std::optional<meta::InstanceContents> known = updates.known(name, record.id, m_run.launchScripts);
-        record.contents = known ? updates.afterApply(*view, *known, !m_run.partial) : meta::InstanceContents();
+        const std::optional<meta::InstanceContents> known =
+            updates.known(name, record.id, m_run.launchScripts);
+        record.contents =
+            known ? updates.afterApply(*view, *known, !m_run.partial) : meta::InstanceContents();
         if (!m_run.partial)
-            recordSettings(record, m_decrypted, *view, m_run.state ? m_run.state->modules.value(view->module()).rootVolumeSize : 0);
+            recordSettings(record, m_decrypted, *view,
+                           m_run.state ? m_run.state->modules.value(view->module()).rootVolumeSize : 0);
     }
 
     void recordRemoval(const model::ItemRef &item)

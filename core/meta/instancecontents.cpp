@@ -11,6 +11,7 @@ InstanceContents InstanceContents::decode(const yaml::Record &record)
     InstanceContents contents;
     contents.instance = record[u"instance"_s].text();
     contents.fetchesAccounts = record[u"fetches_accounts"_s].boolean();
+    contents.managesAccounts = record[u"accounts"_s].isMap();
     for (const auto &[name, entry] : record[u"accounts"_s].map()) {
         AccountRecord account{entry[u"settings"_s].text(), entry[u"sudo"_s].boolean(), {}};
         for (const yaml::Record &key : entry[u"keys"_s].list())
@@ -29,16 +30,19 @@ yaml::Record InstanceContents::encode() const
         return {};
     Map accountEntries;
     for (const auto &[name, account] : accounts.asKeyValueRange())
-        accountEntries.emplace(name, Map{{u"settings"_s, account.settings},
-                                         {u"sudo"_s, account.sudo},
-                                         {u"keys"_s, yaml::Record::List(account.keys.begin(), account.keys.end())}});
+        accountEntries.emplace(
+            name, Map{{u"settings"_s, account.settings},
+                      {u"sudo"_s, account.sudo},
+                      {u"keys"_s, yaml::Record::List(account.keys.begin(), account.keys.end())}});
     Map fileSystemEntries;
     for (const auto &[name, fileSystem] : fileSystems.asKeyValueRange())
         fileSystemEntries.emplace(name, Map{{u"volume"_s, fileSystem.volume}, {u"size"_s, fileSystem.size}});
-    return Map{{u"instance"_s, instance},
-               {u"accounts"_s, accountEntries},
+    Map record{{u"instance"_s, instance},
                {u"file_systems"_s, fileSystemEntries},
                {u"fetches_accounts"_s, fetchesAccounts}};
+    if (managesAccounts)
+        record.emplace(u"accounts"_s, accountEntries);
+    return record;
 }
 
 } // namespace csis::meta

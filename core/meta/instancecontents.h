@@ -28,8 +28,8 @@ struct FileSystemRecord
     friend bool operator==(const FileSystemRecord &, const FileSystemRecord &) = default;
 };
 
-/// What is set up inside an instance, which no OpenTofu state knows. `accounts` errs on the side of access: it
-/// includes whatever the instance may have fetched by itself.
+/// What is set up inside an instance, which no OpenTofu state knows. `accounts` errs on the side of access:
+/// it includes whatever the instance may have fetched by itself.
 struct InstanceContents
 {
     static constexpr QLatin1StringView rootVolume{"/"};
@@ -38,6 +38,7 @@ struct InstanceContents
     QMap<QString, AccountRecord> accounts;
     QMap<QString, FileSystemRecord> fileSystems; ///< by storage name, or `rootVolume`
     bool fetchesAccounts = false;                ///< at boot
+    bool managesAccounts = false;                ///< false if its accounts came with a baked image
 
     static InstanceContents decode(const yaml::Record &record);
     yaml::Record encode() const;

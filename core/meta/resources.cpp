@@ -115,9 +115,9 @@ void Resources::set(const QString &kind, const QString &name, const ResourceReco
                                    {u"former_names"_s, stringList(record.formerNames)},
                                    {u"moved_mounts"_s, mounts},
                                    {u"parts"_s, stringMap(record.parts)},
-{u"settings"_s, stringMap(record.settings)},
-{u"tags"_s, stringMap(record.tags)},
-{u"contents"_s, record.contents.encode()},
+                                   {u"settings"_s, stringMap(record.settings)},
+                                   {u"tags"_s, stringMap(record.tags)},
+                                   {u"contents"_s, record.contents.encode()},
                                    {u"groups"_s, stringList(record.groups)},
                                    {u"share_mode"_s, record.shareMode},
                                    {u"snapshot"_s, snapshot}};

@@ -20,7 +20,8 @@ QString checkEveryHours(const QString &name, const QString &value)
 {
     if (value.toInt() > 0 && 24 % value.toInt() == 0)
         return {};
-    return Say::tr("storage '%1': every_hours must be 1, 2, 3, 4, 6, 8, 12 or 24, but is %2").arg(name, value);
+    return Say::tr("storage '%1': every_hours must be 1, 2, 3, 4, 6, 8, 12 or 24, but is %2")
+        .arg(name, value);
 }
 
 } // namespace
@@ -39,13 +40,15 @@ const Kind &backupKind()
                  {.name = u"keep_days"_s,
                   .type = FieldType::Integer,
                   .defaultText = u"14"_s,
-                  .doc = Say::tr("How long EBS keeps a snapshot, and S3 an old version. EFS keeps backups for 35 days."),
+                  .doc = Say::tr(
+                      "How long EBS keeps a snapshot, and S3 an old version. EFS keeps backups for 35 days."),
                   .check = checkKeepDays})
-            .add(&Backup::everyHours, {.name = u"every_hours"_s,
-                                       .type = FieldType::Integer,
-                                       .defaultText = u"24"_s,
-                                       .doc = Say::tr("EBS only. Hours between snapshots: 1, 2, 3, 4, 6, 8, 12 or 24."),
-                                       .check = checkEveryHours})
+            .add(&Backup::everyHours,
+                 {.name = u"every_hours"_s,
+                  .type = FieldType::Integer,
+                  .defaultText = u"24"_s,
+                  .doc = Say::tr("EBS only. Hours between snapshots: 1, 2, 3, 4, 6, 8, 12 or 24."),
+                  .check = checkEveryHours})
             .done();
     return kind;
 }

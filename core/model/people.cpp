@@ -145,7 +145,7 @@ const Kind &userKind()
                      .doc = Say::tr("User ID on every instance, at least 1024. Required for a posix user.")},
                     readUid)
             .add(&User::publicKeys, {.name = u"public_keys"_s, .type = FieldType::TextList, .effect = Effect::Identity,
-                                     .doc = Say::tr("OpenSSH public keys, installed at the first boot of a stock image.")})
+                                     .doc = Say::tr("OpenSSH public keys, installed on the instances of a stock image.")})
             .add(&User::isServiceAccount, {.name = u"is_service_account"_s, .type = FieldType::Boolean, .defaultText = u"false"_s,
                                            .effect = Effect::Documentation, .doc = Say::tr("Marks an account that is used for automation.")})
             .add(&User::isEnabled, {.name = u"is_enabled"_s, .type = FieldType::Boolean, .defaultText = u"true"_s,

@@ -16,7 +16,8 @@ QString checkTimeOfDay(const QString &name, const QString &value)
     static const QRegularExpression time(uR"(\A([01]?[0-9]|2[0-3]):[0-5][0-9]\z)"_s);
     if (time.match(value).hasMatch())
         return {};
-    return Say::tr("instance '%1': '%2' is not a time of day; write hours and minutes, such as \"19:00\"").arg(name, value);
+    return Say::tr("instance '%1': '%2' is not a time of day; write hours and minutes, such as \"19:00\"")
+        .arg(name, value);
 }
 
 } // namespace
@@ -43,11 +44,12 @@ const Kind &scheduleKind()
                   .mayBeEncrypted = false,
                   .doc = Say::tr("Time of day to stop it. A time before `start` means the next day."),
                   .check = checkTimeOfDay})
-            .add(&Schedule::days, {.name = u"days"_s,
-                                   .type = FieldType::TextList,
-                                   .choices = weekdays(),
-                                   .mayBeEncrypted = false,
-                                   .doc = Say::tr("Days of the week, from mon to sun; by default every day.")})
+            .add(&Schedule::days,
+                 {.name = u"days"_s,
+                  .type = FieldType::TextList,
+                  .choices = weekdays(),
+                  .mayBeEncrypted = false,
+                  .doc = Say::tr("Days of the week, from mon to sun; by default every day.")})
             .add(&Schedule::timeZone, {.name = u"time_zone"_s,
                                        .required = true,
                                        .doc = Say::tr("IANA time zone, such as Europe/Berlin or UTC.")})

@@ -35,8 +35,9 @@ QString growCommand(const QString &mountPoint, int size)
 
 } // namespace
 
-LiveUpdate::LiveUpdate(const config::Configuration &configuration, const meta::MetaState &meta, const aws::InstanceView &view,
-                       const meta::InstanceContents &known, const QString &launchScript)
+LiveUpdate::LiveUpdate(const config::Configuration &configuration, const meta::MetaState &meta,
+                       const aws::InstanceView &view, const meta::InstanceContents &known,
+                       const QString &launchScript)
     : m_configuration(configuration), m_view(view), m_known(known)
 {
     lifecycle::InstanceUpdates updates(configuration, meta);
@@ -51,15 +52,17 @@ LiveUpdate::LiveUpdate(const config::Configuration &configuration, const meta::M
         if (storages.contains(mount.storage))
             addMount(meta, mount, updates.declaredSize(view, mount.storage));
     }
-    if (view.firstBoot && view.fetchesAccounts())
-        m_tasks.append({Task::Kind::FetchCheck, aws::prerequisiteScript(view.firstBoot->osType, {}) + u"\nneed curl curl\ncsis-accounts fetch >/dev/null"_s});
+    if (view.firstBoot && m_declared.fetchesAccounts)
+        m_tasks.append({Task::Kind::FetchCheck, aws::prerequisiteScript(view.firstBoot->osType, {}) +
+                                                    u"\nneed curl curl\ncsis-accounts fetch >/dev/null"_s});
 }
 
 void LiveUpdate::addAccounts(const aws::AccountList &accounts, const QString &launchScript)
 {
-    m_tasks.append({Task::Kind::Accounts, aws::accountsProgramInstaller() + u'\n' +
-                                              accountsCommand(u"adopt"_s, aws::AccountList::fromLaunchScript(launchScript)) +
-                                              accountsCommand(u"apply"_s, accounts)});
+    m_tasks.append({Task::Kind::Accounts,
+                    aws::accountsProgramInstaller() + u'\n' +
+                        accountsCommand(u"adopt"_s, aws::AccountList::fromLaunchScript(launchScript)) +
+                        accountsCommand(u"apply"_s, accounts)});
 }
 
 void LiveUpdate::addMount(const meta::MetaState &meta, const aws::MountView &mount, int size)
@@ -74,15 +77,22 @@ void LiveUpdate::addMount(const meta::MetaState &meta, const aws::MountView &mou
     const QString point = aws::singleQuoted(mount.mountPoint);
     QStringList lines{u"GID=%1"_s.arg(m_view.identity ? m_view.identity->gid : 0)};
     if (m_view.identity && m_view.identity->byReference)
-        lines.append(u"GID=$(getent group %1 | cut -d: -f3) || fail 'the instance does not know its group'"_s.arg(aws::singleQuoted(m_view.group)));
+        lines.append(
+            u"GID=$(getent group %1 | cut -d: -f3) || fail 'the instance does not know its group'"_s.arg(
+                aws::singleQuoted(m_view.group)));
     if (m_view.firstBoot)
         lines.append(aws::prerequisiteScript(m_view.firstBoot->osType, {mount.type}));
     const meta::ResourceRecord record = meta::Resources(meta).find(aws::storagesKind, mount.storage);
     for (const aws::MountVariable &variable : type.mountVariables(m_view, mount)) {
-        const QString adopted = variable.part == type.dataAddress() ? m_configuration.storage(mount.storage)->fileSystemId : QString();
+        const QString adopted = variable.part == type.dataAddress()
+                                    ? m_configuration.storage(mount.storage)->fileSystemId
+                                    : QString();
         const QString id = record.parts.value(variable.part, adopted);
-        lines.append(id.isEmpty() ? u"fail "_s + aws::singleQuoted(u"meta-state has no ID for storage %1; apply it first"_s.arg(mount.storage))
-                                  : variable.name + u'=' + aws::singleQuoted(id));
+        lines.append(id.isEmpty()
+                         ? u"fail "_s +
+                               aws::singleQuoted(u"meta-state has no ID for storage %1; apply it first"_s.arg(
+                                   mount.storage))
+                         : variable.name + u'=' + aws::singleQuoted(id));
     }
     if (!type.mountFunctions().isEmpty())
         lines.append(u"prepare_mount "_s + point);
@@ -91,7 +101,9 @@ void LiveUpdate::addMount(const meta::MetaState &meta, const aws::MountView &mou
     const auto present = m_known.fileSystems.constFind(mount.storage);
     if (present != m_known.fileSystems.cend() && (present->volume.isEmpty() || present->volume == record.id))
         lines = {u":"_s};
-    m_tasks.append({Task::Kind::FileSystem, lines.join(u'\n') + u'\n' + (canGrow ? growCommand(mount.mountPoint, size) : QString()), mount.storage});
+    m_tasks.append({Task::Kind::FileSystem,
+                    lines.join(u'\n') + u'\n' + (canGrow ? growCommand(mount.mountPoint, size) : QString()),
+                    mount.storage});
 }
 
 QString LiveUpdate::script() const
@@ -99,7 +111,8 @@ QString LiveUpdate::script() const
     QStringList functions;
     for (const QString &name : {u"mounting"_s, u"mount-ebs"_s, u"mount-efs"_s, u"live-storage"_s})
         functions.append(aws::launchFunctions(name));
-    QStringList lines{u"FUNCTIONS="_s + inBase64(functions.join(u'\n')), aws::launchFunctions(u"live-runner"_s)};
+    QStringList lines{u"FUNCTIONS="_s + inBase64(functions.join(u'\n')),
+                      aws::launchFunctions(u"live-runner"_s)};
     for (qsizetype i = 0; i < m_tasks.size(); ++i)
         lines.append(u"run %1 && echo '%2'"_s.arg(inBase64(m_tasks[i].commands), doneLine(i)));
     return lines.join(u'\n') + u"\nexit 0\n"_s;

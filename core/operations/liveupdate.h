@@ -6,13 +6,15 @@
 
 namespace csis::operations {
 
-/// The script that brings one running instance up to date. Its tasks succeed or fail separately, and each can be repeated.
+/// The script that brings one running instance up to date. Its tasks succeed or fail separately, and each can
+/// be repeated.
 class LiveUpdate
 {
 public:
     /// `launchScript` says which of the instance's accounts are ours.
-    LiveUpdate(const config::Configuration &configuration, const meta::MetaState &meta, const aws::InstanceView &view,
-               const meta::InstanceContents &known, const QString &launchScript);
+    LiveUpdate(const config::Configuration &configuration, const meta::MetaState &meta,
+               const aws::InstanceView &view, const meta::InstanceContents &known,
+               const QString &launchScript);
 
     /// For `sh`.
     QString script() const;

@@ -39,7 +39,9 @@ SettingsDrift compareWithApplied(const meta::ResourceRecord &record, const model
     }
     for (const QString &key : tags.keys()) {
         if (!record.tags.contains(key) && !isUnmanagedTag(runtime, key))
-            drift.differences.append(u"tag %1 was added; the next apply removes it unless it is in the runtime's `ignore_tags`"_s.arg(key));
+            drift.differences.append(
+                u"tag %1 was added; the next apply removes it unless it is in the runtime's `ignore_tags`"_s
+                    .arg(key));
     }
     return drift;
 }

@@ -14,7 +14,8 @@ struct SettingsDrift
     QStringList skipped; ///< what was encrypted, unreadable or never recorded
 };
 
-/// Compares a resource's settings and tags in AWS with those of the last apply. An edit that is not applied yet is no drift.
+/// Compares a resource's settings and tags in AWS with those of the last apply. An edit that is not applied
+/// yet is no drift.
 SettingsDrift compareWithApplied(const meta::ResourceRecord &record, const model::AwsRuntime &runtime,
                                  const QMap<QString, QString> &settings, const live::AwsTags &tags);
 

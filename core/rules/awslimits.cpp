@@ -112,7 +112,9 @@ void checkTags(const Subject &subject, Findings &findings)
             added.append(u"csis:group"_s); // on access points
         checkEach(*builder, builder->variableTags, builder->node.find(u"variables"), type == "ebs"_L1);
         for (const model::Storage *storage : owner.storages)
-            checkItem(*storage, storage->backup && type == "ebs"_L1 ? added + QStringList{u"csis_backup"_s} : added, type == "ebs"_L1);
+            checkItem(*storage,
+                      storage->backup && type == "ebs"_L1 ? added + QStringList{u"csis_backup"_s} : added,
+                      type == "ebs"_L1);
     }
 }
 

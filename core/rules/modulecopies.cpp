@@ -20,24 +20,29 @@ bool lacksVariable(const Subject &subject, const QString &module, const QByteArr
 void reportKey(Findings &findings, const model::Item &item, const QString &key)
 {
     findings.add(item.ref(), key,
-                 u"%1 '%2': the project's modules do not support `%3`; run `upgrade-modules --write`"_s.arg(item.kind.chopped(1), item.name, key));
+                 u"%1 '%2': the project's modules do not support `%3`; run `upgrade-modules --write`"_s.arg(
+                     item.kind.chopped(1), item.name, key));
 }
 
 void checkInstanceModule(const Subject &subject, Findings &findings)
 {
-    const auto lacks = [&](const QByteArray &variable) { return lacksVariable(subject, u"aws_instance"_s, variable); };
+    const auto lacks = [&](const QByteArray &variable) {
+        return lacksVariable(subject, u"aws_instance"_s, variable);
+    };
     const bool lacksRootSize = lacks("root_volume_size");
     const bool lacksSchedule = lacks("schedule");
     if (subject.configuration.instances.isEmpty() || !(lacksRootSize || lacksSchedule))
         return;
     if (lacksRootSize)
         findings
-            .add(terraform::settingsRef(), u"module_source_base"_s,
-                 u"the project's modules are from an earlier version and create unencrypted root volumes; run "
-                 "`upgrade-modules --write`, which replaces nothing, and then `validate --account` to check the instance roles"_s)
+            .add(
+                terraform::settingsRef(), u"module_source_base"_s,
+                u"the project's modules are from an earlier version and create unencrypted root volumes; run "
+                "`upgrade-modules --write`, which replaces nothing, and then `validate --account` to check the instance roles"_s)
             .severity = Severity::Warning;
     if (subject.configuration.settings.config.liveUpdates && lacks("accounts"))
-        findings.add(terraform::settingsRef(), u"live_updates"_s, u"the project's modules do not support `live_updates`; run `upgrade-modules --write`"_s);
+        findings.add(terraform::settingsRef(), u"live_updates"_s,
+                     u"the project's modules do not support `live_updates`; run `upgrade-modules --write`"_s);
     const aws::Scope scope{.configuration = subject.configuration, .meta = subject.meta};
     for (const aws::InstanceOwner &owner : aws::instanceOwners(subject.configuration)) {
         const model::AwsRuntime *runtime = aws::runtimeOf(subject.configuration, *owner.builder);
@@ -48,8 +53,10 @@ void checkInstanceModule(const Subject &subject, Findings &findings)
             if (lacksSchedule && instance->schedule)
                 reportKey(findings, *instance, u"schedule"_s);
             if (lacksRootSize && views.of(*instance).rootVolumeSize)
-                findings.add(instance->ref(), u"root_volume_size"_s,
-                             u"instance '%1': the project's modules cannot size a root volume; run `upgrade-modules --write`"_s.arg(instance->name));
+                findings.add(
+                    instance->ref(), u"root_volume_size"_s,
+                    u"instance '%1': the project's modules cannot size a root volume; run `upgrade-modules --write`"_s
+                        .arg(instance->name));
         }
     }
 }

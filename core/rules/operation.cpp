@@ -34,8 +34,9 @@ void checkSchedule(Findings &findings, const model::Instance &instance, const mo
     if (schedule.days.isEmpty() && instance.node.find(u"schedule").find(u"days").isSequence())
         add(u"schedule.days"_s, u"`days` is empty; name a day, or remove the key for every day"_s);
     if (!schedule.timeZone.isEmpty() && !isKnownTimeZone(schedule.timeZone))
-        add(u"schedule.time_zone"_s, u"'%1' is not a known time zone; use an IANA name such as Europe/Berlin"_s.arg(schedule.timeZone)).severity =
-            schedule.timeZone.contains(u'/') ? Severity::Warning : Severity::Error;
+        add(u"schedule.time_zone"_s,
+            u"'%1' is not a known time zone; use an IANA name such as Europe/Berlin"_s.arg(schedule.timeZone))
+            .severity = schedule.timeZone.contains(u'/') ? Severity::Warning : Severity::Error;
 }
 
 void checkSchedules(const Subject &subject, Findings &findings)
@@ -49,19 +50,25 @@ void checkSchedules(const Subject &subject, Findings &findings)
 void checkIgnoredTagsOf(const Subject &subject, Findings &findings, const model::AwsRuntime &runtime)
 {
     const config::Configuration &configuration = subject.configuration;
-    for (const QString &key : {u"Name"_s, u"csis_config"_s, u"csis_backup"_s, u"csis_schedule"_s, u"csis_policy"_s, u"csis:group"_s,
-                               u"tofu-estate"_s, u"tofu-address"_s, u"tofu-slot"_s}) {
+    for (const QString &key :
+         {u"Name"_s, u"csis_config"_s, u"csis_backup"_s, u"csis_schedule"_s, u"csis_policy"_s,
+          u"csis:group"_s, u"tofu-estate"_s, u"tofu-address"_s, u"tofu-slot"_s}) {
         if (aws::ignoresTag(runtime, key)) {
-            findings.add(runtime.ref(), u"ignore_tags"_s,
-                         u"runtime '%1': `ignore_tags` covers the tag %2, which CSIS Studio manages; use a longer prefix or exact keys"_s.arg(runtime.name, key));
+            findings.add(
+                runtime.ref(), u"ignore_tags"_s,
+                u"runtime '%1': `ignore_tags` covers the tag %2, which CSIS Studio manages; use a longer prefix or exact keys"_s
+                    .arg(runtime.name, key));
             return;
         }
     }
     const auto check = [&](const model::Item &item, const model::Tags &tags, const model::Builder *builder) {
         for (const QString &key : tags.keys()) {
-            if (aws::ignoresTag(runtime, key) && builder && aws::runtimeOf(configuration, *builder) == &runtime)
-                findings.add(item.ref(), u"tags"_s,
-                             u"'%1' declares the tag %2, which runtime '%3' ignores; remove it from `tags` or from `ignore_tags`"_s.arg(item.name, key, runtime.name));
+            if (aws::ignoresTag(runtime, key) && builder &&
+                aws::runtimeOf(configuration, *builder) == &runtime)
+                findings.add(
+                    item.ref(), u"tags"_s,
+                    u"'%1' declares the tag %2, which runtime '%3' ignores; remove it from `tags` or from `ignore_tags`"_s
+                        .arg(item.name, key, runtime.name));
         }
     };
     for (const model::Instance &instance : configuration.instances)

@@ -14,8 +14,10 @@ void checkPendingUpdates(const Subject &subject, Findings &findings)
 {
     if (subject.meta.instanceState.isEmpty())
         return;
-    for (const lifecycle::PendingUpdate &update : lifecycle::InstanceUpdates(subject.configuration, subject.meta).pending()) {
-        Diagnostic &found = findings.add({u"instances"_s, update.instance}, u"name"_s, lifecycle::InstanceUpdates::describe(update));
+    for (const lifecycle::PendingUpdate &update :
+         lifecycle::InstanceUpdates(subject.configuration, subject.meta).pending()) {
+        Diagnostic &found = findings.add({u"instances"_s, update.instance}, u"name"_s,
+                                         lifecycle::InstanceUpdates::describe(update));
         found.arguments = {{u"instance"_s, update.instance}};
         if (update.isLive && update.revoked.isEmpty())
             found.severity = Severity::Info;

@@ -46,7 +46,8 @@ void checkStorageKeys(const Subject &subject, Findings &findings, const model::S
         warnIfSet(findings, storage, storage.node, key, reason);
     };
     if (type != "ebs"_L1) {
-        for (const QStringView key : {u"availability_zone", u"size", u"volume_type", u"iops", u"throughput", u"snapshot_id"})
+        for (const QStringView key :
+             {u"availability_zone", u"size", u"volume_type", u"iops", u"throughput", u"snapshot_id"})
             warn(key, u"it applies to EBS only");
         warnIfSet(findings, storage, storage.node.find(u"backup"), u"every_hours", u"it applies to EBS only");
         warn(u"final_snapshot", u"it applies to EBS only; use `protect` or `on_remove: retain`");
@@ -58,7 +59,8 @@ void checkStorageKeys(const Subject &subject, Findings &findings, const model::S
         warn(u"bucket_name", u"it applies to S3 only");
     }
     if (type == "efs"_L1)
-        warnIfSet(findings, storage, storage.node.find(u"backup"), u"keep_days", u"EFS keeps automatic backups for 35 days");
+        warnIfSet(findings, storage, storage.node.find(u"backup"), u"keep_days",
+                  u"EFS keeps automatic backups for 35 days");
     if (type != "efs"_L1) {
         warn(u"mount_targets", u"it applies to EFS only");
         warn(u"mount_policy", u"it applies to EFS only");
@@ -117,7 +119,8 @@ void checkUnusedKeys(const Subject &subject, Findings &findings)
         for (const model::StorageMapping &mapping : instance.storages)
             warnIfSet(findings, instance, mapping.node, u"type", u"the storage's own builder is used");
         if (instance.ephemeral)
-            warnIfSet(findings, instance, instance.node, u"schedule", u"an ephemeral instance is destroyed in the same run");
+            warnIfSet(findings, instance, instance.node, u"schedule",
+                      u"an ephemeral instance is destroyed in the same run");
         if (instance.ephemeral || (instance.onFailure.isEmpty() && instance.teardownAfter.isEmpty()))
             continue;
         for (const QStringView key : {u"on_failure", u"teardown_after"})

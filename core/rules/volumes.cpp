@@ -5,10 +5,10 @@
 #include "core/aws/stockimage.h"
 #include "core/aws/volumesettings.h"
 #include "core/meta/resources.h"
-#include "core/rules/facts.h"
-#include "core/secrets/markers.h"
 #include "core/rules/areas.h"
+#include "core/rules/facts.h"
 #include "core/rules/findings.h"
+#include "core/secrets/markers.h"
 
 #include <QRegularExpression>
 
@@ -53,16 +53,20 @@ const QMap<QString, VolumeLimits> &volumeLimits()
     return limits;
 }
 
-void checkTypeAndSize(Findings &findings, const model::Item &item, const QString &typeKey, const aws::VolumeSettings &volume)
+void checkTypeAndSize(Findings &findings, const model::Item &item, const QString &typeKey,
+                      const aws::VolumeSettings &volume)
 {
-    const QString subject = u"%1 '%2'"_s.arg(item.kind == aws::storagesKind ? u"storage"_s : u"storage builder"_s, item.name);
+    const QString subject =
+        u"%1 '%2'"_s.arg(item.kind == aws::storagesKind ? u"storage"_s : u"storage builder"_s, item.name);
     const auto limit = volumeLimits().constFind(volume.effectiveType());
     if (limit == volumeLimits().cend())
-        findings.add(item.ref(), typeKey, u"%1: volume_type must be one of %2"_s.arg(subject, listText(volumeLimits().keys())));
+        findings.add(item.ref(), typeKey,
+                     u"%1: volume_type must be one of %2"_s.arg(subject, listText(volumeLimits().keys())));
     else if (volume.size < limit->leastSize || volume.size > limit->mostSize)
         findings.add(item.ref(), u"size"_s,
-                     u"%1: %2 volumes must have %3 to %4 GiB, but `size` is %5"_s.arg(subject, limit.key(), QString::number(limit->leastSize),
-                                                                                      QString::number(limit->mostSize), QString::number(volume.size)));
+                     u"%1: %2 volumes must have %3 to %4 GiB, but `size` is %5"_s.arg(
+                         subject, limit.key(), QString::number(limit->leastSize),
+                         QString::number(limit->mostSize), QString::number(volume.size)));
 }
 
 void checkSpeed(Findings &findings, const model::Storage &storage, const aws::VolumeSettings &volume)
@@ -73,17 +77,24 @@ void checkSpeed(Findings &findings, const model::Storage &storage, const aws::Vo
     const VolumeLimits limit = volumeLimits().value(type);
     const auto check = [&](const QString &key, int value, int least, int most) {
         if (most == 0)
-            findings.add(storage.ref(), key, u"storage '%1': %2 volumes have no `%3` setting; remove it or use gp3"_s.arg(storage.name, type, key));
+            findings.add(storage.ref(), key,
+                         u"storage '%1': %2 volumes have no `%3` setting; remove it or use gp3"_s.arg(
+                             storage.name, type, key));
         else if (value < least || value > most)
             findings.add(storage.ref(), key,
                          u"storage '%1': `%2` must be from %3 to %4 for a %5 volume of this %6"_s.arg(
-                             storage.name, key, QString::number(least), QString::number(most), type, key == "iops"_L1 ? u"size"_s : u"`iops`"_s));
+                             storage.name, key, QString::number(least), QString::number(most), type,
+                             key == "iops"_L1 ? u"size"_s : u"`iops`"_s));
     };
     if (volume.iops)
-        check(u"iops"_s, *volume.iops, limit.leastIops, int(std::clamp<qint64>(qint64(volume.size) * limit.iopsPerGib, limit.leastIops, limit.mostIops)));
+        check(
+            u"iops"_s, *volume.iops, limit.leastIops,
+            int(std::clamp<qint64>(qint64(volume.size) * limit.iopsPerGib, limit.leastIops, limit.mostIops)));
     if (volume.throughput)
         check(u"throughput"_s, *volume.throughput, leastThroughput,
-              type == "gp3"_L1 ? std::clamp(volume.iops.value_or(limit.leastIops) / 4, leastThroughput, mostThroughput) : 0);
+              type == "gp3"_L1
+                  ? std::clamp(volume.iops.value_or(limit.leastIops) / 4, leastThroughput, mostThroughput)
+                  : 0);
 }
 
 void checkVolumes(const Subject &subject, Findings &findings)
@@ -98,7 +109,8 @@ void checkVolumes(const Subject &subject, Findings &findings)
             const aws::VolumeSettings volume = aws::volumeSettingsOf(*builder, *storage);
             if (!storage->snapshotId.isEmpty() && !snapshotId.match(storage->snapshotId).hasMatch())
                 findings.add(storage->ref(), u"snapshot_id"_s,
-                             u"storage '%1': '%2' is not a snapshot ID; `snapshot list` shows them"_s.arg(storage->name, storage->snapshotId));
+                             u"storage '%1': '%2' is not a snapshot ID; `snapshot list` shows them"_s.arg(
+                                 storage->name, storage->snapshotId));
             if (secrets::isMarker(volume.type))
                 continue;
             if (storage->size || !storage->volumeType.isEmpty())
@@ -112,16 +124,22 @@ void checkVolumes(const Subject &subject, Findings &findings)
 void checkShrinking(const Subject &subject, Findings &findings)
 {
     const config::Configuration &configuration = subject.configuration;
-    const auto check = [&](const model::Item &item, const model::ItemRef &where, const QString &key, int size, const QString &applied) {
+    const auto check = [&](const model::Item &item, const model::ItemRef &where, const QString &key, int size,
+                           const QString &applied) {
         if (size > 0 && size < applied.toInt())
-            findings.add(where, key,
-                         u"'%1': its volume has %2 GiB and cannot shrink to %3; set `%4` to at least %2"_s.arg(item.name, applied, QString::number(size), key));
+            findings.add(
+                where, key,
+                u"'%1': its volume has %2 GiB and cannot shrink to %3; set `%4` to at least %2"_s.arg(
+                    item.name, applied, QString::number(size), key));
     };
     for (const auto &[name, record] : subject.meta.storageState.asKeyValueRange()) {
-        const model::Storage *storage = record.state == "destroyed"_L1 ? nullptr : configuration.storage(name);
-        const auto *builder = storage ? dynamic_cast<const model::EbsBuilder *>(subject.facts->of(*storage).builder) : nullptr;
+        const model::Storage *storage =
+            record.state == "destroyed"_L1 ? nullptr : configuration.storage(name);
+        const auto *builder =
+            storage ? dynamic_cast<const model::EbsBuilder *>(subject.facts->of(*storage).builder) : nullptr;
         if (builder && storage->state == "active"_L1)
-            check(*storage, storage->size ? storage->ref() : builder->ref(), u"size"_s, aws::volumeSettingsOf(*builder, *storage).size, record.facts.value(u"size"_s));
+            check(*storage, storage->size ? storage->ref() : builder->ref(), u"size"_s,
+                  aws::volumeSettingsOf(*builder, *storage).size, record.facts.value(u"size"_s));
     }
     const meta::Resources resources(subject.meta);
     for (const model::Instance &instance : configuration.instances) {
@@ -137,19 +155,25 @@ void checkCreationKeys(const Subject &subject, Findings &findings)
     for (const auto &[name, launch] : subject.meta.launchParams.asKeyValueRange()) {
         const model::Instance *instance = launch.launched ? subject.configuration.instance(name) : nullptr;
         const model::Image *image = instance ? subject.facts->imageOf(*instance) : nullptr;
-        if (!image || !image->primaryDiskSize || instance->rootVolumeSize || subject.meta.pins.pendingReplacements.contains(name))
+        if (!image || !image->primaryDiskSize || instance->rootVolumeSize ||
+            subject.meta.pins.pendingReplacements.contains(name))
             continue;
         const int size = resources.find(instance->kind, name).settings.value(u"root_volume_size"_s).toInt();
         if (size > 0 && size < *image->primaryDiskSize)
-            findings.add(image->ref(), u"primary_disk_size"_s,
-                         u"`primary_disk_size` applies at launch, so instance '%1' keeps its root volume of %2 GiB; set `root_volume_size` on the instance to grow it"_s.arg(
-                             name, QString::number(size)));
+            findings.add(
+                image->ref(), u"primary_disk_size"_s,
+                u"`primary_disk_size` applies at launch, so instance '%1' keeps its root volume of %2 GiB; set `root_volume_size` on the instance to grow it"_s
+                    .arg(name, QString::number(size)));
     }
     for (const auto &[name, record] : subject.meta.storageState.asKeyValueRange()) {
-        const model::Storage *storage = record.state == "destroyed"_L1 ? nullptr : subject.configuration.storage(name);
-        if (storage && !storage->snapshotId.isEmpty() && storage->snapshotId != record.facts.value(u"snapshot_id"_s))
-            findings.add(storage->ref(), u"snapshot_id"_s,
-                         u"storage '%1' exists already, so `snapshot_id` has no effect; `snapshot restore %2 --as NAME` restores it as another storage"_s.arg(name, storage->snapshotId));
+        const model::Storage *storage =
+            record.state == "destroyed"_L1 ? nullptr : subject.configuration.storage(name);
+        if (storage && !storage->snapshotId.isEmpty() &&
+            storage->snapshotId != record.facts.value(u"snapshot_id"_s))
+            findings.add(
+                storage->ref(), u"snapshot_id"_s,
+                u"storage '%1' exists already, so `snapshot_id` has no effect; `snapshot restore %2 --as NAME` restores it as another storage"_s
+                    .arg(name, storage->snapshotId));
     }
 }
 

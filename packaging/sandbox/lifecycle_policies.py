@@ -35,7 +35,9 @@ class LifecyclePolicies:
         elif not policy:
             return respond(json.dumps({"Message": f"{name} does not exist."}), 404, {"x-amzn-ErrorType": "ResourceNotFoundException"})
         elif collection == "tags":
-            policy["Tags"] = {key: value for key, value in (policy["Tags"] | request.get("Tags", {})).items() if key not in request["TagKeys"]}
+            policy["Tags"] = {
+                key: value for key, value in (policy["Tags"] | request.get("Tags", {})).items() if key not in request["TagKeys"]
+            }
             body = {"Tags": policy["Tags"]}
         else:
             if method == "DELETE":

@@ -81,7 +81,7 @@ CASES = {
     "side-effect list": [rejected(f"stop:web {STEP}")],
     **{
         f"side-effect {action}": [rejected(f"results {STEP} --no-dry-run")]
-        for action in ("check-detached", "stop", "snapshot", "final-snapshot", "empty", "delete-snapshot", "restore")
+        for action in ("check-detached", "stop", "snapshot", "final-snapshot", "empty", "delete-snapshot", "restore", "update-instances")
     },
     "ssh-config": [Case("--user bob --out hosts.conf", "Host web")],
     "start": [Case("web", "is running")],
@@ -100,6 +100,9 @@ CASES = {
     "stateless onboard": [Case("added", "estate.csis.hcl")],
     "stateless plan": [Case("added --estate added", "aws_sns_topic.added")],
     **{f"stateless-step {action}": [rejected(STATELESS_STEP)] for action in ("plan", "check", "apply", "outputs", "export")},
+    "snapshot create": [rejected("results")],
+    "snapshot list": [Case()],
+    "snapshot restore": [rejected("snap-0123456789abcdef0 --as copy")],
     "status": [Case("", "running")],
     "stop": [Case("web --yes", "Would stop")],
     "undelete": [rejected("storage results")],

@@ -84,6 +84,8 @@ private Q_SLOTS:
         row("aws_ebs_volume", "volume-size", loss, R"({"size":20})", R"({"size":19})");
         row("aws_efs_file_system", "overwrite-protection", loss, R"({"protection":[{"replication_overwrite":"ENABLED"}]})", R"({"protection":[{"replication_overwrite":"DISABLED"}]})");
         row("aws_efs_mount_target", "security-groups", exposure, R"({"security_groups":["a"]})", R"({"security_groups":["a","b"]})");
+        row("aws_dlm_lifecycle_policy", "backup-retention", loss, R"({"policy_details":[{"schedule":[{"retain_rule":[{"interval":14}]}]}]})",
+            R"({"policy_details":[{"schedule":[{"retain_rule":[{"interval":7}]}]}]})");
         row("aws_efs_backup_policy", "backups-off", loss, R"({"backup_policy":[{"status":"ENABLED"}]})", R"({"backup_policy":[{"status":"DISABLED"}]})");
         row("aws_efs_file_system_policy", "public-policy", exposure, policy(R"({"AWS":"arn:aws:iam::1:root"})"), policy(R"("*")"));
         row("aws_efs_file_system_policy", "policy", exposure, policy(R"({"AWS":"arn:aws:iam::1:root"})"), policy(R"({"AWS":"arn:aws:iam::2:root"})"));

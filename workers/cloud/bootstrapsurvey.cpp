@@ -179,7 +179,8 @@ Result<QString> findClientGroup(const AwsClient &client, const aws::BootstrapInp
 
 Result<aws::BootstrapInputs> findMissing(const AwsClient &client, aws::BootstrapInputs needs)
 {
-    for (const auto drop : {dropExistingBuckets, dropExistingProfiles, dropExistingServiceRoles, dropExistingRoutes}) {
+    for (const auto drop :
+         {dropExistingBuckets, dropExistingProfiles, dropExistingServiceRoles, dropExistingRoutes}) {
         if (const Result<void> status = drop(client, needs); !status)
             return std::unexpected(status.error());
     }

@@ -17,7 +17,8 @@ Result<Obstacles> dnsObstacles(const AwsClient &client, const QString &vpc)
     Obstacles found;
     for (const auto &[attribute, kind] : {std::pair("enableDnsSupport"_L1, DnsResolution),
                                           std::pair("enableDnsHostnames"_L1, DnsHostnames)}) {
-        const Result<live::Element> answer = client.query({u"ec2"_s, u"DescribeVpcAttribute"_s, {{u"VpcId"_s, vpc}, {u"Attribute"_s, attribute}}});
+        const Result<live::Element> answer = client.query(
+            {u"ec2"_s, u"DescribeVpcAttribute"_s, {{u"VpcId"_s, vpc}, {u"Attribute"_s, attribute}}});
         if (!answer)
             return std::unexpected(answer.error());
         if ((*answer)[attribute]["value"_L1].text.toLower() != "true"_L1)

@@ -248,9 +248,11 @@ Result<void> startInstance(const AwsClient &client, const QString &instance, con
 
 Result<QString> launchScriptOf(const AwsClient &client, const QString &instance)
 {
-    return askEc2(client, u"DescribeInstanceAttribute"_s, {{u"InstanceId"_s, instance}, {u"Attribute"_s, u"userData"_s}})
+    return askEc2(client, u"DescribeInstanceAttribute"_s,
+                  {{u"InstanceId"_s, instance}, {u"Attribute"_s, u"userData"_s}})
         .transform([](const live::Element &answer) {
-            return QString::fromUtf8(QByteArray::fromBase64(answer["userData"_L1]["value"_L1].text.toLatin1()));
+            return QString::fromUtf8(
+                QByteArray::fromBase64(answer["userData"_L1]["value"_L1].text.toLatin1()));
         });
 }
 

@@ -165,9 +165,12 @@ Result<void> ApplyRecorder::record(Outcome outcome)
     if (applied.state) {
         QMap<QString, QString> instances;
         for (const model::Instance &instance : m_context.emitted->instances)
-            instances.insert(instance.name, applied.state->modules.value(aws::moduleAddress(instance.ref())).id);
+            instances.insert(instance.name,
+                             applied.state->modules.value(aws::moduleAddress(instance.ref())).id);
         // The end of the run reports those that cannot be read.
-        applied.launchScripts = readLaunchScripts(*m_context.emitted, m_context.tree.meta, instances, m_context.target.environment).byId;
+        applied.launchScripts = readLaunchScripts(*m_context.emitted, m_context.tree.meta, instances,
+                                                  m_context.target.environment)
+                                    .byId;
     }
     if (Result<void> recorded = recordLocally(applied); !recorded)
         return recorded;

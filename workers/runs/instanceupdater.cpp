@@ -48,9 +48,10 @@ QHash<QString, PlannedInstance> plannedInstances(const QJsonObject &plan)
 
 } // namespace
 
-InstanceUpdater::InstanceUpdater(LoadedTree &tree, QString root, QProcessEnvironment environment, cloud::Progress progress)
-    : m_tree(tree), m_configuration(configurationForTarget(tree)), m_root(std::move(root)), m_environment(std::move(environment)),
-      m_progress(std::move(progress))
+InstanceUpdater::InstanceUpdater(LoadedTree &tree, QString root, QProcessEnvironment environment,
+                                 cloud::Progress progress)
+    : m_tree(tree), m_configuration(configurationForTarget(tree)), m_root(std::move(root)),
+      m_environment(std::move(environment)), m_progress(std::move(progress))
 {
 }
 
@@ -68,8 +69,10 @@ Result<QList<operations::SideEffect>> InstanceUpdater::list(const QJsonObject &p
         }
         // It has the UUID of its original until it is first mounted.
         for (const QString &name : change.attaches) {
-            if (const model::Storage *storage = m_configuration->storage(name); storage && !storage->snapshotId.isEmpty())
-                return failure(u"side-effect.unsafe"_s, tr("Instance '%1' is stopped, and could mistake the restored storage '%2' for its original "
+            if (const model::Storage *storage = m_configuration->storage(name);
+                storage && !storage->snapshotId.isEmpty())
+                return failure(u"side-effect.unsafe"_s, tr("Instance '%1' is stopped, and could mistake the "
+                                                           "restored storage '%2' for its original "
                                                            "when it boots. Run `start %1`, and apply again.")
                                                             .arg(instance.name, name));
         }
@@ -86,7 +89,7 @@ Result<QList<operations::SideEffect>> InstanceUpdater::list(const QJsonObject &p
         if (!view || !view->isLive || !known)
             continue;
         QStringList changes = updates.compare(*view, *known).changes;
-        if (changes.isEmpty() && planned.value(view->module()).changesAccounts)
+        if (changes.isEmpty() && known->managesAccounts && planned.value(view->module()).changesAccounts)
             changes.append(tr("check its accounts"));
         if (!changes.isEmpty())
             effects.append({updateInstancesAction + u':' + m_root, u"update"_s, name, id,
@@ -100,11 +103,13 @@ Result<void> InstanceUpdater::perform(const cloud::AwsClient &client, const QMap
     QStringList problems;
     for (const auto &[name, id] : instances.asKeyValueRange()) {
         if (const Result<void> updated = update(client, name, id); !updated)
-            problems.append(tr("Instance %1 (%2) is not up to date: %3").arg(name, id, updated.error().message));
+            problems.append(
+                tr("Instance %1 (%2) is not up to date: %3").arg(name, id, updated.error().message));
     }
     if (problems.isEmpty())
         return {};
-    return failure(u"live.failed"_s, problems.join(u'\n') + u'\n' + tr("The plan was applied. Fix the cause, and apply again."));
+    return failure(u"live.failed"_s, problems.join(u'\n') + u'\n' +
+                                         tr("The plan was applied. Fix the cause, and apply again."));
 }
 
 Result<void> InstanceUpdater::update(const cloud::AwsClient &client, const QString &name, const QString &id)
@@ -122,11 +127,14 @@ Result<void> InstanceUpdater::update(const cloud::AwsClient &client, const QStri
 
     m_progress(tr("Updating instance %1 (%2)").arg(name, id));
     const operations::LiveUpdate update(*m_configuration, m_tree.meta, *view, *known, *launchScript);
-    const Result<live::Invocation> answer = cloud::runOnMachine(client, id, update.script(), timeoutSeconds, u"update "_s + name);
-    const bool isUnreachable = answer ? answer->exit < 0 && answer->out.isEmpty()
-                                      : answer.error().id == "machine.unreachable"_L1 || answer.error().id == "machine.timeout"_L1;
+    const Result<live::Invocation> answer =
+        cloud::runOnMachine(client, id, update.script(), timeoutSeconds, u"update "_s + name);
+    const bool isUnreachable =
+        answer ? answer->exit < 0 && answer->out.isEmpty()
+               : answer.error().id == "machine.unreachable"_L1 || answer.error().id == "machine.timeout"_L1;
     if (isUnreachable) {
-        const QString cause = answer ? tr("Systems Manager reports %1").arg(answer->status) : answer.error().message;
+        const QString cause =
+            answer ? tr("Systems Manager reports %1").arg(answer->status) : answer.error().message;
         if (!updates.compare(*view, *known).revoked.isEmpty())
             return failure(u"machine.unreachable"_s, cause);
         m_progress(tr("Instance %1 stays pending: %2").arg(name, cause));
@@ -139,28 +147,34 @@ Result<void> InstanceUpdater::update(const cloud::AwsClient &client, const QStri
     if (Result<void> recorded = record(name, outcome.contents); !recorded)
         return recorded;
     if (outcome.hasFailed)
-        return failure(u"live.failed"_s, answer->err.trimmed().isEmpty() ? answer->status : answer->err.trimmed());
-    if (view->fetchesAccounts() && !outcome.contents.fetchesAccounts)
-        m_progress(tr("warning: instance %1 cannot fetch its accounts at boot. Its role must be allowed to read the parameters under /csis/%2/. %3")
+        return failure(u"live.failed"_s,
+                       answer->err.trimmed().isEmpty() ? answer->status : answer->err.trimmed());
+    if (known->managesAccounts && view->fetchesAccounts() && !outcome.contents.fetchesAccounts)
+        m_progress(tr("warning: instance %1 cannot fetch its accounts at boot. Its role must be allowed to "
+                      "read the parameters under /csis/%2/. %3")
                        .arg(name, view->profile, answer->err.trimmed()));
-    m_progress((m_tree.target == Target::Sandbox ? tr("Updated instance %1 (simulated)") : tr("Updated instance %1")).arg(name));
+    m_progress(
+        (m_tree.target == Target::Sandbox ? tr("Updated instance %1 (simulated)") : tr("Updated instance %1"))
+            .arg(name));
     return {};
 }
 
 Result<void> InstanceUpdater::record(const QString &name, const meta::InstanceContents &contents)
 {
-    const CommandAnswer answer = changeRecords(m_tree, m_configuration->root, {}, [&](const LoadedTree &tree, const lifecycle::Occasion &) {
-        meta::Resources resources(tree.meta);
-        meta::ResourceRecord entry = resources.find(aws::instancesKind, name);
-        entry.contents = contents;
-        resources.set(aws::instancesKind, name, entry);
-        return operations::RecordChange{{{meta::file::resources, resources.encode()}}, {}};
-    });
+    const CommandAnswer answer = changeRecords(
+        m_tree, m_configuration->root, {}, [&](const LoadedTree &tree, const lifecycle::Occasion &) {
+            meta::Resources resources(tree.meta);
+            meta::ResourceRecord entry = resources.find(aws::instancesKind, name);
+            entry.contents = contents;
+            resources.set(aws::instancesKind, name, entry);
+            return operations::RecordChange{{{meta::file::resources, resources.encode()}}, {}};
+        });
     return answer.exit == 0 ? Result<void>() : failure(u"records.refused"_s, answer.err.join(u'\n'));
 }
 
 LaunchScripts readLaunchScripts(const config::Configuration &configuration, const meta::MetaState &meta,
-                                const QMap<QString, QString> &instances, const QProcessEnvironment &environment)
+                                const QMap<QString, QString> &instances,
+                                const QProcessEnvironment &environment)
 {
     lifecycle::InstanceUpdates updates(configuration, meta);
     std::map<QString, Result<MachineAccess>> accessByBuilder;
@@ -170,27 +184,32 @@ LaunchScripts readLaunchScripts(const config::Configuration &configuration, cons
         if (!instance || !updates.needsLaunchScript(*instance, id))
             continue;
         if (!accessByBuilder.contains(instance->type))
-            accessByBuilder.emplace(instance->type, accessTo(u"sign-in"_s, configuration, name, environment, SessionUse::None));
+            accessByBuilder.emplace(
+                instance->type, accessTo(u"sign-in"_s, configuration, name, environment, SessionUse::None));
         Result<MachineAccess> &access = accessByBuilder.at(instance->type);
-        const Result<QString> script = access.and_then([&](const MachineAccess &one) { return cloud::launchScriptOf(one.client, id); });
+        const Result<QString> script =
+            access.and_then([&](const MachineAccess &one) { return cloud::launchScriptOf(one.client, id); });
         if (script) {
             scripts.byId.insert(id, *script);
         } else if (script.error().code != "InvalidInstanceID.NotFound"_L1) {
-            scripts.problems.append(tr("The accounts of instance '%1' were not checked: %2").arg(name, script.error().message));
+            scripts.problems.append(
+                tr("The accounts of instance '%1' were not checked: %2").arg(name, script.error().message));
             access = std::unexpected(script.error()); // the others would wait for the same failure
         }
     }
     return scripts;
 }
 
-QStringList describePendingUpdates(const config::Configuration &configuration, const meta::MetaState &meta, const QProcessEnvironment &environment)
+QStringList describePendingUpdates(const config::Configuration &configuration, const meta::MetaState &meta,
+                                   const QProcessEnvironment &environment)
 {
     QMap<QString, QString> instances;
     for (const QString &name : meta.launchParams.keys())
         instances.insert(name, meta::instanceId(meta, name));
     const LaunchScripts scripts = readLaunchScripts(configuration, meta, instances, environment);
     QStringList sentences = scripts.problems;
-    for (const lifecycle::PendingUpdate &update : lifecycle::InstanceUpdates(configuration, meta).pending(scripts.byId))
+    for (const lifecycle::PendingUpdate &update :
+         lifecycle::InstanceUpdates(configuration, meta).pending(scripts.byId))
         sentences.append(lifecycle::InstanceUpdates::describe(update));
     return sentences;
 }

@@ -16,14 +16,15 @@ inline constexpr QLatin1StringView updateInstancesAction{"update-instances"};
 class InstanceUpdater
 {
 public:
-    InstanceUpdater(LoadedTree &tree, QString root, QProcessEnvironment environment, cloud::Progress progress);
+    InstanceUpdater(LoadedTree &tree, QString root, QProcessEnvironment environment,
+                    cloud::Progress progress);
 
-    /// One side effect for each running instance that the plan keeps and that has something to catch up on. Error
-    /// "side-effect.unsafe" if the plan attaches a restored volume to a stopped instance.
+    /// One side effect for each running instance that the plan keeps and that has something to catch up on.
+    /// Error "side-effect.unsafe" if the plan attaches a restored volume to a stopped instance.
     Result<QList<operations::SideEffect>> list(const QJsonObject &plan) const;
 
-    /// Tries every instance, given as IDs by name, and records what succeeded. An unreachable instance stays pending, and
-    /// is an error only if it keeps access that should be revoked.
+    /// Tries every instance, given as IDs by name, and records what succeeded. An unreachable instance stays
+    /// pending, and is an error only if it keeps access that should be revoked.
     Result<void> perform(const cloud::AwsClient &client, const QMap<QString, QString> &instances);
 
 private:
@@ -43,11 +44,14 @@ struct LaunchScripts
     QStringList problems;
 };
 
-/// Reads the launch scripts of those instances, given as IDs by name, whose contents meta-state does not record.
+/// Reads the launch scripts of those instances, given as IDs by name, whose contents meta-state does not
+/// record.
 LaunchScripts readLaunchScripts(const config::Configuration &configuration, const meta::MetaState &meta,
-                                const QMap<QString, QString> &instances, const QProcessEnvironment &environment);
+                                const QMap<QString, QString> &instances,
+                                const QProcessEnvironment &environment);
 
 /// The pending updates of all instances, and why some could not be checked, as sentences.
-QStringList describePendingUpdates(const config::Configuration &configuration, const meta::MetaState &meta, const QProcessEnvironment &environment);
+QStringList describePendingUpdates(const config::Configuration &configuration, const meta::MetaState &meta,
+                                   const QProcessEnvironment &environment);
 
 } // namespace csis::runs

@@ -23,9 +23,11 @@ namespace {
 operations::EntryKeys deletedVolumeKeys(const LoadedTree &tree, const QString &name)
 {
     const QMap<QString, QString> facts = tree.meta.storageState.value(name).facts;
-    const auto *builder = tree.configuration->builderAs<model::EbsBuilder>(config::BuilderClass::Storage, facts.value(u"builder"_s));
+    const auto *builder = tree.configuration->builderAs<model::EbsBuilder>(config::BuilderClass::Storage,
+                                                                           facts.value(u"builder"_s));
     const model::Storage *entry = tree.configuration->storage(name);
-    if (!builder || facts.value(u"size"_s).toInt() <= (entry ? entry->size.value_or(builder->size) : builder->size))
+    if (!builder ||
+        facts.value(u"size"_s).toInt() <= (entry ? entry->size.value_or(builder->size) : builder->size))
         return {};
     return {{u"size"_s, facts.value(u"size"_s)}};
 }
@@ -92,17 +94,19 @@ CommandAnswer undeleteStorage(const TreeOptions &options, const QString &name)
             const meta::ResourceRecord record = meta::Resources(tree.meta).find(aws::storagesKind, name);
             QMap<QString, meta::StorageRecord> states = tree.meta.storageState;
             if (states.value(name).state != "destroyed"_L1)
+                return failure(u"undelete.refused"_s, tr("Meta-state has no destroyed storage named '%1'. "
+                                                         "Check the name and --target. To get the data of an "
+                                                         "earlier volume back beside the current one, use "
+                                                         "`snapshot list` and `snapshot restore`.")
+                                                          .arg(name));
+            if (!record.snapshot.complete)
                 return failure(
                     u"undelete.refused"_s,
-                    tr("Meta-state has no destroyed storage named '%1'. Check the name and --target. To get the data of an "
-                       "earlier volume back beside the current one, use `snapshot list` and `snapshot restore`.")
+                    tr("Storage '%1' was destroyed without `final_snapshot: true`, so there is no "
+                       "snapshot to restore. If `snapshot list %1` shows a backup, pass it with --snapshot.")
                         .arg(name));
-            if (!record.snapshot.complete)
-                return failure(u"undelete.refused"_s,
-                               tr("Storage '%1' was destroyed without `final_snapshot: true`, so there is no "
-                                  "snapshot to restore. If `snapshot list %1` shows a backup, pass it with --snapshot.")
-                                   .arg(name));
-            if (const Result<void> declared = declareAgain(tree, name, deletedVolumeKeys(tree, name)); !declared)
+            if (const Result<void> declared = declareAgain(tree, name, deletedVolumeKeys(tree, name));
+                !declared)
                 return std::unexpected(declared.error());
             meta::StorageRecord &state = states[name];
             state.history.append({state.state, u"archived"_s, occasion.run, state.generation, u"undelete"_s});

@@ -151,41 +151,54 @@ gate::PlanTerms policyChanges(const RunContext &context, const lifecycle::Root &
 
 QList<gate::Block> startBlocks(const RunContext &context, const QByteArray &planJson)
 {
-    const auto declared = itemsByAddress(aws::instancesKind, context.tree.configuration->names(aws::instancesKind));
+    const auto declared =
+        itemsByAddress(aws::instancesKind, context.tree.configuration->names(aws::instancesKind));
     QList<gate::Block> blocks;
     const QJsonArray changes = QJsonDocument::fromJson(planJson)["resource_changes"_L1].toArray();
     for (const QJsonValue &entry : changes) {
         const QJsonValue change = entry["change"_L1];
         const QJsonValue before = change["before"_L1];
         const QString address = entry["address"_L1].toString();
-        if (change["actions"_L1] == QJsonArray{u"update"_s} && before["instance_state"_L1].toString().startsWith("stop"_L1) &&
+        if (change["actions"_L1] == QJsonArray{u"update"_s} &&
+            before["instance_state"_L1].toString().startsWith("stop"_L1) &&
             before["instance_type"_L1] != change["after"_L1]["instance_type"_L1])
             blocks.append({u"stopped"_s,
-                           context.conceal(tr("Instance '%1' is stopped, and changing its type would start it. Run `start %1` and apply again, "
+                           context.conceal(tr("Instance '%1' is stopped, and changing its type would start "
+                                              "it. Run `start %1` and apply again, "
                                               "or set its `machine_type` to %2.")
-                                               .arg(declared.value(moduleCallOf(address)).name, before["instance_type"_L1].toString())),
+                                               .arg(declared.value(moduleCallOf(address)).name,
+                                                    before["instance_type"_L1].toString())),
                            address});
     }
     return blocks;
 }
 
-QList<gate::Block> missingRoleBlocks(const RunContext &context, const lifecycle::Root &root, const QList<events::Change> &changes)
+QList<gate::Block> missingRoleBlocks(const RunContext &context, const lifecycle::Root &root,
+                                     const QList<events::Change> &changes)
 {
     const auto created = std::ranges::find_if(changes, [](const events::Change &change) {
-        return change.actions.contains("create"_L1) && (change.type == "aws_dlm_lifecycle_policy"_L1 || change.type == "aws_scheduler_schedule"_L1);
+        return change.actions.contains("create"_L1) &&
+               (change.type == "aws_dlm_lifecycle_policy"_L1 || change.type == "aws_scheduler_schedule"_L1);
     });
-    const auto *runtime = context.emitted->builderAs<model::AwsRuntime>(config::BuilderClass::Runtime, root.runtime);
+    const auto *runtime =
+        context.emitted->builderAs<model::AwsRuntime>(config::BuilderClass::Runtime, root.runtime);
     if (created == changes.end() || !runtime || context.request.target == Target::Sandbox)
         return {};
-    const QString role = aws::serviceRoleName(context.emitted->settings, *runtime, root.lifecycle == "storage"_L1 ? aws::backupsPurpose : aws::schedulesPurpose);
-    const Result<bool> exists = cloud::clientOf(*runtime, context.target.environment).and_then([&](const cloud::AwsClient &client) {
-        return cloud::roleExists(client, role);
-    });
+    const QString role =
+        aws::serviceRoleName(context.emitted->settings, *runtime,
+                             root.lifecycle == "storage"_L1 ? aws::backupsPurpose : aws::schedulesPurpose);
+    const Result<bool> exists =
+        cloud::clientOf(*runtime, context.target.environment).and_then([&](const cloud::AwsClient &client) {
+            return cloud::roleExists(client, role);
+        });
     if (!exists)
         context.note(tr("Whether the role %1 exists was not checked: %2").arg(role, exists.error().message));
     if (exists.value_or(true))
         return {};
-    return {{u"missing-role"_s, context.conceal(tr("%1 needs the role %2. Run `bootstrap` to create it, and apply again.").arg(created->address, role)), created->address}};
+    return {{u"missing-role"_s,
+             context.conceal(tr("%1 needs the role %2. Run `bootstrap` to create it, and apply again.")
+                                 .arg(created->address, role)),
+             created->address}};
 }
 
 QStringList unencryptedInstances(const RunContext &context, const QByteArray &planJson)

@@ -20,7 +20,8 @@ QList<gate::Block> policyTagBlocks(const RunContext &context, const lifecycle::R
 QList<gate::Block> startBlocks(const RunContext &context, const QByteArray &planJson);
 
 /// Blocks a new backup policy or schedule whose role does not exist. AWS may accept it and then never run it.
-QList<gate::Block> missingRoleBlocks(const RunContext &context, const lifecycle::Root &root, const QList<events::Change> &changes);
+QList<gate::Block> missingRoleBlocks(const RunContext &context, const lifecycle::Root &root,
+                                     const QList<events::Change> &changes);
 
 /// The changes of `protect`, `on_remove` and `final_snapshot` that an apply would record. No plan shows them.
 gate::PlanTerms policyChanges(const RunContext &context, const lifecycle::Root &root);

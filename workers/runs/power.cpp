@@ -42,7 +42,8 @@ StatusReport instanceStatus(const LoadedTree &tree, const QStringList &names)
 {
     InstanceFinder finder(u"status"_s, tree, SessionUse::None);
     QMap<QString, QStringList> pending;
-    for (const lifecycle::PendingUpdate &update : lifecycle::InstanceUpdates(*tree.configuration, tree.meta).pending())
+    for (const lifecycle::PendingUpdate &update :
+         lifecycle::InstanceUpdates(*tree.configuration, tree.meta).pending())
         pending.insert(update.instance, update.changes);
     StatusReport report;
     for (const QString &name : names.isEmpty() ? declaredAndLaunched(tree) : names) {
@@ -50,7 +51,8 @@ StatusReport instanceStatus(const LoadedTree &tree, const QStringList &names)
         if (found) {
             const QString &declared = found->access.instance->name;
             report.instances.append({declared, found->machine.state, found->machine.id,
-                                     tree.meta.launchParams.value(declared).hostname, pending.value(declared)});
+                                     tree.meta.launchParams.value(declared).hostname,
+                                     pending.value(declared)});
         } else if (found.error().id == "machine.not-launched"_L1) {
             report.instances.append({name, u"not-launched"_s});
         } else {

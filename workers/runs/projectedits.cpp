@@ -8,6 +8,7 @@
 #include "core/meta/resources.h"
 #include "workers/files/atomic.h"
 #include "workers/files/system.h"
+#include "workers/runs/say.h"
 #include "workers/tools/providers.h"
 
 #include <QDir>
@@ -32,7 +33,12 @@ Result<void> saveIfValid(const LoadedTree &tree, const yaml::Source &edited, con
     const Result<void> valid = requireNoNewErrors({.root = root, .target = tree.target}, tree);
     if (valid)
         return {};
-    return files::replaceFile(QDir(root).filePath(file), tree.texts.value(file, "storages: []\n")).and_then([&] { return valid; });
+    return files::replaceFile(QDir(root).filePath(file), tree.texts.value(file, "storages: []\n"))
+        .and_then([&] -> Result<void> {
+            return failure(valid.error().id,
+                           tr("Nothing was changed, because the entry would not be valid: %1")
+                               .arg(valid.error().message));
+        });
 }
 
 } // namespace
@@ -41,7 +47,8 @@ Result<void> saveEdited(const LoadedTree &tree, const QString &file, const QByte
 {
     const QString &root = tree.configuration->root;
     const QString known = tree.texts.contains(file) ? sha256Hex(tree.texts.value(file)) : QString();
-    return files::saveDocument(QDir(root).filePath(file), bytes, known, root).transform([](const QString &) {});
+    return files::saveDocument(QDir(root).filePath(file), bytes, known, root).transform([](const QString &) {
+    });
 }
 
 Result<void> requireNoNewErrors(const TreeOptions &options, const LoadedTree &before)
@@ -57,7 +64,8 @@ Result<void> requireNoNewErrors(const TreeOptions &options, const LoadedTree &be
     return {};
 }
 
-Result<void> setStorageKeys(const LoadedTree &tree, const model::Storage &storage, const operations::EntryKeys &keys)
+Result<void> setStorageKeys(const LoadedTree &tree, const model::Storage &storage,
+                            const operations::EntryKeys &keys)
 {
     if (keys.isEmpty())
         return {};
@@ -65,8 +73,9 @@ Result<void> setStorageKeys(const LoadedTree &tree, const model::Storage &storag
     yaml::Source source{storage.file, tree.texts.value(storage.file)};
     for (const auto &[key, value] : keys) {
         const yaml::Node root = yaml::read(source).root;
-        const Result<QList<TextEdit>> edits = yaml::at(root, path).find(key).isMissing() ? yaml::insertKey(source, root, path, key, value)
-                                                                                         : yaml::setKey(source, root, path, key, value);
+        const Result<QList<TextEdit>> edits = yaml::at(root, path).find(key).isMissing()
+                                                  ? yaml::insertKey(source, root, path, key, value)
+                                                  : yaml::setKey(source, root, path, key, value);
         if (!edits)
             return std::unexpected(edits.error());
         source.bytes = yaml::apply(source, *edits);
@@ -74,23 +83,30 @@ Result<void> setStorageKeys(const LoadedTree &tree, const model::Storage &storag
     return saveIfValid(tree, source, storage.file);
 }
 
-Result<void> appendStorageLike(const LoadedTree &tree, const QString &original, const QString &name, const operations::EntryKeys &keys)
+Result<void> appendStorageLike(const LoadedTree &tree, const QString &original, const QString &name,
+                               const operations::EntryKeys &keys)
 {
     const meta::ResourceRecord record = meta::Resources(tree.meta).find(aws::storagesKind, original);
-    const QString file = record.file.startsWith("storages/"_L1) && !record.file.contains(".."_L1) ? record.file : u"storages/storages.yaml"_s;
+    const QString file = record.file.startsWith("storages/"_L1) && !record.file.contains(".."_L1)
+                             ? record.file
+                             : u"storages/storages.yaml"_s;
     yaml::Source source{file, tree.texts.value(file)};
     if (yaml::read(source).root.find(u"storages").isMissing())
         source.bytes += source.bytes.isEmpty() ? "storages:\n" : "\nstorages:\n";
-    QStringList lines{u"name: "_s + yaml::writeScalar(name),
-                      u"type: "_s + yaml::writeScalar(tree.meta.storageState.value(original).facts.value(u"builder"_s))};
+    QStringList lines{
+        u"name: "_s + yaml::writeScalar(name),
+        u"type: "_s + yaml::writeScalar(tree.meta.storageState.value(original).facts.value(u"builder"_s))};
     for (const auto &[key, value] : keys)
         lines.append(key + u": "_s + value);
     if (!record.groups.isEmpty())
         lines.append(u"groups:"_s);
     for (const QString &group : record.groups)
         lines.append(u"  - "_s + yaml::writeScalar(group));
-    const auto edits = yaml::appendItem(source, yaml::read(source).root, {{u"storages"_s}}, lines.join(u'\n'));
-    return edits.and_then([&](const QList<TextEdit> &list) { return saveIfValid(tree, {file, yaml::apply(source, list)}, file); });
+    const auto edits =
+        yaml::appendItem(source, yaml::read(source).root, {{u"storages"_s}}, lines.join(u'\n'));
+    return edits.and_then([&](const QList<TextEdit> &list) {
+        return saveIfValid(tree, {file, yaml::apply(source, list)}, file);
+    });
 }
 
 Result<void> declareAgain(const LoadedTree &tree, const QString &name, operations::EntryKeys keys)

@@ -18,10 +18,12 @@ Result<void> requireNoNewErrors(const TreeOptions &options, const LoadedTree &be
 // These leave the file as it was if the edit would cause a validation error.
 
 /// Adds or replaces keys of a storage's entry.
-Result<void> setStorageKeys(const LoadedTree &tree, const model::Storage &storage, const operations::EntryKeys &keys);
+Result<void> setStorageKeys(const LoadedTree &tree, const model::Storage &storage,
+                            const operations::EntryKeys &keys);
 
 /// Adds an entry with the builder and the groups of the recorded storage `original`, to the same file.
-Result<void> appendStorageLike(const LoadedTree &tree, const QString &original, const QString &name, const operations::EntryKeys &keys);
+Result<void> appendStorageLike(const LoadedTree &tree, const QString &original, const QString &name,
+                               const operations::EntryKeys &keys);
 
 /// Declares a destroyed storage as active.
 Result<void> declareAgain(const LoadedTree &tree, const QString &name, operations::EntryKeys keys);

@@ -117,7 +117,8 @@ QList<gate::Block> ProjectRoot::reviewPlan()
     else if (hasChanges() && !m_recorder.backend().isShared())
         blocks = policyTagBlocks(m_context, m_root, contentsOf(planJsonPath()));
     if (hasChanges())
-        blocks += startBlocks(m_context, contentsOf(planJsonPath())) + missingRoleBlocks(m_context, m_root, m_gate.changes);
+        blocks += startBlocks(m_context, contentsOf(planJsonPath())) +
+                  missingRoleBlocks(m_context, m_root, m_gate.changes);
     if (const auto &approved = m_context.request.approved; approved && (hasChanges() || !terms.isEmpty())) {
         // A plan that cannot be read matches none.
         if (const auto block = (isReadable ? *approved : gate::ReviewedPlans()).check(approvalKey(), terms))

@@ -105,11 +105,13 @@ bool recoverApplies(RunContext &context)
 void notePendingUpdates(const RunContext &context)
 {
     if (context.plans() && !context.stopped()) {
-        for (const QString &sentence : describePendingUpdates(*context.emitted, context.tree.meta, context.target.environment))
+        for (const QString &sentence :
+             describePendingUpdates(*context.emitted, context.tree.meta, context.target.environment))
             context.note(sentence);
         return;
     }
-    for (const lifecycle::PendingUpdate &update : lifecycle::InstanceUpdates(*context.emitted, context.tree.meta).pending())
+    for (const lifecycle::PendingUpdate &update :
+         lifecycle::InstanceUpdates(*context.emitted, context.tree.meta).pending())
         context.note(lifecycle::InstanceUpdates::describe(update));
 }
 

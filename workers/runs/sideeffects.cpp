@@ -141,9 +141,13 @@ private:
             return {};
         }
         const bool updatesInstances = m_request.action == updateInstancesAction;
-        const ApplyCheckAnswer check =
-            applyCheck({m_request.lifecycle, m_request.tree.root, m_request.root, {m_runtime.name}, m_request.tree.overlays,
-                        m_request.applyRuntime, updatesInstances || m_request.action == "restore"_L1});
+        const ApplyCheckAnswer check = applyCheck({m_request.lifecycle,
+                                                   m_request.tree.root,
+                                                   m_request.root,
+                                                   {m_runtime.name},
+                                                   m_request.tree.overlays,
+                                                   m_request.applyRuntime,
+                                                   updatesInstances || m_request.action == "restore"_L1});
         if (!check.allowed)
             return failure(u"side-effect.ungated"_s, check.text);
         const Result<QString> account = verifyAccount(m_tree, m_runtime, {m_request.root}, m_environment);
@@ -202,7 +206,8 @@ private:
         const bool isFinal = m_request.action == "final-snapshot"_L1;
         const QString name = u"csis-%1-%2-%3-%4"_s.arg(hclLabel(m_item), isFinal ? u"final"_s : u"archive"_s,
                                                        volume, runId(files::SystemClock().now()));
-        const Result<QString> id = cloud::startSnapshot(client, volume, snapshotTags(*m_tree.configuration, m_item, name));
+        const Result<QString> id =
+            cloud::startSnapshot(client, volume, snapshotTags(*m_tree.configuration, m_item, name));
         if (!id)
             return std::unexpected(id.error());
         m_progress(tr("Started snapshot %1").arg(*id));

@@ -15,13 +15,15 @@ struct StorageSnapshot
 };
 
 /// The tags of a snapshot that the product takes.
-live::AwsTags snapshotTags(const config::Configuration &configuration, const QString &storage, const QString &name);
+live::AwsTags snapshotTags(const config::Configuration &configuration, const QString &storage,
+                           const QString &name);
 
 /// The snapshots of a storage, or of all storages, including destroyed ones. The newest come first.
 Result<QList<StorageSnapshot>> listSnapshots(const LoadedTree &tree, const QString &storage);
 
 /// `snapshot create`: waits until the snapshot is complete.
-CommandAnswer createSnapshot(const TreeOptions &options, const QString &storage, const cloud::Progress &progress);
+CommandAnswer createSnapshot(const TreeOptions &options, const QString &storage,
+                             const cloud::Progress &progress);
 
 /// `snapshot restore`: declares a new storage that the next apply restores from the snapshot.
 CommandAnswer restoreSnapshot(const TreeOptions &options, const QString &snapshot, const QString &name);

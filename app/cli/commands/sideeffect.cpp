@@ -30,14 +30,16 @@ public:
                  step("final-snapshot", "Take the final snapshot of a volume"),
                  step("empty", "Delete all objects in a bucket"),
                  step("delete-snapshot", "Delete the snapshot of an archived storage"),
-                 step("update-instances", "Update the accounts and file systems of a builder's running instances"),
+                 step("update-instances",
+                      "Update the accounts and file systems of a builder's running instances"),
                  step("restore", "Check a restored volume, and delete the snapshot that it came from")}};
     }
 
     void declare(OptionSet &options) override
     {
         using enum OptionSet::Presence;
-        options.list("items", m_request.items, "The storage, instance or builder; for list, ACTION:NAME entries");
+        options.list("items", m_request.items,
+                     "The storage, instance or builder; for list, ACTION:NAME entries");
         options.text("--lifecycle", m_request.lifecycle, "The lifecycle of the root module", Required,
                      {u"storage"_s, u"instances"_s});
         options.text("--root", m_request.root, "The builder of the root module", Required);

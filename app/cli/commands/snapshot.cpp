@@ -23,11 +23,15 @@ public:
         return {"snapshot",
                 "Take, list and restore snapshots of EBS storages",
                 CommandGroup::Resources,
-                {{"create", "Take a snapshot of a storage", DryRun::rejected(tr("`snapshot list` shows the existing snapshots.")), globals},
+                {{"create", "Take a snapshot of a storage",
+                  DryRun::rejected(tr("`snapshot list` shows the existing snapshots.")), globals},
                  {"list", "List the snapshots of a storage, or of all storages", DryRun::readOnly(), globals},
                  {"restore", "Declare a new storage that is restored from a snapshot",
-                  DryRun::rejected(tr("Omit it to only declare the storage, and then run `plan` to see the effect.")), globals}},
-                "snapshot create results\nsnapshot list\nsnapshot restore snap-0123456789abcdef0 --as results-monday"};
+                  DryRun::rejected(
+                      tr("Omit it to only declare the storage, and then run `plan` to see the effect.")),
+                  globals}},
+                "snapshot create results\nsnapshot list\nsnapshot restore snap-0123456789abcdef0 --as "
+                "results-monday"};
     }
 
     void declare(OptionSet &options) override
@@ -63,18 +67,27 @@ private:
         const auto found = runs::listSnapshots(*tree, safeName(m_name));
         if (!found)
             return tell(global, runs::refusal(found.error().message));
-        QList<QStringList> rows{{u"STORAGE"_s, u"ID"_s, u"STARTED"_s, u"STATE"_s, u"GIB"_s, u"VOLUME"_s, u"NAME"_s}};
+        QList<QStringList> rows{
+            {u"STORAGE"_s, u"ID"_s, u"STARTED"_s, u"STATE"_s, u"GIB"_s, u"VOLUME"_s, u"NAME"_s}};
         QJsonArray entries;
         for (const auto &[storage, snapshot] : *found) {
             const QString started = snapshot.settings.value(u"started"_s);
             const QString volume = snapshot.settings.value(u"volume"_s);
             const QString name = snapshot.tags.value(u"Name"_s);
-            rows.append({storage, snapshot.id, started, snapshot.state, QString::number(snapshot.size), volume, name});
-            entries.append(QJsonObject{{u"storage"_s, storage}, {u"id"_s, snapshot.id}, {u"started"_s, started}, {u"state"_s, snapshot.state},
-                                       {u"size"_s, snapshot.size}, {u"volume"_s, volume}, {u"name"_s, name}});
+            rows.append({storage, snapshot.id, started, snapshot.state, QString::number(snapshot.size),
+                         volume, name});
+            entries.append(QJsonObject{{u"storage"_s, storage},
+                                       {u"id"_s, snapshot.id},
+                                       {u"started"_s, started},
+                                       {u"state"_s, snapshot.state},
+                                       {u"size"_s, snapshot.size},
+                                       {u"volume"_s, volume},
+                                       {u"name"_s, name}});
         }
         if (!global.json)
-            return tell(global, {0, found->isEmpty() ? QStringList{tr("There are no snapshots.")} : tableLines(rows), {}});
+            return tell(
+                global,
+                {0, found->isEmpty() ? QStringList{tr("There are no snapshots.")} : tableLines(rows), {}});
         printJson(QJsonObject{{u"exit"_s, 0}, {u"snapshots"_s, entries}});
         return 0;
     }

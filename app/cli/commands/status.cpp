@@ -53,7 +53,7 @@ public:
                                          {u"state"_s, one.state},
                                          {u"id"_s, one.id},
                                          {u"hostname"_s, one.hostname},
-{u"pending"_s, QJsonArray::fromStringList(one.pending)}});
+                                         {u"pending"_s, QJsonArray::fromStringList(one.pending)}});
         printJson(QJsonObject{{u"exit"_s, code},
                               {u"instances"_s, instances},
                               {u"problems"_s, QJsonArray::fromStringList(report.problems)}});

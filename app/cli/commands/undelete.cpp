@@ -35,7 +35,8 @@ public:
     int execute(const GlobalOptions &global) override
     {
         if (!m_snapshot.isEmpty())
-            return tell(global, runs::undeleteFromSnapshot(treeOptions(global), safeName(m_name), m_snapshot));
+            return tell(global,
+                        runs::undeleteFromSnapshot(treeOptions(global), safeName(m_name), m_snapshot));
         return tell(global, runs::undeleteStorage(treeOptions(global), safeName(m_name)));
     }
 

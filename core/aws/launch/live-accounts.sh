@@ -10,7 +10,7 @@
 #   boot    syncs for up to 30 seconds while logins wait, and then keeps trying in the background
 # $own has a file for each account that is ours, with every key that we ever wrote for it. Keys that a user added stay.
 # Files in a home directory are written as the user, because they can be links.
-# shellcheck disable=SC2015,SC2016
+# shellcheck disable=SC2015,SC2016,SC2094
 
 set -uo pipefail
 PATH=$PATH:/usr/sbin:/sbin own=/var/lib/csis/accounts status=0
@@ -38,12 +38,15 @@ write_keys() {
 }
 set_up() {
   [ -e "$own/$1" ] || ! id "$1" >/dev/null 2>&1 || { problem "the account $1 was not created by this project"; return; }
+  local owner
+  owner=$(getent passwd "${2:-$1}" | cut -d: -f1)
+  [ "${owner:-$1}" = "$1" ] || { problem "uid $2 belongs to $owner; give $1 another one"; return; }
   claim "$1" || { problem "cannot record $1"; return; }
   id "$1" >/dev/null 2>&1 || useradd -m -K HOME_MODE=0700 -p '*' ${2:+-u "$2"} -g "$3" -s "$5" "$1" || { problem "cannot create user $1"; return; }
   [ -z "$2" ] || [ "$(id -u "$1")" = "$2" ] || problem "user $1 exists with another uid"
   local sudoers=/etc/sudoers.d/csis-$(($(id -u "$1")))
   if [ "$4" = sudo ]; then echo "$1 ALL=(ALL) NOPASSWD:ALL" | install -D -m 440 /dev/stdin "$sudoers"; else rm -f "$sudoers"; fi || problem "cannot set sudo for $1"
-  write_keys "$1" && usermod -e '' ${2:+-g "$3" -s "$5"} "$1" || problem "cannot update $1"
+  write_keys "$1" && usermod -e '' ${2:+-g "$3" -s "$5"} "$1" >/dev/null || problem "cannot update $1"
 }
 apply() {
   local file name id group sudo shell

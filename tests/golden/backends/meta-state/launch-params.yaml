@@ -27,4 +27,4 @@ instances:
       type: efs
     run: 2026_01_05t10_00_00_000009
     session: ssm
-    user_data_sha256: d77ca8b17c946c47ac42b03432a35219d54cbbef3d94c9300669d6e71e4e0b33
+    user_data_sha256: c1b4f67fc0ee46877ba47c4d9be77f29707aa933ac976d63ed4119ef347e1246

@@ -41,7 +41,7 @@ instances:
       type: s3
     run: 2026_01_05t10_00_00_000009
     session: ssm
-    user_data_sha256: 621bb3cb749800284073c694269fb67769b42efebca48c7b5f173811bb24790d
+    user_data_sha256: 212f8088c654dd7bc257b4057d4e372d15279663b273fdbb542c87a5ef62ed5c
     userdata: '# Shell variables are written as in any script.
 
       echo "results at ${HOSTNAME:-here}" > /etc/motd'
@@ -66,7 +66,7 @@ instances:
       type: ebs
     run: 2026_01_05t10_00_00_000009
     session: null
-    user_data_sha256: d2db3683562cb82d52fbdd5e2f096b626dd7c5e4d77e9c44eca84713bb522c99
+    user_data_sha256: 67ba20946e16af30e77894890029ff9521ed946595c570977da4307fff08bda3
   kiosk-trial:
     build: unbound
     enrollment: {}
@@ -80,7 +80,7 @@ instances:
     mounts: []
     run: 2026_01_05t10_00_00_000009
     session: ssm
-    user_data_sha256: 961032f2f4ed3c108aca203f3380603d51550cd09bac726dee166d376034448d
+    user_data_sha256: ea05f304c17447ca3eb967aa3d643ba698bdb8253aaf292c2523fd5d5024e4e1
   training:
     build: unbound
     enrollment: {}
@@ -101,4 +101,4 @@ instances:
       type: efs
     run: 2026_01_05t10_00_00_000009
     session: ssm
-    user_data_sha256: 2a6bd8c9af259b1dddce351153eb8493149a03bc3e5adf979705f3a694637bbe
+    user_data_sha256: 857bf09889a56fbc9e578a3377a124af17dae82aa25659e58e83f44cc842ea6e

@@ -27,7 +27,7 @@ instances:
       type: efs
     run: 2026_01_05t10_00_00_000009
     session: ssm
-    user_data_sha256: a6daefa95393aee1f72737c6d41d64297320b4f516cfca32f72c29a611d98c70
+    user_data_sha256: adf341528116c9f5cd2f541df52e4437e61faedb8fa2c078881df23632e21659
   notebook:
     build: unbound
     enrollment: {}
@@ -48,5 +48,5 @@ instances:
       type: efs
     run: 2026_01_05t10_00_00_000009
     session: ssm
-    user_data_sha256: 5e48aebb40361a4f23fa78ef2d7d843a998709d9bb3515e2ad1b33c2fc2c63d1
+    user_data_sha256: a9c9e0cf4ac430a6a170d2f25b0a5ce0488f5f8882511315964350038d7a8b68
     userdata: echo "welcome to $(hostname)" > /etc/motd

@@ -26,7 +26,7 @@ instances:
       type: efs
     run: 2026_01_05t10_00_00_000009
     session: ssm
-    user_data_sha256: bb8ed125c36cbbc9f49384514f5abda6fadf0bac081fe6ec28d88e76db22fbab
+    user_data_sha256: 7b6e8ced17defa5d9c55f72144d1c0c4aa783a9ec71e4b27014cd3302ad93899
     userdata: echo "welcome to $(hostname)" > /etc/motd
   app:
     build: unbound
@@ -55,7 +55,7 @@ instances:
       type: s3
     run: 2026_01_05t10_00_00_000009
     session: ssm
-    user_data_sha256: 7926fef89ceeef41e7334b9b1e94818559941d7ad689e0d2b3fc369cc494e067
+    user_data_sha256: 77cf5faa42c9669137173c6f8fd9466ba8fa56dcbbcd783c1d98b752601f7657
   db:
     build: unbound
     enrollment: {}
@@ -84,4 +84,4 @@ instances:
       type: efs
     run: 2026_01_05t10_00_00_000009
     session: ssm
-    user_data_sha256: d4d72227dcff29657efcf60b9d14124cdc83b91f0de53e01cdc53bd9c868f0f4
+    user_data_sha256: 8c0b55e265a01cb8317006ccbc74a5e138fc979d74e26f5f636ce53f4bebd973

@@ -19,7 +19,7 @@ instances:
       type: s3
     run: 2026_01_05t10_00_00_000009
     session: ssm
-    user_data_sha256: 6f7a11af0f65e261400c433fc05818076d2a870f73fce37021b0b8666454d45c
+    user_data_sha256: f5d07865416236a04dd6233f7996a40b630b2d28f2ea20cef0f6a8201f1a3620
   db:
     build: unbound
     enrollment: {}
@@ -41,4 +41,4 @@ instances:
       type: ebs
     run: 2026_01_05t10_00_00_000009
     session: ssm
-    user_data_sha256: 1b385f88a28a7cb78cca5fdb5377156d83031157df0fa0e4a6cf8afa7429c5ae
+    user_data_sha256: 6ebda452a59df9d3854537941580b9bf8482890cb6a7af009eaa3d9bc74b00e2

@@ -22,4 +22,15 @@ module "instance_notebook" {
     "group_gid"            = 5002
     "sft_enrollment_token" = ""
   })
+  accounts = [
+    "accounts 1",
+    "group research 5002",
+    "user csisadmin - users sudo /bin/bash",
+    "key csisadmin ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIEz5j7pF8Dx5H3Y0ILQGtxDJHRPDui7bWMs6y1zeIJpG admin@example.org",
+    "user alice 6001 research sudo /bin/bash",
+    "key alice ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAICrQrVOb0ZfQf2QKe+cuQ+SD9d7BeCx1iZyVNSv8x5EO alice@example.org",
+    "user bob 6002 research - /bin/bash",
+    "user carol 6003 research sudo /bin/bash",
+    "key carol ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIOJEDNPbbg+ABJfW0CmjuMpqECul+dpu7ceEUPkakqtV carol@example.org",
+  ]
 }

@@ -26,6 +26,13 @@ module "instance_analysis" {
     "group_gid"            = 5003
     "sft_enrollment_token" = ""
   })
+  accounts = [
+    "accounts 1",
+    "group analysts 5003",
+    "user casey 6003 analysts sudo /bin/bash",
+    "user drew 6004 analysts - /bin/bash",
+    "user owner 6001 analysts sudo /bin/bash",
+  ]
 }
 data "aws_ssm_parameter" "ami_analysis" {
   provider = aws.machines

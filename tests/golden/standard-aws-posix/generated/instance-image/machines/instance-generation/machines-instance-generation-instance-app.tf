@@ -22,6 +22,13 @@ module "instance_app" {
     "group_gid"            = 5002
     "sft_enrollment_token" = ""
   })
+  accounts = [
+    "accounts 1",
+    "group engineering 5002",
+    "user blake 6002 engineering sudo /bin/bash",
+    "user casey 6003 engineering - /bin/bash",
+    "user owner 6001 engineering sudo /bin/bash",
+  ]
 }
 data "aws_ssm_parameter" "ami_app" {
   provider = aws.machines

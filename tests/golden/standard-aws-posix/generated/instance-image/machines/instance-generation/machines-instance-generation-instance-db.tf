@@ -33,6 +33,13 @@ module "instance_db" {
       "volume_id"   = data.terraform_remote_state.disks.outputs.storage_database.volume_id
     }
   }
+  accounts = [
+    "accounts 1",
+    "group engineering 5002",
+    "user blake 6002 engineering sudo /bin/bash",
+    "user casey 6003 engineering - /bin/bash",
+    "user owner 6001 engineering sudo /bin/bash",
+  ]
 }
 data "aws_ssm_parameter" "ami_db" {
   provider = aws.machines

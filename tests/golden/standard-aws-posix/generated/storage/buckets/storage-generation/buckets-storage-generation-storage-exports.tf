@@ -12,6 +12,7 @@ module "storage_exports" {
     "transition_days" = 30
   }]
   group_prefixes = ["analysts", "engineering"]
+  backup         = { "keep_days" = 30 }
   tags           = { "csis_config" = "standard-aws-posix" }
 }
 output "storage_exports" {

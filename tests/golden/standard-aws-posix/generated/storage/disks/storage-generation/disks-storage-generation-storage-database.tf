@@ -8,7 +8,12 @@ module "storage_database" {
   name        = "database"
   size        = 50
   subnet_id   = "subnet-0e2e2e2e2e2e00021"
-  tags        = { "Backup" = "daily", "csis_config" = "standard-aws-posix" }
+  backup = {
+    "every_hours" = 24
+    "keep_days"   = 14
+    "role"        = "csis-standard-aws-posix-us-east-1-backups"
+  }
+  tags = { "csis_config" = "standard-aws-posix" }
 }
 output "storage_database" {
   value       = module.storage_database

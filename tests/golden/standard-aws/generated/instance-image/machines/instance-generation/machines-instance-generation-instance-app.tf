@@ -17,6 +17,11 @@ module "instance_app" {
     "group_gid"            = 5001
     "sft_enrollment_token" = ""
   })
+  accounts = [
+    "accounts 1",
+    "group operators 5001",
+    "user owner 6001 operators sudo /bin/bash",
+  ]
 }
 data "aws_ssm_parameter" "ami_app" {
   provider = aws.machines

@@ -28,6 +28,11 @@ module "instance_db" {
       "volume_id"   = data.terraform_remote_state.disks.outputs.storage_database.volume_id
     }
   }
+  accounts = [
+    "accounts 1",
+    "group operators 5001",
+    "user owner 6001 operators sudo /bin/bash",
+  ]
 }
 data "aws_ssm_parameter" "ami_db" {
   provider = aws.machines
