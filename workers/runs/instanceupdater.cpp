@@ -40,7 +40,7 @@ QHash<QString, PlannedInstance> plannedInstances(const QJsonObject &plan)
         } else if (entry["type"_L1] == "aws_volume_attachment"_L1 && actions.contains(u"create"_s)) {
             instance.attaches.append(entry["index"_L1].toString());
         } else if (gate::isAccountList(entry["address"_L1].toString()) && actions.contains(u"update"_s)) {
-            instance.changesAccounts = true;
+            instance.changesAccounts |= change["before"_L1]["value"_L1] != change["after"_L1]["value"_L1];
         }
     }
     return byModule;
