@@ -105,7 +105,7 @@ class RealAws(StrictAccount):
     def instance_roles(self):
         iam, role = self.aws("iam"), "csis-roles-us-east-2"
         self.init_project("roles")
-        self.edit(STORAGES, "groups: [operators]\n    lifecycle", "public_read: true\n    lifecycle")
+        self.edit(STORAGES, "groups: [operators]\n    # Overwritten", "public_read: true\n    # Overwritten")
         old = self.home / "old-version"
         shutil.copytree(SOURCE / "tfmodules", old / "tfmodules")
         (old / "examples").mkdir()

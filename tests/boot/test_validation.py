@@ -153,7 +153,7 @@ class Validation(ProjectTest):
         self.cli("init-config", "new", "--from", "standard-aws-posix", "--user", "first", "--ssh-key", "key")
         self.project /= "new"
         self.assertLess({"mine", "/state/", "/_private/", "/.csis/"}, set(self.read(".gitignore").split("\n")))
-        self.assertIn(f"add_keys first <<'END' {KEY} END", self.generate("user-data-db*"))
+        self.assertIn(f"key first {KEY} END", self.generate("user-data-db*"))
 
 
 class Operation(ProjectTest):
@@ -190,7 +190,7 @@ class Operation(ProjectTest):
         }.items():
             self.assertIn(problem, self.problems(INSTANCES, "    image:", f"    schedule: {{{keys}}}\n    image:"))
         for zone in ("Europe/Berlin", "Asia/Kolkata", "America/New_York"):
-            schedule = f"    schedule:\n      stop: 19:00\n      time_zone: {zone}\n    image:"
+            schedule = f"    schedule:\n      stop: '19:00'\n      time_zone: {zone}\n    image:"
             self.assertNotIn("warning", self.problems(INSTANCES, "    image:", schedule, code=0))
 
     def test_ignored_tags(self):

@@ -71,7 +71,8 @@ def problems_in(example):
         for key, value in example.items():
             path = next((path for path in files if key in files[path]), root / "cfg/_config.yml")
             files[path] = merge(files[path], {key: value})
-            path.write_text(yaml.safe_dump(files[path], sort_keys=False))
+            text = yaml.safe_dump(files[path], sort_keys=False)
+            path.write_text(re.sub(r"(?m): (0\d:\d\d)$", r': "\1"', text))  # PyYAML drops the quotes of "08:00"
         done = cli("--root-dir", root, "validate", "--json")
     found = json.loads(done.stdout)
     strict = ("schema.", "template.", "config.")
@@ -104,7 +105,7 @@ class Manual(unittest.TestCase):
         self.assertGreater(validated, 0)
 
     def test_an_invalid_example_is_detected(self):
-        self.assertIn("size", " ".join(problems_in({"storages": [{"name": "results", "size": 20}]})))
+        self.assertIn("sizes", " ".join(problems_in({"storages": [{"name": "results", "sizes": 20}]})))
 
     def test_commands_and_options_exist(self):
         for page in all_pages():

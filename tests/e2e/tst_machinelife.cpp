@@ -72,6 +72,8 @@ private Q_SLOTS:
         QVERIFY(writeBytes(path(m_records + u"meta-state/lineage.yaml"_s), builds));
         QVERIFY(writeBytes(path(m_records + u"meta-state/pins.yaml"_s), "instances: {analysis: ami-0aaa0002, notebook: ami-0aaa0001, probe: ami-0aaa0002}\n"));
         QVERIFY(writeBytes(path(u"instances/instances.yaml"_s), fileBytes(path(u"instances/instances.yaml"_s)) + probe));
+        // A stand-in for SSM answers every request as a command here.
+        QVERIFY(edit(u"cfg/_config.yml"_s, "live_updates: true", "live_updates: false"));
         // What no machine mounts would only cost time.
         QVERIFY(cut(u"storages/storages.yaml"_s, "  # Not mounted by any", "  # Any number of instances"));
         QVERIFY(cut(u"storages/storages.yaml"_s, "  - name: archive", {}));

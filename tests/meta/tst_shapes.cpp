@@ -14,6 +14,11 @@ using namespace csis;
 namespace {
 
 const QByteArray resource = R"(
+    contents:
+      accounts: {first: {settings: 1f, sudo: true, keys: [2e]}}
+      fetches_accounts: true
+      file_systems: {data: {volume: vol-1, size: '20'}}
+      instance: i-1
     created_as: old
     file: entries.yaml
     final_snapshot: true
@@ -27,8 +32,10 @@ const QByteArray resource = R"(
     retain: false
     retained: false
     root: disks
+    settings: {size: '20'}
     share_mode: '2770'
     snapshot: {id: snap-1, name: first, volume: vol-1, complete: true, keep: true}
+    tags: {team: a}
 )";
 
 // One whole record of each kind, every known key in it.

@@ -240,8 +240,10 @@ private Q_SLOTS:
             u"  missing storage  results: recorded active but not found in reality [HARD]"_s,
             u"  changed instance notebook: booted image ami-2 != pinned build ami-1 (to keep the instance as it is: upgrade instance notebook --to ami-2)"_s,
             u"  changed instance probe: ephemeral instance is STANDING (booted ami-1) -- the next run verifies it again and tears it down"_s,
+            u"  not compared (`plan` does that): "_s + report.notCompared.join(u"; "_s),
             u"  Check the account and the region of results. If it is gone for good, apply with --allow-change module.storage_results=recreate to create it again, empty."_s};
         QCOMPARE(driftLines(report), expected);
+        QVERIFY(report.notCompared.join(u' ').contains(u"security groups"_s));
         QVERIFY(report.isHard());
         QCOMPARE(report.count(u"missing"_s), 3);
         QCOMPARE(report.counts()["hard"_L1].toInt(), 2);

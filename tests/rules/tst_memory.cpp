@@ -243,6 +243,7 @@ private Q_SLOTS:
         QFETCH(QByteArray, more);
         QFETCH(QString, changed);
         test::TreeFixture fixture = example();
+        replace(fixture, u"cfg/_config.yml"_s, "live_updates: true", "live_updates: false");
         fixture.tree.files[u"instances/instances.yaml"_s]
             = "instances:\n  - name: analysis\n    image: workbench\n" + more + "    storages:\n" + mounts;
         fixture.tree.files[u"meta-state/launch-params.yaml"_s] = launched;
@@ -251,7 +252,8 @@ private Q_SLOTS:
             QCOMPARE(errors, QStringList{});
             return;
         }
-        QCOMPARE(errors, QStringList{u"instance 'analysis' was launched (run run1) and its launch parameters changed (%1); launch parameters are immutable after launch -- replace the instance (upgrade instance, or decommission and redeclare) (N26)"_s.arg(changed)});
+        QCOMPARE(errors.size(), 1);
+        QCOMPARE(errors.first().section(u". To keep"_s, 0, 0), u"instance 'analysis' was launched (run run1) and its launch parameters changed (%1); launch parameters are immutable after launch -- replace the instance (upgrade instance, or decommission and redeclare) (N26)"_s.arg(changed));
         // A replacement may differ.
         fixture.tree.files[u"meta-state/pins.yaml"_s] = "instances: {analysis: ami-2}\npending_replacements: {analysis: ami-2}\n";
         QCOMPARE(fixture.judge().messages(Severity::Error), QStringList{});

@@ -238,7 +238,7 @@ private Q_SLOTS:
         QTest::newRow("image") << 1 << u"image old → new"_s;
         QTest::newRow("group") << 2 << u"group a → b"_s;
         QTest::newRow("hostname") << 3 << u"hostname"_s;
-        QTest::newRow("launch script") << 4 << u"launch script"_s;
+        QTest::newRow("launch script") << 4 << QString(); // runs at first boot only
         QTest::newRow("same") << 5 << QString();
     }
     void everyParameterCounts()
@@ -270,7 +270,7 @@ private Q_SLOTS:
         const Effects effects = effectsOf(verdict);
         QCOMPARE(effects.lines.isEmpty(), words.isEmpty());
         if (!words.isEmpty())
-            QCOMPARE(effects.lines.first().text, (which == 0 ? u"Instance web will be stopped and resized: %1."_s : u"Instance web will change: %1."_s).arg(words));
+            QCOMPARE(effects.lines.first().text, (which == 0 ? u"Instance web will be resized, which restarts it: %1."_s : u"Instance web will change: %1."_s).arg(words));
         QCOMPARE(effects.pending.contains(u"instances:web"_s), !words.isEmpty());
     }
 
