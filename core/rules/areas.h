@@ -18,6 +18,7 @@ QList<Rule> awsLimitRules();
 QList<Rule> volumeRules();
 QList<Rule> moduleCopyRules();
 QList<Rule> operationRules();
+QList<Rule> machineTypeRules();
 QList<Rule> pendingUpdateRules();
 QList<Rule> unusedKeyRules();
 QList<Rule> policyRules();

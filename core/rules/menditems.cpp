@@ -369,6 +369,11 @@ void mendZone(Mending &m)
     m.removeKey(FixWords::tr("Use the runtime's zone"), m.itemPath(), u"availability_zone"_s);
 }
 
+void fixMachineType(Mending &m)
+{
+    m.setKey(FixWords::tr("Change to '%1'").arg(m.argument(u"suggestion"_s)), m.itemPath(), m.argument(u"key"_s), m.argument(u"suggestion"_s));
+}
+
 } // namespace
 
 const QHash<QString, Mend> &itemMends()
@@ -390,6 +395,7 @@ const QHash<QString, Mend> &itemMends()
         {u"names.alias-taken"_s, removeEntry},
         {u"names.characters"_s, mendCharacters},
         {u"instance.image"_s, mendImage},
+        {u"instance.unknown-machine-type"_s, fixMachineType},
         {u"schema.missing-key"_s, mendMissing},
         {u"instance.machine-type"_s, mendMachineType},
         {u"instance.default-size"_s, mendDefaultSize},

@@ -93,6 +93,7 @@ def main() -> None:
         "transientStatuses": RETRIES.TransientRetryableChecker._TRANSIENT_STATUS_CODES,
         "partitions": partitions,
     }
+    head["instanceTypes"] = sorted(SESSION.get_service_model("ec2").shape_for("InstanceType").enum)
     lines = [f'"{key}": {json.dumps(value)},' for key, value in head.items()]
     services = ",\n".join(f'"{name}": {json.dumps(describe_service(name))}' for name in SESSION.get_available_services())
     OUTPUT.write_text("{\n" + "\n".join(lines) + '\n"services": {\n' + services + "\n}}\n")
