@@ -2355,6 +2355,10 @@
         <source>The shortest review that keeps every block and destroy has %1 bytes. Raise the limit of %2.</source>
         <translation>Die kürzeste Prüfung mit allen Blockierungen und Löschungen hat %1 Bytes. Erhöhen Sie die Grenze von %2.</translation>
     </message>
+    <message>
+        <source>Deployed resources (partial list)</source>
+        <translation>Bereitgestellte Ressourcen (unvollständige Liste)</translation>
+    </message>
 </context>
 <context>
     <name>csis::desk::StatelessOptions</name>
@@ -6253,6 +6257,10 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
         <source>this comment suppresses nothing: &apos;%1&apos; reports no problem here; remove it</source>
         <translation>dieser Kommentar unterdrückt nichts: „%1“ meldet hier kein Problem; entfernen Sie ihn</translation>
     </message>
+    <message>
+        <source>Change to &apos;%1&apos;</source>
+        <translation>In „%1“ ändern</translation>
+    </message>
 </context>
 <context>
     <name>csis::rules::Explain</name>
@@ -6309,6 +6317,14 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
     <message>
         <source>This widens access. To confirm, type: %1</source>
         <translation>Dies erweitert den Zugriff. Geben Sie zur Bestätigung ein: %1</translation>
+    </message>
+    <message>
+        <source>This plan is out of date and cannot be applied.</source>
+        <translation>Dieser Plan ist veraltet und kann nicht angewendet werden.</translation>
+    </message>
+    <message>
+        <source>Plan again</source>
+        <translation>Erneut planen</translation>
     </message>
 </context>
 <context>
@@ -6556,10 +6572,6 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
     <message>
         <source>Show or hide the attributes of %1</source>
         <translation>Attribute von %1 ein- oder ausblenden</translation>
-    </message>
-    <message>
-        <source>Deployed resources</source>
-        <translation>Bereitgestellte Ressourcen</translation>
     </message>
     <message>
         <source>Item</source>
@@ -8898,6 +8910,14 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
         <source>The command exited with code %1. The output above gives the cause.</source>
         <translation>Der Befehl endete mit Exit-Code %1. Die Ursache steht in der Ausgabe oben.</translation>
     </message>
+    <message>
+        <source>Force stop</source>
+        <translation>Stopp erzwingen</translation>
+    </message>
+    <message>
+        <source>The command is already stopping. Forcing it can leave its work half done.</source>
+        <translation>Der Befehl wird bereits gestoppt. Ein erzwungener Stopp kann seine Arbeit halb erledigt lassen.</translation>
+    </message>
 </context>
 <context>
     <name>csis::shell::ContextHelp</name>
@@ -10559,10 +10579,6 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <translation>Speicher an %1 anbinden</translation>
     </message>
     <message>
-        <source>Instances mount their storages at first boot. This one is already deployed, so it must be replaced to get the new mount.</source>
-        <translation>Instanzen hängen ihre Speicher beim ersten Start ein. Diese ist bereits bereitgestellt und muss dafür ersetzt werden.</translation>
-    </message>
-    <message>
         <source>The instance mounts the storage when it first boots.</source>
         <translation>Die Instanz hängt den Speicher beim ersten Start ein.</translation>
     </message>
@@ -10730,6 +10746,18 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <source>Nothing was edited: the file has changed or is read-only. Check the updated preview and try again.</source>
         <translation>Nichts wurde bearbeitet: Die Datei wurde geändert oder ist schreibgeschützt. Prüfen Sie die neue Vorschau und versuchen Sie es erneut.</translation>
     </message>
+    <message>
+        <source>The next apply mounts the storage on the running instance.</source>
+        <translation>Das nächste Anwenden hängt den Speicher auf der laufenden Instanz ein.</translation>
+    </message>
+    <message>
+        <source>This instance is deployed. Without `live_updates`, it must be replaced to get the new mount.</source>
+        <translation>Diese Instanz ist bereitgestellt. Ohne `live_updates` muss sie ersetzt werden, um die neue Einhängung zu erhalten.</translation>
+    </message>
+    <message>
+        <source>Let group %1 use this storage</source>
+        <translation>Gruppe %1 diesen Speicher verwenden lassen</translation>
+    </message>
 </context>
 <context>
     <name>csis::shell::RunOptionsButton</name>
@@ -10859,6 +10887,18 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
     <message>
         <source>Prepare the AWS account…</source>
         <translation>AWS-Konto vorbereiten…</translation>
+    </message>
+    <message>
+        <source>Force stop</source>
+        <translation>Stopp erzwingen</translation>
+    </message>
+    <message>
+        <source>The run is already stopping. Forcing it can lose state and leave it locked.</source>
+        <translation>Der Lauf wird bereits gestoppt. Ein erzwungener Stopp kann Zustand verlieren und ihn gesperrt lassen.</translation>
+    </message>
+    <message>
+        <source>Force &amp;stop…</source>
+        <translation>&amp;Stopp erzwingen…</translation>
     </message>
 </context>
 <context>
@@ -11275,6 +11315,14 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
     <message>
         <source>The latest plan found drift: %1.</source>
         <translation>Der letzte Plan fand Abweichungen: %1.</translation>
+    </message>
+    <message>
+        <source>The next apply renames it to %1 and keeps its data.</source>
+        <translation>Das nächste Anwenden benennt es in %1 um und behält die Daten.</translation>
+    </message>
+    <message>
+        <source>as %1</source>
+        <translation>als %1</translation>
     </message>
 </context>
 <context>

@@ -171,7 +171,10 @@ RunBlock GateReview::blockOf(const events::Gate &gate) const
         const model::ItemRef item =
             block.rule == "check"_L1 ? model::ItemRef{{}, block.address} : itemAt(block.address, gate.root);
         for (const gate::Remedy &one : block.remedies) {
-            const Remedy remedy = remedyFor(one, block, item);
+            Remedy remedy = remedyFor(one, block, item);
+            if (const auto change = std::ranges::find(gate.changes, block.address, &events::Change::address);
+                one.kind == gate::Remedy::Kind::EditItem && change != gate.changes.end())
+                remedy.attributes = change->replacePaths;
             const QString key = remedy.title + remedy.arguments.join(u' ');
             if (one.kind != gate::Remedy::Kind::Move && !offered.contains(key))
                 shown.remedies.append(remedy);

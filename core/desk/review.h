@@ -51,7 +51,8 @@ struct ItemChanges
 struct Remedy : gate::Remedy
 {
     model::ItemRef item = {};
-    QString storage = {}; ///< the storage to unmount from `item`
+    QString storage = {};        ///< the storage to unmount from `item`
+    QStringList attributes = {}; ///< those that force the replacement which an edit would avoid
     friend bool operator==(const Remedy &, const Remedy &) = default;
 };
 

@@ -104,6 +104,14 @@ QString ReviewText::headline(Review::Status status)
     return {};
 }
 
+QString ReviewText::resourcesTitle(const Review &review)
+{
+    const bool isComplete =
+        (review.status == Review::Status::Applied || review.status == Review::Status::NoChanges) &&
+        std::ranges::all_of(review.items, &ItemChanges::applied);
+    return isComplete ? tr("Deployed resources") : tr("Deployed resources (partial list)");
+}
+
 QString ReviewText::explanation(const Review &review)
 {
     using enum Review::Status;
@@ -271,7 +279,7 @@ QString ReviewText::markdown(const Review &review)
             rows.append(u"| %1 | %2 | %3 | %4 |"_s.arg(markdownText(item(one.item)), markdownText(one.id),
                                                        markdownText(one.address),
                                                        markdownText(connectCommand(one))));
-        parts << u"## "_s + tr("Deployed resources") << rows.join(u'\n');
+        parts << u"## "_s + resourcesTitle(review) << rows.join(u'\n');
     }
     parts.removeAll(QString());
     return parts.join(u"\n\n"_s) + u'\n';

@@ -15,6 +15,8 @@ class ReviewText
 public:
     static QString headline(Review::Status status);
     static QString explanation(const Review &review);
+    /// The heading of `Review::resources`, which lacks the root modules that a run did not finish.
+    static QString resourcesTitle(const Review &review);
     static QString action(ReviewAction action);
     /// For example "Destroy 1".
     static QString total(ReviewAction action, int count);

@@ -9,6 +9,7 @@
 #include "widgets/look/messagebar.h"
 #include "widgets/map/mappainter.h"
 #include "widgets/preview/codeview.h"
+#include "widgets/run/historyview.h"
 #include "widgets/run/runchoice.h"
 #include "widgets/shell/editsheet.h"
 #include "widgets/shell/mainwindow.h"
@@ -17,6 +18,7 @@
 
 #include <QAction>
 #include <QClipboard>
+#include <QComboBox>
 #include <QDir>
 #include <QDirIterator>
 #include <QImage>
@@ -27,6 +29,8 @@
 #include <QSvgRenderer>
 #include <QTableWidget>
 #include <QTest>
+#include <QTreeWidget>
+#include <QWheelEvent>
 #include <QWidget>
 
 #include <algorithm>
@@ -241,6 +245,185 @@ private Q_SLOTS:
             QTRY_COMPARE(studio.window().runsPage()->current()->state().phase, run::RunState::Phase::Running);
         }
         QVERIFY(!studio.controller().runner()->isStopping());
+    }
+
+    void forcingAStopNeedsConfirmation()
+    {
+        Studio studio;
+        openActive(studio);
+        studio.playScript("trap '' INT\n" + started() + "read -r line\n");
+        press(studio.window(), Qt::Key_F5, Qt::ControlModifier);
+        const run::RunState &state = studio.window().runsPage()->current()->state();
+        QTRY_COMPARE(state.phase, run::RunState::Phase::Running);
+        QAbstractButton *stop = button(*studio.window().findChild<QWidget *>(u"toolbar"_s), u"Stop"_s);
+        QVERIFY(stop);
+        for (int i = 0; i < 2; ++i)
+            QTest::mouseClick(stop, Qt::LeftButton);
+        QCOMPARE(state.stopStage, u"interrupt"_s);
+        QVERIFY(stop->text().startsWith("Force"_L1));
+        QTest::qWait(QApplication::doubleClickInterval() + 100);
+        QTest::mouseClick(stop, Qt::LeftButton);
+        CSIS_SHOWS(studio.window(), u"Forcing it can lose state"_s);
+        QCOMPARE(state.stopStage, u"interrupt"_s);
+        click(*studio.window().workspace()->messages(), u"Force stop"_s);
+        QTRY_VERIFY(!state.isActive());
+    }
+
+    void theActiveRunIsListedAndAStalePlanIsMadeAgain()
+    {
+        Studio studio;
+        openActive(studio);
+        studio.playScript(started() + planned("a", "results", "create") + asks("a") + finished("cancelled"));
+        press(studio.window(), Qt::Key_F5, Qt::ControlModifier);
+        QTRY_VERIFY(button(studio.window(), u"Apply"_s));
+        // The script writes no run folder.
+        QCOMPARE(
+            studio.window().runsPage()->view()->history()->findChild<QTreeWidget *>()->topLevelItemCount(),
+            1);
+
+        typeAtTop(studio, storagesFile, u"# edited "_s);
+        press(studio.window(), Qt::Key_S, Qt::ControlModifier);
+        QTRY_VERIFY(studio.read(storagesFile).startsWith("# edited"));
+        press(studio.window(), Qt::Key_3, Qt::ControlModifier);
+        QTRY_VERIFY(button(studio.window(), u"Plan again"_s));
+        QVERIFY(!button(studio.window(), u"Apply"_s));
+        keepPictures(&studio.window(), u"stale-plan"_s);
+        click(studio.window(), u"Plan again"_s);
+        QTRY_VERIFY(button(studio.window(), u"Apply"_s));
+        QCOMPARE(studio.read(u"arguments"_s).count('\n'), 2);
+        QCOMPARE(studio.read(u"answers"_s).count("\"no\""), 1);
+    }
+
+    void aBlockedReplacementOpensTheLineThatCausesIt()
+    {
+        Studio studio;
+        openActive(studio);
+        studio.playScript(
+            started() +
+            Studio::event(
+                R"("event":"gate","root":"disks","verdict":"refused","changes":[{"type":"aws_ebs_volume",)"
+                R"("address":"module.storage_results.aws_ebs_volume.this","actions":["delete","create"],)"
+                R"("replacePaths":["encrypted"],"sanction":"refused"}],"blocks":[{"rule":"destroy","message":"no",)"
+                R"("address":"module.storage_results.aws_ebs_volume.this","remedies":[{"kind":"edit-item"}]}])") +
+            finished("refused"));
+        press(studio.window(), Qt::Key_F5, Qt::ControlModifier);
+        click(studio.window(), u"Edit results"_s);
+        QCOMPARE(studio.window().tabs()->currentFile(), u"cfg/builders.yml"_s);
+        const int line = studio.window().tabs()->currentView()->editor()->caretLine();
+        QVERIFY(studio.read(u"cfg/builders.yml"_s).split('\n').at(line).contains("encrypted:"));
+    }
+
+    void theWheelChangesNoClosedBox()
+    {
+        Studio studio;
+        openActive(studio);
+        press(studio.window(), Qt::Key_3, Qt::ControlModifier);
+        const auto boxes = studio.window().runsPage()->findChildren<QComboBox *>();
+        QVERIFY(boxes.size() > 1);
+        for (QComboBox *box : boxes) {
+            const int before = box->currentIndex();
+            box->setFocus();
+            QWheelEvent down({5, 5}, box->mapToGlobal(QPointF(5, 5)), {}, {0, -120}, Qt::NoButton, {},
+                             Qt::NoScrollPhase, false);
+            QApplication::sendEvent(box, &down);
+            QCOMPARE(box->currentIndex(), before);
+        }
+        QCOMPARE(studio.window().workspace()->target(), run::Target::Sandbox);
+    }
+
+    void undoInATagFieldRevertsTheYaml()
+    {
+        Studio studio;
+        openActive(studio);
+        choose(studio, {u"instances"_s, u"analysis"_s});
+        clickTab(studio.window(), u"Item"_s);
+        QTRY_VERIFY(field(studio, u"Value 1 of tags"_s));
+        QTRY_VERIFY(!field(studio, u"Value 1 of tags"_s)->size().isEmpty());
+        setField(studio, u"Value 1 of tags"_s, u"oops"_s);
+        press(studio.window(), Qt::Key_Return);
+        QVERIFY(studio.settle());
+        QVERIFY2(textOf(studio, instancesFile).contains("Role: oops"_L1),
+                 qPrintable(textOf(studio, instancesFile)));
+        press(studio.window(), Qt::Key_Z, Qt::ControlModifier);
+        QVERIFY(studio.settle());
+        QVERIFY(textOf(studio, instancesFile).contains("Role: analysis"_L1));
+        QTRY_COMPARE(field(studio, u"Value 1 of tags"_s)->text(), u"analysis"_s);
+    }
+
+    void theStatePageShowsARename()
+    {
+        Studio studio;
+        QVERIFY(writeBytes(studio.path(u".csis/sandbox/meta-state/storage-state.yaml"_s),
+                           "storages:\n  old: {state: active, facts: {builder: disks}}\n"));
+        studio.write(
+            storagesFile,
+            studio.read(storagesFile).replace("name: scratch\n", "name: scratch\n    moved_from: [old]\n"));
+        openActive(studio);
+        press(studio.window(), Qt::Key_4, Qt::ControlModifier);
+        studio.window().statePage()->view()->storages()->selectRow(0);
+        CSIS_SHOWS(studio.window(), u"renames it to scratch"_s);
+    }
+
+    void aNewVolumeIsSelectedAndCanBeAttached()
+    {
+        if (QStandardPaths::findExecutable(u"dot"_s).isEmpty())
+            QSKIP("Graphviz is not installed");
+        Studio studio;
+        openActive(studio);
+        runFromPalette(studio, u"Add storage"_s);
+        QVERIFY(sheetOf(studio));
+        retype(qobject_cast<QLineEdit *>(inputOf(sheetOf(studio), u"name (required)"_s)), u"extra"_s);
+        test::apply(sheetOf(studio));
+        QTRY_COMPARE(studio.window().editPage()->currentItem().name, u"extra"_s);
+        activate(studio.window());
+        press(studio.window(), Qt::Key_2, Qt::ControlModifier);
+        dragOnMap(studio, u"extra"_s, u"notebook"_s);
+        QVERIFY(sheetOf(studio));
+        CSIS_SHOWS(*sheetOf(studio), u"Let group research use this storage"_s);
+        keepPictures(sheetOf(studio), u"attach-allow"_s);
+        test::apply(sheetOf(studio));
+        QVERIFY(studio.settle());
+        QCOMPARE(studio.window().workspace()->verdict()->count(Severity::Error), 0);
+        QCOMPARE(studio.window().workspace()->configuration()->storage(u"extra"_s)->groups,
+                 QStringList{u"research"_s});
+    }
+
+    void aMisspelledTypeHasAQuickFix()
+    {
+        Studio studio;
+        studio.write(instancesFile, studio.read(instancesFile).replace("t3.large", "t3.larg"));
+        openActive(studio);
+        const auto &problems = studio.window().workspace()->verdict()->diagnostics;
+        const auto problem = std::ranges::find(problems, u"instance.unknown-machine-type"_s, &Diagnostic::id);
+        QVERIFY(problem != problems.end());
+        studio.window().workspace()->jump(problem->where);
+        acceptQuickFix(studio);
+        QTRY_VERIFY2(textOf(studio, instancesFile).contains("machine_type: t3.large\n"_L1),
+                     qPrintable(textOf(studio, instancesFile)));
+    }
+
+    void effectNamesTheInstancesThatARemovedUserCanStillReach()
+    {
+        Studio studio;
+        const auto record = [&](const QString &name, const QByteArray &entry) {
+            return writeBytes(studio.path(u".csis/sandbox/meta-state/"_s + name),
+                              "instances:\n  notebook: " + entry + '\n');
+        };
+        studio.write(instancesFile,
+                     "instances:\n  - {name: notebook, image: workbench, machine_type: t3.medium}\n");
+        QVERIFY(
+            record(u"launch-params.yaml"_s,
+                   "{launched: true, image: workbench, group: research, identity_type: posix, session: ssm, "
+                   "hostname: notebook-001, machine_type: t3.medium}"));
+        QVERIFY(record(u"instance-state.yaml"_s, "{generation: {durable: 1}, current: {instance_id: i-1}}"));
+        QVERIFY(record(
+            u"resources.yaml"_s,
+            "{id: i-1, contents: {instance: i-1, fetches_accounts: true, accounts: {erin: {settings: a}}}}"));
+        openActive(studio);
+        QVERIFY(studio.window().editPage()->effect()->sentences().value(0).startsWith(
+            "Access to instance 'notebook' is not yet revoked for erin."_L1));
+        clickTab(studio.window(), u"Effect"_s);
+        keepPictures(&studio.window(), u"pending-access"_s);
     }
 
     void aFailedRunReplacesTheSuccessBanner()

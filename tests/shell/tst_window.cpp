@@ -314,7 +314,12 @@ private Q_SLOTS:
         QTest::keyClick(&window, Qt::Key_F5, Qt::ShiftModifier);
         QTRY_VERIFY(window.runsPage()->view()->statusText().contains(u"stopping"_s));
         QVERIFY(studio.controller().runner()->isRunning()); // it is deaf to the first
+        QTest::qWait(QApplication::doubleClickInterval() + 50);
         QTest::keyClick(&window, Qt::Key_F5, Qt::ShiftModifier);
+        QAbstractButton *force = barButton(window.workspace()->messages(), u"Force stop"_s);
+        QVERIFY(force);
+        QVERIFY(studio.controller().runner()->isRunning());
+        QTest::mouseClick(force, Qt::LeftButton);
         QTRY_COMPARE(window.runsPage()->view()->statusText(), u"stopped by you"_s);
         QVERIFY(!studio.controller().runner()->isRunning());
     }

@@ -288,6 +288,7 @@ void TestFolderWindow::aFailedApplyKeepsTheWindowOpen()
     click(window(), u"Close when finished"_s);
     click(window(), u"Stop"_s);
     CSIS_SHOWS(window(), u"interrupted"_s);
+    QTest::qWait(QApplication::doubleClickInterval() + 50);
     click(window(), u"Stop"_s);
     QVERIFY(button(window(), u"Force stop"_s));
     QVERIFY(writeBytes(m_user->folder.filePath(u"proceed"_s), {}));

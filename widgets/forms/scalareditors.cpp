@@ -134,7 +134,6 @@ NameBox::NameBox(bool free, QWidget *parent) : QWidget(parent), m_free(free)
     m_box->setMinimumContentsLength(4);
     m_box->setInsertPolicy(QComboBox::NoInsert);
     m_box->setFocusPolicy(Qt::StrongFocus);
-    m_box->installEventFilter(this);
     rowOf(this)->addWidget(m_box);
     setFocusProxy(m_box);
     if (free) {
@@ -144,16 +143,6 @@ NameBox::NameBox(bool free, QWidget *parent) : QWidget(parent), m_free(free)
         connect(m_box->lineEdit(), &QLineEdit::editingFinished, this, &NameBox::commit);
     }
     connect(m_box, &QComboBox::activated, this, &NameBox::commit);
-}
-
-// The wheel scrolls the form; it does not change a box that merely lies under the pointer.
-bool NameBox::eventFilter(QObject *watched, QEvent *event)
-{
-    if (event->type() == QEvent::Wheel && !m_box->hasFocus()) {
-        event->ignore();
-        return true;
-    }
-    return QWidget::eventFilter(watched, event);
 }
 
 void NameBox::setNames(const QStringList &names)

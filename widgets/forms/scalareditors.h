@@ -58,9 +58,6 @@ public:
 Q_SIGNALS:
     void chosen(const QString &value);
 
-protected:
-    bool eventFilter(QObject *watched, QEvent *event) override;
-
 private:
     void commit();
 

@@ -209,6 +209,7 @@ int CalmStyle::styleHint(StyleHint hint, const QStyleOption *option, const QWidg
                          QStyleHintReturn *returnData) const
 {
     switch (hint) {
+    case SH_ComboBox_AllowWheelScrolling: // scrolling past a closed box must not select the cloud or edit a file
     case SH_EtchDisabledText:
     case SH_DitherDisabledText: return 0;
     case SH_ItemView_ShowDecorationSelected: return 1;

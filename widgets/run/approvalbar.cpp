@@ -39,6 +39,11 @@ ApprovalBar::ApprovalBar(QWidget *parent)
     layout->addWidget(m_confirmation);
     layout->addWidget(m_cancel);
     layout->addWidget(m_apply);
+    layout->addWidget(m_planAgain);
+    connect(m_planAgain, &QPushButton::clicked, this, [this] {
+        dismiss();
+        Q_EMIT planAgainAsked();
+    });
     connect(m_confirmation, &QLineEdit::textChanged, this, &ApprovalBar::updateApplyButton);
     connect(m_cancel, &QPushButton::clicked, this, [this] {
         dismiss();
@@ -52,7 +57,7 @@ ApprovalBar::ApprovalBar(QWidget *parent)
     hide();
 }
 
-void ApprovalBar::ask(const desk::Review &review)
+void ApprovalBar::ask(const desk::Review &review, bool isOutdated)
 {
     const bool isNew = review.approvable != m_plans;
     m_plans = review.approvable;
@@ -69,15 +74,19 @@ void ApprovalBar::ask(const desk::Review &review)
     m_warning->setText((destroys ? tr("This destroys data. To confirm, type: %1")
                                  : tr("This widens access. To confirm, type: %1"))
                            .arg(m_names.join(u' ')));
-    m_warning->setVisible(!m_names.isEmpty());
-    m_confirmation->setVisible(!m_names.isEmpty());
+    if (isOutdated)
+        m_question->setText(tr("This plan is out of date and cannot be applied."));
+    m_warning->setVisible(!m_names.isEmpty() && !isOutdated);
+    m_confirmation->setVisible(!m_names.isEmpty() && !isOutdated);
+    m_apply->setVisible(!isOutdated);
+    m_planAgain->setVisible(isOutdated);
     look::emphasize(m_apply, m_names.isEmpty() ? look::Role::Accent : look::Role::Destroy);
     show();
     if (isNew) {
         m_confirmation->clear();
         // A stray key press must never approve a plan.
         if (isVisible())
-            (m_names.isEmpty() ? static_cast<QWidget *>(m_cancel) : m_confirmation)->setFocus();
+            (m_names.isEmpty() || isOutdated ? static_cast<QWidget *>(m_cancel) : m_confirmation)->setFocus();
     }
     updateApplyButton();
 }

@@ -20,7 +20,8 @@ class ApprovalBar : public QFrame
     Q_OBJECT
 public:
     explicit ApprovalBar(QWidget *parent = nullptr);
-    void ask(const desk::Review &review);
+    /// An outdated plan can only be declined or made again.
+    void ask(const desk::Review &review, bool isOutdated = false);
     void dismiss();
     QPushButton *applyButton() const { return m_apply; }
     QPushButton *cancelButton() const { return m_cancel; }
@@ -29,6 +30,7 @@ Q_SIGNALS:
     /// `plans` maps each root module that was shown to the digest of its plan.
     void approved(const QMap<QString, QString> &plans);
     void declined();
+    void planAgainAsked();
 
 private:
     void updateApplyButton();
@@ -38,6 +40,7 @@ private:
     QLineEdit *m_confirmation;
     QPushButton *m_cancel;
     QPushButton *m_apply;
+    QPushButton *m_planAgain = new QPushButton(tr("Plan again"));
     QMap<QString, QString> m_plans;
     QStringList m_names;
     bool m_loading = false;

@@ -292,7 +292,7 @@ QWidget *ReviewCards::itemCard(const desk::ItemChanges &item)
 
 QWidget *ReviewCards::resourcesCard() const
 {
-    auto *card = new look::Card(u"ok"_s, tr("Deployed resources"), look::Role::Ok);
+    auto *card = new look::Card(u"ok"_s, ReviewText::resourcesTitle(m_review), look::Role::Ok);
     QString html = u"<table width=\"99%\" cellspacing=\"0\" cellpadding=\"3\"><tr>"_s;
     for (const QString &heading : {tr("Item"), tr("ID"), tr("Private address"), tr("Connect")})
         html += u"<td>%1</td>"_s.arg(tinted(heading, look::Role::Muted));

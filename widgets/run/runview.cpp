@@ -267,12 +267,7 @@ QWidget *RunView::makeSetup()
         });
     }
     connect(m_start, &QPushButton::clicked, this, [this] { Q_EMIT startAsked(choice()); });
-    connect(m_stop, &QToolButton::clicked, this, [this] {
-        if (!m_doubleClick.hasExpired())
-            return;
-        m_doubleClick.setRemainingTime(QApplication::doubleClickInterval());
-        Q_EMIT stopAsked();
-    });
+    connect(m_stop, &QToolButton::clicked, this, &RunView::stopAsked);
     return bar;
 }
 

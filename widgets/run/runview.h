@@ -6,7 +6,6 @@
 #include "widgets/run/runchoice.h"
 #include "widgets/run/runmodel.h"
 
-#include <QDeadlineTimer>
 #include <QWidget>
 
 class QCheckBox;
@@ -88,7 +87,6 @@ private:
     HistoryView *m_history;
     QTabWidget *m_tabs;
     QHBoxLayout *m_setup = nullptr;
-    QDeadlineTimer m_doubleClick; ///< until then, another click on Stop is part of a double click
     QLabel *m_status;
     QList<QCheckBox *> m_lifecycles;
     QComboBox *m_mode;

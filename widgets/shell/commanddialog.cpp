@@ -5,6 +5,7 @@
 #include "widgets/look/look.h"
 #include "widgets/run/targetstrip.h"
 
+#include <QAction>
 #include <QHBoxLayout>
 #include <QLabel>
 #include <QTextCursor>
@@ -94,10 +95,18 @@ void CommandDialog::setFinished(int exitCode, bool stopped)
 
 void CommandDialog::reject()
 {
-    if (m_progress->isHidden())
+    using enum run::StopClicks::Meaning;
+    if (m_progress->isHidden()) {
         QDialog::reject();
-    else
+    } else if (const auto meaning = m_stopClicks.click(); meaning == Stop) {
         Q_EMIT stopAsked();
+    } else if (meaning == Force) {
+        auto *force = new QAction(tr("Force stop"), this);
+        connect(force, &QAction::triggered, this, &CommandDialog::stopAsked);
+        m_result->showMessage(look::MessageBar::Kind::Warning,
+                              tr("The command is already stopping. Forcing it can leave its work half done."),
+                              {force});
+    }
 }
 
 } // namespace csis::shell

@@ -4,6 +4,7 @@
 
 #include "widgets/look/messagebar.h"
 #include "widgets/run/runchoice.h"
+#include "widgets/run/stopclicks.h"
 #include "widgets/shell/commandrequest.h"
 
 #include <QDialog>
@@ -36,6 +37,7 @@ Q_SIGNALS:
     void stopAsked();
 
 private:
+    run::StopClicks m_stopClicks;
     QPlainTextEdit *m_output;
     QProgressBar *m_progress;
     look::MessageBar *m_result;

@@ -95,6 +95,10 @@ void FormBinding::refreshForm()
 
 void FormBinding::applyIntent(const forms::Intent &intent)
 {
+    // What was typed now belongs to the document, and so does undoing it.
+    if (auto *typed = qobject_cast<QLineEdit *>(m_form->focusWidget());
+        typed && typed->text().trimmed() == intent.value.trimmed())
+        typed->setModified(false);
     const QString file = m_form->content().file;
     m_workspace->tabs()->flush();
     const yaml::Source source{file, m_workspace->tabs()->document(file)->bytes()};

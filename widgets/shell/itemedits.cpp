@@ -259,20 +259,29 @@ Result<QList<FileEdit>> setItemKey(const config::Loaded &loaded, const model::It
     return QList<FileEdit>{own.edit()};
 }
 
-Result<QList<FileEdit>> attachStorage(const config::Loaded &loaded, const QString &storage, const QString &instance, const QString &mountPoint,
-                                      const TextOf &text)
+static Result<QList<FileEdit>> appendToList(const config::Loaded &loaded, const model::ItemRef &ref, const QString &key, const QString &lines, const TextOf &text)
 {
-    const model::ItemRef ref{u"instances"_s, instance};
     const model::Item *item = itemOf(loaded, ref);
     if (!item)
         return missing(ref);
     const yaml::Source source{item->file, text(item->file)};
     const yaml::Node root = yaml::read(source).root;
-    const auto edits = yaml::appendItem(source, root, entryPath(root, ref) + yaml::Path{{u"storages"_s, -1}},
-                                        u"name: %1\nmount_point: %2"_s.arg(yaml::writeScalar(storage), yaml::writeScalar(mountPoint)));
+    const auto edits = yaml::appendItem(source, root, entryPath(root, ref) + yaml::Path{{key, -1}}, lines);
     if (!edits)
         return std::unexpected(edits.error());
     return QList<FileEdit>{{item->file, *edits}};
+}
+
+Result<QList<FileEdit>> allowGroup(const config::Loaded &loaded, const QString &storage, const QString &group, const TextOf &text)
+{
+    return appendToList(loaded, {u"storages"_s, storage}, u"groups"_s, yaml::writeScalar(group), text);
+}
+
+Result<QList<FileEdit>> attachStorage(const config::Loaded &loaded, const QString &storage, const QString &instance, const QString &mountPoint,
+                                      const TextOf &text)
+{
+    return appendToList(loaded, {u"instances"_s, instance}, u"storages"_s,
+                        u"name: %1\nmount_point: %2"_s.arg(yaml::writeScalar(storage), yaml::writeScalar(mountPoint)), text);
 }
 
 Result<QList<FileEdit>> detachStorage(const config::Loaded &loaded, const QString &storage, const QStringList &instances, const TextOf &text)

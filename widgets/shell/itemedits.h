@@ -37,6 +37,8 @@ Result<QList<FileEdit>> deleteItem(const config::Loaded &loaded, const model::It
 /// Sets a key of an item.
 Result<QList<FileEdit>> setItemKey(const config::Loaded &loaded, const model::ItemRef &item, const QString &key, const QString &value,
                                    const TextOf &text);
+/// Adds a group to a storage's `groups`.
+Result<QList<FileEdit>> allowGroup(const config::Loaded &loaded, const QString &storage, const QString &group, const TextOf &text);
 /// Adds a storage to an instance's mounts.
 Result<QList<FileEdit>> attachStorage(const config::Loaded &loaded, const QString &storage, const QString &instance, const QString &mountPoint,
                                       const TextOf &text);

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "widgets/shell/itemoperations.h"
 
+#include "core/base/names.h"
 #include "core/config/resourceedits.h"
 #include "core/model/registry.h"
 #include "core/rules/recordnames.h"
@@ -186,6 +187,21 @@ void ItemOperations::startRename(const model::ItemRef &item)
     sheet->open();
 }
 
+// Only the Edit page follows the new item. On the Map, the user is about to drag it.
+void ItemOperations::showOnceValidated(const model::ItemRef &item)
+{
+    auto *waiting = new QObject(this);
+    connect(m_workspace, &Workspace::verdictChanged, waiting, [this, waiting, item] {
+        if (!m_workspace->isCurrent() || m_workspace->tabs()->isUntold())
+            return;
+        disconnect(m_workspace, nullptr, waiting, nullptr);
+        waiting->deleteLater();
+        if (m_workspace->configuration() && m_workspace->configuration()->item(item) &&
+            m_workspace->tabs()->isVisible())
+            m_workspace->showItem(item);
+    });
+}
+
 void ItemOperations::startAdd(const QString &kind)
 {
     if (!m_workspace->requireValidated())
@@ -234,6 +250,8 @@ void ItemOperations::startAdd(const QString &kind)
                                       textOf(verdict)};
         };
     });
+    connect(sheet, &QDialog::accepted, this,
+            [this, sheet, kind] { showOnceValidated({kind, safeName(sheet->value(u"name"_s))}); });
     sheet->open();
 }
 
@@ -259,6 +277,8 @@ void ItemOperations::startDuplicate(const model::ItemRef &item)
                                       textOf(verdict)};
         };
     });
+    connect(sheet, &QDialog::accepted, this,
+            [this, item, name] { showOnceValidated({item.kind, safeName(name->text().trimmed())}); });
     sheet->open();
 }
 

@@ -30,6 +30,8 @@ public:
     QList<PaletteEntry> addEntries();
 
 private:
+    void showOnceValidated(const model::ItemRef &item);
+
     Workspace *m_workspace;
 };
 

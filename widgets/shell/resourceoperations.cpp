@@ -9,6 +9,7 @@
 #include "widgets/run/runchoice.h"
 #include "widgets/shell/itemoperations.h"
 
+#include <QCheckBox>
 #include <QComboBox>
 #include <QLineEdit>
 
@@ -117,25 +118,40 @@ void ResourceOperations::attach(const QString &storage, const QString &instance)
                       .arg(storage, instance));
         return;
     }
-    const bool deployed = m_workspace->verdict()->meta.launchParams.value(instance).launched;
-    EditSheet *sheet =
-        makeEditSheet(m_workspace, tr("Attach a storage to %1").arg(instance),
-                      deployed ? tr("Instances mount their storages at first boot. This one is already "
-                                    "deployed, so it must be replaced to get the new mount.")
-                               : tr("The instance mounts the storage when it first boots."));
+    QString explanation = tr("The instance mounts the storage when it first boots.");
+    if (m_workspace->verdict()->meta.launchParams.value(instance).launched)
+        explanation = project->settings.config.liveUpdates
+                          ? tr("The next apply mounts the storage on the running instance.")
+                          : tr("This instance is deployed. Without `live_updates`, it must be replaced to "
+                               "get the new mount.");
+    EditSheet *sheet = makeEditSheet(m_workspace, tr("Attach a storage to %1").arg(instance), explanation);
+    const model::Image *image = project->image(declared->image);
+    const QString group = image ? image->group : QString();
     const QComboBox *choice = sheet->addChoice(tr("Storage"), available, storage);
     QLineEdit *mountPoint = sheet->addLine(tr("Mount point"), u"/mnt/"_s + choice->currentText());
     connect(choice, &QComboBox::currentTextChanged, mountPoint, [mountPoint](const QString &name) {
         if (!mountPoint->isModified())
             mountPoint->setText(u"/mnt/"_s + name);
     });
-    sheet->setMake([this, instance, choice, mountPoint]() -> EditSheet::Job {
+    const QCheckBox *allow = sheet->addTick(tr("Let group %1 use this storage").arg(group), true);
+    sheet->setMake([this, instance, group, choice, mountPoint, allow]() -> EditSheet::Job {
         const rules::VerdictPtr verdict = m_workspace->validated();
         if (!verdict)
             return {};
-        return [verdict, instance, name = choice->currentText(), path = mountPoint->text().trimmed()] {
-            return outcomeOf(verdict, attachStorage(verdict->loaded, name, instance, path, textsOf(verdict)),
-                             tr("attach %1 to %2").arg(name, instance), tr("Attach"));
+        return [verdict, instance, group, name = choice->currentText(), path = mountPoint->text().trimmed(),
+                allows = allow->isChecked()] {
+            const model::Storage *chosen = verdict->loaded.configuration->storage(name);
+            const bool lacksGroup =
+                chosen && !group.isEmpty() && !chosen->publicRead && !chosen->groups.contains(group);
+            Result<QList<FileEdit>> edits =
+                attachStorage(verdict->loaded, name, instance, path, textsOf(verdict));
+            if (edits && lacksGroup && allows)
+                edits = allowGroup(verdict->loaded, name, group, textsOf(verdict))
+                            .transform([&](const QList<FileEdit> &more) { return *edits + more; });
+            EditSheet::Outcome made =
+                outcomeOf(verdict, edits, tr("attach %1 to %2").arg(name, instance), tr("Attach"));
+            made.ticks = lacksGroup ? 1 : 0;
+            return made;
         };
     });
     sheet->open();

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "widgets/shell/runspage.h"
 
+#include "core/desk/remedylocation.h"
 #include "core/desk/reviewtext.h"
 #include "widgets/log/logpanel.h"
 #include "widgets/look/look.h"
@@ -119,7 +120,7 @@ void RunsPage::makeActions()
     });
     actions
         ->add(u"run.stop"_s, u"stop"_s, tr("&Stop"), {QKeySequence(Qt::SHIFT | Qt::Key_F5)},
-              [this] { Q_EMIT stopAsked(); })
+              [this] { stop(); })
         ->setAutoRepeat(false);
     actions->add(u"tools.bootstrap"_s, u"cloud"_s, tr("Prepare the AWS account…"), {}, [this] {
         start({.lifecycles = {},
@@ -151,7 +152,7 @@ void RunsPage::connectCurrentRun()
         refreshActions();
     });
     connect(m_runView, &run::RunView::startAsked, this, &RunsPage::start);
-    connect(m_runView, &run::RunView::stopAsked, this, &RunsPage::stopAsked);
+    connect(m_runView, &run::RunView::stopAsked, this, &RunsPage::stop);
     connect(m_runView, &run::RunView::saveLogAsked, m_workspace, &Workspace::saveBytesAsked);
     connect(m_review->approval(), &run::ApprovalBar::approved, this,
             [this](const QMap<QString, QString> &plans) {
@@ -164,7 +165,12 @@ void RunsPage::connectCurrentRun()
         m_workspace->messages()->dismiss();
         answerIfDecided();
     });
-    connect(m_follower, &run::RunFollower::changed, this, &RunsPage::refreshActions);
+    connect(m_review->approval(), &run::ApprovalBar::planAgainAsked, this, &RunsPage::planAgain);
+    connect(m_follower, &run::RunFollower::changed, this, [this] {
+        refreshActions();
+        if (m_follower->state().isActive() && m_follower->state().id != m_listedRun)
+            showHistory();
+    });
     connect(m_follower, &run::RunFollower::asked, this, [this] {
         if (m_follower->isAttached())
             return;
@@ -179,7 +185,11 @@ void RunsPage::connectCurrentRun()
         notify(status == Failed || status == Blocked ? look::MessageBar::Kind::Error
                                                      : look::MessageBar::Kind::Info,
                tr("Run result: %1.").arg(desk::ReviewText::headline(status)));
+        m_stopClicks = {};
         Q_EMIT m_workspace->rescanAsked();
+        // Queued, because others have yet to learn that this run has ended.
+        if (std::exchange(m_plansAgain, false))
+            QTimer::singleShot(0, this, [this] { start(m_requested); });
     });
 }
 
@@ -200,9 +210,8 @@ void RunsPage::connectHistory()
 
 void RunsPage::setHistory(const QList<desk::PastRun> &runs)
 {
-    m_runView->history()->setRuns(runs);
-    if (m_runView->follower() == m_follower)
-        m_runView->history()->setShown(m_follower->state().id);
+    m_history = runs;
+    showHistory();
     if (runs.isEmpty())
         m_runView->setFollower(m_follower);
     if (m_workspace->root().isEmpty() && !m_follower->state().isActive())
@@ -210,6 +219,58 @@ void RunsPage::setHistory(const QList<desk::PastRun> &runs)
     const run::RunChoice choice = m_follower->state().isActive() ? m_follower->choice() : m_runView->choice();
     m_follower->setExpected(
         desk::expectedSteps(runs, choice.mode == run::Mode::Dry, run::targetName(choice.target)));
+}
+
+// The list is read from disk, possibly before the active run has created its folder.
+void RunsPage::showHistory()
+{
+    const run::RunState &state = m_follower->state();
+    QList<desk::PastRun> runs = m_history;
+    m_listedRun = state.isActive() ? state.id : QString();
+    if (state.started && !m_listedRun.isEmpty() &&
+        !std::ranges::contains(runs, state.id, &desk::PastRun::id)) {
+        const events::RunStarted &started = *state.started;
+        runs.prepend({.id = state.id,
+                      .kind = started.kind,
+                      .folder = started.folder,
+                      .started = state.startedAt,
+                      .lifecycles = started.lifecycles,
+                      .target = started.target.kind,
+                      .dryRun = started.options.dryRun,
+                      .untilGate = started.options.untilGate,
+                      .apply = started.options.apply,
+                      .going = true});
+    }
+    m_runView->history()->setRuns(runs);
+    if (m_runView->follower() == m_follower)
+        m_runView->history()->setShown(state.id);
+}
+
+void RunsPage::stop()
+{
+    using enum run::StopClicks::Meaning;
+    const auto meaning = m_stopClicks.click();
+    if (meaning == PartOfDoubleClick)
+        return;
+    if (meaning == Stop && m_follower->state().phase != run::RunState::Phase::Stopping) {
+        Q_EMIT stopAsked();
+        return;
+    }
+    auto *force = new QAction(tr("Force stop"), this);
+    connect(force, &QAction::triggered, this, [this, id = m_follower->state().id] {
+        m_workspace->messages()->dismiss();
+        if (m_follower->state().isActive() && m_follower->state().id == id)
+            Q_EMIT stopAsked();
+    });
+    m_workspace->messages()->showMessage(
+        look::MessageBar::Kind::Warning,
+        tr("The run is already stopping. Forcing it can lose state and leave it locked."), {force});
+}
+
+void RunsPage::planAgain()
+{
+    m_declined = m_plansAgain = true;
+    answerIfDecided();
 }
 
 void RunsPage::setTarget(run::Target target)
@@ -252,7 +313,8 @@ void RunsPage::launch(run::RunChoice choice)
     m_runView->setChoice(choice);
     m_requested = choice;
     m_approved.clear();
-    m_declined = false;
+    m_declined = m_plansAgain = false;
+    m_stopClicks = {};
     m_configurationDigest = m_workspace->validated() ? m_workspace->verdict()->digest : QString();
     m_follower->forget();
     if (choice.kind == events::RunKind::Project)
@@ -299,7 +361,10 @@ void RunsPage::applyRemedy(const desk::Remedy &remedy)
         m_resources->confirmUnmount(remedy.item.name, remedy.storage);
         break;
     case EditItem:
-        m_workspace->showItem(remedy.item);
+        if (const auto project = m_workspace->configuration(); project && project->item(remedy.item))
+            m_workspace->jump(desk::locationOf(remedy, *project));
+        else
+            m_workspace->showItem(remedy.item);
         break;
     }
 }
@@ -372,7 +437,7 @@ void RunsPage::refreshReview()
     m_review->setNotice(notice);
     m_review->setReview(review, isOwn && sameTarget && !shown->state().isActive());
     if (isOwn && shown->state().asked)
-        m_review->approval()->ask(review);
+        m_review->approval()->ask(review, m_shownOutdated);
     else
         m_review->approval()->dismiss();
     if (isCurrent && sameTarget && review.kind == events::RunKind::Project)
@@ -394,6 +459,8 @@ void RunsPage::refreshActions()
                               u"sandbox.reset"_s, u"tools.bootstrap"_s})
         m_workspace->action(id)->setEnabled(idle);
     m_workspace->action(u"run.stop"_s)->setEnabled(state.isActive());
+    m_workspace->action(u"run.stop"_s)
+        ->setText(state.phase == run::RunState::Phase::Stopping ? tr("Force &stop…") : tr("&Stop"));
     m_options->setEnabled(idle);
     m_review->setProgress(state.isActive() && !state.asked, state.done(), state.total());
 }

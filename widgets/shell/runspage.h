@@ -9,6 +9,7 @@
 #include "widgets/run/runchoice.h"
 #include "widgets/run/runfollower.h"
 #include "widgets/run/runview.h"
+#include "widgets/run/stopclicks.h"
 #include "widgets/shell/resourceoperations.h"
 #include "widgets/shell/runoptions.h"
 #include "widgets/shell/workspace.h"
@@ -49,6 +50,9 @@ private:
     void connectHistory();
     void start(const run::RunChoice &choice);
     void launch(run::RunChoice choice);
+    void stop();
+    void planAgain();
+    void showHistory();
     void answerIfDecided();
     void applyRemedy(const desk::Remedy &remedy);
     void confirmMigration(const QString &root);
@@ -69,7 +73,11 @@ private:
     run::RunChoice m_requested;        ///< the current run, with the remedies chosen so far
     QMap<QString, QString> m_approved; ///< root module -> digest of the plan that the user approved
     bool m_declined = false;
-    QString m_configurationDigest; ///< at the start of the current run
+    bool m_plansAgain = false; ///< once the declined run has ended
+    run::StopClicks m_stopClicks;
+    QList<desk::PastRun> m_history; ///< as last read from disk
+    QString m_listedRun;            ///< the active run, if showHistory() has listed it
+    QString m_configurationDigest;  ///< at the start of the current run
     bool m_shownOutdated = false;
 };
 

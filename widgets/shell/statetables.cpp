@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "widgets/shell/statetables.h"
 
+#include "core/base/names.h"
 #include "core/model/registry.h"
 
 #include <QCoreApplication>
@@ -56,6 +57,21 @@ QString otherStates(const QString &now)
     return states.join(StateWords::tr(" or "));
 }
 
+// The entry that `moved_from` ties to a recorded name.
+template<class T> const T *renamedFrom(const QList<T> &items, const auto &recorded, const QString &name)
+{
+    const auto found = std::ranges::find_if(items, [&](const T &item) {
+        return !item.movedFrom.isEmpty() && !recorded(item.name) && std::ranges::contains(item.movedFrom, name, [](const QString &one) { return safeName(one); });
+    });
+    return found == items.end() ? nullptr : &*found;
+}
+
+void describeRename(StateRow &row, const model::Item &renamed)
+{
+    row.item = renamed.ref();
+    row.may = StateWords::tr("The next apply renames it to %1 and keeps its data.").arg(renamed.displayName);
+}
+
 QString storageMay(const model::Storage *declared, const meta::StorageRecord &record)
 {
     if (!declared)
@@ -84,6 +100,11 @@ StateTable storages(const meta::MetaState &state, const config::Configuration *t
             row.item = declared->ref();
         if (tree)
             row.may = storageMay(declared, *it);
+        const auto isRecorded = [&](const QString &name) { return state.storageState.contains(name); };
+        if (const auto *renamed = tree && !declared && it->state != "destroyed"_L1 ? renamedFrom(tree->storages, isRecorded, it.key()) : nullptr) {
+            describeRename(row, *renamed);
+            row.cells[2] = StateWords::tr("as %1").arg(renamed->displayName);
+        }
         row.thing = {u"storages"_s, it.key()};
         row.details = [name = it.key()](const meta::MetaState &now) {
             const meta::StorageRecord record = now.storageState.value(name);
@@ -150,6 +171,8 @@ StateTable instances(const meta::MetaState &state, const config::Configuration *
             row.may = StateWords::tr("It is no longer declared. The next apply removes it if the gate allows it. Declare it again to keep it.");
             row.role = look::Role::Change;
             row.icon = u"pending"_s;
+            if (const auto *renamed = renamedFrom(tree->instances, [&](const QString &name) { return state.launchParams.value(name).launched; }, it.key()))
+                describeRename(row, *renamed);
         }
         row.thing = {u"instances"_s, it.key()};
         row.details = [name = it.key()](const meta::MetaState &now) {

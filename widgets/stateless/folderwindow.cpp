@@ -173,7 +173,8 @@ void FolderWindow::start(Action action)
 {
     m_action = action;
     m_isBusy = true;
-    m_isOutdated = m_stopping = m_closeAfterApply = false;
+    m_isOutdated = m_closeAfterApply = false;
+    m_stopClicks = {};
     m_checkOutput.clear();
     m_follower->begin({});
     offerDecisions();
@@ -214,7 +215,10 @@ bool FolderWindow::isApplying() const
 
 void FolderWindow::stop()
 {
-    if (std::exchange(m_stopping, true) && isApplying()) {
+    const auto meaning = m_stopClicks.click();
+    if (meaning == run::StopClicks::Meaning::PartOfDoubleClick)
+        return;
+    if (meaning == run::StopClicks::Meaning::Force && isApplying()) {
         ask(tr("The apply is already stopping. Forcing it can leave resources without ownership tags or "
                "records."),
             tr("Force stop"), [this] { Q_EMIT stopAsked(); });
@@ -234,7 +238,7 @@ void FolderWindow::finishRun()
         question->reject();
     if (m_action == Action::Check) {
         const std::optional<desk::StatelessCheck> check = desk::parseStatelessCheck(m_checkOutput);
-        if (m_stopping || m_runOptions != options())
+        if (m_stopClicks.isStopping() || m_runOptions != options())
             showResult(Kind::Info, tr("Stopped. Nothing was changed."));
         else if (check)
             finishCheck(*check);
@@ -318,7 +322,7 @@ void FolderWindow::refreshReview()
     m_review->setNotice(m_isOutdated && !review.gates.isEmpty()
                             ? tr("This plan is out of date. Plan again to include your choices.")
                             : QString());
-    if (state.asked && !m_stopping)
+    if (state.asked && !m_stopClicks.isStopping())
         m_review->approval()->ask(review);
     else
         m_review->approval()->dismiss();
@@ -389,7 +393,7 @@ void FolderWindow::closeEvent(QCloseEvent *event)
         event->ignore();
         ask(tr("An apply is running. The window can close when it has succeeded. To end it early, use Stop."),
             tr("Close when finished"), [this] { m_closeAfterApply = true; });
-    } else if (isBusy() && !m_stopping) {
+    } else if (isBusy() && !m_stopClicks.isStopping()) {
         stop();
     }
 }

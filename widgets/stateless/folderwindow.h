@@ -7,6 +7,7 @@
 #include "widgets/look/messagebar.h"
 #include "widgets/run/reviewpanel.h"
 #include "widgets/run/runfollower.h"
+#include "widgets/run/stopclicks.h"
 #include "widgets/stateless/adoptiontab.h"
 #include "widgets/stateless/folderform.h"
 #include "widgets/stateless/reportview.h"
@@ -88,7 +89,7 @@ private:
     desk::StatelessOptions m_runOptions; ///< of the latest run
     QByteArray m_checkOutput;
     bool m_isOutdated = false; ///< an input changed after the latest run
-    bool m_stopping = false;
+    run::StopClicks m_stopClicks;
     bool m_closeAfterApply = false;
 };
 
