@@ -37,7 +37,7 @@ const QList<Deviation> &deviations()
          u"versions before 1.10 reject the argument even when it is false"_s},
         {u"case-s3-backend"_s, u"missing meta-state/state-locations.yaml/workspaces/aws-ebs/use_lockfile: \"false\""_s,
          u"the record has the settings of the backend file"_s},
-        {u"case-names"_s, u"generated/instance-image/machines/instance-generation/user-data-web_1.sh.tftpl[12]: want \"echo \\\"hello ${HOME}"_s,
+        {u"case-names"_s, u"generated/instance-image/machines/instance-generation/user-data-web_1.sh.tftpl[11]: want \"echo \\\"hello ${HOME}"_s,
          u"user data is escaped for the template"_s},
         {u"standard-aws-posix"_s, u"missing in generated/instance-image/run-instance-image.sh: \"( cd packer-ebs"_s,
          u"images are not baked yet"_s},
@@ -56,12 +56,14 @@ bool isDecided(const QString &tree, const QString &difference)
 // mount commands correspond to one call each. All other lines must match.
 QJsonArray withMountCalls(const QJsonArray &script)
 {
-    static const QRegularExpression inlined(uR"(^(for i in \$\(seq 1 60\)|if ! blkid |grep -q ' .* >> /etc/fstab$))"_s);
+    static const QRegularExpression inlined(uR"(^(BYID=|for i in \$\(seq 1 60\)|if ! blkid |grep -q ' .* >> /etc/fstab$))"_s);
     static const QRegularExpression mount(uR"(^mount ('.*') \|\| (true|mount .*)$)"_s);
     QJsonArray lines;
     for (const QJsonValue &line : script) {
         if (const auto match = mount.match(line.toString()); match.hasMatch())
             lines.append(u"mount_%1 %2"_s.arg(match.captured(2) == "true"_L1 ? u"efs"_s : u"ebs"_s, match.captured(1)));
+        else if (line.toString().startsWith("VOL="_L1)) // we assign it before DEV
+            lines.insert(lines.size() - 1, line);
         else if (!inlined.match(line.toString()).hasMatch())
             lines.append(line);
     }
