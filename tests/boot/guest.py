@@ -23,7 +23,7 @@ UNUSED = "systemd-logind systemd-modules-load systemd-binfmt systemd-journal-flu
 FASTER = " cryptomgr.notests systemd.ssh_auto=no systemd.default_device_timeout_sec=900 modprobe.blacklist=ata_piix,ata_generic,powernow_k8,acpi_cpufreq"
 FASTER += " systemd.default_timeout_start_sec=900"
 FASTER += "".join(f" systemd.mask={unit}.service" for unit in UNUSED.split())
-# The guest's only route leads to the test's loopback server, which stands in for the metadata service and for SSM.
+# The guest's only route leads to the test's loopback server, which simulates the metadata service and SSM.
 ENDPOINTS = ["AWS_EC2_METADATA_SERVICE_ENDPOINT=http://10.0.2.100", "AWS_ENDPOINT_URL_SSM=http://10.0.2.100"]
 FASTER += "".join(f" systemd.setenv={one}" for one in ENDPOINTS)
 NVME = "nvme,drive=data,serial=vol0123456789abcdef0"
