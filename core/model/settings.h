@@ -37,6 +37,7 @@ struct ConfigMap {
     bool csisConfigTag = false;
     bool gateGuards = true;
     bool liveUpdates = false;
+    std::optional<int> monthlyBudget; ///< USD
     QStringList knownTypes;
 };
 
