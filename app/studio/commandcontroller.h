@@ -3,7 +3,7 @@
 #pragma once
 
 #include "core/desk/preferences.h"
-#include "widgets/shell/commanddialog.h"
+#include "widgets/operations/commanddialog.h"
 #include "workers/live/runclient.h"
 
 #include <QObject>

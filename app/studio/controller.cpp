@@ -9,7 +9,7 @@
 #include "app/studio/wizardcontroller.h"
 #include "widgets/preview/previewview.h"
 #include "widgets/run/runfollower.h"
-#include "widgets/shell/editortabs.h"
+#include "widgets/workspace/editortabs.h"
 #include "widgets/stateserver/stateserverpanel.h"
 #include "workers/desk/reviewfiles.h"
 #include "workers/desk/survey.h"

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "core/rules/verdict.h"
-#include "widgets/shell/mappage.h"
+#include "widgets/mappage/mappage.h"
 
 #include <QObject>
 #include <QSet>

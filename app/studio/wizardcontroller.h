@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "widgets/shell/projectwizard.h"
+#include "widgets/welcome/projectwizard.h"
 #include "workers/live/runclient.h"
 
 #include <QObject>

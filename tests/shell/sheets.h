@@ -5,8 +5,8 @@
 #include "tests/shell/studiotest.h"
 #include "widgets/editor/editordocument.h"
 #include "widgets/outline/outlineview.h"
-#include "widgets/shell/editortabs.h"
-#include "widgets/shell/editsheet.h"
+#include "widgets/workspace/editortabs.h"
+#include "widgets/operations/editsheet.h"
 
 #include <QAbstractProxyModel>
 #include <QCheckBox>

@@ -4,7 +4,7 @@
 #include "tests/cloud/standin.h"
 #include "tests/shell/studiotest.h"
 #include "tests/support/testmain.h"
-#include "widgets/shell/actions.h"
+#include "widgets/workspace/actions.h"
 #include "workers/live/examples.h"
 
 #include <QAction>

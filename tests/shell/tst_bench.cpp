@@ -11,10 +11,10 @@
 #include "widgets/preview/codeview.h"
 #include "widgets/preview/previewview.h"
 #include "widgets/problems/problemview.h"
-#include "widgets/shell/actions.h"
-#include "widgets/shell/editortabs.h"
-#include "widgets/shell/editsheet.h"
-#include "widgets/shell/views.h"
+#include "widgets/workspace/actions.h"
+#include "widgets/workspace/editortabs.h"
+#include "widgets/operations/editsheet.h"
+#include "widgets/workspace/views.h"
 
 #include <QDir>
 #include <QDirIterator>

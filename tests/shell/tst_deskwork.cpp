@@ -16,12 +16,12 @@
 #include "widgets/run/runfollower.h"
 #include "widgets/run/runview.h"
 #include "widgets/settings/settingswindow.h"
-#include "widgets/shell/actions.h"
-#include "widgets/shell/editortabs.h"
-#include "widgets/shell/findview.h"
+#include "widgets/workspace/actions.h"
+#include "widgets/workspace/editortabs.h"
+#include "widgets/editpage/findview.h"
 #include "widgets/shell/foundbar.h"
-#include "widgets/shell/references.h"
-#include "widgets/shell/stateview.h"
+#include "widgets/editpage/references.h"
+#include "widgets/statepage/stateview.h"
 #include "workers/desk/preferencestore.h"
 
 #include <QApplication>

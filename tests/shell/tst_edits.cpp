@@ -12,8 +12,8 @@
 #include "widgets/look/messagebar.h"
 #include "widgets/preview/codeview.h"
 #include "widgets/problems/problemview.h"
-#include "widgets/shell/actions.h"
-#include "widgets/shell/shortform.h"
+#include "widgets/workspace/actions.h"
+#include "widgets/operations/shortform.h"
 
 #include <QAction>
 #include <QApplication>

@@ -5,8 +5,8 @@
 #include "tests/support/testmain.h"
 #include "widgets/look/messagebar.h"
 #include "widgets/preview/codeview.h"
-#include "widgets/shell/actions.h"
-#include "widgets/shell/stateview.h"
+#include "widgets/workspace/actions.h"
+#include "widgets/statepage/stateview.h"
 
 #include <QAbstractButton>
 #include <QApplication>

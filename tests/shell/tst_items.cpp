@@ -10,10 +10,10 @@
 #include "widgets/outline/outlineview.h"
 #include "widgets/preview/codeview.h"
 #include "widgets/problems/problemview.h"
-#include "widgets/shell/actions.h"
-#include "widgets/shell/editortabs.h"
-#include "widgets/shell/editsheet.h"
-#include "widgets/shell/references.h"
+#include "widgets/workspace/actions.h"
+#include "widgets/workspace/editortabs.h"
+#include "widgets/operations/editsheet.h"
+#include "widgets/editpage/references.h"
 
 #include <QApplication>
 #include <QCheckBox>

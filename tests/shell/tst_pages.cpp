@@ -5,16 +5,16 @@
 #include "tests/shell/userinput.h"
 #include "tests/support/program.h"
 #include "widgets/editor/editorview.h"
+#include "widgets/editpage/manualwindow.h"
+#include "widgets/editpage/quickfixes.h"
 #include "widgets/look/look.h"
 #include "widgets/look/messagebar.h"
 #include "widgets/map/mappainter.h"
+#include "widgets/operations/editsheet.h"
 #include "widgets/preview/codeview.h"
 #include "widgets/run/historyview.h"
 #include "widgets/run/runchoice.h"
-#include "widgets/shell/editsheet.h"
 #include "widgets/shell/mainwindow.h"
-#include "widgets/shell/manualwindow.h"
-#include "widgets/shell/quickfixes.h"
 
 #include <QAction>
 #include <QClipboard>

@@ -3,15 +3,15 @@
 #include "core/model/registry.h"
 #include "tests/support/testmain.h"
 #include "widgets/look/look.h"
-#include "widgets/shell/actions.h"
-#include "widgets/shell/effect.h"
-#include "widgets/shell/helpview.h"
+#include "widgets/workspace/actions.h"
+#include "widgets/effect/effect.h"
+#include "widgets/editpage/helpview.h"
 #include "widgets/shell/mainwindow.h"
-#include "widgets/shell/palette.h"
-#include "widgets/shell/refresher.h"
-#include "widgets/shell/mergewindow.h"
-#include "widgets/shell/stateview.h"
-#include "widgets/shell/views.h"
+#include "widgets/workspace/palette.h"
+#include "widgets/workspace/refresher.h"
+#include "widgets/editpage/mergewindow.h"
+#include "widgets/statepage/stateview.h"
+#include "widgets/workspace/views.h"
 
 #include <QAbstractButton>
 #include <QAbstractItemView>
@@ -162,7 +162,7 @@ private Q_SLOTS:
     {
         MainWindow window;
         window.workspace()->setProject(u"/some/quickstart"_s, {});
-        new MergeWindow(u"cfg/a.yml"_s, "a\n", u"b\n"_s, "c\n", &window);
+        window.workspace()->closeWithProject(new MergeWindow(u"cfg/a.yml"_s, "a\n", u"b\n"_s, "c\n", &window));
         window.workspace()->setProject({}, {});
         QVERIFY(window.findChildren<MergeWindow *>().isEmpty());
     }

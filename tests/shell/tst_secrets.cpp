@@ -10,10 +10,10 @@
 #include "widgets/look/messagebar.h"
 #include "widgets/preview/codeview.h"
 #include "widgets/preview/previewview.h"
-#include "widgets/shell/actions.h"
+#include "widgets/workspace/actions.h"
 #include "widgets/outline/outlineview.h"
-#include "widgets/shell/editortabs.h"
-#include "widgets/shell/editsheet.h"
+#include "widgets/workspace/editortabs.h"
+#include "widgets/operations/editsheet.h"
 
 #include <QApplication>
 #include <QDirIterator>

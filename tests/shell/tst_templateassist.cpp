@@ -4,7 +4,7 @@
 #include "core/base/memoryworld.h"
 #include "tests/config/trees.h"
 #include "tests/support/testmain.h"
-#include "widgets/shell/treeassist.h"
+#include "widgets/editpage/treeassist.h"
 
 #include <QTest>
 

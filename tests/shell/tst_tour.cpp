@@ -7,10 +7,10 @@
 #include "widgets/editor/editorview.h"
 #include "widgets/editor/yamleditor.h"
 #include "widgets/look/look.h"
+#include "widgets/operations/commanddialog.h"
 #include "widgets/preview/codeview.h"
-#include "widgets/shell/commanddialog.h"
 #include "widgets/shell/mainwindow.h"
-#include "widgets/shell/projectwizard.h"
+#include "widgets/welcome/projectwizard.h"
 
 #include <QDir>
 #include <QFile>

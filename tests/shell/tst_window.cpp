@@ -14,10 +14,10 @@
 #include "widgets/problems/problemview.h"
 #include "widgets/run/runfollower.h"
 #include "widgets/run/runview.h"
-#include "widgets/shell/actions.h"
-#include "widgets/shell/editortabs.h"
-#include "widgets/shell/effect.h"
-#include "widgets/shell/mergewindow.h"
+#include "widgets/workspace/actions.h"
+#include "widgets/workspace/editortabs.h"
+#include "widgets/effect/effect.h"
+#include "widgets/editpage/mergewindow.h"
 #include "workers/live/windowstate.h"
 
 #include <QApplication>

@@ -12,11 +12,11 @@
 #include "widgets/problems/problemview.h"
 #include "widgets/run/runfollower.h"
 #include "widgets/run/runview.h"
-#include "widgets/shell/actions.h"
-#include "widgets/shell/editortabs.h"
-#include "widgets/shell/helpview.h"
-#include "widgets/shell/mergewindow.h"
-#include "widgets/shell/stateview.h"
+#include "widgets/workspace/actions.h"
+#include "widgets/workspace/editortabs.h"
+#include "widgets/editpage/helpview.h"
+#include "widgets/editpage/mergewindow.h"
+#include "widgets/statepage/stateview.h"
 
 #include <QAbstractButton>
 #include <QApplication>

@@ -2,19 +2,19 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "widgets/shell/actions.h"
-#include "widgets/shell/editortabs.h"
-#include "widgets/shell/editpage.h"
-#include "widgets/shell/itemoperations.h"
-#include "widgets/shell/mappage.h"
-#include "widgets/shell/palette.h"
+#include "widgets/workspace/actions.h"
+#include "widgets/workspace/editortabs.h"
+#include "widgets/editpage/editpage.h"
+#include "widgets/operations/itemoperations.h"
+#include "widgets/mappage/mappage.h"
+#include "widgets/workspace/palette.h"
 #include "widgets/shell/preferencesui.h"
-#include "widgets/shell/resourceoperations.h"
-#include "widgets/shell/runspage.h"
-#include "widgets/shell/statepage.h"
+#include "widgets/operations/resourceoperations.h"
+#include "widgets/runspage/runspage.h"
+#include "widgets/statepage/statepage.h"
 #include "widgets/shell/statusline.h"
-#include "widgets/shell/welcome.h"
-#include "widgets/shell/workspace.h"
+#include "widgets/welcome/welcome.h"
+#include "widgets/workspace/workspace.h"
 
 #include <QCloseEvent>
 #include <QDragEnterEvent>

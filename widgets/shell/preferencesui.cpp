@@ -2,10 +2,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "widgets/shell/preferencesui.h"
 
+#include "widgets/editpage/editoractions.h"
 #include "widgets/look/look.h"
-#include "widgets/shell/actions.h"
-#include "widgets/shell/editoractions.h"
 #include "widgets/shell/foundbar.h"
+#include "widgets/workspace/actions.h"
 
 #include <QAction>
 #include <QActionGroup>

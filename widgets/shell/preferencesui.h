@@ -6,7 +6,7 @@
 #include "core/desk/surroundings.h"
 #include "widgets/look/messagebar.h"
 #include "widgets/settings/settingswindow.h"
-#include "widgets/shell/workspace.h"
+#include "widgets/workspace/workspace.h"
 
 #include <QObject>
 

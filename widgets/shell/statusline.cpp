@@ -5,7 +5,7 @@
 #include "widgets/editor/editordocument.h"
 #include "widgets/editor/editorview.h"
 #include "widgets/look/look.h"
-#include "widgets/shell/editortabs.h"
+#include "widgets/workspace/editortabs.h"
 
 #include <algorithm>
 

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "widgets/shell/workspace.h"
+#include "widgets/workspace/workspace.h"
 
 #include <QLabel>
 #include <QStatusBar>

@@ -1,0 +1,418 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "widgets/editpage/editpage.h"
+
+#include "core/base/result.h"
+#include "widgets/editor/editorview.h"
+#include "widgets/editpage/contexthelp.h"
+#include "widgets/editpage/editoractions.h"
+#include "widgets/editpage/formbinding.h"
+#include "widgets/editpage/quickfixes.h"
+#include "widgets/look/messagebar.h"
+#include "widgets/workspace/actions.h"
+#include "widgets/workspace/editortabs.h"
+
+#include <QAction>
+#include <QKeyCombination>
+#include <QKeySequence>
+#include <QMap>
+#include <QMenu>
+#include <QSet>
+#include <QTabWidget>
+
+#include <functional>
+
+using namespace Qt::StringLiterals;
+
+namespace csis::shell {
+
+namespace {
+
+bool isOnDemand(const QString &dock)
+{
+    return dock == "search"_L1 || dock == "references"_L1 || dock == "help"_L1;
+}
+
+} // namespace
+
+EditPage::EditPage(Workspace *workspace, ItemOperations *items, ResourceOperations *resources)
+    : m_workspace(workspace), m_items(items), m_navigator(new Navigator(workspace, m_references)),
+      m_secrets(new SecretEditing(workspace)), m_prompts(new FilePrompts(workspace))
+{
+    setWindowFlags(Qt::Widget);
+    setDockOptions(AllowNestedDocks | AllowTabbedDocks | GroupedDragging);
+    setDocumentMode(true);
+    setCentralWidget(workspace->tabs());
+    m_logPanel->setDocument(workspace->log(), tr("Studio messages"));
+    new EditorActions(workspace);
+    new ContextHelp(workspace, this);
+    makeDocks();
+    makeActions();
+    connectViews();
+    connectOutline(resources);
+    connectRefresh(resources);
+    m_defaultLayout = saveState();
+}
+
+QDockWidget *EditPage::dock(const QString &id, const QString &title, QWidget *view, Qt::DockWidgetArea area)
+{
+    auto *made = new QDockWidget(title, this);
+    made->setObjectName(id);
+    made->setWidget(view);
+    made->setAccessibleName(title);
+    addDockWidget(area, made);
+    m_docks.append(made);
+    // A tabbed dock needs no title bar.
+    if (area != Qt::LeftDockWidgetArea) {
+        made->setTitleBarWidget(new QWidget(made));
+        connect(made, &QDockWidget::topLevelChanged, made, [made](bool floating) {
+            delete made->titleBarWidget();
+            made->setTitleBarWidget(floating ? nullptr : new QWidget(made));
+        });
+    }
+    return made;
+}
+
+void EditPage::makeDocks()
+{
+    resize(1212, 720); // the dock sizes below need a page of the usual size
+    m_outline->setMinimumWidth(170);
+    setTabPosition(Qt::AllDockWidgetAreas, QTabWidget::North);
+    QDockWidget *outline = dock(u"outline"_s, tr("Outline"), m_outline, Qt::LeftDockWidgetArea);
+    QDockWidget *item = dock(u"item"_s, tr("Item"), m_form, Qt::RightDockWidgetArea);
+    QDockWidget *preview = dock(u"preview"_s, tr("Preview"), m_preview, Qt::RightDockWidgetArea);
+    QDockWidget *effect = dock(u"effect"_s, tr("Effect"), m_effect, Qt::RightDockWidgetArea);
+    tabifyDockWidget(item, preview);
+    tabifyDockWidget(preview, effect);
+    QDockWidget *help = dock(u"help"_s, tr("Help"), m_help, Qt::RightDockWidgetArea);
+    m_docks.removeLast(); // appended last, so that it gets the last shortcut
+    tabifyDockWidget(effect, help);
+    QDockWidget *problems = dock(u"problems"_s, tr("Problems"), m_problems, Qt::BottomDockWidgetArea);
+    QDockWidget *last = problems;
+
+    const struct
+    {
+        QString id;
+        QString title;
+        QWidget *view;
+    } lower[] = {{u"log"_s, tr("Log"), m_logPanel},
+                 {u"search"_s, tr("Find"), m_find},
+                 {u"references"_s, tr("References"), m_references}};
+
+    for (const auto &[id, title, view] : lower) {
+        QDockWidget *next = dock(id, title, view, Qt::BottomDockWidgetArea);
+        tabifyDockWidget(last, next);
+        last = next;
+    }
+    m_docks.append(help);
+    for (QDockWidget *asked : std::as_const(m_docks)) {
+        if (isOnDemand(asked->objectName()))
+            asked->hide();
+    }
+    item->raise();
+    problems->raise();
+    resizeDocks({outline, item}, {220, 420}, Qt::Horizontal);
+    resizeDocks({problems}, {180}, Qt::Vertical);
+}
+
+void EditPage::makeActions()
+{
+    Actions *actions = m_workspace->actions();
+    actions->add(u"edit.find"_s, u"search"_s, tr("&Find"), {QKeySequence(Qt::CTRL | Qt::Key_F)}, [this] {
+        if (!isVisible())
+            return;
+        if (m_logPanel->isAncestorOf(focusWidget()))
+            m_logPanel->focusFind();
+        else if (editor::EditorView *shown = m_workspace->tabs()->currentView())
+            shown->showFind();
+    });
+    actions->add(u"edit.rename"_s, u"rename"_s, tr("Re&name item…"), {QKeySequence(Qt::Key_F2)}, [this] {
+        if (isVisible() && !currentItem().name.isEmpty())
+            m_items->startRename(currentItem());
+    });
+    actions->add(u"edit.find-tree"_s, u"search"_s, tr("Find in projec&t"),
+                 {QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_F)}, [this] {
+                     const editor::EditorView *shown = m_workspace->tabs()->currentView();
+                     showDock(u"search"_s);
+                     m_find->start(shown ? shown->editor()->textCursor().selectedText() : QString());
+                 });
+    actions->add(u"edit.fix"_s, u"fix"_s, tr("Fi&x…"), {QKeySequence(Qt::CTRL | Qt::Key_Period)}, [this] {
+        if (m_problems->isAncestorOf(focusWidget()))
+            m_problems->showFixes();
+        else if (const editor::EditorView *shown = m_workspace->tabs()->currentView())
+            shown->editor()->showFixes();
+    });
+    actions->add(u"go.references"_s, {}, tr("&References"), {QKeySequence(Qt::SHIFT | Qt::Key_F12)}, [this] {
+        if (m_outline->isAncestorOf(focusWidget())) {
+            if (const model::ItemRef chosen = m_outline->currentItem(); !chosen.name.isEmpty())
+                m_navigator->showMentions(chosen);
+            return;
+        }
+        if (const editor::EditorView *shown = m_workspace->tabs()->currentView())
+            Q_EMIT m_workspace->tabs()->referencesAsked(m_workspace->tabs()->currentFile(),
+                                                        shown->editor()->caretLine(),
+                                                        shown->editor()->caretColumn());
+    });
+    int number = 1;
+    for (QDockWidget *dock : std::as_const(m_docks)) {
+        QList<QKeySequence> keys;
+        if (number <= 9)
+            keys.append(QKeySequence(QKeyCombination(Qt::ALT, Qt::Key(Qt::Key_0 + number))));
+        ++number;
+        actions->add(u"view."_s + dock->objectName(),
+                     dock->objectName() == u"item"_s ? u"eye"_s : dock->objectName(), dock->windowTitle(),
+                     keys, [this, id = dock->objectName()] {
+                         showDock(id);
+                         if (id == "help"_L1 && m_help->text().trimmed().isEmpty())
+                             m_help->showWindow(m_workspace->actions()->all());
+                     });
+    }
+    actions->add(u"view.editor"_s, {}, tr("Editor"), {QKeySequence(Qt::CTRL | Qt::Key_0)}, [this] {
+        Q_EMIT m_workspace->editorNeeded();
+        if (const editor::EditorView *shown = m_workspace->tabs()->currentView())
+            shown->editor()->setFocus();
+        else
+            m_workspace->tabs()->setFocus();
+    });
+    actions->add(u"view.next"_s, {}, tr("Next view"), {QKeySequence(Qt::Key_F6)}, [this] { nextDock(); });
+    actions->add(u"view.reset"_s, u"reset"_s, tr("Reset layout"), {}, [this] { resetLayout(); });
+}
+
+void EditPage::connectViews()
+{
+    const EditorTabs *tabs = m_workspace->tabs();
+    connect(m_workspace, &Workspace::projectChanged, this, &EditPage::clear);
+    connect(m_workspace, &Workspace::verdictChanged, this,
+            [this, problems = findChild<QDockWidget *>(u"problems"_s)] {
+                const qsizetype count = m_workspace->verdict()->diagnostics.size();
+                problems->setWindowTitle(count > 0 ? tr("Problems %1").arg(count) : tr("Problems"));
+            });
+    connect(tabs, &EditorTabs::caretMoved, this, [this] {
+        for (const QString &view : {u"preview-follow"_s, u"form"_s, u"outline-follow"_s})
+            m_workspace->refresher()->mark(view);
+    });
+    connect(tabs, &EditorTabs::currentFileChanged, this,
+            [this] { m_workspace->refresher()->mark(u"form"_s); });
+    connect(tabs, &EditorTabs::renameAsked, m_workspace->action(u"edit.rename"_s), &QAction::trigger);
+    connect(m_problems, &problems::ProblemView::jump, m_workspace, &Workspace::jump);
+    connect(m_effect, &EffectView::jump, m_workspace, &Workspace::jump);
+    connect(m_preview, &preview::PreviewView::sourceAsked, this,
+            [this](const model::ItemRef &item, const QString &key) {
+                if (m_workspace->verdict() && m_workspace->verdict()->loaded.configuration)
+                    m_workspace->jump(m_workspace->verdict()->loaded.configuration->locate(item, key));
+            });
+    connect(m_preview, &preview::PreviewView::saveAsked, m_workspace, &Workspace::saveBytesAsked);
+    connect(m_workspace, &Workspace::rescanAsked, m_preview, &preview::PreviewView::rereadModules);
+    connect(m_logPanel, &log::LogPanel::saveAsked, m_workspace, &Workspace::saveBytesAsked);
+    connect(m_find, &FindView::searchAsked, m_workspace->tabs(), &EditorTabs::flush);
+    connect(m_find, &FindView::replaceAsked, this, &EditPage::replaceInTree);
+    connect(m_find, &FindView::jump, m_workspace, &Workspace::jump);
+    connect(m_navigator, &Navigator::referencesFound, this, [this] { showDock(u"references"_s); });
+}
+
+void EditPage::connectOutline(ResourceOperations *resources)
+{
+    using outline::OutlineView;
+    using outline::Target;
+    connect(m_outline, &OutlineView::addAsked, m_items, &ItemOperations::startAdd);
+    connect(m_outline, &OutlineView::duplicateAsked, this,
+            [this](const Target &target) { m_items->startDuplicate(target.item); });
+    connect(m_outline, &OutlineView::renameAsked, this,
+            [this](const Target &target) { m_items->startRename(target.item); });
+    connect(m_outline, &OutlineView::deleteAsked, this,
+            [this](const Target &target) { m_items->startDelete(target.item); });
+    connect(m_outline, &OutlineView::moveAsked, this,
+            [this](const Target &target, const QString &file) { m_items->startMove(target.item, file); });
+    connect(m_outline, &OutlineView::referencesAsked, this,
+            [this](const Target &target) { m_navigator->showMentions(target.item); });
+    const auto open = [this](const Target &target) {
+        m_workspace->jump({target.file, {target.place, target.place}});
+    };
+    connect(m_outline, &OutlineView::jump, this, open);
+    connect(m_outline, &OutlineView::selected, this, [this, open](const Target &target) {
+        open(target);
+        m_outline->setFocus();
+    });
+    connect(m_outline, &OutlineView::menuOpening, this, [resources](QMenu *menu, const Target &target) {
+        addToMenu(menu, resources->entries(target.item));
+    });
+}
+
+void EditPage::connectRefresh(ResourceOperations *resources)
+{
+    auto *binding = new FormBinding(m_workspace, m_form);
+    auto *editorFixes = new QuickFixes(m_workspace, resources);
+    auto *listFixes = new QuickFixes(m_workspace, resources);
+    m_workspace->tabs()->setFixSource(editorFixes->source());
+    m_problems->setFixSource(listFixes->source());
+    connect(m_workspace->tabs(), &EditorTabs::fixChosen, editorFixes, &QuickFixes::apply);
+    connect(m_problems, &problems::ProblemView::fixChosen, listFixes, &QuickFixes::apply);
+    const auto add = [this](const QString &id, const QString &dock, std::function<void()> refresh) {
+        m_workspace->refresher()->add(id, dock.isEmpty() ? nullptr : findChild<QDockWidget *>(dock),
+                                      std::move(refresh));
+    };
+    add(u"marks"_s, {}, [this, editorFixes] {
+        editorFixes->setVerdict(m_workspace->verdict());
+        if (m_workspace->verdict())
+            m_workspace->tabs()->setDiagnostics(
+                {m_workspace->verdict(), &m_workspace->verdict()->diagnostics});
+    });
+    add(u"problems"_s, u"problems"_s, [this, listFixes] {
+        listFixes->setVerdict(m_workspace->verdict());
+        m_problems->setDiagnostics(m_workspace->verdict() ? m_workspace->verdict()->diagnostics
+                                                          : QList<Diagnostic>());
+    });
+    add(u"preview"_s, u"preview"_s, [this] { refreshPreview(); });
+    add(u"preview-follow"_s, u"preview"_s, [this] { followInPreview(); });
+    add(u"form"_s, u"item"_s, [binding] { binding->refreshForm(); });
+    add(u"outline"_s, u"outline"_s, [this] {
+        if (m_workspace->views())
+            m_outline->model()->setRows({m_workspace->views(), m_workspace->views()->outline.get()});
+    });
+    add(u"unsaved"_s, u"outline"_s, [this] {
+        m_outline->model()->setUnsaved(
+            QSet<QString>(m_workspace->unsaved().cbegin(), m_workspace->unsaved().cend()));
+    });
+    add(u"outline-follow"_s, u"outline"_s, [this] {
+        if (const editor::EditorView *shown = m_workspace->tabs()->currentView();
+            shown && m_workspace->isCurrent())
+            m_outline->follow(m_workspace->tabs()->currentFile(), shown->editor()->caretLine());
+    });
+    add(u"effect"_s, u"effect"_s, [this] {
+        if (m_workspace->views())
+            m_effect->setEffects(m_workspace->views()->effects);
+    });
+
+    add(u"find"_s, u"search"_s, [this] { m_find->textsChanged(); });
+}
+
+model::ItemRef EditPage::currentItem() const
+{
+    if (m_outline->isAncestorOf(focusWidget()))
+        return m_outline->currentItem();
+    const editor::EditorView *shown = m_workspace->tabs()->currentView();
+    const auto project = m_workspace->configuration();
+    const model::Item *item =
+        shown && project ? project->itemAt(m_workspace->tabs()->currentFile(), shown->editor()->caretLine())
+                         : nullptr;
+    return item ? item->ref() : model::ItemRef();
+}
+
+void EditPage::clear()
+{
+    m_outline->setContent({nullptr, m_workspace->files(), {}, {}, {}, {}, {}});
+    m_form->setContent({});
+    m_preview->clear();
+    m_effect->clear();
+    m_problems->clear();
+    m_find->clear();
+    m_references->clear();
+}
+
+void EditPage::showDock(const QString &id)
+{
+    auto *dock = findChild<QDockWidget *>(id);
+    if (!dock)
+        return;
+    Q_EMIT m_workspace->editorNeeded();
+    dock->show();
+    dock->raise();
+
+    if (!dock->widget()->isAncestorOf(focusWidget()))
+        dock->widget()->setFocus();
+}
+
+void EditPage::nextDock()
+{
+    // Reading order: outline, editor, then the front dock of each group.
+    QList<QWidget *> stops;
+    for (QDockWidget *dock : std::as_const(m_docks)) {
+        if (isInView(dock))
+            stops.append(dock->widget());
+        if (dock->objectName() == "outline"_L1)
+            stops.append(m_workspace->tabs()->currentView()
+                             ? static_cast<QWidget *>(m_workspace->tabs()->currentView()->editor())
+                             : m_workspace->tabs());
+    }
+    const QWidget *focus = focusWidget();
+    qsizetype now = -1;
+    for (qsizetype i = 0; i < stops.size(); ++i) {
+        if (focus && (stops.at(i) == focus || stops.at(i)->isAncestorOf(focus)))
+            now = i;
+    }
+    if (!stops.isEmpty())
+        stops.at((now + 1) % stops.size())->setFocus();
+}
+
+void EditPage::resetLayout()
+{
+    restoreState(m_defaultLayout);
+    for (QDockWidget *dock : std::as_const(m_docks))
+        dock->setVisible(!isOnDemand(dock->objectName()));
+    showDock(u"item"_s);
+    showDock(u"problems"_s);
+}
+
+void EditPage::refreshPreview()
+{
+    if (!m_workspace->verdict())
+        return;
+    if (m_workspace->verdict()->emitted && m_workspace->views() && m_workspace->views()->preview)
+        m_preview->setComparison({m_workspace->views(), m_workspace->views()->preview.get()});
+    m_preview->setEnvironment(m_workspace->verdict()->loaded.environment);
+    if (!m_workspace->verdict()->stopped.isEmpty())
+        m_preview->setStopped(m_workspace->verdict()->stopped);
+}
+
+void EditPage::followInPreview()
+{
+    const editor::EditorView *shown = m_workspace->tabs()->currentView();
+    // Positions are valid only once the current text has been validated.
+    if (!shown || !m_workspace->verdict() || !m_workspace->verdict()->loaded.configuration ||
+        !m_workspace->isCurrent() || m_workspace->tabs()->isUntold())
+        return;
+    const int line = shown->editor()->caretLine();
+    const model::Item *item =
+        m_workspace->verdict()->loaded.configuration->itemAt(m_workspace->tabs()->currentFile(), line);
+    if (!item) {
+        m_preview->follow({}, {}, false);
+        return;
+    }
+    QString key;
+    for (const yaml::Entry &entry : item->node.entries()) {
+        if (entry.key.range().begin.line <= line)
+            key = entry.key.text();
+    }
+    m_preview->follow(item->ref(), key, true);
+}
+
+void EditPage::replaceInTree(const desk::SearchQuestion &question, const QString &replacement)
+{
+    m_workspace->tabs()->flush();
+    QMap<QString, QByteArray> texts;
+    for (const QString &file : std::as_const(m_workspace->files()))
+        texts.insert(file, m_workspace->bytes(file));
+    const Result<QList<FileEdit>> edits = desk::replaceIn(texts, question, replacement);
+    if (!edits) {
+        m_workspace->showMessage(look::MessageBar::Kind::Warning, edits.error().message);
+        return;
+    }
+    qsizetype places = 0;
+    for (const FileEdit &edit : *edits)
+        places += edit.edits.size();
+    if (places == 0)
+        return;
+    if (!m_workspace->applyEdits(*edits, tr("replace %1 with %2").arg(question.text, replacement),
+                                 [&](const QString &file) { return texts.value(file); }))
+        m_workspace->showMessage(look::MessageBar::Kind::Warning,
+                                 tr("Nothing was edited: the file has changed or is read-only."));
+    else
+        m_workspace->showMessage(
+            look::MessageBar::Kind::Info,
+            tr("Replaced in %1: %n place(s). Nothing is saved yet.", nullptr, int(places))
+                .arg(tr("%n file(s)", nullptr, int(edits->size()))));
+}
+
+} // namespace csis::shell
+
+#include "moc_editpage.cpp"

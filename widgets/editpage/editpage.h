@@ -1,0 +1,81 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "widgets/editpage/fileprompts.h"
+#include "widgets/editpage/findview.h"
+#include "widgets/editpage/helpview.h"
+#include "widgets/editpage/navigator.h"
+#include "widgets/editpage/references.h"
+#include "widgets/editpage/secretediting.h"
+#include "widgets/effect/effect.h"
+#include "widgets/forms/itemform.h"
+#include "widgets/log/logpanel.h"
+#include "widgets/operations/itemoperations.h"
+#include "widgets/operations/resourceoperations.h"
+#include "widgets/outline/outlineview.h"
+#include "widgets/preview/previewview.h"
+#include "widgets/problems/problemview.h"
+#include "widgets/workspace/workspace.h"
+
+#include <QDockWidget>
+#include <QMainWindow>
+#include <QWidget>
+
+namespace csis::shell {
+
+/// The Edit page: the editors, with the outline, form, preview and problems docked around them.
+class EditPage : public QMainWindow
+{
+    Q_OBJECT
+public:
+    EditPage(Workspace *workspace, ItemOperations *items, ResourceOperations *resources);
+
+    outline::OutlineView *outline() const { return m_outline; }
+    forms::ItemForm *form() const { return m_form; }
+    preview::PreviewView *preview() const { return m_preview; }
+    EffectView *effect() const { return m_effect; }
+    HelpView *help() const { return m_help; }
+    problems::ProblemView *problems() const { return m_problems; }
+    FindView *find() const { return m_find; }
+    ReferencesView *references() const { return m_references; }
+    Navigator *navigator() const { return m_navigator; }
+    SecretEditing *secrets() const { return m_secrets; }
+    FilePrompts *prompts() const { return m_prompts; }
+    /// The item selected in the outline if that has the focus, otherwise the item at the cursor.
+    model::ItemRef currentItem() const;
+
+private:
+    void makeDocks();
+    void makeActions();
+    void connectViews();
+    void connectOutline(ResourceOperations *resources);
+    void connectRefresh(ResourceOperations *resources);
+    QDockWidget *dock(const QString &id, const QString &title, QWidget *view, Qt::DockWidgetArea area);
+    void showDock(const QString &id);
+    void nextDock();
+    void resetLayout();
+    void clear();
+    void refreshPreview();
+    void followInPreview();
+    void replaceInTree(const desk::SearchQuestion &question, const QString &replacement);
+
+    Workspace *m_workspace;
+    ItemOperations *m_items;
+    outline::OutlineView *m_outline = new outline::OutlineView;
+    forms::ItemForm *m_form = new forms::ItemForm;
+    preview::PreviewView *m_preview = new preview::PreviewView;
+    EffectView *m_effect = new EffectView;
+    HelpView *m_help = new HelpView;
+    problems::ProblemView *m_problems = new problems::ProblemView;
+    log::LogPanel *m_logPanel = new log::LogPanel;
+    FindView *m_find = new FindView;
+    ReferencesView *m_references = new ReferencesView;
+    Navigator *m_navigator;
+    SecretEditing *m_secrets;
+    FilePrompts *m_prompts;
+    QList<QDockWidget *> m_docks;
+    QByteArray m_defaultLayout;
+};
+
+} // namespace csis::shell

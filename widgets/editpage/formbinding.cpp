@@ -1,0 +1,161 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "widgets/editpage/formbinding.h"
+
+#include "core/base/result.h"
+#include "core/model/registry.h"
+#include "core/rules/verdict.h"
+#include "widgets/editor/editordocument.h"
+#include "widgets/editor/editorview.h"
+#include "widgets/forms/fieldeditor.h"
+#include "widgets/look/messagebar.h"
+
+#include <QApplication>
+#include <QComboBox>
+#include <QKeyEvent>
+#include <QKeySequence>
+#include <QLineEdit>
+#include <QWidget>
+
+using namespace Qt::StringLiterals;
+
+namespace csis::shell {
+
+FormBinding::FormBinding(Workspace *workspace, forms::ItemForm *form)
+    : QObject(form), m_workspace(workspace), m_form(form)
+{
+    connect(m_form, &forms::ItemForm::intent, this, &FormBinding::applyIntent);
+    connect(m_form, &forms::ItemForm::showInText, this, [this](const QString &key) {
+        const yaml::Entry *entry = m_form->content().item.entry(key);
+        if (entry)
+            m_workspace->jump({m_form->content().file, entry->key.range()});
+    });
+    connect(m_form, &forms::ItemForm::referenceFollowed, this, &FormBinding::followReference);
+    connect(workspace, &Workspace::aboutToCommit, this, [this] { forms::commitTyping(m_form); });
+    connect(qApp, &QApplication::focusChanged, this, [this](QWidget *, QWidget *focus) {
+        if (m_form->isAncestorOf(focus))
+            focus->installEventFilter(this);
+    });
+}
+
+// Once a field's value is in the text, Undo must revert the text. The field's own undo would change only what
+// it displays.
+bool FormBinding::eventFilter(QObject *watched, QEvent *event)
+{
+    if (event->type() != QEvent::ShortcutOverride && event->type() != QEvent::KeyPress)
+        return false;
+    const auto *key = static_cast<QKeyEvent *>(event);
+    const auto *box = qobject_cast<QComboBox *>(watched);
+    const QLineEdit *field = box ? box->lineEdit() : qobject_cast<QLineEdit *>(watched);
+    if (!field || field->isModified() ||
+        !(key->matches(QKeySequence::Undo) || key->matches(QKeySequence::Redo)))
+        return false;
+    event->ignore();
+    return true;
+}
+
+void FormBinding::refreshForm()
+{
+    const QString file = m_workspace->tabs()->currentFile();
+    const editor::EditorView *shown = m_workspace->tabs()->currentView();
+    // Keep the current content until the newest text has been validated.
+    if (shown && m_workspace->verdict() && (!m_workspace->isCurrent() || m_workspace->tabs()->isUntold()) &&
+        m_form->content().file == file)
+        return;
+    forms::FormContent content;
+    if (shown && m_workspace->verdict() && m_workspace->verdict()->loaded.configuration) {
+        const rules::VerdictPtr verdict = m_workspace->verdict();
+        if (const model::Item *item =
+                verdict->loaded.configuration->itemAt(file, shown->editor()->caretLine())) {
+            const yaml::Document document = verdict->loaded.documents.value(file);
+            const Position at = item->node.range().begin;
+            yaml::Path path = yaml::pathAt(document.root, at.line, at.column);
+            while (path.size() > 1 && path.last().index < 0)
+                path.removeLast();
+            content.owner = verdict;
+            content.kind = model::listKind(item->kind, item->node.find(u"type").text());
+            content.title = item->displayName;
+            content.file = file;
+            // The configuration holds decrypted values, but the form shows what is in the file.
+            content.item = verdict->loaded.configuration->opened ? yaml::at(document.root, path) : item->node;
+            content.path = path;
+            content.readOnly = !shown->editorDocument()->readOnlyReason().isEmpty();
+            for (const Diagnostic &finding : verdict->diagnostics) {
+                if (finding.where.file == file)
+                    content.diagnostics.append(finding);
+            }
+            m_formDrawn = m_formNow = verdict->tree.files.value(file);
+            content.names = [verdict](const QString &kind) {
+                return verdict->loaded.configuration->names(kind);
+            };
+        }
+    }
+    m_form->setContent(content);
+}
+
+void FormBinding::applyIntent(const forms::Intent &intent)
+{
+    // What was typed now belongs to the document, and so does undoing it.
+    if (auto *typed = qobject_cast<QLineEdit *>(m_form->focusWidget());
+        typed && typed->text().trimmed() == intent.value.trimmed())
+        typed->setModified(false);
+    const QString file = m_form->content().file;
+    m_workspace->tabs()->flush();
+    const yaml::Source source{file, m_workspace->tabs()->document(file)->bytes()};
+    const yaml::Document read = yaml::read(source);
+    // The text may have changed since the form was filled, so find the item again.
+    const std::optional<yaml::Path> item = formItemIn(source, read.root);
+    if (!item) {
+        m_workspace->refresher()->mark(u"form"_s);
+        m_workspace->showMessage(
+            look::MessageBar::Kind::Warning,
+            tr("Nothing was edited: %1 has changed in the editor.").arg(m_form->content().title));
+        return;
+    }
+    forms::Intent asked(intent);
+    asked.path = *item + intent.path.sliced(m_form->content().path.size());
+    const Result<QList<TextEdit>> edits = forms::editsFor(source, read.root, asked);
+    if (!edits) {
+        m_workspace->showMessage(look::MessageBar::Kind::Warning, edits.error().message);
+        return;
+    }
+    if (!m_workspace->applyEdits({{file, *edits}}, intent.undoText,
+                                 [&](const QString &) { return source.bytes; }))
+        m_workspace->showMessage(look::MessageBar::Kind::Warning,
+                                 tr("Nothing was edited: the file has changed or is read-only."));
+    else
+        m_formNow = m_workspace->tabs()->document(file)->bytes();
+}
+
+// Finds the form's item, which edits elsewhere in the file may have moved.
+std::optional<yaml::Path> FormBinding::formItemIn(const yaml::Source &source, const yaml::Node &root) const
+{
+    const forms::FormContent &content = m_form->content();
+    if (source.bytes == m_formNow)
+        return content.path;
+    if (m_formNow != m_formDrawn || content.path.isEmpty() || content.path.last().index < 0)
+        return {};
+    const auto textOf = [](const QByteArray &bytes, const yaml::Node &node) {
+        const SourceRange range = node.range();
+        return bytes.sliced(range.begin.offset, range.end.offset - range.begin.offset);
+    };
+    const QByteArray drawn = textOf(m_formDrawn, content.item);
+    yaml::Path path = content.path;
+    const yaml::Node list = yaml::at(root, path.first(path.size() - 1));
+    for (qsizetype i = 0; i < list.size(); ++i) {
+        path.last().index = i;
+        if (textOf(source.bytes, yaml::at(root, path)) == drawn)
+            return path;
+    }
+    return {};
+}
+
+void FormBinding::followReference(const QString &kind, const QString &name)
+{
+    if (m_workspace->verdict() && m_workspace->verdict()->loaded.configuration)
+        m_workspace->jump(m_workspace->verdict()->loaded.configuration->locate({kind, name}));
+}
+
+} // namespace csis::shell
+
+#include "moc_formbinding.cpp"

@@ -1,0 +1,73 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/desk/mapgraph.h"
+#include "core/rules/verdict.h"
+#include "widgets/look/look.h"
+#include "widgets/effect/headedlist.h"
+
+#include <QSet>
+
+#include <limits>
+
+class QListWidget;
+
+namespace csis::shell {
+
+/// One sentence about what a run would do, and its cause.
+struct EffectLine {
+    look::Role role = look::Role::Text;
+    QString icon;
+    QString text;
+    Location cause;
+    model::ItemRef item = {};
+
+    friend bool operator==(const EffectLine &, const EffectLine &) = default;
+};
+
+/// What a run would do. Of thousands of sentences only the first are made: nobody reads more.
+struct Effects {
+    QList<EffectLine> lines;
+    int count = 0; ///< of all sentences
+    /// "kind:name" of what differs from its record. Nothing of a kind of which nothing is recorded: all of it would be new.
+    QSet<QString> pending;
+
+    friend bool operator==(const Effects &, const Effects &) = default;
+};
+
+inline constexpr int readSentences = 200;
+inline constexpr int everySentence = std::numeric_limits<int>::max();
+/// From records and configuration alone; the first `most` sentences are made.
+Effects effectsOf(const rules::Verdict &verdict, int most = readSentences);
+
+/// The same changes, for the map.
+QList<desk::MapMark> pendingMarks(const rules::Verdict &verdict);
+
+/// True when a machine is what it was recorded as.
+bool isAsRecorded(const meta::LaunchParameters &recorded, const meta::LaunchParameters &declared);
+/// "kind:name" of what is declared here and realised by another system.
+QSet<QString> elsewhereItems(const config::Configuration &tree);
+
+/// The sentences, each leading to its cause.
+class EffectView : public HeadedList
+{
+    Q_OBJECT
+public:
+    explicit EffectView(QWidget *parent = nullptr);
+
+    void setEffects(const Effects &effects);
+    void clear();
+    QStringList sentences() const;
+
+Q_SIGNALS:
+    void jump(const csis::Location &where);
+
+private:
+    EffectView(QListWidget *list, QWidget *parent);
+
+    QListWidget *m_list;
+    Effects m_effects;
+};
+
+} // namespace csis::shell

@@ -1,0 +1,114 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "widgets/operations/commanddialog.h"
+
+#include "widgets/look/look.h"
+#include "widgets/run/targetstrip.h"
+
+#include <QAction>
+#include <QHBoxLayout>
+#include <QLabel>
+#include <QTextCursor>
+#include <QVBoxLayout>
+
+using namespace Qt::StringLiterals;
+
+namespace csis::shell {
+
+CommandDialog::CommandDialog(const CommandRequest &request, run::Target target, QWidget *parent)
+    : QDialog(parent), m_output(new QPlainTextEdit), m_progress(new QProgressBar),
+      m_result(new look::MessageBar), m_confirm(new QPushButton(request.confirmation)),
+      m_close(new QPushButton(tr("Cancel")))
+{
+    setAttribute(Qt::WA_DeleteOnClose);
+    setWindowTitle(request.title);
+    setMinimumWidth(640);
+    auto *title = new QLabel(request.title);
+    title->setTextFormat(Qt::PlainText);
+    title->setFont(look::Look::heading(font()));
+    auto *strip = new run::TargetStrip;
+    strip->setTarget(target, {});
+    auto *header = new QHBoxLayout;
+    header->addWidget(title, 1);
+    header->addWidget(strip);
+    auto *explanation = new QLabel(request.explanation);
+    explanation->setTextFormat(Qt::PlainText);
+    explanation->setWordWrap(true);
+    m_output->setReadOnly(true);
+    m_output->setFont(look::Look::fixedFont());
+    m_output->setMinimumHeight(220);
+    m_output->setAccessibleName(tr("Command output"));
+    m_progress->setRange(0, 0);
+    m_progress->setAccessibleName(tr("The command is running"));
+    auto *buttons = new QHBoxLayout;
+    buttons->addWidget(m_progress);
+    buttons->addStretch(1);
+    buttons->addWidget(m_close);
+    buttons->addWidget(m_confirm);
+    auto *layout = new QVBoxLayout(this);
+    layout->setSpacing(look::space);
+    layout->addLayout(header);
+    layout->addWidget(explanation);
+    layout->addWidget(m_output, 1);
+    layout->addWidget(m_result);
+    layout->addLayout(buttons);
+    m_output->hide();
+    m_progress->hide();
+    m_close->setDefault(true);
+    connect(m_close, &QPushButton::clicked, this, &CommandDialog::reject);
+    connect(m_confirm, &QPushButton::clicked, this, &CommandDialog::confirmed);
+}
+
+void CommandDialog::setRunning()
+{
+    m_confirm->hide();
+    m_result->dismiss();
+    m_output->show();
+    m_progress->show();
+    m_close->setText(tr("Stop"));
+    resize(size().expandedTo({720, 440}));
+}
+
+void CommandDialog::appendOutput(const QByteArray &bytes)
+{
+    m_output->moveCursor(QTextCursor::End);
+    m_output->insertPlainText(m_decoder.decode(bytes));
+    m_output->ensureCursorVisible();
+}
+
+void CommandDialog::setFinished(int exitCode, bool stopped)
+{
+    using enum look::MessageBar::Kind;
+    m_exitCode = exitCode;
+    m_confirm->hide();
+    m_progress->hide();
+    m_close->setText(tr("Close"));
+    if (stopped)
+        m_result->showMessage(Info, tr("Stopped."), {}, false);
+    else if (exitCode == 0)
+        m_result->showMessage(Ok, tr("Finished."), {}, false);
+    else
+        m_result->showMessage(
+            Error, tr("The command exited with code %1. The output above gives the cause.").arg(exitCode), {},
+            false);
+}
+
+void CommandDialog::reject()
+{
+    using enum run::StopClicks::Meaning;
+    if (m_progress->isHidden()) {
+        QDialog::reject();
+    } else if (const auto meaning = m_stopClicks.click(); meaning == Stop) {
+        Q_EMIT stopAsked();
+    } else if (meaning == Force) {
+        auto *force = new QAction(tr("Force stop"), this);
+        connect(force, &QAction::triggered, this, &CommandDialog::stopAsked);
+        m_result->showMessage(look::MessageBar::Kind::Warning,
+                              tr("The command is already stopping. Forcing it can leave its work half done."),
+                              {force});
+    }
+}
+
+} // namespace csis::shell
+
+#include "moc_commanddialog.cpp"

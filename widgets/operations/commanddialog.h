@@ -1,0 +1,50 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "widgets/look/messagebar.h"
+#include "widgets/run/runchoice.h"
+#include "widgets/run/stopclicks.h"
+#include "widgets/workspace/commandrequest.h"
+
+#include <QDialog>
+#include <QPlainTextEdit>
+#include <QProgressBar>
+#include <QPushButton>
+#include <QStringDecoder>
+#include <QWidget>
+
+#include <optional>
+
+namespace csis::shell {
+
+/// Confirms a command, then shows its progress, output and result.
+class CommandDialog : public QDialog
+{
+    Q_OBJECT
+public:
+    CommandDialog(const CommandRequest &request, run::Target target, QWidget *parent);
+    void setRunning();
+    void appendOutput(const QByteArray &bytes);
+    void setFinished(int exitCode, bool stopped);
+    QString output() const { return m_output->toPlainText(); }
+    std::optional<int> exitCode() const { return m_exitCode; }
+    /// While the command runs, this asks to stop it and keeps the dialog open.
+    void reject() override;
+Q_SIGNALS:
+    /// The user started the command.
+    void confirmed();
+    void stopAsked();
+
+private:
+    run::StopClicks m_stopClicks;
+    QPlainTextEdit *m_output;
+    QProgressBar *m_progress;
+    look::MessageBar *m_result;
+    QPushButton *m_confirm;
+    QPushButton *m_close;
+    QStringDecoder m_decoder{QStringDecoder::Utf8};
+    std::optional<int> m_exitCode;
+};
+
+} // namespace csis::shell

@@ -1,0 +1,342 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "widgets/operations/itemoperations.h"
+
+#include "core/base/names.h"
+#include "core/config/resourceedits.h"
+#include "core/model/registry.h"
+#include "core/rules/recordnames.h"
+#include "core/rules/verdict.h"
+#include "widgets/look/icons.h"
+#include "widgets/look/messagebar.h"
+#include "widgets/operations/itemedits.h"
+
+#include <QCheckBox>
+#include <QComboBox>
+#include <QLineEdit>
+
+using namespace Qt::StringLiterals;
+
+namespace csis::shell {
+
+namespace {
+
+QString joinedSome(const QStringList &texts)
+{
+    constexpr qsizetype most = 6;
+    return texts.size() <= most ? texts.join(u", "_s)
+                                : texts.first(most).join(u", "_s) +
+                                      ItemOperations::tr(" and %n more", nullptr, int(texts.size() - most));
+}
+
+// A name that a template produces cannot be rewritten automatically.
+QStringList templateNotes(const QList<Mention> &mentions)
+{
+    QStringList places;
+    for (const Mention &mention : mentions) {
+        if (mention.byTemplate)
+            places.append(mentionText(mention));
+    }
+    return places.isEmpty() ? QStringList()
+                            : QStringList{ItemOperations::tr("Update these template references by hand: %1")
+                                              .arg(joinedSome(places))};
+}
+
+QStringList recordNotes(const rules::Verdict &verdict, const model::ItemRef &item, const QString &directory,
+                        const QString &sentence)
+{
+    const QStringList records = rules::recordsNaming(verdict.meta, item);
+    return records.isEmpty() ? QStringList()
+                             : QStringList{sentence.arg(directory + records.join(u", "_s + directory))};
+}
+
+EditSheet::TextOf textOf(const rules::VerdictPtr &verdict)
+{
+    return [verdict](const QString &file) { return verdict->tree.files.value(file); };
+}
+
+QStringList fallbackNotes(const QList<Fallback> &fallbacks, Referrers referrers)
+{
+    if (fallbacks.isEmpty() || referrers == Referrers::Keep)
+        return {};
+    QStringList places;
+    for (const Fallback &fallback : fallbacks)
+        places.append(fallback.value.isEmpty()
+                          ? ItemOperations::tr("%1 → none").arg(mentionText(fallback.mention))
+                          : ItemOperations::tr("%1 → %2").arg(mentionText(fallback.mention), fallback.value));
+    return {referrers == Referrers::RemoveToDefault
+                ? ItemOperations::tr("These references will use the default: %1.").arg(joinedSome(places))
+                : ItemOperations::tr("References in %n place(s) are kept and become errors, because removing "
+                                     "them would select the default.",
+                                     nullptr, int(fallbacks.size()))};
+}
+
+EditSheet::Outcome deletion(const rules::VerdictPtr &verdict, const model::ItemRef &item, Referrers referrers,
+                            const QString &directory)
+{
+    const QList<Mention> mentions = mentionsOf(verdict->loaded, item);
+    const QList<Fallback> fallbacks = fallbacksOf(verdict->loaded, item, mentions);
+    QStringList places;
+    for (const Mention &mention : mentions) {
+        if (mention.from != item || mention.key == "name"_L1)
+            places.append(ItemOperations::tr("%1 (%2:%3)")
+                              .arg(mentionText(mention), mention.where.file)
+                              .arg(mention.where.range.begin.line + 1));
+    }
+    EditSheet::Outcome made;
+    made.text = textOf(verdict);
+    made.edits = deleteItem(verdict->loaded, item, made.text, mentions, referrers);
+    made.undoText = ItemOperations::tr("delete %1").arg(item.name);
+    made.explanation = places.isEmpty()
+                           ? ItemOperations::tr("Nothing in the project refers to it.")
+                           : ItemOperations::tr("%n place(s) refer to it: %1.", nullptr, int(places.size()))
+                                 .arg(joinedSome(places));
+    made.ticks = places.isEmpty() ? 0 : fallbacks.isEmpty() || referrers == Referrers::Keep ? 1 : 2;
+    made.apply = places.isEmpty() || referrers == Referrers::Keep
+                     ? ItemOperations::tr("Delete")
+                     : ItemOperations::tr("Delete with references");
+    if (!places.isEmpty() && referrers == Referrers::Keep)
+        made.notes.append(ItemOperations::tr("References to it are kept and become errors."));
+    made.notes += fallbackNotes(fallbacks, referrers);
+    made.notes += recordNotes(
+        *verdict, item, directory,
+        ItemOperations::tr(
+            "It is recorded in %1. The next apply removes the deployed resource if the gate allows it."));
+    return made;
+}
+
+} // namespace
+
+EditSheet *makeEditSheet(Workspace *workspace, const QString &title, const QString &explanation)
+{
+    auto *sheet = new EditSheet(title, explanation, workspace->window());
+    workspace->closeWithProject(sheet);
+    sheet->setCarryOut([workspace](const EditSheet::Outcome &made) {
+        return workspace->applyEdits(*made.edits, made.undoText, made.text)
+                   ? QString()
+                   : ItemOperations::tr("Nothing was edited: the file has changed or is read-only. Check the "
+                                        "updated preview and try again.");
+    });
+    QObject::connect(workspace, &Workspace::verdictChanged, sheet, &EditSheet::refresh);
+    return sheet;
+}
+
+ItemOperations::ItemOperations(Workspace *workspace) : QObject(workspace), m_workspace(workspace) {}
+
+QList<PaletteEntry> ItemOperations::entries(const model::ItemRef &item)
+{
+    if (!m_workspace->configuration() || !m_workspace->configuration()->item(item))
+        return {};
+    return {
+        {u"item.rename"_s, tr("Rename…"), {}, look::icon(u"rename"_s), [this, item] { startRename(item); }},
+        {u"item.duplicate"_s,
+         tr("Duplicate…"),
+         {},
+         look::icon(u"duplicate"_s),
+         [this, item] { startDuplicate(item); }},
+        {u"item.move"_s,
+         tr("Move to another file…"),
+         {},
+         look::icon(u"follow"_s),
+         [this, item] { startMove(item, {}); }},
+        {u"item.delete"_s, tr("Delete…"), {}, look::icon(u"delete"_s), [this, item] { startDelete(item); }}};
+}
+
+QList<PaletteEntry> ItemOperations::addEntries()
+{
+    QList<PaletteEntry> entries;
+    for (const QString &kind :
+         {u"instances"_s, u"storages"_s, u"images"_s, u"groups"_s, u"users"_s, u"state_backends"_s})
+        entries.append({u"add."_s + kind,
+                        tr("Add %1…").arg(kindWord(kind)),
+                        {},
+                        look::icon(look::kindIcon(kind)),
+                        [this, kind] { startAdd(kind); }});
+    return entries;
+}
+
+void ItemOperations::startRename(const model::ItemRef &item)
+{
+    if (!m_workspace->requireValidated() || !m_workspace->verdict()->loaded.configuration->item(item))
+        return;
+    EditSheet *sheet = makeEditSheet(
+        m_workspace, tr("Rename %1 %2").arg(kindWord(item.kind), item.name),
+        tr("Updates every reference in the project as one undo step. References by alias are not changed."));
+    const QLineEdit *name =
+        sheet->addLine(tr("New name"), m_workspace->verdict()->loaded.configuration->item(item)->displayName);
+    sheet->setMake([this, item, name]() -> EditSheet::Job {
+        const rules::VerdictPtr verdict = m_workspace->validated();
+        if (!verdict)
+            return {};
+        return [verdict, item, directory = m_workspace->targetDirectory(), wish = name->text().trimmed()] {
+            const QList<Mention> mentions = mentionsOf(verdict->loaded, item);
+            return EditSheet::Outcome{
+                wish == item.name
+                    ? QList<FileEdit>()
+                    : config::renameKeepingResource(verdict->loaded, verdict->tree.files, item, wish),
+                tr("rename %1 to %2").arg(item.name, wish), tr("Rename"),
+                recordNotes(
+                    *verdict, item, directory,
+                    item.kind == "storages"_L1 || item.kind == "instances"_L1
+                        ? tr("The old name is recorded in %1. With moved_from, the next apply renames the "
+                             "deployed resource and keeps its data.")
+                        : tr("The old name is recorded in %1. A run treats the renamed item as a new one.")) +
+                    templateNotes(mentions),
+                textOf(verdict)};
+        };
+    });
+    sheet->open();
+}
+
+// Only the Edit page follows the new item. On the Map, the user is about to drag it.
+void ItemOperations::showOnceValidated(const model::ItemRef &item)
+{
+    auto *waiting = new QObject(this);
+    connect(m_workspace, &Workspace::verdictChanged, waiting, [this, waiting, item] {
+        if (!m_workspace->isCurrent() || m_workspace->tabs()->isUntold())
+            return;
+        disconnect(m_workspace, nullptr, waiting, nullptr);
+        waiting->deleteLater();
+        if (m_workspace->configuration() && m_workspace->configuration()->item(item) &&
+            m_workspace->tabs()->isVisible())
+            m_workspace->showItem(item);
+    });
+}
+
+void ItemOperations::startAdd(const QString &kind)
+{
+    if (!m_workspace->requireValidated())
+        return;
+    const QStringList files = filesFor(m_workspace->verdict()->loaded, m_workspace->files(), kind);
+    const schema::Kind *described = model::listKind(kind, model::builderTypes(kind).value(0));
+    if (!described || files.isEmpty()) {
+        m_workspace->showMessage(look::MessageBar::Kind::Info,
+                                 tr("The project has no file for a %1 yet.").arg(kindWord(kind)));
+        return;
+    }
+    // The description of one type would be wrong once another is selected.
+    const QString description =
+        model::builderTypes(kind).size() > 1 ? QString() : QString(described->doc + u' ');
+    EditSheet *sheet =
+        makeEditSheet(m_workspace, tr("Add: %1").arg(described->singular),
+                      description + tr("Omitted fields use their defaults. The Item tab shows all fields."));
+    const auto names = [verdict = m_workspace->verdict()](const QString &of) {
+        return verdict->loaded.configuration->names(of);
+    };
+    const QComboBox *file = sheet->addChoice(tr("File"), files, files.first(), tr("The file to add it to"));
+    sheet->setFields(shortForm(m_workspace->verdict()->loaded, kind), names);
+    if (model::builderClassKeys().contains(kind)) {
+        // A builder's required fields depend on its type.
+        connect(sheet, &EditSheet::fieldChanged, sheet,
+                [sheet, kind, names, verdict = m_workspace->verdict()](const QString &path) {
+                    if (path == "type"_L1)
+                        sheet->setFields(shortForm(verdict->loaded, kind, sheet->value(path)), names);
+                });
+    }
+    sheet->setMake([this, kind, sheet, file]() -> EditSheet::Job {
+        const rules::VerdictPtr verdict = m_workspace->validated();
+        if (!verdict)
+            return {};
+        NewItem wish{kind,
+                     file->currentText(),
+                     model::builderClassKeys().contains(kind) ? sheet->value(u"type"_s) : QString(),
+                     {}};
+        for (const FormField &field : shortForm(verdict->loaded, kind, wish.type))
+            wish.values.append({field.path, sheet->value(field.path)});
+        return [verdict, wish, name = sheet->value(u"name"_s)] {
+            return EditSheet::Outcome{addItem(verdict->loaded, wish, textOf(verdict)),
+                                      tr("add %1").arg(name),
+                                      tr("Add %1").arg(name),
+                                      {},
+                                      textOf(verdict)};
+        };
+    });
+    connect(sheet, &QDialog::accepted, this,
+            [this, sheet, kind] { showOnceValidated({kind, safeName(sheet->value(u"name"_s))}); });
+    sheet->open();
+}
+
+void ItemOperations::startDuplicate(const model::ItemRef &item)
+{
+    if (!m_workspace->requireValidated())
+        return;
+    EditSheet *sheet = makeEditSheet(
+        m_workspace, tr("Duplicate %1 %2").arg(kindWord(item.kind), item.name),
+        tr("Adds a copy under a new name. Problems then lists any values that must be unique."));
+    const QLineEdit *name =
+        sheet->addLine(tr("Name of the copy"), config::freeName(*m_workspace->verdict()->loaded.configuration,
+                                                                item.kind, item.name + u"-copy"_s));
+    sheet->setMake([this, item, name]() -> EditSheet::Job {
+        const rules::VerdictPtr verdict = m_workspace->validated();
+        if (!verdict)
+            return {};
+        return [verdict, item, wish = name->text().trimmed()] {
+            return EditSheet::Outcome{duplicateItem(verdict->loaded, item, wish, textOf(verdict)),
+                                      tr("duplicate %1").arg(item.name),
+                                      tr("Add %1").arg(wish),
+                                      {},
+                                      textOf(verdict)};
+        };
+    });
+    connect(sheet, &QDialog::accepted, this,
+            [this, item, name] { showOnceValidated({item.kind, safeName(name->text().trimmed())}); });
+    sheet->open();
+}
+
+void ItemOperations::startDelete(const model::ItemRef &item)
+{
+    if (!m_workspace->requireValidated())
+        return;
+    EditSheet *sheet = makeEditSheet(m_workspace, tr("Delete %1 %2").arg(kindWord(item.kind), item.name),
+                                     tr("Searching for references…"));
+    const QCheckBox *with = sheet->addTick(tr("Also remove references to it"), false);
+    const QCheckBox *toDefault = sheet->addTick(tr("Use the default where a reference is optional"), false);
+    sheet->setMake([this, item, with, toDefault]() -> EditSheet::Job {
+        const rules::VerdictPtr verdict = m_workspace->validated();
+        if (!verdict)
+            return {};
+        const Referrers referrers = !with->isChecked()       ? Referrers::Keep
+                                    : toDefault->isChecked() ? Referrers::RemoveToDefault
+                                                             : Referrers::Remove;
+        return [verdict, item, referrers, directory = m_workspace->targetDirectory()] {
+            return deletion(verdict, item, referrers, directory);
+        };
+    });
+    sheet->open();
+}
+
+void ItemOperations::startMove(const model::ItemRef &item, const QString &file)
+{
+    if (!m_workspace->requireValidated() || !m_workspace->verdict()->loaded.configuration->item(item))
+        return;
+    QStringList files = filesFor(m_workspace->verdict()->loaded, m_workspace->files(), item.kind);
+    files.removeAll(m_workspace->verdict()->loaded.configuration->item(item)->file);
+    if (files.isEmpty() || (!file.isEmpty() && !files.contains(file))) {
+        m_workspace->showMessage(look::MessageBar::Kind::Info,
+                                 file.isEmpty()
+                                     ? tr("There is no other file that %1 can move to.").arg(item.name)
+                                     : tr("Cannot move %1 to %2.").arg(item.name, file));
+        return;
+    }
+    EditSheet *sheet =
+        makeEditSheet(m_workspace, tr("Move %1 %2").arg(kindWord(item.kind), item.name),
+                      tr("Moves the entry and its comments. The generated files do not change."));
+    const QComboBox *to = sheet->addChoice(tr("To file"), files, file.isEmpty() ? files.first() : file);
+    sheet->setMake([this, item, to]() -> EditSheet::Job {
+        const rules::VerdictPtr verdict = m_workspace->validated();
+        if (!verdict)
+            return {};
+        return [verdict, item, where = to->currentText()] {
+            return EditSheet::Outcome{moveItem(verdict->loaded, item, where, textOf(verdict)),
+                                      tr("move %1 to %2").arg(item.name, where),
+                                      tr("Move"),
+                                      {},
+                                      textOf(verdict)};
+        };
+    });
+    sheet->open();
+}
+
+} // namespace csis::shell
+
+#include "moc_itemoperations.cpp"

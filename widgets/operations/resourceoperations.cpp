@@ -1,0 +1,334 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "widgets/operations/resourceoperations.h"
+
+#include "core/base/result.h"
+#include "core/operations/pinning.h"
+#include "core/rules/verdict.h"
+#include "widgets/look/messagebar.h"
+#include "widgets/operations/itemoperations.h"
+#include "widgets/run/runchoice.h"
+
+#include <QCheckBox>
+#include <QComboBox>
+#include <QLineEdit>
+
+#include <algorithm>
+
+using namespace Qt::StringLiterals;
+
+namespace csis::shell {
+
+namespace {
+
+EditSheet::TextOf textsOf(const rules::VerdictPtr &verdict)
+{
+    return [verdict](const QString &file) { return verdict->tree.files.value(file); };
+}
+
+EditSheet::Outcome outcomeOf(const rules::VerdictPtr &verdict, const Result<QList<FileEdit>> &edits,
+                             const QString &undo, const QString &apply)
+{
+    return {edits, undo, apply, edits ? effectNotes(*verdict, *edits) : QStringList(), textsOf(verdict)};
+}
+
+// Previews a meta-state change as an edit of its files.
+EditSheet::Outcome outcomeOf(const rules::VerdictPtr &verdict, const Result<operations::RecordChange> &change,
+                             const QString &apply)
+{
+    if (!change)
+        return {std::unexpected(change.error()), {}, apply, {}, textsOf(verdict)};
+    QList<FileEdit> edits;
+    for (const auto &[file, bytes] : change->files.asKeyValueRange())
+        edits.append(wholeFile(*verdict, u"meta-state/"_s + file, bytes));
+    return {edits, {}, apply, effectNotes(*verdict, edits), textsOf(verdict)};
+}
+
+} // namespace
+
+ResourceOperations::ResourceOperations(Workspace *workspace) : QObject(workspace), m_workspace(workspace) {}
+
+QList<PaletteEntry> ResourceOperations::entries(const model::ItemRef &item)
+{
+    QList<PaletteEntry> entries;
+    if (!m_workspace->configuration() || item.name.isEmpty())
+        return entries;
+    for (const Operation operation :
+         operationsOn(*m_workspace->configuration(), m_workspace->verdict()->meta, item))
+        entries.append({u"operation.%1"_s.arg(int(operation)),
+                        operationWord(operation),
+                        {},
+                        {},
+                        [this, operation, item] { start(operation, item); }});
+    return entries;
+}
+
+void ResourceOperations::start(Operation operation, const model::ItemRef &item)
+{
+    if (!m_workspace->requireValidated())
+        return;
+    switch (operation) {
+    case Operation::Attach:
+        attach({}, item.name);
+        break;
+    case Operation::Detach:
+        guideDetach(item.name);
+        break;
+    case Operation::Archive:
+    case Operation::Restore:
+        guideStorage(operation, item);
+        break;
+    case Operation::Upgrade:
+    case Operation::Forget:
+        guideRecords(operation, item.name);
+        break;
+    case Operation::Replace:
+    case Operation::CancelReplacement:
+        guideReplacement(operation, item.name);
+        break;
+    case Operation::Verify:
+        Q_EMIT m_workspace->commandAsked(
+            {tr("Verify instance %1").arg(item.name),
+             m_workspace->target() == run::Target::Sandbox
+                 ? tr("Sandbox instances do not boot, so this check is simulated. It does not count toward a "
+                      "release.")
+                 : tr("Checks that the instance booted the expected build and finished its launch script."),
+             {u"verify"_s, u"instance"_s, item.name}});
+        break;
+    }
+}
+
+void ResourceOperations::attach(const QString &storage, const QString &instance)
+{
+    if (!m_workspace->requireValidated())
+        return;
+    const auto project = m_workspace->configuration();
+    const model::Instance *declared = project->instance(instance);
+    QStringList available;
+    for (const model::Storage &one : project->storages) {
+        if (declared && !std::ranges::contains(declared->storages, one.name, &model::StorageMapping::storage))
+            available.append(one.name);
+    }
+    if (storage.isEmpty() ? available.isEmpty() : !available.contains(storage)) {
+        m_workspace->showMessage(
+            look::MessageBar::Kind::Info,
+            storage.isEmpty()
+                ? tr("There is no other storage to attach to %1.").arg(instance)
+                : tr("Cannot attach %1 to %2: it is already attached, or one of them is no longer declared.")
+                      .arg(storage, instance));
+        return;
+    }
+    QString explanation = tr("The instance mounts the storage when it first boots.");
+    if (m_workspace->verdict()->meta.launchParams.value(instance).launched)
+        explanation = project->settings.config.liveUpdates
+                          ? tr("The next apply mounts the storage on the running instance.")
+                          : tr("This instance is deployed. Without `live_updates`, it must be replaced to "
+                               "get the new mount.");
+    EditSheet *sheet = makeEditSheet(m_workspace, tr("Attach a storage to %1").arg(instance), explanation);
+    const model::Image *image = project->image(declared->image);
+    const QString group = image ? image->group : QString();
+    const QComboBox *choice = sheet->addChoice(tr("Storage"), available, storage);
+    QLineEdit *mountPoint = sheet->addLine(tr("Mount point"), u"/mnt/"_s + choice->currentText());
+    connect(choice, &QComboBox::currentTextChanged, mountPoint, [mountPoint](const QString &name) {
+        if (!mountPoint->isModified())
+            mountPoint->setText(u"/mnt/"_s + name);
+    });
+    const QCheckBox *allow = sheet->addTick(tr("Let group %1 use this storage").arg(group), true);
+    sheet->setMake([this, instance, group, choice, mountPoint, allow]() -> EditSheet::Job {
+        const rules::VerdictPtr verdict = m_workspace->validated();
+        if (!verdict)
+            return {};
+        return [verdict, instance, group, name = choice->currentText(), path = mountPoint->text().trimmed(),
+                allows = allow->isChecked()] {
+            const model::Storage *chosen = verdict->loaded.configuration->storage(name);
+            const bool lacksGroup =
+                chosen && !group.isEmpty() && !chosen->publicRead && !chosen->groups.contains(group);
+            Result<QList<FileEdit>> edits =
+                attachStorage(verdict->loaded, name, instance, path, textsOf(verdict));
+            if (edits && lacksGroup && allows)
+                edits = allowGroup(verdict->loaded, name, group, textsOf(verdict))
+                            .transform([&](const QList<FileEdit> &more) { return *edits + more; });
+            EditSheet::Outcome made =
+                outcomeOf(verdict, edits, tr("attach %1 to %2").arg(name, instance), tr("Attach"));
+            made.ticks = lacksGroup ? 1 : 0;
+            return made;
+        };
+    });
+    sheet->open();
+}
+
+void ResourceOperations::guideReplacement(Operation operation, const QString &name)
+{
+    if (operation == Operation::CancelReplacement) {
+        Q_EMIT m_workspace->commandAsked(
+            {tr("Keep instance %1").arg(name),
+             tr("Removes the mark that makes the next apply replace this instance."),
+             {u"replace"_s, name, u"--cancel"_s},
+             tr("Keep the instance")});
+        return;
+    }
+    Q_EMIT m_workspace->commandAsked(
+        {tr("Replace instance %1").arg(name),
+         tr("The next apply terminates the instance and launches a new one from the same image. Its root "
+            "volume is lost; its storages are kept. You review the plan first."),
+         {u"replace"_s, name},
+         tr("Mark for replacement")});
+}
+
+void ResourceOperations::confirmUnmount(const QString &instance, const QString &storage)
+{
+    if (!m_workspace->requireValidated())
+        return;
+    const rules::VerdictPtr verdict = m_workspace->verdict();
+    const model::Instance *declared = verdict->loaded.configuration->instance(instance);
+    const QList<meta::LaunchMount> mounts = verdict->meta.launchParams.value(instance).mounts;
+    const auto mount = std::ranges::find(mounts, storage, &meta::LaunchMount::storage);
+    const auto root = std::ranges::find(verdict->emission.roots, declared ? declared->type : QString(),
+                                        &lifecycle::Root::name);
+    if (mount == mounts.end() || root == verdict->emission.roots.end()) {
+        m_workspace->showMessage(
+            look::MessageBar::Kind::Info,
+            tr("%1 is no longer being detached from %2. Plan again.").arg(storage, instance));
+        return;
+    }
+    Q_EMIT m_workspace->commandAsked(
+        {tr("Confirm that %1 is unmounted").arg(storage),
+         tr("Confirm only if %1 is stopped or you unmounted %2 yourself. Detaching a mounted volume can "
+            "corrupt its data. Afterwards, plan again.")
+             .arg(instance, mount->mountPoint),
+         {u"unmount"_s, u"storage"_s, u"--confirm"_s, u"--instance"_s, instance, u"--storage"_s, storage,
+          u"--mount-point"_s, mount->mountPoint, u"--workdir"_s,
+          m_workspace->targetDirectory() + root->folder},
+         tr("It is unmounted")});
+}
+
+void ResourceOperations::offerPlan(const QString &text)
+{
+    m_workspace->messages()->showMessage(look::MessageBar::Kind::Ok, text,
+                                         {m_workspace->action(u"run.apply"_s)});
+}
+
+void ResourceOperations::guideDetach(const QString &instance)
+{
+    const model::Instance *declared = m_workspace->verdict()->loaded.configuration->instance(instance);
+    if (!declared)
+        return;
+    EditSheet *sheet = makeEditSheet(m_workspace, tr("Detach a storage from %1").arg(instance),
+                                     tr("Removes the mount from the YAML. The next apply unmounts and "
+                                        "detaches the storage, and keeps its data."));
+    QStringList mounted;
+    for (const model::StorageMapping &mapping : declared->storages)
+        mounted.append(mapping.storage);
+    const QComboBox *storage = sheet->addChoice(tr("Storage"), mounted, mounted.value(0));
+    sheet->setMake([this, instance, storage]() -> EditSheet::Job {
+        const rules::VerdictPtr verdict = m_workspace->validated();
+        if (!verdict)
+            return {};
+        return [verdict, instance, name = storage->currentText()] {
+            return outcomeOf(verdict, detachStorage(verdict->loaded, name, {instance}, textsOf(verdict)),
+                             tr("detach %1 from %2").arg(name, instance), tr("Detach %1").arg(name));
+        };
+    });
+    thenOfferPlan(sheet, tr("The next apply detaches the storage from %1.").arg(instance));
+}
+
+void ResourceOperations::guideStorage(Operation operation, const model::ItemRef &thing)
+{
+    const QString &name = thing.name;
+    const QStringList mounted = mountedBy(*m_workspace->verdict()->loaded.configuration, name);
+    const bool first = operation == Operation::Archive && !mounted.isEmpty();
+    const QString title =
+        operation == Operation::Archive ? tr("Archive %1").arg(name) : tr("Restore %1").arg(name);
+    const QString why =
+        first ? tr("Archiving takes two runs because the storage is still mounted by %1. This step removes "
+                   "the mounts. Apply it, then choose Archive again.")
+                    .arg(mounted.join(u", "_s))
+        : operation == Operation::Archive
+            ? tr("The next apply takes a snapshot and then deletes the volume. Restore re-creates it from "
+                 "the snapshot.")
+            : tr("The next apply re-creates the volume from its snapshot and then deletes the snapshot.");
+    EditSheet *sheet = makeEditSheet(m_workspace, title, why);
+    sheet->setMake([this, operation, thing, mounted, first]() -> EditSheet::Job {
+        const rules::VerdictPtr verdict = m_workspace->validated();
+        if (!verdict)
+            return {};
+        return [verdict, operation, thing, mounted, first] {
+            if (first)
+                return outcomeOf(verdict,
+                                 detachStorage(verdict->loaded, thing.name, mounted, textsOf(verdict)),
+                                 tr("detach %1").arg(thing.name), tr("Detach first"));
+            const bool archives = operation == Operation::Archive;
+            return outcomeOf(verdict,
+                             setItemKey(verdict->loaded, thing, u"state"_s,
+                                        archives ? u"archived"_s : u"active"_s, textsOf(verdict)),
+                             archives ? tr("archive %1").arg(thing.name) : tr("restore %1").arg(thing.name),
+                             archives ? tr("Archive") : tr("Restore"));
+        };
+    });
+    thenOfferPlan(sheet, first ? tr("The next apply detaches %1.").arg(name)
+                               : tr("The next apply changes the state of %1.").arg(name));
+}
+
+void ResourceOperations::guideRecords(Operation operation, const QString &name)
+{
+    const bool upgrades = operation == Operation::Upgrade;
+    EditSheet *sheet = makeEditSheet(
+        m_workspace, upgrades ? tr("Upgrade %1 to another build").arg(name) : tr("Forget %1").arg(name),
+        upgrades ? tr("Pins the instance to that build. The next apply terminates it and launches a new one; "
+                      "its storages are kept.")
+                 : tr("Removes an instance that no longer exists from the meta-state. If it still exists, "
+                      "apply instead to terminate it."));
+    const QStringList builds = upgrades ? buildsFor(*m_workspace->verdict()->loaded.configuration,
+                                                    m_workspace->verdict()->meta, name)
+                                        : QStringList();
+    const QComboBox *build =
+        upgrades ? sheet->addChoice(tr("Build"), builds, builds.value(0), tr("Newest first")) : nullptr;
+    sheet->setMake([this, upgrades, name, build]() -> EditSheet::Job {
+        const rules::VerdictPtr verdict = m_workspace->validated();
+        if (!verdict)
+            return {};
+        return [verdict, upgrades, name, to = build ? build->currentText() : QString()] {
+            const config::Configuration &tree = *verdict->loaded.configuration;
+            const QString run = u"preview"_s;
+            return upgrades
+                       ? outcomeOf(
+                             verdict,
+                             operations::upgrade(tree, verdict->meta, {u"instance"_s, name, to, {}}, run),
+                             tr("Replace"))
+                       : outcomeOf(verdict, operations::forgetInstance(tree, verdict->meta, name, {run, {}}),
+                                   tr("Forget"));
+        };
+    });
+    // A worker writes the meta-state, under its lock.
+    sheet->setCarryOut([this, upgrades, name, build](const EditSheet::Outcome &) {
+        Q_EMIT recordsAsked(upgrades ? Operation::Upgrade : Operation::Forget, name,
+                            build ? build->currentText() : QString());
+        return QString();
+    });
+    sheet->open();
+}
+
+void ResourceOperations::thenOfferPlan(EditSheet *sheet, const QString &text)
+{
+    sheet->setCarryOut([this, text](const EditSheet::Outcome &made) {
+        if (!m_workspace->applyEdits(*made.edits, made.undoText, made.text))
+            return tr("Nothing was edited: the file has changed or is read-only. Check the updated preview "
+                      "and try again.");
+        offerPlan(text);
+        return QString();
+    });
+    sheet->open();
+}
+
+void ResourceOperations::recordsChanged(const QStringList &lines, const QString &error)
+{
+    if (!error.isEmpty())
+        m_workspace->showMessage(look::MessageBar::Kind::Error, error);
+    else
+        offerPlan(lines.join(u' ') + u'.');
+    Q_EMIT m_workspace->rescanAsked();
+}
+
+} // namespace csis::shell
+
+#include "moc_resourceoperations.cpp"

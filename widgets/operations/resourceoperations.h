@@ -1,0 +1,43 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "widgets/operations/editsheet.h"
+#include "widgets/operations/guided.h"
+#include "widgets/workspace/palette.h"
+#include "widgets/workspace/workspace.h"
+
+#include <QObject>
+
+namespace csis::shell {
+
+/// Operations on storages and instances that depend on what is deployed: attach, detach, archive, replace and
+/// so on.
+class ResourceOperations : public QObject
+{
+    Q_OBJECT
+public:
+    explicit ResourceOperations(Workspace *workspace);
+    void start(csis::shell::Operation operation, const csis::model::ItemRef &item);
+    /// An empty `storage` preselects the first one that the instance does not mount.
+    void attach(const QString &storage, const QString &instance);
+    void confirmUnmount(const QString &instance, const QString &storage);
+    /// The operations on `item`, for menus and the palette.
+    QList<PaletteEntry> entries(const model::ItemRef &item);
+    /// Reports the result of recordsAsked().
+    void recordsChanged(const QStringList &lines, const QString &error);
+Q_SIGNALS:
+    void recordsAsked(csis::shell::Operation operation, const QString &instance, const QString &build);
+
+private:
+    void guideDetach(const QString &instance);
+    void guideStorage(Operation operation, const model::ItemRef &thing);
+    void guideRecords(Operation operation, const QString &name);
+    void guideReplacement(Operation operation, const QString &name);
+    void thenOfferPlan(EditSheet *sheet, const QString &text);
+    void offerPlan(const QString &text);
+
+    Workspace *m_workspace;
+};
+
+} // namespace csis::shell

@@ -1,0 +1,36 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "widgets/workspace/workspace.h"
+
+#include <QAction>
+#include <QPushButton>
+
+namespace csis::shell {
+
+/// The menu of further run options: commit, runtime scope and overlays. Its label names the active ones.
+class RunOptionsButton : public QPushButton
+{
+    Q_OBJECT
+public:
+    explicit RunOptionsButton(Workspace *workspace);
+    const QStringList &overlays() const { return m_overlays; }
+    void setOverlays(const QStringList &overlays);
+    /// The flags for commit and runtime scope.
+    QStringList arguments() const;
+Q_SIGNALS:
+    void overlaysChanged();
+    void overlayFileAsked();
+
+private:
+    void fillMenu();
+    void updateLabel();
+
+    Workspace *m_workspace;
+    QAction *m_commit;
+    QStringList m_overlays;
+    QString m_runtime; ///< empty: all runtimes
+};
+
+} // namespace csis::shell

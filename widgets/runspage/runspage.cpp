@@ -1,0 +1,470 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "widgets/runspage/runspage.h"
+
+#include "core/desk/remedylocation.h"
+#include "core/desk/reviewtext.h"
+#include "widgets/log/logpanel.h"
+#include "widgets/look/look.h"
+#include "widgets/operations/guided.h"
+#include "widgets/run/approvalbar.h"
+#include "widgets/run/historyview.h"
+#include "widgets/run/reviewcards.h"
+#include "widgets/workspace/actions.h"
+
+#include <QAction>
+#include <QActionGroup>
+#include <QKeySequence>
+#include <QSet>
+#include <QTabWidget>
+#include <QVBoxLayout>
+
+#include <optional>
+
+using namespace Qt::StringLiterals;
+
+namespace csis::shell {
+
+namespace {
+
+QList<desk::MapMark> planMarksOf(const desk::Review &review, bool outdated)
+{
+    using desk::MapStatus;
+    using desk::ReviewAction;
+    static const QMap<ReviewAction, MapStatus> statuses{{ReviewAction::Destroy, MapStatus::Removed},
+                                                        {ReviewAction::Replace, MapStatus::Replaced},
+                                                        {ReviewAction::Create, MapStatus::New}};
+    QList<desk::MapMark> marks;
+    QSet<model::ItemRef> applied;
+    for (const desk::ItemChanges &item : review.items) {
+        if (item.applied)
+            applied.insert(item.item);
+        else if (!outdated && !item.item.kind.isEmpty())
+            marks.append({item.item, statuses.value(item.action, MapStatus::Changed),
+                          RunsPage::tr("Latest plan: %1").arg(desk::ReviewText::action(item.action))});
+    }
+    for (const desk::ResourceDrift &drift : review.drift) {
+        if (!applied.contains(drift.item))
+            marks.append({drift.item, MapStatus::Drifted,
+                          RunsPage::tr("%1 changed outside this project.").arg(drift.address)});
+    }
+    return marks;
+}
+
+} // namespace
+
+RunsPage::RunsPage(Workspace *workspace, ResourceOperations *resources)
+    : m_workspace(workspace), m_resources(resources), m_follower(new run::RunFollower(this)),
+      m_past(new run::RunFollower(this)), m_runView(new run::RunView(m_follower)),
+      m_options(new RunOptionsButton(workspace))
+{
+    makeActions();
+    m_review = new run::ReviewPanel(workspace->action(u"run.apply"_s));
+    m_runView->tabs()->insertTab(0, m_review, tr("Review"));
+    m_runView->tabs()->setCurrentWidget(m_review);
+    m_runView->addOption(m_options);
+    auto *layout = new QVBoxLayout(this);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->addWidget(m_runView);
+    setFocusProxy(m_runView->tabs());
+
+    m_refreshSoon.setSingleShot(true);
+    m_refreshSoon.setInterval(30);
+    connect(&m_refreshSoon, &QTimer::timeout, this, &RunsPage::refreshReview);
+    for (const run::RunFollower *follower : {m_follower, m_past})
+        connect(follower, &run::RunFollower::reviewChanged, &m_refreshSoon, qOverload<>(&QTimer::start));
+    connect(&look::Look::instance(), &look::Look::changed, this, &RunsPage::refreshReview);
+    connect(workspace, &Workspace::targetChanged, this, &RunsPage::refreshReview);
+    connect(workspace, &Workspace::migrationAsked, this, &RunsPage::confirmMigration);
+    connect(workspace, &Workspace::projectChanged, this, [this] {
+        m_runView->setRoots({});
+        setHistory({});
+        refreshActions();
+    });
+    connect(workspace, &Workspace::verdictChanged, this, [this] {
+        if (m_configurationDigest.isEmpty() && m_workspace->isCurrent() && m_follower->state().isActive())
+            m_configurationDigest = m_workspace->verdict()->digest;
+        refreshActions();
+        if (isOutdated() != m_shownOutdated)
+            refreshReview();
+    });
+    workspace->refresher()->add(u"sequence"_s, this, [this] {
+        if (const auto &verdict = m_workspace->verdict(); verdict && verdict->emitted)
+            m_runView->setRoots(verdict->emission.roots);
+    });
+    connect(m_review, &run::ReviewPanel::saveAsked, workspace, &Workspace::saveBytesAsked);
+    connect(m_review->cards(), &run::ReviewCards::remedyChosen, this, &RunsPage::applyRemedy);
+    connectCurrentRun();
+    connectHistory();
+}
+
+void RunsPage::makeActions()
+{
+    Actions *actions = m_workspace->actions();
+    const auto starts = [this](run::Mode mode) {
+        return [this, mode] {
+            run::RunChoice choice = m_runView->choice();
+            choice.mode = mode;
+            start(choice);
+        };
+    };
+    actions->add(u"run.dry"_s, u"dry-run"_s, tr("&Dry run"), {QKeySequence(Qt::Key_F5)},
+                 starts(run::Mode::Dry));
+    actions->add(u"run.plan"_s, u"gate"_s, tr("&Plan"), {QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_F5)},
+                 starts(run::Mode::Judge));
+    actions->add(u"run.apply"_s, u"run"_s, tr("Plan and &apply…"), {QKeySequence(Qt::CTRL | Qt::Key_F5)},
+                 starts(run::Mode::Apply));
+    actions->add(u"run.set-up"_s, {}, tr("Set &up a run"), {}, [this] {
+        Q_EMIT pageNeeded();
+        m_runView->focusChoice();
+    });
+    actions
+        ->add(u"run.stop"_s, u"stop"_s, tr("&Stop"), {QKeySequence(Qt::SHIFT | Qt::Key_F5)},
+              [this] { stop(); })
+        ->setAutoRepeat(false);
+    actions->add(u"tools.bootstrap"_s, u"cloud"_s, tr("Prepare the AWS account…"), {}, [this] {
+        start({.lifecycles = {},
+               .mode = run::Mode::Apply,
+               .target = m_workspace->target(),
+               .kind = events::RunKind::Bootstrap});
+    });
+    actions->add(u"run.review"_s, {}, tr("Show &review"), {}, [this] { showCurrentRun(); });
+    actions
+        ->add(u"run.sandbox"_s, u"sandbox"_s, tr("Target: &sandbox"), {},
+              [this] { setTarget(run::Target::Sandbox); })
+        ->setCheckable(true);
+    actions
+        ->add(u"run.cloud"_s, u"cloud"_s, tr("Target: &cloud"), {}, [this] { setTarget(run::Target::Cloud); })
+        ->setCheckable(true);
+    auto *targets = new QActionGroup(this);
+    targets->addAction(m_workspace->action(u"run.sandbox"_s));
+    targets->addAction(m_workspace->action(u"run.cloud"_s));
+    connect(actions->action(u"edit.find"_s), &QAction::triggered, this, [this] {
+        if (m_runView->logPanel()->isVisible())
+            m_runView->logPanel()->focusFind();
+    });
+}
+
+void RunsPage::connectCurrentRun()
+{
+    connect(m_runView, &run::RunView::choiceChanged, this, [this](const run::RunChoice &choice) {
+        m_workspace->setTarget(choice.target);
+        refreshActions();
+    });
+    connect(m_runView, &run::RunView::startAsked, this, &RunsPage::start);
+    connect(m_runView, &run::RunView::stopAsked, this, &RunsPage::stop);
+    connect(m_runView, &run::RunView::saveLogAsked, m_workspace, &Workspace::saveBytesAsked);
+    connect(m_review->approval(), &run::ApprovalBar::approved, this,
+            [this](const QMap<QString, QString> &plans) {
+                m_approved = plans;
+                m_workspace->messages()->dismiss();
+                answerIfDecided();
+            });
+    connect(m_review->approval(), &run::ApprovalBar::declined, this, [this] {
+        m_declined = true;
+        m_workspace->messages()->dismiss();
+        answerIfDecided();
+    });
+    connect(m_review->approval(), &run::ApprovalBar::planAgainAsked, this, &RunsPage::planAgain);
+    connect(m_follower, &run::RunFollower::changed, this, [this] {
+        refreshActions();
+        if (m_follower->state().isActive() && m_follower->state().id != m_listedRun)
+            showHistory();
+    });
+    connect(m_follower, &run::RunFollower::asked, this, [this] {
+        if (m_follower->isAttached())
+            return;
+        answerIfDecided();
+        if (m_follower->state().asked)
+            notify(look::MessageBar::Kind::Info, tr("A plan is waiting for your approval."));
+    });
+    connect(m_follower, &run::RunFollower::finished, this, [this] {
+        using enum desk::Review::Status;
+        refreshReview();
+        const auto status = m_follower->review().build().status;
+        notify(status == Failed || status == Blocked ? look::MessageBar::Kind::Error
+                                                     : look::MessageBar::Kind::Info,
+               tr("Run result: %1.").arg(desk::ReviewText::headline(status)));
+        m_stopClicks = {};
+        Q_EMIT m_workspace->rescanAsked();
+        // Queued, because others have yet to learn that this run has ended.
+        if (std::exchange(m_plansAgain, false))
+            QTimer::singleShot(0, this, [this] { start(m_requested); });
+    });
+}
+
+void RunsPage::connectHistory()
+{
+
+    const run::HistoryView *history = m_runView->history();
+    connect(history, &run::HistoryView::chosen, this, [this](const QString &id) {
+        const bool isNow = id == m_follower->state().id;
+        m_runView->setFollower(isNow ? m_follower : m_past);
+        Q_EMIT pastRunAsked(isNow ? QString() : id);
+        refreshReview();
+    });
+    connect(history, &run::HistoryView::againAsked, this, &RunsPage::start);
+
+    connect(m_past, &run::RunFollower::finished, this, &RunsPage::refreshReview);
+}
+
+void RunsPage::setHistory(const QList<desk::PastRun> &runs)
+{
+    m_history = runs;
+    showHistory();
+    if (runs.isEmpty())
+        m_runView->setFollower(m_follower);
+    if (m_workspace->root().isEmpty() && !m_follower->state().isActive())
+        m_follower->forget(); // its project was closed
+    const run::RunChoice choice = m_follower->state().isActive() ? m_follower->choice() : m_runView->choice();
+    m_follower->setExpected(
+        desk::expectedSteps(runs, choice.mode == run::Mode::Dry, run::targetName(choice.target)));
+}
+
+// The list is read from disk, possibly before the active run has created its folder.
+void RunsPage::showHistory()
+{
+    const run::RunState &state = m_follower->state();
+    QList<desk::PastRun> runs = m_history;
+    m_listedRun = state.isActive() ? state.id : QString();
+    if (state.started && !m_listedRun.isEmpty() &&
+        !std::ranges::contains(runs, state.id, &desk::PastRun::id)) {
+        const events::RunStarted &started = *state.started;
+        runs.prepend({.id = state.id,
+                      .kind = started.kind,
+                      .folder = started.folder,
+                      .started = state.startedAt,
+                      .lifecycles = started.lifecycles,
+                      .target = started.target.kind,
+                      .dryRun = started.options.dryRun,
+                      .untilGate = started.options.untilGate,
+                      .apply = started.options.apply,
+                      .going = true});
+    }
+    m_runView->history()->setRuns(runs);
+    if (m_runView->follower() == m_follower)
+        m_runView->history()->setShown(state.id);
+}
+
+void RunsPage::stop()
+{
+    using enum run::StopClicks::Meaning;
+    const auto meaning = m_stopClicks.click();
+    if (meaning == PartOfDoubleClick)
+        return;
+    if (meaning == Stop && m_follower->state().phase != run::RunState::Phase::Stopping) {
+        Q_EMIT stopAsked();
+        return;
+    }
+    auto *force = new QAction(tr("Force stop"), this);
+    connect(force, &QAction::triggered, this, [this, id = m_follower->state().id] {
+        m_workspace->messages()->dismiss();
+        if (m_follower->state().isActive() && m_follower->state().id == id)
+            Q_EMIT stopAsked();
+    });
+    m_workspace->messages()->showMessage(
+        look::MessageBar::Kind::Warning,
+        tr("The run is already stopping. Forcing it can lose state and leave it locked."), {force});
+}
+
+void RunsPage::planAgain()
+{
+    m_declined = m_plansAgain = true;
+    answerIfDecided();
+}
+
+void RunsPage::setTarget(run::Target target)
+{
+    run::RunChoice choice = m_runView->choice();
+    choice.target = target;
+    m_runView->setChoice(choice);
+}
+
+void RunsPage::start(const run::RunChoice &choice)
+{
+    m_workspace->commitEdits();
+    if (m_follower->state().isActive() || m_workspace->root().isEmpty())
+        return;
+    if (m_workspace->unsaved().isEmpty()) {
+        launch(choice);
+        return;
+    }
+    auto *save = new QAction(tr("Save all and run"), this);
+    save->setObjectName(u"save-and-run"_s);
+    connect(save, &QAction::triggered, this, [this, choice, target = m_workspace->target()] {
+        m_workspace->commitEdits();
+        Q_EMIT m_workspace->saveAllAsked();
+        // The user may have selected another target while the prompt was shown.
+        run::RunChoice now = m_runView->choice();
+        now.mode = choice.mode;
+        now.kind = choice.kind;
+        launch(target == m_workspace->target() ? choice : now);
+    });
+    m_workspace->messages()->showMessage(
+        look::MessageBar::Kind::Warning,
+        tr("A run uses the saved files. Not saved: %1").arg(m_workspace->unsaved().join(u", "_s)), {save});
+}
+
+void RunsPage::launch(run::RunChoice choice)
+{
+    m_workspace->messages()->dismiss();
+    if (m_follower->state().isActive())
+        return;
+    m_runView->setChoice(choice);
+    m_requested = choice;
+    m_approved.clear();
+    m_declined = m_plansAgain = false;
+    m_stopClicks = {};
+    m_configurationDigest = m_workspace->validated() ? m_workspace->verdict()->digest : QString();
+    m_follower->forget();
+    if (choice.kind == events::RunKind::Project)
+        choice.arguments += m_options->arguments();
+    Q_EMIT runAsked(choice);
+    showCurrentRun();
+}
+
+void RunsPage::showCurrentRun()
+{
+    Q_EMIT pageNeeded();
+    m_runView->setFollower(m_follower);
+    m_runView->history()->setShown(m_follower->state().id);
+    m_runView->tabs()->setCurrentWidget(m_review);
+    refreshReview();
+}
+
+// One decision covers every plan that was on the page. A plan made later, or changed since, needs a new one.
+void RunsPage::answerIfDecided()
+{
+    const std::optional<events::Ask> asked = m_follower->state().asked;
+    if (!asked)
+        return;
+    if (m_declined)
+        Q_EMIT answerGiven(*asked, false);
+    else if (m_approved.contains(asked->root) && m_approved.take(asked->root) == asked->digest)
+        Q_EMIT answerGiven(*asked, true);
+}
+
+void RunsPage::applyRemedy(const desk::Remedy &remedy)
+{
+    using enum gate::Remedy::Kind;
+    switch (remedy.kind) {
+    default: {
+        run::RunChoice choice = m_requested;
+        choice.arguments += remedy.arguments;
+        start(choice);
+        break;
+    }
+    case ReplaceInstance:
+        m_resources->start(Operation::Replace, remedy.item);
+        break;
+    case ConfirmUnmount:
+        m_resources->confirmUnmount(remedy.item.name, remedy.storage);
+        break;
+    case EditItem:
+        if (const auto project = m_workspace->configuration(); project && project->item(remedy.item))
+            m_workspace->jump(desk::locationOf(remedy, *project));
+        else
+            m_workspace->showItem(remedy.item);
+        break;
+    }
+}
+
+void RunsPage::confirmMigration(const QString &root)
+{
+    // One backend change usually moves several root modules, and a run rejects any move that it was not asked
+    // to make.
+    QStringList roots{root};
+    bool changesTags = false;
+    for (const Diagnostic &problem : m_workspace->verdict()->diagnostics) {
+        if (problem.id != "state.moved"_L1)
+            continue;
+        roots.append(problem.arguments.value(u"root"_s));
+        changesTags |= problem.arguments.value(u"stateless"_s) == "true"_L1;
+    }
+    roots.removeDuplicates();
+    run::RunChoice choice{.mode = run::Mode::Apply, .target = m_workspace->target()};
+    for (const QString &name : std::as_const(roots))
+        choice.arguments << u"--migrate-state"_s << name;
+    auto *migrate = new QAction(tr("Migrate state"), this);
+    connect(migrate, &QAction::triggered, this, [this, choice] { start(choice); }, Qt::QueuedConnection);
+    const QString text = changesTags ? tr("This moves %1 into or out of stateless mode. Only ownership tags "
+                                          "change, and you review the plan first.")
+                                     : tr("This backs up the state of %1 and copies it to the new backend. "
+                                          "The move is recorded only if a plan there shows no changes.");
+    m_workspace->messages()->showMessage(look::MessageBar::Kind::Warning, text.arg(roots.join(u", "_s)),
+                                         {migrate});
+}
+
+// Switching pages here would send the keys of a user who is typing to the approval bar.
+void RunsPage::notify(look::MessageBar::Kind kind, const QString &text)
+{
+    if (!m_review->isVisible() || m_runView->follower() != m_follower)
+        m_workspace->messages()->showMessage(kind, text, {m_workspace->action(u"run.review"_s)});
+    else if (m_workspace->messages()->kind() == look::MessageBar::Kind::Ok)
+        m_workspace->messages()->dismiss();
+}
+
+bool RunsPage::isOutdated() const
+{
+    // A bootstrap that succeeds edits the configuration itself.
+    if (m_requested.kind == events::RunKind::Bootstrap && !m_follower->state().asked)
+        return false;
+    return !m_configurationDigest.isEmpty() && m_workspace->verdict() &&
+           m_workspace->verdict()->digest != m_configurationDigest;
+}
+
+void RunsPage::refreshReview()
+{
+    m_refreshSoon.stop();
+    const run::RunFollower *shown = m_runView->follower();
+    const bool isCurrent = shown == m_follower;
+    const bool isOwn = isCurrent && !shown->isAttached();
+    const bool sameTarget = shown->choice().target == m_workspace->target();
+    desk::ReviewBuilder builder = shown->review();
+    if (const auto project = m_workspace->configuration(); project && shown->state().started)
+        builder.addNames(*project, m_workspace->verdict()->meta);
+    desk::Review review = builder.build();
+    review.sandbox = shown->choice().target == run::Target::Sandbox;
+    if (review.status == desk::Review::Status::None && shown->state().isActive())
+        review.status = desk::Review::Status::Running;
+
+    m_shownOutdated = isOutdated();
+    QString notice;
+    if (!review.gates.isEmpty() && !isCurrent)
+        notice = tr("This is an earlier run. Plan again to see what would change now.");
+    else if (!review.gates.isEmpty() && m_shownOutdated)
+        notice = tr("The configuration changed after this plan was made. Plan again to include your edits.");
+    m_review->setNotice(notice);
+    m_review->setReview(review, isOwn && sameTarget && !shown->state().isActive());
+    if (isOwn && shown->state().asked)
+        m_review->approval()->ask(review, m_shownOutdated);
+    else
+        m_review->approval()->dismiss();
+    if (isCurrent && sameTarget && review.kind == events::RunKind::Project)
+        Q_EMIT planFindingsChanged(planMarksOf(review, m_shownOutdated), review);
+    else
+        Q_EMIT planFindingsChanged({}, {});
+}
+
+void RunsPage::refreshActions()
+{
+    const run::RunState &state = m_follower->state();
+    const bool idle = !m_workspace->root().isEmpty() && !state.isActive();
+    const bool hasErrors = m_workspace->verdict() && m_workspace->verdict()->count(Severity::Error) > 0;
+    m_runView->setMayStart(idle && !hasErrors,
+                           hasErrors ? tr("Fix the errors in the project first") : QString());
+    for (const QString &id : {u"run.dry"_s, u"run.plan"_s, u"run.apply"_s})
+        m_workspace->action(id)->setEnabled(idle && !hasErrors && !m_runView->choice().lifecycles.isEmpty());
+    for (const QString &id : {u"run.set-up"_s, u"run.sandbox"_s, u"run.cloud"_s, u"run.overlay"_s,
+                              u"sandbox.reset"_s, u"tools.bootstrap"_s})
+        m_workspace->action(id)->setEnabled(idle);
+    m_workspace->action(u"run.stop"_s)->setEnabled(state.isActive());
+    m_workspace->action(u"run.stop"_s)
+        ->setText(state.phase == run::RunState::Phase::Stopping ? tr("Force &stop…") : tr("&Stop"));
+    m_options->setEnabled(idle);
+    m_review->setProgress(state.isActive() && !state.asked, state.done(), state.total());
+}
+
+} // namespace csis::shell
+
+#include "moc_runspage.cpp"

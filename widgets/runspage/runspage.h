@@ -1,0 +1,84 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/desk/mapgraph.h"
+#include "core/desk/pastrun.h"
+#include "widgets/look/messagebar.h"
+#include "widgets/operations/resourceoperations.h"
+#include "widgets/run/reviewpanel.h"
+#include "widgets/run/runchoice.h"
+#include "widgets/run/runfollower.h"
+#include "widgets/run/runview.h"
+#include "widgets/run/stopclicks.h"
+#include "widgets/runspage/runoptions.h"
+#include "widgets/workspace/workspace.h"
+
+#include <QMap>
+#include <QTimer>
+#include <QWidget>
+
+namespace csis::shell {
+
+/// The Runs page: starts runs, and shows the review and steps of the current or a past run.
+class RunsPage : public QWidget
+{
+    Q_OBJECT
+public:
+    RunsPage(Workspace *workspace, ResourceOperations *resources);
+
+    run::RunFollower *current() const { return m_follower; }
+    run::RunFollower *past() const { return m_past; }
+    run::RunView *view() const { return m_runView; }
+    run::ReviewPanel *review() const { return m_review; }
+    RunOptionsButton *options() const { return m_options; }
+    void setTarget(run::Target target);
+    void setHistory(const QList<desk::PastRun> &runs);
+Q_SIGNALS:
+    void pageNeeded();
+    void runAsked(const csis::run::RunChoice &choice);
+    void stopAsked();
+    void answerGiven(const csis::events::Ask &asked, bool yes);
+    /// Asks to read a run into past(). An empty ID means none.
+    void pastRunAsked(const QString &id);
+    /// What the current run's plans say about the selected target.
+    void planFindingsChanged(const QList<csis::desk::MapMark> &marks, const csis::desk::Review &review);
+
+private:
+    void makeActions();
+    void connectCurrentRun();
+    void connectHistory();
+    void start(const run::RunChoice &choice);
+    void launch(run::RunChoice choice);
+    void stop();
+    void planAgain();
+    void showHistory();
+    void answerIfDecided();
+    void applyRemedy(const desk::Remedy &remedy);
+    void confirmMigration(const QString &root);
+    void notify(look::MessageBar::Kind kind, const QString &text);
+    void showCurrentRun();
+    bool isOutdated() const;
+    void refreshReview();
+    void refreshActions();
+
+    Workspace *m_workspace;
+    ResourceOperations *m_resources;
+    run::RunFollower *m_follower;
+    run::RunFollower *m_past;
+    run::RunView *m_runView;
+    RunOptionsButton *m_options;
+    run::ReviewPanel *m_review = nullptr;
+    QTimer m_refreshSoon;
+    run::RunChoice m_requested;        ///< the current run, with the remedies chosen so far
+    QMap<QString, QString> m_approved; ///< root module -> digest of the plan that the user approved
+    bool m_declined = false;
+    bool m_plansAgain = false; ///< once the declined run has ended
+    run::StopClicks m_stopClicks;
+    QList<desk::PastRun> m_history; ///< as last read from disk
+    QString m_listedRun;            ///< the active run, if showHistory() has listed it
+    QString m_configurationDigest;  ///< at the start of the current run
+    bool m_shownOutdated = false;
+};
+
+} // namespace csis::shell

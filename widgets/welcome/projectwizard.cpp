@@ -1,0 +1,170 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "widgets/welcome/projectwizard.h"
+
+#include "widgets/look/icons.h"
+#include "widgets/look/look.h"
+
+#include <QAction>
+#include <QFileDialog>
+#include <QHBoxLayout>
+#include <QRegularExpression>
+#include <QVBoxLayout>
+
+using namespace Qt::StringLiterals;
+
+namespace csis::shell {
+
+ProjectWizard::ProjectWizard(QWidget *parent) : QDialog(parent)
+{
+    setAttribute(Qt::WA_DeleteOnClose);
+    setWindowTitle(tr("New project"));
+    resize(620, 340);
+    m_profile->setEditable(true);
+    m_region->setPlaceholderText(tr("the profile's region"));
+    m_vpc->setPlaceholderText(tr("the default VPC"));
+    QFormLayout *account = addStep(tr("Step 1 of 2: AWS account"),
+                                   new QLabel(tr("Studio reads the account, VPC and subnets of an AWS "
+                                                 "profile. Nothing is created in the account.")));
+    account->addRow(tr("&Profile"), m_profile);
+    account->addRow(tr("&Region"), m_region);
+    account->addRow(tr("&VPC"), m_vpc);
+
+    m_directory->setPlaceholderText(tr("a new or empty directory"));
+    m_user->setPlaceholderText(tr("optional: the first user's login name"));
+    m_key->setPlaceholderText(tr("optional: a file ending in .pub"));
+    QFormLayout *project = addStep(tr("Step 2 of 2: Project"), m_found);
+    addPathRow(project, tr("&Directory"), m_directory,
+               [this] { return QFileDialog::getExistingDirectory(this); });
+    project->addRow(tr("&User"), m_user);
+    addPathRow(project, tr("SSH &key"), m_key,
+               [this] { return QFileDialog::getOpenFileName(this, {}, {}, tr("Public keys (*.pub)")); });
+
+    m_progress->setRange(0, 0);
+    m_progress->setAccessibleName(tr("Reading the account"));
+    auto *cancel = new QPushButton(tr("Cancel"));
+    auto *buttons = new QHBoxLayout;
+    buttons->addWidget(m_progress);
+    buttons->addStretch(1);
+    buttons->addWidget(cancel);
+    buttons->addWidget(m_back);
+    buttons->addWidget(m_next);
+    auto *layout = new QVBoxLayout(this);
+    layout->addWidget(m_steps, 1);
+    layout->addWidget(m_error);
+    layout->addLayout(buttons);
+    m_next->setDefault(true);
+    connect(cancel, &QPushButton::clicked, this, &QDialog::reject);
+    connect(m_next, &QPushButton::clicked, this, &ProjectWizard::advance);
+    connect(m_back, &QPushButton::clicked, this, [this] {
+        m_steps->setCurrentIndex(0);
+        setBusy(false);
+    });
+    connect(m_profile, &QComboBox::currentTextChanged, this, &ProjectWizard::updateButtons);
+    connect(m_directory, &QLineEdit::textChanged, this, &ProjectWizard::updateButtons);
+    setBusy(false);
+}
+
+QFormLayout *ProjectWizard::addStep(const QString &title, QLabel *introduction)
+{
+    auto *heading = new QLabel(title);
+    heading->setFont(look::Look::heading(font()));
+    introduction->setTextFormat(Qt::PlainText);
+    introduction->setWordWrap(true);
+    auto *step = new QWidget;
+    auto *form = new QFormLayout(step);
+    form->setSpacing(look::space);
+    form->addRow(heading);
+    form->addRow(introduction);
+    m_steps->addWidget(step);
+    return form;
+}
+
+void ProjectWizard::addPathRow(QFormLayout *form, const QString &label, QLineEdit *field,
+                               const std::function<QString()> &browse)
+{
+    QAction *action = field->addAction(look::icon(u"folder"_s), QLineEdit::TrailingPosition);
+    action->setText(tr("Browse…"));
+    connect(action, &QAction::triggered, this, [field, browse] {
+        if (const QString path = browse(); !path.isEmpty())
+            field->setText(path);
+    });
+    form->addRow(label, field);
+}
+
+void ProjectWizard::setProfiles(const QStringList &profiles)
+{
+    const QString typed = m_profile->currentText();
+    m_profile->addItems(profiles);
+    if (!typed.isEmpty())
+        m_profile->setEditText(typed);
+    if (profiles.isEmpty())
+        showError(tr("No AWS profile was found. Create one with “aws configure sso”, or try the sandbox, "
+                     "which needs no account."));
+}
+
+void ProjectWizard::setDiscovered(const Result<live::StarterValues> &account)
+{
+    if (!account) {
+        showError(account.error().message);
+        return;
+    }
+    m_account = *account;
+    QStringList zones;
+    for (const live::Subnet &subnet : account->subnets)
+        zones.append(subnet.zone);
+    m_found->setText(tr("Found account %1 and %2, with subnets in %3.")
+                         .arg(account->account, account->subnets.value(0).vpc, zones.join(u", "_s)));
+    m_steps->setCurrentIndex(1);
+    setBusy(false);
+}
+
+void ProjectWizard::showError(const QString &message)
+{
+    setBusy(false);
+    m_error->showMessage(look::MessageBar::Kind::Error, message, {}, false);
+}
+
+// Relative paths start at the home directory, so "~/" only needs to be dropped.
+QString ProjectWizard::directory() const
+{
+    return m_directory->text().trimmed().remove(QRegularExpression(u"^~/"_s));
+}
+
+void ProjectWizard::advance()
+{
+    setBusy(true);
+    if (m_steps->currentIndex() == 0) {
+        Q_EMIT discoveryAsked(m_profile->currentText().trimmed(), m_region->text().trimmed(),
+                              m_vpc->text().trimmed());
+        return;
+    }
+    QStringList arguments{u"init-config"_s, directory(),      u"--profile"_s, m_account.profile,
+                          u"--region"_s,    m_account.region, u"--vpc"_s,     m_account.subnets.value(0).vpc};
+    if (!m_user->text().isEmpty())
+        arguments << u"--user"_s << m_user->text().trimmed();
+    if (!m_key->text().isEmpty())
+        arguments << u"--ssh-key"_s << m_key->text().trimmed().remove(QRegularExpression(u"^~/"_s));
+    Q_EMIT creationAsked(arguments);
+}
+
+void ProjectWizard::setBusy(bool busy)
+{
+    m_error->dismiss();
+    m_progress->setVisible(busy);
+    m_steps->setEnabled(!busy);
+    updateButtons();
+    (m_steps->currentIndex() == 0 ? static_cast<QWidget *>(m_profile) : m_directory)->setFocus();
+}
+
+void ProjectWizard::updateButtons()
+{
+    const bool first = m_steps->currentIndex() == 0;
+    m_back->setEnabled(m_steps->isEnabled() && !first);
+    m_next->setText(first ? tr("Next") : tr("Create project"));
+    m_next->setEnabled(m_steps->isEnabled() && !(first ? m_profile->currentText() : directory()).isEmpty());
+}
+
+} // namespace csis::shell
+
+#include "moc_projectwizard.cpp"

@@ -1,0 +1,128 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/rules/verdict.h"
+#include "widgets/log/linestore.h"
+#include "widgets/look/messagebar.h"
+#include "widgets/run/runchoice.h"
+#include "widgets/workspace/actions.h"
+#include "widgets/workspace/commandrequest.h"
+#include "widgets/workspace/editortabs.h"
+#include "widgets/workspace/refresher.h"
+#include "widgets/workspace/views.h"
+
+#include <QAction>
+#include <QObject>
+#include <QPointer>
+#include <QWidget>
+
+#include <functional>
+
+namespace csis::shell {
+
+/// What the pages share: the open project, its documents, the latest validation result and the selected
+/// target.
+class Workspace : public QObject
+{
+    Q_OBJECT
+public:
+    using FileReader = std::function<QByteArray(const QString &file)>;
+
+    explicit Workspace(QWidget *window);
+
+    QWidget *window() const { return m_window; }
+    Actions *actions() const { return m_actions; }
+    QAction *action(const QString &id) const { return m_actions->action(id); }
+    EditorTabs *tabs() const { return m_tabs; }
+    Refresher *refresher() const { return m_refresher; }
+    look::MessageBar *messages() const { return m_messages; }
+    log::LogDocument *log() const { return m_log; }
+
+    /// An empty `root` closes the project.
+    void setProject(const QString &root, const QStringList &files);
+    const QString &root() const { return m_root; }
+    /// Deletes `window` before the project closes.
+    void closeWithProject(QWidget *window);
+    void setFiles(const QStringList &files) { m_files = files; }
+    const QStringList &files() const { return m_files; }
+    void setTarget(run::Target target);
+    run::Target target() const { return m_target; }
+    /// The directory that holds the target's meta-state/ and generated/, relative to the project. Empty or
+    /// ends in a slash.
+    QString targetDirectory() const;
+
+    /// `bytes` includes unsaved edits; `disk` does not.
+    void setSources(const FileReader &bytes, const FileReader &disk);
+    QByteArray bytes(const QString &file) const { return m_bytes ? m_bytes(file) : QByteArray(); }
+    QByteArray diskBytes(const QString &file) const { return m_disk ? m_disk(file) : QByteArray(); }
+    void setModified(const QString &file, bool modified);
+    const QStringList &unsaved() const { return m_unsaved; }
+    void fileReloaded(const QString &file);
+    /// Writes text that is still being typed in the form to its document, and reports all pending edits.
+    void commitEdits();
+    /// Applies all edits as one undo step, or none if a file no longer has the contents given by `madeFor`.
+    bool applyEdits(const QList<FileEdit> &edits, const QString &undoText, const FileReader &madeFor);
+
+    void setVerdict(const rules::VerdictPtr &verdict, bool current, const ViewsPtr &views = nullptr);
+    const rules::VerdictPtr &verdict() const { return m_verdict; }
+    const ViewsPtr &views() const { return m_views; }
+    config::ConfigurationPtr configuration() const
+    {
+        return m_verdict ? m_verdict->loaded.configuration : nullptr;
+    }
+    bool isCurrent() const { return m_current; }
+    /// The validation result of the current text, or null while a newer text is being validated.
+    rules::VerdictPtr validated();
+    /// Like validated(), but tells the user if there is no result.
+    bool requireValidated();
+
+    void showMessage(look::MessageBar::Kind kind, const QString &text);
+    void showStatus(const QString &text) { Q_EMIT statusShown(text); }
+    /// Opens a location on the Edit page.
+    void jump(const csis::Location &where);
+    void showItem(const csis::model::ItemRef &item);
+
+Q_SIGNALS:
+    void projectChanged();
+    void targetChanged();
+    void verdictChanged();
+    void unsavedChanged();
+    void aboutToCommit();
+    void statusShown(const QString &text);
+    void editorNeeded();
+
+    void saveAsked(const QString &file, bool force);
+    void saveAllAsked();
+    void reloadAsked(const QString &file);
+    /// The document now includes the changes in `onDisk`, so saving it is no longer a conflict.
+    void diskAccepted(const QString &file, const QByteArray &onDisk);
+    void rescanAsked();
+    void saveBytesAsked(const QString &name, const QByteArray &bytes);
+    void commandAsked(const csis::shell::CommandRequest &request);
+    void migrationAsked(const QString &rootModule);
+
+private:
+    QWidget *m_window;
+    Actions *m_actions;
+    EditorTabs *m_tabs;
+    Refresher *m_refresher;
+    look::MessageBar *m_messages;
+    log::LogDocument *m_log;
+    QList<QPointer<QWidget>> m_projectWindows;
+    FileReader m_bytes;
+    FileReader m_disk;
+    QString m_root;
+    QStringList m_files;
+    QStringList m_unsaved;
+    run::Target m_target = run::Target::Sandbox;
+    rules::VerdictPtr m_verdict;
+    ViewsPtr m_views;
+    bool m_current = false;
+};
+
+/// False for hidden widgets, and for docks behind another tab, which Qt moves out of the window instead of
+/// hiding.
+bool isInView(const QWidget *widget);
+
+} // namespace csis::shell
