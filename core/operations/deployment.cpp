@@ -1,0 +1,127 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "core/operations/deployment.h"
+
+#include "core/operations/say.h"
+
+#include <QJsonArray>
+#include <QJsonDocument>
+
+using namespace Qt::StringLiterals;
+
+namespace csis::operations {
+namespace {
+
+template<typename T> QJsonArray arrayOf(const QList<T> &items, QJsonObject (*encode)(const T &))
+{
+    QJsonArray array;
+    for (const T &item : items)
+        array.append(encode(item));
+    return array;
+}
+
+template<typename T> QList<T> listOf(const QJsonValue &array, T (*decode)(const QJsonValue &))
+{
+    QList<T> items;
+    for (const auto &item : array.toArray())
+        items.append(decode(item));
+    return items;
+}
+
+QString encodeTime(const QDateTime &time)
+{
+    return time.toUTC().toString(Qt::ISODate);
+}
+
+QDateTime decodeTime(const QJsonValue &value)
+{
+    return QDateTime::fromString(value.toString(), Qt::ISODate);
+}
+
+QJsonObject encodeInstance(const InstanceStatus &one)
+{
+    return {{u"name"_s, one.name},
+            {u"state"_s, one.state},
+            {u"id"_s, one.id},
+            {u"hostname"_s, one.hostname},
+            {u"pending"_s, QJsonArray::fromStringList(one.pending)}};
+}
+
+QJsonObject encodeInstanceWithAddress(const InstanceStatus &one)
+{
+    QJsonObject object = encodeInstance(one);
+    object.insert("address"_L1, one.address);
+    return object;
+}
+
+InstanceStatus decodeInstance(const QJsonValue &one)
+{
+    return {one["name"_L1].toString(),
+            one["state"_L1].toString(),
+            one["id"_L1].toString(),
+            one["hostname"_L1].toString(),
+            one["pending"_L1].toVariant().toStringList(),
+            one["address"_L1].toString()};
+}
+
+QJsonObject encodeSnapshot(const SnapshotStatus &one)
+{
+    return {{u"id"_s, one.id}, {u"taken"_s, encodeTime(one.taken)}, {u"complete"_s, one.complete}};
+}
+
+SnapshotStatus decodeSnapshot(const QJsonValue &one)
+{
+    return {one["id"_L1].toString(), decodeTime(one["taken"_L1]), one["complete"_L1].toBool()};
+}
+
+QJsonObject encodeStorage(const StorageStatus &one)
+{
+    return {{u"name"_s, one.name},
+            {u"state"_s, one.state},
+            {u"id"_s, one.id},
+            {u"address"_s, one.address},
+            {u"snapshots"_s, arrayOf(one.snapshots, encodeSnapshot)},
+            {u"snapshots_known"_s, one.snapshotsKnown}};
+}
+
+StorageStatus decodeStorage(const QJsonValue &one)
+{
+    return {one["name"_L1].toString(),
+            one["state"_L1].toString(),
+            one["id"_L1].toString(),
+            one["address"_L1].toString(),
+            listOf(one["snapshots"_L1], decodeSnapshot),
+            one["snapshots_known"_L1].toBool()};
+}
+
+} // namespace
+
+QJsonObject toJson(const StatusReport &report)
+{
+    return {{u"instances"_s, arrayOf(report.instances, encodeInstance)},
+            {u"problems"_s, QJsonArray::fromStringList(report.problems)}};
+}
+
+QJsonObject toJson(const DeploymentStatus &status)
+{
+    return {{u"instances"_s, arrayOf(status.instances, encodeInstanceWithAddress)},
+            {u"storages"_s, arrayOf(status.storages, encodeStorage)},
+            {u"applied_elsewhere"_s, QJsonArray::fromStringList(status.appliedElsewhere)},
+            {u"problems"_s, QJsonArray::fromStringList(status.problems)},
+            {u"read"_s, encodeTime(status.read)}};
+}
+
+Result<DeploymentStatus> deploymentStatusFromJson(const QByteArray &json)
+{
+    const QJsonObject object = QJsonDocument::fromJson(json).object();
+    const QDateTime read = decodeTime(object["read"_L1]);
+    if (!object["instances"_L1].isArray() || !object["storages"_L1].isArray() || !read.isValid())
+        return failure(u"status.unreadable"_s,
+                       tr("Cannot read the status. Run `cs-image-system status --all` to see why."));
+    return DeploymentStatus{listOf(object["instances"_L1], decodeInstance),
+                            listOf(object["storages"_L1], decodeStorage),
+                            object["applied_elsewhere"_L1].toVariant().toStringList(),
+                            object["problems"_L1].toVariant().toStringList(), read};
+}
+
+} // namespace csis::operations

@@ -1,0 +1,70 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/base/result.h"
+
+#include <QDateTime>
+#include <QJsonObject>
+#include <QStringList>
+
+namespace csis::operations {
+
+struct InstanceStatus
+{
+    QString name;
+    QString state; ///< EC2's, or "not-launched", "missing" or "unknown"
+    QString id;
+    QString hostname;
+    QStringList pending; ///< as far as meta-state knows
+    QString address;     ///< the IP address
+
+    bool operator==(const InstanceStatus &) const = default;
+};
+
+struct SnapshotStatus
+{
+    QString id;
+    QDateTime taken;
+    bool complete = false;
+
+    bool operator==(const SnapshotStatus &) const = default;
+};
+
+struct StorageStatus
+{
+    QString name;
+    QString state; ///< what AWS reports, or "missing" or "unknown"
+    QString id;
+    QString address;                 ///< a DNS name or an s3:// URL, if it has one
+    QList<SnapshotStatus> snapshots; ///< newest first; EBS only
+    bool snapshotsKnown = false;     ///< false for EFS and S3, and when the request failed
+
+    bool operator==(const StorageStatus &) const = default;
+};
+
+/// The result of plain `status`.
+struct StatusReport
+{
+    QList<InstanceStatus> instances;
+    QStringList problems; ///< why an instance is missing or unknown
+};
+
+/// The result of `status --all`: what is deployed, as AWS and the backends report it.
+struct DeploymentStatus
+{
+    QList<InstanceStatus> instances;
+    QList<StorageStatus> storages; ///< those that were applied and not destroyed
+    QStringList appliedElsewhere;  ///< what other checkouts applied and this one lacks
+    QStringList problems;          ///< why something is missing or unknown
+    QDateTime read;
+
+    bool operator==(const DeploymentStatus &) const = default;
+};
+
+QJsonObject toJson(const StatusReport &report);
+QJsonObject toJson(const DeploymentStatus &status);
+/// Reads the output of `status --all --json`. Error: "status.unreadable".
+Result<DeploymentStatus> deploymentStatusFromJson(const QByteArray &json);
+
+} // namespace csis::operations
