@@ -85,6 +85,11 @@ void addInstanceProfiles(BootstrapInputs &needs, const config::Configuration &co
 
 } // namespace
 
+QStringList interfaceEndpointsOf(const model::AwsRuntime &runtime)
+{
+    return runtime.sessionMechanism.isEmpty() ? QStringList() : QStringList{u"ssm"_s, u"ssmmessages"_s};
+}
+
 BootstrapInputs bootstrapNeeds(const config::Configuration &configuration, const model::AwsRuntime &runtime)
 {
     const RuntimeView view = viewOf(runtime);
@@ -92,8 +97,7 @@ BootstrapInputs bootstrapNeeds(const config::Configuration &configuration, const
     needs.name = u"csis-"_s + superSafeName(configuration.settings.id).replace(u'_', u'-');
     needs.subnet = view.subnet;
     needs.clientGroup = view.additionalGroups.isEmpty();
-    if (!view.session.isEmpty())
-        needs.interfaceEndpoints = {u"ssm"_s, u"ssmmessages"_s};
+    needs.interfaceEndpoints = interfaceEndpointsOf(runtime);
     needs.serviceRoles = serviceRolesOf(configuration, runtime);
     addStateBuckets(needs, configuration, runtime);
     addInstanceProfiles(needs, configuration, runtime);

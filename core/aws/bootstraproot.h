@@ -33,6 +33,9 @@ struct BootstrapInputs
     }
 };
 
+/// The services for which the runtime's instances need an interface endpoint or a NAT gateway.
+QStringList interfaceEndpointsOf(const model::AwsRuntime &runtime);
+
 /// Everything that the runtime's root modules rely on, whether or not it exists.
 BootstrapInputs bootstrapNeeds(const config::Configuration &configuration, const model::AwsRuntime &runtime);
 

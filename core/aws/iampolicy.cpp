@@ -31,6 +31,7 @@ public:
               rolesAndProfiles());
         allow("ReadStockImages", "ssm:GetParameter",
               arns(u"ssm:%1:*:parameter"_s.arg(m_scope.region), m_scope.imageParameters));
+        allow("ReadPrices", "pricing:GetProducts", {u"*"_s});
     }
 
     void addState()

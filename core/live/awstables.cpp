@@ -89,12 +89,6 @@ bool isAbsentFromPartition(const QString &service, const QString &region)
     return serviceEntry(service)["absent"_L1].toString().split(u' ').contains(partitionOf(region));
 }
 
-const QStringList &instanceTypes()
-{
-    static const QStringList types = awsTables()["instanceTypes"_L1].toVariant().toStringList();
-    return types;
-}
-
 bool isThrottlingCode(const QString &code)
 {
     return awsTables()["throttlingCodes"_L1].toArray().contains(code);

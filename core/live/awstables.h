@@ -26,9 +26,6 @@ QString partitionOf(const QString &region);
 /// True if botocore does not list the service in the region's partition. AWS may have added it since.
 bool isAbsentFromPartition(const QString &service, const QString &region);
 
-/// The names of EC2's instance types.
-const QStringList &instanceTypes();
-
 bool isThrottlingCode(const QString &code);
 bool isTransientCode(const QString &code);
 bool isTransientStatus(int status);

@@ -1,9 +1,11 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
-// Misspelled instance types.
+// Instance types that are misspelled or do not fit the image.
+#include "core/aws/imagearchitecture.h"
+#include "core/aws/place.h"
 #include "core/base/names.h"
 #include "core/config/runtimes.h"
-#include "core/live/awstables.h"
+#include "core/cost/instancetypes.h"
 #include "core/rules/areas.h"
 #include "core/rules/findings.h"
 
@@ -12,6 +14,18 @@ using namespace Qt::StringLiterals;
 namespace csis::rules {
 namespace {
 
+const QStringList &instanceTypeNames()
+{
+    static const QStringList names = [] {
+        QStringList list;
+        for (const cost::InstanceType &type : cost::instanceTypes())
+            list.append(type.name);
+        list.sort();
+        return list;
+    }();
+    return names;
+}
+
 void checkMachineTypes(const Subject &subject, Findings &findings)
 {
     QHash<QString, QString> suggestions; // empty for a type that exists or resembles none
@@ -19,9 +33,8 @@ void checkMachineTypes(const Subject &subject, Findings &findings)
         if (type.isEmpty())
             return;
         if (!suggestions.contains(type))
-            suggestions.insert(type, live::instanceTypes().contains(type)
-                                         ? QString()
-                                         : didYouMean(type, live::instanceTypes()).value(0));
+            suggestions.insert(
+                type, cost::instanceType(type) ? QString() : didYouMean(type, instanceTypeNames()).value(0));
         if (const QString suggestion = suggestions.value(type); !suggestion.isEmpty())
             findings
                 .add(item.ref(), key,
@@ -38,6 +51,46 @@ void checkMachineTypes(const Subject &subject, Findings &findings)
     }
 }
 
+void checkArchitectures(const Subject &subject, Findings &findings)
+{
+    const config::Configuration &configuration = subject.configuration;
+    QHash<QStringList, QString> architectures; // by image, runtime and pinned build
+    QHash<QString, const cost::InstanceType *> replacements;
+    for (const model::Instance &instance : configuration.instances) {
+        const auto *builder = configuration.builderAs<model::TofuInstanceBuilder>(
+            config::BuilderClass::Instance, instance.type);
+        const model::AwsRuntime *runtime = builder ? aws::runtimeOf(configuration, *builder) : nullptr;
+        const model::Image *image = configuration.image(instance.image);
+        if (!runtime || !image)
+            continue;
+        const cost::InstanceType *type = cost::instanceType(
+            instance.machineType.isEmpty() ? runtime->defaultMachineType : instance.machineType);
+        if (!type || type->architecture.isEmpty() || type->architecture.endsWith("_mac"_L1))
+            continue;
+        const QString pin = instance.imagePolicy == "follow"_L1
+                                ? QString()
+                                : subject.meta.pins.instances.value(instance.name);
+        const QStringList key{image->name, runtime->name, pin};
+        if (!architectures.contains(key))
+            architectures.insert(
+                key, aws::imageArchitecture(configuration, subject.meta, *image, runtime->name, pin));
+        const QString architecture = architectures.value(key);
+        if (architecture.isEmpty() || architecture == type->architecture)
+            continue;
+        const cost::InstanceType *&nearest = replacements[type->name];
+        if (!nearest)
+            nearest = cost::nearestType(*type, architecture);
+        findings
+            .add(
+                instance.ref(), u"machine_type"_s,
+                u"instance '%1': '%2' is an %3 type, but its AMI of image '%4' is %5; use a type such as '%6'"_s
+                    .arg(instance.name, type->name, type->architecture, image->name, architecture,
+                         nearest->name))
+            .arguments = {
+            {u"key"_s, u"machine_type"_s}, {u"type"_s, type->name}, {u"suggestion"_s, nearest->name}};
+    }
+}
+
 } // namespace
 
 QList<Rule> machineTypeRules()
@@ -47,6 +100,10 @@ QList<Rule> machineTypeRules()
         {u"instance.unknown-machine-type"_s, u"An instance type is spelled correctly"_s, Severity::Warning, checkMachineTypes,
          u"EC2 rejects an unknown type only during the apply. The list of types is botocore's, so a very new type can be reported too."_s,
          u"Correct the name, or suppress the warning."_s, u"machine_type: t3.larg"_s, u"machine_type: t3.large"_s},
+        {u"instance.architecture"_s, u"An instance type fits the image's architecture"_s, Severity::Warning, checkArchitectures,
+         u"EC2 cannot boot an x86_64 AMI on an arm64 type, or the reverse, and reports this only during the apply."_s,
+         u"Choose a type of the image's architecture. To change the architecture of a deployed instance, change the image and run `upgrade instance`."_s,
+         u"machine_type: t4g.large"_s, u"machine_type: t3.large"_s},
     };
     // clang-format on
 }

@@ -396,6 +396,7 @@ const QHash<QString, Mend> &itemMends()
         {u"names.characters"_s, mendCharacters},
         {u"instance.image"_s, mendImage},
         {u"instance.unknown-machine-type"_s, fixMachineType},
+        {u"instance.architecture"_s, fixMachineType},
         {u"schema.missing-key"_s, mendMissing},
         {u"instance.machine-type"_s, mendMachineType},
         {u"instance.default-size"_s, mendDefaultSize},

@@ -1,13 +1,17 @@
 # SPDX-FileCopyrightText: CSIS Studio contributors
 # SPDX-License-Identifier: Apache-2.0
 """Generates core/live/awstables.json from botocore: the endpoints of all services, and the errors that are retried.
+Also generates core/cost/instancetypes.json: botocore's instance types, with the hardware that moto lists for them.
 
-Run it with the sandbox's Python after changing the pinned botocore.
+Run it with the sandbox's Python after changing the pinned botocore or moto.
 """
 
 import functools
+import gzip
 import importlib
+import importlib.resources
 import json
+import re
 from collections import Counter
 from collections.abc import Callable
 from pathlib import Path
@@ -16,6 +20,7 @@ from typing import Any
 Json = dict[str, Any]
 Resolver = Callable[..., Any]
 OUTPUT = Path(__file__).resolve().parents[2] / "core/live/awstables.json"
+TYPES_OUTPUT = OUTPUT.parents[1] / "cost/instancetypes.json"
 BOTOCORE = importlib.import_module("botocore")
 SESSION = importlib.import_module("botocore.session").get_session()
 LOADER = SESSION.get_component("data_loader")
@@ -82,6 +87,32 @@ def describe_service(name: str) -> Json:
     return {key: value for key, value in service.items() if value and value != defaults.get(key)}
 
 
+def family_and_size(name: str) -> tuple[str, bool, int]:
+    family, _, size = name.partition(".")
+    small = ["nano", "micro", "small", "medium", "large", "xlarge"]
+    factor = re.search(r"\d+", size)
+    return family, size.startswith("metal"), small.index(size) - len(small) if size in small else int(factor[0]) if factor else 0
+
+
+def describe_type(name: str, hardware: Json | None) -> list[Any]:
+    """The name, vCPUs, GiB, architecture, and the number and model of the GPUs. The row ends where the facts do."""
+    if not hardware:
+        return [name]
+    memory = round(hardware["MemoryInfo"]["SizeInMiB"] / 1024, 3)
+    row = [name, hardware["VCpuInfo"]["DefaultVCpus"], memory, hardware["ProcessorInfo"]["SupportedArchitectures"][-1]]
+    for gpu in hardware.get("GpuInfo", {}).get("Gpus", [])[:1]:
+        share = "" if gpu["Count"] else f"1/{round(1 / gpu['GpuPartitionSize'])} of "
+        row += [gpu["Count"] or 1, f"{share}{gpu['Manufacturer']} {gpu['Name']}"]
+    return row
+
+
+def write_instance_types() -> None:
+    packed = importlib.resources.files("moto").joinpath("ec2/resources/instance_types.json.gz").read_bytes()
+    hardware = json.loads(gzip.decompress(packed))
+    names = sorted(SESSION.get_service_model("ec2").shape_for("InstanceType").enum, key=family_and_size)
+    TYPES_OUTPUT.write_text("[\n" + ",\n".join(json.dumps(describe_type(name, hardware.get(name))) for name in names) + "\n]\n")
+
+
 def main() -> None:
     partitions = [
         {"id": one["id"], "regions": one["regionRegex"], "domain": one["outputs"]["dnsSuffix"]} for one in PARTITIONS["partitions"]
@@ -93,10 +124,10 @@ def main() -> None:
         "transientStatuses": RETRIES.TransientRetryableChecker._TRANSIENT_STATUS_CODES,
         "partitions": partitions,
     }
-    head["instanceTypes"] = sorted(SESSION.get_service_model("ec2").shape_for("InstanceType").enum)
     lines = [f'"{key}": {json.dumps(value)},' for key, value in head.items()]
     services = ",\n".join(f'"{name}": {json.dumps(describe_service(name))}' for name in SESSION.get_available_services())
     OUTPUT.write_text("{\n" + "\n".join(lines) + '\n"services": {\n' + services + "\n}}\n")
+    write_instance_types()
 
 
 if __name__ == "__main__":

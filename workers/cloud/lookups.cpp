@@ -73,7 +73,8 @@ Result<Ami> findAmi(const AwsClient &client, const aws::StockImage &stock)
     const live::Element newest = std::ranges::max(*images, {}, [](const live::Element &image) {
         return std::pair(image["creationDate"_L1].text, image["name"_L1].text);
     });
-    return Ami{newest["imageId"_L1].text, newest["name"_L1].text, newest["imageOwnerId"_L1].text};
+    return Ami{newest["imageId"_L1].text, newest["name"_L1].text, newest["imageOwnerId"_L1].text,
+               newest["architecture"_L1].text};
 }
 
 SubnetRoutes routesOf(const QList<live::Element> &tables, const QString &subnet)

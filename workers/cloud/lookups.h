@@ -22,6 +22,7 @@ struct Ami
     QString id;
     QString name;
     QString owner;
+    QString architecture = {};
 };
 
 /// The newest available AMI that matches. Errors: "image.not-found" and those of AwsClient.

@@ -98,6 +98,8 @@ private:
                               build.raw.set(u"time"_s, occasion.at);
                               if (!ami.name.isEmpty())
                                   build.raw.set(u"name"_s, ami.name);
+                              if (!ami.architecture.isEmpty())
+                                  build.raw.set(u"architecture"_s, ami.architecture);
                               lineage.append(build);
                               const QString file(meta::file::lineage);
                               return operations::RecordChange{

@@ -1,0 +1,137 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "app/cli/commands/answers.h"
+#include "app/cli/console.h"
+#include "app/cli/table.h"
+#include "core/cost/costtext.h"
+#include "workers/cloud/pricelist.h"
+#include "workers/files/system.h"
+
+#include <QJsonArray>
+
+#include <cmath>
+
+using namespace Qt::StringLiterals;
+
+namespace csis::cli {
+namespace {
+
+using cost::CostText;
+
+QJsonValue roundedOrNull(std::optional<double> value)
+{
+    return value ? QJsonValue(std::round(*value * 1e6) / 1e6) : QJsonValue();
+}
+
+QJsonObject itemCostJson(const cost::ItemCost &item)
+{
+    const QStringList texts = CostText::details(item);
+    QJsonArray lines;
+    for (const cost::CostLine &line : item.lines)
+        lines.append(QJsonObject{{u"meter"_s, cost::meterName(line.meter)},
+                                 {u"variant"_s, line.variant},
+                                 {u"quantity"_s, roundedOrNull(line.quantity)},
+                                 {u"rate"_s, roundedOrNull(line.rate)},
+                                 {u"monthly"_s, roundedOrNull(line.monthly())},
+                                 {u"text"_s, texts[lines.size()]}});
+    const bool hasAmount = std::ranges::any_of(
+        item.lines, [](const cost::CostLine &line) { return line.monthly().has_value(); });
+    return {{u"kind"_s, item.item.kind},
+            {u"name"_s, item.item.name},
+            {u"monthly"_s, hasAmount ? roundedOrNull(item.monthly) : QJsonValue()},
+            {u"has_usage"_s, item.hasUsage},
+            {u"has_unknown"_s, item.hasUnknown},
+            {u"lines"_s, lines}};
+}
+
+QJsonObject estimateJson(const cost::Estimate &estimate)
+{
+    QJsonArray items;
+    for (const cost::ItemCost &item : estimate.items)
+        items.append(itemCostJson(item));
+    return {{u"currency"_s, u"USD"_s},
+            {u"monthly"_s, roundedOrNull(estimate.monthly)},
+            {u"has_usage"_s, estimate.hasUsage},
+            {u"has_unknown"_s, estimate.hasUnknown},
+            {u"budget"_s, roundedOrNull(estimate.budget)},
+            {u"over_budget"_s, estimate.isOverBudget()},
+            {u"sources"_s, QJsonArray::fromStringList(estimate.sources)},
+            {u"items"_s, items}};
+}
+
+QStringList estimateLines(const cost::Estimate &estimate)
+{
+    const QHash<QString, QString> titles{{u"instances"_s, tr("Instance %1")},
+                                         {u"storages"_s, tr("Storage %1")}};
+    QList<QStringList> rows;
+    for (const cost::ItemCost &item : estimate.items)
+        rows.append({titles.value(item.item.kind, tr("Runtime %1")).arg(item.title), CostText::amount(item)});
+    rows.append({tr("Total"), CostText::amount(estimate)});
+    const QStringList headings = tableLines(rows);
+    QStringList lines;
+    for (qsizetype i = 0; i < estimate.items.size(); ++i) {
+        lines.append(headings[i]);
+        for (const QString &detail : CostText::details(estimate.items[i]))
+            lines.append(u"  "_s + detail);
+    }
+    return lines + QStringList{QString(), headings.last()} + estimate.sources;
+}
+
+class CostCommand : public Command
+{
+public:
+    CommandInfo info() const override
+    {
+        return {"cost",
+                "Estimate what the project costs per month",
+                CommandGroup::Main,
+                DryRun::readOnly(),
+                {Globals::Project | Globals::Json},
+                "cost\ncost --refresh --json"};
+    }
+
+    void declare(OptionSet &options) override
+    {
+        options.flag("--refresh", m_refresh, "Fetch the prices from AWS even if the cached ones are recent");
+    }
+
+    int execute(const GlobalOptions &global) override
+    {
+        const runs::TreeOptions options = treeOptions(global);
+        const bool isSandbox = options.target == runs::Target::Sandbox;
+        if (isSandbox && m_refresh)
+            return tell(global, runs::refusal(tr("cost: the sandbox has no Price List. Use --refresh with "
+                                                 "--target cloud.")));
+        const Result<runs::LoadedTree> tree = runs::loadTree(options, files::SystemClock().now());
+        if (const auto failed = runs::loadFailure(tree))
+            return tell(global, *failed);
+        const cloud::PriceUpdate update =
+            isSandbox
+                ? cloud::PriceUpdate{cloud::cachedPrices(), {}}
+                : cloud::updatePrices(*tree->configuration, QProcessEnvironment::systemEnvironment(),
+                                      m_refresh ? cloud::PriceRefresh::Always : cloud::PriceRefresh::IfOld);
+        const cost::Estimate estimate = cost::estimate(*tree->configuration, tree->meta, update.prices);
+        const int code = m_refresh && !update.problems.isEmpty() ? 1 : 0;
+        if (global.json) {
+            QJsonObject json = estimateJson(estimate);
+            json.insert("exit"_L1, code);
+            json.insert("problems"_L1, QJsonArray::fromStringList(update.problems));
+            printJson(json);
+            return code;
+        }
+        QStringList messages;
+        for (const QString &problem : update.problems)
+            messages.append(m_refresh ? problem : tr("warning: %1").arg(problem));
+        if (estimate.isOverBudget())
+            messages.append(tr("warning: %1").arg(CostText::budgetWarning(estimate)));
+        return tell(global, {code, estimateLines(estimate), messages});
+    }
+
+private:
+    bool m_refresh = false;
+};
+
+const RegisterCommand<CostCommand> registerCost;
+
+} // namespace
+} // namespace csis::cli

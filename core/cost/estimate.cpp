@@ -1,0 +1,197 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "core/cost/estimate.h"
+
+#include "core/aws/bootstraproot.h"
+#include "core/aws/place.h"
+#include "core/aws/stockimage.h"
+#include "core/config/runtimes.h"
+#include "core/cost/costtext.h"
+#include "core/meta/resources.h"
+
+#include <cmath>
+
+using namespace Qt::StringLiterals;
+
+namespace csis::cost {
+namespace {
+
+using Purpose = CostLine::Purpose;
+
+int minuteOfDay(QStringView time)
+{
+    const qsizetype colon = time.indexOf(u':');
+    return time.left(colon).toInt() * 60 + time.mid(colon + 1).toInt();
+}
+
+CostLine runningLine(const model::Instance &instance, const QString &type)
+{
+    if (instance.ephemeral)
+        return {Meter::Instance, type, std::nullopt, Purpose::Ephemeral};
+    if (!instance.schedule || instance.schedule->stop.isEmpty())
+        return {Meter::Instance, type, hoursPerMonth};
+    const model::Schedule &schedule = *instance.schedule;
+    if (schedule.start.isEmpty())
+        return {Meter::Instance, type, std::nullopt, Purpose::StartedByHand};
+    const qsizetype days = std::ranges::count_if(model::weekdays(), [&](const QString &day) {
+        return schedule.days.isEmpty() || schedule.days.contains(day);
+    });
+    return {Meter::Instance, type,
+            scheduledHours(minuteOfDay(schedule.start), minuteOfDay(schedule.stop), days),
+            Purpose::Scheduled};
+}
+
+QList<CostLine> storageLines(const model::Storage &storage, const model::AwsStorageBuilder &builder)
+{
+    const auto *ebs = dynamic_cast<const model::EbsBuilder *>(&builder);
+    const bool isDestroyed = storage.state == "destroyed"_L1;
+    if (ebs && (storage.state == "archived"_L1 || (isDestroyed && storage.finalSnapshot)))
+        return {{.meter = Meter::Snapshot, .purpose = Purpose::Archive}};
+    if (isDestroyed)
+        return {};
+    QList<CostLine> lines;
+    Meter backups = Meter::Snapshot;
+    if (ebs) {
+        lines = volumeLines(aws::volumeSettingsOf(*ebs, storage));
+    } else if (dynamic_cast<const model::EfsBuilder *>(&builder)) {
+        lines = {{Meter::FileSystem}};
+        backups = Meter::FileSystemBackup;
+    } else {
+        lines = {{Meter::Bucket}};
+        backups = Meter::Bucket;
+    }
+    if (storage.backup && storage.backup->enabled && storage.fileSystemId.isEmpty())
+        lines.append({.meter = backups, .purpose = Purpose::Backup});
+    return lines;
+}
+
+/// Prices the items of one configuration.
+class Estimator
+{
+public:
+    Estimator(const config::Configuration &configuration, const meta::MetaState &meta,
+              const PriceBook &prices)
+        : m_configuration(configuration), m_meta(meta), m_resources(meta), m_prices(prices)
+    {
+    }
+
+    Estimate run()
+    {
+        using enum config::BuilderClass;
+        m_estimate.budget = m_configuration.settings.config.monthlyBudget;
+        for (const model::Instance &instance : m_configuration.instances) {
+            const auto *builder =
+                m_configuration.builderAs<model::TofuInstanceBuilder>(Instance, instance.type);
+            if (const model::AwsRuntime *runtime = runtimeOf(builder))
+                add(instance, *runtime, instanceLines(instance, *runtime));
+        }
+        for (const model::Storage &storage : m_configuration.storages) {
+            const auto *builder = m_configuration.builderAs<model::AwsStorageBuilder>(Storage, storage.type);
+            if (const model::AwsRuntime *runtime = runtimeOf(builder))
+                add(storage, *runtime, storageLines(storage, *builder));
+        }
+        for (const model::AwsRuntime *runtime : config::awsRuntimes(m_configuration)) {
+            if (const qsizetype count = aws::interfaceEndpointsOf(*runtime).size(); count > 0)
+                add(*runtime, *runtime,
+                    {{Meter::Endpoint, {}, double(count) * hoursPerMonth}, {Meter::EndpointData}});
+        }
+        for (const QString &region : std::as_const(m_regions))
+            m_estimate.sources.append(concealed(CostText::source(m_prices, region)));
+        return std::move(m_estimate);
+    }
+
+private:
+    const model::AwsRuntime *runtimeOf(const model::Builder *builder) const
+    {
+        return builder ? aws::runtimeOf(m_configuration, *builder) : nullptr;
+    }
+
+    QString concealed(const QString &text) const
+    {
+        return m_configuration.opened ? m_configuration.opened->conceal(text) : text;
+    }
+
+    // The image's size applies only when a stock image is launched. Afterward, meta-state has the size.
+    int rootVolumeSize(const model::Instance &instance, const model::AwsRuntime &runtime) const
+    {
+        if (instance.rootVolumeSize)
+            return *instance.rootVolumeSize;
+        // Resources::find() would decode the whole record, with its accounts.
+        const yaml::Record &settings = m_resources.record()[instance.kind][instance.name][u"settings"_s];
+        const int recorded = settings[u"root_volume_size"_s].text().toInt();
+        if (recorded > 0 && !m_meta.pins.pendingReplacements.contains(instance.name))
+            return recorded;
+        const model::Image *image = m_configuration.image(instance.image);
+        if (image && image->primaryDiskSize && aws::stockImageOf(m_configuration, *image, runtime.name))
+            return *image->primaryDiskSize;
+        return 0;
+    }
+
+    QList<CostLine> instanceLines(const model::Instance &instance, const model::AwsRuntime &runtime) const
+    {
+        const QString &type =
+            instance.machineType.isEmpty() ? runtime.defaultMachineType : instance.machineType;
+        CostLine root = rootVolumeLine(rootVolumeSize(instance, runtime));
+        if (instance.ephemeral)
+            root.quantity.reset();
+        return {runningLine(instance, type), root};
+    }
+
+    void add(const model::Item &item, const model::AwsRuntime &runtime, QList<CostLine> lines)
+    {
+        if (lines.isEmpty())
+            return;
+        if (!m_regions.contains(runtime.region))
+            m_regions.append(runtime.region);
+        const PriceTable &table = m_prices.tableFor(runtime.region);
+        ItemCost cost;
+        cost.item = item.ref();
+        cost.title = item.displayName;
+        for (CostLine &line : lines) {
+            line.rate = table.rate(line.meter, line.variant);
+            line.variant = concealed(line.variant);
+            cost.monthly += line.monthly().value_or(0);
+            cost.hasUnknown = cost.hasUnknown || !line.rate;
+            cost.hasUsage = cost.hasUsage || (line.rate && !line.quantity);
+        }
+        cost.lines = std::move(lines);
+        m_estimate.append(std::move(cost));
+    }
+
+    const config::Configuration &m_configuration;
+    const meta::MetaState &m_meta;
+    const meta::Resources m_resources;
+    const PriceBook &m_prices;
+    QStringList m_regions;
+    Estimate m_estimate;
+};
+
+} // namespace
+
+void Estimate::append(ItemCost cost)
+{
+    monthly += cost.monthly;
+    hasUnknown = hasUnknown || cost.hasUnknown;
+    hasUsage = hasUsage || cost.hasUsage;
+    positions.insert(cost.item, items.size());
+    items.append(std::move(cost));
+}
+
+bool Estimate::isOverBudget() const
+{
+    return budget && std::round(monthly * 100) > std::round(*budget * 100);
+}
+
+const ItemCost *Estimate::find(const model::ItemRef &item) const
+{
+    const qsizetype position = positions.value(item, -1);
+    return position < 0 ? nullptr : &items[position];
+}
+
+Estimate estimate(const config::Configuration &configuration, const meta::MetaState &meta,
+                  const PriceBook &prices)
+{
+    return Estimator(configuration, meta, prices).run();
+}
+
+} // namespace csis::cost

@@ -1,0 +1,53 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/cost/costline.h"
+#include "core/model/item.h"
+
+namespace csis::config {
+struct Configuration;
+}
+namespace csis::meta {
+struct MetaState;
+}
+
+namespace csis::cost {
+
+/// What an instance, a storage or the endpoints of a runtime cost.
+struct ItemCost
+{
+    model::ItemRef item;
+    QString title;           ///< the item's name as written
+    double monthly = 0;      ///< US dollars, of the lines that have a quantity and a rate
+    bool hasUnknown = false; ///< a line has no rate
+    bool hasUsage = false;   ///< a line has a rate, but its quantity depends on usage
+    QList<CostLine> lines;
+
+    friend bool operator==(const ItemCost &, const ItemCost &) = default;
+};
+
+/// What a project costs once it is applied as declared.
+struct Estimate
+{
+    QList<ItemCost> items; ///< instances, storages and runtimes; only those that cost something
+    double monthly = 0;
+    bool hasUnknown = false;
+    bool hasUsage = false;
+    std::optional<double> budget;
+    QStringList sources;                        ///< where the prices are from, a sentence for each region
+    QHash<model::ItemRef, qsizetype> positions; ///< in `items`
+
+    /// Adds to `items` and to the totals.
+    void append(ItemCost cost);
+    bool isOverBudget() const;
+    /// Null for an item that costs nothing.
+    const ItemCost *find(const model::ItemRef &item) const;
+
+    friend bool operator==(const Estimate &, const Estimate &) = default;
+};
+
+Estimate estimate(const config::Configuration &configuration, const meta::MetaState &meta,
+                  const PriceBook &prices);
+
+} // namespace csis::cost

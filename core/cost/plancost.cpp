@@ -1,0 +1,188 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "core/cost/plancost.h"
+
+#include "core/cost/costtext.h"
+
+#include <QJsonArray>
+#include <QRegularExpression>
+
+#include <cmath>
+
+using namespace Qt::StringLiterals;
+
+namespace csis::cost {
+namespace {
+
+/// The cron expressions that start and stop an instance.
+struct PlannedSchedule
+{
+    QString start;
+    QString stop;
+};
+
+/// By module address.
+using PlannedSchedules = QHash<QString, PlannedSchedule>;
+
+PlannedSchedules schedulesIn(const QJsonArray &changes, QLatin1StringView side)
+{
+    PlannedSchedules schedules;
+    for (const QJsonValue entry : changes) {
+        if (entry["type"_L1] != "aws_scheduler_schedule"_L1)
+            continue;
+        PlannedSchedule &schedule = schedules[entry["module_address"_L1].toString()];
+        const QString expression = entry["change"_L1][side]["schedule_expression"_L1].toString();
+        if (entry["index"_L1] == "start"_L1)
+            schedule.start = expression;
+        else if (entry["index"_L1] == "stop"_L1)
+            schedule.stop = expression;
+    }
+    return schedules;
+}
+
+std::optional<double> hoursOf(const PlannedSchedule &schedule)
+{
+    static const QRegularExpression cron(uR"(^cron\((\d+) (\d+) \? \* (\*|[A-Z,]+) \*\)$)"_s);
+    if (schedule.stop.isEmpty())
+        return hoursPerMonth;
+    const auto start = cron.match(schedule.start);
+    const auto stop = cron.match(schedule.stop);
+    if (!start.hasMatch() || !stop.hasMatch())
+        return std::nullopt;
+    const auto minute = [](const QRegularExpressionMatch &time) {
+        return time.captured(2).toInt() * 60 + time.captured(1).toInt();
+    };
+    const QString days = start.captured(3);
+    return scheduledHours(minute(start), minute(stop), days == "*"_L1 ? 7 : days.count(u',') + 1);
+}
+
+QList<CostLine> instanceLinesIn(const QJsonValue &entry, const QJsonValue &values,
+                                const PlannedSchedules &schedules)
+{
+    // What a replacement takes from its AMI is not known yet, and is assumed to stay the same.
+    const auto rootValue = [&](QLatin1StringView name) {
+        const QJsonValue value = values["root_block_device"_L1][0][name];
+        return value.isUndefined() || value.isNull()
+                   ? entry["change"_L1]["before"_L1]["root_block_device"_L1][0][name]
+                   : value;
+    };
+    const QString module = entry["module_address"_L1].toString();
+    QList<CostLine> lines{
+        {Meter::Instance, values["instance_type"_L1].toString(), hoursOf(schedules.value(module))},
+        rootVolumeLine(rootValue("volume_size"_L1).toInt(), rootValue("volume_type"_L1).toString())};
+    // Only the module of an ephemeral instance has a `count`.
+    if (module.startsWith("module.instance_"_L1) && module.endsWith("[0]"_L1)) {
+        for (CostLine &line : lines)
+            line.quantity.reset();
+    }
+    return lines;
+}
+
+QList<CostLine> linesIn(const QJsonValue &entry, QLatin1StringView side, const PlannedSchedules &schedules)
+{
+    static const QHash<QString, Meter> usageBased{{u"aws_efs_file_system"_s, Meter::FileSystem},
+                                                  {u"aws_efs_backup_policy"_s, Meter::FileSystemBackup},
+                                                  {u"aws_dlm_lifecycle_policy"_s, Meter::Snapshot},
+                                                  {u"aws_s3_bucket"_s, Meter::Bucket}};
+    const QString type = entry["type"_L1].toString();
+    const QJsonValue values = entry["change"_L1][side];
+    if (!values.isObject())
+        return {};
+    if (type == "aws_instance"_L1)
+        return instanceLinesIn(entry, values, schedules);
+    if (type == "aws_ebs_volume"_L1) {
+        if (!values["size"_L1].isDouble())
+            return {{Meter::Volume}}; // no rate has an empty volume type
+        return volumeLines({values["size"_L1].toInt(), values["type"_L1].toString(),
+                            values["iops"_L1].toInt(), values["throughput"_L1].toInt()});
+    }
+    if (type == "aws_vpc_endpoint"_L1 && values["vpc_endpoint_type"_L1] == "Interface"_L1) {
+        const qsizetype subnets = std::max<qsizetype>(values["subnet_ids"_L1].toArray().size(), 1);
+        return {{Meter::Endpoint, {}, double(subnets) * hoursPerMonth}, {Meter::EndpointData}};
+    }
+    if (const auto meter = usageBased.constFind(type); meter != usageBased.cend())
+        return {{*meter}};
+    return {};
+}
+
+// Version 5 of the AWS provider has no `region` on resources. A generated root module has one region.
+QString regionOf(const QJsonValue &entry, const QJsonObject &plan)
+{
+    for (const QLatin1StringView side : {"after"_L1, "before"_L1}) {
+        if (const QJsonValue region = entry["change"_L1][side]["region"_L1]; region.isString())
+            return region.toString();
+    }
+    const QJsonObject providers = plan["configuration"_L1]["provider_config"_L1].toObject();
+    for (const QJsonValue provider : providers) {
+        const QJsonValue region = provider["expressions"_L1]["region"_L1]["constant_value"_L1];
+        if (provider["name"_L1] == "aws"_L1 && region.isString())
+            return region.toString();
+    }
+    return {};
+}
+
+Difference differenceOf(QList<CostLine> before, const QList<CostLine> &after, const PriceTable &table)
+{
+    Difference difference;
+    const auto count = [&](const CostLine &line, double sign, bool &usage) {
+        const std::optional<double> rate = table.rate(line.meter, line.variant);
+        if (!rate)
+            difference.hasUnknown = true;
+        else if (line.quantity)
+            difference.monthly += sign * *line.quantity * *rate;
+        else
+            usage = true;
+    };
+    for (const CostLine &line : after) {
+        if (!before.removeOne(line))
+            count(line, 1, difference.addsUsage);
+    }
+    for (const CostLine &line : std::as_const(before))
+        count(line, -1, difference.removesUsage);
+    return difference;
+}
+
+} // namespace
+
+bool Difference::isEmpty() const
+{
+    constexpr double halfCent = 0.005;
+    return std::abs(monthly) < halfCent && !addsUsage && !removesUsage && !hasUnknown;
+}
+
+Difference &Difference::operator+=(const Difference &other)
+{
+    monthly += other.monthly;
+    addsUsage = addsUsage || other.addsUsage;
+    removesUsage = removesUsage || other.removesUsage;
+    hasUnknown = hasUnknown || other.hasUnknown;
+    return *this;
+}
+
+PlanCost planCost(const QJsonObject &plan, const PriceBook &prices)
+{
+    const QJsonArray changes = plan["resource_changes"_L1].toArray();
+    const PlannedSchedules schedulesBefore = schedulesIn(changes, "before"_L1);
+    const PlannedSchedules schedulesAfter = schedulesIn(changes, "after"_L1);
+    PlanCost cost;
+    QStringList regions;
+    for (const QJsonValue entry : changes) {
+        // A resource that is only forgotten stays in AWS, and is still billed.
+        if (entry["mode"_L1] == "data"_L1 || entry["change"_L1]["actions"_L1] == QJsonArray{u"forget"_s})
+            continue;
+        const QList<CostLine> before = linesIn(entry, "before"_L1, schedulesBefore);
+        const QList<CostLine> after = linesIn(entry, "after"_L1, schedulesAfter);
+        if (before == after)
+            continue;
+        const QString region = regionOf(entry, plan);
+        cost.differences[entry["address"_L1].toString()] +=
+            differenceOf(before, after, prices.tableFor(region));
+        if (!regions.contains(region))
+            regions.append(region);
+    }
+    for (const QString &region : std::as_const(regions))
+        cost.sources.append(CostText::source(prices, region));
+    return cost;
+}
+
+} // namespace csis::cost

@@ -1,0 +1,36 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/cost/prices.h"
+
+#include <QJsonObject>
+#include <QStringList>
+
+namespace csis::cost {
+
+/// How a change affects the monthly cost.
+struct Difference
+{
+    double monthly = 0;
+    bool addsUsage = false;    ///< a usage-based charge begins
+    bool removesUsage = false; ///< one ends
+    bool hasUnknown = false;   ///< a charge with an unknown price changes
+
+    bool isEmpty() const;
+    Difference &operator+=(const Difference &other);
+    friend bool operator==(const Difference &, const Difference &) = default;
+};
+
+/// The differences that one plan makes.
+struct PlanCost
+{
+    QMap<QString, Difference> differences; ///< by address; a schedule counts for its instance
+    QStringList sources;                   ///< where the prices are from
+};
+
+/// Compares the values before and after each change in the output of `show -json`. It knows the resource
+/// types of the project's modules.
+PlanCost planCost(const QJsonObject &plan, const PriceBook &prices);
+
+} // namespace csis::cost

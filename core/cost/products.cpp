@@ -1,0 +1,133 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "core/cost/products.h"
+
+#include <QCoreApplication>
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QJsonObject>
+#include <QRegularExpression>
+
+#include <cmath>
+
+using namespace Qt::StringLiterals;
+
+namespace csis::cost {
+namespace {
+
+constexpr int productsPerPage = 100;
+
+using MeterVariant = std::pair<Meter, QString>;
+
+std::optional<MeterVariant> ec2MeterOf(const QString &usage, const QJsonValue &attributes)
+{
+    const QString volumeType = attributes["volumeApiName"_L1].toString();
+    if (usage.startsWith("BoxUsage"_L1))
+        return MeterVariant{Meter::Instance, attributes["instanceType"_L1].toString()};
+    if (usage.startsWith("EBS:VolumeUsage"_L1))
+        return MeterVariant{Meter::Volume, volumeType};
+    if (usage.startsWith("EBS:VolumeP-IOPS."_L1))
+        return MeterVariant{Meter::Iops, usage.contains(".tier"_L1) ? usage.section(u'.', 1) : volumeType};
+    if (usage.startsWith("EBS:VolumeP-Throughput."_L1))
+        return MeterVariant{Meter::Throughput, volumeType};
+    if (usage == "EBS:SnapshotUsage"_L1)
+        return MeterVariant{Meter::Snapshot, {}};
+    return std::nullopt;
+}
+
+std::optional<MeterVariant> meterOf(const QString &service, const QJsonValue &attributes)
+{
+    static const QRegularExpression regionPrefix(u"^[A-Z0-9]+-"_s);
+    static const QHash<QString, Meter> meters{
+        {u"AmazonEFS TimedStorage-ByteHrs"_s, Meter::FileSystem},
+        {u"AWSBackup WarmStorage-ByteHrs-EFS"_s, Meter::FileSystemBackup},
+        {u"AmazonS3 TimedStorage-ByteHrs"_s, Meter::Bucket},
+        {u"AmazonVPC VpcEndpoint-Hours"_s, Meter::Endpoint},
+        {u"AmazonVPC VpcEndpoint-Bytes"_s, Meter::EndpointData},
+    };
+    // Outposts have the code of their region, and other prices.
+    if (attributes["locationType"_L1].toString(u"AWS Region"_s) != "AWS Region"_L1)
+        return std::nullopt;
+    const QString usage = attributes["usagetype"_L1].toString().remove(regionPrefix);
+    if (service == "AmazonEC2"_L1)
+        return ec2MeterOf(usage, attributes);
+    const auto meter = meters.constFind(service + u' ' + usage);
+    return meter == meters.cend() ? std::nullopt : std::optional(MeterVariant{*meter, {}});
+}
+
+// The Price List has a price of zero for products that are not sold on demand.
+std::optional<double> firstRateOf(const QJsonObject &terms)
+{
+    for (const QJsonValue term : terms) {
+        const QJsonObject dimensions = term["priceDimensions"_L1].toObject();
+        for (const QJsonValue dimension : dimensions) {
+            const double rate = dimension["pricePerUnit"_L1]["USD"_L1].toString().toDouble();
+            if (dimension["beginRange"_L1].toString().toDouble() == 0 && std::isfinite(rate) && rate > 0)
+                return dimension["unit"_L1].toString().startsWith("GiBps"_L1) ? rate / 1024 : rate;
+        }
+    }
+    return std::nullopt;
+}
+
+} // namespace
+
+QByteArray ProductQuery::request(const QString &region, const QString &token) const
+{
+    QMap<QString, QString> fields = filters;
+    fields.insert(u"regionCode"_s, region);
+    QJsonArray terms;
+    for (const auto &[field, value] : fields.asKeyValueRange())
+        terms.append(QJsonObject{{u"Type"_s, u"TERM_MATCH"_s}, {u"Field"_s, field}, {u"Value"_s, value}});
+    QJsonObject body{{u"ServiceCode"_s, service}, {u"Filters"_s, terms}, {u"MaxResults"_s, productsPerPage}};
+    if (!token.isEmpty())
+        body.insert("NextToken"_L1, token);
+    return QJsonDocument(body).toJson(QJsonDocument::Compact);
+}
+
+const QList<ProductQuery> &productQueries()
+{
+    const auto family = [](const QString &service, const QString &name) {
+        return ProductQuery{service, {{u"productFamily"_s, name}}};
+    };
+    // The operation selects Linux without licensed software. Bare-metal instances have their own family.
+    static const QList<ProductQuery> queries{
+        {u"AmazonEC2"_s,
+         {{u"operation"_s, u"RunInstances"_s},
+          {u"tenancy"_s, u"Shared"_s},
+          {u"capacitystatus"_s, u"Used"_s},
+          {u"marketoption"_s, u"OnDemand"_s}}},
+        family(u"AmazonEC2"_s, u"Storage"_s),
+        family(u"AmazonEC2"_s, u"System Operation"_s),
+        family(u"AmazonEC2"_s, u"Provisioned Throughput"_s),
+        family(u"AmazonEC2"_s, u"Storage Snapshot"_s),
+        family(u"AmazonEFS"_s, u"Storage"_s),
+        family(u"AWSBackup"_s, u"AWS Backup Storage"_s),
+        family(u"AmazonS3"_s, u"Storage"_s),
+        family(u"AmazonVPC"_s, u"VpcEndpoint"_s),
+    };
+    return queries;
+}
+
+Result<QString> addProducts(PriceTable &table, const ProductQuery &query, const QByteArray &response)
+{
+    const auto unreadable = [] {
+        return failure(u"prices.response"_s,
+                       QCoreApplication::translate("csis::cost", "the response is not a list of products"));
+    };
+    const QJsonDocument page = QJsonDocument::fromJson(response);
+    if (!page["PriceList"_L1].isArray())
+        return unreadable();
+    const QJsonArray products = page["PriceList"_L1].toArray();
+    for (const QJsonValue text : products) {
+        const QJsonDocument product = QJsonDocument::fromJson(text.toString().toUtf8());
+        if (!product.isObject())
+            return unreadable();
+        const auto meter = meterOf(query.service, product["product"_L1]["attributes"_L1]);
+        const auto rate = firstRateOf(product["terms"_L1]["OnDemand"_L1].toObject());
+        if (meter && rate)
+            table.rates[meter->first].insert(meter->second, *rate);
+    }
+    return page["NextToken"_L1].toString();
+}
+
+} // namespace csis::cost

@@ -1,0 +1,27 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/base/result.h"
+#include "core/cost/prices.h"
+
+namespace csis::cost {
+
+/// One search in AWS's Price List.
+struct ProductQuery
+{
+    QString service;
+    QMap<QString, QString> filters;
+
+    /// The body of a GetProducts request. `token` is empty for the first page.
+    QByteArray request(const QString &region, const QString &token) const;
+};
+
+/// The searches that together find the rates of all meters.
+const QList<ProductQuery> &productQueries();
+
+/// Adds the rates in a GetProducts response to `table`, and returns the token of the next page, if any.
+/// A tiered price counts with its first tier. Error "prices.response".
+Result<QString> addProducts(PriceTable &table, const ProductQuery &query, const QByteArray &response);
+
+} // namespace csis::cost
