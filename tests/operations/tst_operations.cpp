@@ -5,6 +5,7 @@
 #include "core/gate/guards.h"
 #include "core/gate/receipts.h"
 #include "core/operations/aliaspool.h"
+#include "core/operations/deployment.h"
 #include "core/operations/disposal.h"
 #include "core/operations/drift.h"
 #include "core/operations/ephemerals.h"
@@ -12,7 +13,9 @@
 #include "tests/lifecycle/treesupport.h"
 #include "tests/support/testmain.h"
 
+#include <QJsonDocument>
 #include <QTest>
+#include <QTimeZone>
 
 using namespace Qt::StringLiterals;
 using namespace csis;
@@ -80,6 +83,20 @@ class TestOperations : public QObject
 {
     Q_OBJECT
 private Q_SLOTS:
+    void aDeploymentStatusSurvivesJson()
+    {
+        const QDateTime time({2026, 3, 1}, {9, 30}, QTimeZone::UTC);
+        const operations::DeploymentStatus status{{{u"web"_s, u"running"_s, u"i-1"_s, u"web-001"_s, {u"add bob"_s}, u"10.0.0.5"_s}},
+                                                  {{u"data"_s, u"in-use"_s, u"vol-1"_s, {}, {{u"snap-1"_s, time, true}}, true},
+                                                   {u"files"_s, u"active"_s, u"b"_s, u"s3://b"_s, {}, false}},
+                                                  {u"missed"_s},
+                                                  {u"problem"_s},
+                                                  time.addSecs(1)};
+        QVERIFY(operations::deploymentStatusFromJson(QJsonDocument(toJson(status)).toJson()) == status);
+        for (const char *text : {"", "[]", R"({"exit": 1, "text": "failed"})", R"({"instances": [], "problems": []})"})
+            QVERIFY2(!operations::deploymentStatusFromJson(text), text);
+    }
+
     void upgrades_data()
     {
         QTest::addColumn<QString>("kind");

@@ -6,6 +6,7 @@ import json
 import shutil
 import subprocess
 
+from readonly import ReadOnly
 from team import GROUPS, OnS3, OnStateServer, Team, kill_with_children, wait_for
 
 BUCKET = "team-work"
@@ -43,6 +44,14 @@ class Volumes(OnS3, Team):
         self.set("storages", "other", tags={"Team": "a"})
         self.apply()
         stale = self.colleague
+        reader = type("Reader", (ReadOnly,), {"root": stale.root, "target": "cloud", "environment": self.environment})()
+        self.assertRegex(" ".join(reader.deployment()["applied_elsewhere"]), "storage 'ledger' was protected")
+        self.assertEqual(reader.speculate(code=1).blocks(), ["behind"])
+        reader = type("Reader", (type(reader),), {"root": self.root})()
+        self.s3.put_object(Bucket="team-state", Key="team/disks.tfstate.tflock", Body=b'{"ID": "held"}')
+        self.assertEqual(reader.deployment()["applied_elsewhere"], [])
+        self.assertEqual([gate["unchanged"] for gate in reader.speculate().named("gate")], [True])
+        self.force_unlock()
         stale.remove("storages", "ledger")
         run = stale.apply("--yes", code=1)
         self.assertEqual((run.blocks(), run.named("plan")), (["behind"], []))

@@ -3,25 +3,64 @@
 """Volumes and instances keep their IDs and their data through edits, mistakes and failures."""
 
 import shutil
+import signal
 import subprocess
 
 from project import ProjectTest
+from readonly import ReadOnly, processes_in
+from team import wait_for
 
 GROUPS = ["research"]
 
 
-class Attached(ProjectTest):
+class Attached(ReadOnly):
     def test_01_apply_touches_only_the_sandbox(self):
         self.set("storages", "results", groups=GROUPS)
         self.set("storages", "logs", groups=GROUPS)
         mounts = [{"name": name, "mount_point": f"/mnt/{name}"} for name in ("results", "logs")]
         self.set("instances", "analysis", image="workbench", storages=mounts)
+        run = self.speculate()
+        self.assertEqual((run.count("create"), [event["root"] for event in run.named("waiting")]), (2, ["machines"]))
+        self.assertEqual(self.volumes("results"), [])
         self.apply()
         resources = self.record("resources")
         self.assertEqual(resources["storages"]["results"]["id"], self.volume("results")["VolumeId"])
         self.assertEqual([resources["instances"]["analysis"]["id"]], self.running())
         for folder in ("meta-state", "state", "generated", "_private"):
             self.assertFalse((self.root / folder).exists(), folder)
+
+    def test_01_speculative_plans_see_the_state_and_the_gate(self):
+        with self.edited("storages/storages.yaml", "name: logs", "name: logs\n  encrypted: false"):
+            run = self.speculate("storage", code=1)
+        (gate,) = run.named("gate")
+        self.assertEqual((gate["verdict"], run.count("replace"), run.count("create")), ("refused", 1, 0))
+        for option in (["--out", str(self.root / "approval")], ["--sync"], ["--dry-run"]):
+            self.cli("plan", "--speculative", *option, code=2)
+
+    def test_01_speculative_plans_that_are_interrupted_leave_nothing(self):
+        with self.untouched() as scratch:
+            self.interrupt_speculation(scratch, signal.SIGKILL)
+            self.assertEqual(len(list(scratch.glob("*/*/copy"))), 1)
+            wait_for(lambda: not processes_in(scratch))
+            code, events = self.interrupt_speculation(scratch, signal.SIGINT)
+            self.assertEqual((code, events[-1]["verdict"], processes_in(scratch)), (1, "stopped", []))
+
+    def test_01_status_shows_what_is_deployed(self):
+        volume, (instance,) = self.volume("results")["VolumeId"], self.running()
+        self.assertIn("nothing: ", self.cli("snapshot", "create", "nothing", "results", "logs", code=1).stderr)
+        self.assertIn("'nobody' is not declared", self.cli("stop", "nobody", "analysis", answer="yes\n", code=1).stderr)
+        status = self.deployment()
+        (shown,) = status["instances"]
+        address = self.ec2.describe_instances()["Reservations"][0]["Instances"][0]["PrivateIpAddress"]
+        self.assertEqual((shown["id"], shown["state"], shown["address"]), (instance, "stopped", address))
+        logs, results = status["storages"]
+        self.assertEqual((results["id"], results["state"], len(logs["snapshots"])), (volume, "in-use", 1))
+        self.assertEqual([(one["id"], one["complete"]) for one in results["snapshots"]], [(self.snapshots(volume)[0], True)])
+        self.assertEqual(self.cli("start", "analysis", "analysis-001").stdout.count("is running"), 1)
+        with self.edited("cfg/aws.yml", "123456789012", "210987654321"):
+            status = self.deployment(code=1)
+        self.assertEqual({one["state"] for one in status["instances"] + status["storages"]}, {"unknown"})
+        self.assertIn("Wrong AWS account", status["problems"][0])
 
     def test_02_rename_keeps_the_volume_and_the_instance(self):
         volume, instances = self.volume("results"), self.running()

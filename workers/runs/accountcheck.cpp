@@ -13,7 +13,12 @@ namespace csis::runs {
 Result<QString> verifyAccount(const LoadedTree &tree, const model::AwsRuntime &runtime,
                               const QStringList &roots, const QProcessEnvironment &environment)
 {
-    const Result<live::CallerIdentity> identity = cloud::askIdentity(runtime, environment);
+    return verifyAccount(tree, runtime, roots, cloud::askIdentity(runtime, environment));
+}
+
+Result<QString> verifyAccount(const LoadedTree &tree, const model::AwsRuntime &runtime,
+                              const QStringList &roots, const Result<live::CallerIdentity> &identity)
+{
     const auto &opened = tree.configuration->opened;
     const auto wrong = [&](const QString &cause) {
         const QString message =

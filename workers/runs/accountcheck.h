@@ -11,5 +11,8 @@ namespace csis::runs {
 /// means STS did not answer.
 Result<QString> verifyAccount(const LoadedTree &tree, const model::AwsRuntime &runtime,
                               const QStringList &roots, const QProcessEnvironment &environment);
+/// The same, for a caller that has asked STS itself.
+Result<QString> verifyAccount(const LoadedTree &tree, const model::AwsRuntime &runtime,
+                              const QStringList &roots, const Result<live::CallerIdentity> &identity);
 
 } // namespace csis::runs

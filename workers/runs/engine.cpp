@@ -4,10 +4,12 @@
 
 #include "core/base/names.h"
 #include "core/base/text.h"
+#include "core/cost/costtext.h"
 #include "core/lifecycle/bakeplan.h"
 #include "core/lifecycle/ondisk.h"
 #include "core/lifecycle/recording.h"
 #include "core/secrets/markers.h"
+#include "workers/cloud/pricelist.h"
 #include "workers/files/atomic.h"
 #include "workers/files/emissionwriter.h"
 #include "workers/files/publicfiles.h"
@@ -21,6 +23,7 @@
 #include "workers/runs/runchecks.h"
 #include "workers/runs/sandboxrecords.h"
 #include "workers/runs/sharedbackend.h"
+#include "workers/runs/speculativeproject.h"
 #include "workers/runs/verification.h"
 #include "workers/tools/installer.h"
 #include "workers/tools/providers.h"
@@ -30,6 +33,7 @@
 #include <QDir>
 #include <QElapsedTimer>
 #include <QFileInfo>
+#include <QTimer>
 
 using namespace Qt::StringLiterals;
 
@@ -55,6 +59,16 @@ bool holdsMarkers(const lifecycle::Emission &emission, const lifecycle::Root &ro
 qsizetype errorCount(const QList<Diagnostic> &diagnostics)
 {
     return std::ranges::count_if(diagnostics, [](const Diagnostic &one) { return one.severity == Severity::Error; });
+}
+
+void noteExceededBudget(const RunContext &run)
+{
+    const config::Configuration &configuration = *run.tree.configuration;
+    if (!run.plans() || !configuration.settings.config.monthlyBudget)
+        return;
+    const cost::Estimate estimate = cost::estimate(configuration, run.tree.meta, cloud::cachedPrices());
+    if (estimate.isOverBudget())
+        run.note(cost::CostText::budgetWarning(estimate));
 }
 
 } // namespace
@@ -85,13 +99,21 @@ int Engine::run()
     m_run.start(std::move(*folder), {.lifecycles = m_run.summary.requested,
                                      .options = {request.dryRun, request.apply, request.untilGate, request.ask, request.noTool, request.commit},
                                      .target = {targetName(request.target)},
-                                     .tree = request.root,
+                                     .tree = request.project(),
                                      .digest = m_run.tree.configuration->digest});
     const bool ok = sequence() && !stopped();
     if (stopped())
         fail(tr("stopped"));
     const int code = finish(ok) ? 0 : 1;
     return m_run.finish(code, m_run.summary.error, m_run.folder->file(u"summary.json"_s));
+}
+
+void Engine::stop()
+{
+    m_run.stop();
+    // A speculative plan has no lock to release and no state to save, so it does not wait for its commands.
+    if (m_run.request.isSpeculative())
+        QTimer::singleShot(std::chrono::seconds(1), this, &Engine::stop);
 }
 
 bool Engine::sequence()
@@ -109,6 +131,7 @@ bool Engine::sequence()
         return false;
     if (const auto resolved = resolveStockImages(m_run.request, m_run.tree, m_run.console.say); !resolved)
         return fail(resolved.error().message);
+    noteExceededBudget(m_run);
     const bool applied = prepare() && generate() && checkIntent(m_run) && applyAll();
     notePendingUpdates(m_run);
     return applied && saveReview() && regenerate();
@@ -127,6 +150,8 @@ bool Engine::connectTarget()
         return fail(target.error().message);
     m_run.target = *target;
     m_run.target.environment.insert(QString(runVariable), m_run.summary.runId);
+    if (m_run.request.isSpeculative())
+        m_run.target.environment.insert(speculativeVariable, u"1"_s);
     m_run.console.say(m_run.request.dryRun ? m_run.target.description + u"; "_s + tr("dry run, not contacted") : m_run.target.description);
     if (!findSandboxRecords(m_run.request.root).sandbox.isEmpty())
         m_run.console.say(tr("warning: meta-state has records that sandbox runs of an older version wrote. Move them with `cs-image-system sandbox move-records`."));
@@ -242,12 +267,14 @@ bool Engine::generate()
     }
     if (m_run.request.untilGate)
         keepUnchangedFiles();
-    const Result<QList<files::WrittenFile>> written = files::writeEmission(m_run.request.root, m_run.emission, targetPath(m_run.request.target, {}));
+    Result<QList<files::WrittenFile>> written = files::writeEmission(m_run.request.root, m_run.emission, targetPath(m_run.request.target, {}));
     m_records.reset();
     if (!written) {
         m_run.runner->end(write, 1, clock.elapsed(), written.error().message);
         return fail(written.error().message);
     }
+    if (m_run.request.isSpeculative())
+        written->clear(); // no file of the project has changed
     events::FilesWritten list;
     for (const files::WrittenFile &file : *written)
         list.files.append({file.path, file.digest, file.state});

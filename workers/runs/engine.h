@@ -19,7 +19,7 @@ public:
     /// Runs and returns the exit code: 0, or 1 when anything failed, was refused or stopped.
     int run();
     /// Ends the run politely; called again less so.
-    void stop() { m_run.stop(); }
+    void stop();
 
     const lifecycle::Summary &summary() const { return m_run.summary; }
     const QByteArray &summaryText() const { return m_summaryText; }

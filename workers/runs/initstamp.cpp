@@ -15,8 +15,6 @@ using namespace Qt::StringLiterals;
 namespace csis::runs {
 namespace {
 
-constexpr auto stampFile = "/.terraform/csis-init"_L1;
-
 QString matchesIn(const QString &path, const QRegularExpression &pattern)
 {
     QString found;
@@ -25,7 +23,7 @@ QString matchesIn(const QString &path, const QRegularExpression &pattern)
     return found;
 }
 
-QByteArray initStamp(const process::Command &init)
+QByteArray initStamp(const process::Command &init, const ProjectPaths &paths)
 {
     static const QRegularExpression declarations(
         uR"(^\s*(module|source|version|backend|provider|resource|data)\b.*$)"_s,
@@ -48,6 +46,7 @@ QByteArray initStamp(const process::Command &init)
             facts.append(file.filePath());
     }
     facts.removeAll(QString());
+    facts.replaceInStrings(paths.used, paths.original);
     facts.sort();
     return sha256Hex(facts.join(u'\n').toUtf8()).toLatin1();
 }
@@ -64,21 +63,21 @@ QString requiredProviders(const QString &folder)
 
 } // namespace
 
-bool isInitialized(const process::Command &init)
+bool isInitialized(const process::Command &init, const ProjectPaths &paths)
 {
-    return contentsOf(init.folder + stampFile) == initStamp(init);
+    return contentsOf(init.folder + initStampFile) == initStamp(init, paths);
 }
 
-void markInitialized(const process::Command &init)
+void markInitialized(const process::Command &init, const ProjectPaths &paths)
 {
     // Without the stamp, the next run initializes again.
     if (QFileInfo(init.folder + u"/.terraform"_s).isDir())
-        std::ignore = files::replaceFile(init.folder + stampFile, initStamp(init));
+        std::ignore = files::replaceFile(init.folder + initStampFile, initStamp(init, paths));
 }
 
 void forgetInitialized(const QString &folder)
 {
-    QFile::remove(folder + stampFile);
+    QFile::remove(folder + initStampFile);
 }
 
 void shareLockFile(const QString &sibling, const QString &folder)

@@ -6,10 +6,21 @@
 
 namespace csis::runs {
 
+/// The directory in which a run works, and the project that it stands for. They differ for a copy, whose
+/// stamps are interchangeable with those of its original.
+struct ProjectPaths
+{
+    QString used;
+    QString original;
+};
+
+/// The file in a working directory that records its last `init`.
+inline constexpr QLatin1StringView initStampFile{"/.terraform/csis-init"};
+
 /// Whether `init` last ran in its folder with the same program, providers, modules and backend as it would
 /// now.
-bool isInitialized(const process::Command &init);
-void markInitialized(const process::Command &init);
+bool isInitialized(const process::Command &init, const ProjectPaths &paths);
+void markInitialized(const process::Command &init, const ProjectPaths &paths);
 /// Makes the next run initialize again, in case a failure came from something that the stamp does not cover.
 void forgetInitialized(const QString &folder);
 

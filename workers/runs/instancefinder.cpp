@@ -59,7 +59,8 @@ Result<InstanceFinder::Listing> InstanceFinder::list(const model::Instance &inst
     if (!access)
         return std::unexpected(access.error());
     // In another account, every instance would seem to be missing.
-    if (const auto account = verifyAccount(m_tree, *access->runtime, {instance.type}, *environment);
+    if (const auto account =
+            verifyAccount(m_tree, *access->runtime, {instance.type}, access->client.callerIdentity());
         !account && account.error().id == "account.wrong"_L1)
         return std::unexpected(named(account.error()));
     return access->client.machinesNamed({})

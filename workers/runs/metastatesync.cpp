@@ -9,6 +9,7 @@
 #include "workers/files/system.h"
 #include "workers/process/aside.h"
 #include "workers/runs/githistory.h"
+#include "workers/runs/projectcopy.h"
 #include "workers/runs/say.h"
 #include "workers/runs/sharedbackend.h"
 #include "workers/tools/installer.h"
@@ -29,9 +30,10 @@ class MetaStateUpdate
     Q_DECLARE_TR_FUNCTIONS(csis::runs::MetaStateUpdate)
 
 public:
-    /// Reads the backends.
-    MetaStateUpdate(QList<std::shared_ptr<SharedBackend>> backends, const std::stop_token &stop)
-        : m_backends(std::move(backends))
+    /// Reads the backends. `checkout` is the directory whose git history counts.
+    MetaStateUpdate(QList<std::shared_ptr<SharedBackend>> backends, QString checkout,
+                    const std::stop_token &stop)
+        : m_backends(std::move(backends)), m_checkout(std::move(checkout))
     {
         std::vector<std::future<Result<lifecycle::BackendView>>> reads;
         reads.reserve(m_backends.size());
@@ -72,6 +74,7 @@ public:
     bool hasChanges() const { return !m_files.isEmpty(); }
 
     QStringList reports; ///< one for each root module that is updated
+    QStringList missed;  ///< the changes that meta-state is behind by
     QStringList blocks;
     QStringList problems;
     bool hasUnseen = false;
@@ -107,7 +110,7 @@ private:
         const bool hadUnseen = !meta::appliedRoots(m_tree.meta).value(root.name).unseen.isEmpty();
         if (isCurrent && !hadUnseen && !(m_isRequested && view.records))
             return {};
-        const bool inHistory = view.records && isInHistory(m_tree.configuration->root, *view.records);
+        const bool inHistory = view.records && isInHistory(m_checkout, *view.records);
         if (isCurrent && !m_isRequested && !inHistory)
             return {};
         const Result<lifecycle::CatchUp> caughtUp =
@@ -123,6 +126,13 @@ private:
         if (!caughtUp->files.isEmpty() && (!isCurrent || m_isRequested))
             reports.append(listed(tr("meta-state was behind the backend of '%1'.").arg(root.name),
                                   caughtUp->changes + caughtUp->notes));
+        if (position == Position::RolledBack)
+            missed.append(
+                tr("The backend of '%1' has an older copy of meta-state than this checkout.").arg(root.name));
+        else if (!isCurrent && !caughtUp->files.isEmpty())
+            missed += caughtUp->changes.isEmpty()
+                          ? QStringList{tr("meta-state is behind the backend of '%1'.").arg(root.name)}
+                          : caughtUp->changes;
         take(caughtUp->files);
         return {};
     }
@@ -136,6 +146,7 @@ private:
     }
 
     QList<std::shared_ptr<SharedBackend>> m_backends;
+    QString m_checkout;
     QList<Result<lifecycle::BackendView>> m_views;
     LoadedTree m_tree;
     lifecycle::Occasion m_occasion;
@@ -169,8 +180,8 @@ bool checkBackends(RunContext &context)
         [&](const auto &one) { return context.request.migrateState.contains(one->root().name); });
     if (backends.isEmpty())
         return true;
-    MetaStateUpdate update =
-        process::aside([&] { return MetaStateUpdate(backends, context.stopSource.get_token()); });
+    MetaStateUpdate update = process::aside(
+        [&] { return MetaStateUpdate(backends, context.request.project(), context.stopSource.get_token()); });
     if (context.stopped())
         return false;
     const Result<RecordStore> store = context.takeRecords();
@@ -194,8 +205,36 @@ bool checkBackends(RunContext &context)
     if (!written)
         return context.report(written.error().message);
     if (!update.reports.isEmpty())
-        context.note(update.reports.join(u'\n') + u'\n' + tr("meta-state is now up to date."));
+        context.note(update.reports.join(u'\n') + u'\n' +
+                     (context.request.isSpeculative() ? tr("A real plan would update meta-state.")
+                                                      : tr("meta-state is now up to date.")));
     return true;
+}
+
+BackendComparison compareWithBackends(const LoadedTree &tree, const TreeOptions &options)
+{
+    if (SharedBackend::ofProject(tree, {}).isEmpty())
+        return {};
+    const auto failed = [](const QString &cause) {
+        return BackendComparison{{}, {tr("Cannot compare meta-state with the backends: %1").arg(cause)}};
+    };
+    // Reading a backend needs an initialized working directory, which a run may be using.
+    const Result<ProjectCopy> copy = ProjectCopy::create(*tree.configuration);
+    if (!copy)
+        return failed(copy.error().message);
+    const Clock::Instant now = files::SystemClock().now();
+    const Result<LoadedTree> copied =
+        loadTree({copy->root(), options.overlays, options.undeclare, options.target}, now);
+    if (const auto unloadable = loadFailure(copied))
+        return failed(unloadable->err.join(u' '));
+    const Result<TargetEnvironment> target = prepareTarget(copy->root(), options.target, *copied, false);
+    if (!target)
+        return failed(target.error().message);
+    if (hasBackendErrors(*copied, target->environment))
+        return failed(tr("The backend settings have errors. Run `validate` to see them."));
+    MetaStateUpdate update(SharedBackend::ofProject(*copied, {target->environment, {}, 0}), options.root, {});
+    update.compute(*copied, runId(now), true);
+    return {update.missed, update.problems};
 }
 
 CommandAnswer syncMetaState(const TreeOptions &options, bool dryRun)
@@ -219,7 +258,7 @@ CommandAnswer syncMetaState(const TreeOptions &options, bool dryRun)
     if (backends.isEmpty())
         return refusal(tr("No builder has a backend that stores meta-state. A stateless backend needs a "
                           "`lease_store` for that."));
-    MetaStateUpdate update(backends, {});
+    MetaStateUpdate update(backends, options.root, {});
 
     const Result<RecordStore> store = RecordStore::take(options.root, options.target);
     if (!store)

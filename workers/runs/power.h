@@ -2,28 +2,14 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/operations/deployment.h"
 #include "workers/cloud/resourceactions.h"
 #include "workers/runs/machines.h"
 
 namespace csis::runs {
 
-struct InstanceStatus
-{
-    QString name;
-    QString state; ///< EC2's, or "not-launched", "missing" or "unknown"
-    QString id;
-    QString hostname;
-    QStringList pending = {}; ///< as far as meta-state knows
-};
-
-struct StatusReport
-{
-    QList<InstanceStatus> instances;
-    QStringList problems; ///< why an instance is missing or unknown
-};
-
 /// The state of the named instances, or of all that are declared or recorded.
-StatusReport instanceStatus(const LoadedTree &tree, const QStringList &names);
+operations::StatusReport instanceStatus(const LoadedTree &tree, const QStringList &names);
 
 struct PowerRequest
 {
@@ -31,13 +17,14 @@ struct PowerRequest
 
     TreeOptions tree;
     Action action = Action::Start;
-    QString instance;
+    QStringList instances;
     bool dryRun = false;
-    std::function<bool(const QString &question)> approves; ///< asked before a stop
+    std::function<bool(const QString &question)> approves; ///< asked once, before the first stop
     cloud::Progress progress;
 };
 
-/// Starts or stops an instance, and waits until EC2 reports the new state.
+/// Starts or stops the instances in turn, and waits until EC2 reports each new state. A failure of one does
+/// not keep the others from changing.
 CommandAnswer changePower(const PowerRequest &request);
 
 } // namespace csis::runs

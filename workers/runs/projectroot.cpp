@@ -14,6 +14,7 @@
 #include "workers/runs/planreview.h"
 #include "workers/runs/say.h"
 #include "workers/runs/sideeffects.h"
+#include "workers/runs/speculativeproject.h"
 
 #include <QDir>
 #include <QJsonDocument>
@@ -43,7 +44,7 @@ QString ProjectRoot::reasonToSkip(const PlannedStep &step) const
     const RunRequest &request = m_context.request;
     if (step.kind == StepKind::Init)
         return !request.upgradeProviders && !request.migrateState.contains(name()) &&
-                       isInitialized(step.process)
+                       isInitialized(step.process, {request.root, request.project()})
                    ? tr("already initialized")
                    : QString();
     if (step.kind == StepKind::Transition && step.process.arguments.contains(updateInstancesAction) &&
@@ -55,6 +56,10 @@ QString ProjectRoot::reasonToSkip(const PlannedStep &step) const
 
 Result<void> ProjectRoot::beforeStep(PlannedStep &step)
 {
+    if (m_context.request.isSpeculative()) {
+        if (Result<void> isolated = isolateStep(step, m_root, m_context.request.root); !isolated)
+            return isolated;
+    }
     if (step.kind == StepKind::ListEffects) {
         step.process.arguments += {u"--plan-json"_s, planJsonPath()};
         for (const QString &item : std::as_const(m_context.request.undeclare))
@@ -138,7 +143,7 @@ Result<void> ProjectRoot::afterStep(const PlannedStep &step, const process::Outc
 {
     using enum ApplyRecorder::Outcome;
     if (step.kind == StepKind::Init && outcome.ok())
-        markInitialized(step.process);
+        markInitialized(step.process, {m_context.request.root, m_context.request.project()});
     else if (step.kind == StepKind::Plan)
         explainFailedPlan(outcome.exitCode);
     else if (step.kind == StepKind::ListEffects)

@@ -37,6 +37,11 @@ struct RunRequest {
     bool sync = false; ///< update meta-state from the backends even if the checkout has not seen their changes
     QString reviewFile; ///< receives the plans of a run that stops after the gate
     std::optional<gate::ReviewedPlans> approved; ///< any other plan is blocked
+    QString original; ///< set for a speculative plan: the project of which `root` is a temporary copy
+
+    bool isSpeculative() const { return !original.isEmpty(); }
+    /// The user's project directory.
+    QString project() const { return isSpeculative() ? original : root; }
 };
 
 } // namespace csis::runs

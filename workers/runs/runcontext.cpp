@@ -8,9 +8,11 @@
 #include "core/stateless/stamping.h"
 #include "core/terraform/backendstateless.h"
 #include "core/terraform/gated.h"
+#include "workers/cloud/accounts.h"
 #include "workers/cloud/toolsignin.h"
 #include "workers/files/diskfiles.h"
 #include "workers/files/materialize.h"
+#include "workers/process/aside.h"
 #include "workers/runs/accountcheck.h"
 #include "workers/runs/say.h"
 
@@ -93,7 +95,12 @@ Result<void> RunContext::checkAccount(const QString &runtime, const QStringList 
     const auto *declared = emitted->builderAs<model::AwsRuntime>(config::BuilderClass::Runtime, runtime);
     if (!declared)
         return {};
-    const Result<QString> account = verifyAccount(tree, *declared, roots, target.environment);
+    const Result<QString> account = verifyAccount(tree, *declared, roots, process::aside([&] {
+                                                      return cloud::askIdentity(*declared, target.environment,
+                                                                                {}, stopSource.get_token());
+                                                  }));
+    if (stopped())
+        return failure(u"run.stopped"_s, tr("stopped"));
     const QString planned = accounts.value(runtime);
     if (!account && (account.error().id == "account.wrong"_L1 || !planned.isEmpty()))
         return std::unexpected(account.error());
@@ -153,7 +160,7 @@ Result<void> RunContext::writeRecords(const RecordStore &store, const QMap<QStri
         const RecordStore::Written written = store.write(name, bytes);
         if (!written.refused.isEmpty() && all)
             all = failure(u"records.refused"_s, written.refused);
-        if (written.changed) {
+        if (written.changed && !request.isSpeculative()) {
             events.send(events::RecordWritten{
                 targetPath(request.target, written.file),
                 written.before.isEmpty() ? QString() : sha256Hex(written.before), sha256Hex(bytes)});

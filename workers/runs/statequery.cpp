@@ -245,6 +245,16 @@ Result<std::optional<live::Resource>> askStorage(const config::Configuration &co
     return Accounts(configuration, environment)(wanted.runtime).storage(wanted);
 }
 
+QList<Result<std::optional<live::Resource>>> askStorages(const config::Configuration &configuration, const QList<Wanted> &storages,
+                                                         const QProcessEnvironment &environment)
+{
+    Accounts account(configuration, environment);
+    QList<Result<std::optional<live::Resource>>> found;
+    for (const Wanted &wanted : storages)
+        found.append(account(wanted.runtime).storage(wanted));
+    return found;
+}
+
 Result<QList<operations::Untracked>> askUntracked(const config::Configuration &configuration, const meta::MetaState &meta,
                                                   const QList<model::ItemRef> &items, const QProcessEnvironment &environment)
 {

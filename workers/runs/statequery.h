@@ -16,6 +16,10 @@ operations::Reality askReality(const config::Configuration &configuration, const
 /// Asks for one storage; nothing if it does not exist.
 Result<std::optional<live::Resource>> askStorage(const config::Configuration &configuration, const operations::Wanted &wanted, const QProcessEnvironment &environment);
 
+/// The same for several storages, in their order, with one sign-in and one listing for each runtime.
+QList<Result<std::optional<live::Resource>>> askStorages(const config::Configuration &configuration, const QList<operations::Wanted> &storages,
+                                                         const QProcessEnvironment &environment);
+
 /// Asks the accounts for the untracked resources of some items.
 Result<QList<operations::Untracked>> askUntracked(const config::Configuration &configuration, const meta::MetaState &meta,
                                                   const QList<model::ItemRef> &items, const QProcessEnvironment &environment);

@@ -33,8 +33,19 @@ QString tr(const char *text)
     return QCoreApplication::translate("csis::sandbox", text);
 }
 
+// Marks the folder of a project's copy, which uses the emulator of the original.
+constexpr auto borrowedMarker = "/borrowed"_L1;
+
+bool hasContents(const QString &path, const QByteArray &bytes)
+{
+    QFile file(path);
+    return file.open(QIODevice::ReadOnly) && file.readAll() == bytes;
+}
+
 Result<void> writeFile(const QString &path, const QByteArray &bytes)
 {
+    if (hasContents(path, bytes))
+        return {};
     const auto written = files::replaceFile(path, bytes);
     return written ? written : failure(u"sandbox.unwritable"_s, written.error().message);
 }
@@ -146,6 +157,11 @@ std::optional<Running> Sandbox::status() const
 Result<Running> Sandbox::start(const config::Configuration &configuration, const meta::MetaState &meta, int timeoutMs,
                                const std::stop_token &stop)
 {
+    if (QFile::exists(m_folder + borrowedMarker)) {
+        if (const std::optional<Running> running = status())
+            return *running;
+        return failure(u"sandbox.start"_s, tr("The sandbox was stopped in the meantime."));
+    }
     if (!QDir().mkpath(m_folder))
         return failure(u"sandbox.unwritable"_s, tr("Cannot create %1").arg(m_folder));
     QLockFile lock(m_folder + u"/start.lock"_s);
@@ -231,6 +247,19 @@ Result<Running> Sandbox::start(const config::Configuration &configuration, const
         }
         QThread::msleep(30);
     }
+}
+
+Result<void> Sandbox::lendTo(const Sandbox &borrower, const config::Configuration &configuration, const meta::MetaState &meta,
+                             const std::stop_token &stop)
+{
+    constexpr int timeoutMs = 60000;
+    if (!status() || !hasContents(m_folder + u"/seed.json"_s, seedFor(configuration, meta))) {
+        if (const Result<Running> started = start(configuration, meta, timeoutMs, stop); !started)
+            return std::unexpected(started.error());
+    }
+    return writeFile(borrower.m_folder + borrowedMarker, {}).and_then([&] {
+        return writeFile(borrower.m_folder + u"/sandbox.json"_s, QJsonDocument(readObject(m_folder + u"/sandbox.json"_s)).toJson());
+    });
 }
 
 Result<bool> Sandbox::stop(int timeoutMs, const std::stop_token &stop)

@@ -37,6 +37,10 @@ public:
     /// "sandbox.timeout", "sandbox.busy", "sandbox.cancelled".
     Result<Running> start(const config::Configuration &configuration, const meta::MetaState &meta, int timeoutMs = 60000,
                           const std::stop_token &stop = {});
+    /// Makes the sandbox of a project's copy use this emulator, and never start its own. This one is started or seeded
+    /// only if it has to be. Errors: those of start().
+    Result<void> lendTo(const Sandbox &borrower, const config::Configuration &configuration, const meta::MetaState &meta,
+                        const std::stop_token &stop);
     /// Ends it, killing it after `timeoutMs`. True when one ran. Once `stop` is asked for it is told to end and not waited for.
     Result<bool> stop(int timeoutMs = 10000, const std::stop_token &stop = {});
     /// Deletes the emulator's resources and the sandbox's records, states and approvals. Works on a stopped sandbox too.

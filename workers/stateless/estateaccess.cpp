@@ -3,6 +3,7 @@
 #include "workers/stateless/estateaccess.h"
 
 #include "workers/process/aside.h"
+#include "workers/runs/speculativeproject.h"
 #include "workers/stateless/say.h"
 
 using namespace Qt::StringLiterals;
@@ -42,7 +43,11 @@ Result<QString> EstateAccess::lock()
     const auto waiting = [this] {
         m_reporter.say(say("Waiting for another run of this estate on this computer"));
     };
-    return aside([&] { return Scratch::make(m_request.estate, waiting, m_stop.get_token()); })
+    // No real run waits for a speculative plan.
+    const QString key =
+        m_request.estate +
+        (m_request.environment.contains(runs::speculativeVariable) ? u"/speculative"_s : QString());
+    return aside([&] { return Scratch::make(key, waiting, m_stop.get_token()); })
         .transform([this](Scratch scratch) { return m_scratch.emplace(std::move(scratch)).path(); });
 }
 

@@ -16,8 +16,7 @@ class PowerCommand : public Command
 public:
     void declare(OptionSet &options) override
     {
-        options.text("instance", m_instance, "The instance's name, host name or alias",
-                     OptionSet::Presence::Required);
+        options.list("instance", m_instances, "One or more names, host names or aliases").isRequired = true;
     }
 
 protected:
@@ -29,7 +28,7 @@ protected:
                 complain(line);
         };
         const auto approves = [isApproved](const QString &question) { return isApproved || ask(question); };
-        return tell(global, runs::changePower({treeOptions(global), action, m_instance, global.dryRun,
+        return tell(global, runs::changePower({treeOptions(global), action, m_instances, global.dryRun,
                                                approves, progress}));
     }
 
@@ -42,7 +41,7 @@ private:
         return console.answers.approves({}, {});
     }
 
-    QString m_instance;
+    QStringList m_instances;
 };
 
 class StartCommand : public PowerCommand
@@ -51,7 +50,7 @@ public:
     CommandInfo info() const override
     {
         return {"start",
-                "Start a stopped instance",
+                "Start stopped instances",
                 CommandGroup::Resources,
                 DryRun::supported(tr("Only names the instance.")),
                 {Globals::Project | Globals::Json},
@@ -70,11 +69,11 @@ public:
     CommandInfo info() const override
     {
         return {"stop",
-                "Shut an instance down and keep its volumes",
+                "Shut instances down and keep their volumes",
                 CommandGroup::Resources,
                 DryRun::supported(tr("Only names the instance.")),
                 {Globals::Project | Globals::Json},
-                "stop db"};
+                "stop db web"};
     }
 
     void declare(OptionSet &options) override

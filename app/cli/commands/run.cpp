@@ -10,6 +10,7 @@
 #include "workers/files/diskfiles.h"
 #include "workers/files/system.h"
 #include "workers/runs/engine.h"
+#include "workers/runs/speculativeproject.h"
 
 #include <QDateTime>
 #include <QFileInfo>
@@ -52,6 +53,7 @@ struct RunArguments {
     bool noMove = false;
     bool upgradeProviders = false;
     bool sync = false;
+    bool speculative = false;
     bool allowUnscopedBakes = false;
 };
 
@@ -99,6 +101,8 @@ QString contradiction(const RunArguments &arguments)
         return tr("--ask and --until gate cannot be combined: --until gate applies nothing");
     if (arguments.dryRun && (arguments.sync || !arguments.out.isEmpty() || !arguments.approved.isEmpty()))
         return tr("--sync, --out and --approved have no meaning in a dry run, which plans nothing");
+    if (arguments.dryRun && arguments.speculative)
+        return tr("--speculative and --dry-run cannot be combined: a dry run plans nothing and writes the generated files");
     if (arguments.noTool && !arguments.dryRun && arguments.kind != RunKind::Generate)
         return tr("--no-tool is for generate and dry runs: planning requires OpenTofu or Terraform");
     if (!arguments.migrateState.isEmpty() && (!arguments.apply || !arguments.until.isEmpty()))
@@ -253,19 +257,33 @@ int executeRun(const RunArguments &arguments, const GlobalOptions &global)
                 print(event);
         });
     }
-    runs::Engine engine(request, std::move(*tree), started, channels);
-    console.onStop([&engine] { engine.stop(); });
-    const int code = engine.run();
+    std::stop_source stop;
+    std::optional<runs::SpeculativeProject> copy;
+    std::optional<runs::Engine> engine;
+    console.onStop([&] {
+        stop.request_stop();
+        if (engine)
+            engine->stop();
+    });
+    if (arguments.speculative) {
+        complain(tr("Speculative plan: it uses a temporary copy of the project, records nothing and cannot be applied."));
+        tree = copy.emplace().open(request, *tree, started, stop.get_token());
+        if (!tree || stop.stop_requested()) {
+            complain(stop.stop_requested() ? tr("stopped") : tree.error().message);
+            return 1;
+        }
+    }
+    const int code = engine.emplace(request, std::move(*tree), started, channels).run();
 
     if (forPerson)
         return code;
     if (!toOutput)
-        print(QString::fromUtf8(engine.summaryText()));
+        print(QString::fromUtf8(engine->summaryText()));
     if (code == 0) {
-        const QString line = u"Run %1 completed: %2"_s.arg(engine.runId(), engine.summary().requested.join(u", "_s));
+        const QString line = u"Run %1 completed: %2"_s.arg(engine->runId(), engine->summary().requested.join(u", "_s));
         toOutput ? complain(line) : printLine(line);
     } else {
-        complain(u"Run %1 FAILED: %2"_s.arg(engine.runId(), engine.summary().error));
+        complain(u"Run %1 FAILED: %2"_s.arg(engine->runId(), engine->summary().error));
     }
     return code;
 }
@@ -330,6 +348,9 @@ public:
         options.flag("--sync", a.sync, "First update meta-state, as `state sync` does");
         if (a.kind == RunKind::Plan) {
             options.text("--out", a.out, "Write an approval file for `apply --approved`");
+            options.flag("--speculative", a.speculative, "Plan in a temporary copy: take no lock, write no project file, and skip the drift check")
+                .excludes("--out")
+                .excludes("--sync");
             return;
         }
         options.flag("--commit,!--no-commit", a.commit, "Commit the generated files and meta-state");

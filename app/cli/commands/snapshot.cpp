@@ -36,15 +36,17 @@ public:
 
     void declare(OptionSet &options) override
     {
-        options.text("name", m_name, "The storage; for restore, the snapshot's ID");
+        options.list("name", m_names, "The storage, or several for create; for restore, the snapshot's ID");
         options.text("--as", m_newName, "The name of the new storage").onlyFor({"restore"});
     }
 
     QString validate(const GlobalOptions &) const override
     {
-        if (action() == "create"_L1 && m_name.isEmpty())
+        if (action() != "create"_L1 && m_names.size() > 1)
+            return tr("%1 takes one name.").arg(fullName());
+        if (action() == "create"_L1 && m_names.value(0).isEmpty())
             return tr("snapshot create needs the name of a storage.");
-        if (action() == "restore"_L1 && (m_name.isEmpty() || m_newName.isEmpty()))
+        if (action() == "restore"_L1 && (m_names.value(0).isEmpty() || m_newName.isEmpty()))
             return tr("snapshot restore needs a snapshot ID and --as NAME.");
         return {};
     }
@@ -52,19 +54,36 @@ public:
     int execute(const GlobalOptions &global) override
     {
         if (action() == "create"_L1)
-            return tell(global, runs::createSnapshot(treeOptions(global), safeName(m_name), complain));
+            return tell(global, create(global));
         if (action() == "restore"_L1)
-            return tell(global, runs::restoreSnapshot(treeOptions(global), m_name, m_newName));
+            return tell(global, runs::restoreSnapshot(treeOptions(global), m_names.value(0), m_newName));
         return list(global);
     }
 
 private:
+    runs::CommandAnswer create(const GlobalOptions &global) const
+    {
+        QStringList storages;
+        for (const QString &name : m_names)
+            storages.append(safeName(name));
+        storages.removeDuplicates();
+        runs::CommandAnswer all;
+        for (const QString &storage : std::as_const(storages)) {
+            const runs::CommandAnswer one = runs::createSnapshot(treeOptions(global), storage, complain);
+            all.exit = std::max(all.exit, one.exit);
+            all.out += one.out;
+            for (const QString &line : one.err)
+                all.err.append(storages.size() == 1 ? line : storage + u": "_s + line);
+        }
+        return all;
+    }
+
     int list(const GlobalOptions &global) const
     {
         const auto tree = runs::loadTree(treeOptions(global), files::SystemClock().now());
         if (const auto failed = runs::loadFailure(tree))
             return tell(global, *failed);
-        const auto found = runs::listSnapshots(*tree, safeName(m_name));
+        const auto found = runs::listSnapshots(*tree, safeName(m_names.value(0)));
         if (!found)
             return tell(global, runs::refusal(found.error().message));
         QList<QStringList> rows{
@@ -92,7 +111,7 @@ private:
         return 0;
     }
 
-    QString m_name;
+    QStringList m_names;
     QString m_newName;
 };
 

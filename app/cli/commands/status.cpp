@@ -4,24 +4,65 @@
 #include "app/cli/console.h"
 #include "app/cli/table.h"
 #include "workers/files/system.h"
+#include "workers/runs/deploymentquery.h"
 #include "workers/runs/power.h"
-
-#include <QJsonArray>
 
 using namespace Qt::StringLiterals;
 
 namespace csis::cli {
 namespace {
 
-QStringList statusTable(const QList<runs::InstanceStatus> &instances)
+QStringList instanceTable(const QList<operations::InstanceStatus> &instances, bool withAddress)
 {
-    QList<QStringList> rows{{u"NAME"_s, u"STATE"_s, u"ID"_s, u"HOSTNAME"_s, {}}};
-    for (const runs::InstanceStatus &one : instances) {
-        rows.append({one.name, one.state, one.id, one.hostname, one.pending.join(u"; "_s)});
+    constexpr qsizetype addressColumn = 4;
+    QList<QStringList> rows{{u"NAME"_s, u"STATE"_s, u"ID"_s, u"HOSTNAME"_s, u"ADDRESS"_s, {}}};
+    for (const operations::InstanceStatus &one : instances) {
+        rows.append({one.name, one.state, one.id, one.hostname, one.address, one.pending.join(u"; "_s)});
         if (!one.pending.isEmpty())
             rows.first().last() = u"PENDING"_s;
     }
+    if (!withAddress) {
+        for (QStringList &row : rows)
+            row.removeAt(addressColumn);
+    }
     return tableLines(rows);
+}
+
+QStringList storageTable(const QList<operations::StorageStatus> &storages)
+{
+    QList<QStringList> rows{
+        {u"STORAGE"_s, u"STATE"_s, u"ID"_s, u"ADDRESS"_s, u"SNAPSHOTS"_s, u"LAST COMPLETE"_s}};
+    for (const operations::StorageStatus &one : storages) {
+        const auto last = std::ranges::find(one.snapshots, true, &operations::SnapshotStatus::complete);
+        rows.append(
+            {one.name, one.state, one.id, one.address,
+             one.snapshotsKnown ? QString::number(one.snapshots.size()) : u"-"_s,
+             last == one.snapshots.end() ? QString() : last->id + u' ' + last->taken.toString(Qt::ISODate)});
+    }
+    return tableLines(rows);
+}
+
+QStringList deploymentLines(const operations::DeploymentStatus &status)
+{
+    QStringList lines = instanceTable(status.instances, true);
+    lines << QString() << storageTable(status.storages) << QString();
+    if (!status.appliedElsewhere.isEmpty())
+        lines << tr("Applied from another checkout (pull, or run `state sync`):");
+    for (const QString &change : status.appliedElsewhere)
+        lines << u"  "_s + change;
+    lines << tr("Read at %1.").arg(status.read.toString(Qt::ISODate));
+    return lines;
+}
+
+int printStatus(const GlobalOptions &global, QJsonObject json, const QStringList &lines,
+                const QStringList &problems)
+{
+    const int code = problems.isEmpty() ? 0 : 1;
+    if (!global.json)
+        return tell(global, {code, lines, problems});
+    json.insert("exit"_L1, code);
+    printJson(json);
+    return code;
 }
 
 class StatusCommand : public Command
@@ -29,39 +70,39 @@ class StatusCommand : public Command
 public:
     CommandInfo info() const override
     {
-        return {"status",           "Show which instances are running", CommandGroup::Resources,
-                DryRun::readOnly(), {Globals::Project | Globals::Json}, "status\nstatus db --json"};
+        return {
+            "status",           "Show which instances are running", CommandGroup::Resources,
+            DryRun::readOnly(), {Globals::Project | Globals::Json}, "status\nstatus db --json\nstatus --all"};
     }
 
     void declare(OptionSet &options) override
     {
         options.list("instances", m_names, "Names, host names or aliases (default: all instances)");
+        options.flag("--all", m_all,
+                     "Also show addresses, storages, snapshots and what other checkouts applied");
+    }
+
+    QString validate(const GlobalOptions &) const override
+    {
+        return m_all && !m_names.isEmpty() ? tr("status --all takes no names.") : QString();
     }
 
     int execute(const GlobalOptions &global) override
     {
+        if (m_all) {
+            const operations::DeploymentStatus status = runs::queryDeployment(treeOptions(global));
+            return printStatus(global, toJson(status), deploymentLines(status), status.problems);
+        }
         const auto tree = runs::loadTree(treeOptions(global), files::SystemClock().now());
         if (const auto failed = runs::loadFailure(tree))
             return tell(global, *failed);
-        const runs::StatusReport report = runs::instanceStatus(*tree, m_names);
-        const int code = report.problems.isEmpty() ? 0 : 1;
-        if (!global.json)
-            return tell(global, {code, statusTable(report.instances), report.problems});
-        QJsonArray instances;
-        for (const runs::InstanceStatus &one : report.instances)
-            instances.append(QJsonObject{{u"name"_s, one.name},
-                                         {u"state"_s, one.state},
-                                         {u"id"_s, one.id},
-                                         {u"hostname"_s, one.hostname},
-                                         {u"pending"_s, QJsonArray::fromStringList(one.pending)}});
-        printJson(QJsonObject{{u"exit"_s, code},
-                              {u"instances"_s, instances},
-                              {u"problems"_s, QJsonArray::fromStringList(report.problems)}});
-        return code;
+        const operations::StatusReport report = runs::instanceStatus(*tree, m_names);
+        return printStatus(global, toJson(report), instanceTable(report.instances, false), report.problems);
     }
 
 private:
     QStringList m_names;
+    bool m_all = false;
 };
 
 const RegisterCommand<StatusCommand> registerStatus;
