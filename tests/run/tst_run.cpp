@@ -161,15 +161,12 @@ private Q_SLOTS:
         follower.begin({});
         follower.feed(story());
         QTRY_VERIFY(view.statusText().contains(u"1 of 3"_s));
-        QVERIFY(view.stopButton()->isEnabled());
         follower.stopStage(u"interrupt"_s);
         QVERIFY(view.statusText().contains(u"stopping"_s));
-        QCOMPARE(view.stopButton()->text(), u"Terminate"_s);
         follower.stopStage(u"terminate"_s);
-        QCOMPARE(view.stopButton()->text(), u"Kill"_s);
+        QCOMPARE(view.statusText(), u"terminating…"_s);
         follower.childEnded(130, true);
         QTRY_COMPARE(view.statusText(), u"stopped by you"_s);
-        QVERIFY(view.startButton()->isVisible());
     }
 
     void aFloodNeverHoldsTheLoop()

@@ -121,28 +121,32 @@ private Q_SLOTS:
     void initTestCase() { look::Look::instance().install(*qApp); }
     void init() { desk::PreferenceStore(Studio::preferencesFile()).write({}); }
 
-    void whatWasFoundIsSaidOnce()
+    void theBannerShowsOnlyWhatTheUserMustDo()
     {
         Studio studio;
+        studio.controller().setSurveying(false);
         QVERIFY(studio.open());
-        look::MessageBar *bar = studio.window().preferencesUi()->foundBar();
-        QTRY_VERIFY_WITH_TIMEOUT(bar->isVisible(), 30'000);
-        QVERIFY2(bar->text().contains(studio.path(u"tfmodules"_s)), qPrintable(bar->text()));
-        const QString text = bar->text();
-        // Its settings lead to the tools.
+        shell::PreferencesUi *ui = studio.window().preferencesUi();
+        look::MessageBar *bar = ui->foundBar();
+        const desk::Surroundings facts{{desk::Thing::Modules, true, u"4"_s, u"/t/tfmodules"_s, {}, {}},
+                                       {desk::Thing::Mirror, false, {}, {}, {}, {}},
+                                       {desk::Thing::Session, false, u"demo"_s, u"/t/config"_s, {}, {}}};
+        ui->setSurroundings(facts, {});
+        QVERIFY(!bar->isVisible());
+        studio.window().actions()->action(u"run.cloud"_s)->trigger();
+        QVERIFY(bar->isVisible());
+        QVERIFY2(bar->text().startsWith(u"No profile demo"_s) && !bar->text().contains(u'\n'), qPrintable(bar->text()));
         QTest::mouseClick(barButton(bar, u"Settings…"_s), Qt::LeftButton);
-        QVERIFY(studio.window().preferencesUi()->settings() && studio.window().preferencesUi()->settings()->isVisible());
-        studio.window().preferencesUi()->settings()->close();
+        QVERIFY(ui->settings() && ui->settings()->isVisible());
+        ui->settings()->close();
         QTest::mouseClick(barButton(bar, u"Dismiss this message"_s), Qt::LeftButton);
+        studio.window().actions()->action(u"run.sandbox"_s)->trigger();
+        studio.window().actions()->action(u"run.cloud"_s)->trigger();
         QVERIFY(!bar->isVisible());
-        // The same tree once more: it was read.
-        Q_EMIT studio.window().preferencesUi()->surveyAsked();
-        QTest::qWait(1500);
-        QVERIFY(!bar->isVisible());
-        // It can be asked for.
+        // The environment check lists everything.
+        studio.controller().setSurveying(true);
         studio.window().actions()->action(u"tools.found"_s)->trigger();
-        QTRY_VERIFY(bar->isVisible());
-        QCOMPARE(bar->text(), text);
+        QTRY_VERIFY_WITH_TIMEOUT(bar->isVisible() && bar->text().contains(studio.path(u"tfmodules"_s)), 30'000);
     }
 
     void everythingMissingHasItsCure()

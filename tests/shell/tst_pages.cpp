@@ -231,6 +231,30 @@ private Q_SLOTS:
         QVERIFY(image.pixelColor(1, 1).lightness() < 80);
     }
 
+    void aProjectOpensOnAnItemWithItsFormAndPreview()
+    {
+        Studio studio;
+        openActive(studio);
+        QVERIFY(studio.settle());
+        const shell::EditPage *page = studio.window().editPage();
+        QCOMPARE(page->currentItem().name, u"analysis"_s);
+        QTRY_VERIFY(field(studio, u"machine_type"_s));
+        QVERIFY(shell::isInView(page->form()->parentWidget()));
+        QVERIFY(shell::isInView(page->preview()->parentWidget()));
+        QVERIFY(!shell::isInView(page->problems()->parentWidget()));
+        QTRY_VERIFY(page->preview()->code()->toPlainText().contains("analysis"_L1));
+        keepPictures(&studio.window(), u"first-open"_s);
+    }
+
+    void aProjectWithErrorsOpensOnItsProblems()
+    {
+        Studio studio;
+        const QString file = studio.firstFile(u"instances"_s);
+        studio.write(file, studio.read(file).replace("workbench", "nothing"));
+        openActive(studio);
+        QTRY_VERIFY(shell::isInView(studio.window().editPage()->problems()->parentWidget()));
+    }
+
     void doubleClickingStartDoesNotStop()
     {
         Studio studio;
@@ -238,7 +262,7 @@ private Q_SLOTS:
         studio.playScript(started() + "read -r line\n");
         press(studio.window(), Qt::Key_3, Qt::ControlModifier);
         QVERIFY(studio.settle());
-        const QWidget *start = studio.window().runsPage()->view()->startButton();
+        const QWidget *start = button(studio.window(), u"Plan and apply…"_s);
         const QPoint point = start->mapTo(&studio.window(), start->rect().center());
         for (int i = 0; i < 2; ++i) {
             QTest::mouseClick(studio.window().windowHandle(), Qt::LeftButton, {}, point);
@@ -287,9 +311,12 @@ private Q_SLOTS:
         press(studio.window(), Qt::Key_3, Qt::ControlModifier);
         QTRY_VERIFY(button(studio.window(), u"Plan again"_s));
         QVERIFY(!button(studio.window(), u"Apply"_s));
+        const auto *headline = studio.window().findChild<QLabel *>(u"review-headline"_s);
+        QCOMPARE(headline->text(), u"Plan is outdated"_s);
         keepPictures(&studio.window(), u"stale-plan"_s);
         click(studio.window(), u"Plan again"_s);
         QTRY_VERIFY(button(studio.window(), u"Apply"_s));
+        QCOMPARE(headline->text(), u"Ready to apply"_s);
         QCOMPARE(studio.read(u"arguments"_s).count('\n'), 2);
         QCOMPARE(studio.read(u"answers"_s).count("\"no\""), 1);
     }
@@ -317,8 +344,8 @@ private Q_SLOTS:
     {
         Studio studio;
         openActive(studio);
-        press(studio.window(), Qt::Key_3, Qt::ControlModifier);
-        const auto boxes = studio.window().runsPage()->findChildren<QComboBox *>();
+        QVERIFY(studio.settle());
+        const auto boxes = studio.window().editPage()->findChildren<QComboBox *>();
         QVERIFY(boxes.size() > 1);
         for (QComboBox *box : boxes) {
             const int before = box->currentIndex();
@@ -328,7 +355,7 @@ private Q_SLOTS:
             QApplication::sendEvent(box, &down);
             QCOMPARE(box->currentIndex(), before);
         }
-        QCOMPARE(studio.window().workspace()->target(), run::Target::Sandbox);
+        QVERIFY(studio.session().modifiedFiles().isEmpty());
     }
 
     void undoInATagFieldRevertsTheYaml()
@@ -655,7 +682,7 @@ private Q_SLOTS:
         window.actions()->action(u"edit.paste"_s)->trigger();
         QCOMPARE(textOf(studio, storagesFile).toUtf8(), studio.read(storagesFile));
         press(window, Qt::Key_W, Qt::ControlModifier);
-        QCOMPARE(window.tabs()->count(), 0);
+        QVERIFY(!window.tabs()->openFiles().contains(storagesFile));
         runFromPalette(studio, u"Manual"_s);
         CSIS_SHOWS(window, u"Review and apply"_s);
         keepPictures(window.findChild<shell::ManualWindow *>(), u"manual"_s);

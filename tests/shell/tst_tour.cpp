@@ -182,9 +182,8 @@ private Q_SLOTS:
     void previewTheResult()
     {
         readmeSays(
-            "4. **Preview the result.** Open the Preview tab, click `disks` in the outline and change `size: "
+            "4. **Preview the result.** Click `disks` in the outline and change `size: "
             "20` to `size: 30`. Preview jumps to the generated line that changed. Save with `Ctrl+S`.");
-        clickTab(window(), u"Preview"_s);
         choose(*m_studio, {u"storage_builders"_s, u"disks"_s});
         changeWord(u"size: "_s, u"20"_s, u"30"_s);
         const preview::CodeView *code = window().editPage()->preview()->code();
@@ -203,6 +202,8 @@ private Q_SLOTS:
         QVERIFY(review().sandbox);
         QCOMPARE(review().approvable.keys(), (QStringList{u"buckets"_s, u"disks"_s, u"shares"_s}));
         CSIS_SHOWS(window(), u"Not planned yet: machines"_s);
+        CSIS_SHOWS(window(), u"Estimated cost of what is planned so far: +$"_s);
+        CSIS_SHOWS(window(), u"+$1.60/month"_s);
         screenshot(u"review"_s);
         click(window(), u"Apply"_s);
 

@@ -332,7 +332,7 @@ private Q_SLOTS:
         studio.playScript(Studio::event("\"event\":\"run-started\",\"lifecycles\":[\"storage\"],\"target\":{\"kind\":\"sandbox\"}")
                           + Studio::event("\"event\":\"ask\",\"id\":\"q1\",\"root\":\"aws-ebs\",\"digest\":\"d1\",\"counts\":{\"create\":2,\"replace\":1,\"destroy\":0}")
                           + "read answer; echo \"$answer\" > answer.txt\n" + Studio::event("\"event\":\"run-finished\",\"exit\":0"));
-        Q_EMIT window.runsPage()->view()->startAsked({{u"storage"_s}, run::Mode::Apply, run::Target::Sandbox});
+        window.actions()->action(u"run.apply"_s)->trigger();
         QTRY_VERIFY(window.runsPage()->review()->approval()->applyButton()->isVisible());
         QTest::mouseClick(window.runsPage()->review()->approval()->applyButton(), Qt::LeftButton);
         QTRY_COMPARE(window.runsPage()->current()->state().phase, run::RunState::Phase::Finished);
@@ -407,6 +407,7 @@ private Q_SLOTS:
         QVERIFY(studio.open());
         studio.write(u"images/people.yaml"_s, "images: []\n");
         shell::EditorTabs *tabs = studio.window().tabs();
+        tabs->closeAll();
         const auto *none = tabs->findChild<look::EmptyState *>(QString(), Qt::FindDirectChildrenOnly);
         QVERIFY(none && none->isVisible());
         tabs->openFile(u"cfg/aws.yml"_s);
@@ -431,7 +432,7 @@ private Q_SLOTS:
         Studio next;
         QVERIFY(next.open());
         next.window().restoreLayout(kept());
-        QCOMPARE(next.window().tabs()->openFiles(), QStringList{u"cfg/aws.yml"_s});
+        QCOMPARE(next.window().tabs()->openFiles(), (QStringList{u"instances/instances.yaml"_s, u"cfg/aws.yml"_s}));
     }
     void layoutComesBackForItsTree()
     {
@@ -447,7 +448,7 @@ private Q_SLOTS:
         Studio studio;
         QVERIFY(studio.open());
         studio.window().restoreLayout(layout);
-        QCOMPARE(studio.window().tabs()->openFiles(), (QStringList{u"cfg/aws.yml"_s, u"groups/people.yaml"_s}));
+        QCOMPARE(studio.window().tabs()->openFiles(), (QStringList{u"instances/instances.yaml"_s, u"cfg/aws.yml"_s, u"groups/people.yaml"_s}));
         QVERIFY(!studio.window().findChild<QDockWidget *>(u"outline"_s)->isVisible());
         studio.window().actions()->action(u"view.reset"_s)->trigger();
         QVERIFY(studio.window().findChild<QDockWidget *>(u"outline"_s)->isVisible());

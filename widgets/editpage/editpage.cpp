@@ -17,10 +17,12 @@
 #include <QKeySequence>
 #include <QMap>
 #include <QMenu>
+#include <QPointer>
 #include <QSet>
 #include <QTabWidget>
 
 #include <functional>
+#include <utility>
 
 using namespace Qt::StringLiterals;
 
@@ -77,17 +79,18 @@ void EditPage::makeDocks()
 {
     resize(1212, 720); // the dock sizes below need a page of the usual size
     m_outline->setMinimumWidth(170);
+    setCorner(Qt::BottomRightCorner, Qt::RightDockWidgetArea);
     setTabPosition(Qt::AllDockWidgetAreas, QTabWidget::North);
     QDockWidget *outline = dock(u"outline"_s, tr("Outline"), m_outline, Qt::LeftDockWidgetArea);
     QDockWidget *item = dock(u"item"_s, tr("Item"), m_form, Qt::RightDockWidgetArea);
-    QDockWidget *preview = dock(u"preview"_s, tr("Preview"), m_preview, Qt::RightDockWidgetArea);
+    QDockWidget *preview = dock(u"preview"_s, tr("Preview"), m_preview, Qt::BottomDockWidgetArea);
     QDockWidget *effect = dock(u"effect"_s, tr("Effect"), m_effect, Qt::RightDockWidgetArea);
-    tabifyDockWidget(item, preview);
-    tabifyDockWidget(preview, effect);
+    tabifyDockWidget(item, effect);
     QDockWidget *help = dock(u"help"_s, tr("Help"), m_help, Qt::RightDockWidgetArea);
     m_docks.removeLast(); // appended last, so that it gets the last shortcut
     tabifyDockWidget(effect, help);
     QDockWidget *problems = dock(u"problems"_s, tr("Problems"), m_problems, Qt::BottomDockWidgetArea);
+    tabifyDockWidget(preview, problems);
     QDockWidget *last = problems;
 
     const struct
@@ -110,9 +113,9 @@ void EditPage::makeDocks()
             asked->hide();
     }
     item->raise();
-    problems->raise();
-    resizeDocks({outline, item}, {220, 420}, Qt::Horizontal);
-    resizeDocks({problems}, {180}, Qt::Vertical);
+    preview->raise();
+    resizeDocks({outline, item}, {220, 380}, Qt::Horizontal);
+    resizeDocks({preview}, {290}, Qt::Vertical);
 }
 
 void EditPage::makeActions()
@@ -186,6 +189,8 @@ void EditPage::connectViews()
             [this, problems = findChild<QDockWidget *>(u"problems"_s)] {
                 const qsizetype count = m_workspace->verdict()->diagnostics.size();
                 problems->setWindowTitle(count > 0 ? tr("Problems %1").arg(count) : tr("Problems"));
+                if (std::exchange(m_justOpened, false))
+                    showFirstItem();
             });
     connect(tabs, &EditorTabs::caretMoved, this, [this] {
         for (const QString &view : {u"preview-follow"_s, u"form"_s, u"outline-follow"_s})
@@ -300,6 +305,7 @@ model::ItemRef EditPage::currentItem() const
 
 void EditPage::clear()
 {
+    m_justOpened = true;
     m_outline->setContent({nullptr, m_workspace->files(), {}, {}, {}, {}, {}});
     m_form->setContent({});
     m_preview->clear();
@@ -350,7 +356,23 @@ void EditPage::resetLayout()
     for (QDockWidget *dock : std::as_const(m_docks))
         dock->setVisible(!isOnDemand(dock->objectName()));
     showDock(u"item"_s);
-    showDock(u"problems"_s);
+    showDock(u"preview"_s);
+}
+
+void EditPage::showFirstItem()
+{
+    if (m_workspace->verdict()->count(Severity::Error) > 0)
+        findChild<QDockWidget *>(u"problems"_s)->raise();
+    const auto project = m_workspace->configuration();
+    if (!project || !m_workspace->tabs()->openFiles().isEmpty() || !isVisible())
+        return;
+    const QPointer<QWidget> focus = window()->focusWidget();
+    if (!project->instances.isEmpty())
+        m_workspace->showItem(project->instances.first().ref());
+    else if (!project->storages.isEmpty())
+        m_workspace->showItem(project->storages.first().ref());
+    if (focus)
+        focus->setFocus();
 }
 
 void EditPage::refreshPreview()

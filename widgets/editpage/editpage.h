@@ -55,6 +55,7 @@ private:
     void showDock(const QString &id);
     void nextDock();
     void resetLayout();
+    void showFirstItem();
     void clear();
     void refreshPreview();
     void followInPreview();
@@ -76,6 +77,7 @@ private:
     FilePrompts *m_prompts;
     QList<QDockWidget *> m_docks;
     QByteArray m_defaultLayout;
+    bool m_justOpened = false; ///< the project has not been validated yet
 };
 
 } // namespace csis::shell

@@ -3,6 +3,7 @@
 #include "widgets/preview/previewview.h"
 
 #include "core/lifecycle/sandboxed.h"
+#include "widgets/look/adaptivesplitter.h"
 #include "widgets/look/elidedlabel.h"
 #include "widgets/look/emptystate.h"
 #include "widgets/look/icons.h"
@@ -23,7 +24,6 @@
 #include <QLabel>
 #include <QLineEdit>
 #include <QSet>
-#include <QSplitter>
 #include <QStackedWidget>
 #include <QToolButton>
 #include <QTreeView>
@@ -101,12 +101,20 @@ PreviewView::PreviewView(QWidget *parent)
     m_machine->setVisible(false);
     m_count->setForegroundRole(QPalette::PlaceholderText);
 
-    auto *top = new QHBoxLayout;
+    auto *counts = new QHBoxLayout;
+    counts->addWidget(m_onlyChanges, 1);
+    counts->addWidget(m_count);
+    auto *top = new QVBoxLayout;
     top->setContentsMargins(look::spaceSmall, look::spaceTiny, look::spaceSmall, look::spaceTiny);
-    top->setSpacing(look::spaceSmall);
-    top->addWidget(m_filter, 1);
-    top->addWidget(m_onlyChanges);
-    top->addWidget(m_count);
+    top->setSpacing(look::spaceTiny);
+    top->addWidget(m_filter);
+    top->addLayout(counts);
+    auto *files = new QWidget;
+    auto *filesLayout = new QVBoxLayout(files);
+    filesLayout->setContentsMargins(0, 0, 0, 0);
+    filesLayout->setSpacing(0);
+    filesLayout->addLayout(top);
+    filesLayout->addWidget(m_tree, 1);
 
     const auto button = [](const QString &icon, const QString &text) {
         auto *made = new QToolButton;
@@ -147,12 +155,7 @@ PreviewView::PreviewView(QWidget *parent)
     m_texts->addWidget(m_code);
     m_texts->addWidget(m_sides);
     lowerLayout->addWidget(m_texts, 1);
-    auto *split = new QSplitter(Qt::Vertical);
-    split->addWidget(m_tree);
-    split->addWidget(lower);
-    split->setStretchFactor(0, 2);
-    split->setStretchFactor(1, 5);
-    split->setChildrenCollapsible(false);
+    auto *split = new look::AdaptiveSplitter(files, lower);
 
     auto *empty = new look::EmptyState;
     empty->setContent(u"preview"_s, tr("Nothing is generated yet"),
@@ -163,7 +166,6 @@ PreviewView::PreviewView(QWidget *parent)
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
     layout->addWidget(m_bar);
-    layout->addLayout(top);
     layout->addWidget(m_stack, 1);
     m_stack->setCurrentIndex(1);
     setFocusProxy(m_tree);

@@ -13,11 +13,9 @@
 
 #include <QApplication>
 #include <QCheckBox>
-#include <QComboBox>
 #include <QHBoxLayout>
 #include <QHeaderView>
 #include <QLabel>
-#include <QPushButton>
 #include <QSplitter>
 #include <QStackedWidget>
 #include <QTabWidget>
@@ -38,8 +36,8 @@ QString countsText(const events::Counts &counts)
 }
 
 RunView::RunView(RunFollower *follower, QWidget *parent)
-    : QWidget(parent), m_now(follower), m_follower(follower), m_history(new HistoryView), m_tabs(new QTabWidget), m_status(new look::ElidedLabel(Qt::ElideRight)), m_mode(new QComboBox),
-      m_target(new QComboBox), m_start(new QPushButton(tr("Start"))), m_stop(new QToolButton), m_sequence(new QToolButton), m_planned(new RunModel(this)), m_why(new QLabel), m_command(new QLabel),
+    : QWidget(parent), m_now(follower), m_follower(follower), m_history(new HistoryView), m_tabs(new QTabWidget), m_status(new look::ElidedLabel(Qt::ElideRight)),
+      m_sequence(new QToolButton), m_planned(new RunModel(this)), m_why(new QLabel), m_command(new QLabel),
       m_side(new QStackedWidget),
       m_tree(new QTreeView), m_log(new log::LogPanel)
 {
@@ -218,34 +216,15 @@ QWidget *RunView::makeSetup()
     row->setContentsMargins(look::spaceSmall, look::spaceSmall, look::spaceSmall, look::spaceSmall);
     row->setSpacing(look::spaceSmall);
 
-    m_target->addItem(look::icon(u"sandbox"_s, look::Role::Sandbox), targetWord(Target::Sandbox), int(Target::Sandbox));
-    m_target->addItem(look::icon(u"cloud"_s, look::Role::Cloud), targetWord(Target::Cloud), int(Target::Cloud));
-    m_target->setAccessibleName(tr("Target of the run"));
-    m_mode->addItem(tr("Dry run"), int(Mode::Dry));
-    m_mode->addItem(tr("Plan"), int(Mode::Judge));
-    m_mode->addItem(tr("Plan and apply"), int(Mode::Apply));
-    m_mode->setAccessibleName(tr("Run mode"));
-    row->addWidget(m_target);
+    row->addWidget(new QLabel(tr("Include:")));
     for (const QString &name : lifecycleNames()) {
         auto *box = new QCheckBox(name);
         box->setObjectName(name);
         box->setChecked(RunChoice().lifecycles.contains(name));
         m_lifecycles.append(box);
         row->addWidget(box);
-        connect(box, &QCheckBox::toggled, this, [this] {
-            Q_EMIT choiceChanged(choice());
-            refreshSequence();
-            refresh();
-        });
+        connect(box, &QCheckBox::toggled, this, &RunView::showChoice);
     }
-    row->addWidget(m_mode);
-    m_start->setIcon(look::icon(u"run"_s, look::Role::Accent));
-    row->addWidget(m_start);
-    m_stop->setIcon(look::icon(u"stop"_s, look::Role::Error));
-    m_stop->setText(tr("Stop"));
-    m_stop->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
-    m_stop->setToolTip(tr("Stop the run safely. Stopping again forces it, which can lose state."));
-    row->addWidget(m_stop);
     m_sequence->setCheckable(true);
     m_sequence->setAutoRaise(true);
     m_sequence->setIcon(look::icon(u"follow"_s));
@@ -259,22 +238,20 @@ QWidget *RunView::makeSetup()
     });
     row->addWidget(m_status, 1);
 
-    for (QComboBox *box : {m_mode, m_target}) {
-        connect(box, &QComboBox::currentIndexChanged, this, [this] {
-            Q_EMIT choiceChanged(choice());
-            refreshSequence();
-            refresh();
-        });
-    }
-    connect(m_start, &QPushButton::clicked, this, [this] { Q_EMIT startAsked(choice()); });
-    connect(m_stop, &QToolButton::clicked, this, &RunView::stopAsked);
     return bar;
 }
 
 void RunView::addOption(QWidget *control)
 {
-    m_setup->insertWidget(m_setup->indexOf(m_start), control);
-    setTabOrder(m_mode, control);
+    m_setup->insertWidget(m_setup->indexOf(m_status), control);
+    setTabOrder(m_lifecycles.last(), control);
+}
+
+void RunView::showChoice()
+{
+    Q_EMIT choiceChanged(choice());
+    refreshSequence();
+    refresh();
 }
 
 RunChoice RunView::choice() const
@@ -285,8 +262,8 @@ RunChoice RunView::choice() const
         if (box->isChecked())
             choice.lifecycles.append(box->objectName());
     }
-    choice.mode = Mode(m_mode->currentData().toInt());
-    choice.target = Target(m_target->currentData().toInt());
+    choice.mode = m_mode;
+    choice.target = m_target;
     return choice;
 }
 
@@ -296,20 +273,22 @@ void RunView::setChoice(const RunChoice &choice)
         return;
     for (QCheckBox *box : std::as_const(m_lifecycles))
         box->setChecked(choice.lifecycles.contains(box->objectName()));
-    m_mode->setCurrentIndex(m_mode->findData(int(choice.mode)));
-    m_target->setCurrentIndex(m_target->findData(int(choice.target)));
+    if (m_mode == choice.mode && m_target == choice.target)
+        return;
+    m_mode = choice.mode;
+    m_target = choice.target;
+    showChoice();
 }
 
-void RunView::setMayStart(bool may, const QString &reason)
+void RunView::setMayStart(bool may)
 {
     m_mayStart = may;
-    m_whyNot = reason;
     refresh();
 }
 
 void RunView::focusChoice()
 {
-    m_mode->setFocus();
+    m_lifecycles.first()->setFocus();
 }
 
 QString RunView::statusText() const
@@ -322,17 +301,8 @@ void RunView::refresh()
     // What may be started is a matter of the run of now, whichever is shown.
     const bool active = m_now->state().isActive();
     const bool shownActive = m_follower->state().isActive();
-    const RunChoice now = choice();
     for (QCheckBox *box : std::as_const(m_lifecycles))
         box->setEnabled(!active);
-    m_mode->setEnabled(!active);
-    m_target->setEnabled(!active);
-    // Start and Stop keep their places, so the second click of a double click cannot land on Stop.
-    m_start->setEnabled(!active && m_mayStart && !now.lifecycles.isEmpty());
-    m_start->setToolTip(now.lifecycles.isEmpty() ? tr("Choose at least one lifecycle") : m_whyNot);
-    const QString stage = active ? m_now->state().stopStage : QString();
-    m_stop->setEnabled(active);
-    m_stop->setText(stage.isEmpty() ? tr("Stop") : stage == "interrupt"_L1 ? tr("Terminate") : tr("Kill"));
     m_history->setMayStart(m_mayStart && !active);
     if (shownActive)
         m_sequence->setChecked(false);

@@ -9,10 +9,8 @@
 #include <QWidget>
 
 class QCheckBox;
-class QComboBox;
 class QHBoxLayout;
 class QLabel;
-class QPushButton;
 class QStackedWidget;
 class QTabWidget;
 class QToolButton;
@@ -57,22 +55,19 @@ public:
     QTabWidget *tabs() const { return m_tabs; }
     /// Adds a control to the row that sets up a run.
     void addOption(QWidget *control);
-    QPushButton *startButton() const { return m_start; }
-    QToolButton *stopButton() const { return m_stop; }
     QString statusText() const;
     /// Puts the focus where a run is set up.
     void focusChoice();
-    /// False with the reason when no run may start now (errors in the tree, nothing open).
-    void setMayStart(bool may, const QString &reason);
+    /// False when no run may start now (errors in the tree, nothing open).
+    void setMayStart(bool may);
 
 Q_SIGNALS:
     void choiceChanged(const csis::run::RunChoice &choice);
-    void startAsked(const csis::run::RunChoice &choice);
-    void stopAsked();
     void saveLogAsked(const QString &name, const QByteArray &bytes);
 
 private:
     void link();
+    void showChoice();
     void showModel();
     void refreshSequence();
     void stepBegan(const QString &step);
@@ -89,10 +84,8 @@ private:
     QHBoxLayout *m_setup = nullptr;
     QLabel *m_status;
     QList<QCheckBox *> m_lifecycles;
-    QComboBox *m_mode;
-    QComboBox *m_target;
-    QPushButton *m_start;
-    QToolButton *m_stop;
+    Mode m_mode = Mode::Dry;
+    Target m_target = Target::Sandbox;
     QToolButton *m_sequence;
     RunModel *m_planned; ///< of a run that was not started
     QList<lifecycle::Root> m_roots;
@@ -103,7 +96,6 @@ private:
     log::LogPanel *m_log;
     bool m_chosen = false; ///< the user chose a step: do not jump to the running one
     bool m_mayStart = false;
-    QString m_whyNot;
 };
 
 } // namespace csis::run

@@ -63,6 +63,7 @@ RunsPage::RunsPage(Workspace *workspace, ResourceOperations *resources)
     m_runView->tabs()->insertTab(0, m_review, tr("Review"));
     m_runView->tabs()->setCurrentWidget(m_review);
     m_runView->addOption(m_options);
+    m_runView->setChoice({.mode = run::Mode::Apply}); // list every step until a run is chosen
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->addWidget(m_runView);
@@ -151,8 +152,6 @@ void RunsPage::connectCurrentRun()
         m_workspace->setTarget(choice.target);
         refreshActions();
     });
-    connect(m_runView, &run::RunView::startAsked, this, &RunsPage::start);
-    connect(m_runView, &run::RunView::stopAsked, this, &RunsPage::stop);
     connect(m_runView, &run::RunView::saveLogAsked, m_workspace, &Workspace::saveBytesAsked);
     connect(m_review->approval(), &run::ApprovalBar::approved, this,
             [this](const QMap<QString, QString> &plans) {
@@ -451,10 +450,17 @@ void RunsPage::refreshActions()
     const run::RunState &state = m_follower->state();
     const bool idle = !m_workspace->root().isEmpty() && !state.isActive();
     const bool hasErrors = m_workspace->verdict() && m_workspace->verdict()->count(Severity::Error) > 0;
-    m_runView->setMayStart(idle && !hasErrors,
-                           hasErrors ? tr("Fix the errors in the project first") : QString());
-    for (const QString &id : {u"run.dry"_s, u"run.plan"_s, u"run.apply"_s})
-        m_workspace->action(id)->setEnabled(idle && !hasErrors && !m_runView->choice().lifecycles.isEmpty());
+    m_runView->setMayStart(idle && !hasErrors);
+    QString obstacle;
+    if (hasErrors)
+        obstacle = tr("Fix the errors in the project first");
+    else if (m_runView->choice().lifecycles.isEmpty())
+        obstacle = tr("Include at least one lifecycle on the Runs page");
+    for (const QString &id : {u"run.dry"_s, u"run.plan"_s, u"run.apply"_s}) {
+        QAction *action = m_workspace->action(id);
+        action->setEnabled(idle && obstacle.isEmpty());
+        action->setStatusTip(obstacle);
+    }
     for (const QString &id : {u"run.set-up"_s, u"run.sandbox"_s, u"run.cloud"_s, u"run.overlay"_s,
                               u"sandbox.reset"_s, u"tools.bootstrap"_s})
         m_workspace->action(id)->setEnabled(idle);

@@ -31,16 +31,35 @@ look::Preference preferenceOf(desk::Appearance appearance)
     return look::Preference::System;
 }
 
+/// What the user must install or configure before a run on `target`.
+desk::Surroundings obstaclesOf(desk::Surroundings facts, run::Target target)
+{
+    facts.removeIf([target](const desk::Fact &fact) {
+        const desk::Thing unused = target == run::Target::Cloud ? desk::Thing::Sandbox : desk::Thing::Session;
+        return fact.found || fact.thing == unused ||
+               (fact.thing == desk::Thing::Mirror && fact.where.isEmpty());
+    });
+    return facts;
+}
+
 } // namespace
 
 PreferencesUi::PreferencesUi(Workspace *workspace)
     : QObject(workspace), m_workspace(workspace), m_foundBar(new look::MessageBar(workspace->window()))
 {
     m_foundBar->setObjectName(u"found"_s);
-    connect(workspace, &Workspace::projectChanged, m_foundBar, &QWidget::hide);
+    connect(workspace, &Workspace::projectChanged, this, [this] {
+        m_surroundings.clear();
+        m_showsAll = false;
+        m_foundBar->hide();
+    });
+    connect(workspace, &Workspace::targetChanged, this, &PreferencesUi::refreshFoundBar);
     Actions *actions = workspace->actions();
-    connect(m_foundBar, &look::MessageBar::dismissed, this,
-            [this] { Q_EMIT foundDismissed(desk::missingMark(m_surroundings)); });
+    connect(m_foundBar, &look::MessageBar::dismissed, this, [this] {
+        m_showsAll = false;
+        m_dismissed = desk::missingMark(obstaclesOf(m_surroundings, m_workspace->target()));
+        Q_EMIT foundDismissed(m_dismissed);
+    });
     const auto always = [](QAction *action) { action->setProperty("always", true); };
 
     actions
@@ -58,7 +77,8 @@ PreferencesUi::PreferencesUi(Workspace *workspace)
     always(actions->add(u"tools.keys"_s, u"key"_s, tr("&Keyboard…"), {},
                         [this] { showSettings(desk::Page::Keyboard); }));
     actions->add(u"tools.found"_s, u"info"_s, tr("&Environment check"), {}, [this] {
-        setSurroundings(m_surroundings, {});
+        m_showsAll = true;
+        refreshFoundBar();
         Q_EMIT surveyAsked();
     });
     auto *themes = new QActionGroup(this);
@@ -140,10 +160,20 @@ void PreferencesUi::setSurroundings(const desk::Surroundings &found, const QStri
     m_surroundings = found;
     if (m_settings)
         m_settings->setSurroundings(found);
+    m_dismissed = seen;
+    refreshFoundBar();
+}
+
+void PreferencesUi::refreshFoundBar()
+{
+    const desk::Surroundings shown =
+        m_showsAll ? m_surroundings : obstaclesOf(m_surroundings, m_workspace->target());
     // A dismissed result stays hidden until something else is missing.
-    if (m_workspace->root().isEmpty() || seen == desk::missingMark(found))
+    if (shown.isEmpty() || (!m_showsAll && m_dismissed == desk::missingMark(shown))) {
+        m_foundBar->hide();
         return;
-    const FoundText text = foundText(found);
+    }
+    const FoundText text = foundText(shown);
     QStringList lines = text.missing;
     if (!text.found.isEmpty())
         lines.prepend(text.found);

@@ -35,10 +35,13 @@ Q_SIGNALS:
     void foundDismissed(const QString &mark);
 
 private:
+    void refreshFoundBar();
     void showSettings(desk::Page page);
 
     Workspace *m_workspace;
     look::MessageBar *m_foundBar;
+    QString m_dismissed;     ///< the desk::missingMark that the user closed
+    bool m_showsAll = false; ///< the user asked for the environment check
     settings::SettingsWindow *m_settings = nullptr;
     desk::Preferences m_preferences;
     desk::Surroundings m_surroundings;
