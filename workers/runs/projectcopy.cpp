@@ -38,6 +38,18 @@ QStringList referencedPaths(const config::Configuration &configuration)
     return paths;
 }
 
+// A stateless plan adds arguments to the modules, and cannot do so behind a link.
+QStringList copiedPaths(const config::Configuration &configuration)
+{
+    QStringList paths{u"meta-state"_s, targetPath(Target::Sandbox, u"meta-state"_s)};
+    if (const QString &base = configuration.settings.config.moduleSourceBase; !base.startsWith(u'/')) {
+        for (const QString &module :
+             QDir(configuration.root + u'/' + base).entryList({u"aws_*"_s}, QDir::Dirs))
+            paths.append(u"./%1/%2"_s.arg(base, module));
+    }
+    return paths;
+}
+
 // Makes `from` visible at `to`, except for the paths in `own`.
 Result<void> linkEntry(const QString &from, const QString &to, const QStringList &own)
 {
@@ -104,9 +116,9 @@ Result<ProjectCopy> ProjectCopy::create(const config::Configuration &configurati
         if (!QDir().mkpath(QFileInfo(path).path()))
             return notCopied(original, root);
     }
-    for (const Target target : {Target::Cloud, Target::Sandbox}) {
-        const QString records = targetPath(target, u"meta-state"_s);
-        if (const Result<void> copied = copyEntry(original + u'/' + records, inCopy(records)); !copied)
+    for (const QString &path : copiedPaths(configuration)) {
+        if (const Result<void> copied = copyEntry(original + u'/' + path, inCopy(path), {u".terraform"_s});
+            !copied)
             return std::unexpected(copied.error());
     }
     for (const QString &path : QStringList{u"."_s} + referencedPaths(configuration)) {

@@ -8,8 +8,9 @@
 namespace csis::runs {
 
 /// A temporary stand-in for a project, for work that must not write to it or wait for its locks. Meta-state
-/// is copied, the directories that runs write start empty, and everything else is a link to the original.
-/// Only this user can enter it. It is removed with the object, or by the next run if the program was killed.
+/// and the modules are copied, the directories that runs write start empty, and everything else is a link to
+/// the original. Only this user can enter it. It is removed with the object, or by the next plan if the
+/// program was killed.
 class ProjectCopy
 {
 public:
