@@ -231,7 +231,7 @@ const Kind &imageKind()
             .add(&Image::variables,
                  {.name = u"variables"_s, .type = FieldType::Object, .effect = Effect::Build, .doc = Say::tr("Inputs of the bake.")})
             .add(&Image::architecture,
-                 {.name = u"architecture"_s, .effect = Effect::Build, .doc = Say::tr("Processor, such as x86_64.")})
+                 {.name = u"architecture"_s, .effect = Effect::Gate, .doc = Say::tr("x86_64 or arm64. Validation compares it with the instance types.")})
             .add(&Image::primaryDiskSize, {.name = u"primary_disk_size"_s, .type = FieldType::Integer,
                                            .doc = Say::tr("Size in GiB of the root volume of instances that are launched from a stock image.")})
             .add(&Image::retention, {.name = u"retention"_s, .type = FieldType::Any, .effect = Effect::Gate,

@@ -136,7 +136,7 @@ const Kind &configMapKind()
                  {.name = u"live_updates"_s, .type = FieldType::Boolean, .defaultText = u"false"_s,
                   .doc = Say::tr("An apply updates the accounts, mounts and file systems of running instances through SSM.")})
             .add(&ConfigMap::monthlyBudget,
-                 {.name = u"monthly_budget"_s, .type = FieldType::Integer, .mayBeEncrypted = false, .effect = Effect::Documentation,
+                 {.name = u"monthly_budget"_s, .type = FieldType::Integer, .mayBeEncrypted = false, .effect = Effect::Gate,
                   .doc = Say::tr("Whole US dollars per month. `cost` and the review warn when the estimate is higher."),
                   .check = [](const QString &, const QString &value) {
                       return value.toInt() < 0 ? Say::tr("monthly_budget is %1, but must be 0 or more. Remove the key for no budget.").arg(value) : QString();

@@ -46,6 +46,7 @@ CASES = {
     "completion": [Case("bash")],
     "config-drift": [Case()],
     "connect": [Case("web", "aws ssm start-session")],
+    "cost": [Case("", "Total")],
     "decrypt": [rejected("--file groups/people.yaml --field last_name")],
     "dispose": [Case("image --all --no-dry-run", "would dispose")],
     "encrypt": [rejected("--file groups/people.yaml --field email"), Case("secret", "ENC[age:")],
