@@ -54,7 +54,7 @@ QList<gate::Attribute> withoutRepeatedTags(QList<gate::Attribute> attributes)
 
 } // namespace
 
-PlanDetails parsePlanDetails(const QByteArray &json)
+PlanDetails parsePlanDetails(const QByteArray &json, const cost::PriceBook &prices)
 {
     PlanDetails details;
     const QJsonDocument plan = QJsonDocument::fromJson(json);
@@ -78,6 +78,7 @@ PlanDetails parsePlanDetails(const QByteArray &json)
         });
         details.drift.insert(entry["address"_L1].toString(), attributes);
     }
+    details.cost = cost::planCost(plan.object(), prices);
     return details;
 }
 

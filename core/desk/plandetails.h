@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/cost/plancost.h"
 #include "core/gate/attributes.h"
 
 #include <QHash>
@@ -14,9 +15,10 @@ struct PlanDetails
     QHash<QString, QList<gate::Attribute>> changes; ///< by resource address
     QHash<QString, QList<gate::Attribute>> drift;   ///< by resource address; empty for provider normalisation
     QString error;                                  ///< why the plan could not be read
+    cost::PlanCost cost = {};
 };
 
 /// Reads the output of `show -json`.
-PlanDetails parsePlanDetails(const QByteArray &json);
+PlanDetails parsePlanDetails(const QByteArray &json, const cost::PriceBook &prices = {});
 
 } // namespace csis::desk

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/cost/plancost.h"
 #include "core/events/events.h"
 #include "core/model/item.h"
 
@@ -38,6 +39,7 @@ struct ItemChanges
     bool destroysData = false;
     bool widensAccess = false; ///< and nothing in a configuration vouches for that
     bool applied = false;
+    cost::Difference cost = {};
 
     qsizetype finishedResources() const
     {
@@ -115,6 +117,11 @@ struct Review
     QMap<QString, QString>
         approvable;       ///< root module -> digest of its plan, which passed the gate and awaits an answer
     bool loading = false; ///< attribute changes are still being read
+    bool isOutdated = false; ///< the configuration changed after the plan
+    /// Of the changes in `totals`. Nothing until their plans are read.
+    std::optional<cost::Difference> cost = {};
+    QStringList priceSources = {};
+    bool hasUnplannedRoots = false; ///< whose changes `cost` lacks
 
     /// The names that the user must type to approve the `approvable` plans.
     QStringList namesToConfirm() const

@@ -226,6 +226,32 @@ void ReviewBuilder::addEstate(Review &review) const
                "state or under another estate name, this creates duplicates."));
 }
 
+void ReviewBuilder::addCosts(Review &review) const
+{
+    QHash<model::ItemRef, cost::Difference> differences;
+    std::optional<cost::Difference> total;
+    for (const auto &[name, root] : m_roots.asKeyValueRange()) {
+        review.hasUnplannedRoots |= !root.gate && !name.isEmpty();
+        if (!root.gate || root.gate->unchanged)
+            continue;
+        const bool isPriced = root.details && root.details->error.isEmpty() && !root.plan.path.isEmpty();
+        const cost::PlanCost plan = isPriced ? root.details->cost : cost::PlanCost();
+        cost::Difference sum{.hasUnknown = !isPriced};
+        for (const auto &[address, difference] : plan.differences.asKeyValueRange()) {
+            differences[m_gates.itemAt(address, name)] += difference;
+            sum += difference;
+        }
+        review.priceSources += plan.sources;
+        if (review.status != Review::Status::AwaitingApproval || review.approvable.contains(name))
+            total = total.value_or(cost::Difference()) += sum;
+    }
+    review.priceSources.removeDuplicates();
+    for (ItemChanges &item : review.items)
+        item.cost = differences.value(item.item);
+    if (!review.loading && !review.items.isEmpty() && review.kind != events::RunKind::Stateless)
+        review.cost = total;
+}
+
 QStringList ReviewBuilder::rootNotes() const
 {
     if (m_started.options.dryRun)
@@ -315,6 +341,7 @@ Review ReviewBuilder::build() const
     });
     std::ranges::stable_sort(review.resources, {}, &DeployedResource::item);
     review.status = statusOf(review);
+    addCosts(review);
     for (const ItemChanges &item : std::as_const(review.items)) {
         // While the run waits for an answer, the totals describe what Apply would do.
         if (review.status == Review::Status::AwaitingApproval && !review.approvable.contains(item.root))

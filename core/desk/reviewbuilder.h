@@ -49,6 +49,7 @@ public:
 private:
     void addRoot(Review &review, const RootReport &root) const;
     void addEstate(Review &review) const;
+    void addCosts(Review &review) const;
     QStringList rootNotes() const;
     Review::Status statusOf(const Review &review) const;
 

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/desk/reviewtext.h"
 
+#include "core/cost/costtext.h"
+
 #include <QRegularExpression>
 
 #include <algorithm>
@@ -59,7 +61,10 @@ QStringList markdownItem(const ItemChanges &item)
         parts.append(u"**%1**"_s.arg(ReviewText::tr("Blocked by the gate.")));
     if (item.destroysData)
         parts.append(u"**%1**"_s.arg(ReviewText::tr("This change destroys data.")));
-    parts.append(markdownList(item.notes));
+    QStringList notes = item.notes;
+    if (!item.cost.isEmpty())
+        notes.append(ReviewText::tr("Estimated cost: %1").arg(cost::CostText::difference(item.cost)));
+    parts.append(markdownList(notes));
     if (item.resources.isEmpty())
         return parts;
     parts.append(u"<details%1><summary>%2</summary>"_s.arg(
@@ -102,6 +107,24 @@ QString ReviewText::headline(Review::Status status)
         return tr("Failed");
     }
     return {};
+}
+
+QString ReviewText::headline(const Review &review)
+{
+    if (review.isOutdated && review.status == Review::Status::AwaitingApproval)
+        return tr("Plan is outdated");
+    return headline(review.status);
+}
+
+QString ReviewText::costSummary(const Review &review)
+{
+    if (!review.cost)
+        return {};
+    const QString amount =
+        review.cost->isEmpty() ? tr("no change") : cost::CostText::difference(*review.cost);
+    const QString sentence = review.hasUnplannedRoots ? tr("Estimated cost of what is planned so far: %1.")
+                                                      : tr("Estimated cost: %1.");
+    return (QStringList{sentence.arg(amount)} + review.priceSources).join(u' ');
 }
 
 QString ReviewText::resourcesTitle(const Review &review)
@@ -245,11 +268,12 @@ QString ReviewText::markdown(const Review &review)
     QStringList totals;
     for (const auto &[kind, count] : review.totals.asKeyValueRange())
         totals.append(u"**%1**"_s.arg(total(kind, count)));
-    const QStringList facts{
-        tr("Target: %1, %2").arg(review.sandbox ? tr("Sandbox") : tr("Cloud"), account(review)),
-        tr("Run: %1, started %2 UTC")
-            .arg(review.run, review.started.toUTC().toString(u"yyyy-MM-dd HH:mm"_s))};
-    QStringList parts{u"# "_s + tr("Run review: %1").arg(headline(review.status)), explanation(review),
+    QStringList facts{tr("Target: %1, %2").arg(review.sandbox ? tr("Sandbox") : tr("Cloud"), account(review)),
+                      tr("Run: %1, started %2 UTC")
+                          .arg(review.run, review.started.toUTC().toString(u"yyyy-MM-dd HH:mm"_s))};
+    if (review.cost)
+        facts.append(costSummary(review));
+    QStringList parts{u"# "_s + tr("Run review: %1").arg(headline(review)), explanation(review),
                       totals.join(u" · "_s), markdownList(facts + review.notes)};
     for (const RunBlock &block : review.blocks) {
         QStringList advice = block.advice;

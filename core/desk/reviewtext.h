@@ -14,6 +14,10 @@ class ReviewText
     Q_DECLARE_TR_FUNCTIONS(csis::desk::ReviewText)
 public:
     static QString headline(Review::Status status);
+    /// Unlike the status alone, this does not call an outdated plan ready.
+    static QString headline(const Review &review);
+    /// The monthly difference and the source of the prices, in sentences. Empty if the review has no cost.
+    static QString costSummary(const Review &review);
     static QString explanation(const Review &review);
     /// The heading of `Review::resources`, which lacks the root modules that a run did not finish.
     static QString resourcesTitle(const Review &review);

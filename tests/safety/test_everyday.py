@@ -4,6 +4,9 @@
 
 import base64
 import json
+import os
+import re
+from unittest import mock
 
 import boto3
 import yaml
@@ -57,6 +60,11 @@ class Everyday(ProjectTest):
 
     def review(self):
         return self.cli("review").stdout
+
+    def cost_differences(self):
+        """Those of the latest review, at the bundled prices: the total, then each item's."""
+        with mock.patch.dict(os.environ, XDG_CACHE_HOME=str(self.root / "no-cache")):
+            return re.findall(r"Estimated cost: (.*?)(?:\. |$)", self.review().replace("\\", ""), re.MULTILINE)
 
     def assert_up_to_date(self):
         run = self.plan()
@@ -146,6 +154,7 @@ class Volumes(Everyday):
         self.set("storages", "data", size=25)
         self.set("instances", "web", root_volume_size=12)
         self.assertIn("root file system to 12 GiB; grow the file system of data to 25 GiB", self.effect_texts(self.apply()))
+        self.assertEqual(self.cost_differences(), ["+$0.80/month", "+$0.40/month", "+$0.40/month"])  # the AMI has gp2
         self.assertEqual((self.volume("data")["Size"], self.volume("fast")["Size"]), (25, 30))
         self.assert_up_to_date()
         for file, before, after in (
@@ -180,7 +189,11 @@ class Drift(Everyday):
         self.set("storages", "results", groups=GROUPS, tags={"Project": "lab"}, backup={"keep_days": 7, "every_hours": 12})
         self.set("storages", "archive", type="buckets", bucket_name="everyday-archive", groups=GROUPS, backup={})
         self.set("instances", "web", image="workbench", schedule=SCHEDULE)
-        self.apply()
+        self.change("cfg/_config.yml", "  live_updates:", "  monthly_budget: 1\n  live_updates:")
+        run = self.apply()
+        self.assertIn("exceeds the monthly budget of $1.00", run.text)
+        self.assertIn("exceeds the monthly budget", self.review())
+        self.assertEqual(self.cost_differences(), ["+$6.04/month + usage", "+$4.44/month", "+ usage", "+$1.60/month + usage"])
         dlm = self.client("dlm")
         (policy,) = dlm.get_lifecycle_policies()["Policies"]
         details = dlm.get_lifecycle_policy(PolicyId=policy["PolicyId"])["Policy"]["PolicyDetails"]
@@ -229,6 +242,7 @@ class Drift(Everyday):
         self.set("instances", "web", schedule={"stop": "19:00", "time_zone": "UTC"})
         self.cli("replace", "web")
         self.apply()
+        self.assertEqual(self.cost_differences(), ["-$3.80/month ± usage", "-$3.80/month + usage", "- usage"])
         self.assertEqual(list(self.schedules()), [f"csis-{self.running()[0]}-stop"])
         self.assertIn("user bob", self.published_accounts())
         self.assertEqual(self.client("dlm").get_lifecycle_policies()["Policies"], [])

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "widgets/run/reviewcards.h"
 
+#include "core/cost/costtext.h"
 #include "core/desk/reviewtext.h"
 #include "widgets/look/card.h"
 #include "widgets/look/icons.h"
@@ -245,6 +246,11 @@ QWidget *ReviewCards::itemCard(const desk::ItemChanges &item)
                                     ? u"builder"_s
                                     : look::kindIcon(item.item.kind),
                                 title, item.applied ? look::Role::Muted : actionRole(item.action));
+    if (!item.cost.isEmpty()) {
+        QLabel *difference = look::makeBadge(cost::CostText::difference(item.cost), look::Role::Muted);
+        difference->setObjectName(u"item-cost"_s);
+        card->header()->addWidget(difference);
+    }
     if (item.blocked)
         card->header()->addWidget(look::makeBadge(tr("Blocked"), look::Role::Error));
     if (item.applied)

@@ -21,9 +21,12 @@ namespace csis::run {
 
 namespace {
 
-look::Role headlineRole(desk::Review::Status status)
+look::Role headlineRole(const desk::Review &review)
 {
     using enum desk::Review::Status;
+    const desk::Review::Status status = review.status;
+    if (status == AwaitingApproval && review.isOutdated)
+        return look::Role::Warning;
     if (status == Blocked || status == Failed)
         return look::Role::Error;
     return status == Applied || status == NoChanges || status == DryRunPassed ? look::Role::Ok
@@ -62,6 +65,10 @@ QLayout *ReviewPanel::makeHeader(QAction *planAndApply)
     QFont large = look::Look::heading(font());
     large.setPointSizeF(large.pointSizeF() * 1.6);
     m_headline->setFont(large);
+    m_headline->setObjectName(u"review-headline"_s);
+    m_cost->setObjectName(u"review-cost"_s);
+    m_cost->setTextFormat(Qt::PlainText);
+    m_cost->setWordWrap(true);
     m_summary->setTextFormat(Qt::PlainText);
     m_summary->setWordWrap(true);
     m_summary->setForegroundRole(QPalette::PlaceholderText);
@@ -91,6 +98,7 @@ QLayout *ReviewPanel::makeHeader(QAction *planAndApply)
     header->setSpacing(look::spaceSmall);
     header->addLayout(top);
     header->addLayout(m_totals);
+    header->addWidget(m_cost);
     header->addWidget(m_summary);
     header->addWidget(m_filter);
     return header;
@@ -105,13 +113,10 @@ void ReviewPanel::setReview(const desk::Review &review, bool remediesEnabled)
     constexpr qsizetype fewItems = 8;
     m_filter->setVisible(review.items.size() > fewItems);
     m_review = review;
+    showHeadline();
     showProgress();
     m_stack->setCurrentIndex(review.status == desk::Review::Status::None ? 0 : 1);
     const look::Look &theme = look::Look::instance();
-    QPalette colours;
-    colours.setColor(QPalette::WindowText, theme.colour(headlineRole(review.status)));
-    m_headline->setPalette(colours);
-    m_headline->setText(ReviewText::headline(review.status));
     m_progress->setStyleSheet(u"QProgressBar{border:0;background:%1}QProgressBar::chunk{background:%2}"_s.arg(
         theme.line().name(), theme.colour(look::Role::Accent).name()));
     m_target->setTarget(review.sandbox ? Target::Sandbox : Target::Cloud, ReviewText::account(review));
@@ -122,8 +127,19 @@ void ReviewPanel::setReview(const desk::Review &review, bool remediesEnabled)
     for (const auto &[action, count] : review.totals.asKeyValueRange())
         m_totals->insertWidget(m_totals->count() - 1,
                                look::makeBadge(ReviewText::total(action, count), actionRole(action)));
+    m_cost->setText(ReviewText::costSummary(review));
+    m_cost->setVisible(review.cost.has_value());
     m_summary->setText((ReviewText::explanation(review) + u' ' + review.notes.join(u' ')).trimmed());
     m_cards->setReview(review, remediesEnabled);
+}
+
+void ReviewPanel::showHeadline()
+{
+    m_review.isOutdated = !m_notice->isHidden();
+    QPalette colours;
+    colours.setColor(QPalette::WindowText, look::Look::instance().colour(headlineRole(m_review)));
+    m_headline->setPalette(colours);
+    m_headline->setText(desk::ReviewText::headline(m_review));
 }
 
 void ReviewPanel::setProgress(bool active, int done, int total)
@@ -153,6 +169,7 @@ void ReviewPanel::setNotice(const QString &text)
         m_notice->dismiss();
     else if (m_notice->isHidden() || text != m_notice->text())
         m_notice->showMessage(look::MessageBar::Kind::Warning, text, {}, false);
+    showHeadline();
 }
 
 } // namespace csis::run

@@ -41,6 +41,7 @@ Q_SIGNALS:
 private:
     QLayout *makeHeader(QAction *planAndApply);
 
+    void showHeadline();
     void showProgress();
 
     desk::Review m_review;
@@ -49,6 +50,7 @@ private:
     QLabel *m_headline;
     QHBoxLayout *m_totals;
     QLabel *m_summary;
+    QLabel *m_cost = new QLabel;
     TargetStrip *m_target;
     QPushButton *m_planAgain;
     QLineEdit *m_filter = new QLineEdit;

@@ -3,6 +3,7 @@
 #include "workers/desk/reviewfiles.h"
 
 #include "core/events/codec.h"
+#include "workers/cloud/pricelist.h"
 #include "workers/desk/runarchive.h"
 #include "workers/runs/runfolder.h"
 
@@ -46,7 +47,7 @@ PlanDetails readPlanDetails(const QString &path)
         return {{}, {}, file.errorString()};
     if (file.size() > sizeLimit)
         return {{}, {}, QCoreApplication::translate("csis::desk", "the plan is larger than 256 MB")};
-    return parsePlanDetails(file.readAll());
+    return parsePlanDetails(file.readAll(), cloud::cachedPrices());
 }
 
 Result<ReviewBuilder> readRun(const QString &project, const QString &id)

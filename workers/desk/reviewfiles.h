@@ -7,7 +7,7 @@
 
 namespace csis::desk {
 
-/// Reads a plan's JSON file. A failure is reported in PlanDetails::error.
+/// Reads a plan's JSON file and prices it from the cache. A failure is reported in PlanDetails::error.
 PlanDetails readPlanDetails(const QString &path);
 
 /// Reads a run from `.csis/runs`. An empty `id` selects the latest run.
