@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/desk/preferences.h"
+#include "app/studio/invocation.h"
 #include "widgets/operations/commanddialog.h"
 #include "workers/live/runclient.h"
 
@@ -15,22 +15,17 @@ class CommandController : public QObject
 {
     Q_OBJECT
 public:
-    struct Invocation
-    {
-        QString program;
-        QStringList arguments;
-        QString directory;
-        desk::Preferences preferences;
-    };
-
-    CommandController(shell::CommandDialog *dialog, Invocation invocation);
+    CommandController(shell::CommandDialog *dialog, Invocation invocation, bool interactive);
     void start();
 Q_SIGNALS:
-    void finished();
+    void finished(int exitCode);
 
 private:
+    void startInTerminal(const QStringList &arguments);
+
     shell::CommandDialog *m_dialog;
     Invocation m_invocation;
+    bool m_interactive;
     live::RunClient m_client;
 };
 

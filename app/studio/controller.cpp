@@ -4,8 +4,11 @@
 
 #include "app/serverpanel/stateservercontroller.h"
 #include "app/studio/commandcontroller.h"
+#include "app/studio/pricecontroller.h"
 #include "app/studio/sandboxpreview.h"
+#include "app/studio/savedplancontroller.h"
 #include "app/studio/statelesscontroller.h"
+#include "app/studio/statuscontroller.h"
 #include "app/studio/wizardcontroller.h"
 #include "widgets/preview/previewview.h"
 #include "widgets/run/runfollower.h"
@@ -41,17 +44,36 @@ Controller::Controller(const QString &tree, const QStringList &overlays, const Q
     connectRunsPage();
     addStateServerTab();
     new SandboxPreview(&m_window);
+    const InvocationFactory invoke = std::bind_front(&Controller::invocation, this);
+    shell::DeployedView *deployed = m_window.statePage()->deployed();
+    new SavedPlanController(m_window.editPage()->planOnSave(), invoke);
+    m_prices = new PriceController(m_window.workspace(), invoke);
+    connect(m_prices, &PriceController::changed, this, [this](const cost::PriceBook &prices) {
+        usePrices(prices);
+        // A project that is being opened has begun its first validation with the previous prices.
+        if (m_session.isOpen())
+            m_session.judge();
+        else
+            connect(&m_session, &live::Session::opened, &m_session, &live::Session::judge, Qt::SingleShotConnection);
+    });
+    new StatusController(deployed, invoke);
+    connect(m_window.runsPage()->current(), &run::RunFollower::finished, deployed, &shell::DeployedView::invalidate);
     m_window.setRecent(windowState().recentTrees());
     m_window.setTemplates(live::exampleNames(examples()));
 }
 
 Controller::~Controller() = default;
 
+void Controller::usePrices(const cost::PriceBook &prices)
+{
+    m_session.setPreparation([prices](const rules::Verdict &verdict, const QStringList &files, const std::shared_ptr<const void> &before) {
+        return std::shared_ptr<const void>(shell::viewsOf(verdict, files, std::static_pointer_cast<const shell::Views>(before), prices));
+    });
+}
+
 bool Controller::openEarly(const QString &tree)
 {
-    m_session.setPreparation([](const rules::Verdict &verdict, const QStringList &files, const std::shared_ptr<const void> &before) {
-        return std::shared_ptr<const void>(shell::viewsOf(verdict, files, std::static_pointer_cast<const shell::Views>(before)));
-    });
+    usePrices({});
     m_session.setSources(true, m_overlays);
     if (tree.isEmpty())
         return false;
@@ -123,6 +145,7 @@ void Controller::connectSession()
     });
     connect(&m_session, &Session::saved, this, [this](const QString &file) {
         m_window.editPage()->prompts()->fileSaved(file, m_session.diskBytes(file));
+        m_window.editPage()->planOnSave()->fileSaved();
         startPending();
         finishClosing();
         if (m_afterSaving && m_session.modifiedFiles().isEmpty())
@@ -274,8 +297,8 @@ void Controller::addStateServerTab()
 {
     auto *panel = new stateserver::StateServerPanel;
     new stateserver::StateServerController(panel);
-    const int index = m_window.statePage()->addTab(panel, tr("State server"));
-    connect(m_window.statePage(), &QTabWidget::currentChanged, this, [this, panel, index](int shown) {
+    const int index = m_window.statePage()->tabs()->addTab(panel, tr("State server"));
+    connect(m_window.statePage()->tabs(), &QTabWidget::currentChanged, this, [this, panel, index](int shown) {
         if (shown != index || !configuration())
             return;
         for (const config::BuilderPtr &backend : configuration()->builders.value(config::BuilderClass::StateBackend)) {
@@ -328,16 +351,26 @@ QStringList Controller::projectArguments() const
     return arguments;
 }
 
+Invocation Controller::invocation(const QStringList &command) const
+{
+    QStringList arguments = projectArguments() + command;
+    if (command.first() != "sandbox"_L1)
+        arguments << u"--target"_s << run::targetName(m_window.workspace()->target());
+    return {commandLine(), arguments, m_session.root(), m_window.preferencesUi()->preferences()};
+}
+
 void Controller::runCommand(const shell::CommandRequest &request)
 {
-    const bool managesSandbox = request.arguments.first() == "sandbox"_L1;
-    const run::Target target = managesSandbox ? run::Target::Sandbox : m_window.workspace()->target();
-    QStringList arguments = projectArguments() + request.arguments;
-    if (!managesSandbox)
-        arguments << u"--target"_s << run::targetName(target);
+    const run::Target target = request.arguments.first() == "sandbox"_L1 ? run::Target::Sandbox : m_window.workspace()->target();
     auto *dialog = new shell::CommandDialog(request, target, &m_window);
-    auto *command = new CommandController(dialog, {commandLine(), arguments, m_session.root(), m_window.preferencesUi()->preferences()});
-    connect(command, &CommandController::finished, &m_session, &live::Session::rescan);
+    auto *command = new CommandController(dialog, invocation(request.arguments), request.interactive);
+    connect(command, &CommandController::finished, this, [this, prompt = request.applyPrompt](int exitCode) {
+        m_session.rescan();
+        m_prices->readCache();
+        m_window.statePage()->deployed()->invalidate();
+        if (exitCode == 0 && !prompt.isEmpty())
+            m_window.resources()->offerPlan(prompt);
+    });
     if (request.confirmation.isEmpty())
         command->start();
     dialog->open();

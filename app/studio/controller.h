@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "app/studio/invocation.h"
 #include "app/studio/mapcontroller.h"
 #include "widgets/shell/mainwindow.h"
 #include "workers/desk/desk.h"
@@ -18,6 +19,7 @@
 
 namespace csis::studio {
 
+class PriceController;
 class StatelessController;
 
 /// Ties the window to the session and to the runs. It decides nothing; what it keeps is window state.
@@ -70,6 +72,7 @@ private:
     QString commandLine() const;
     /// The options that select the project and its overlays.
     QStringList projectArguments() const;
+    Invocation invocation(const QStringList &command) const;
     void connectHistory();
     void survey();
     void inquireExecutables();
@@ -87,6 +90,7 @@ private:
     void finishClosing();
     live::WindowState windowState() const;
 
+    void usePrices(const cost::PriceBook &prices);
     bool openEarly(const QString &tree);
 
     QStringList m_overlays;
@@ -98,6 +102,7 @@ private:
     live::RunClient m_runner;
     shell::MainWindow m_window;
     MapController m_map{m_window.mapPage()};
+    PriceController *m_prices = nullptr;
     std::unique_ptr<StatelessController> m_stateless; ///< created on first use
     std::function<void()> m_afterSaving;
     QString m_commandLine;

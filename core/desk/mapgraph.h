@@ -34,6 +34,7 @@ struct MapNode
     QStringList notes = {};
     QString group = {}; ///< identifies a collapsed group
     QRectF box = {};
+    QString cost = {}; ///< the monthly estimate, as text
 };
 
 struct MapMount

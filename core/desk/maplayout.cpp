@@ -18,7 +18,7 @@ namespace csis::desk {
 
 namespace {
 
-constexpr QSizeF mapNodeSize(216, 72);
+constexpr QSizeF mapNodeSize(216, 88);
 constexpr double pointsPerInch = 72;
 
 } // namespace

@@ -453,6 +453,7 @@ private Q_SLOTS:
         QVERIFY(studio.open());
         shell::MainWindow &window = studio.window();
         QTest::keyClick(&window, Qt::Key_4, Qt::ControlModifier);
+        window.statePage()->tabs()->setCurrentIndex(1);
         shell::StateView *state = window.statePage()->view();
         QTRY_COMPARE(state->storages()->rowCount(), 1);
         QCOMPARE(state->storages()->item(0, 1)->text(), u"archived"_s);

@@ -72,6 +72,7 @@ private:
     {
         shell::StateView *view = studio.window().statePage()->view();
         studio.window().actions()->action(u"view.state"_s)->trigger();
+        studio.window().statePage()->tabs()->setCurrentWidget(view);
         view->showTable(table);
         QTableWidget *rows = view->table(table);
         (void)QTest::qWaitFor([&] { return rows->rowCount() > 0 && !rows->findItems(name, Qt::MatchExactly).isEmpty(); });

@@ -387,6 +387,7 @@ private Q_SLOTS:
             studio.read(storagesFile).replace("name: scratch\n", "name: scratch\n    moved_from: [old]\n"));
         openActive(studio);
         press(studio.window(), Qt::Key_4, Qt::ControlModifier);
+        clickTab(studio.window(), u"Meta-state"_s);
         studio.window().statePage()->view()->storages()->selectRow(0);
         CSIS_SHOWS(studio.window(), u"renames it to scratch"_s);
     }

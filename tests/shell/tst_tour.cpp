@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
 #include "app/studio/languages.h"
+#include "core/cost/costtext.h"
 #include "core/desk/reviewtext.h"
 #include "tests/shell/userinput.h"
 #include "tests/support/wholerun.h"
@@ -32,6 +33,7 @@ using namespace Qt::StringLiterals;
 using namespace csis;
 using namespace csis::test;
 using Status = desk::Review::Status;
+using Column = shell::DeployedModel::Column;
 
 /// Performs the README tour with OpenTofu and the sandbox, then operates on what it deployed. The functions
 /// depend on their order.
@@ -116,6 +118,41 @@ class TestTour : public QObject
         activate(window());
         QVERIFY2(succeeded, qPrintable(output));
         QVERIFY(m_studio->settle());
+    }
+
+    void awaitCell(const QString &name, Column column, const QString &text)
+    {
+        QTRY_COMPARE_WITH_TIMEOUT(deployedCell(*m_studio, name, column), text, 120'000);
+    }
+
+    // Approves each plan of the run that has just been started.
+    void approveAll()
+    {
+        const run::RunState &state = window().runsPage()->current()->state();
+        QTRY_VERIFY(state.isActive());
+        while (QTest::qWaitFor([&] { return state.asked || !state.isActive(); }, runTimeout) && state.asked) {
+            awaitStatus(Status::AwaitingApproval);
+            click(window(), u"Apply"_s);
+            if (QTest::currentTestFailed())
+                return;
+        }
+        awaitStatus(Status::Applied);
+        QVERIFY(m_studio->settle());
+    }
+
+    shell::EditSheet *startAdding(const QString &kind, const QList<std::pair<QString, QString>> &values)
+    {
+        runFromPalette(*m_studio, u"Add "_s + kind);
+        shell::EditSheet *sheet = sheetOf(*m_studio);
+        for (const auto &[key, value] : values) {
+            QWidget *input =
+                inputOf(sheet, key) ? inputOf(sheet, key) : inputOf(sheet, key + u" (required)"_s);
+            const auto *box = qobject_cast<QComboBox *>(input);
+            retype(box ? box->lineEdit() : qobject_cast<QLineEdit *>(input), value);
+            if (QWidget *popup = QApplication::activePopupWidget())
+                QTest::keyClick(popup, Qt::Key_Escape);
+        }
+        return sheet;
     }
 
 private Q_SLOTS:
@@ -234,7 +271,9 @@ private Q_SLOTS:
         QVERIFY(m_studio->settle());
         QCOMPARE(window().editPage()->effect()->sentences(), QStringList());
         QVERIFY(!QFile::exists(m_studio->path(u"meta-state/storage-state.yaml"_s)));
-        window().statePage()->view()->storages()->selectRow(2);
+        awaitCell(u"analysis"_s, Column::Status, u"running"_s);
+        QCOMPARE(deployedCell(*m_studio, u"results"_s, Column::Type), u"EBS 30 GiB"_s);
+        selectDeployed(*m_studio, u"analysis"_s);
         screenshot(u"state"_s);
     }
 
@@ -295,6 +334,104 @@ private Q_SLOTS:
         screenshot(u"steps"_s);
     }
 
+    void addAnInstanceAndSeeItsCost()
+    {
+        press(window(), Qt::Key_1, Qt::ControlModifier);
+        const double before = window().workspace()->views()->cost.monthly;
+        shell::EditSheet *sheet =
+            startAdding(u"instance"_s, {{u"name"_s, u"reports"_s}, {u"image"_s, u"workbench"_s}});
+        pickSuggestion(qobject_cast<QLineEdit *>(inputOf(sheet, u"machine_type"_s)), u"t3.sm"_s,
+                       u"t3.small"_s);
+        QTRY_VERIFY(sheet->isSettled());
+        test::apply(sheet);
+        activate(window());
+        QVERIFY(m_studio->settle());
+        const cost::Estimate estimate = window().workspace()->views()->cost;
+        QVERIFY(estimate.monthly > before + 15);
+        CSIS_SHOWS(window(), u"Estimated cost: "_s +
+                                 cost::CostText::amount(*estimate.find({u"instances"_s, u"reports"_s})));
+
+        clickTab(window(), u"Effect"_s);
+        save();
+        const shell::SavedPlanView *plan = window().editPage()->planOnSave()->view();
+        QTRY_VERIFY_WITH_TIMEOUT(!plan->lines().isEmpty(), runTimeout);
+        QVERIFY2(plan->headline().startsWith("The gate allows"_L1), qPrintable(plan->lines().join(u'\n')));
+        QVERIFY2(plan->lines().first().startsWith("Instance reports: Create"_L1),
+                 qPrintable(plan->lines().first()));
+        screenshot(u"effect"_s);
+        clickTab(window(), u"Item"_s);
+
+        press(window(), Qt::Key_F5, Qt::ControlModifier);
+        awaitStatus(Status::AwaitingApproval);
+        CSIS_SHOWS(*window().runsPage(), cost::CostText::difference(estimate.monthly - before));
+        approveAll();
+    }
+
+    void addAUserAndGrowAVolume()
+    {
+        press(window(), Qt::Key_1, Qt::ControlModifier);
+        test::apply(startAdding(
+            u"user"_s,
+            {{u"name"_s, u"trainee"_s}, {u"first_name"_s, u"New"_s}, {u"last_name"_s, u"Trainee"_s}}));
+        activate(window());
+        QVERIFY(m_studio->settle());
+        choose(*m_studio, {u"groups"_s, u"research"_s});
+        QVERIFY(m_studio->settle());
+        const auto buttons = window().editPage()->form()->findChildren<QAbstractButton *>();
+        const auto add = std::ranges::find(buttons, u"Add to members"_s, &QWidget::accessibleName);
+        QVERIFY(add != buttons.end());
+        QTest::mouseClick(*add, Qt::LeftButton);
+        QTest::keyClicks(window().focusWidget(), u"trainee"_s);
+        press(window(), Qt::Key_Return);
+        if (QWidget *popup = QApplication::activePopupWidget())
+            QTest::keyClick(popup, Qt::Key_Escape);
+        QVERIFY(m_studio->settle());
+        choose(*m_studio, {u"storages"_s, u"results"_s});
+        QVERIFY(m_studio->settle());
+        window().editPage()->form()->focusField(u"size"_s);
+        setField(*m_studio, u"size"_s, u"40"_s);
+        press(window(), Qt::Key_Return);
+        QVERIFY(m_studio->settle());
+        press(window(), Qt::Key_S, Qt::ControlModifier | Qt::ShiftModifier);
+        QTRY_VERIFY(m_studio->session().modifiedFiles().isEmpty());
+        QVERIFY(m_studio->settle());
+        press(window(), Qt::Key_F5, Qt::ControlModifier);
+        approveAll();
+        const QString text = desk::ReviewText::markdown(review());
+        QVERIFY2(text.contains("trainee"_L1), qPrintable(text));
+        press(window(), Qt::Key_4, Qt::ControlModifier);
+        awaitCell(u"results"_s, Column::Type, u"EBS 40 GiB"_s);
+    }
+
+    void stopAndStartTheInstance()
+    {
+        awaitCell(u"reports"_s, Column::Status, u"running"_s);
+        selectDeployed(*m_studio, u"reports"_s);
+        click(window(), u"Stop…"_s);
+        finishCommand(u"Shut down"_s);
+        awaitCell(u"reports"_s, Column::Status, u"stopped"_s);
+        click(window(), u"Start"_s);
+        finishCommand();
+        awaitCell(u"reports"_s, Column::Status, u"running"_s);
+    }
+
+    void restoreASnapshot()
+    {
+        QCOMPARE(deployedCell(*m_studio, u"results"_s, Column::LastBackup), u"none"_s);
+        selectDeployed(*m_studio, u"results"_s);
+        click(window(), u"Snapshot…"_s);
+        finishCommand(u"Take snapshot"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(button(window(), u"Restore a snapshot…"_s)->isEnabled(), 120'000);
+        click(window(), u"Restore a snapshot…"_s);
+        finishCommand(u"Declare storage"_s);
+        QTRY_VERIFY(window().workspace()->configuration()->storage(u"results-restored"_s));
+        click(*window().workspace()->messages(), u"Plan and apply…"_s);
+        approveAll();
+        press(window(), Qt::Key_4, Qt::ControlModifier);
+        awaitCell(u"results-restored"_s, Column::Status, u"available"_s);
+        QCOMPARE(deployedCell(*m_studio, u"results-restored"_s, Column::Type), u"EBS 40 GiB"_s);
+    }
+
     void checkDriftImportAndVerify()
     {
         press(window(), Qt::Key_4, Qt::ControlModifier);
@@ -302,7 +439,7 @@ private Q_SLOTS:
         finishCommand();
         click(window(), u"Check for drift"_s);
         finishCommand();
-        click(window(), u"Import…"_s);
+        click(window(), u"Import by tag…"_s);
         finishCommand(u"Import"_s);
         press(window(), Qt::Key_1, Qt::ControlModifier);
         choose(*m_studio, {u"instances"_s, u"notebook"_s});

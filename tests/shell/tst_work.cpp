@@ -433,6 +433,7 @@ private Q_SLOTS:
         QVERIFY(studio.open());
         shell::MainWindow &window = studio.window();
         window.actions()->action(u"view.state"_s)->trigger();
+        window.statePage()->tabs()->setCurrentIndex(1);
         QTRY_COMPARE(window.statePage()->view()->storages()->rowCount(), 2);
         QVERIFY(window.statePage()->view()->driftText().contains(u"Check for drift"_s));
         QTableWidget *table = window.statePage()->view()->storages();

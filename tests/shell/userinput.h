@@ -9,6 +9,7 @@
 
 #include <QAbstractButton>
 #include <QApplication>
+#include <QCompleter>
 #include <QLabel>
 #include <QLineEdit>
 #include <QMenu>
@@ -109,6 +110,49 @@ inline void setField(Studio &studio, const QString &key, const QString &value)
     QTest::mouseClick(field(studio, key), Qt::LeftButton);
     press(studio.window(), Qt::Key_A, Qt::ControlModifier);
     QTest::keyClicks(studio.window().focusWidget(), value);
+}
+
+/// Types into a field that has suggestions, and clicks the one for `value`.
+inline void pickSuggestion(QLineEdit *line, const QString &typed, const QString &value)
+{
+    QVERIFY(line && line->completer());
+    line->setFocus();
+    line->selectAll();
+    QTest::keyClicks(line, typed);
+    const QAbstractItemView *list = line->completer()->popup();
+    QTRY_VERIFY(list->isVisible());
+    const QModelIndex row =
+        list->model()
+            ->match(list->model()->index(0, 0), Qt::DisplayRole, value, 1, Qt::MatchExactly)
+            .value(0);
+    QVERIFY2(row.isValid(), qPrintable(value));
+    line->completer()->popup()->scrollTo(row);
+    QTest::mouseClick(list->viewport(), Qt::LeftButton, {}, list->visualRect(row).center());
+    QTRY_COMPARE(line->text(), value);
+}
+
+/// Clicks a row of the State page's list.
+inline void selectDeployed(Studio &studio, const QString &name, Qt::KeyboardModifiers modifiers = {})
+{
+    const shell::DeployedView *view = studio.window().statePage()->deployed();
+    const auto find = [&] {
+        return view->model()
+            ->match(view->model()->index(0, 0), Qt::DisplayRole, name, 1, Qt::MatchExactly)
+            .value(0);
+    };
+    QTRY_VERIFY2(find().isValid(), qPrintable(name));
+    QTest::mouseClick(view->table()->viewport(), Qt::LeftButton, modifiers,
+                      view->table()->visualRect(find()).center());
+}
+
+inline QString deployedCell(Studio &studio, const QString &name, shell::DeployedModel::Column column)
+{
+    const shell::DeployedModel *model = studio.window().statePage()->deployed()->model();
+    for (const shell::DeployedRow &row : model->rows()) {
+        if (row.item.name == name)
+            return model->text(row, column);
+    }
+    return {};
 }
 
 inline void acceptQuickFix(Studio &studio)

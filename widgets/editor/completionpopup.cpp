@@ -25,6 +25,7 @@ namespace {
 constexpr int detailRole = Qt::UserRole;
 constexpr int docWidth = 280;
 constexpr int mostRows = 10;
+constexpr qsizetype mostListed = 100; // measuring more rows would delay a key press
 
 class ProposalDelegate : public QStyledItemDelegate
 {
@@ -126,6 +127,7 @@ bool CompletionPopup::filter(const QString &word)
         if (const int quality = matchQuality(proposal.text, word); quality > 0)
             ranked.append({quality, proposal});
     std::ranges::stable_sort(ranked, std::greater<>(), [](const auto &pair) { return pair.first; });
+    ranked.resize(std::min(ranked.size(), mostListed));
     m_shown.clear();
     m_list->clear();
     for (const auto &[quality, proposal] : std::as_const(ranked)) {
@@ -148,7 +150,7 @@ void CompletionPopup::fit()
     for (int i = 0; i < m_list->count(); ++i)
         width = std::max(width, m_list->sizeHintForIndex(m_list->model()->index(i, 0)).width());
     const int bar = m_shown.size() > mostRows ? m_list->verticalScrollBar()->sizeHint().width() : 0;
-    m_list->setFixedWidth(std::clamp(width + bar + look::spaceSmall, 160, 420));
+    m_list->setFixedWidth(std::clamp(width + bar + look::spaceSmall, 160, 560));
     int height = rows * m_list->sizeHintForRow(0) + 2;
     if (m_doc->isVisibleTo(this))
         height = std::max(height, std::min(m_doc->heightForWidth(docWidth), 220));

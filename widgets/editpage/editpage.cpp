@@ -19,6 +19,7 @@
 #include <QMenu>
 #include <QPointer>
 #include <QSet>
+#include <QSplitter>
 #include <QTabWidget>
 
 #include <functional>
@@ -75,6 +76,20 @@ QDockWidget *EditPage::dock(const QString &id, const QString &title, QWidget *vi
     return made;
 }
 
+QWidget *EditPage::makeEffectPanel()
+{
+    m_costs = new CostView(
+        m_workspace->actions()->add(u"tools.prices"_s, u"refresh"_s, tr("Update prices"), {}, {}));
+    connect(m_costs, &CostView::itemActivated, m_workspace, &Workspace::showItem);
+    auto *panel = new QSplitter(Qt::Vertical);
+    panel->addWidget(m_effect);
+    panel->addWidget(m_planOnSave->view());
+    panel->addWidget(m_costs);
+    panel->setSizes({190, 200, 300});
+    panel->setFocusProxy(m_effect);
+    return panel;
+}
+
 void EditPage::makeDocks()
 {
     resize(1212, 720); // the dock sizes below need a page of the usual size
@@ -84,8 +99,10 @@ void EditPage::makeDocks()
     QDockWidget *outline = dock(u"outline"_s, tr("Outline"), m_outline, Qt::LeftDockWidgetArea);
     QDockWidget *item = dock(u"item"_s, tr("Item"), m_form, Qt::RightDockWidgetArea);
     QDockWidget *preview = dock(u"preview"_s, tr("Preview"), m_preview, Qt::BottomDockWidgetArea);
-    QDockWidget *effect = dock(u"effect"_s, tr("Effect"), m_effect, Qt::RightDockWidgetArea);
+    QDockWidget *effect = dock(u"effect"_s, tr("Effect"), makeEffectPanel(), Qt::RightDockWidgetArea);
     tabifyDockWidget(item, effect);
+    connect(effect, &QDockWidget::visibilityChanged, m_planOnSave, &PlanOnSave::startIfDue,
+            Qt::QueuedConnection);
     QDockWidget *help = dock(u"help"_s, tr("Help"), m_help, Qt::RightDockWidgetArea);
     m_docks.removeLast(); // appended last, so that it gets the last shortcut
     tabifyDockWidget(effect, help);
@@ -288,6 +305,10 @@ void EditPage::connectRefresh(ResourceOperations *resources)
             m_effect->setEffects(m_workspace->views()->effects);
     });
 
+    add(u"cost"_s, u"effect"_s, [this] {
+        if (m_workspace->views())
+            m_costs->setEstimate(m_workspace->views()->cost);
+    });
     add(u"find"_s, u"search"_s, [this] { m_find->textsChanged(); });
 }
 
@@ -310,6 +331,7 @@ void EditPage::clear()
     m_form->setContent({});
     m_preview->clear();
     m_effect->clear();
+    m_costs->setEstimate({});
     m_problems->clear();
     m_find->clear();
     m_references->clear();

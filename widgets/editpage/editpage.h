@@ -6,8 +6,10 @@
 #include "widgets/editpage/findview.h"
 #include "widgets/editpage/helpview.h"
 #include "widgets/editpage/navigator.h"
+#include "widgets/editpage/planonsave.h"
 #include "widgets/editpage/references.h"
 #include "widgets/editpage/secretediting.h"
+#include "widgets/effect/costview.h"
 #include "widgets/effect/effect.h"
 #include "widgets/forms/itemform.h"
 #include "widgets/log/logpanel.h"
@@ -35,6 +37,8 @@ public:
     forms::ItemForm *form() const { return m_form; }
     preview::PreviewView *preview() const { return m_preview; }
     EffectView *effect() const { return m_effect; }
+    CostView *costs() const { return m_costs; }
+    PlanOnSave *planOnSave() const { return m_planOnSave; }
     HelpView *help() const { return m_help; }
     problems::ProblemView *problems() const { return m_problems; }
     FindView *find() const { return m_find; }
@@ -47,6 +51,7 @@ public:
 
 private:
     void makeDocks();
+    QWidget *makeEffectPanel();
     void makeActions();
     void connectViews();
     void connectOutline(ResourceOperations *resources);
@@ -67,6 +72,8 @@ private:
     forms::ItemForm *m_form = new forms::ItemForm;
     preview::PreviewView *m_preview = new preview::PreviewView;
     EffectView *m_effect = new EffectView;
+    CostView *m_costs = nullptr;
+    PlanOnSave *m_planOnSave = new PlanOnSave(m_workspace);
     HelpView *m_help = new HelpView;
     problems::ProblemView *m_problems = new problems::ProblemView;
     log::LogPanel *m_logPanel = new log::LogPanel;

@@ -3,6 +3,7 @@
 #include "widgets/editpage/formbinding.h"
 
 #include "core/base/result.h"
+#include "core/cost/costtext.h"
 #include "core/model/registry.h"
 #include "core/rules/verdict.h"
 #include "widgets/editor/editordocument.h"
@@ -88,6 +89,16 @@ void FormBinding::refreshForm()
             content.names = [verdict](const QString &kind) {
                 return verdict->loaded.configuration->names(kind);
             };
+            const ViewsPtr views = m_workspace->views();
+            content.suggestions = [verdict, views, item](const schema::Field &field) {
+                return views->machineTypes.suggestions(field, item);
+            };
+            if (const cost::ItemCost *found = views->cost.find(item->ref())) {
+                using cost::CostText;
+                content.cost = tr("Estimated cost: %1").arg(CostText::amount(*found));
+                content.costDetails =
+                    (CostText::details(*found) << CostText::source(views->cost)).join(u'\n');
+            }
         }
     }
     m_form->setContent(content);

@@ -25,8 +25,10 @@ Navigator::Navigator(Workspace *workspace, ReferencesView *references)
 {
     workspace->tabs()->setAssist(&m_assist);
     connect(workspace, &Workspace::projectChanged, this, [this] { m_assist.setTree(nullptr); });
-    connect(workspace, &Workspace::verdictChanged, this,
-            [this] { m_assist.setTree({m_workspace->verdict(), &m_workspace->verdict()->loaded}); });
+    connect(workspace, &Workspace::verdictChanged, this, [this] {
+        m_assist.setTree({m_workspace->verdict(), &m_workspace->verdict()->loaded});
+        m_assist.setMachineTypes(m_workspace->views()->machineTypes);
+    });
     connect(workspace->tabs(), &EditorTabs::definitionAsked, this, &Navigator::definition);
     connect(workspace->tabs(), &EditorTabs::referencesAsked, this, &Navigator::referencesAt);
     connect(references, &ReferencesView::jump, workspace, &Workspace::jump);

@@ -57,6 +57,17 @@ editor::Proposals TreeAssist::complete(const QString &path, const QString &text,
             return proposals;
         }
     }
+    const schema::Kind *document = model::documentKindOf(path);
+    const schema::TextContext context = document ? schema::contextAt(*document, text, line, column) : schema::TextContext();
+    if (context.where == schema::TextContext::Where::Value && context.field) {
+        const model::Item *item = m_loaded && m_loaded->configuration ? m_loaded->configuration->itemAt(path, line) : nullptr;
+        if (const forms::Suggestions types = m_machineTypes.suggestions(*context.field, item)) {
+            editor::Proposals proposals{context.from, {}};
+            for (const forms::Suggestion &type : *types)
+                proposals.items.append({editor::Proposal::Kind::Value, type.value, {}, type.detail, {}});
+            return proposals;
+        }
+    }
     return SchemaAssist::complete(path, text, line, column);
 }
 

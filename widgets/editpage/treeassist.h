@@ -4,6 +4,7 @@
 
 #include "core/config/loader.h"
 #include "widgets/editor/schemaassist.h"
+#include "widgets/workspace/machinetypelists.h"
 
 namespace csis::shell {
 
@@ -20,6 +21,7 @@ public:
     TreeAssist();
     void setTree(std::shared_ptr<const config::Loaded> loaded) { m_loaded = std::move(loaded); }
 
+    void setMachineTypes(const MachineTypeLists &lists) { m_machineTypes = lists; }
     /// Inside of `{{ }}` the names that may stand there; else as the schema has it.
     editor::Proposals complete(const QString &path, const QString &text, int line, int column) const override;
     /// On a text with templates what it becomes, and where each part came from.
@@ -32,6 +34,7 @@ public:
 
 private:
     std::shared_ptr<const config::Loaded> m_loaded;
+    MachineTypeLists m_machineTypes;
 };
 
 } // namespace csis::shell

@@ -4,6 +4,7 @@
 
 #include "core/schema/field.h"
 #include "widgets/forms/intent.h"
+#include "widgets/forms/suggestionlist.h"
 
 #include <QWidget>
 
@@ -21,6 +22,7 @@ struct EditorContext {
     QString item;    ///< name of the item, for undo texts
     bool readOnly = false;
     std::function<QStringList(const QString &kind)> names;
+    Suggestions suggestions = {};
 };
 
 /// One small widget per type of field. It shows a value and asks for changes; it changes nothing itself.

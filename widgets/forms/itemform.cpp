@@ -10,6 +10,7 @@
 #include <QKeyEvent>
 #include <QLabel>
 #include <QStackedWidget>
+#include <QTextDocument>
 #include <QVBoxLayout>
 
 using namespace Qt::StringLiterals;
@@ -25,6 +26,7 @@ struct ItemForm::Private {
     QWidget *page = nullptr;
     QLabel *title = nullptr;
     QLabel *kind = nullptr;
+    QLabel *cost = nullptr;
     QLabel *findings = nullptr;
     FieldsPanel *panel = nullptr;
     bool acting = false; ///< a change of the form's own is on its way
@@ -51,12 +53,16 @@ ItemForm::ItemForm(QWidget *parent) : QScrollArea(parent), d(std::make_unique<Pr
     d->kind = new QLabel(d->page);
     d->kind->setWordWrap(true);
     d->kind->setForegroundRole(QPalette::PlaceholderText);
+    d->cost = new QLabel(d->page);
+    d->cost->setTextFormat(Qt::PlainText);
+    d->cost->setWordWrap(true);
     d->findings = new QLabel(d->page);
     d->findings->setWordWrap(true);
     d->findings->setTextFormat(Qt::RichText);
     d->panel = new FieldsPanel(0, d->page);
     layout->addWidget(d->title);
     layout->addWidget(d->kind);
+    layout->addWidget(d->cost);
     layout->addWidget(d->findings);
     layout->addSpacing(look::spaceTiny);
     layout->addWidget(d->panel);
@@ -94,6 +100,10 @@ void ItemForm::setContent(const FormContent &content)
     d->kind->setText(content.kind->type.isEmpty() ? content.kind->singular
                                                   : tr("%1 · %2").arg(content.kind->singular, content.kind->type));
     d->kind->setToolTip(content.kind->doc);
+    d->cost->setText(content.cost);
+    d->cost->setToolTip(Qt::convertFromPlainText(content.costDetails, Qt::WhiteSpaceNormal));
+    d->cost->setAccessibleDescription(content.costDetails);
+    d->cost->setVisible(!content.cost.isEmpty());
     // While somebody is at work in the form its rows stay where they are.
     const QWidget *focus = QApplication::focusWidget();
     const bool busy = d->acting || (focus && isAncestorOf(focus));

@@ -4,6 +4,7 @@
 
 #include "core/schema/field.h"
 #include "widgets/forms/intent.h"
+#include "widgets/forms/suggestionlist.h"
 
 #include <QScrollArea>
 
@@ -24,6 +25,10 @@ struct FormContent {
     bool readOnly = false;
     /// The names that a reference to a kind may use ("groups", …).
     std::function<QStringList(const QString &kind)> names;
+    /// What a text field proposes; null for most fields.
+    std::function<Suggestions(const schema::Field &field)> suggestions = {};
+    QString cost = {};        ///< the item's estimate; empty if it has none
+    QString costDetails = {}; ///< plain text
 };
 
 /// The form of the selected item: required keys first, then those set, then the others with their defaults. It is a

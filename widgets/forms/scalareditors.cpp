@@ -71,6 +71,7 @@ void LineEditor::show(const yaml::Node &value, const EditorContext &context)
                                                   : tr("This value can only be changed in the editor."));
     m_shown = editable ? text : summaryOf(value);
     showLock(m_edit, value);
+    SuggestionList::attach(m_edit, context.suggestions);
     // What is being typed right now wins over what the text said before.
     if (m_edit->text() != m_shown && !(m_edit->hasFocus() && m_edit->isModified())) {
         const int caret = m_edit->cursorPosition();

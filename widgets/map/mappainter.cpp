@@ -131,6 +131,7 @@ void paintNode(QPainter &painter, const desk::MapNode &node, bool selected)
     drawLabel(painter, line, node.title, look::Role::Text, true);
     drawLabel(painter, line.translated(0, 19), node.detail, look::Role::Muted);
     drawLabel(painter, line.translated(0, 36), statusText(node.status), role);
+    drawLabel(painter, line.translated(0, 53), node.cost, look::Role::Muted);
 }
 
 void paintMap(QPainter &painter, const desk::MapGraph &graph, qsizetype selected)

@@ -103,7 +103,9 @@ QString MapView::describe(qsizetype node) const
     if (node < 0)
         return {};
     const desk::MapNode &one = m_graph.nodes[node];
-    return (QStringList{one.title + u": "_s + statusText(one.status)} + one.notes).join(u'\n');
+    QStringList lines{one.title + u": "_s + statusText(one.status), one.cost};
+    lines.removeAll(QString());
+    return (lines + one.notes).join(u'\n');
 }
 
 void MapView::select(qsizetype node)

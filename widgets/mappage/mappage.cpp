@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "widgets/mappage/mappage.h"
 
+#include "core/cost/costtext.h"
 #include "widgets/look/messagebar.h"
 #include "widgets/map/mappainter.h"
 #include "widgets/workspace/actions.h"
@@ -103,7 +104,12 @@ void MapPage::refresh()
 
 void MapPage::setGraph(const Result<desk::MapGraph> &graph)
 {
-    m_view->setGraph(graph.value_or(desk::MapGraph()));
+    desk::MapGraph priced = graph.value_or(desk::MapGraph());
+    for (desk::MapNode &node : priced.nodes) {
+        if (const auto *found = m_workspace->views() ? m_workspace->views()->cost.find(node.item) : nullptr)
+            node.cost = cost::CostText::amount(*found);
+    }
+    m_view->setGraph(priced);
     if (!graph)
         m_empty->setContent(u"warning"_s, tr("Cannot draw the map"), graph.error().message, {m_retry});
     else if (graph->nodes.isEmpty())

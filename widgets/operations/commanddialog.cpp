@@ -16,9 +16,9 @@ using namespace Qt::StringLiterals;
 namespace csis::shell {
 
 CommandDialog::CommandDialog(const CommandRequest &request, run::Target target, QWidget *parent)
-    : QDialog(parent), m_output(new QPlainTextEdit), m_progress(new QProgressBar),
-      m_result(new look::MessageBar), m_confirm(new QPushButton(request.confirmation)),
-      m_close(new QPushButton(tr("Cancel")))
+    : QDialog(parent), m_form(new CommandForm(request.fields)), m_output(new QPlainTextEdit),
+      m_progress(new QProgressBar), m_result(new look::MessageBar),
+      m_confirm(new QPushButton(request.confirmation)), m_close(new QPushButton(tr("Cancel")))
 {
     setAttribute(Qt::WA_DeleteOnClose);
     setWindowTitle(request.title);
@@ -49,20 +49,31 @@ CommandDialog::CommandDialog(const CommandRequest &request, run::Target target, 
     layout->setSpacing(look::space);
     layout->addLayout(header);
     layout->addWidget(explanation);
+    layout->addWidget(m_form);
     layout->addWidget(m_output, 1);
     layout->addWidget(m_result);
     layout->addLayout(buttons);
     m_output->hide();
     m_progress->hide();
-    m_close->setDefault(true);
+    m_form->setVisible(!request.fields.isEmpty());
+    (request.fields.isEmpty() ? m_close : m_confirm)->setDefault(true);
+    if (!request.fields.isEmpty())
+        m_form->setFocus();
+    const auto enableConfirm = [this] { m_confirm->setEnabled(m_form->isComplete()); };
+    enableConfirm();
+    connect(m_form, &CommandForm::changed, this, enableConfirm);
     connect(m_close, &QPushButton::clicked, this, &CommandDialog::reject);
     connect(m_confirm, &QPushButton::clicked, this, &CommandDialog::confirmed);
 }
 
 void CommandDialog::setRunning()
 {
+    m_exitCode.reset();
     m_confirm->hide();
+    m_form->setEnabled(false);
+    m_stopClicks = {};
     m_result->dismiss();
+    m_output->clear();
     m_output->show();
     m_progress->show();
     m_close->setText(tr("Stop"));
@@ -80,7 +91,11 @@ void CommandDialog::setFinished(int exitCode, bool stopped)
 {
     using enum look::MessageBar::Kind;
     m_exitCode = exitCode;
-    m_confirm->hide();
+    // The user can correct a value that the command rejected.
+    const bool mayRetry = exitCode != 0 && !m_form->isHidden();
+    m_form->setEnabled(mayRetry);
+    m_confirm->setVisible(mayRetry);
+    (mayRetry ? m_confirm : m_close)->setDefault(true);
     m_progress->hide();
     m_close->setText(tr("Close"));
     if (stopped)

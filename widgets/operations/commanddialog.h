@@ -3,6 +3,7 @@
 #pragma once
 
 #include "widgets/look/messagebar.h"
+#include "widgets/operations/commandform.h"
 #include "widgets/run/runchoice.h"
 #include "widgets/run/stopclicks.h"
 #include "widgets/workspace/commandrequest.h"
@@ -24,6 +25,8 @@ class CommandDialog : public QDialog
     Q_OBJECT
 public:
     CommandDialog(const CommandRequest &request, run::Target target, QWidget *parent);
+    /// The arguments that the user entered.
+    QStringList arguments() const { return m_form->arguments(); }
     void setRunning();
     void appendOutput(const QByteArray &bytes);
     void setFinished(int exitCode, bool stopped);
@@ -38,6 +41,7 @@ Q_SIGNALS:
 
 private:
     run::StopClicks m_stopClicks;
+    CommandForm *m_form;
     QPlainTextEdit *m_output;
     QProgressBar *m_progress;
     look::MessageBar *m_result;

@@ -364,6 +364,13 @@ void EditSheet::setFields(const QList<FormField> &fields, const Names &names)
     choiceChanged();
 }
 
+void EditSheet::suggest(const QString &path, const forms::Suggestions &suggestions)
+{
+    const auto row = std::ranges::find(m_rows, path, &Row::path);
+    if (auto *line = row == m_rows.end() ? nullptr : qobject_cast<QLineEdit *>(row->input))
+        forms::SuggestionList::attach(line, suggestions);
+}
+
 QString EditSheet::value(const QString &path) const
 {
     const auto row = std::ranges::find(m_rows, path, &Row::path);

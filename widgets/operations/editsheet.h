@@ -4,6 +4,7 @@
 
 #include "core/base/diagnostic.h"
 #include "core/base/result.h"
+#include "widgets/forms/suggestionlist.h"
 #include "widgets/operations/shortform.h"
 
 #include <QDialog>
@@ -66,6 +67,8 @@ public:
     QCheckBox *addTick(const QString &text, bool on);
     /// The rows above all others; those that are there already keep what was entered.
     void setFields(const QList<FormField> &fields, const Names &names);
+    /// Adds a drop-down list to the text field at a path.
+    void suggest(const QString &path, const forms::Suggestions &suggestions);
     /// What was entered in the row at a path.
     QString value(const QString &path) const;
 

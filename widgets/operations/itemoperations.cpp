@@ -224,14 +224,20 @@ void ItemOperations::startAdd(const QString &kind)
         return verdict->loaded.configuration->names(of);
     };
     const QComboBox *file = sheet->addChoice(tr("File"), files, files.first(), tr("The file to add it to"));
-    sheet->setFields(shortForm(m_workspace->verdict()->loaded, kind), names);
+    const auto showFields = [sheet, kind, names, verdict = m_workspace->verdict(),
+                             views = m_workspace->views()](const QString &type) {
+        const QList<FormField> fields = shortForm(verdict->loaded, kind, type);
+        sheet->setFields(fields, names);
+        for (const FormField &row : fields)
+            sheet->suggest(row.path, views->machineTypes.suggestions(row.field));
+    };
+    showFields({});
     if (model::builderClassKeys().contains(kind)) {
         // A builder's required fields depend on its type.
-        connect(sheet, &EditSheet::fieldChanged, sheet,
-                [sheet, kind, names, verdict = m_workspace->verdict()](const QString &path) {
-                    if (path == "type"_L1)
-                        sheet->setFields(shortForm(verdict->loaded, kind, sheet->value(path)), names);
-                });
+        connect(sheet, &EditSheet::fieldChanged, sheet, [sheet, showFields](const QString &path) {
+            if (path == "type"_L1)
+                showFields(sheet->value(path));
+        });
     }
     sheet->setMake([this, kind, sheet, file]() -> EditSheet::Job {
         const rules::VerdictPtr verdict = m_workspace->validated();

@@ -24,6 +24,8 @@ public:
     void confirmUnmount(const QString &instance, const QString &storage);
     /// The operations on `item`, for menus and the palette.
     QList<PaletteEntry> entries(const model::ItemRef &item);
+    /// Shows `text` with a button that plans and applies.
+    void offerPlan(const QString &text);
     /// Reports the result of recordsAsked().
     void recordsChanged(const QStringList &lines, const QString &error);
 Q_SIGNALS:
@@ -35,7 +37,6 @@ private:
     void guideRecords(Operation operation, const QString &name);
     void guideReplacement(Operation operation, const QString &name);
     void thenOfferPlan(EditSheet *sheet, const QString &text);
-    void offerPlan(const QString &text);
 
     Workspace *m_workspace;
 };

@@ -59,10 +59,10 @@ QMenu *fillMenuBar(QMenuBar *bar, Workspace *workspace)
                                {"go.back", "go.forward"},
                                {"go.palette"}});
     menu(MenuText::tr("&Run"), {{"run.dry", "run.plan", "run.apply", "run.stop"},
-                                {"run.review"},
+                                {"run.review", "run.plan-on-save"},
                                 {"run.sandbox", "run.cloud"},
                                 {"run.set-up", "run.overlay", "run.commit"}});
-    menu(MenuText::tr("&Tools"), {{"tools.validate", "tools.account", "tools.found"},
+    menu(MenuText::tr("&Tools"), {{"tools.validate", "tools.account", "tools.prices", "tools.found"},
                                   {"state.sync", "state.drift", "state.import", "tools.bootstrap"},
                                   {"sandbox.reset", "sandbox.move-records"},
                                   {"tools.keys", "tools.settings"}});

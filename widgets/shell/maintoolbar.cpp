@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "widgets/shell/maintoolbar.h"
 
+#include "core/cost/costtext.h"
 #include "widgets/look/icons.h"
 #include "widgets/look/look.h"
 #include "widgets/run/runchoice.h"
@@ -42,6 +43,11 @@ MainToolBar::MainToolBar(Workspace *workspace) : QToolBar(tr("Toolbar")), m_work
     auto *gap = new QWidget;
     gap->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Preferred);
     addWidget(gap);
+    m_cost->setAutoRaise(true);
+    m_cost->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
+    m_cost->setToolTip(tr("Show the project's estimated cost"));
+    connect(m_cost, &QToolButton::clicked, workspace->action(u"view.effect"_s), &QAction::trigger);
+    m_costAction = addWidget(m_cost);
     m_counter = new QToolButton;
     m_counter->setAutoRaise(true);
     m_counter->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
@@ -53,7 +59,27 @@ MainToolBar::MainToolBar(Workspace *workspace) : QToolBar(tr("Toolbar")), m_work
     connect(workspace, &Workspace::targetChanged, this, &MainToolBar::refreshTarget);
     connect(workspace, &Workspace::verdictChanged, this, &MainToolBar::refreshCounter);
     connect(workspace, &Workspace::projectChanged, this, &MainToolBar::refreshCounter);
+    connect(workspace, &Workspace::verdictChanged, this, &MainToolBar::refreshCost);
+    connect(workspace, &Workspace::projectChanged, this, &MainToolBar::refreshCost);
     refreshTarget();
+}
+
+void MainToolBar::refreshCost()
+{
+    const ViewsPtr &views = m_workspace->views();
+    // While the text does not parse, the last estimate stays, so that the toolbar does not flicker.
+    if (views && !m_workspace->configuration())
+        return;
+    m_costAction->setVisible(views && !views->cost.items.isEmpty());
+    if (!views)
+        return;
+    const bool over = views->cost.isOverBudget();
+    const QString text =
+        (over ? tr("Over budget: %1") : tr("About %1")).arg(cost::CostText::amount(views->cost));
+    if (text != m_cost->text()) {
+        m_cost->setIcon(over ? look::icon(u"warning"_s, look::Role::Warning) : QIcon());
+        m_cost->setText(text);
+    }
 }
 
 void MainToolBar::refreshTarget()

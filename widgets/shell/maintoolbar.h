@@ -20,9 +20,12 @@ public:
 private:
     void refreshTarget();
     void refreshCounter();
+    void refreshCost();
 
     Workspace *m_workspace;
     QToolButton *m_targetButton = nullptr;
+    QToolButton *m_cost = new QToolButton;
+    QAction *m_costAction = nullptr;
     QToolButton *m_counter = nullptr;
     QAction *m_counterAction = nullptr;
 };

@@ -205,6 +205,7 @@ void MainWindow::connectPages()
 
     const run::RunFollower *current = m_runsPage->current();
     connect(current, &run::RunFollower::changed, this, [this, current] {
+        m_editPage->planOnSave()->setRunActive(current->state().isActive());
         const QString status =
             m_runsPage->view()->follower() == current ? m_runsPage->view()->statusText() : QString();
         m_statusLine->setRunStatus(status.isEmpty() ? status : tr("run: %1").arg(status));
@@ -270,7 +271,7 @@ void MainWindow::openPalette()
         if (m_mapPage->isVisible())
             item = m_mapPage->view()->selectedItem();
         else if (m_statePage->isVisible())
-            item = m_statePage->view()->currentItem();
+            item = m_statePage->currentItem();
         for (PaletteEntry entry : m_resources->entries(item) + m_items->entries(item)) {
             entry.text = item.name + u": "_s + entry.text;
             entries.append(entry);
@@ -296,7 +297,8 @@ QByteArray MainWindow::layoutState() const
     QDataStream out(&bytes, QIODevice::WriteOnly);
     out.setVersion(QDataStream::Qt_6_8);
     out << layoutVersion << saveGeometry() << m_editPage->saveState() << m_workspace->tabs()->openFiles()
-        << m_workspace->tabs()->currentFile() << (m_workspace->target() == run::Target::Cloud);
+        << m_workspace->tabs()->currentFile() << (m_workspace->target() == run::Target::Cloud)
+        << m_editPage->planOnSave()->isEnabled(run::Target::Sandbox) << m_editPage->planOnSave()->isEnabled(run::Target::Cloud);
     return bytes;
 }
 
@@ -319,6 +321,13 @@ void MainWindow::restoreLayout(const QByteArray &state)
         in >> cloud;
         m_editPage->restoreState(docks);
         m_runsPage->setTarget(cloud ? run::Target::Cloud : run::Target::Sandbox);
+    }
+    // Older layouts end here.
+    for (const run::Target target : {run::Target::Sandbox, run::Target::Cloud}) {
+        bool enabled = false;
+        in >> enabled;
+        if (version > 1 && in.status() == QDataStream::Ok)
+            m_editPage->planOnSave()->setEnabled(target, enabled);
     }
     for (const QString &file : std::as_const(files)) {
         if (m_workspace->files().contains(file))

@@ -12,7 +12,8 @@ using namespace Qt::StringLiterals;
 
 namespace csis::shell {
 
-StatePage::StatePage(Workspace *workspace, ResourceOperations *resources) : m_view(new StateView)
+StatePage::StatePage(Workspace *workspace, ResourceOperations *resources)
+    : m_deployed(new DeployedView(workspace, resources)), m_view(new StateView)
 {
     const auto command = [workspace](const QString &id, const QString &icon, const CommandRequest &request) {
         return workspace->actions()->add(
@@ -31,7 +32,7 @@ StatePage::StatePage(Workspace *workspace, ResourceOperations *resources) : m_vi
                     "records it in the meta-state. No resource is changed."),
                  {u"state"_s, u"sync"_s}});
     QAction *adopt = command(u"state.import"_s, u"add"_s,
-                             {tr("Import"),
+                             {tr("Import by tag"),
                               tr("Adds this project's images and storages that exist in the account but are "
                                  "missing from the meta-state. No resource is changed."),
                               {u"state"_s, u"import"_s},
@@ -49,16 +50,16 @@ StatePage::StatePage(Workspace *workspace, ResourceOperations *resources) : m_vi
              {u"sandbox"_s, u"move-records"_s},
              tr("Move")});
     auto *header = new PageHeader(tr("State"), {sync, drift, adopt, reset});
-    auto *records = new QWidget;
-    auto *layout = new QVBoxLayout(records);
+    auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
     layout->addWidget(header);
-    layout->addWidget(m_view, 1);
-    setDocumentMode(true);
-    setTabPosition(South);
-    setAccessibleName(tr("State"));
-    addTab(records, tr("Meta-state"));
+    layout->addWidget(m_tabs, 1);
+    m_tabs->setDocumentMode(true);
+    m_tabs->setAccessibleName(tr("State"));
+    m_tabs->addTab(m_deployed, tr("Deployed"));
+    m_tabs->addTab(m_view, tr("Meta-state"));
+    setFocusProxy(m_tabs);
 
     const auto showTarget = [workspace, header] {
         header->setSubtitle(tr("%1 target, recorded in %2meta-state/")

@@ -3,22 +3,32 @@
 #pragma once
 
 #include "widgets/operations/resourceoperations.h"
+#include "widgets/statepage/deployedview.h"
 #include "widgets/statepage/stateview.h"
 #include "widgets/workspace/workspace.h"
 
 #include <QTabWidget>
+#include <QWidget>
 
 namespace csis::shell {
 
-/// The State page: the selected target's meta-state, and the commands that compare it with the account.
-class StatePage : public QTabWidget
+/// The State page: what is deployed in the selected target, and the meta-state that records it.
+class StatePage : public QWidget
 {
     Q_OBJECT
 public:
     StatePage(Workspace *workspace, ResourceOperations *resources);
+    QTabWidget *tabs() const { return m_tabs; }
+    DeployedView *deployed() const { return m_deployed; }
     StateView *view() const { return m_view; }
+    model::ItemRef currentItem() const
+    {
+        return m_view->isVisible() ? m_view->currentItem() : m_deployed->currentItem();
+    }
 
 private:
+    QTabWidget *m_tabs = new QTabWidget;
+    DeployedView *m_deployed;
     StateView *m_view;
 };
 

@@ -7,10 +7,16 @@ using namespace Qt::StringLiterals;
 
 namespace csis::shell {
 
-ViewsPtr viewsOf(const rules::Verdict &verdict, const QStringList &files, const ViewsPtr &before)
+ViewsPtr viewsOf(const rules::Verdict &verdict, const QStringList &files, const ViewsPtr &before, const cost::PriceBook &prices)
 {
     auto made = std::make_shared<Views>();
     made->effects = effectsOf(verdict);
+    if (before)
+        made->machineTypes = before->machineTypes;
+    if (const auto &project = verdict.loaded.configuration) {
+        made->cost = cost::estimate(*project, verdict.meta, prices);
+        made->machineTypes = MachineTypeLists(*project, prices, made->machineTypes);
+    }
     outline::OutlineContent content;
     content.configuration = verdict.loaded.configuration;
     content.files = files;

@@ -2,10 +2,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/cost/estimate.h"
 #include "core/rules/verdict.h"
 #include "widgets/outline/outlinerows.h"
 #include "widgets/preview/comparison.h"
 #include "widgets/effect/effect.h"
+#include "widgets/workspace/machinetypelists.h"
 
 namespace csis::shell {
 
@@ -14,11 +16,13 @@ namespace csis::shell {
 struct Views {
     outline::OutlineRowsPtr outline;
     Effects effects;
+    cost::Estimate cost;
+    MachineTypeLists machineTypes;
     preview::ComparisonPtr preview; ///< of the last verdict that had an emission; null: there was none yet
 };
 using ViewsPtr = std::shared_ptr<const Views>;
 
 /// `files`: the configuration files of the tree; `before`: the views of the verdict shown last, or null.
-ViewsPtr viewsOf(const rules::Verdict &verdict, const QStringList &files, const ViewsPtr &before);
+ViewsPtr viewsOf(const rules::Verdict &verdict, const QStringList &files, const ViewsPtr &before, const cost::PriceBook &prices = {});
 
 } // namespace csis::shell

@@ -1,0 +1,53 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "app/studio/pricecontroller.h"
+
+#include "workers/cloud/pricelist.h"
+
+#include <QAction>
+#include <QtConcurrentRun>
+
+#include <utility>
+
+using namespace Qt::StringLiterals;
+
+namespace csis::studio {
+
+PriceController::PriceController(shell::Workspace *workspace, InvocationFactory invocation)
+    : QObject(workspace), m_workspace(workspace)
+{
+    using shell::Workspace;
+    const auto isCloud = [workspace] { return workspace->target() == run::Target::Cloud; };
+    // A failure needs no message here: the estimate always names the source and date of its prices.
+    const auto fetch = [this, isCloud, invocation = std::move(invocation)] {
+        if (isCloud() && !m_workspace->root().isEmpty())
+            m_command.start(invocation({u"cost"_s, u"--json"_s}));
+        else
+            m_command.cancel();
+    };
+    connect(workspace, &Workspace::projectChanged, this, fetch);
+    connect(workspace, &Workspace::targetChanged, this, fetch);
+    connect(&m_command, &BackgroundCommand::finished, this, &PriceController::readCache);
+    connect(workspace->action(u"tools.prices"_s), &QAction::triggered, this, [workspace, isCloud] {
+        if (isCloud())
+            Q_EMIT workspace->commandAsked({tr("Update prices"),
+                                            tr("Fetches on-demand prices from the AWS Price List."),
+                                            {u"cost"_s, u"--refresh"_s}});
+        else
+            workspace->showMessage(look::MessageBar::Kind::Info,
+                                   tr("Prices come from AWS. Select the Cloud target to update them."));
+    });
+    readCache();
+}
+
+void PriceController::readCache()
+{
+    QtConcurrent::run([] { return cloud::cachedPrices(); }).then(this, [this](const cost::PriceBook &prices) {
+        if (std::exchange(m_prices, prices) != prices)
+            Q_EMIT changed(prices);
+    });
+}
+
+} // namespace csis::studio
+
+#include "moc_pricecontroller.cpp"

@@ -1,0 +1,124 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "core/cost/costtext.h"
+#include "tests/shell/userinput.h"
+#include "tests/support/testmain.h"
+#include "widgets/editor/completionpopup.h"
+#include "widgets/editor/yamleditor.h"
+#include "widgets/look/look.h"
+
+#include <QObject>
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+using namespace csis;
+using namespace csis::test;
+
+/// Costs and instance types on the Edit and Map pages.
+class TestCosts : public QObject
+{
+    Q_OBJECT
+
+    static void open(Studio &studio)
+    {
+        studio.controller().setSurveying(false);
+        QVERIFY(studio.open());
+        activate(studio.window());
+        QVERIFY(studio.settle());
+    }
+    static cost::Estimate estimate(Studio &studio) { return studio.window().workspace()->views()->cost; }
+    static QString amountOf(Studio &studio, const QString &instance)
+    {
+        return cost::CostText::amount(*estimate(studio).find({u"instances"_s, instance}));
+    }
+
+private Q_SLOTS:
+    void initTestCase() { look::Look::instance().install(*qApp); }
+
+    void choosingATypeChangesTheCostEverywhere()
+    {
+        Studio studio;
+        open(studio);
+        const double before = estimate(studio).monthly;
+        CSIS_SHOWS(*studio.window().editPage()->form(), amountOf(studio, u"analysis"_s));
+        pickSuggestion(field(studio, u"machine_type"_s), u"4 vCPUs, 16 GiB"_s, u"t3.xlarge"_s);
+        QVERIFY(studio.settle());
+        QVERIFY(textOf(studio, studio.firstFile(u"instances"_s)).contains("machine_type: t3.xlarge\n"_L1));
+        // t3.large costs $0.0832 an hour, and t3.xlarge twice that.
+        QCOMPARE(qRound((estimate(studio).monthly - before) * 100), 6074);
+        const QString amount = amountOf(studio, u"analysis"_s);
+        const QString total = cost::CostText::amount(estimate(studio));
+        CSIS_SHOWS(*studio.window().editPage()->form(), amount);
+        click(studio.window(), u"About "_s + total);
+        const shell::CostView *costs = studio.window().editPage()->costs();
+        CSIS_SHOWS(*costs, total);
+        CSIS_SHOWS(*costs, u"us-east-1"_s);
+        QCOMPARE(costs->list()->model()->index(0, 1).data().toString(), amount);
+        QTest::keyClick(costs->list(), Qt::Key_Home);
+        CSIS_SHOWS(*costs, u"t3.xlarge"_s);
+        keepPictures(&studio.window(), u"costs"_s);
+        activate(studio.window());
+        press(studio.window(), Qt::Key_2, Qt::ControlModifier);
+        QTRY_VERIFY(std::ranges::contains(studio.window().mapPage()->view()->graph().nodes, amount,
+                                          &desk::MapNode::cost));
+        press(studio.window(), Qt::Key_Z, Qt::ControlModifier);
+        QVERIFY(studio.settle());
+        QCOMPARE(estimate(studio).monthly, before);
+    }
+
+    void theKeyboardOpensTheListAtTheCurrentType()
+    {
+        Studio studio;
+        open(studio);
+        QTRY_VERIFY(field(studio, u"machine_type"_s));
+        QLineEdit *line = field(studio, u"machine_type"_s);
+        line->setFocus();
+        press(studio.window(), Qt::Key_Down);
+        QAbstractItemView *list = line->completer()->popup();
+        QTRY_VERIFY(list->isVisible());
+        QCOMPARE(list->currentIndex().siblingAtColumn(1).data().toString(),
+                 u"2 vCPUs, 8 GiB, x86_64, $60.74/month"_s);
+        keepPictures(list, u"instance-types"_s);
+        QTest::keyClick(list, Qt::Key_Down);
+        QTest::keyClick(list, Qt::Key_Return);
+        QVERIFY(studio.settle());
+        QCOMPARE(studio.window().workspace()->configuration()->instance(u"analysis"_s)->machineType,
+                 u"t3.xlarge"_s);
+    }
+
+    void completionDescribesTheTypes()
+    {
+        Studio studio;
+        open(studio);
+        editor::YamlEditor *editor = studio.window().tabs()->currentView()->editor();
+        editor->setFocus();
+        QVERIFY(editor->find(u"t3.large"_s));
+        QTest::keyClicks(editor, u"g4dn.xl"_s);
+        press(studio.window(), Qt::Key_Space, Qt::ControlModifier);
+        const auto *popup = editor->findChild<editor::CompletionPopup *>();
+        QVERIFY(popup);
+        QTRY_VERIFY(popup->isVisible());
+        QCOMPARE(popup->current().text, u"g4dn.xlarge"_s);
+        QVERIFY2(popup->current().detail.contains("T4"_L1), qPrintable(popup->current().detail));
+        press(studio.window(), Qt::Key_Return);
+        QVERIFY(editor->toPlainText().contains("machine_type: g4dn.xlarge\n"_L1));
+    }
+
+    void anUnknownPriceIsNotZeroAndABudgetWarns()
+    {
+        Studio studio;
+        const QString settings = u"cfg/_config.yml"_s;
+        studio.write(settings, studio.read(settings).replace("  live_updates: true",
+                                                             "  live_updates: true\n  monthly_budget: 20"));
+        open(studio);
+        CSIS_SHOWS(studio.window(), u"Over budget"_s);
+        setField(studio, u"machine_type"_s, u"zz99.enormous"_s);
+        press(studio.window(), Qt::Key_Return);
+        CSIS_SHOWS(*studio.window().editPage()->form(), u"+ unknown"_s);
+        clickTab(studio.window(), u"Effect"_s);
+        CSIS_SHOWS(*studio.window().editPage()->costs(), u"$20.00"_s);
+    }
+};
+
+CSIS_WIDGET_TEST_MAIN(TestCosts)
+#include "tst_costs.moc"

@@ -1,0 +1,193 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "tests/shell/userinput.h"
+#include "tests/support/testmain.h"
+#include "widgets/look/look.h"
+#include "widgets/operations/commanddialog.h"
+#include "workers/desk/terminal.h"
+
+#include <QDir>
+#include <QFile>
+#include <QJsonDocument>
+#include <QObject>
+#include <QScopeGuard>
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+using namespace csis;
+using namespace csis::test;
+using Column = shell::DeployedModel::Column;
+
+/// The State page's list, with a simulated command line. The tour runs the real one.
+class TestDeployed : public QObject
+{
+    Q_OBJECT
+
+    static operations::DeploymentStatus usualStatus()
+    {
+        const QDateTime noon(QDate(2026, 3, 4), QTime(12, 0));
+        return {.instances = {{u"analysis"_s, u"running"_s, u"i-1"_s, {}, {u"accounts"_s}, u"10.0.0.1"_s},
+                              {u"notebook"_s, u"running"_s, u"i-2"_s, {}, {}, u"10.0.0.2"_s}},
+                .storages = {{u"results"_s,
+                              u"in-use"_s,
+                              u"vol-1"_s,
+                              {},
+                              {{u"snap-3"_s, noon, false}, {u"snap-2"_s, noon.addDays(-1), true}},
+                              true}},
+                .appliedElsewhere = {},
+                .problems = {},
+                .read = noon};
+    }
+    static void report(Studio &studio, const operations::DeploymentStatus &status)
+    {
+        studio.write(u"status.txt"_s, QJsonDocument(toJson(status)).toJson());
+    }
+    static void open(Studio &studio)
+    {
+        QVERIFY(QDir(studio.tree()).mkpath(u"meta-state"_s));
+        studio.write(u"meta-state/launch-params.yaml"_s,
+                     "instances:\n  analysis: {launched: true, machine_type: t3.large}\n"
+                     "  notebook: {launched: true, machine_type: t3.medium}\n");
+        studio.write(u"meta-state/storage-state.yaml"_s,
+                     "storages:\n  results: {state: active, facts: {type: ebs, builder: disks}}\n");
+        report(studio, usualStatus());
+        studio.playScript("shift 2\nif [ $1 = status ]; then echo 'No credentials.' >&2; cat status.txt "
+                          "2>/dev/null; exit; fi\n"
+                          "echo \"$*\" >> commands.txt\ncase \"$*\" in *taken*) exit 2;; esac\n");
+        studio.controller().setSurveying(false);
+        QVERIFY(studio.open(run::Target::Cloud));
+        activate(studio.window());
+        press(studio.window(), Qt::Key_4, Qt::ControlModifier);
+        QTRY_COMPARE(deployedCell(studio, u"analysis"_s, Column::Status), u"running"_s);
+    }
+    static shell::CommandDialog *dialog(Studio &studio)
+    {
+        return studio.window().findChild<shell::CommandDialog *>();
+    }
+
+private Q_SLOTS:
+    void initTestCase() { look::Look::instance().install(*qApp); }
+
+    void theListShowsTheStatusAndWhenItWasRead()
+    {
+        Studio studio;
+        open(studio);
+        QCOMPARE(deployedCell(studio, u"analysis"_s, Column::Id), u"i-1"_s);
+        QCOMPARE(deployedCell(studio, u"analysis"_s, Column::Address), u"10.0.0.1"_s);
+        QCOMPARE(deployedCell(studio, u"analysis"_s, Column::Pending), u"accounts"_s);
+        QVERIFY(deployedCell(studio, u"analysis"_s, Column::Cost).startsWith(u'$'));
+        // A snapshot that is not complete is no backup.
+        QCOMPARE(deployedCell(studio, u"results"_s, Column::LastBackup), u"3 Mar 2026, 12:00"_s);
+        CSIS_SHOWS(studio.window(), u"Status read on 4 Mar 2026, 12:00:00"_s);
+
+        QVERIFY(QFile::remove(studio.path(u"status.txt"_s)));
+        click(studio.window(), u"Refresh"_s);
+        CSIS_SHOWS(studio.window(), u"Cannot read the status: No credentials."_s);
+        CSIS_SHOWS(studio.window(), u"Status read on 4 Mar 2026, 12:00:00"_s);
+
+        studio.window().actions()->action(u"run.sandbox"_s)->trigger();
+        QVERIFY(studio.settle());
+        CSIS_SHOWS(studio.window(), u"Nothing is deployed"_s);
+        QVERIFY(!visibleText(studio.window()).contains("Status read"_L1));
+    }
+
+    void aColleaguesApplyOffersTheUpdate()
+    {
+        Studio studio;
+        open(studio);
+        operations::DeploymentStatus status = usualStatus();
+        status.appliedElsewhere = {u"disks: storage 'extra' was added"_s};
+        report(studio, status);
+        click(studio.window(), u"Refresh"_s);
+        CSIS_SHOWS(studio.window(), u"storage 'extra' was added"_s);
+        keepPictures(&studio.window(), u"colleague"_s);
+        report(studio, usualStatus());
+        click(*studio.window().statePage()->deployed(), u"Update meta-state"_s);
+        QTRY_COMPARE(studio.read(u"commands.txt"_s), "state sync --target cloud\n");
+        QTRY_VERIFY(!visibleText(studio.window()).contains("'extra'"_L1));
+    }
+
+    void severalInstancesStopAfterOneConfirmation()
+    {
+        Studio studio;
+        open(studio);
+        QVERIFY(!button(studio.window(), u"Stop…"_s)->isEnabled());
+        for (const QString &name : {u"analysis"_s, u"notebook"_s, u"results"_s})
+            selectDeployed(studio, name, Qt::ControlModifier);
+        QVERIFY(!button(studio.window(), u"Start"_s)->isEnabled());
+        click(studio.window(), u"Stop…"_s);
+        CSIS_SHOWS(*dialog(studio), u"Shuts down analysis, notebook."_s);
+        QVERIFY(!QFile::exists(studio.path(u"commands.txt"_s)));
+        click(*dialog(studio), u"Shut down"_s);
+        QTRY_COMPARE(studio.read(u"commands.txt"_s), "stop --yes analysis notebook --target cloud\n");
+    }
+
+    void aRejectedValueCanBeCorrected()
+    {
+        Studio studio;
+        open(studio);
+        selectDeployed(studio, u"results"_s);
+        click(studio.window(), u"Restore a snapshot…"_s);
+        auto *name = dialog(studio)->findChild<QLineEdit *>();
+        QCOMPARE(name->text(), u"results-restored"_s);
+        keepPictures(dialog(studio), u"restore"_s);
+        name->clear();
+        QVERIFY(!button(*dialog(studio), u"Declare storage"_s)->isEnabled());
+        QTest::keyClicks(name, u"taken"_s);
+        click(*dialog(studio), u"Declare storage"_s);
+        QTRY_COMPARE(dialog(studio)->exitCode(), 2);
+        QVERIFY(studio.window().workspace()->messages()->isHidden());
+        name->selectAll();
+        QTest::keyClicks(name, u"monday"_s);
+        click(*dialog(studio), u"Declare storage"_s);
+        QTRY_COMPARE(dialog(studio)->exitCode(), 0);
+        QVERIFY(
+            studio.read(u"commands.txt"_s).endsWith("snapshot restore --target cloud snap-2 --as=monday\n"));
+        CSIS_SHOWS(studio.window(), u"The next apply restores the snapshot."_s);
+    }
+
+    void importOffersTheStoragesThatAreNotDeployed()
+    {
+        Studio studio;
+        open(studio);
+        click(studio.window(), u"Import a storage…"_s);
+        QCOMPARE(dialog(studio)->findChild<QComboBox *>()->findText(u"results"_s), -1);
+        QTest::keyClicks(dialog(studio)->findChild<QLineEdit *>(), u"vol-9"_s);
+        click(*dialog(studio), u"Import"_s);
+        QTRY_COMPARE(studio.read(u"commands.txt"_s),
+                     "state import --target cloud --storage=scratch --id=vol-9\n");
+    }
+
+    void aPortIsForwardedInATerminal()
+    {
+        Studio studio;
+        open(studio);
+        studio.write(u"terminal"_s, "#!/bin/sh\nshift\nexec \"$@\"\n");
+        QVERIFY(QFile::setPermissions(studio.path(u"terminal"_s), QFile::ReadOwner | QFile::ExeOwner));
+        qputenv("TERMINAL", studio.path(u"terminal"_s).toUtf8());
+        const auto restore = qScopeGuard([] { qunsetenv("TERMINAL"); });
+        selectDeployed(studio, u"notebook"_s);
+        click(studio.window(), u"Forward a port…"_s);
+        auto *port = dialog(studio)->findChild<QLineEdit *>();
+        QTest::keyClicks(port, u"8888;"_s);
+        QVERIFY(!button(*dialog(studio), u"Open terminal"_s)->isEnabled());
+        QTest::keyClick(port, Qt::Key_Backspace);
+        click(*dialog(studio), u"Open terminal"_s);
+        QTRY_COMPARE(studio.read(u"commands.txt"_s),
+                     "connect notebook --target cloud --forward=8888 --user=alice\n");
+        QTRY_VERIFY(!dialog(studio));
+    }
+
+    void withoutATerminalTheCommandIsShown()
+    {
+        const QTemporaryDir empty;
+        QProcessEnvironment environment;
+        environment.insert(u"PATH"_s, empty.path());
+        const auto opened = desk::openTerminal({u"csis"_s, u"a b"_s}, empty.path(), environment);
+        QVERIFY(!opened);
+        QVERIFY2(opened.error().message.endsWith("csis 'a b'"_L1), qPrintable(opened.error().message));
+    }
+};
+
+CSIS_WIDGET_TEST_MAIN(TestDeployed)
+#include "tst_deployed.moc"

@@ -1,0 +1,148 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "widgets/effect/savedplanview.h"
+
+#include "core/desk/reviewtext.h"
+#include "widgets/look/icons.h"
+#include "widgets/look/look.h"
+
+#include <QCheckBox>
+#include <QHBoxLayout>
+#include <QIcon>
+#include <QVBoxLayout>
+
+using namespace Qt::StringLiterals;
+
+namespace csis::shell {
+namespace {
+
+QIcon actionIcon(desk::ReviewAction action)
+{
+    using enum desk::ReviewAction;
+    switch (action) {
+    case Destroy:
+        return look::icon(u"chip-destroy"_s, look::Role::Destroy);
+    case Replace:
+        return look::icon(u"chip-replace"_s, look::Role::Replace);
+    case Create:
+        return look::icon(u"chip-create"_s, look::Role::Create);
+    default:
+        return look::icon(u"chip-change"_s, look::Role::Change);
+    }
+}
+
+QString headlineOf(const desk::Review &review)
+{
+    using enum desk::Review::Status;
+    switch (review.status) {
+    case NoChanges:
+        return SavedPlanView::tr("OpenTofu plans no changes.");
+    case Planned:
+        return SavedPlanView::tr(
+            "The gate allows this plan. Choose Plan and apply to review and approve it.");
+    case Blocked:
+        return SavedPlanView::tr("This change would be blocked. Choose Plan to see what you can do.");
+    default:
+        return SavedPlanView::tr("The plan failed. Choose Plan to see its log.");
+    }
+}
+
+} // namespace
+
+SavedPlanView::SavedPlanView(QAction *enabled)
+{
+    auto *box = new QCheckBox(enabled->text());
+    box->setChecked(enabled->isChecked());
+    connect(box, &QCheckBox::clicked, enabled, &QAction::trigger);
+    connect(enabled, &QAction::toggled, box, &QCheckBox::setChecked);
+    m_progress->setRange(0, 0);
+    m_progress->setAccessibleName(tr("Planning the saved files…"));
+    m_outdated->setText(tr("The project has changed since this plan. Save to plan again."));
+    m_outdated->setForegroundRole(QPalette::PlaceholderText);
+    m_list->setFrameShape(QFrame::NoFrame);
+    m_list->setWordWrap(true);
+    m_list->setSpacing(2);
+    m_list->setIconSize({16, 16});
+    m_list->setAccessibleName(tr("Plan of the saved files"));
+    auto *header = new QHBoxLayout;
+    header->setContentsMargins(look::space, look::spaceSmall, look::space, 0);
+    header->setSpacing(look::space);
+    header->addWidget(box, 1);
+    header->addWidget(m_progress, 1);
+    auto *layout = new QVBoxLayout(this);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->setSpacing(0);
+    layout->addLayout(header);
+    for (QLabel *label : {m_headline, m_outdated}) {
+        label->setTextFormat(Qt::PlainText);
+        label->setWordWrap(true);
+        label->setContentsMargins(look::space, look::spaceTiny, look::space, look::spaceTiny);
+        layout->addWidget(label);
+    }
+    layout->addWidget(m_list, 1);
+    layout->addStretch();
+    connect(m_list, &QListWidget::itemActivated, this, [this](const QListWidgetItem *line) {
+        if (const model::ItemRef item = m_items.value(m_list->row(line)); !item.kind.isEmpty())
+            Q_EMIT itemActivated(item);
+    });
+    showNote({});
+}
+
+void SavedPlanView::showNote(const QString &text)
+{
+    m_headline->setText(text);
+    m_hasPlan = false;
+    m_items.clear();
+    m_list->clear();
+    m_list->hide();
+    m_progress->hide();
+    m_outdated->hide();
+}
+
+void SavedPlanView::showPlanning()
+{
+    showNote(tr("Planning the saved files…"));
+    m_progress->show();
+}
+
+void SavedPlanView::addLine(const QIcon &icon, const QString &text, const model::ItemRef &item)
+{
+    new QListWidgetItem(icon, text, m_list);
+    m_items.append(item);
+}
+
+void SavedPlanView::showPlan(const desk::Review &review)
+{
+    using desk::ReviewText;
+    showNote(headlineOf(review));
+    m_hasPlan = true;
+    for (const desk::RunBlock &block : review.blocks)
+        addLine(look::icon(u"error"_s, look::Role::Error),
+                (QStringList{block.title} + block.reasons.mid(0, 3)).join(u'\n'));
+    for (const desk::ItemChanges &changes : review.items) {
+        const QString text = tr("%1: %2 (%n resource(s))", nullptr, int(changes.resources.size()))
+                                 .arg(ReviewText::item(changes.item), ReviewText::action(changes.action));
+        addLine(actionIcon(changes.action), (QStringList{text} + changes.notes).join(u'\n'), changes.item);
+    }
+    // These also name the root modules that could not be planned yet.
+    if (!review.notes.isEmpty())
+        addLine(look::icon(u"gate"_s, look::Role::Muted), review.notes.join(u' '));
+    m_list->setVisible(m_list->count() > 0);
+}
+
+void SavedPlanView::setOutdated(bool outdated)
+{
+    m_outdated->setVisible(outdated && m_hasPlan);
+}
+
+QStringList SavedPlanView::lines() const
+{
+    QStringList texts;
+    for (int i = 0; i < m_list->count(); ++i)
+        texts.append(m_list->item(i)->text());
+    return texts;
+}
+
+} // namespace csis::shell
+
+#include "moc_savedplanview.cpp"

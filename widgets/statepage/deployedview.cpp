@@ -1,0 +1,289 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "widgets/statepage/deployedview.h"
+
+#include "widgets/look/emptystate.h"
+#include "widgets/look/icons.h"
+#include "widgets/look/look.h"
+
+#include <QClipboard>
+#include <QGuiApplication>
+#include <QHBoxLayout>
+#include <QHeaderView>
+#include <QLocale>
+#include <QToolBar>
+#include <QToolButton>
+#include <QVBoxLayout>
+
+#include <algorithm>
+#include <chrono>
+
+using namespace Qt::StringLiterals;
+
+namespace csis::shell {
+namespace {
+
+/// The first few sentences, so that a message cannot push the table out of the window.
+QString firstSentences(const QStringList &sentences)
+{
+    constexpr qsizetype most = 3;
+    QStringList shown = sentences.mid(0, most);
+    if (sentences.size() > most)
+        shown.append(DeployedView::tr("… and %n more", nullptr, int(sentences.size() - most)));
+    return shown.join(u'\n');
+}
+
+} // namespace
+
+DeployedView::DeployedView(Workspace *workspace, ResourceOperations *resources)
+    : m_workspace(workspace), m_resources(resources)
+{
+    makeTable();
+    auto *empty = new look::EmptyState;
+    empty->setContent(u"state"_s, tr("Nothing is deployed"),
+                      tr("Instances and storages appear here after the first apply to this target."));
+    m_stack->addWidget(empty);
+    m_stack->addWidget(m_table);
+    m_readTime->setForegroundRole(QPalette::PlaceholderText);
+    m_progress->setRange(0, 0);
+    m_progress->setMaximumWidth(120);
+    m_progress->setAccessibleName(tr("Reading the status…"));
+    auto *footer = new QHBoxLayout;
+    footer->setContentsMargins(look::space, look::spaceTiny, look::space, look::spaceTiny);
+    footer->setSpacing(look::spaceSmall);
+    footer->addWidget(m_readTime, 1);
+    footer->addWidget(m_progress);
+    footer->addWidget(m_refresh);
+    auto *layout = new QVBoxLayout(this);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->setSpacing(0);
+    layout->addWidget(m_colleague);
+    layout->addWidget(m_problems);
+    layout->addWidget(makeActionBar());
+    layout->addLayout(m_stack, 1);
+    layout->addLayout(footer);
+    setFocusProxy(m_table);
+
+    m_expiry.setSingleShot(true);
+    m_expiry.setInterval(std::chrono::minutes(2));
+    connect(&m_expiry, &QTimer::timeout, this, &DeployedView::invalidate);
+    connect(m_refresh, &QPushButton::clicked, this, [this] { isReading() ? cancel() : read(); });
+    connect(workspace, &Workspace::projectChanged, this, &DeployedView::clear);
+    connect(workspace, &Workspace::targetChanged, this, &DeployedView::clear);
+    workspace->refresher()->add(u"deployed"_s, this, [this] {
+        refreshRows();
+        readIfDue();
+    });
+    clear();
+}
+
+void DeployedView::makeTable()
+{
+    m_table->setModel(m_model);
+    m_table->setAccessibleName(tr("Deployed instances and storages"));
+    m_table->setShowGrid(false);
+    m_table->setFrameShape(QFrame::NoFrame);
+    m_table->setSelectionBehavior(QAbstractItemView::SelectRows);
+    m_table->setTabKeyNavigation(false);
+    m_table->setWordWrap(false);
+    m_table->verticalHeader()->hide();
+    m_table->verticalHeader()->setDefaultSectionSize(fontMetrics().height() + look::spaceLarge);
+    QHeaderView *header = m_table->horizontalHeader();
+    header->setDefaultAlignment(Qt::AlignLeft | Qt::AlignVCenter);
+    header->setHighlightSections(false);
+    header->setResizeContentsPrecision(0);
+    header->setMinimumSectionSize(80);
+    header->setSectionResizeMode(QHeaderView::ResizeToContents);
+    for (const int column : {DeployedModel::Address, DeployedModel::Pending})
+        header->setSectionResizeMode(column, QHeaderView::Stretch);
+    connect(m_table->selectionModel(), &QItemSelectionModel::selectionChanged, this,
+            &DeployedView::refreshActions);
+    connect(m_table, &QTableView::activated, this, [this] { m_workspace->showItem(currentItem()); });
+    m_table->setContextMenuPolicy(Qt::CustomContextMenu);
+    connect(m_table, &QWidget::customContextMenuRequested, this, [this](const QPoint &position) {
+        auto *menu = new QMenu(this);
+        menu->setAttribute(Qt::WA_DeleteOnClose);
+        for (const auto &[action, command] : std::as_const(m_commands)) {
+            if (action->isEnabled())
+                menu->addAction(action);
+        }
+        fillMoreMenu(menu);
+        menu->popup(m_table->viewport()->mapToGlobal(position));
+    });
+}
+
+QWidget *DeployedView::makeActionBar()
+{
+    auto *bar = new QToolBar(tr("Operations"));
+    bar->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
+    bar->setIconSize({16, 16});
+    const auto add = [&](const QString &icon, const QString &text, Command command) {
+        QAction *action = bar->addAction(look::icon(icon), text, this, [this, command] {
+            if (const auto request = (RowCommands(m_workspace, selectedRows()).*command)())
+                Q_EMIT m_workspace->commandAsked(*request);
+        });
+        bar->widgetForAction(action)->setFocusPolicy(Qt::TabFocus);
+        m_commands.append({action, command});
+    };
+    add(u"run"_s, tr("Start"), &RowCommands::start);
+    add(u"stop"_s, tr("Stop…"), &RowCommands::stop);
+    add(u"executable"_s, tr("Connect…"), &RowCommands::connect);
+    add(u"follow"_s, tr("Forward a port…"), &RowCommands::forwardPort);
+    bar->addSeparator();
+    add(u"duplicate"_s, tr("Snapshot…"), &RowCommands::snapshot);
+    add(u"undo"_s, tr("Restore a snapshot…"), &RowCommands::restore);
+    add(u"add"_s, tr("Import a storage…"), &RowCommands::importStorage);
+    bar->addSeparator();
+    auto *more = new QToolButton;
+    more->setText(tr("More"));
+    more->setPopupMode(QToolButton::InstantPopup);
+    auto *menu = new QMenu(more);
+    more->setMenu(menu);
+    connect(menu, &QMenu::aboutToShow, this, [this, menu] {
+        menu->clear();
+        fillMoreMenu(menu);
+    });
+    bar->addWidget(more);
+    return bar;
+}
+
+void DeployedView::fillMoreMenu(QMenu *menu)
+{
+    const QList<DeployedRow> rows = selectedRows();
+    if (rows.size() == 1)
+        addToMenu(menu, m_resources->entries(rows.first().item));
+    menu->addSeparator();
+    const auto addCopy = [&](const QString &text, QString DeployedRow::*field) {
+        QStringList values;
+        for (const DeployedRow &row : rows)
+            values.append(row.*field);
+        values.removeAll(QString());
+        menu->addAction(text, this, [values] { QGuiApplication::clipboard()->setText(values.join(u'\n')); })
+            ->setEnabled(!values.isEmpty());
+    };
+    addCopy(tr("Copy ID"), &DeployedRow::id);
+    addCopy(tr("Copy address"), &DeployedRow::address);
+}
+
+QList<DeployedRow> DeployedView::selectedRows() const
+{
+    QModelIndexList indexes = m_table->selectionModel()->selectedRows();
+    std::ranges::sort(indexes, {}, &QModelIndex::row);
+    QList<DeployedRow> rows;
+    for (const QModelIndex &index : std::as_const(indexes))
+        rows.append(m_model->rows().at(index.row()));
+    return rows;
+}
+
+model::ItemRef DeployedView::currentItem() const
+{
+    return m_model->rows().value(m_table->currentIndex().row()).item;
+}
+
+void DeployedView::clear()
+{
+    m_status = {};
+    cancel();
+    m_due = true;
+    m_colleague->dismiss();
+    m_problems->dismiss();
+    m_model->setRows({}, nullptr);
+    m_stack->setCurrentIndex(0);
+    refreshActions();
+}
+
+void DeployedView::showEvent(QShowEvent * /*event*/)
+{
+    readIfDue();
+}
+
+void DeployedView::invalidate()
+{
+    // A read that is under way may have missed the change.
+    cancel();
+    m_due = true;
+    readIfDue();
+}
+
+void DeployedView::readIfDue()
+{
+    // In the cloud, a colleague may have applied what this checkout has no record of.
+    const bool anything = !m_model->rows().isEmpty() || m_workspace->target() == run::Target::Cloud;
+    if (m_due && anything && isVisible() && m_workspace->configuration())
+        read();
+}
+
+void DeployedView::read()
+{
+    m_due = false;
+    m_expiry.stop();
+    setReading(true);
+    Q_EMIT readAsked();
+}
+
+void DeployedView::cancel()
+{
+    m_expiry.stop();
+    setReading(false);
+    Q_EMIT cancelAsked();
+}
+
+void DeployedView::setReading(bool reading)
+{
+    m_progress->setVisible(reading);
+    m_refresh->setText(reading ? tr("Cancel") : tr("Refresh"));
+    if (m_status.read.isValid())
+        m_readTime->setText(
+            tr("Status read on %1.")
+                .arg(QLocale().toString(m_status.read.toLocalTime(), u"d MMM yyyy, HH:mm:ss"_s)));
+    else
+        m_readTime->setText(reading ? tr("Reading the status…") : tr("The status has not been read."));
+}
+
+void DeployedView::setStatus(const Result<operations::DeploymentStatus> &status)
+{
+    using enum look::MessageBar::Kind;
+    if (status)
+        m_status = *status;
+    setReading(false);
+    m_expiry.start();
+    if (!status)
+        m_problems->showMessage(
+            Error, tr("Cannot read the status: %1").arg(firstSentences(status.error().message.split(u'\n'))));
+    else if (!status->problems.isEmpty())
+        m_problems->showMessage(Warning, firstSentences(status->problems));
+    else
+        m_problems->dismiss();
+    if (m_status.appliedElsewhere.isEmpty())
+        m_colleague->dismiss();
+    else
+        m_colleague->showMessage(Info,
+                                 tr("Changes were applied from another checkout. Pull them with Git, or "
+                                    "update the meta-state.\n%1")
+                                     .arg(firstSentences(m_status.appliedElsewhere)),
+                                 {m_workspace->action(u"state.sync"_s)}, false);
+    refreshRows();
+}
+
+void DeployedView::refreshRows()
+{
+    if (!m_workspace->verdict())
+        return;
+    m_model->setRows(deployedRows(m_workspace->verdict()->meta, m_status), m_workspace->views());
+    m_stack->setCurrentIndex(m_model->rows().isEmpty() ? 0 : 1);
+    refreshActions();
+}
+
+void DeployedView::refreshActions()
+{
+    const RowCommands commands(m_workspace, selectedRows());
+    for (const auto &[action, command] : std::as_const(m_commands)) {
+        const Result<CommandRequest> request = (commands.*command)();
+        action->setEnabled(request.has_value());
+        action->setToolTip(request ? QString() : request.error().message);
+    }
+}
+
+} // namespace csis::shell
+
+#include "moc_deployedview.cpp"

@@ -1,0 +1,82 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "widgets/look/messagebar.h"
+#include "widgets/operations/resourceoperations.h"
+#include "widgets/statepage/deployedmodel.h"
+#include "widgets/statepage/rowcommands.h"
+
+#include <QAction>
+#include <QLabel>
+#include <QMenu>
+#include <QProgressBar>
+#include <QPushButton>
+#include <QShowEvent>
+#include <QStackedLayout>
+#include <QTableView>
+#include <QTimer>
+#include <QWidget>
+
+#include <utility>
+
+namespace csis::shell {
+
+/// Lists what is deployed with its live status, and offers the commands for the selected rows. It asks for
+/// the status only while it is visible.
+class DeployedView : public QWidget
+{
+    Q_OBJECT
+
+public:
+    DeployedView(Workspace *workspace, ResourceOperations *resources);
+
+    QTableView *table() const { return m_table; }
+    const DeployedModel *model() const { return m_model; }
+    model::ItemRef currentItem() const;
+    bool isReading() const { return !m_progress->isHidden(); }
+
+    /// The answer to readAsked(). After an error, the previous status stays, with its time.
+    void setStatus(const Result<operations::DeploymentStatus> &status);
+    /// Call when something may have changed in AWS.
+    void invalidate();
+
+Q_SIGNALS:
+    void readAsked();
+    void cancelAsked();
+
+protected:
+    void showEvent(QShowEvent *event) override;
+
+private:
+    using Command = Result<CommandRequest> (RowCommands::*)() const;
+
+    QWidget *makeActionBar();
+    void makeTable();
+    QList<DeployedRow> selectedRows() const;
+    void fillMoreMenu(QMenu *menu);
+    void clear();
+    void readIfDue();
+    void read();
+    void cancel();
+    void setReading(bool reading);
+    void refreshRows();
+    void refreshActions();
+
+    Workspace *m_workspace;
+    ResourceOperations *m_resources;
+    DeployedModel *m_model = new DeployedModel(this);
+    QTableView *m_table = new QTableView;
+    QStackedLayout *m_stack = new QStackedLayout;
+    look::MessageBar *m_colleague = new look::MessageBar;
+    look::MessageBar *m_problems = new look::MessageBar;
+    QLabel *m_readTime = new QLabel;
+    QProgressBar *m_progress = new QProgressBar;
+    QPushButton *m_refresh = new QPushButton;
+    QList<std::pair<QAction *, Command>> m_commands;
+    operations::DeploymentStatus m_status;
+    QTimer m_expiry;
+    bool m_due = true;
+};
+
+} // namespace csis::shell

@@ -1,0 +1,169 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "widgets/statepage/rowcommands.h"
+
+#include "core/config/itemedits.h"
+#include "widgets/statepage/deployedmodel.h"
+
+using namespace Qt::StringLiterals;
+
+namespace csis::shell {
+namespace {
+
+std::unexpected<Error> unavailable(const QString &reason)
+{
+    return failure(u"command.unavailable"_s, reason);
+}
+
+} // namespace
+
+QStringList RowCommands::instancesExcept(const QString &state) const
+{
+    QStringList names;
+    for (const DeployedRow &row : m_rows) {
+        if (row.isInstance() && row.state != state)
+            names.append(row.item.name);
+    }
+    return names;
+}
+
+Result<CommandRequest> RowCommands::start() const
+{
+    const QStringList names = instancesExcept(u"running"_s);
+    if (names.isEmpty())
+        return unavailable(tr("Select one or more stopped instances."));
+    return CommandRequest{tr("Start instances"), tr("Starts %1.").arg(names.join(u", "_s)),
+                          QStringList{u"start"_s} + names};
+}
+
+Result<CommandRequest> RowCommands::stop() const
+{
+    const QStringList names = instancesExcept(u"stopped"_s);
+    if (names.isEmpty())
+        return unavailable(tr("Select one or more running instances."));
+    return CommandRequest{
+        tr("Stop instances"),
+        tr("Shuts down %1. This ends all sessions and programs there. Volumes are kept and still billed.")
+            .arg(names.join(u", "_s)),
+        QStringList{u"stop"_s, u"--yes"_s} + names, tr("Shut down")};
+}
+
+Result<QString> RowCommands::loginTarget() const
+{
+    if (m_workspace->target() == run::Target::Sandbox)
+        return unavailable(tr("Instances in the sandbox are simulated, so there is nothing to log in to."));
+    if (m_rows.size() != 1 || instancesExcept(u"stopped"_s).isEmpty())
+        return unavailable(tr("Select one running instance."));
+    return m_rows.first().item.name;
+}
+
+CommandField RowCommands::userField() const
+{
+    CommandField field{.label = tr("User"), .option = u"--user"_s, .pattern = uR"(\S+)"_s};
+    if (const auto project = m_workspace->configuration()) {
+        for (const QString &name : project->names(u"users"_s))
+            field.choices.append({name, name});
+    }
+    return field;
+}
+
+Result<CommandRequest> RowCommands::connect() const
+{
+    return loginTarget().transform([this](const QString &name) {
+        CommandField user = userField();
+        user.pattern.clear();
+        user.choices.prepend({{}, tr("None: a Systems Manager shell")});
+        return CommandRequest{.title = tr("Connect to %1").arg(name),
+                              .explanation =
+                                  tr("Opens a terminal. Logging in as a user requires that user's SSH key."),
+                              .arguments = {u"connect"_s, name},
+                              .confirmation = tr("Open terminal"),
+                              .fields = {user},
+                              .interactive = true};
+    });
+}
+
+Result<CommandRequest> RowCommands::forwardPort() const
+{
+    return loginTarget().transform([this](const QString &name) {
+        const CommandField port{.label = tr("Port"),
+                                .option = u"--forward"_s,
+                                .pattern = uR"(([1-9]\d{0,4}:)?[1-9]\d{0,4})"_s,
+                                .hint = tr("8888, or LOCAL:PORT")};
+        return CommandRequest{.title = tr("Forward a port of %1").arg(name),
+                              .explanation = tr("Opens a terminal and logs in with the user's SSH key. The "
+                                                "port is available on localhost until you log out."),
+                              .arguments = {u"connect"_s, name},
+                              .confirmation = tr("Open terminal"),
+                              .fields = {port, userField()},
+                              .interactive = true};
+    });
+}
+
+Result<CommandRequest> RowCommands::snapshot() const
+{
+    QStringList names;
+    for (const DeployedRow &row : m_rows) {
+        if (row.isVolume() && !row.archived)
+            names.append(row.item.name);
+    }
+    if (names.isEmpty())
+        return unavailable(tr("Select one or more EBS volumes."));
+    return CommandRequest{
+        tr("Snapshot volumes"),
+        tr("Takes a snapshot of %1. Snapshots are billed until you delete them.").arg(names.join(u", "_s)),
+        QStringList{u"snapshot"_s, u"create"_s} + names, tr("Take snapshot")};
+}
+
+Result<CommandRequest> RowCommands::restore() const
+{
+    const auto project = m_workspace->configuration();
+    const DeployedRow row = m_rows.value(0);
+    if (!project || m_rows.size() != 1 || !row.snapshots || row.snapshots->isEmpty())
+        return unavailable(tr("Select one EBS volume that has a snapshot."));
+    CommandField snapshot{tr("Snapshot"), {}};
+    for (const operations::SnapshotStatus &one : *row.snapshots)
+        snapshot.choices.append({one.id, u"%1 (%2)"_s.arg(DeployedModel::timeText(one.taken), one.id)});
+    const CommandField name{.label = tr("New storage"),
+                            .option = u"--as"_s,
+                            .value =
+                                config::freeName(*project, u"storages"_s, row.item.name + u"-restored"_s),
+                            .pattern = uR"(.*\S.*)"_s};
+    return CommandRequest{
+        .title = tr("Restore a snapshot of %1").arg(row.item.name),
+        .explanation =
+            tr("Declares a new storage, which the next apply creates from the snapshot. %1 is not changed.")
+                .arg(row.item.name),
+        .arguments = {u"snapshot"_s, u"restore"_s},
+        .confirmation = tr("Declare storage"),
+        .fields = {snapshot, name},
+        .applyPrompt = tr("The next apply restores the snapshot.")};
+}
+
+Result<CommandRequest> RowCommands::importStorage() const
+{
+    CommandField storage{tr("Storage"), u"--storage"_s};
+    if (const auto project = m_workspace->configuration()) {
+        for (const model::Storage &one : project->storages) {
+            const QString state = m_workspace->verdict()->meta.storageState.value(one.name).state;
+            if (state.isEmpty() || state == "destroyed"_L1)
+                storage.choices.append({one.name, one.name});
+        }
+    }
+    if (storage.choices.isEmpty())
+        return unavailable(tr("First add a storage on the Edit page and save it."));
+    const CommandField id{.label = tr("ID"),
+                          .option = u"--id"_s,
+                          .pattern = uR"(\S+)"_s,
+                          .hint = tr("A volume ID, a file system ID or a bucket name")};
+    return CommandRequest{.title = tr("Import a storage"),
+                          .explanation =
+                              tr("Uses an existing volume, file system or bucket for a storage that is "
+                                 "declared but not deployed. Nothing changes in AWS until you apply."),
+                          .arguments = {u"state"_s, u"import"_s},
+                          .confirmation = tr("Import"),
+                          .fields = {storage, id},
+                          .applyPrompt = tr("The next apply imports the storage.")};
+}
+
+} // namespace csis::shell

@@ -1,0 +1,43 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/base/result.h"
+#include "widgets/statepage/deployedrows.h"
+#include "widgets/workspace/workspace.h"
+
+#include <QCoreApplication>
+
+namespace csis::shell {
+
+/// The commands for the selected rows of the State page. An error says why a command is not available.
+class RowCommands
+{
+    Q_DECLARE_TR_FUNCTIONS(csis::shell::RowCommands)
+
+public:
+    RowCommands(const Workspace *workspace, const QList<DeployedRow> &selected)
+        : m_workspace(workspace), m_rows(selected)
+    {
+    }
+
+    Result<CommandRequest> start() const;
+    Result<CommandRequest> stop() const;
+    Result<CommandRequest> connect() const;
+    Result<CommandRequest> forwardPort() const;
+    Result<CommandRequest> snapshot() const;
+    Result<CommandRequest> restore() const;
+    /// Does not depend on the selection.
+    Result<CommandRequest> importStorage() const;
+
+private:
+    QStringList instancesExcept(const QString &state) const;
+    /// The name of the one instance to log in to.
+    Result<QString> loginTarget() const;
+    CommandField userField() const;
+
+    const Workspace *m_workspace;
+    QList<DeployedRow> m_rows;
+};
+
+} // namespace csis::shell
