@@ -63,6 +63,9 @@ struct Configuration {
     QList<model::Storage> storages;
     QList<model::Image> images;
     QList<model::Instance> instances;
+    /// With `bake_images`: the scripts and playbooks that modifications name, and their roles, by path in the project.
+    QMap<QString, QByteArray> modificationFiles;
+
     QStringList overlays;   ///< as given
     QStringList undeclared; ///< kind:name
     /// What was encrypted in the tree; null when nothing was. This configuration holds the plaintext.

@@ -12,7 +12,7 @@
 /// What a run reports. docs/reference/events.md describes the fields.
 namespace csis::events {
 
-enum class RunKind { Project, Bootstrap, Stateless };
+enum class RunKind { Project, Bootstrap, Stateless, Bake };
 enum class RunVerdict { Ok, Failed, Refused, Stopped };
 using terraform::StepKind;
 

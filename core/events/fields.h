@@ -55,7 +55,7 @@ static_assert(eventNames.size() + 1 == std::variant_size_v<Payload>);
 
 /// In the order of the enumerators. An unknown name is read as the field's default value.
 template<class Enum> inline constexpr auto names = nullptr;
-template<> inline constexpr std::array names<RunKind>{"project", "bootstrap", "stateless"};
+template<> inline constexpr std::array names<RunKind>{"project", "bootstrap", "stateless", "bake"};
 template<> inline constexpr std::array names<RunVerdict>{"ok", "failed", "refused", "stopped"};
 template<>
 inline constexpr std::array names<StepKind>{"clean", "init",    "plan",        "gate",  "apply-check",

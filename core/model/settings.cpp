@@ -135,6 +135,9 @@ const Kind &configMapKind()
             .add(&ConfigMap::liveUpdates,
                  {.name = u"live_updates"_s, .type = FieldType::Boolean, .defaultText = u"false"_s,
                   .doc = Say::tr("An apply updates the accounts, mounts and file systems of running instances through SSM.")})
+            .add(&ConfigMap::bakeImages,
+                 {.name = u"bake_images"_s, .type = FieldType::Boolean, .defaultText = u"false"_s,
+                  .doc = Say::tr("Enables `bake`, which builds AMIs with Packer, and the release and retention lifecycles.")})
             .add(&ConfigMap::monthlyBudget,
                  {.name = u"monthly_budget"_s, .type = FieldType::Integer, .mayBeEncrypted = false, .effect = Effect::Gate,
                   .doc = Say::tr("Whole US dollars per month. `cost` and the review warn when the estimate is higher."),

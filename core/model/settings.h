@@ -37,6 +37,7 @@ struct ConfigMap {
     bool csisConfigTag = false;
     bool gateGuards = true;
     bool liveUpdates = false;
+    bool bakeImages = false;
     std::optional<int> monthlyBudget; ///< USD
     QStringList knownTypes;
 };
