@@ -234,6 +234,10 @@ void TerminalView::take(const events::RunFinished &finished)
         line(
             tr("The files are generated. Run `cs-image-system plan%1` to see what would change.").arg(target),
             Color::Bold);
+    else if (!pending.isEmpty() && m_isSpeculative)
+        line(tr("Changes are planned for %1. Run `cs-image-system apply%2` to make them.")
+                 .arg(pending, target),
+             Color::Bold);
     else if (!pending.isEmpty() && options.untilGate)
         line(tr("Changes are planned for %1. Run `cs-image-system review` for the details, or `apply%2` to "
                 "make them.")
@@ -264,6 +268,8 @@ void TerminalView::showFailure(const events::RunFinished &finished)
             line(u"  "_s + cause);
         line(tr("Next: %1").arg(nextStepAfter(step.kind, m_output.value(m_failedStep))));
     }
+    if (m_isSpeculative)
+        return;
     line(tr("Log: %1").arg(m_run.folder + u'/' +
                            (m_failedStep.isEmpty() ? u"events.jsonl"_s : m_failedStep + u".log"_s)));
 }

@@ -51,11 +51,17 @@ class ReadOnly(ProjectTest):
         self.assertEqual(run.named("ask") + run.named("record"), [])
         return run
 
-    def interrupt_speculation(self, scratch, signal):
-        """Sends a signal once the plan step has started. Returns the exit code and the events after the signal."""
+    @contextlib.contextmanager
+    def speculating(self):
+        """Yields the process and its events."""
         command = self.command("plan", "storage", "--speculative", "--events", "-")
         with subprocess.Popen(command, env=self.environment, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL) as run:
-            events = map(json.loads, run.stdout)
+            yield run, map(json.loads, run.stdout)
+            run.stdout.read()
+
+    def interrupt_speculation(self, scratch, signal):
+        """Sends a signal once the plan step has started. Returns the exit code and the events after the signal."""
+        with self.speculating() as (run, events):
             steps = next(event["steps"] for event in events if event["event"] == "plan-of-run")
             plans = [step["id"] for step in steps if step.get("kind") == "plan"]
             next(event for event in events if event["event"] == "step-started" and event["step"] in plans)
@@ -74,5 +80,5 @@ def processes_in(folder):
     for link in pathlib.Path("/proc").glob("[0-9]*/cwd"):
         with contextlib.suppress(OSError):
             if link.readlink().is_relative_to(folder):
-                found.append(link.parent.name)
+                found.append(int(link.parent.name))
     return found

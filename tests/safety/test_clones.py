@@ -51,6 +51,7 @@ class Volumes(OnS3, Team):
         self.s3.put_object(Bucket="team-state", Key="team/disks.tfstate.tflock", Body=b'{"ID": "held"}')
         self.assertEqual(reader.deployment()["applied_elsewhere"], [])
         self.assertEqual([gate["unchanged"] for gate in reader.speculate().named("gate")], [True])
+        self.assertIn("already initialized", [step.get("skipped") for step in reader.speculate().named("step-finished")])
         self.force_unlock()
         stale.remove("storages", "ledger")
         run = stale.apply("--yes", code=1)

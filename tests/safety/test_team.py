@@ -2,14 +2,19 @@
 # SPDX-License-Identifier: Apache-2.0
 """Edits and outside changes that a team meets, on the cloud target with the emulator as its endpoint."""
 
+import contextlib
 import fcntl
 import json
+import os
 import shutil
+import signal
 import subprocess
 import tempfile
 import time
 
 from project import ProjectTest
+from readonly import ReadOnly, processes_in
+from team import wait_for
 
 GROUPS = ["research"]
 BUCKET = "team-work"
@@ -97,7 +102,20 @@ class Names(Team):
         self.assertEqual((self.volumes("data"), self.volume("fresh")["State"]), ([], "in-use"))
 
 
-class Reviews(Team):
+class Reviews(Team, ReadOnly):
+    def test_a_speculative_plan_saves_no_state_when_tofu_is_interrupted(self):
+        with self.untouched() as scratch, self.speculating() as (run, events):
+            steps = next(event["steps"] for event in events if event["event"] == "plan-of-run")
+            plans = [step["id"] for step in steps if step.get("kind") == "plan"]
+            next(event for event in events if event["event"] == "step-started" and event["step"] in plans)
+            # A provider is started only after OpenTofu has read the state.
+            wait_for(lambda: list(scratch.glob("*/*/plugin*")))
+            for pid in processes_in(scratch):
+                with contextlib.suppress(ProcessLookupError):
+                    os.kill(pid, signal.SIGINT)
+            self.assertIn("Interrupt received", "".join(event.get("text", "") for event in events))
+        self.assertEqual(run.returncode, 1)
+
     def test_a_replacement_that_cannot_be_planned_yet_is_listed(self):
         self.set("storages", "extra", groups=GROUPS)
         self.mount("data", "extra")

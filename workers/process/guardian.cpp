@@ -45,7 +45,9 @@ bool endsWithin(pid_t group, int tenths)
     do
         got = read(life, &byte, 1);
     while (got < 0 && errno == EINTR);
-    if (got == 0) { // the pipe broke: the parent is gone
+    if (got == 0 && graceSeconds == 0) {
+        kill(-group, SIGKILL);
+    } else if (got == 0) { // the pipe broke: the parent is gone
         kill(-group, SIGINT);
         if (!endsWithin(group, graceSeconds * 10)) {
             kill(-group, SIGTERM);

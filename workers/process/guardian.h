@@ -18,7 +18,7 @@ public:
     Guardian(const Guardian &) = delete;
     Guardian &operator=(const Guardian &) = delete;
 
-    /// To be run in the child between fork and exec. Async-signal-safe.
+    /// To be run in the child between fork and exec. Async-signal-safe. With no grace, the group is killed at once.
     std::function<void()> childPart(int graceSeconds = 5) const;
     /// To be called in the parent once the child has started or failed to.
     void childStarted();

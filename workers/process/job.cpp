@@ -71,12 +71,14 @@ void Job::start(const Command &command)
     m_process->setWorkingDirectory(command.folder);
     m_process->setStandardInputFile(QProcess::nullDevice());
     m_process->setUnixProcessParameters(QProcess::UnixProcessFlag::ResetSignalHandlers);
-    m_process->setChildProcessModifier(m_guardian->childPart(m_afterInterrupt == unlimitedPatience ? 600 : 5));
+    m_process->setChildProcessModifier(m_guardian->childPart(m_afterInterrupt == unlimitedPatience ? 600 : m_afterInterrupt == noPatience ? 0 : 5));
     m_process->start(*program, command.arguments);
 }
 
 void Job::stop(StopStep step)
 {
+    if (m_afterInterrupt == noPatience)
+        step = StopStep::Kill;
     if (!m_running || (m_stop && step <= *m_stop))
         return;
     m_stoppedByUser = true;

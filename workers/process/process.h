@@ -31,6 +31,8 @@ QString stopStepName(StopStep step); ///< "interrupt", "terminate", "kill"
 
 /// For Process::setPatience: a stop goes no further by itself.
 inline constexpr int unlimitedPatience = std::numeric_limits<int>::max();
+/// For Process::setPatience: the program is killed without a signal that it could catch, also when this one dies.
+inline constexpr int noPatience = -1;
 
 /// Starts programs, one at a time, each in a session and process group of its own with its standard input closed.
 /// When the program that started it dies, a guardian ends the group. What is still running when the object goes is

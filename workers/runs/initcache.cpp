@@ -3,6 +3,7 @@
 #include "workers/runs/initcache.h"
 
 #include "core/base/text.h"
+#include "workers/runs/concealer.h"
 #include "workers/runs/initstamp.h"
 #include "workers/runs/planinputs.h"
 #include "workers/runs/projectcopy.h"
@@ -115,21 +116,29 @@ bool InitCache::hasNoSecret(const QString &file) const
     return !m_configuration->opened || m_configuration->opened->conceal(text) == text;
 }
 
+// A remote backend's record holds the credentials that `init` was given, possibly escaped beyond recognition.
+bool InitCache::isBackendPublic(const QString &folder) const
+{
+    const QJsonDocument record = QJsonDocument::fromJson(contentsOf(folder + backendRecord));
+    if (record["backend"_L1]["type"_L1] == "local"_L1)
+        return hasNoSecret(folder + backendRecord);
+    return !Concealer(m_configuration->opened).isNeeded() &&
+           !(qgetenv("TF_CLI_ARGS") + qgetenv("TF_CLI_ARGS_init")).contains("-backend-config");
+}
+
 void InitCache::save() const
 {
     for (const QString &root : foldersAt(m_copy + m_private, rootModuleDepth)) {
         const QString from = m_copy + m_private + root;
         const QByteArray stamp = contentsOf(from + initStampFile);
+        if (stamp.isEmpty()) // as after a failed plan
+            QFile::remove(m_cache + root + initStampFile);
         if (stamp.isEmpty() || stamp == m_restoredStamps.value(root) ||
             !hasNoSecret(from + u"/.terraform/modules/modules.json"_s))
             continue;
-        // The settings of a remote backend can include credentials.
-        const bool isLocal =
-            QJsonDocument::fromJson(contentsOf(from + backendRecord))["backend"_L1]["type"_L1].toString(
-                u"local"_s) == "local"_L1;
         removeOldEntries(QFileInfo(m_cache).path());
         QDir(m_cache + root).removeRecursively();
-        copyInitResults(from, m_cache + root, isLocal && hasNoSecret(from + backendRecord));
+        copyInitResults(from, m_cache + root, isBackendPublic(from));
         std::ignore = copyEntry(from + dependencyLock, m_cache + root + dependencyLock);
     }
 }

@@ -18,11 +18,12 @@ public:
 
     /// Call after the generated files, with their lock files, were copied.
     void restore();
-    /// Keeps the new results in the user's cache, without the settings of remote backends.
+    /// Keeps the new results in the user's cache, without anything that may hold a secret.
     void save() const;
 
 private:
     bool hasNoSecret(const QString &file) const;
+    bool isBackendPublic(const QString &folder) const;
 
     config::ConfigurationPtr m_configuration;
     QString m_copy;

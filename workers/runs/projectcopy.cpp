@@ -13,6 +13,8 @@ using namespace Qt::StringLiterals;
 namespace csis::runs {
 namespace {
 
+constexpr auto copyFolder = "/copy"_L1;
+
 QStringList entriesOf(const QString &folder)
 {
     return QDir(folder).entryList(QDir::AllEntries | QDir::Hidden | QDir::NoDotAndDotDot);
@@ -91,6 +93,18 @@ ProjectCopy::ProjectCopy(providers::SocketFolder scratch, QString root)
 {
 }
 
+ProjectCopy::ProjectCopy(ProjectCopy &&other) noexcept
+    : m_scratch(std::move(other.m_scratch)), m_root(std::exchange(other.m_root, {}))
+{
+}
+
+// Once the lock file beside the copy is gone, other runs start to remove the directory, too.
+ProjectCopy::~ProjectCopy()
+{
+    if (!m_root.isEmpty())
+        QDir(m_scratch.path() + copyFolder).removeRecursively();
+}
+
 Result<ProjectCopy> ProjectCopy::create(const config::Configuration &configuration)
 {
     Result<providers::SocketFolder> scratch = providers::SocketFolder::create();
@@ -99,7 +113,7 @@ Result<ProjectCopy> ProjectCopy::create(const config::Configuration &configurati
                                                 "XDG_RUNTIME_DIR or TMPDIR to one that you can write."));
     // The copy repeats the whole path, so that ".." has the same meaning in both.
     const QString original = QDir(configuration.root).canonicalPath();
-    const QString base = QDir(scratch->path()).canonicalPath() + u"/copy"_s;
+    const QString base = QDir(scratch->path()).canonicalPath() + copyFolder;
     const QString root = QDir::cleanPath(base + original);
     const auto inCopy = [&](const QString &path) {
         return QDir::cleanPath(original + u'/' + path).prepend(base);

@@ -17,6 +17,10 @@ public:
     /// Error: "copy.unwritable".
     static Result<ProjectCopy> create(const config::Configuration &configuration);
 
+    ProjectCopy(ProjectCopy &&other) noexcept;
+    ProjectCopy &operator=(ProjectCopy &&) = delete;
+    ~ProjectCopy();
+
     const QString &root() const { return m_root; }
 
 private:

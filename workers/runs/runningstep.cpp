@@ -43,6 +43,8 @@ void RunningStep::start(const QString &logPath, int quietMs, providers::Provider
     // An apply that is killed loses track of what it was creating, so only the user escalates a stop.
     if (m_step.kind == events::StepKind::Apply)
         m_process.setPatience(process::unlimitedPatience, process::unlimitedPatience);
+    else if (m_step.isKilledOnStop)
+        m_process.setPatience(process::noPatience, process::noPatience);
     m_process.start(reusingProvider(reuse));
 }
 

@@ -82,10 +82,15 @@ Result<LoadedTree> SpeculativeProject::open(RunRequest &request, const LoadedTre
 
 Result<void> isolateStep(PlannedStep &step, const lifecycle::Root &root, const QString &copy)
 {
-    // A stateless plan is made by this program, from a state of its own.
-    if (step.process.program == root.tool &&
-        (step.kind == events::StepKind::Init || step.kind == events::StepKind::Plan))
+    const bool isTool = step.process.program == root.tool; // a stateless plan has a state of its own
+    if (isTool && step.kind == events::StepKind::Init)
         step.process.arguments.append(u"-lock=false"_s);
+    if (isTool && step.kind == events::StepKind::Plan) {
+        // An interrupted plan saves the state that it read, which without the lock could undo an apply.
+        // -state-out diverts that for a local backend, whoever sends the signal.
+        step.process.arguments += {u"-lock=false"_s, u"-state-out=interrupted.tfstate"_s};
+        step.isKilledOnStop = true;
+    }
 
     // `init` locks the provider cache, and can replace a provider that a real run is executing.
     QProcessEnvironment &environment = step.process.environment;

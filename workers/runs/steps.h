@@ -18,6 +18,7 @@ struct PlannedStep : events::Step {
     process::Command process = {};
     /// Done in this process instead of a command. Returns the exit code; an error counts as 1.
     std::function<Result<int>()> work = {};
+    bool isKilledOnStop = false; ///< it gets no chance to save anything
 };
 
 /// Where a run talks to people.

@@ -241,6 +241,7 @@ int executeRun(const RunArguments &arguments, const GlobalOptions &global)
         return 1;
 
     TerminalView view;
+    view.setSpeculative(arguments.speculative);
     RunConsole console;
     if (!console.open(arguments.events))
         return usage;
