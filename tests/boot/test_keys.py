@@ -19,6 +19,7 @@ ELSEWHERE = {
     r"public_safe\..*": "public-safe",
     r"config\.preflight\..*|executables\.type": "preflight",
     r"config\.require_.*|images\.release": "release",
+    r"config\.monthly_budget": "cost, and runs that plan",
     r"config\.apply_(identity|release)": "apply-check",
     r"config\.known_types|other_builders": "builders of other types",
     r".*\.credentials\.aws_.*": "sign-in",
@@ -42,7 +43,7 @@ VALUES = {
     "address": "https://localhost/b", "lock_address": "https://localhost/b", "unlock_address": "https://localhost/b", "version": ">= 5.1",
     "ami_id": "ami-12345678", "update_method": "PUT", "lock_method": "PUT", "unlock_method": "PUT", "lifecycle": {"ia_days": 7}, "every_hours": 12,
     "session_mechanism": "", "account_id": "210987654321", "mount_point": "/other", "gid": 7001, "uid": 7001,
-    "availability_zone": "us-east-2b",
+    "availability_zone": "us-east-2b", "architecture": "arm64",
 }  # fmt: skip
 REJECTED = re.compile(r"schema\.(?!no-effect)|reference\.|yaml\.")
 

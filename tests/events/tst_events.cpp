@@ -232,7 +232,12 @@ private Q_SLOTS:
         QVERIFY(QFile::link(runs, project.filePath(u".csis/runs"_s)));
         const Result<desk::ReviewBuilder> read = desk::readRun(project.path(), run);
         QVERIFY(read);
-        QCOMPARE(desk::ReviewText::markdown(read->build()).split(u'\n'),
+        // The versions that wrote these reviews showed no costs.
+        desk::Review review = read->build();
+        QVERIFY(std::exchange(review.cost, {}).has_value());
+        for (desk::ItemChanges &item : review.items)
+            item.cost = {};
+        QCOMPARE(desk::ReviewText::markdown(review).split(u'\n'),
                  QString::fromUtf8(fileBytes(expected)).split(u'\n'));
     }
 
