@@ -2,7 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/operations/disposal.h"
 
+#include "core/config/runtimes.h"
 #include "core/lifecycle/recording.h"
+#include "core/operations/releaseplan.h"
 #include "core/operations/say.h"
 #include "core/rules/findings.h"
 
@@ -37,10 +39,40 @@ QStringList usersOf(const meta::MetaState &meta, const QString &build)
     return users;
 }
 
-bool isReleasedBuild(const meta::MetaState &meta, const meta::BuildRecord &build)
+// The image that is baked from a build. The pin of an undeclared image, or on an ephemeral runtime, ends with that image's last build.
+QString pinnedChild(const config::Configuration &configuration, const meta::MetaState &meta, const QString &build, const QStringList &deleted)
 {
-    const yaml::Record releases = meta.files.value(QString(meta::file::releases));
-    return std::ranges::any_of(releases[u"current"_s].map(), [&](const auto &model) { return model.second[build.series].text() == build.buildId; });
+    for (const QString &key : meta.pins.images.keys(build)) {
+        QString child = key.section(u'@', 0, 0);
+        const QString runtimeName = key.section(u'@', 1);
+        const auto *runtime = configuration.builderAs<model::AwsRuntime>(config::BuilderClass::Runtime, runtimeName);
+        const bool hasBuild = std::ranges::any_of(meta.lineage, [&](const meta::BuildRecord &one) {
+            return one.series == child && (runtimeName.isEmpty() || one.runtime == runtimeName) && !deleted.contains(one.buildId);
+        });
+        if (hasBuild || (configuration.image(child) && !(runtime && runtime->ephemeral)))
+            return child;
+    }
+    return {};
+}
+
+int ancestorCount(const meta::MetaState &meta, QString build)
+{
+    int count = 0;
+    for (; count < meta.lineage.size(); ++count) {
+        const auto found = std::ranges::find(meta.lineage, build, &meta::BuildRecord::buildId);
+        if (found == meta.lineage.end())
+            break;
+        build = found->raw[u"parent"_s].text();
+    }
+    return count;
+}
+
+void sortChildrenFirst(const meta::MetaState &meta, QList<Disposable> &builds)
+{
+    QMap<QString, int> depth;
+    for (const Disposable &one : std::as_const(builds))
+        depth.insert(one.build, ancestorCount(meta, one.build));
+    std::ranges::stable_sort(builds, std::greater(), [&](const Disposable &one) { return depth.value(one.build); });
 }
 
 // How many builds of a series stay on a runtime; nothing: all of them.
@@ -58,7 +90,27 @@ std::optional<int> keptOf(const config::Configuration &configuration, const meta
     return runtime ? runtime->retentionKeep : std::nullopt;
 }
 
-Result<DisposalPlan> named(const meta::MetaState &meta, const QStringList &builds)
+// The number of newer builds in its series. An import records old builds last, so run IDs count where both builds have one.
+qsizetype newerCount(const meta::MetaState &meta, const meta::BuildRecord &build)
+{
+    if (build.buildId == meta::seriesHead(meta, build.series, build.runtime))
+        return 0;
+    const QString run = build.raw[u"run"_s].text();
+    return std::ranges::count_if(meta.lineage, [&](const meta::BuildRecord &other) {
+        if (other.series != build.series || other.runtime != build.runtime || other.raw[u"external"_s].boolean())
+            return false;
+        const QString otherRun = other.raw[u"run"_s].text();
+        return run.isEmpty() || otherRun.isEmpty() || run == otherRun ? &other > &build : otherRun > run;
+    });
+}
+
+bool isBeyondRetention(const config::Configuration &configuration, const meta::MetaState &meta, const meta::BuildRecord &build)
+{
+    const std::optional<int> kept = keptOf(configuration, build);
+    return kept && newerCount(meta, build) >= *kept;
+}
+
+Result<DisposalPlan> named(const config::Configuration &configuration, const meta::MetaState &meta, const QStringList &builds, const BuildUses &uses)
 {
     DisposalPlan plan;
     QStringList users;
@@ -67,14 +119,18 @@ Result<DisposalPlan> named(const meta::MetaState &meta, const QStringList &build
         const auto build = std::ranges::find(meta.lineage, id, &meta::BuildRecord::buildId);
         if (build == meta.lineage.end())
             return notDisposed(u"build '%1' is not recorded in lineage"_s.arg(id));
-        if (build->raw[u"external"_s].boolean())
+        if (std::ranges::any_of(meta.lineage, [&](const meta::BuildRecord &one) { return one.buildId == id && one.raw[u"external"_s].boolean(); }))
             return notDisposed(tr("'%1' is a stock or shared image, which this project does not own").arg(id));
-        if (isReleasedBuild(meta, *build))
+        if (!releasedModels(meta, id).isEmpty())
             return notDisposed(tr("build '%1' is released; release another build of '%2' first").arg(id, build->series));
+        if (const QString child = pinnedChild(configuration, meta, id, builds); !child.isEmpty())
+            return notDisposed(tr("image '%2' is pinned to build '%1'; run `upgrade image %2` first").arg(id, child));
         const QStringList own = usersOf(meta, id);
         if (!own.isEmpty()) {
             users += own;
             used.append(id);
+        } else if (uses.contains(id)) {
+            return notDisposed(tr("build '%1' is kept, because %2").arg(id, uses.value(id)));
         }
         plan.builds.append({id, build->series, build->runtime});
     }
@@ -82,30 +138,90 @@ Result<DisposalPlan> named(const meta::MetaState &meta, const QStringList &build
         return notDisposed(u"instance(s) %1 are pinned to / launched from the build(s) %2; decommission them first"_s.arg(rules::listText(users),
                                                                                                                          rules::listText(used)));
     }
+    sortChildrenFirst(meta, plan.builds);
     return plan;
+}
+
+// Empty if nothing keeps the build. `deleted` are the builds that go before it.
+QString reasonToKeep(const config::Configuration &configuration, const meta::MetaState &meta, const QString &build, const QStringList &deleted)
+{
+    if (const QStringList users = usersOf(meta, build); !users.isEmpty())
+        return u"instance(s) %1 use it"_s.arg(rules::listText(users));
+    if (!releasedModels(meta, build).isEmpty())
+        return u"it is released"_s;
+    const QString child = pinnedChild(configuration, meta, build, deleted);
+    return child.isEmpty() ? QString() : tr("image '%1' is pinned to it").arg(child);
 }
 
 } // namespace
 
-Result<DisposalPlan> planDisposal(const config::Configuration &configuration, const meta::MetaState &meta, const Disposal &disposal)
+BuildUses usesInAccount(const meta::MetaState &meta, const ImageUsers &users)
+{
+    BuildUses uses;
+    for (const QString &image : users.shared)
+        uses.insert(image, tr("it is shared with other accounts"));
+    for (const live::OwnImage &image : users.images) {
+        if (!std::ranges::contains(meta.lineage, image.id, &meta::BuildRecord::buildId))
+            uses.insert(image.tags.value(u"csis_parent"_s), tr("%1, which this checkout does not record, was baked from it").arg(image.id));
+    }
+    for (const live::OwnImage &image : users.images) {
+        if (image.tags.contains(releaseTag))
+            uses.insert(image.id, tr("it has the tag %1=%2").arg(releaseTag, image.tags.value(releaseTag)));
+    }
+    for (const live::Machine &machine : users.machines) {
+        if (machine.stands())
+            uses.insert(machine.image, tr("instance %1 was launched from it").arg(machine.id));
+    }
+    return uses;
+}
+
+BuildUses usesInBackend(const yaml::Record &files, const QString &builder)
+{
+    BuildUses uses;
+    const auto add = [&](const QString &instance, const yaml::Record &build) {
+        uses.insert(build.text(), tr("the backend of %1 records it for instance '%2'").arg(builder, instance));
+    };
+    for (const auto &[instance, pin] : files[meta::file::pins][u"instances"_s].map())
+        add(instance, pin);
+    for (const auto &[instance, launch] : files[meta::file::launchParams][u"instances"_s].map()) {
+        if (launch[u"launched"_s].boolean())
+            add(instance, launch[u"build"_s]);
+    }
+    return uses;
+}
+
+bool declaresRetention(const config::Configuration &configuration)
+{
+    return std::ranges::any_of(configuration.images, [](const model::Image &image) { return image.retention.isMapping(); })
+        || std::ranges::any_of(config::awsRuntimes(configuration), [](const auto *runtime) { return runtime->ephemeral || runtime->retentionKeep; });
+}
+
+Result<DisposalPlan> planDisposal(const config::Configuration &configuration, const meta::MetaState &meta, const Disposal &disposal, const BuildUses &uses)
 {
     if (!disposal.all && !disposal.retention)
-        return named(meta, disposal.builds);
+        return named(configuration, meta, disposal.builds, uses);
+    QList<Disposable> due;
+    BuildUses kept = uses;
+    for (const meta::BuildRecord &build : meta.lineage) {
+        const bool isSelected = !build.raw[u"external"_s].boolean() && (disposal.runtime.isEmpty() || build.runtime == disposal.runtime);
+        if (!isSelected || !(disposal.all || isBeyondRetention(configuration, meta, build)))
+            kept.insert(build.buildId, tr("it is also a build of '%1'").arg(build.series));
+        else if (!std::ranges::contains(due, build.buildId, &Disposable::build))
+            due.append({build.buildId, build.series, build.runtime});
+    }
+    sortChildrenFirst(meta, due);
     DisposalPlan plan;
-    QMap<QString, int> seen; // builds of a series on a runtime, the newest first
-    for (auto build = meta.lineage.rbegin(); build != meta.lineage.rend(); ++build) {
-        if (build->raw[u"external"_s].boolean() || (!disposal.runtime.isEmpty() && build->runtime != disposal.runtime))
-            continue;
-        const int place = seen[build->series + u'@' + build->runtime]++;
-        const std::optional<int> kept = keptOf(configuration, *build);
-        if (!disposal.all && (!kept || place < *kept))
-            continue;
-        const QStringList users = usersOf(meta, build->buildId);
-        const QString why = !users.isEmpty() ? u"instance(s) %1 use it"_s.arg(rules::listText(users)) : isReleasedBuild(meta, *build) ? u"it is released"_s : QString();
+    QStringList deleted;
+    for (const Disposable &one : std::as_const(due)) {
+        QString why = reasonToKeep(configuration, meta, one.build, deleted);
         if (why.isEmpty())
-            plan.builds.prepend({build->buildId, build->series, build->runtime});
-        else
-            plan.notes.prepend(u"retention debt: %1 (%2@%3) would be disposed but %4"_s.arg(build->buildId, build->series, build->runtime, why));
+            why = kept.value(one.build);
+        if (why.isEmpty()) {
+            plan.builds.append(one);
+            deleted.append(one.build);
+        } else {
+            plan.notes.append(u"retention debt: %1 (%2@%3) would be disposed but %4"_s.arg(one.build, one.series, one.runtime, why));
+        }
     }
     return plan;
 }

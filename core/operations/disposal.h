@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/live/resources.h"
 #include "core/operations/pinning.h"
 
 namespace csis::operations {
@@ -28,9 +29,28 @@ struct DisposalPlan {
     QStringList notes; ///< what would go by its age and stays, and why
 };
 
-/// What a disposal comes to. Nothing that an instance is pinned to or was launched from goes, and no released build. Errors:
-/// "dispose.refused" when one that was named cannot go.
-Result<DisposalPlan> planDisposal(const config::Configuration &configuration, const meta::MetaState &meta, const Disposal &disposal);
+/// Why builds must be kept, by build, as a clause: "instance i-1 runs it".
+using BuildUses = QMap<QString, QString>;
+
+/// What an account and its region have that may use a build.
+struct ImageUsers {
+    QList<live::OwnImage> images;
+    QList<live::Machine> machines;
+    QStringList shared; ///< the AMIs that other accounts may launch
+};
+
+/// The uses that only AWS knows of, which include those of other checkouts.
+BuildUses usesInAccount(const meta::MetaState &meta, const ImageUsers &users);
+/// The uses in the records that a backend holds; `files` is lifecycle::SharedRecords::files.
+BuildUses usesInBackend(const yaml::Record &files, const QString &builder);
+
+/// Whether any image or runtime limits the number of builds.
+bool declaresRetention(const config::Configuration &configuration);
+
+/// Selects the builds to delete, children first. It keeps each build that an instance or an image is pinned to, that an instance was
+/// launched from, that is released, or that is in `uses`. Errors: "dispose.refused" when one that was named must be kept.
+Result<DisposalPlan> planDisposal(const config::Configuration &configuration, const meta::MetaState &meta, const Disposal &disposal,
+                                  const BuildUses &uses = {});
 
 /// The records without these builds; image pins at them go too.
 RecordChange withoutBuilds(const meta::MetaState &meta, const QStringList &builds, const QString &run);

@@ -96,4 +96,30 @@ Result<RecordChange> release(const config::Configuration &configuration, const m
     return RecordChange{{{QString(meta::file::releases), yaml::writeRecord(file)}}, {u"released %1 of '%2' for %3"_s.arg(id, image->name, model)}};
 }
 
+QStringList releasedModels(const meta::MetaState &meta, const QString &build)
+{
+    const yaml::Record file = meta.files.value(QString(meta::file::releases));
+    const auto runtimeOf = [&](const QString &id) {
+        const auto found = std::ranges::find(meta.lineage, id, &meta::BuildRecord::buildId);
+        return found == meta.lineage.end() ? QString() : found->runtime;
+    };
+    QStringList models;
+    for (const auto &[model, images] : file[u"current"_s].map()) {
+        for (const auto &[image, current] : images.map()) {
+            // `current` holds one build for all runtimes. The history has the last one of each other runtime.
+            QString latest = current.text();
+            const QString own = runtimeOf(build);
+            if (const QString other = runtimeOf(latest); !other.isEmpty() && !own.isEmpty() && other != own) {
+                for (const yaml::Record &entry : file[u"releases"_s].list()) {
+                    if (entry[u"model"_s].text() == model && entry[u"image"_s].text() == image && runtimeOf(entry[u"build_id"_s].text()) == own)
+                        latest = entry[u"build_id"_s].text();
+                }
+            }
+            if (latest == build && !models.contains(model))
+                models.append(model);
+        }
+    }
+    return models;
+}
+
 } // namespace csis::operations

@@ -17,4 +17,7 @@ struct Release {
 /// Records that a build of an image may be stood on. Errors: "release.unknown" (no such image), "release.refused" with the reason.
 Result<RecordChange> release(const config::Configuration &configuration, const meta::MetaState &meta, const Release &release, const QString &run);
 
+/// The models for which a build is the current release. Each runtime has its own current release of an image.
+QStringList releasedModels(const meta::MetaState &meta, const QString &build);
+
 } // namespace csis::operations

@@ -48,6 +48,7 @@ struct FakeImages {
     QByteArray stuck;    ///< a snapshot that cannot be deleted
     QString records;     ///< the lock of the tree's records
     QByteArrayList held; ///< what was asked while somebody held it
+    bool hidesInstances = false;
 
     Reply reply(const QByteArray &request)
     {
@@ -66,6 +67,10 @@ struct FakeImages {
             }
             return {200, "<DescribeImagesResponse><imagesSet>" + items + "</imagesSet></DescribeImagesResponse>"};
         }
+        if (action == "DescribeInstances")
+            return hidesInstances ? ec2Fault(403, "UnauthorizedOperation", "Not allowed") : Reply{200, "<DescribeInstancesResponse><reservationSet/></DescribeInstancesResponse>"};
+        if (action == "DescribeImageAttribute")
+            return {200, "<DescribeImageAttributeResponse><launchPermission/></DescribeImageAttributeResponse>"};
         if (action == "DeregisterImage")
             ids.removeIf([&](const QByteArray &id) { return body.endsWith("ImageId=" + id) || body.contains("ImageId=" + id + '&'); });
         if (action == "DeleteSnapshot" && !stuck.isEmpty() && body.contains(stuck))
@@ -117,6 +122,8 @@ private:
     FakeImages &withImages()
     {
         writeBytes(m_tree + u"/meta-state/lineage.yaml"_s, builds);
+        const QString settings = m_tree + u"/cfg/_config.yml"_s;
+        writeBytes(settings, fileBytes(settings).replace("use_state_backends: true", "use_state_backends: false"));
         m_images = std::make_unique<FakeImages>();
         m_images->records = m_tree + u"/.csis/records.lock"_s;
         m_service = std::make_unique<StandIn>([this](const QByteArray &request) { return m_images->reply(request); });
@@ -392,6 +399,15 @@ private Q_SLOTS:
         images.account.account = "123456789012";
         QCOMPARE(call({u"dispose"_s, u"image"_s, u"--all"_s}).exit, 0);
         QVERIFY(!record(u"lineage.yaml"_s).contains("ami-2"));
+    }
+
+    void aFailedCheckDeletesNothing()
+    {
+        withImages().hidesInstances = true;
+        const Printed printed = call({u"dispose"_s, u"image"_s, u"--all"_s});
+        QVERIFY2(printed.exit == 1 && printed.err.contains("Nothing is deleted"_L1), qPrintable(printed.all()));
+        QCOMPARE(m_service->count("Action=DeregisterImage"), 0);
+        QCOMPARE(record(u"lineage.yaml"_s), QByteArray(builds));
     }
 
     void whatStaysOfAnImageIsNamed()

@@ -13,6 +13,7 @@
 #include "workers/files/atomic.h"
 #include "workers/files/emissionwriter.h"
 #include "workers/files/publicfiles.h"
+#include "workers/runs/buildlifecycles.h"
 #include "workers/runs/commit.h"
 #include "workers/runs/githistory.h"
 #include "workers/runs/images.h"
@@ -132,7 +133,7 @@ bool Engine::sequence()
     if (const auto resolved = resolveStockImages(m_run.request, m_run.tree, m_run.console.say); !resolved)
         return fail(resolved.error().message);
     noteExceededBudget(m_run);
-    const bool applied = prepare() && generate() && checkIntent(m_run) && applyAll();
+    const bool applied = prepare() && generate() && checkIntent(m_run) && applyAll() && runBuildLifecycles(m_run);
     notePendingUpdates(m_run);
     return applied && saveReview() && regenerate();
 }
@@ -197,7 +198,8 @@ bool Engine::validate()
         if (diagnostic.severity == Severity::Error) {
             m_run.summary.validationErrors.append(diagnostic.message);
             m_run.console.say(u"validation: "_s + formatDiagnostic(diagnostic));
-        } else if (diagnostic.id == "modules.outdated"_L1 || diagnostic.id == "volume.creation-only"_L1) {
+        } else if (diagnostic.id == "modules.outdated"_L1 || diagnostic.id == "volume.creation-only"_L1
+                   || diagnostic.id == "config.not-generated"_L1 || diagnostic.id == "builder.unknown-type"_L1) {
             m_run.note(diagnostic.message);
         }
     }

@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
+#include "workers/runs/buildlifecycles.h"
 #include "workers/runs/engine.h"
 
 #include "workers/tools/tool.h"
@@ -45,7 +46,7 @@ void Engine::plan()
             steps << deferred.parent << QList<events::Step>(planned.generation.begin(), planned.generation.end());
         m_roots.append(planned);
     }
-    m_run.events.send(events::StepsPlanned{steps});
+    m_run.events.send(events::StepsPlanned{steps + buildLifecycleSteps(m_run)});
 }
 
 bool Engine::startsToolAtGeneration() const

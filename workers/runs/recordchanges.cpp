@@ -62,19 +62,29 @@ CommandAnswer forgetInstance(const TreeOptions &options, const QString &instance
     });
 }
 
+Result<meta::MetaState> recordsForRelease(const LoadedTree &tree)
+{
+    meta::MetaState records = tree.meta;
+    if (tree.target != Target::Cloud)
+        return records;
+    if (findSandboxRecords(tree.configuration->root).sandbox.contains(meta::file::imageTests))
+        return failure(u"release.refused"_s, tr("release refused: meta-state has image tests that the sandbox simulated. Run `sandbox move-records` first."));
+    yaml::Record::Map builds = records.files.value(meta::file::imageTests)[u"builds"_s].map();
+    std::erase_if(builds, [](const auto &build) { return build.second[u"simulated"_s].boolean(); });
+    records.files[meta::file::imageTests].set(u"builds"_s, builds);
+    return records;
+}
+
+RecordWork releaseWork(const operations::Release &release)
+{
+    return [release](const LoadedTree &tree, const lifecycle::Occasion &occasion) {
+        return recordsForRelease(tree).and_then([&](const meta::MetaState &records) { return operations::release(*tree.configuration, records, release, occasion.run); });
+    };
+}
+
 CommandAnswer releaseBuild(const TreeOptions &options, const operations::Release &release)
 {
-    if (options.target == Target::Cloud && findSandboxRecords(options.root).sandbox.contains(meta::file::imageTests))
-        return refusal(tr("release refused: meta-state has image tests that the sandbox simulated. Run `sandbox move-records` first."));
-    return changeRecords(options, [&](const LoadedTree &tree, const lifecycle::Occasion &occasion) {
-        meta::MetaState records = tree.meta;
-        const yaml::Record tests = records.files.value(meta::file::imageTests);
-        yaml::Record::Map builds = tests[u"builds"_s].map();
-        if (tree.target == Target::Cloud)
-            std::erase_if(builds, [](const auto &build) { return build.second[u"simulated"_s].boolean(); });
-        records.files[meta::file::imageTests].set(u"builds"_s, builds);
-        return operations::release(*tree.configuration, records, release, occasion.run);
-    });
+    return changeRecords(options, releaseWork(release));
 }
 
 } // namespace csis::runs

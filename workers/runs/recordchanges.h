@@ -23,6 +23,10 @@ CommandAnswer upgradePin(const TreeOptions &options, const operations::Upgrade &
 /// `forget instance`: drops what is recorded of one that is no longer declared; exit 2 while it is.
 CommandAnswer forgetInstance(const TreeOptions &options, const QString &instance);
 
+/// Meta-state without the tests that the sandbox simulated, which release nothing in a real account.
+Result<meta::MetaState> recordsForRelease(const LoadedTree &tree);
+/// Records a release, for changeRecords().
+RecordWork releaseWork(const operations::Release &release);
 /// `release`: records that a build may be stood on; exit 2 without such an image.
 CommandAnswer releaseBuild(const TreeOptions &options, const operations::Release &release);
 

@@ -187,37 +187,6 @@ bool sessionsLast(const config::Configuration &configuration, const QProcessEnvi
     return last;
 }
 
-/// The images of one runtime's account, and who can remove them.
-struct ImageAccount {
-    cloud::AwsClient client;
-    QList<live::OwnImage> images;
-};
-
-// An account that is not the one that is meant does not have the images either, which says nothing of them.
-Result<ImageAccount> imageAccount(const config::Configuration &configuration, const QString &name, Target target, const QProcessEnvironment &environment)
-{
-    const auto *runtime = configuration.builderAs<model::AwsRuntime>(config::BuilderClass::Runtime, name);
-    if (!runtime)
-        return failure(u"runtime.unknown"_s, tr("its runtime is not declared in this project"));
-    // An image is deregistered while the records are held, and nobody waits for those longer than a minute.
-    const cloud::RetryPolicy retries{.timeoutMs = 12000};
-    Result<cloud::AwsClient> client = cloud::clientOf(*runtime, environment, retries);
-    if (!client)
-        return std::unexpected(client.error());
-    if (target == Target::Cloud) {
-        const Result<live::CallerIdentity> who = client->callerIdentity();
-        if (!who)
-            return std::unexpected(who.error());
-        if (!runtime->accountId.isEmpty() && who->account != runtime->accountId)
-            return failure(u"aws.account"_s, tr("runtime '%1' declares account %2, but its credentials belong to account %3; sign in to the declared account")
-                                                 .arg(name, runtime->accountId, who->account));
-    }
-    Result<QList<live::OwnImage>> images = client->ownImages();
-    if (!images)
-        return std::unexpected(images.error());
-    return ImageAccount{std::move(*client), std::move(*images)};
-}
-
 } // namespace
 
 operations::Reality askReality(const config::Configuration &configuration, const meta::MetaState &meta, const QProcessEnvironment &environment)
@@ -346,65 +315,6 @@ CommandAnswer stateImport(const StateRequest &request, const QProcessEnvironment
     CommandAnswer answer = changeRecords(*tree, request.tree.root, {runId(started), recordTime()}, takeOver);
     answer.err += adapted.err;
     answer.exit = std::max(answer.exit, adapted.exit);
-    return answer;
-}
-
-CommandAnswer disposeImages(const StateRequest &request, const operations::Disposal &disposal, bool dryRun, const QProcessEnvironment &caller)
-{
-    const Clock::Instant started = files::SystemClock().now();
-    Result<LoadedTree> tree = loadTree(request.tree, started);
-    if (const auto failed = loadFailure(tree))
-        return *failed;
-    const config::Configuration &configuration = *tree->configuration;
-    const Result<operations::DisposalPlan> plan = operations::planDisposal(configuration, tree->meta, disposal);
-    if (!plan)
-        return refusal(plan.error().message);
-    const Result<QProcessEnvironment> environment = environmentForTarget(*tree, caller);
-    if (!environment)
-        return refusal(u"dispose: "_s + environment.error().message);
-
-    CommandAnswer answer;
-    std::map<QString, Result<ImageAccount>> accounts;
-    for (const operations::Disposable &one : plan->builds) {
-        const QString name = u"%1 (%2@%3)"_s.arg(one.build, one.series, one.runtime);
-        if (dryRun) {
-            answer.out.append(tr("would dispose %1").arg(name));
-            continue;
-        }
-        auto known = accounts.find(one.runtime);
-        if (known == accounts.end())
-            known = accounts.emplace(one.runtime, imageAccount(configuration, one.runtime, tree->target, *environment)).first;
-        const Result<ImageAccount> &account = known->second;
-        if (!account) {
-            answer.err.append(u"dispose: %1: %2"_s.arg(name, account.error().message));
-            continue;
-        }
-        QStringList snapshots;
-        const auto remove = [&](const LoadedTree &now, const lifecycle::Occasion &occasion) -> Result<operations::RecordChange> {
-            // Someone may stand on it by now.
-            if (const auto still = operations::planDisposal(configuration, now.meta, {{one.build}, {}, false, false}); !still)
-                return std::unexpected(still.error());
-            const auto image = std::ranges::find(account->images, one.build, &live::OwnImage::id);
-            if (image != account->images.end()) {
-                if (const auto gone = account->client.deregisterImage(one.build); !gone)
-                    return failure(gone.error().id, u"dispose: %1: %2"_s.arg(name, gone.error().message));
-                snapshots = image->snapshots;
-            }
-            return operations::withoutBuilds(now.meta, {one.build}, occasion.run);
-        };
-        const CommandAnswer removed = changeRecords(*tree, request.tree.root, {runId(started), recordTime()}, remove);
-        answer.err += removed.err;
-        if (removed.exit == 0)
-            answer.out.append(tr("disposed %1").arg(name));
-        if (const QStringList left = account->client.deleteSnapshots(snapshots); !left.isEmpty()) {
-            answer.err.append(u"dispose: %1: "_s.arg(name)
-                              + tr("the image was deleted, but these snapshots remain: %1; delete them in the account").arg(left.join(u", "_s)));
-        }
-    }
-    answer.out += plan->notes;
-    if (answer.out.isEmpty() && answer.err.isEmpty())
-        answer.out.append(tr("nothing to dispose"));
-    answer.exit = answer.err.isEmpty() ? 0 : 1;
     return answer;
 }
 

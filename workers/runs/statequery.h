@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/operations/disposal.h"
 #include "core/operations/drift.h"
 #include "workers/runs/machines.h"
 #include "workers/runs/request.h"
@@ -40,8 +39,5 @@ struct StateRequest {
 CommandAnswer stateQuery(const StateRequest &request, const QProcessEnvironment &environment, QJsonObject *json = nullptr);
 /// `state import`: records what the accounts have and no record names.
 CommandAnswer stateImport(const StateRequest &request, const QProcessEnvironment &environment);
-
-/// `dispose image`: takes builds out of their accounts and out of the records, one after another. With `dryRun` it only says which.
-CommandAnswer disposeImages(const StateRequest &request, const operations::Disposal &disposal, bool dryRun, const QProcessEnvironment &environment);
 
 } // namespace csis::runs

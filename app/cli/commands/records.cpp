@@ -4,6 +4,7 @@
 #include "app/cli/console.h"
 #include "app/cli/usagecheck.h"
 #include "core/base/names.h"
+#include "workers/runs/builddisposer.h"
 #include "workers/runs/images.h"
 #include "workers/runs/metastatesync.h"
 #include "workers/runs/statequery.h"
@@ -139,7 +140,7 @@ public:
 
     int execute(const GlobalOptions &global) override
     {
-        return tell(global, runs::disposeImages({treeOptions(global)}, m_disposal, !global.noDryRun, QProcessEnvironment::systemEnvironment()));
+        return tell(global, runs::disposeImages(treeOptions(global), m_disposal, !global.noDryRun, QProcessEnvironment::systemEnvironment()));
     }
 
 private:
