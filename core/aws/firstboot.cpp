@@ -9,6 +9,20 @@ using namespace Qt::StringLiterals;
 namespace csis::aws {
 namespace {
 
+QString awsCliScript(const QString &osType)
+{
+    if (osType == "amazon"_L1 || osType == "debian"_L1)
+        return u"need aws awscli"_s;
+    return uR"sh(if ! command -v aws >/dev/null; then
+  need curl curl
+  need unzip unzip
+  (cd /root && curl -fsS --retry 5 -o aws.zip "https://awscli.amazonaws.com/awscli-exe-linux-$(uname -m).zip" &&
+    unzip -qo aws.zip && aws/install -u -b /usr/bin && rm -r aws aws.zip && aws --version) || fail 'cannot install the AWS CLI'
+fi)sh"_s;
+}
+
+} // namespace
+
 bool usesApt(const QString &osType)
 {
     return osType == "debian"_L1 || osType == "ubuntu"_L1;
@@ -28,20 +42,6 @@ QString sessionAgentScript(const QString &osType, const QString &region)
 fi)sh"_s.arg(shellQuote(bucket), usesApt(osType) ? u"debian"_s : u"linux"_s,
              usesApt(osType) ? u"deb"_s : u"rpm"_s);
 }
-
-QString awsCliScript(const QString &osType)
-{
-    if (osType == "amazon"_L1 || osType == "debian"_L1)
-        return u"need aws awscli"_s;
-    return uR"sh(if ! command -v aws >/dev/null; then
-  need curl curl
-  need unzip unzip
-  (cd /root && curl -fsS --retry 5 -o aws.zip "https://awscli.amazonaws.com/awscli-exe-linux-$(uname -m).zip" &&
-    unzip -qo aws.zip && aws/install -u -b /usr/bin && rm -r aws aws.zip && aws --version) || fail 'cannot install the AWS CLI'
-fi)sh"_s;
-}
-
-} // namespace
 
 bool packagesEfsHelper(const QString &osType)
 {
@@ -90,9 +90,11 @@ QList<ScriptPart> accountScript(const AccountList &accounts, bool isLive)
 }
 
 std::optional<FirstBoot> firstBootOf(const config::Configuration &configuration, const model::Image &image,
-                                     const model::AwsRuntime &runtime)
+                                     const model::AwsRuntime &runtime, const meta::BuildRecord *newest)
 {
-    const std::optional<StockImage> stock = stockImageOf(configuration, image, runtime.name);
+    std::optional<StockImage> stock = stockImageOf(configuration, image, runtime.name);
+    if (!stock && newest && newest->raw.has(u"fingerprint_scheme"_s))
+        stock.emplace();
     const model::OsBuilder *os = stock ? osBuilderOf(configuration, image) : nullptr;
     if (!stock || !os)
         return std::nullopt;

@@ -23,14 +23,21 @@ struct FirstBoot
 /// date.
 QList<ScriptPart> accountScript(const AccountList &accounts, bool isLive);
 
-/// Nothing unless the image has a stock image on this runtime.
+/// Nothing unless the image has a stock image on this runtime, or a bake of this program made its newest
+/// build. Accounts are never baked, and FirstBoot::image is empty without a stock image.
 std::optional<FirstBoot> firstBootOf(const config::Configuration &configuration, const model::Image &image,
-                                     const model::AwsRuntime &runtime);
+                                     const model::AwsRuntime &runtime,
+                                     const meta::BuildRecord *newest = nullptr);
 
 /// Shell lines that define `need`, then install and check the programs for the storage types ("ebs", "efs",
 /// "s3"). They call a function `fail MESSAGE` that the surrounding script defines. `first` runs before any
 /// storage type.
 QString prerequisiteScript(const QString &osType, const QStringList &storageTypes, const QString &first = {});
+
+/// Installs the SSM agent unless it is there. It is meant as `first` of prerequisiteScript().
+QString sessionAgentScript(const QString &osType, const QString &region);
+
+bool usesApt(const QString &osType);
 
 /// Whether the distribution's own repositories have the EFS mount helper, which access points require.
 bool packagesEfsHelper(const QString &osType);

@@ -120,6 +120,19 @@ public:
               withObjects(m_scope.buckets));
     }
 
+    void addBakes()
+    {
+        allowInRegion(
+            "Bake",
+            "ec2:CreateImage ec2:CreateKeyPair ec2:CreateSnapshot ec2:DeleteKeyPair ec2:DeleteSnapshot "
+            "ec2:DeregisterImage ec2:ModifyImageAttribute ec2:ModifyInstanceAttribute ec2:RunInstances "
+            "ec2:StopInstances ec2:TerminateInstances");
+        if (const QString &role = m_scope.bakeRole; !role.isEmpty())
+            allow(
+                "BakeRole", "iam:GetInstanceProfile iam:PassRole",
+                arns(u"iam::%1:"_s.arg(m_scope.account), {u"role/"_s + role, u"instance-profile/"_s + role}));
+    }
+
     void addBootstrap()
     {
         allow("BootstrapStateBucket",
@@ -239,6 +252,8 @@ PolicyScope policyScopeOf(const config::Configuration &configuration, const mode
     scope.roles = needs.instanceProfiles.keys();
     for (const QLatin1StringView purpose : {backupsPurpose, schedulesPurpose})
         scope.serviceRoles.append(serviceRoleName(configuration.settings, runtime, purpose));
+    scope.bakes = configuration.settings.config.bakeImages;
+    scope.bakeRole = runtime.iamInstanceProfile;
     scope.usesSsm = !needs.interfaceEndpoints.isEmpty();
     for (const config::BuilderPtr &builder :
          configuration.builders.value(Storage) + configuration.builders.value(Instance)) {
@@ -263,6 +278,8 @@ QJsonObject iamPolicy(const PolicyScope &scope, bool withBootstrap)
     if (scope.hasInstances)
         writer.addInstances();
     writer.addStorages();
+    if (scope.bakes)
+        writer.addBakes();
     if (withBootstrap)
         writer.addBootstrap();
     return writer.document();

@@ -24,6 +24,8 @@ struct PolicyScope
     bool hasFileSystems = false;
     bool usesSsm = false;
     QStringList serviceRoles = {};
+    bool bakes = false;
+    QString bakeRole = {}; ///< of build instances, if it is not one of `roles`
 };
 
 PolicyScope policyScopeOf(const config::Configuration &configuration, const model::AwsRuntime &runtime,

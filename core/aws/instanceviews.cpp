@@ -126,7 +126,7 @@ const InstanceViews::Launched &InstanceViews::launched(const QString &name)
         made.pattern = image->displayName + u'-' + made.builder;
         made.group = image->group;
         made.identity = identity::identityOf(m_scope.configuration, image->group);
-        made.firstBoot = firstBootOf(m_scope.configuration, *image, m_runtime);
+        made.firstBoot = firstBootOf(m_scope.configuration, *image, m_runtime, newestBuild(m_scope.meta, made.image, m_runtime.name));
         if (made.firstBoot) {
             made.rootVolumeSize = image->primaryDiskSize;
             made.accountText = textOf(made.firstBoot->accounts.entries());

@@ -156,6 +156,10 @@ void takeDigests(LoadState &state, const std::array<bool, 5> &changed)
         // A folder without files is known as well.
         state.configuration.parts[part] = !plain || open[part] ? QByteArray() : digest.isEmpty() ? "none"_ba : digest;
     }
+    if (QByteArray &images = state.configuration.parts[size_t(Part::Images)]; !images.isEmpty() && !state.tree.modificationFiles.isEmpty()) {
+        for (const auto &[path, bytes] : state.tree.modificationFiles.asKeyValueRange())
+            images = folderDigest({{path, images}, {path, bytes}});
+    }
     for (const auto &[path, digest] : std::as_const(others))
         folders.insert(path, folderDigest({{path, digest}}));
     state.configuration.digest = digestOf(folders);
@@ -343,6 +347,7 @@ Loaded Loader::load(const SourceTree &tree, const LoadOptions &options)
         one.configuration.overlays = options.overlays;
         one.configuration.undeclared = options.undeclare;
         one.configuration.opened = opened;
+        one.configuration.modificationFiles = tree.modificationFiles;
         readOverlays(one);
         one.renderCfg();
     };

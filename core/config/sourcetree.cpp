@@ -3,6 +3,7 @@
 #include "core/config/sourcetree.h"
 
 #include "core/base/text.h"
+#include "core/config/modificationfiles.h"
 #include "core/config/say.h"
 
 #include <QCryptographicHash>
@@ -108,6 +109,7 @@ Result<SourceTree> readTree(const Files &files, const QString &root, const QStri
         if (files.isFile(path))
             readInto(tree, files, path, overlay);
     }
+    tree.modificationFiles = readModificationFiles(files, tree);
     return tree;
 }
 

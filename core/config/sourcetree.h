@@ -18,6 +18,7 @@ struct SourceTree {
     QString root; ///< absolute path, for messages and relative module paths
     QMap<QString, QByteArray> files;
     QMap<QString, Error> unreadable; ///< files that exist but could not be read
+    QMap<QString, QByteArray> modificationFiles = {}; ///< see readModificationFiles; not part of the digest
 
     /// Digest of all paths and bytes of the configuration, meta-state and report left out.
     QString digest() const;

@@ -4,6 +4,8 @@
 
 #include <algorithm>
 
+#include "core/lifecycle/seriesstatus.h"
+
 using namespace Qt::StringLiterals;
 using csis::config::BuilderClass;
 
@@ -63,6 +65,10 @@ QMap<QString, QString> bakePlan(const config::Configuration &configuration, cons
     for (const model::Image &image : configuration.images) {
         for (const QString &runtime : bakedRuntimes(configuration, image))
             plan.insert(image.name + u'@' + runtime, decision(configuration, meta, options, image.name, runtime));
+    }
+    for (const SeriesStatus &status : seriesStatus(configuration, meta, {}, {options.only, options.onlyRuntime.isEmpty() ? options.applyRuntime : options.onlyRuntime})) {
+        if (status.bakes())
+            plan.insert(status.key(), u"skip: %1; run `bake`"_s.arg(status.why));
     }
     return plan;
 }

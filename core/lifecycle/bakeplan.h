@@ -10,7 +10,7 @@ namespace csis::lifecycle {
 QStringList bakedRuntimes(const config::Configuration &configuration, const model::Image &image);
 
 /// What a run of the image lifecycles says about each image on each of its runtimes: `<image>@<runtime>` -> `skip: <why>`.
-/// Nothing is baked here, so every decision is to skip; the reason is the selection (`--only`, the runtime in scope),
+/// Only `bake` bakes, so every decision is to skip; the reason is the selection (`--only`, the runtime in scope),
 /// a recorded build, or that none is recorded. Empty when no image lifecycle was asked for.
 QMap<QString, QString> bakePlan(const config::Configuration &configuration, const meta::MetaState &meta, const RunOptions &options);
 

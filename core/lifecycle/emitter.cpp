@@ -163,6 +163,7 @@ private:
 
     void images(Lifecycle lifecycle)
     {
+        add(packerFiles(m_scope, lifecycle));
         for (ImageBuild &build : imageBuilds(m_scope, lifecycle)) {
             add(build.files);
             m_bakes.append(std::move(build.workspace));

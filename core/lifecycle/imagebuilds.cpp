@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/lifecycle/imagebuilds.h"
 
+#include "core/packer/buildtemplate.h"
+
 using namespace Qt::StringLiterals;
 
 namespace csis::lifecycle {
@@ -64,6 +66,20 @@ QList<ImageBuild> imageBuilds(const aws::Scope &scope, Lifecycle lifecycle)
         builds.append(std::move(build));
     }
     return builds;
+}
+
+QList<EmittedFile> packerFiles(const aws::Scope &scope, Lifecycle lifecycle)
+{
+    QList<EmittedFile> files;
+    if (lifecycle != Lifecycle::BaseImage && lifecycle != Lifecycle::InstanceImage)
+        return files;
+    for (const packer::Series &series : packer::allSeries(scope.configuration)) {
+        if ((series.image != nullptr) != (lifecycle == Lifecycle::InstanceImage) || !inScope(scope, *series.builder))
+            continue;
+        const aws::Place place = aws::placeOf(scope.configuration, lifecycleName(lifecycle), series.builder->name, u"image-generation"_s);
+        files += packer::buildFiles(scope.configuration, series, place.folder + u'/' + QString::fromLatin1(series.item().name.toUtf8().toPercentEncoding()) + u'/');
+    }
+    return files;
 }
 
 } // namespace csis::lifecycle

@@ -147,6 +147,14 @@ const Kind &osBuilderKind()
                      .doc = Say::tr("The runtimes on which it is available: at least one, each with a different image builder.")},
                     baseRuntimeKind)
             .checked(stockImageField())
+            .checked(bakeTexts(u"owners"_s, Say::tr("Accounts that may own the AMI that `query` finds.")))
+            .checked({.name = u"query"_s, .type = FieldType::Any, .effect = Effect::Build,
+                      .doc = Say::tr("Finds the AMI that a bake starts from, by the EC2 filters under `filters`. Replaces stock_image for bakes.")})
+            .checked({.name = u"config_username"_s, .effect = Effect::Build, .doc = Say::tr("The SSH user of the AMI that a bake starts from.")})
+            .checked({.name = u"default_primary_disk_size"_s, .type = FieldType::Any, .effect = Effect::Build,
+                      .doc = Say::tr("Size in GiB of the baked root volume. The default is that of the source AMI.")})
+            .checked({.name = u"auto_update"_s, .type = FieldType::Any, .effect = Effect::Build,
+                      .doc = Say::tr("If true, the default of update.policy is full.")})
             .checked(testsField(Effect::Build))
             .checked({.name = u"update"_s, .type = FieldType::Object, .effect = Effect::Build, .doc = Say::tr("What a bake updates."),
                       .object = [] { return &updatePolicyKind(); }});
@@ -179,14 +187,14 @@ const Kind &imageBuilderKind()
 {
     static const Kind kind = [] {
         Describe<ImageBuilder> d({.key = u"image_builders"_s, .singular = Say::tr("image builder"), .where = u"cfg"_s,
-                                  .doc = Say::tr("Links images to a runtime. CSIS Studio does not bake images. Any key is accepted."),
+                                  .doc = Say::tr("Links images to the runtime on which they are baked and launched. Any key is accepted."),
                                   .unknown = UnknownKeys::Keep});
         describeBuilder(d, BuilderKeys::WithRuntime, {u"packer-ebs"_s}, {}, Effect::Build);
         d.object(&ImageBuilder::requiredPlugins,
                  {.name = u"required_plugins"_s, .type = FieldType::ObjectList, .doc = Say::tr("Plugins that the bake requires.")},
                  packerPluginKind);
         d.add(&ImageBuilder::variables, {.name = u"variables"_s, .type = FieldType::Object, .effect = Effect::Build,
-                                         .doc = Say::tr("Inputs of the bake.")});
+                                         .doc = Say::tr("Variables for every modification: in the environment of scripts, and as extra variables of playbooks.")});
         return d.done();
     }();
     return kind;
@@ -196,7 +204,7 @@ const Kind &modBuilderKind()
 {
     static const Kind kind = [] {
         Describe<ModBuilder> d({.key = u"mod_builders"_s, .singular = Say::tr("modification builder"), .where = u"cfg"_s,
-                                .doc = Say::tr("How another program modifies images during a bake. Any key is accepted."),
+                                .doc = Say::tr("How a bake runs the modifications of images. Any key is accepted."),
                                 .unknown = UnknownKeys::Keep});
         describeBuilder(d, BuilderKeys::Plain, {u"bash-remote"_s, u"ansible"_s}, {}, Effect::Build);
         return d.done();
@@ -224,16 +232,16 @@ const Kind &imageKind()
             .checked(stockImageField())
             .add(&Image::parentPolicy, {.name = u"parent_policy"_s, .type = FieldType::Choice, .defaultText = u"pinned"_s,
                                         .choices = {u"pinned"_s, u"follow"_s}, .effect = Effect::Gate,
-                                        .doc = Say::tr("With follow, every run looks up the stock image again. Pinned instances still keep their AMI.")})
+                                        .doc = Say::tr("With follow, every run looks up the stock image again, and a new build of the parent makes a bake due. Pinned instances still keep their AMI.")})
             .add(&Image::modifications, {.name = u"modifications"_s, .type = FieldType::Any, .effect = Effect::Build,
                                          .doc = Say::tr("Changes that a bake applies to the parent image, in order.")})
             .add(&Image::tests, testsField(Effect::Gate))
             .add(&Image::variables,
-                 {.name = u"variables"_s, .type = FieldType::Object, .effect = Effect::Build, .doc = Say::tr("Inputs of the bake.")})
+                 {.name = u"variables"_s, .type = FieldType::Object, .effect = Effect::Build, .doc = Say::tr("Variables for every modification: in the environment of scripts, and as extra variables of playbooks.")})
             .add(&Image::architecture,
                  {.name = u"architecture"_s, .effect = Effect::Gate, .doc = Say::tr("x86_64 or arm64. Validation compares it with the instance types.")})
             .add(&Image::primaryDiskSize, {.name = u"primary_disk_size"_s, .type = FieldType::Integer,
-                                           .doc = Say::tr("Size in GiB of the root volume of instances that are launched from a stock image.")})
+                                           .doc = Say::tr("Size in GiB of the root volume of its bakes, and of instances that are launched from a stock image.")})
             .add(&Image::retention, {.name = u"retention"_s, .type = FieldType::Any, .effect = Effect::Gate,
                                      .doc = Say::tr("How many builds are kept: {keep: number}.")})
             .add(&Image::release, {.name = u"release"_s, .type = FieldType::Any, .effect = Effect::Gate,

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/operations/verification.h"
 
+#include "core/aws/imagetests.h"
 #include "core/base/text.h"
 #include "core/operations/say.h"
 
@@ -32,57 +33,6 @@ QString testLine(qsizetype number)
 QString question(const QString &command, const QString &yes, const QString &no)
 {
     return u"( %1\n) >/dev/null 2>&1 && echo %2 || echo %3"_s.arg(command, shellQuote(yes), shellQuote(no));
-}
-
-QString holds(const QString &command, const QString &text)
-{
-    return text.isEmpty() ? command : command + u" | grep -qF -- "_s + shellQuote(text);
-}
-
-void addTexts(const yaml::Node &tests, const QString &key, const QString &noun, const QString &command, QList<Expectation::Test> &made)
-{
-    const yaml::Node items = tests.find(key);
-    for (const yaml::Node &item : items.items())
-        made.append({noun + u' ' + item.text(), command.arg(shellQuote(item.text()))});
-}
-
-void addFile(const yaml::Node &file, QList<Expectation::Test> &made)
-{
-    const QString path = shellQuote(file.find(u"path").text());
-    QString command = u"test -e "_s + path;
-    if (const QString text = file.find(u"contains").text(); !text.isEmpty())
-        command += u" && grep -qF -- %1 %2"_s.arg(shellQuote(text), path);
-    if (const QString mode = file.find(u"mode").text(); !mode.isEmpty())
-        command += u" && test \"$(stat -c %a %1)\" -eq %2"_s.arg(path, shellQuote(mode));
-    made.append({u"file "_s + file.find(u"path").text(), command});
-}
-
-void addCommand(const yaml::Node &command, QList<Expectation::Test> &made)
-{
-    const QString run = command.find(u"run").text();
-    const QString status = command.find(u"expect_rc").isMissing() ? u"0"_s : command.find(u"expect_rc").text();
-    const QString text = command.find(u"contains").text();
-    QString line = u"OUT=$( ( %1\n) 2>&1 ); test $? -eq %2"_s.arg(run, shellQuote(status));
-    if (!text.isEmpty())
-        line += u" && "_s + holds(u"printf '%s\\n' \"$OUT\""_s, text);
-    made.append({u"command "_s + run.section(u'\n', 0, 0), line});
-}
-
-QList<Expectation::Test> declaredTests(const yaml::Node &tests)
-{
-    QList<Expectation::Test> made;
-    const yaml::Node files = tests.find(u"files");
-    const yaml::Node commands = tests.find(u"commands");
-    for (const yaml::Node &file : files.items())
-        addFile(file, made);
-    addTexts(tests, u"packages"_s, u"package"_s,
-             u"rpm -q %1 || dpkg-query -W -f='${Status}' %1 | grep -q 'ok installed' || apk info -e %1"_s, made);
-    for (const yaml::Node &command : commands.items())
-        addCommand(command, made);
-    addTexts(tests, u"services_enabled"_s, u"service"_s, u"systemctl is-enabled -q %1"_s, made);
-    addTexts(tests, u"users"_s, u"account"_s, u"id %1"_s, made);
-    addTexts(tests, u"mounts"_s, u"mount"_s, u"findmnt -rn %1"_s, made);
-    return made;
 }
 
 yaml::Record checksRecord(const QList<Check> &checks)
@@ -119,8 +69,10 @@ Expectation expectationOf(const config::Configuration &configuration, const meta
         if (builder && builder->traits().capability != "s3"_L1)
             expectation.mounts.append(mapping.mountPoint);
     }
-    if (const model::Image *image = configuration.image(instance.image))
-        expectation.tests = declaredTests(image->tests.find(u"post_bake"));
+    if (const model::Image *image = configuration.image(instance.image)) {
+        for (const aws::ImageTest &test : aws::imageTests(image->tests.find(u"post_bake")))
+            expectation.tests.append({test.text, test.command});
+    }
     return expectation;
 }
 

@@ -6,6 +6,7 @@
 #include "core/config/runtimes.h"
 #include "core/identity/accounts.h"
 #include "core/lifecycle/bakeplan.h"
+#include "core/packer/problems.h"
 #include "core/rules/areas.h"
 #include "core/rules/facts.h"
 #include "core/rules/findings.h"
@@ -32,9 +33,35 @@ void checkImageSources(const Subject &subject, Findings &findings)
                 continue;
             findings.add(
                 image.ref(), u"name"_s,
-                u"image '%1' has no AMI on runtime '%2', and CSIS Studio does not bake images; add `stock_image:` or run `image register`"_s
-                    .arg(image.name, runtime));
+                u"image '%1' has no AMI on runtime '%2'; %3"_s.arg(
+                    image.name, runtime,
+                    subject.configuration.settings.config.bakeImages
+                        ? u"run `bake`"_s
+                        : u"add `stock_image:`, run `image register`, or set `bake_images: true`"_s));
         }
+    }
+}
+
+void checkBakes(const Subject &subject, Findings &findings)
+{
+    const QList<packer::Series> all = packer::allSeries(subject.configuration);
+    QSet<QString> reported;
+    for (const packer::Series &series : all) {
+        for (const packer::Problem &problem : packer::problemsOf(subject.configuration, series, all)) {
+            if (!reported.contains(problem.message))
+                findings.add(*problem.item, problem.node, problem.message);
+            reported.insert(problem.message);
+        }
+        if (!series.image || series.image->modifications.size() == 0 ||
+            !aws::stockImageOf(subject.configuration, *series.image, series.runtime->name))
+            continue;
+        const meta::BuildRecord *newest =
+            aws::newestBuild(subject.meta, series.image->name, series.runtime->name);
+        if (!newest || aws::originOf(*newest) == "stock"_L1)
+            findings.add(
+                series.image->ref(), u"modifications"_s,
+                u"image '%1' is not baked on runtime '%2', so its instances boot the stock image without these modifications; run `bake`"_s
+                    .arg(series.image->name, series.runtime->name));
     }
 }
 
@@ -202,11 +229,15 @@ QList<Rule> stockImageRules()
     // clang-format off
     return {
         {u"image.no-source"_s, u"An image has no AMI"_s, Severity::Warning, checkImageSources,
-         u"CSIS Studio does not bake images. Without a stock image or a recorded build, the plan fails unless the account "
+         u"Without a stock image or a recorded build, the plan fails unless the account "
          "owns an AMI named `<image>-<image builder>*`. The sandbox simulates such an AMI."_s,
-         u"Add `stock_image:` to the image or its OS builder, or run `image register IMAGE --ami ID`."_s,
+         u"Add `stock_image:` to the image or its OS builder, run `bake`, or run `image register IMAGE --ami ID`."_s,
          u"images:\n  - name: web\n    source_image: base"_s,
          u"images:\n  - name: web\n    source_image: base\n    stock_image:\n      ssm_parameter: /aws/service/debian/release/13/latest/amd64"_s},
+        {u"image.bake"_s, u"An image cannot be baked, or is not baked yet"_s, Severity::Warning, checkBakes,
+         u"With `bake_images`, a base image needs an AMI to start from, and each modification needs a builder, known keys "
+         "and readable files. `bake` rejects an image that is due and has such a problem."_s,
+         u"Correct the key that the message names, then run `bake`."_s},
         {u"image.stock"_s, u"A stock image names one AMI"_s, Severity::Error, checkStockKeys,
          u"The lookup must be unambiguous. A name needs an owner because anyone can publish an AMI under any name."_s,
          u"Set `ami_id`, or `ssm_parameter`, or both `owner` and `name`."_s,

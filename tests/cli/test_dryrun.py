@@ -41,6 +41,7 @@ MIGRATION = "--workspace disks --run 1"
 CASES = {
     "apply": [dry_run("storage --yes")],
     "apply-check": [Case("--lifecycle storage")],
+    "bake": [Case("--yes", "Nothing was baked")],
     "bootstrap": [Case("--yes", "will be created")],
     "build-all": [dry_run("--no-dry-run")],
     "completion": [Case("bash")],
@@ -146,6 +147,8 @@ class DryRun(ProjectTest):
 
     def prepare_project_changes(self):
         self.set("storages", "more", groups=["research"])
+        config = "cfg/_config.yml"
+        self.write(config, (self.root / config).read_text().replace("\nconfig:\n", "\nconfig:\n  bake_images: true\n"))
         self.write("cfg/_config.yml", f"encryption:\n  recipients: [{RECIPIENT}]\n", "a")
         self.cli("encrypt", "--file", "groups/people.yaml", "--field", "last_name")
         self.write("tfmodules/aws_storage_ebs/main.tf", "# edited\n", "a")

@@ -178,7 +178,11 @@ CommandAnswer upgradeWithLookup(const TreeOptions &options, const operations::Up
     else if (image)
         runtime = selectImageRuntime(configuration, *image, upgrade.runtime).value_or(nullptr);
     ImageRecorder recorder(*tree, options.root, options.target);
-    if (!image || !runtime || !upgrade.to.isEmpty() ||
+    const meta::BuildRecord *newest =
+        image && runtime ? aws::newestBuild(tree->meta, image->name, runtime->name) : nullptr;
+    const bool isBaked =
+        configuration.settings.config.bakeImages && newest && aws::originOf(*newest).isEmpty();
+    if (!image || !runtime || isBaked || !upgrade.to.isEmpty() ||
         !aws::stockImageOf(configuration, *image, runtime->name) ||
         (instance && recorder.hasOwnBuild(*image, *runtime)))
         return upgradePin(options, upgrade);
@@ -249,7 +253,7 @@ QString expectedImage(const MachineAccess &access, const LoadedTree &tree, const
     if (const auto build = aws::findBuild(tree.meta, booted, view.image, access.runtime->name);
         build != tree.meta.lineage.end() && build->series == view.image)
         return booted;
-    if (view.firstBoot &&
+    if (view.firstBoot && view.firstBoot->image != aws::StockImage() &&
         cloud::findAmi(access.client, view.firstBoot->image).value_or(cloud::Ami()).id == booted)
         return booted;
     const auto ami = cloud::findAmi(access.client, {.amiId = booted});

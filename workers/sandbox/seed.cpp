@@ -6,6 +6,7 @@
 #include "core/aws/stockimage.h"
 #include "core/base/names.h"
 #include "core/config/runtimes.h"
+#include "core/packer/series.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -124,6 +125,10 @@ QByteArray seedFor(const config::Configuration &configuration, const meta::MetaS
             for (const QString &baker : bakers(image))
                 seed.image(image.displayName + u'-' + baker + u'*', runtime->region);
         }
+    }
+    for (const packer::Series &series : packer::allSeries(configuration)) {
+        if (const aws::StockImage vendor = series.vendorImage().stock; vendor != aws::StockImage())
+            seed.stockImage(vendor, series.runtime->region);
     }
     for (const model::Storage &storage : configuration.storages) {
         const auto *builder = configuration.builderAs<model::EfsBuilder>(BuilderClass::Storage, storage.type);

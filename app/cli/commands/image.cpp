@@ -17,8 +17,7 @@ public:
     CommandInfo info() const override
     {
         return {"image",
-                "Register an AMI baked elsewhere, or print what its bake must install (CSIS Studio does not "
-                "bake)",
+                "Register an AMI baked elsewhere, or print what its bake must install",
                 CommandGroup::Resources,
                 {{"register",
                   "Add an AMI to meta-state as a build of the image",

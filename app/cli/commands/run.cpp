@@ -338,8 +338,8 @@ public:
         if (!isPlanOrApply()) {
             options.flag("--all", a.all, "Select every lifecycle");
             options.list("--only", a.only, "Generate the Packer files of these images only, or of none");
-            options.list("--force-bake", a.forceBake, "Has no effect: images are baked elsewhere");
-            options.flag("--allow-unscoped-bakes", a.allowUnscopedBakes, "Has no effect: images are baked elsewhere");
+            options.list("--force-bake", a.forceBake, "Has no effect: use bake --force");
+            options.flag("--allow-unscoped-bakes", a.allowUnscopedBakes, "Has no effect: only the bake command bakes");
             options.flag("--no-tool", a.noTool, "Skip OpenTofu's fmt, init and validate in generate and dry runs");
         }
         if (a.kind == RunKind::Generate)
@@ -372,9 +372,9 @@ public:
         if (const auto chosen = lifecycles(arguments); !chosen)
             return chosen.error().message;
         if (!arguments.forceBake.isEmpty())
-            complain(tr("--force-bake has no effect: images are baked elsewhere, and a run launches the builds in meta-state"));
+            complain(tr("--force-bake has no effect: a run does not bake; use `bake --force`"));
         if (arguments.allowUnscopedBakes)
-            complain(tr("--allow-unscoped-bakes has no effect: images are baked elsewhere"));
+            complain(tr("--allow-unscoped-bakes has no effect: a run does not bake; use `bake`"));
         if (arguments.kind == RunKind::Generate && arguments.stateQuery)
             warnIgnored(fullName(), u"--state-query"_s);
         return contradiction(arguments);
