@@ -371,6 +371,8 @@ void mendZone(Mending &m)
 
 void fixMachineType(Mending &m)
 {
+    if (m.argument(u"suggestion"_s).isEmpty())
+        return;
     m.setKey(FixWords::tr("Change to '%1'").arg(m.argument(u"suggestion"_s)), m.itemPath(), m.argument(u"key"_s), m.argument(u"suggestion"_s));
 }
 
