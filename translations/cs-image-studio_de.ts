@@ -663,14 +663,6 @@
         <translation>--migrate-state: kein Builder heißt „%1“; geben Sie einen Speicher- oder Instanz-Builder an</translation>
     </message>
     <message>
-        <source>--force-bake has no effect: images are baked elsewhere, and a run launches the builds in meta-state</source>
-        <translation>--force-bake hat keine Wirkung: Images werden extern gebaut, und ein Lauf startet die Builds aus dem Meta-Zustand</translation>
-    </message>
-    <message>
-        <source>--allow-unscoped-bakes has no effect: images are baked elsewhere</source>
-        <translation>--allow-unscoped-bakes hat keine Wirkung: Images werden extern gebaut</translation>
-    </message>
-    <message>
         <source>--commit and --migrate-state have no effect on the sandbox, which keeps its files and states under .csis</source>
         <translation>--commit und --migrate-state wirken nicht auf die Sandbox, die ihre Dateien und Zustände unter .csis ablegt</translation>
     </message>
@@ -1306,6 +1298,90 @@
         <source>There are no snapshots.</source>
         <translation>Es gibt keine Snapshots.</translation>
     </message>
+    <message>
+        <source>the sandbox</source>
+        <translation>die Sandbox</translation>
+    </message>
+    <message>
+        <source>account %1 (%2)</source>
+        <translation>Konto %1 (%2)</translation>
+    </message>
+    <message>
+        <source>Bake in %1?</source>
+        <translation>In %1 backen?</translation>
+    </message>
+    <message>
+        <source>--guest-port needs --guest-key</source>
+        <translation>--guest-port braucht --guest-key</translation>
+    </message>
+    <message>
+        <source>--guest-key: %1 is not a file</source>
+        <translation>--guest-key: %1 ist keine Datei</translation>
+    </message>
+    <message>
+        <source>Instance %1</source>
+        <translation>Instanz %1</translation>
+    </message>
+    <message>
+        <source>Storage %1</source>
+        <translation>Speicher %1</translation>
+    </message>
+    <message>
+        <source>Runtime %1</source>
+        <translation>Runtime %1</translation>
+    </message>
+    <message>
+        <source>Total</source>
+        <translation>Summe</translation>
+    </message>
+    <message>
+        <source>cost: the sandbox has no Price List. Use --refresh with --target cloud.</source>
+        <translation>cost: Die Sandbox hat keine Preisliste. Verwenden Sie --refresh mit --target cloud.</translation>
+    </message>
+    <message>
+        <source>warning: %1</source>
+        <translation>Warnung: %1</translation>
+    </message>
+    <message>
+        <source>--speculative and --dry-run cannot be combined: a dry run plans nothing and writes the generated files</source>
+        <translation>--speculative und --dry-run lassen sich nicht kombinieren: Ein Probelauf plant nichts und schreibt die erzeugten Dateien</translation>
+    </message>
+    <message>
+        <source>Speculative plan: it uses a temporary copy of the project, records nothing and cannot be applied.</source>
+        <translation>Spekulativer Plan: Er verwendet eine temporäre Kopie des Projekts, zeichnet nichts auf und kann nicht angewendet werden.</translation>
+    </message>
+    <message>
+        <source>stopped</source>
+        <translation>angehalten</translation>
+    </message>
+    <message>
+        <source>--force-bake has no effect: a run does not bake; use `bake --force`</source>
+        <translation>--force-bake hat keine Wirkung: Ein Lauf backt nicht; verwenden Sie `bake --force`</translation>
+    </message>
+    <message>
+        <source>--allow-unscoped-bakes has no effect: a run does not bake; use `bake`</source>
+        <translation>--allow-unscoped-bakes hat keine Wirkung: Ein Lauf backt nicht; verwenden Sie `bake`</translation>
+    </message>
+    <message>
+        <source>%1 takes one name.</source>
+        <translation>%1 erwartet einen Namen.</translation>
+    </message>
+    <message>
+        <source>Applied from another checkout (pull, or run `state sync`):</source>
+        <translation>Aus einem anderen Checkout angewendet (holen Sie die Änderungen oder führen Sie `state sync` aus):</translation>
+    </message>
+    <message>
+        <source>Read at %1.</source>
+        <translation>Gelesen: %1.</translation>
+    </message>
+    <message>
+        <source>status --all takes no names.</source>
+        <translation>status --all erwartet keine Namen.</translation>
+    </message>
+    <message>
+        <source>Changes are planned for %1. Run `cs-image-system apply%2` to make them.</source>
+        <translation>Für %1 sind Änderungen geplant. Führen Sie `cs-image-system apply%2` aus, um sie vorzunehmen.</translation>
+    </message>
 </context>
 <context>
     <name>csis::cloud</name>
@@ -1545,6 +1621,62 @@
         <source>Instance %1 did not start within 15 minutes. Check it in the AWS console.</source>
         <translation>Die Instanz %1 ist nicht innerhalb von 15 Minuten gestartet. Prüfen Sie sie in der AWS-Konsole.</translation>
     </message>
+    <message>
+        <source>%1 is left: %2</source>
+        <translation>%1 bleibt zurück: %2</translation>
+    </message>
+    <message>
+        <source>%1 does not exist in %2</source>
+        <translation>%1 existiert nicht in %2</translation>
+    </message>
+    <message>
+        <source>`api_host` must be an Okta address, such as https://example.pam.okta.com</source>
+        <translation>`api_host` muss eine Okta-Adresse sein, etwa https://example.pam.okta.com</translation>
+    </message>
+    <message>
+        <source>set OKTAPAM_KEY and OKTAPAM_SECRET to the API key of an Okta service user</source>
+        <translation>setzen Sie OKTAPAM_KEY und OKTAPAM_SECRET auf den API-Schlüssel eines Okta-Dienstbenutzers</translation>
+    </message>
+    <message>
+        <source>Okta&apos;s response has no token</source>
+        <translation>die Antwort von Okta enthält kein Token</translation>
+    </message>
+    <message>
+        <source>Okta responded to %1 with HTTP %2</source>
+        <translation>Okta hat auf %1 mit HTTP %2 geantwortet</translation>
+    </message>
+    <message>
+        <source>; check the API key and the role of its service user</source>
+        <translation>; prüfen Sie den API-Schlüssel und die Rolle seines Dienstbenutzers</translation>
+    </message>
+    <message>
+        <source>Okta&apos;s response for %1 is not a complete list</source>
+        <translation>die Antwort von Okta für %1 ist keine vollständige Liste</translation>
+    </message>
+    <message>
+        <source>the service user sees no project; give it a resource administrator&apos;s role</source>
+        <translation>der Dienstbenutzer sieht kein Projekt; geben Sie ihm die Rolle eines Ressourcenadministrators</translation>
+    </message>
+    <message>
+        <source>the response has too many pages</source>
+        <translation>die Antwort hat zu viele Seiten</translation>
+    </message>
+    <message>
+        <source>only AWS&apos;s commercial regions are supported</source>
+        <translation>nur die kommerziellen Regionen von AWS werden unterstützt</translation>
+    </message>
+    <message>
+        <source>the Price List has no instances in this region</source>
+        <translation>die Preisliste enthält keine Instanzen in dieser Region</translation>
+    </message>
+    <message>
+        <source>Cannot fetch the prices of %1: %2</source>
+        <translation>Die Preise von %1 können nicht abgerufen werden: %2</translation>
+    </message>
+    <message>
+        <source>Cannot cache the prices of %1: %2</source>
+        <translation>Die Preise von %1 können nicht zwischengespeichert werden: %2</translation>
+    </message>
 </context>
 <context>
     <name>csis::config</name>
@@ -1739,6 +1871,176 @@
     <message>
         <source>this value comes from the environment (%1) and may differ on another computer</source>
         <translation>dieser Wert stammt aus der Umgebung (%1) und kann auf einem anderen Computer abweichen</translation>
+    </message>
+</context>
+<context>
+    <name>csis::cost</name>
+    <message>
+        <source>the response is not a list of products</source>
+        <translation>die Antwort ist keine Produktliste</translation>
+    </message>
+</context>
+<context>
+    <name>csis::cost::CostText</name>
+    <message>
+        <source>%1/month</source>
+        <translation>%1/Monat</translation>
+    </message>
+    <message>
+        <source>usage-based</source>
+        <translation>nutzungsabhängig</translation>
+    </message>
+    <message>
+        <source>usage</source>
+        <translation>Nutzung</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>unbekannt</translation>
+    </message>
+    <message>
+        <source>%1 on a schedule</source>
+        <translation>%1 nach Zeitplan</translation>
+    </message>
+    <message>
+        <source>%1, started manually</source>
+        <translation>%1, manuell gestartet</translation>
+    </message>
+    <message>
+        <source>%1, ephemeral</source>
+        <translation>%1, kurzlebig</translation>
+    </message>
+    <message>
+        <source>Root volume</source>
+        <translation>Root-Volume</translation>
+    </message>
+    <message>
+        <source>Root volume (assumed size)</source>
+        <translation>Root-Volume (angenommene Größe)</translation>
+    </message>
+    <message>
+        <source>Backups</source>
+        <translation>Sicherungen</translation>
+    </message>
+    <message>
+        <source>Snapshot</source>
+        <translation>Snapshot</translation>
+    </message>
+    <message>
+        <source>%1 volume</source>
+        <translation>%1-Volume</translation>
+    </message>
+    <message>
+        <source>Provisioned IOPS</source>
+        <translation>Bereitgestellte IOPS</translation>
+    </message>
+    <message>
+        <source>Provisioned throughput</source>
+        <translation>Bereitgestellter Durchsatz</translation>
+    </message>
+    <message>
+        <source>EFS Standard storage</source>
+        <translation>EFS-Standard-Speicher</translation>
+    </message>
+    <message>
+        <source>S3 Standard storage</source>
+        <translation>S3-Standard-Speicher</translation>
+    </message>
+    <message>
+        <source>SSM endpoints, if bootstrap creates them</source>
+        <translation>SSM-Endpunkte, falls bootstrap sie anlegt</translation>
+    </message>
+    <message>
+        <source>Data through the endpoints</source>
+        <translation>Daten über die Endpunkte</translation>
+    </message>
+    <message>
+        <source>price unknown</source>
+        <translation>Preis unbekannt</translation>
+    </message>
+    <message>
+        <source>%1 per GiB</source>
+        <translation>%1 pro GiB</translation>
+    </message>
+    <message>
+        <source>%1 per hour</source>
+        <translation>%1 pro Stunde</translation>
+    </message>
+    <message>
+        <source>%1 per GiB-month</source>
+        <translation>%1 pro GiB und Monat</translation>
+    </message>
+    <message>
+        <source>%1 GiB × %2 = %3</source>
+        <translation>%1 GiB × %2 = %3</translation>
+    </message>
+    <message>
+        <source>%1 hours × %2 = %3</source>
+        <translation>%1 Stunden × %2 = %3</translation>
+    </message>
+    <message>
+        <source>%1 IOPS × %2 = %3</source>
+        <translation>%1 IOPS × %2 = %3</translation>
+    </message>
+    <message>
+        <source>%1 MiB/s × %2 = %3</source>
+        <translation>%1 MiB/s × %2 = %3</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>On-demand prices for %1 (%2).</source>
+        <translation>On-Demand-Preise für %1 (%2).</translation>
+    </message>
+    <message>
+        <source>Bundled on-demand prices for %1 (%2).</source>
+        <translation>Mitgelieferte On-Demand-Preise für %1 (%2).</translation>
+    </message>
+    <message>
+        <source>Bundled on-demand prices for %1 (%2); those for %3 have not been fetched and may differ.</source>
+        <translation>Mitgelieferte On-Demand-Preise für %1 (%2); die für %3 wurden nicht abgerufen und können abweichen.</translation>
+    </message>
+    <message>
+        <source>The estimate of %1/month exceeds the monthly budget of %2 by %3.</source>
+        <translation>Die Schätzung von %1/Monat übersteigt das Monatsbudget von %2 um %3.</translation>
+    </message>
+    <message>
+        <source>± usage</source>
+        <translation>± Nutzung</translation>
+    </message>
+    <message>
+        <source>+ usage</source>
+        <translation>+ Nutzung</translation>
+    </message>
+    <message>
+        <source>- usage</source>
+        <translation>- Nutzung</translation>
+    </message>
+    <message>
+        <source>± unknown</source>
+        <translation>± unbekannt</translation>
+    </message>
+    <message>
+        <source>1 vCPU</source>
+        <translation>1 vCPU</translation>
+    </message>
+    <message>
+        <source>%1 vCPUs</source>
+        <translation>%1 vCPUs</translation>
+    </message>
+    <message>
+        <source>%1 GiB</source>
+        <translation>%1 GiB</translation>
+    </message>
+    <message>
+        <source>1 GPU (%1)</source>
+        <translation>1 GPU (%1)</translation>
+    </message>
+    <message>
+        <source>%1 GPUs (%2)</source>
+        <translation>%1 GPUs (%2)</translation>
     </message>
 </context>
 <context>
@@ -2359,6 +2661,34 @@
         <source>Deployed resources (partial list)</source>
         <translation>Bereitgestellte Ressourcen (unvollständige Liste)</translation>
     </message>
+    <message>
+        <source>Estimated cost: %1</source>
+        <translation>Geschätzte Kosten: %1</translation>
+    </message>
+    <message>
+        <source>Plan is outdated</source>
+        <translation>Der Plan ist veraltet</translation>
+    </message>
+    <message>
+        <source>no change</source>
+        <translation>keine Änderung</translation>
+    </message>
+    <message>
+        <source>Estimated cost of what is planned so far: %1.</source>
+        <translation>Geschätzte Kosten des bisher Geplanten: %1.</translation>
+    </message>
+    <message>
+        <source>Estimated cost: %1.</source>
+        <translation>Geschätzte Kosten: %1.</translation>
+    </message>
+    <message>
+        <source>No image is due.</source>
+        <translation>Kein Image ist fällig.</translation>
+    </message>
+    <message>
+        <source>Image %1</source>
+        <translation>Image %1</translation>
+    </message>
 </context>
 <context>
     <name>csis::desk::StatelessOptions</name>
@@ -2373,6 +2703,21 @@
     <message>
         <source>Cannot open the folder %1. Check its path and permissions.</source>
         <translation>Der Ordner %1 lässt sich nicht öffnen. Prüfen Sie Pfad und Berechtigungen.</translation>
+    </message>
+</context>
+<context>
+    <name>csis::desk::Terminal</name>
+    <message>
+        <source>Press Enter to close this window.</source>
+        <translation>Drücken Sie die Eingabetaste, um dieses Fenster zu schließen.</translation>
+    </message>
+    <message>
+        <source>No terminal program was found. Set TERMINAL, or run this command yourself:
+
+%1</source>
+        <translation>Es wurde kein Terminalprogramm gefunden. Setzen Sie TERMINAL oder führen Sie diesen Befehl selbst aus:
+
+%1</translation>
     </message>
 </context>
 <context>
@@ -3028,6 +3373,17 @@
     <message>
         <source>Remove this entry of %1</source>
         <translation>Diesen Eintrag von %1 entfernen</translation>
+    </message>
+</context>
+<context>
+    <name>csis::forms::SuggestionList</name>
+    <message>
+        <source>Suggestions</source>
+        <translation>Vorschläge</translation>
+    </message>
+    <message>
+        <source>Show suggestions</source>
+        <translation>Vorschläge anzeigen</translation>
     </message>
 </context>
 <context>
@@ -3970,10 +4326,6 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
         <translation>Image-Builder</translation>
     </message>
     <message>
-        <source>Inputs of the bake.</source>
-        <translation>Eingaben des Baus.</translation>
-    </message>
-    <message>
         <source>modification builder</source>
         <translation>Veränderungs-Builder</translation>
     </message>
@@ -3996,10 +4348,6 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
     <message>
         <source>The group that owns its instances.</source>
         <translation>Die Gruppe, der seine Instanzen gehören.</translation>
-    </message>
-    <message>
-        <source>Processor, such as x86_64.</source>
-        <translation>Prozessor, etwa x86_64.</translation>
     </message>
     <message>
         <source>How many builds are kept: {keep: number}.</source>
@@ -4818,18 +5166,6 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
         <translation>Die Laufzeiten, in denen es verfügbar ist: mindestens eine, jede mit einem anderen Image-Builder.</translation>
     </message>
     <message>
-        <source>Links images to a runtime. CSIS Studio does not bake images. Any key is accepted.</source>
-        <translation>Verknüpft Images mit einer Laufzeit. CSIS Studio baut keine Images. Jeder Schlüssel wird akzeptiert.</translation>
-    </message>
-    <message>
-        <source>How another program modifies images during a bake. Any key is accepted.</source>
-        <translation>Wie ein anderes Programm Images beim Bau verändert. Jeder Schlüssel wird akzeptiert.</translation>
-    </message>
-    <message>
-        <source>With follow, every run looks up the stock image again. Pinned instances still keep their AMI.</source>
-        <translation>Mit follow sucht jeder Lauf das fertige Image neu. Festgelegte Instanzen behalten ihr AMI.</translation>
-    </message>
-    <message>
         <source>Changes that a bake applies to the parent image, in order.</source>
         <translation>Änderungen, die der Bau der Reihe nach am Ausgangs-Image vornimmt.</translation>
     </message>
@@ -5022,10 +5358,6 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
         <translation>Ein gemeinsames Verzeichnis oder `s3://BUCKET/PREFIX`. Eine dort gespeicherte Sperre verhindert gleichzeitiges Anwenden.</translation>
     </message>
     <message>
-        <source>Size in GiB of the root volume of instances that are launched from a stock image.</source>
-        <translation>Größe des Root-Volumes in GiB für Instanzen, die von einem Standard-Image gestartet werden.</translation>
-    </message>
-    <message>
         <source>Size of the root volume in GiB; by default the image&apos;s. It can grow, but not shrink.</source>
         <translation>Größe des Root-Volumes in GiB; standardmäßig die des Images. Es kann wachsen, aber nicht schrumpfen.</translation>
     </message>
@@ -5133,6 +5465,134 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
         <source>Scheduled snapshots for EBS, automatic backups for EFS, and versioning for S3.</source>
         <translation>Geplante Snapshots für EBS, automatische Sicherungen für EFS und Versionierung für S3.</translation>
     </message>
+    <message>
+        <source>server registry</source>
+        <translation>Serververzeichnis</translation>
+    </message>
+    <message>
+        <source>For an Okta group builder: an apply checks host names in Okta Privileged Access, and removes the registrations of destroyed instances.</source>
+        <translation>Für einen Okta-Gruppen-Builder: Beim Anwenden werden Hostnamen in Okta Privileged Access geprüft und die Registrierungen gelöschter Instanzen entfernt.</translation>
+    </message>
+    <message>
+        <source>Such as `https://example.pam.okta.com`.</source>
+        <translation>Zum Beispiel `https://example.pam.okta.com`.</translation>
+    </message>
+    <message>
+        <source>Name of the team.</source>
+        <translation>Name des Teams.</translation>
+    </message>
+    <message>
+        <source>Instance type of the bake.</source>
+        <translation>Instanztyp beim Backen.</translation>
+    </message>
+    <message>
+        <source>The same, if machine_type is not set.</source>
+        <translation>Dasselbe, wenn machine_type nicht gesetzt ist.</translation>
+    </message>
+    <message>
+        <source>SSH user of the bake.</source>
+        <translation>SSH-Benutzer beim Backen.</translation>
+    </message>
+    <message>
+        <source>More tags of the baked AMI.</source>
+        <translation>Weitere Tags des gebackenen AMI.</translation>
+    </message>
+    <message>
+        <source>Tests in the bake, which replace the image&apos;s on this runtime.</source>
+        <translation>Tests beim Backen, die auf dieser Runtime die des Images ersetzen.</translation>
+    </message>
+    <message>
+        <source>The AMI that a bake starts from.</source>
+        <translation>Das AMI, von dem das Backen ausgeht.</translation>
+    </message>
+    <message>
+        <source>Size in GiB of the baked root volume.</source>
+        <translation>Größe des gebackenen Root-Volumes in GiB.</translation>
+    </message>
+    <message>
+        <source>Accounts that may own the AMI that `query` finds.</source>
+        <translation>Konten, denen das von `query` gefundene AMI gehören darf.</translation>
+    </message>
+    <message>
+        <source>Finds the AMI that a bake starts from, by the EC2 filters under `filters`. Replaces stock_image for bakes.</source>
+        <translation>Findet das AMI, von dem das Backen ausgeht, anhand der EC2-Filter unter `filters`. Ersetzt stock_image beim Backen.</translation>
+    </message>
+    <message>
+        <source>The SSH user of the AMI that a bake starts from.</source>
+        <translation>Der SSH-Benutzer des AMI, von dem das Backen ausgeht.</translation>
+    </message>
+    <message>
+        <source>Size in GiB of the baked root volume. The default is that of the source AMI.</source>
+        <translation>Größe des gebackenen Root-Volumes in GiB. Standard ist die des Quell-AMI.</translation>
+    </message>
+    <message>
+        <source>If true, the default of update.policy is full.</source>
+        <translation>Bei true ist full der Standard von update.policy.</translation>
+    </message>
+    <message>
+        <source>Links images to the runtime on which they are baked and launched. Any key is accepted.</source>
+        <translation>Verbindet Images mit der Runtime, auf der sie gebacken und gestartet werden. Jeder Schlüssel wird akzeptiert.</translation>
+    </message>
+    <message>
+        <source>Instance type of its bakes. The default is the runtime&apos;s.</source>
+        <translation>Instanztyp beim Backen. Standard ist der der Runtime.</translation>
+    </message>
+    <message>
+        <source>Variables for every modification: in the environment of scripts, and as extra variables of playbooks.</source>
+        <translation>Variablen für jede Modifikation: in der Umgebung von Skripten und als zusätzliche Variablen von Playbooks.</translation>
+    </message>
+    <message>
+        <source>How a bake runs the modifications of images. Any key is accepted.</source>
+        <translation>Wie die Modifikationen von Images beim Backen ausgeführt werden. Jeder Schlüssel wird akzeptiert.</translation>
+    </message>
+    <message>
+        <source>The user who runs the modifications.</source>
+        <translation>Der Benutzer, der die Modifikationen ausführt.</translation>
+    </message>
+    <message>
+        <source>For bash-remote: environment variables of the scripts.</source>
+        <translation>Für bash-remote: Umgebungsvariablen der Skripte.</translation>
+    </message>
+    <message>
+        <source>For bash-remote: Packer&apos;s command that runs a script.</source>
+        <translation>Für bash-remote: der Packer-Befehl, der ein Skript ausführt.</translation>
+    </message>
+    <message>
+        <source>For bash-remote: true if a script ends the connection, as a reboot does.</source>
+        <translation>Für bash-remote: true, wenn ein Skript die Verbindung beendet, etwa durch einen Neustart.</translation>
+    </message>
+    <message>
+        <source>For ansible: more arguments of ansible-playbook.</source>
+        <translation>Für ansible: weitere Argumente von ansible-playbook.</translation>
+    </message>
+    <message>
+        <source>For ansible: the connection plugin.</source>
+        <translation>Für ansible: das Verbindungs-Plugin.</translation>
+    </message>
+    <message>
+        <source>With follow, every run looks up the stock image again, and a new build of the parent makes a bake due. Pinned instances still keep their AMI.</source>
+        <translation>Mit follow sucht jeder Lauf das Standard-Image erneut, und ein neuer Build des übergeordneten Images macht das Backen fällig. Fixierte Instanzen behalten ihr AMI.</translation>
+    </message>
+    <message>
+        <source>x86_64 or arm64. Validation compares it with the instance types.</source>
+        <translation>x86_64 oder arm64. Die Validierung vergleicht den Wert mit den Instanztypen.</translation>
+    </message>
+    <message>
+        <source>Size in GiB of the root volume of its bakes, and of instances that are launched from a stock image.</source>
+        <translation>Größe des Root-Volumes in GiB beim Backen und bei Instanzen, die von einem Standard-Image gestartet werden.</translation>
+    </message>
+    <message>
+        <source>Enables `bake`, which builds AMIs with Packer, and the release and retention lifecycles.</source>
+        <translation>Aktiviert `bake`, das AMIs mit Packer baut, sowie die Lebenszyklen release und retention.</translation>
+    </message>
+    <message>
+        <source>Whole US dollars per month. `cost` and the review warn when the estimate is higher.</source>
+        <translation>Ganze US-Dollar pro Monat. `cost` und die Prüfansicht warnen, wenn die Schätzung höher ist.</translation>
+    </message>
+    <message>
+        <source>monthly_budget is %1, but must be 0 or more. Remove the key for no budget.</source>
+        <translation>monthly_budget ist %1, muss aber 0 oder mehr sein. Entfernen Sie den Schlüssel, wenn es kein Budget gibt.</translation>
+    </message>
 </context>
 <context>
     <name>csis::net</name>
@@ -5238,6 +5698,50 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
     <message>
         <source>%1 cannot be imported without replacing it: %2. Change the configuration, and import it again.</source>
         <translation>%1 lässt sich nicht importieren, ohne es zu ersetzen: %2. Ändern Sie die Konfiguration, und importieren Sie erneut.</translation>
+    </message>
+    <message>
+        <source>Cannot read the status. Run `cs-image-system status --all` to see why.</source>
+        <translation>Der Status kann nicht gelesen werden. `cs-image-system status --all` zeigt den Grund.</translation>
+    </message>
+    <message>
+        <source>image &apos;%2&apos; is pinned to build &apos;%1&apos;; run `upgrade image %2` first</source>
+        <translation>Image &apos;%2&apos; ist auf Build &apos;%1&apos; fixiert; führen Sie zuerst `upgrade image %2` aus</translation>
+    </message>
+    <message>
+        <source>build &apos;%1&apos; is kept, because %2</source>
+        <translation>Build &apos;%1&apos; bleibt erhalten, Grund: %2</translation>
+    </message>
+    <message>
+        <source>image &apos;%1&apos; is pinned to it</source>
+        <translation>Image &apos;%1&apos; ist darauf fixiert</translation>
+    </message>
+    <message>
+        <source>it is shared with other accounts</source>
+        <translation>er ist für andere Konten freigegeben</translation>
+    </message>
+    <message>
+        <source>%1, which this checkout does not record, was baked from it</source>
+        <translation>%1, das in diesem Checkout nicht verzeichnet ist, wurde daraus gebacken</translation>
+    </message>
+    <message>
+        <source>it has the tag %1=%2</source>
+        <translation>er hat das Tag %1=%2</translation>
+    </message>
+    <message>
+        <source>instance %1 was launched from it</source>
+        <translation>Instanz %1 wurde daraus gestartet</translation>
+    </message>
+    <message>
+        <source>the backend of %1 records it for instance &apos;%2&apos;</source>
+        <translation>das Backend von %1 verzeichnet ihn für Instanz &apos;%2&apos;</translation>
+    </message>
+    <message>
+        <source>it is also a build of &apos;%1&apos;</source>
+        <translation>er ist auch ein Build von &apos;%1&apos;</translation>
+    </message>
+    <message>
+        <source>image &apos;%1&apos; is not released on %2 (%3)</source>
+        <translation>Image &apos;%1&apos; wird auf %2 nicht freigegeben (%3)</translation>
     </message>
 </context>
 <context>
@@ -5452,6 +5956,145 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
     <message>
         <source>Outline of the project</source>
         <translation>Gliederung des Projekts</translation>
+    </message>
+</context>
+<context>
+    <name>csis::packer</name>
+    <message>
+        <source>no build yet</source>
+        <translation>noch kein Build</translation>
+    </message>
+    <message>
+        <source>its parent %1 is baked first (parent_policy: follow)</source>
+        <translation>das übergeordnete Image %1 wird zuerst gebacken (parent_policy: follow)</translation>
+    </message>
+    <message>
+        <source>its parent moved from %1 to %2</source>
+        <translation>das übergeordnete Image wechselte von %1 zu %2</translation>
+    </message>
+    <message>
+        <source>inputs changed (%1 -&gt; %2)</source>
+        <translation>Eingaben geändert (%1 -&gt; %2)</translation>
+    </message>
+    <message>
+        <source>%1 is %2 days old (refresh_days: %3)</source>
+        <translation>%1 ist %2 Tage alt (refresh_days: %3)</translation>
+    </message>
+    <message>
+        <source>current (%1)</source>
+        <translation>aktuell (%1)</translation>
+    </message>
+    <message>
+        <source>, simulated</source>
+        <translation>, simuliert</translation>
+    </message>
+    <message>
+        <source>; it was not recorded by `bake`, so edits are not detected until you bake it with --force</source>
+        <translation>; es wurde nicht von `bake` verzeichnet, daher werden Änderungen erst erkannt, wenn Sie es mit --force backen</translation>
+    </message>
+    <message>
+        <source>; `upgrade image %1` moves it to the newest build of %2</source>
+        <translation>; `upgrade image %1` setzt es auf den neuesten Build von %2</translation>
+    </message>
+    <message>
+        <source>forced</source>
+        <translation>erzwungen</translation>
+    </message>
+    <message>
+        <source>a bake needs bash and apt or yum, which Alpine lacks; use another OS</source>
+        <translation>das Backen braucht bash und apt oder yum, die Alpine fehlen; verwenden Sie ein anderes Betriebssystem</translation>
+    </message>
+    <message>
+        <source>Packer would expand the braces in tag &apos;%1&apos;; remove them</source>
+        <translation>Packer würde die geschweiften Klammern im Tag &apos;%1&apos; auswerten; entfernen Sie sie</translation>
+    </message>
+    <message>
+        <source>cannot bake &apos;%1&apos;: %2</source>
+        <translation>&apos;%1&apos; kann nicht gebacken werden: %2</translation>
+    </message>
+    <message>
+        <source>`%1` must be a mapping with the keys %2</source>
+        <translation>`%1` muss eine Zuordnung mit den Schlüsseln %2 sein</translation>
+    </message>
+    <message>
+        <source>`%1` has the unknown key &apos;%2&apos;; use %3</source>
+        <translation>`%1` hat den unbekannten Schlüssel &apos;%2&apos;; verwenden Sie %3</translation>
+    </message>
+    <message>
+        <source>`%1` needs `%2`</source>
+        <translation>`%1` braucht `%2`</translation>
+    </message>
+    <message>
+        <source>`%1` must be a list of strings; quote an entry that contains a colon</source>
+        <translation>`%1` muss eine Liste von Zeichenketten sein; setzen Sie Einträge mit Doppelpunkt in Anführungszeichen</translation>
+    </message>
+    <message>
+        <source>`%1` must be a mapping of names to values</source>
+        <translation>`%1` muss eine Zuordnung von Namen zu Werten sein</translation>
+    </message>
+    <message>
+        <source>`%1` must be a list</source>
+        <translation>`%1` muss eine Liste sein</translation>
+    </message>
+    <message>
+        <source>it has no AMI to start from; add `stock_image`</source>
+        <translation>es hat kein Ausgangs-AMI; ergänzen Sie `stock_image`</translation>
+    </message>
+    <message>
+        <source>its `query` would match anyone&apos;s AMI; add `owners`</source>
+        <translation>seine `query` würde auf AMIs beliebiger Eigentümer passen; ergänzen Sie `owners`</translation>
+    </message>
+    <message>
+        <source>a bake cannot install the %1 agent; start from a `stock_image` with `preinstalled: [%1]`</source>
+        <translation>beim Backen kann der %1-Agent nicht installiert werden; beginnen Sie mit einem `stock_image` mit `preinstalled: [%1]`</translation>
+    </message>
+    <message>
+        <source>`default_primary_disk_size` must be a number of GiB</source>
+        <translation>`default_primary_disk_size` muss eine Zahl in GiB sein</translation>
+    </message>
+    <message>
+        <source>an image with modifications starts from its parent; move `stock_image` to an OS builder</source>
+        <translation>ein Image mit Modifikationen geht von seinem übergeordneten Image aus; verschieben Sie `stock_image` in einen OS-Builder</translation>
+    </message>
+    <message>
+        <source>its parent &apos;%1&apos; is not baked on %2; give the parent that runtime, and no `stock_image` if it is an image</source>
+        <translation>das übergeordnete Image &apos;%1&apos; wird auf %2 nicht gebacken; geben Sie ihm diese Runtime und, falls es ein Image ist, kein `stock_image`</translation>
+    </message>
+    <message>
+        <source>the `type` of modification &apos;%1&apos; must name one of `mod_builders` whose type is bash-remote or ansible</source>
+        <translation>der `type` der Modifikation &apos;%1&apos; muss einen der `mod_builders` vom Typ bash-remote oder ansible nennen</translation>
+    </message>
+    <message>
+        <source>modification &apos;%1&apos; needs %2</source>
+        <translation>Modifikation &apos;%1&apos; braucht %2</translation>
+    </message>
+    <message>
+        <source>`scripts`, `ensure` or `script`</source>
+        <translation>`scripts`, `ensure` oder `script`</translation>
+    </message>
+    <message>
+        <source>cannot read %1; give the path of a file inside the project, without templates or hidden folders</source>
+        <translation>%1 kann nicht gelesen werden; geben Sie den Pfad einer Datei im Projekt an, ohne Vorlagen und versteckte Ordner</translation>
+    </message>
+    <message>
+        <source>%1 is not UTF-8 text</source>
+        <translation>%1 ist kein UTF-8-Text</translation>
+    </message>
+    <message>
+        <source>%1 contains an encrypted value; move it to the modification&apos;s `config`</source>
+        <translation>%1 enthält einen verschlüsselten Wert; verschieben Sie ihn in die `config` der Modifikation</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos; cannot be an environment variable; use letters, digits and underscores</source>
+        <translation>&apos;%1&apos; kann keine Umgebungsvariable sein; verwenden Sie Buchstaben, Ziffern und Unterstriche</translation>
+    </message>
+    <message>
+        <source>set either `execute_command` or `configuration_user`</source>
+        <translation>setzen Sie entweder `execute_command` oder `configuration_user`</translation>
+    </message>
+    <message>
+        <source>`content` must be a string</source>
+        <translation>`content` muss eine Zeichenkette sein</translation>
     </message>
 </context>
 <context>
@@ -6479,6 +7122,10 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
         <source>bootstrap</source>
         <translation>Kontovorbereitung</translation>
     </message>
+    <message>
+        <source>bake</source>
+        <translation>Backen</translation>
+    </message>
 </context>
 <context>
     <name>csis::run::PlannedRun</name>
@@ -6726,30 +7373,6 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
         <translation>Lauf</translation>
     </message>
     <message>
-        <source>Target of the run</source>
-        <translation>Ziel des Laufs</translation>
-    </message>
-    <message>
-        <source>Dry run</source>
-        <translation>Probelauf</translation>
-    </message>
-    <message>
-        <source>Stop</source>
-        <translation>Stopp</translation>
-    </message>
-    <message>
-        <source>Choose at least one lifecycle</source>
-        <translation>Wählen Sie mindestens einen Lebenszyklus</translation>
-    </message>
-    <message>
-        <source>Terminate</source>
-        <translation>Abbrechen</translation>
-    </message>
-    <message>
-        <source>Kill</source>
-        <translation>Beenden</translation>
-    </message>
-    <message>
         <source>starting…</source>
         <translation>startet …</translation>
     </message>
@@ -6798,10 +7421,6 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
         <translation>Was laufen wird</translation>
     </message>
     <message>
-        <source>Start</source>
-        <translation>Starten</translation>
-    </message>
-    <message>
         <source>Run status</source>
         <translation>Status des Laufs</translation>
     </message>
@@ -6820,22 +7439,6 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
     <message>
         <source>Steps and logs</source>
         <translation>Schritte und Protokolle</translation>
-    </message>
-    <message>
-        <source>Plan</source>
-        <translation>Planen</translation>
-    </message>
-    <message>
-        <source>Plan and apply</source>
-        <translation>Planen und anwenden</translation>
-    </message>
-    <message>
-        <source>Run mode</source>
-        <translation>Art des Laufs</translation>
-    </message>
-    <message>
-        <source>Stop the run safely. Stopping again forces it, which can lose state.</source>
-        <translation>Stoppt den Lauf sicher. Erneutes Stoppen erzwingt das Ende; dabei können Zustandsdaten verloren gehen.</translation>
     </message>
     <message>
         <source>Show the steps and commands of the next run</source>
@@ -6876,6 +7479,10 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
     <message>
         <source>interrupted</source>
         <translation>unterbrochen</translation>
+    </message>
+    <message>
+        <source>Include:</source>
+        <translation>Einbeziehen:</translation>
     </message>
 </context>
 <context>
@@ -7985,6 +8592,350 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
         <source>warning: it has the tag of project %1. Make sure that project no longer manages it.</source>
         <translation>Warnung: Er trägt das Tag des Projekts %1. Stellen Sie sicher, dass dieses Projekt ihn nicht mehr verwaltet.</translation>
     </message>
+    <message>
+        <source>A bake has not finished. The next one removes what has the tag %1=%2.</source>
+        <translation>Ein Backvorgang wurde nicht beendet. Der nächste entfernt, was das Tag %1=%2 hat.</translation>
+    </message>
+    <message>
+        <source>Another bake may be running in this checkout: %1</source>
+        <translation>In diesem Checkout läuft möglicherweise ein anderer Backvorgang: %1</translation>
+    </message>
+    <message>
+        <source>Nothing to bake.</source>
+        <translation>Nichts zu backen.</translation>
+    </message>
+    <message>
+        <source>Nothing was baked.</source>
+        <translation>Es wurde nichts gebacken.</translation>
+    </message>
+    <message>
+        <source>%1: due: %2</source>
+        <translation>%1: fällig: %2</translation>
+    </message>
+    <message>
+        <source>Simulated: without a guest, the sandbox runs no modification or test and makes empty AMIs.</source>
+        <translation>Simuliert: Ohne Gastsystem führt die Sandbox weder Modifikationen noch Tests aus und erzeugt leere AMIs.</translation>
+    </message>
+    <message>
+        <source>Cannot find the AMI from which &apos;%1&apos; starts: %2</source>
+        <translation>Das Ausgangs-AMI von &apos;%1&apos; wurde nicht gefunden: %2</translation>
+    </message>
+    <message>
+        <source>install Packer&apos;s plugins</source>
+        <translation>Packer-Plugins installieren</translation>
+    </message>
+    <message>
+        <source>bake %1 (simulated)</source>
+        <translation>%1 backen (simuliert)</translation>
+    </message>
+    <message>
+        <source>bake %1</source>
+        <translation>%1 backen</translation>
+    </message>
+    <message>
+        <source>the new build of %1</source>
+        <translation>dem neuen Build von %1</translation>
+    </message>
+    <message>
+        <source>bake %1 from %2 on a temporary %3</source>
+        <translation>%1 aus %2 auf einer temporären %3 backen</translation>
+    </message>
+    <message>
+        <source>Not approved; nothing was baked. Use --yes to skip the prompt.</source>
+        <translation>Nicht genehmigt; es wurde nichts gebacken. Mit --yes entfällt die Rückfrage.</translation>
+    </message>
+    <message>
+        <source>Stopped. Run bake again to continue.</source>
+        <translation>Gestoppt. Führen Sie bake erneut aus, um fortzufahren.</translation>
+    </message>
+    <message>
+        <source>not baked, because the run ended earlier</source>
+        <translation>nicht gebacken, weil der Lauf vorher endete</translation>
+    </message>
+    <message>
+        <source>%1 was not baked. Fix the error above and run bake again. The log is %2.</source>
+        <translation>%1 wurde nicht gebacken. Beheben Sie den Fehler oben und führen Sie bake erneut aus. Das Protokoll ist %2.</translation>
+    </message>
+    <message>
+        <source>The credentials of runtime &apos;%1&apos; switched to another AWS account. Run bake again.</source>
+        <translation>Die Zugangsdaten der Runtime &apos;%1&apos; gehören jetzt zu einem anderen AWS-Konto. Führen Sie bake erneut aus.</translation>
+    </message>
+    <message>
+        <source>Cannot bake %1 from %2: %3</source>
+        <translation>%1 kann nicht aus %2 gebacken werden: %3</translation>
+    </message>
+    <message>
+        <source>Packer reported no AMI for %1.</source>
+        <translation>Packer hat für %1 kein AMI gemeldet.</translation>
+    </message>
+    <message>
+        <source>Cannot record %1: %2</source>
+        <translation>%1 kann nicht verzeichnet werden: %2</translation>
+    </message>
+    <message>
+        <source>%1: baked %2 (simulated)</source>
+        <translation>%1: %2 gebacken (simuliert)</translation>
+    </message>
+    <message>
+        <source>%1: baked %2</source>
+        <translation>%1: %2 gebacken</translation>
+    </message>
+    <message>
+        <source>runtime &apos;%1&apos; is no longer declared</source>
+        <translation>Runtime &apos;%1&apos; ist nicht mehr deklariert</translation>
+    </message>
+    <message>
+        <source>the credentials are not those of account %1</source>
+        <translation>die Zugangsdaten gehören nicht zum Konto %1</translation>
+    </message>
+    <message>
+        <source>Cannot remove everything with the tag %1=%2 in %3: %4. The next bake tries again.</source>
+        <translation>Nicht alles mit dem Tag %1=%2 in %3 konnte entfernt werden: %4. Der nächste Backvorgang versucht es erneut.</translation>
+    </message>
+    <message>
+        <source>Removed what a bake left behind: %1</source>
+        <translation>Reste eines Backvorgangs entfernt: %1</translation>
+    </message>
+    <message>
+        <source>The next apply launches new instances from the newest builds.</source>
+        <translation>Das nächste Anwenden startet neue Instanzen aus den neuesten Builds.</translation>
+    </message>
+    <message>
+        <source>Still on an older AMI: %1. Use `upgrade instance NAME`, then apply.</source>
+        <translation>Noch auf einem älteren AMI: %1. Verwenden Sie `upgrade instance NAME` und wenden Sie dann an.</translation>
+    </message>
+    <message>
+        <source>Bake complete (simulated). %1</source>
+        <translation>Backen abgeschlossen (simuliert). %1</translation>
+    </message>
+    <message>
+        <source>Bake complete. %1</source>
+        <translation>Backen abgeschlossen. %1</translation>
+    </message>
+    <message>
+        <source>Baking is off in this project. To turn it on, add `bake_images: true` under `config:` in cfg/.</source>
+        <translation>Das Backen ist in diesem Projekt ausgeschaltet. Ergänzen Sie `bake_images: true` unter `config:` in cfg/, um es einzuschalten.</translation>
+    </message>
+    <message>
+        <source>--guest-port needs --target sandbox.</source>
+        <translation>--guest-port braucht --target sandbox.</translation>
+    </message>
+    <message>
+        <source>Runtime &apos;%1&apos; is not declared.</source>
+        <translation>Runtime &apos;%1&apos; ist nicht deklariert.</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos; is not one of the images that can be baked: %2</source>
+        <translation>&apos;%1&apos; gehört nicht zu den Images, die gebacken werden können: %2</translation>
+    </message>
+    <message>
+        <source>%1: %2 (see `validate`)</source>
+        <translation>%1: %2 (siehe `validate`)</translation>
+    </message>
+    <message>
+        <source>Resources of a bake are left in AWS; see above.</source>
+        <translation>Ressourcen eines Backvorgangs bleiben in AWS zurück; siehe oben.</translation>
+    </message>
+    <message>
+        <source>dispose: nothing is deleted, because the backend of %1 cannot be read: %2</source>
+        <translation>dispose: Es wird nichts gelöscht, weil das Backend von %1 nicht gelesen werden kann: %2</translation>
+    </message>
+    <message>
+        <source>its settings are invalid; run `validate`</source>
+        <translation>seine Einstellungen sind ungültig; führen Sie `validate` aus</translation>
+    </message>
+    <message>
+        <source>Nothing is deleted, because it is unknown what uses the builds.</source>
+        <translation>Es wird nichts gelöscht, weil unbekannt ist, was die Builds verwendet.</translation>
+    </message>
+    <message>
+        <source>Release %1 for %2</source>
+        <translation>%1 für %2 freigeben</translation>
+    </message>
+    <message>
+        <source>release: cannot list the AMIs of %1: %2</source>
+        <translation>release: Die AMIs von %1 können nicht aufgelistet werden: %2</translation>
+    </message>
+    <message>
+        <source>Remove the tag %2 from %1</source>
+        <translation>Tag %2 von %1 entfernen</translation>
+    </message>
+    <message>
+        <source>Tag %1 with %2=%3</source>
+        <translation>%1 mit dem Tag %2=%3 versehen</translation>
+    </message>
+    <message>
+        <source>release: cannot change the tags of %1: %2. The next run tries again.</source>
+        <translation>release: Die Tags von %1 können nicht geändert werden: %2. Der nächste Lauf versucht es erneut.</translation>
+    </message>
+    <message>
+        <source>Remove %1 from meta-state; the AMI no longer exists</source>
+        <translation>%1 aus dem Meta-Zustand entfernen; das AMI existiert nicht mehr</translation>
+    </message>
+    <message>
+        <source>Delete %1</source>
+        <translation>%1 löschen</translation>
+    </message>
+    <message>
+        <source>Delete %1 and its snapshots: %2</source>
+        <translation>%1 und seine Snapshots löschen: %2</translation>
+    </message>
+    <message>
+        <source>warning: release is skipped, and no build is released.</source>
+        <translation>Warnung: release wird übersprungen, und kein Build wird freigegeben.</translation>
+    </message>
+    <message>
+        <source>warning: retention is skipped, and no build is deleted.</source>
+        <translation>Warnung: retention wird übersprungen, und kein Build wird gelöscht.</translation>
+    </message>
+    <message>
+        <source>To turn it on, set `bake_images: true` under `config` in cfg/_config.yml.</source>
+        <translation>Setzen Sie `bake_images: true` unter `config` in cfg/_config.yml, um es einzuschalten.</translation>
+    </message>
+    <message>
+        <source>No image has the key `release`.</source>
+        <translation>Kein Image hat den Schlüssel `release`.</translation>
+    </message>
+    <message>
+        <source>No image has the key `retention`, and no runtime has `retention_keep`.</source>
+        <translation>Kein Image hat den Schlüssel `retention`, und keine Runtime hat `retention_keep`.</translation>
+    </message>
+    <message>
+        <source>would release %1 for %2</source>
+        <translation>würde %1 für %2 freigeben</translation>
+    </message>
+    <message>
+        <source>would dispose %1, unless it is in use in AWS</source>
+        <translation>würde %1 löschen, sofern es in AWS nicht verwendet wird</translation>
+    </message>
+    <message>
+        <source>Apply failed for lifecycle %1</source>
+        <translation>Das Anwenden schlug für Lebenszyklus %1 fehl</translation>
+    </message>
+    <message>
+        <source>Cannot read storage &apos;%1&apos;: %2</source>
+        <translation>Speicher &apos;%1&apos; kann nicht gelesen werden: %2</translation>
+    </message>
+    <message>
+        <source>Storage &apos;%1&apos; was applied but does not exist. If another checkout removed it, pull or run `cs-image-system state sync`.</source>
+        <translation>Speicher &apos;%1&apos; wurde angewendet, existiert aber nicht. Wenn ein anderer Checkout ihn entfernt hat, holen Sie die Änderungen oder führen Sie `cs-image-system state sync` aus.</translation>
+    </message>
+    <message>
+        <source>Cannot list the snapshots: %1</source>
+        <translation>Die Snapshots können nicht aufgelistet werden: %1</translation>
+    </message>
+    <message>
+        <source>The project does not load, so nothing was read.</source>
+        <translation>Das Projekt lässt sich nicht laden, daher wurde nichts gelesen.</translation>
+    </message>
+    <message>
+        <source>Side effects: %1</source>
+        <translation>Nebenwirkungen: %1</translation>
+    </message>
+    <message>
+        <source>List the side effects</source>
+        <translation>Nebenwirkungen auflisten</translation>
+    </message>
+    <message>
+        <source>Review the side effects</source>
+        <translation>Nebenwirkungen prüfen</translation>
+    </message>
+    <message>
+        <source>Carry out the side effects</source>
+        <translation>Nebenwirkungen ausführen</translation>
+    </message>
+    <message>
+        <source>%1 is not applied: the builds or their use changed after the plan. Run again.</source>
+        <translation>%1 wird nicht angewendet: Die Builds oder ihre Verwendung haben sich nach dem Plan geändert. Starten Sie den Lauf erneut.</translation>
+    </message>
+    <message>
+        <source>The backend of &apos;%1&apos; has an older copy of meta-state than this checkout.</source>
+        <translation>Das Backend von &apos;%1&apos; hat eine ältere Kopie des Meta-Zustands als dieser Checkout.</translation>
+    </message>
+    <message>
+        <source>meta-state is behind the backend of &apos;%1&apos;.</source>
+        <translation>Der Meta-Zustand ist älter als das Backend von &apos;%1&apos;.</translation>
+    </message>
+    <message>
+        <source>A real plan would update meta-state.</source>
+        <translation>Ein echter Plan würde den Meta-Zustand aktualisieren.</translation>
+    </message>
+    <message>
+        <source>Cannot compare meta-state with the backends: %1</source>
+        <translation>Der Meta-Zustand kann nicht mit den Backends verglichen werden: %1</translation>
+    </message>
+    <message>
+        <source>The sandbox does not contact the Okta registry of &apos;%1&apos;.</source>
+        <translation>Die Sandbox kontaktiert das Okta-Verzeichnis von &apos;%1&apos; nicht.</translation>
+    </message>
+    <message>
+        <source>Remove the Okta registration %1 (%2) after the apply</source>
+        <translation>Die Okta-Registrierung %1 (%2) nach dem Anwenden entfernen</translation>
+    </message>
+    <message>
+        <source>warning: any Okta registration of %1 (%2) will remain; remove it by hand. Cause: %3</source>
+        <translation>Warnung: Eine etwaige Okta-Registrierung von %1 (%2) bleibt bestehen; entfernen Sie sie von Hand. Ursache: %3</translation>
+    </message>
+    <message>
+        <source>instance &apos;%1&apos;: could not check whether canonical hostname &apos;%2&apos; is already claimed (group &apos;%3&apos;s server registry did not answer); refusing to launch on silence. Cause: %4</source>
+        <translation>Instanz &apos;%1&apos;: Es ließ sich nicht prüfen, ob der kanonische Hostname &apos;%2&apos; schon vergeben ist (das Serververzeichnis der Gruppe &apos;%3&apos; hat nicht geantwortet); ohne Antwort wird nicht gestartet. Ursache: %4</translation>
+    </message>
+    <message>
+        <source>instance &apos;%1&apos;: canonical hostname &apos;%2&apos; is already registered to %3 server(s) in Okta (%4). Remove the stale registration there, or rename the instance.</source>
+        <translation>Instanz &apos;%1&apos;: Der kanonische Hostname &apos;%2&apos; ist in Okta bereits für %3 Server registriert (%4). Entfernen Sie dort die veraltete Registrierung oder benennen Sie die Instanz um.</translation>
+    </message>
+    <message>
+        <source>the apply did not finish</source>
+        <translation>das Anwenden wurde nicht abgeschlossen</translation>
+    </message>
+    <message>
+        <source>Instance %1: removed its Okta registration as &apos;%2&apos;</source>
+        <translation>Instanz %1: Okta-Registrierung als &apos;%2&apos; entfernt</translation>
+    </message>
+    <message>
+        <source>warning: instance %1: its Okta registration as &apos;%2&apos; was NOT retired (%3). If the instance is gone, remove server %4 in Okta by hand.</source>
+        <translation>Warnung: Instanz %1: Ihre Okta-Registrierung als &apos;%2&apos; wurde NICHT entfernt (%3). Wenn die Instanz nicht mehr existiert, entfernen Sie Server %4 in Okta von Hand.</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos; has an Ansible modification, but ansible-playbook is not on PATH. Install the package ansible-core.</source>
+        <translation>&apos;%1&apos; hat eine Ansible-Modifikation, aber ansible-playbook ist nicht im PATH. Installieren Sie das Paket ansible-core.</translation>
+    </message>
+    <message>
+        <source>Packer connects through SSM, but session-manager-plugin is not on PATH. Install AWS&apos;s Session Manager plugin.</source>
+        <translation>Packer verbindet sich über SSM, aber session-manager-plugin ist nicht im PATH. Installieren Sie das Session-Manager-Plugin von AWS.</translation>
+    </message>
+    <message>
+        <source>The EC2 endpoint is on this computer, so Packer would connect to an invented address. Use --target sandbox.</source>
+        <translation>Der EC2-Endpunkt liegt auf diesem Computer, daher würde Packer eine erfundene Adresse kontaktieren. Verwenden Sie --target sandbox.</translation>
+    </message>
+    <message>
+        <source>The sandbox has no endpoint on this computer. Restart it with `sandbox stop`.</source>
+        <translation>Die Sandbox hat keinen Endpunkt auf diesem Computer. Starten Sie sie mit `sandbox stop` neu.</translation>
+    </message>
+    <message>
+        <source>Baking needs Packer 1.9 or later (%1). Install it from https://developer.hashicorp.com/packer/install, or with `micromamba install -c conda-forge packer`.</source>
+        <translation>Zum Backen wird Packer 1.9 oder neuer benötigt (%1). Installieren Sie es von https://developer.hashicorp.com/packer/install oder mit `micromamba install -c conda-forge packer`.</translation>
+    </message>
+    <message>
+        <source>%1 is another version or program</source>
+        <translation>%1 ist eine andere Version oder ein anderes Programm</translation>
+    </message>
+    <message>
+        <source>Stop instances %1? This ends every session and program on them, and erases instance store disks. EBS volumes are kept.</source>
+        <translation>Instanzen %1 stoppen? Das beendet dort alle Sitzungen und Programme und löscht Instance-Store-Datenträger. EBS-Volumes bleiben erhalten.</translation>
+    </message>
+    <message>
+        <source>Cannot copy %1 to %2. Check the permissions and the free space.</source>
+        <translation>%1 kann nicht nach %2 kopiert werden. Prüfen Sie die Berechtigungen und den freien Platz.</translation>
+    </message>
+    <message>
+        <source>Cannot create a private temporary directory. Set XDG_RUNTIME_DIR or TMPDIR to one that you can write.</source>
+        <translation>Ein privates temporäres Verzeichnis kann nicht angelegt werden. Setzen Sie XDG_RUNTIME_DIR oder TMPDIR auf ein beschreibbares Verzeichnis.</translation>
+    </message>
+    <message>
+        <source>A speculative plan needs a `generation_directory` inside the project. Change that setting, or run `plan`.</source>
+        <translation>Ein spekulativer Plan braucht ein `generation_directory` innerhalb des Projekts. Ändern Sie diese Einstellung oder führen Sie `plan` aus.</translation>
+    </message>
 </context>
 <context>
     <name>csis::runs::Engine</name>
@@ -8153,6 +9104,10 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
     <message>
         <source>Cannot stop the sandbox (process %1)</source>
         <translation>Die Sandbox lässt sich nicht stoppen (Prozess %1)</translation>
+    </message>
+    <message>
+        <source>The sandbox was stopped in the meantime.</source>
+        <translation>Die Sandbox wurde inzwischen gestoppt.</translation>
     </message>
 </context>
 <context>
@@ -8354,10 +9309,6 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
         <translation>Ändert, was geprüft, erlaubt oder angewendet wird</translation>
     </message>
     <message>
-        <source>Used for baking, which CSIS Studio does not do</source>
-        <translation>Für den Image-Bau, den CSIS Studio nicht ausführt</translation>
-    </message>
-    <message>
         <source>Informational</source>
         <translation>Zur Information</translation>
     </message>
@@ -8380,6 +9331,26 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
     <message>
         <source>Generated from the schema. Keys marked * are required.</source>
         <translation>Aus dem Schema erzeugt. Schlüssel mit * sind erforderlich.</translation>
+    </message>
+    <message>
+        <source>Used for baking, with bake_images: true</source>
+        <translation>Wird mit bake_images: true zum Backen verwendet</translation>
+    </message>
+    <message>
+        <source>top level</source>
+        <translation>oberste Ebene</translation>
+    </message>
+    <message>
+        <source>Compatibility keys</source>
+        <translation>Kompatibilitätsschlüssel</translation>
+    </message>
+    <message>
+        <source>These keys of the Python program are accepted with a warning, and have no effect.</source>
+        <translation>Diese Schlüssel des Python-Programms werden mit einer Warnung akzeptiert und haben keine Wirkung.</translation>
+    </message>
+    <message>
+        <source>where</source>
+        <translation>wo</translation>
     </message>
 </context>
 <context>
@@ -8931,6 +9902,176 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
     </message>
 </context>
 <context>
+    <name>csis::shell::CostView</name>
+    <message>
+        <source>%1 (SSM endpoints)</source>
+        <translation>%1 (SSM-Endpunkte)</translation>
+    </message>
+    <message>
+        <source>Estimated cost of each item</source>
+        <translation>Geschätzte Kosten je Eintrag</translation>
+    </message>
+    <message>
+        <source>No cost estimate</source>
+        <translation>Keine Kostenschätzung</translation>
+    </message>
+    <message>
+        <source>Estimate: %1</source>
+        <translation>Schätzung: %1</translation>
+    </message>
+</context>
+<context>
+    <name>csis::shell::DeployedModel</name>
+    <message>
+        <source>changed</source>
+        <translation>geändert</translation>
+    </message>
+    <message>
+        <source>archived</source>
+        <translation>archiviert</translation>
+    </message>
+    <message>
+        <source>not read</source>
+        <translation>nicht gelesen</translation>
+    </message>
+    <message>
+        <source>none</source>
+        <translation>none</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>unbekannt</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>Name</translation>
+    </message>
+    <message>
+        <source>Type</source>
+        <translation>Typ</translation>
+    </message>
+    <message>
+        <source>Status</source>
+        <translation>Status</translation>
+    </message>
+    <message>
+        <source>ID</source>
+        <translation>ID</translation>
+    </message>
+    <message>
+        <source>Address</source>
+        <translation>Adresse</translation>
+    </message>
+    <message>
+        <source>Pending</source>
+        <translation>Ausstehend</translation>
+    </message>
+    <message>
+        <source>Last backup</source>
+        <translation>Letzte Sicherung</translation>
+    </message>
+    <message>
+        <source>Estimated cost</source>
+        <translation>Geschätzte Kosten</translation>
+    </message>
+</context>
+<context>
+    <name>csis::shell::DeployedView</name>
+    <message numerus="yes">
+        <source>… and %n more</source>
+        <translation>
+            <numerusform>… und %n weiterer</numerusform>
+            <numerusform>… und %n weitere</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Nothing is deployed</source>
+        <translation>Nichts ist bereitgestellt</translation>
+    </message>
+    <message>
+        <source>Instances and storages appear here after the first apply to this target.</source>
+        <translation>Instanzen und Speicher erscheinen hier nach dem ersten Anwenden auf dieses Ziel.</translation>
+    </message>
+    <message>
+        <source>Reading the status…</source>
+        <translation>Status wird gelesen …</translation>
+    </message>
+    <message>
+        <source>Deployed instances and storages</source>
+        <translation>Bereitgestellte Instanzen und Speicher</translation>
+    </message>
+    <message>
+        <source>Operations</source>
+        <translation>Aktionen</translation>
+    </message>
+    <message>
+        <source>Start</source>
+        <translation>Starten</translation>
+    </message>
+    <message>
+        <source>Stop…</source>
+        <translation>Stoppen …</translation>
+    </message>
+    <message>
+        <source>Connect…</source>
+        <translation>Verbinden …</translation>
+    </message>
+    <message>
+        <source>Forward a port…</source>
+        <translation>Port weiterleiten …</translation>
+    </message>
+    <message>
+        <source>Snapshot…</source>
+        <translation>Snapshot …</translation>
+    </message>
+    <message>
+        <source>Restore a snapshot…</source>
+        <translation>Wiederherstellen …</translation>
+    </message>
+    <message>
+        <source>Import a storage…</source>
+        <translation>Speicher importieren …</translation>
+    </message>
+    <message>
+        <source>More</source>
+        <translation>Mehr</translation>
+    </message>
+    <message>
+        <source>Copy ID</source>
+        <translation>ID kopieren</translation>
+    </message>
+    <message>
+        <source>Copy address</source>
+        <translation>Adresse kopieren</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
+    </message>
+    <message>
+        <source>Refresh</source>
+        <translation>Aktualisieren</translation>
+    </message>
+    <message>
+        <source>Status read on %1.</source>
+        <translation>Status gelesen am %1.</translation>
+    </message>
+    <message>
+        <source>The status has not been read.</source>
+        <translation>Der Status wurde nicht gelesen.</translation>
+    </message>
+    <message>
+        <source>Cannot read the status: %1</source>
+        <translation>Der Status kann nicht gelesen werden: %1</translation>
+    </message>
+    <message>
+        <source>Changes were applied from another checkout. Pull them with Git, or update the meta-state.
+%1</source>
+        <translation>Aus einem anderen Checkout wurden Änderungen angewendet. Holen Sie sie mit Git oder aktualisieren Sie den Meta-Zustand.
+%1</translation>
+    </message>
+</context>
+<context>
     <name>csis::shell::EditPage</name>
     <message>
         <source>Studio messages</source>
@@ -9029,6 +10170,10 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
             <numerusform>%n Datei</numerusform>
             <numerusform>%n Dateien</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Update prices</source>
+        <translation>Preise aktualisieren</translation>
     </message>
 </context>
 <context>
@@ -9489,6 +10634,10 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
         <source>Nothing was edited: the file has changed or is read-only.</source>
         <translation>Nichts wurde bearbeitet: Die Datei wurde geändert oder ist schreibgeschützt.</translation>
     </message>
+    <message>
+        <source>Estimated cost: %1</source>
+        <translation>Geschätzte Kosten: %1</translation>
+    </message>
 </context>
 <context>
     <name>csis::shell::FoundBar</name>
@@ -9671,6 +10820,73 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
     <message>
         <source>Press F1 in the editor, in a form or on a problem for an explanation.</source>
         <translation>F1 zeigt im Editor, in einem Formular oder bei einem Problem eine Erklärung.</translation>
+    </message>
+</context>
+<context>
+    <name>csis::shell::ImagesView</name>
+    <message>
+        <source>newest build</source>
+        <translation>neuester Build</translation>
+    </message>
+    <message>
+        <source>older build</source>
+        <translation>älterer Build</translation>
+    </message>
+    <message>
+        <source>simulated: no modification or test ran</source>
+        <translation>simuliert: weder Modifikationen noch Tests wurden ausgeführt</translation>
+    </message>
+    <message>
+        <source>up to date</source>
+        <translation>aktuell</translation>
+    </message>
+    <message>
+        <source>behind</source>
+        <translation>veraltet</translation>
+    </message>
+    <message>
+        <source>Image, build and instance</source>
+        <translation>Image, Build und Instanz</translation>
+    </message>
+    <message>
+        <source>Baked from</source>
+        <translation>Gebacken aus</translation>
+    </message>
+    <message>
+        <source>Baked on</source>
+        <translation>Gebacken am</translation>
+    </message>
+    <message>
+        <source>Status</source>
+        <translation>Status</translation>
+    </message>
+    <message>
+        <source>Images and their builds</source>
+        <translation>Images und ihre Builds</translation>
+    </message>
+    <message>
+        <source>Operations</source>
+        <translation>Aktionen</translation>
+    </message>
+    <message>
+        <source>Bake images…</source>
+        <translation>Images backen …</translation>
+    </message>
+    <message>
+        <source>Bake again…</source>
+        <translation>Erneut backen …</translation>
+    </message>
+    <message>
+        <source>Bakes the selected image even if it has not changed</source>
+        <translation>Backt das ausgewählte Image, auch wenn es sich nicht geändert hat</translation>
+    </message>
+    <message>
+        <source>due: %1</source>
+        <translation>fällig: %1</translation>
+    </message>
+    <message>
+        <source>%1 on %2</source>
+        <translation>%1 auf %2</translation>
     </message>
 </context>
 <context>
@@ -9959,6 +11175,25 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
     <message>
         <source>No problems</source>
         <translation>Keine Probleme</translation>
+    </message>
+    <message>
+        <source>Show the project&apos;s estimated cost</source>
+        <translation>Geschätzte Kosten des Projekts anzeigen</translation>
+    </message>
+    <message>
+        <source>Over budget: %1</source>
+        <translation>Über dem Budget: %1</translation>
+    </message>
+    <message>
+        <source>About %1</source>
+        <translation>Etwa %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n note(s)</source>
+        <translation>
+            <numerusform>%n Hinweis</numerusform>
+            <numerusform>%n Hinweise</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -10378,6 +11613,25 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
     </message>
 </context>
 <context>
+    <name>csis::shell::PlanOnSave</name>
+    <message>
+        <source>Plan on save</source>
+        <translation>Beim Speichern planen</translation>
+    </message>
+    <message>
+        <source>Save to see OpenTofu&apos;s plan and the gate&apos;s result here.</source>
+        <translation>Speichern Sie, um hier den Plan von OpenTofu und das Ergebnis des Gates zu sehen.</translation>
+    </message>
+    <message>
+        <source>When this is on, each save reads your AWS account and state. Nothing is changed.</source>
+        <translation>Wenn dies eingeschaltet ist, liest jedes Speichern Ihr AWS-Konto und den Zustand. Es wird nichts geändert.</translation>
+    </message>
+    <message>
+        <source>Fix the errors and save to get a plan.</source>
+        <translation>Beheben Sie die Fehler und speichern Sie, um einen Plan zu erhalten.</translation>
+    </message>
+</context>
+<context>
     <name>csis::shell::PreferencesUi</name>
     <message>
         <source>Show &amp;spaces and tabs</source>
@@ -10760,6 +12014,157 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
     </message>
 </context>
 <context>
+    <name>csis::shell::RowCommands</name>
+    <message>
+        <source>Select one or more stopped instances.</source>
+        <translation>Wählen Sie mindestens eine gestoppte Instanz aus.</translation>
+    </message>
+    <message>
+        <source>Start instances</source>
+        <translation>Instanzen starten</translation>
+    </message>
+    <message>
+        <source>Starts %1.</source>
+        <translation>Startet %1.</translation>
+    </message>
+    <message>
+        <source>Select one or more running instances.</source>
+        <translation>Wählen Sie mindestens eine laufende Instanz aus.</translation>
+    </message>
+    <message>
+        <source>Stop instances</source>
+        <translation>Instanzen stoppen</translation>
+    </message>
+    <message>
+        <source>Shuts down %1. This ends all sessions and programs there. Volumes are kept and still billed.</source>
+        <translation>Fährt %1 herunter. Das beendet dort alle Sitzungen und Programme. Volumes bleiben erhalten und werden weiter berechnet.</translation>
+    </message>
+    <message>
+        <source>Shut down</source>
+        <translation>Herunterfahren</translation>
+    </message>
+    <message>
+        <source>Instances in the sandbox are simulated, so there is nothing to log in to.</source>
+        <translation>Instanzen in der Sandbox sind simuliert, daher ist keine Anmeldung möglich.</translation>
+    </message>
+    <message>
+        <source>Select one running instance.</source>
+        <translation>Wählen Sie eine laufende Instanz aus.</translation>
+    </message>
+    <message>
+        <source>User</source>
+        <translation>Benutzer</translation>
+    </message>
+    <message>
+        <source>None: a Systems Manager shell</source>
+        <translation>Keiner: eine Systems-Manager-Shell</translation>
+    </message>
+    <message>
+        <source>Connect to %1</source>
+        <translation>Mit %1 verbinden</translation>
+    </message>
+    <message>
+        <source>Opens a terminal. Logging in as a user requires that user&apos;s SSH key.</source>
+        <translation>Öffnet ein Terminal. Die Anmeldung als Benutzer erfordert dessen SSH-Schlüssel.</translation>
+    </message>
+    <message>
+        <source>Open terminal</source>
+        <translation>Terminal öffnen</translation>
+    </message>
+    <message>
+        <source>Port</source>
+        <translation>Port</translation>
+    </message>
+    <message>
+        <source>8888, or LOCAL:PORT</source>
+        <translation>8888 oder LOKAL:PORT</translation>
+    </message>
+    <message>
+        <source>Forward a port of %1</source>
+        <translation>Einen Port von %1 weiterleiten</translation>
+    </message>
+    <message>
+        <source>Opens a terminal and logs in with the user&apos;s SSH key. The port is available on localhost until you log out.</source>
+        <translation>Öffnet ein Terminal und meldet sich mit dem SSH-Schlüssel des Benutzers an. Der Port ist bis zur Abmeldung auf localhost erreichbar.</translation>
+    </message>
+    <message>
+        <source>Select one or more EBS volumes.</source>
+        <translation>Wählen Sie mindestens ein EBS-Volume aus.</translation>
+    </message>
+    <message>
+        <source>Snapshot volumes</source>
+        <translation>Snapshots von Volumes erstellen</translation>
+    </message>
+    <message>
+        <source>Takes a snapshot of %1. Snapshots are billed until you delete them.</source>
+        <translation>Erstellt einen Snapshot von %1. Snapshots werden berechnet, bis Sie sie löschen.</translation>
+    </message>
+    <message>
+        <source>Take snapshot</source>
+        <translation>Snapshot erstellen</translation>
+    </message>
+    <message>
+        <source>Select one EBS volume that has a snapshot.</source>
+        <translation>Wählen Sie ein EBS-Volume aus, das einen Snapshot hat.</translation>
+    </message>
+    <message>
+        <source>Snapshot</source>
+        <translation>Snapshot</translation>
+    </message>
+    <message>
+        <source>New storage</source>
+        <translation>Neuer Speicher</translation>
+    </message>
+    <message>
+        <source>Restore a snapshot of %1</source>
+        <translation>Einen Snapshot von %1 wiederherstellen</translation>
+    </message>
+    <message>
+        <source>Declares a new storage, which the next apply creates from the snapshot. The original volume is not changed.</source>
+        <translation>Deklariert einen neuen Speicher, den das nächste Anwenden aus dem Snapshot erstellt. Das ursprüngliche Volume wird nicht geändert.</translation>
+    </message>
+    <message>
+        <source>Declare storage</source>
+        <translation>Speicher deklarieren</translation>
+    </message>
+    <message>
+        <source>The next apply restores the snapshot.</source>
+        <translation>Das nächste Anwenden stellt den Snapshot wieder her.</translation>
+    </message>
+    <message>
+        <source>Storage</source>
+        <translation>Speicher</translation>
+    </message>
+    <message>
+        <source>First add a storage on the Edit page and save it.</source>
+        <translation>Fügen Sie zuerst auf der Seite „Bearbeiten“ einen Speicher hinzu und speichern Sie.</translation>
+    </message>
+    <message>
+        <source>ID</source>
+        <translation>ID</translation>
+    </message>
+    <message>
+        <source>A volume ID, a file system ID or a bucket name</source>
+        <translation>Eine Volume-ID, eine Dateisystem-ID oder ein Bucket-Name</translation>
+    </message>
+    <message>
+        <source>Import a storage</source>
+        <translation>Einen Speicher importieren</translation>
+    </message>
+    <message>
+        <source>Uses an existing volume, file system or bucket for a storage that is declared but not deployed. Nothing changes in AWS until you apply.</source>
+        <translation>Verwendet ein vorhandenes Volume, Dateisystem oder einen Bucket für einen Speicher, der deklariert, aber nicht bereitgestellt ist. In AWS ändert sich erst beim Anwenden etwas.</translation>
+    </message>
+    <message>
+        <source>Import</source>
+        <translation>Importieren</translation>
+    </message>
+    <message>
+        <source>The next apply imports the storage.</source>
+        <translation>Das nächste Anwenden importiert den Speicher.</translation>
+    </message>
+</context>
+<context>
     <name>csis::shell::RunOptionsButton</name>
     <message>
         <source>Commit generated files and meta-state after cloud runs</source>
@@ -10900,6 +12305,48 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <source>Force &amp;stop…</source>
         <translation>&amp;Stopp erzwingen…</translation>
     </message>
+    <message>
+        <source>Include at least one lifecycle on the Runs page</source>
+        <translation>Beziehen Sie auf der Seite „Läufe“ mindestens einen Lebenszyklus ein</translation>
+    </message>
+</context>
+<context>
+    <name>csis::shell::SavedPlanView</name>
+    <message>
+        <source>OpenTofu plans no changes.</source>
+        <translation>OpenTofu plant keine Änderungen.</translation>
+    </message>
+    <message>
+        <source>The gate allows the changes below. Choose Plan and apply to review and approve them.</source>
+        <translation>Das Gate erlaubt die folgenden Änderungen. Wählen Sie „Planen und anwenden“, um sie zu prüfen und zu genehmigen.</translation>
+    </message>
+    <message>
+        <source>This change would be blocked. Choose Plan to see what you can do.</source>
+        <translation>Diese Änderung würde blockiert. Wählen Sie „Planen“, um zu sehen, was Sie tun können.</translation>
+    </message>
+    <message>
+        <source>The plan failed. Choose Plan to see its log.</source>
+        <translation>Der Plan ist fehlgeschlagen. Wählen Sie „Planen“, um sein Protokoll zu sehen.</translation>
+    </message>
+    <message>
+        <source>Planning the saved files…</source>
+        <translation>Die gespeicherten Dateien werden geplant …</translation>
+    </message>
+    <message>
+        <source>The project has changed since this plan. Save to plan again.</source>
+        <translation>Das Projekt hat sich seit diesem Plan geändert. Speichern Sie, um erneut zu planen.</translation>
+    </message>
+    <message>
+        <source>Plan of the saved files</source>
+        <translation>Plan der gespeicherten Dateien</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1: %2 (%n resource(s))</source>
+        <translation>
+            <numerusform>%1: %2 (%n Ressource)</numerusform>
+            <numerusform>%1: %2 (%n Ressourcen)</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>csis::shell::SecretEditing</name>
@@ -10993,6 +12440,18 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
     <message>
         <source>Reads from the state backends what other checkouts and CI jobs have applied, and records it in the meta-state. No resource is changed.</source>
         <translation>Liest aus den Zustands-Backends, was andere Checkouts und CI-Jobs angewendet haben, und zeichnet es im Meta-Zustand auf. Keine Ressource wird geändert.</translation>
+    </message>
+    <message>
+        <source>Import by tag</source>
+        <translation>Nach Tag importieren</translation>
+    </message>
+    <message>
+        <source>Deployed</source>
+        <translation>Bereitgestellt</translation>
+    </message>
+    <message>
+        <source>Images</source>
+        <translation>Images</translation>
     </message>
 </context>
 <context>
@@ -12693,6 +14152,13 @@ Stellen Sie sicher, dass der Vorgang beendet ist. Läuft er noch, kann er seinen
     </message>
 </context>
 <context>
+    <name>csis::studio::BackgroundCommand</name>
+    <message>
+        <source>Cannot start cs-image-system: %1</source>
+        <translation>cs-image-system lässt sich nicht starten: %1</translation>
+    </message>
+</context>
+<context>
     <name>csis::studio::CommandController</name>
     <message>
         <source>Cannot start cs-image-system: %1</source>
@@ -12748,6 +14214,21 @@ Stellen Sie sicher, dass der Vorgang beendet ist. Läuft er noch, kann er seinen
     <message>
         <source>The run&apos;s files are in %1</source>
         <translation>Die Dateien des Laufs liegen in %1</translation>
+    </message>
+</context>
+<context>
+    <name>csis::studio::PriceController</name>
+    <message>
+        <source>Update prices</source>
+        <translation>Preise aktualisieren</translation>
+    </message>
+    <message>
+        <source>Fetches on-demand prices from the AWS Price List.</source>
+        <translation>Ruft On-Demand-Preise aus der AWS-Preisliste ab.</translation>
+    </message>
+    <message>
+        <source>Prices come from AWS. Select the Cloud target to update them.</source>
+        <translation>Die Preise kommen von AWS. Wählen Sie das Ziel „Cloud“, um sie zu aktualisieren.</translation>
     </message>
 </context>
 <context>

@@ -192,6 +192,16 @@
     </message>
 </context>
 <context>
+    <name>csis::shell::DeployedView</name>
+    <message numerus="yes">
+        <source>… and %n more</source>
+        <translation>
+            <numerusform>… and %n more</numerusform>
+            <numerusform>… and %n more</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>csis::shell::EditPage</name>
     <message numerus="yes">
         <source>Replaced in %1: %n place(s). Nothing is saved yet.</source>
@@ -316,6 +326,13 @@
             <numerusform>%n warnings</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%n note(s)</source>
+        <translation>
+            <numerusform>%n note</numerusform>
+            <numerusform>%n notes</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>csis::shell::MergeWindow</name>
@@ -351,6 +368,16 @@
         <translation>
             <numerusform>%n place refers to %1</numerusform>
             <numerusform>%n places refer to %1</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>csis::shell::SavedPlanView</name>
+    <message numerus="yes">
+        <source>%1: %2 (%n resource(s))</source>
+        <translation>
+            <numerusform>%1: %2 (%n resource)</numerusform>
+            <numerusform>%1: %2 (%n resources)</numerusform>
         </translation>
     </message>
 </context>

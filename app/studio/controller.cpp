@@ -45,7 +45,6 @@ Controller::Controller(const QString &tree, const QStringList &overlays, const Q
     addStateServerTab();
     new SandboxPreview(&m_window);
     const InvocationFactory invoke = std::bind_front(&Controller::invocation, this);
-    shell::DeployedView *deployed = m_window.statePage()->deployed();
     new SavedPlanController(m_window.editPage()->planOnSave(), invoke);
     m_prices = new PriceController(m_window.workspace(), invoke);
     connect(m_prices, &PriceController::changed, this, [this](const cost::PriceBook &prices) {
@@ -56,8 +55,7 @@ Controller::Controller(const QString &tree, const QStringList &overlays, const Q
         else
             connect(&m_session, &live::Session::opened, &m_session, &live::Session::judge, Qt::SingleShotConnection);
     });
-    new StatusController(deployed, invoke);
-    connect(m_window.runsPage()->current(), &run::RunFollower::finished, deployed, &shell::DeployedView::invalidate);
+    new StatusController(m_window.statePage()->deployed(), invoke);
     m_window.setRecent(windowState().recentTrees());
     m_window.setTemplates(live::exampleNames(examples()));
 }
@@ -123,6 +121,14 @@ void Controller::connectSession()
     connect(&m_session, &Session::verdictReady, this, [this](const rules::VerdictPtr &verdict) {
         m_window.workspace()->setVerdict(verdict, verdict->number == m_session.wanted(),
                             std::static_pointer_cast<const shell::Views>(m_session.prepared()));
+        // The base images' Packer files belong in the preview, although no plan includes their lifecycle.
+        if (const auto &project = verdict->loaded.configuration) {
+            QList<lifecycle::Lifecycle> shown = m_session.lifecycles();
+            shown.removeAll(lifecycle::Lifecycle::BaseImage);
+            if (project->settings.config.bakeImages)
+                shown.insert(std::ranges::lower_bound(shown, lifecycle::Lifecycle::BaseImage), lifecycle::Lifecycle::BaseImage);
+            m_session.setLifecycles(shown);
+        }
         // Once the tree is known: what it needs of this computer.
         if (!std::exchange(m_surveyed, true))
             survey();

@@ -145,6 +145,8 @@ QString ReviewText::explanation(const Review &review)
     case NoChanges:
         if (review.kind == events::RunKind::Bootstrap)
             return tr("Nothing is missing.");
+        if (review.kind == events::RunKind::Bake)
+            return tr("No image is due.");
         return review.warnings.isEmpty() ? tr("The deployed resources match the configuration.")
                                          : tr("There is nothing to apply, but see the notes.");
     case Planned:
@@ -197,6 +199,8 @@ QString ReviewText::item(const model::ItemRef &item)
         return tr("Shared resources of %1").arg(item.name);
     if (item.kind == resourceKind)
         return item.name;
+    if (item.kind == "images"_L1)
+        return tr("Image %1").arg(item.name);
     return (item.kind == "storages"_L1 ? tr("Storage %1") : tr("Instance %1")).arg(item.name);
 }
 

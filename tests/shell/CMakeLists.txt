@@ -20,6 +20,7 @@ add_dependencies(tst_shell_pages cs-image-system)
 # The README tour, with OpenTofu and the sandbox. It writes screenshots/page-*.png.
 csis_test(shell_costs SOURCES tst_costs.cpp userinput.h sheets.h USES csis_tests_studio)
 csis_test(shell_deployed SOURCES tst_deployed.cpp userinput.h sheets.h USES csis_tests_studio)
+csis_test(shell_images SOURCES tst_images.cpp userinput.h sheets.h USES csis_tests_studio)
 csis_test(shell_plan_on_save SOURCES tst_planonsave.cpp userinput.h sheets.h USES csis_tests_studio)
 csis_test(shell_tour SOURCES tst_tour.cpp userinput.h sheets.h USES csis_tests_studio LABELS e2e TIMEOUT 1500
   ENVIRONMENT "QTEST_FUNCTION_TIMEOUT=1200000" "CSIS_PROGRAM=$<TARGET_FILE:cs-image-system>" "CSIS_SANDBOX_LAUNCHER=${CMAKE_SOURCE_DIR}/packaging/sandbox/launcher.py")

@@ -161,6 +161,7 @@ private Q_SLOTS:
         QVERIFY(makeTree(tree(u"many"_s), test::TreeShape::ManyFiles));
         QVERIFY(makeTree(tree(u"two"_s), test::TreeShape::TwoFiles));
         QVERIFY(makeTree(tree(u"large"_s), test::TreeShape::FiveAFile, 5000));
+        QVERIFY(makeTree(tree(u"team"_s), test::TreeShape::TwoFiles, 100));
     }
 
     // What the machine itself does to a loop that has nothing to do: the ground on which the other figures stand.
@@ -207,6 +208,7 @@ private Q_SLOTS:
     {
         shapes();
         QTest::newRow("10,000 items in 2,000 files") << u"large"_s;
+        QTest::newRow("200 items with costs") << u"team"_s;
     }
 
     // 200 keys into an instance, preview and problems in sight: how long until both speak of the key, and how long the
@@ -224,6 +226,10 @@ private Q_SLOTS:
         const QString file = QDir(tree(shape)).relativeFilePath(files.next());
         shell::MainWindow &window = *controller.window();
         window.actions()->action(u"view.preview"_s)->trigger();
+        const bool withCosts = shape == "team"_L1;
+        const double limit = withCosts ? loopLimit : keyLimit;
+        if (withCosts)
+            window.actions()->action(u"view.effect"_s)->trigger();
         test::turnFor(500);
         auto &application = *static_cast<WatchedApplication *>(qApp);
         auto watchOpening = std::make_unique<LoopWatch>();
@@ -242,7 +248,7 @@ private Q_SLOTS:
 
         double bestLatency = 1e9;
         double bestAway = 1e9;
-        for (int round = 0; round < rounds && (bestLatency > keyLimit || bestAway > loopLimit); ++round) {
+        for (int round = 0; round < rounds && (bestLatency > limit || bestAway > loopLimit); ++round) {
             editor->goTo(line, int(lines.at(line).size()));
             QVERIFY(settle(controller));
             test::turnFor(1000);
@@ -260,7 +266,7 @@ private Q_SLOTS:
             }
             const double latency = percentile(latencies, 0.95);
             qInfo("FIGURE key to new problems and preview, %s: p50 %.1f ms, p95 %.1f ms (target %.0f)", qPrintable(shape),
-                  percentile(latencies, 0.5), latency, keyLimit);
+                  percentile(latencies, 0.5), latency, limit);
             qInfo("FIGURE   of that judging, %s: p50 %.1f ms, p95 %.1f ms", qPrintable(shape), percentile(judged, 0.5), percentile(judged, 0.95));
             qInfo("FIGURE   of that what the views need, %s: p50 %.1f ms", qPrintable(shape), viewsMilliseconds(controller));
             qInfo("FIGURE event loop away while 200 keys are typed, %s: %s", qPrintable(shape), qPrintable(watch.told(loopLimit)));
@@ -283,7 +289,7 @@ private Q_SLOTS:
         }
         window.close();
         QVERIFY2(opened <= openLimit, qPrintable(QString::number(opened)));
-        QVERIFY2(bestLatency <= keyLimit, qPrintable(QString::number(bestLatency)));
+        QVERIFY2(bestLatency <= limit, qPrintable(QString::number(bestLatency)));
         QVERIFY2(bestAway <= loopLimit, qPrintable(QString::number(bestAway)));
     }
 

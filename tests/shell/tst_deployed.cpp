@@ -107,6 +107,24 @@ private Q_SLOTS:
         QTRY_VERIFY(!visibleText(studio.window()).contains("'extra'"_L1));
     }
 
+    void nothingIsReadDuringARun()
+    {
+        Studio studio;
+        open(studio);
+        const shell::DeployedView *view = studio.window().statePage()->deployed();
+        run::RunFollower *run = studio.window().runsPage()->current();
+        click(studio.window(), u"Refresh"_s);
+        QVERIFY(view->isReading());
+        run->begin({.target = run::Target::Cloud});
+        QVERIFY(!view->isReading());
+        QVERIFY(!button(studio.window(), u"Refresh"_s)->isEnabled());
+        operations::DeploymentStatus status = usualStatus();
+        status.instances.first().state = u"stopped"_s;
+        report(studio, status);
+        run->childEnded(0, false);
+        QTRY_COMPARE(deployedCell(studio, u"analysis"_s, Column::Status), u"stopped"_s);
+    }
+
     void severalInstancesStopAfterOneConfirmation()
     {
         Studio studio;

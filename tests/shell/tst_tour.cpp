@@ -42,6 +42,7 @@ class TestTour : public QObject
     Q_OBJECT
     static constexpr int runTimeout = 900'000;
     std::unique_ptr<Studio> m_studio;
+    bool m_failed = false;
     QString m_tour; ///< the part of the tour that has not been performed yet
 
     shell::MainWindow &window() { return m_studio->window(); }
@@ -170,6 +171,10 @@ private Q_SLOTS:
         m_studio->controller().setCommandLine(environment("CSIS_PROGRAM"));
     }
 
+    // After a failure, each later step would only wait for its timeouts.
+    void init() { QVERIFY2(!m_failed, "an earlier step failed"); }
+    void cleanup() { m_failed = QTest::currentTestFailed() || m_failed; }
+
     void cleanupTestCase()
     {
         if (m_studio)
@@ -240,7 +245,7 @@ private Q_SLOTS:
         QCOMPARE(review().approvable.keys(), (QStringList{u"buckets"_s, u"disks"_s, u"shares"_s}));
         CSIS_SHOWS(window(), u"Not planned yet: machines"_s);
         CSIS_SHOWS(window(), u"Estimated cost of what is planned so far: +$"_s);
-        CSIS_SHOWS(window(), u"+$1.60/month"_s);
+        CSIS_SHOWS(window(), u"+$2.40/month"_s);
         screenshot(u"review"_s);
         click(window(), u"Apply"_s);
 
@@ -382,9 +387,10 @@ private Q_SLOTS:
         QVERIFY(add != buttons.end());
         QTest::mouseClick(*add, Qt::LeftButton);
         QTest::keyClicks(window().focusWidget(), u"trainee"_s);
-        press(window(), Qt::Key_Return);
-        if (QWidget *popup = QApplication::activePopupWidget())
-            QTest::keyClick(popup, Qt::Key_Escape);
+        QTest::keyClick(QApplication::activePopupWidget() ? QApplication::activePopupWidget()
+                                                          : window().focusWidget(),
+                        Qt::Key_Return);
+        activate(window());
         QVERIFY(m_studio->settle());
         choose(*m_studio, {u"storages"_s, u"results"_s});
         QVERIFY(m_studio->settle());
@@ -405,6 +411,12 @@ private Q_SLOTS:
 
     void stopAndStartTheInstance()
     {
+        awaitCell(u"reports"_s, Column::Status, u"running"_s);
+        runProgram({u"sandbox"_s, u"stop"_s}, m_studio->tree());
+        click(window(), u"Refresh"_s);
+        awaitCell(u"reports"_s, Column::Status, u"unknown"_s);
+        click(window(), u"Start the sandbox"_s);
+        finishCommand();
         awaitCell(u"reports"_s, Column::Status, u"running"_s);
         selectDeployed(*m_studio, u"reports"_s);
         click(window(), u"Stop…"_s);

@@ -44,6 +44,8 @@ public:
     {
         const cost::ItemCost &item = m_items.at(index.row());
         const bool isName = index.column() == 0;
+        if (role == Qt::DisplayRole && isName && item.item.kind == QLatin1StringView("runtime_builders"))
+            return CostView::tr("%1 (SSM endpoints)").arg(item.title);
         if (role == Qt::DisplayRole)
             return isName ? item.title : cost::CostText::amount(item);
         if (role == Qt::DecorationRole && isName)

@@ -39,7 +39,7 @@ QString headlineOf(const desk::Review &review)
         return SavedPlanView::tr("OpenTofu plans no changes.");
     case Planned:
         return SavedPlanView::tr(
-            "The gate allows this plan. Choose Plan and apply to review and approve it.");
+            "The gate allows the changes below. Choose Plan and apply to review and approve them.");
     case Blocked:
         return SavedPlanView::tr("This change would be blocked. Choose Plan to see what you can do.");
     default:

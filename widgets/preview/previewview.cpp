@@ -68,7 +68,7 @@ PreviewView::PreviewView(QWidget *parent)
     : QWidget(parent), m_model(new PreviewModel(this)), m_proxy(new PreviewProxy(this)), m_tree(new QTreeView),
       m_code(new CodeView), m_filter(new QLineEdit), m_onlyChanges(new QCheckBox(tr("Only &changes"))),
       m_baseBox(new QComboBox), m_shapeBox(new QComboBox), m_sides(new SideBySide), m_texts(new QStackedWidget), m_follow(new QCheckBox(tr("Fo&llow"))),
-      m_blocks(new BlockList), m_assist(new CodeAssist(m_code)), m_name(new look::ElidedLabel(Qt::ElideLeft)), m_machine(new QLabel), m_count(new QLabel),
+      m_blocks(new BlockList), m_assist(new CodeAssist(m_code)), m_name(new look::ElidedLabel(Qt::ElideLeft)), m_machine(new QLabel), m_count(new look::ElidedLabel(Qt::ElideLeft)),
       m_stack(new QStackedWidget), m_bar(new look::MessageBar)
 {
     m_proxy->setSourceModel(m_model);
@@ -102,8 +102,8 @@ PreviewView::PreviewView(QWidget *parent)
     m_count->setForegroundRole(QPalette::PlaceholderText);
 
     auto *counts = new QHBoxLayout;
-    counts->addWidget(m_onlyChanges, 1);
-    counts->addWidget(m_count);
+    counts->addWidget(m_onlyChanges);
+    counts->addWidget(m_count, 1);
     auto *top = new QVBoxLayout;
     top->setContentsMargins(look::spaceSmall, look::spaceTiny, look::spaceSmall, look::spaceTiny);
     top->setSpacing(look::spaceTiny);

@@ -41,6 +41,8 @@ QString modeWord(const desk::PastRun &run)
 {
     if (run.kind == events::RunKind::Bootstrap)
         return HistoryView::tr("bootstrap");
+    if (run.kind == events::RunKind::Bake)
+        return HistoryView::tr("bake");
     return run.dryRun ? HistoryView::tr("dry run") : run.apply && !run.untilGate ? HistoryView::tr("apply") : HistoryView::tr("plan");
 }
 

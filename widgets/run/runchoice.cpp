@@ -22,8 +22,10 @@ QString targetWord(Target target)
 QStringList runArguments(const RunChoice &choice)
 {
     const QStringList common = choice.arguments + QStringList{u"--target"_s, targetName(choice.target), u"--events"_s, u"-"_s};
-    if (choice.kind == events::RunKind::Bootstrap)
-        return (choice.mode == Mode::Apply ? QStringList{u"bootstrap"_s} : QStringList{u"bootstrap"_s, u"--plan"_s}) + common;
+    if (choice.kind == events::RunKind::Bootstrap || choice.kind == events::RunKind::Bake) {
+        const QString command = choice.kind == events::RunKind::Bake ? u"bake"_s : u"bootstrap"_s;
+        return (choice.mode == Mode::Apply ? QStringList{command} : QStringList{command, u"--plan"_s}) + common;
+    }
     QStringList arguments{u"run"_s};
     arguments += choice.lifecycles;
     switch (choice.mode) {

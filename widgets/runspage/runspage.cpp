@@ -76,6 +76,7 @@ RunsPage::RunsPage(Workspace *workspace, ResourceOperations *resources)
         connect(follower, &run::RunFollower::reviewChanged, &m_refreshSoon, qOverload<>(&QTimer::start));
     connect(&look::Look::instance(), &look::Look::changed, this, &RunsPage::refreshReview);
     connect(workspace, &Workspace::targetChanged, this, &RunsPage::refreshReview);
+    connect(workspace, &Workspace::runAsked, this, &RunsPage::start);
     connect(workspace, &Workspace::migrationAsked, this, &RunsPage::confirmMigration);
     connect(workspace, &Workspace::projectChanged, this, [this] {
         m_runView->setRoots({});
@@ -462,7 +463,7 @@ void RunsPage::refreshActions()
         action->setStatusTip(obstacle);
     }
     for (const QString &id : {u"run.set-up"_s, u"run.sandbox"_s, u"run.cloud"_s, u"run.overlay"_s,
-                              u"sandbox.reset"_s, u"tools.bootstrap"_s})
+                              u"sandbox.reset"_s, u"tools.bootstrap"_s, u"run.bake"_s})
         m_workspace->action(id)->setEnabled(idle);
     m_workspace->action(u"run.stop"_s)->setEnabled(state.isActive());
     m_workspace->action(u"run.stop"_s)

@@ -59,6 +59,7 @@ QMenu *fillMenuBar(QMenuBar *bar, Workspace *workspace)
                                {"go.back", "go.forward"},
                                {"go.palette"}});
     menu(MenuText::tr("&Run"), {{"run.dry", "run.plan", "run.apply", "run.stop"},
+                                {"run.bake"},
                                 {"run.review", "run.plan-on-save"},
                                 {"run.sandbox", "run.cloud"},
                                 {"run.set-up", "run.overlay", "run.commit"}});

@@ -106,12 +106,15 @@ void MainToolBar::refreshCounter()
 {
     const int errors = m_workspace->verdict() ? m_workspace->verdict()->count(Severity::Error) : 0;
     const int warnings = m_workspace->verdict() ? m_workspace->verdict()->count(Severity::Warning) : 0;
-    const QString counted =
-        errors ? tr("%n error(s)", nullptr, errors) +
-                     (warnings ? u", "_s + tr("%n warning(s)", nullptr, warnings) : QString())
-        : warnings ? tr("%n warning(s)", nullptr, warnings)
-                   : tr("No problems");
-
+    const int notes = m_workspace->verdict() ? m_workspace->verdict()->count(Severity::Info) : 0;
+    QStringList counts;
+    if (errors > 0)
+        counts.append(tr("%n error(s)", nullptr, errors));
+    if (warnings > 0)
+        counts.append(tr("%n warning(s)", nullptr, warnings));
+    if (counts.isEmpty())
+        counts.append(notes > 0 ? tr("%n note(s)", nullptr, notes) : tr("No problems"));
+    const QString counted = counts.join(u", "_s);
     m_counterAction->setVisible(m_workspace->verdict() != nullptr);
     if (counted != m_counter->text()) { // avoids a new layout on every key press
         m_counter->setIcon(look::icon(errors     ? u"error"_s

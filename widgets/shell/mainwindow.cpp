@@ -205,6 +205,7 @@ void MainWindow::connectPages()
 
     const run::RunFollower *current = m_runsPage->current();
     connect(current, &run::RunFollower::changed, this, [this, current] {
+        m_statePage->deployed()->setRunActive(current->state().isActive());
         m_editPage->planOnSave()->setRunActive(current->state().isActive());
         const QString status =
             m_runsPage->view()->follower() == current ? m_runsPage->view()->statusText() : QString();

@@ -20,7 +20,7 @@ QIcon statusIcon(const QString &state)
 {
     if (state == "missing"_L1 || state == "terminated"_L1 || state == "error"_L1)
         return look::icon(u"error"_s, look::Role::Error);
-    if (state == "running"_L1 || state == "available"_L1 || state == "in-use"_L1)
+    if (state == "running"_L1 || state == "available"_L1 || state == "in-use"_L1 || state == "active"_L1)
         return look::icon(u"ok"_s, look::Role::Ok);
     if (state == "stopped"_L1)
         return look::icon(u"stop"_s, look::Role::Muted);

@@ -68,6 +68,11 @@ DeployedView::DeployedView(Workspace *workspace, ResourceOperations *resources)
     m_expiry.setInterval(std::chrono::minutes(2));
     connect(&m_expiry, &QTimer::timeout, this, &DeployedView::invalidate);
     connect(m_refresh, &QPushButton::clicked, this, [this] { isReading() ? cancel() : read(); });
+    connect(m_startSandbox, &QAction::triggered, this, [workspace] {
+        Q_EMIT workspace->commandAsked({tr("Start the sandbox"),
+                                        tr("Starts the AWS emulator with the resources that it had."),
+                                        {u"sandbox"_s, u"start"_s}});
+    });
     connect(workspace, &Workspace::projectChanged, this, &DeployedView::clear);
     connect(workspace, &Workspace::targetChanged, this, &DeployedView::clear);
     workspace->refresher()->add(u"deployed"_s, this, [this] {
@@ -205,11 +210,19 @@ void DeployedView::invalidate()
     readIfDue();
 }
 
+void DeployedView::setRunActive(bool active)
+{
+    if (std::exchange(m_runActive, active) == active)
+        return;
+    m_refresh->setEnabled(!active);
+    invalidate();
+}
+
 void DeployedView::readIfDue()
 {
     // In the cloud, a colleague may have applied what this checkout has no record of.
     const bool anything = !m_model->rows().isEmpty() || m_workspace->target() == run::Target::Cloud;
-    if (m_due && anything && isVisible() && m_workspace->configuration())
+    if (m_due && !m_runActive && anything && isVisible() && m_workspace->configuration())
         read();
 }
 
@@ -247,11 +260,16 @@ void DeployedView::setStatus(const Result<operations::DeploymentStatus> &status)
         m_status = *status;
     setReading(false);
     m_expiry.start();
+    refreshRows();
+    QList<QAction *> remedies;
+    const auto isUnknown = [](const DeployedRow &row) { return row.state == "unknown"_L1; };
+    if (m_workspace->target() == run::Target::Sandbox && std::ranges::all_of(m_model->rows(), isUnknown))
+        remedies.append(m_startSandbox);
     if (!status)
         m_problems->showMessage(
             Error, tr("Cannot read the status: %1").arg(firstSentences(status.error().message.split(u'\n'))));
     else if (!status->problems.isEmpty())
-        m_problems->showMessage(Warning, firstSentences(status->problems));
+        m_problems->showMessage(Warning, firstSentences(status->problems), remedies);
     else
         m_problems->dismiss();
     if (m_status.appliedElsewhere.isEmpty())
@@ -262,7 +280,6 @@ void DeployedView::setStatus(const Result<operations::DeploymentStatus> &status)
                                     "update the meta-state.\n%1")
                                      .arg(firstSentences(m_status.appliedElsewhere)),
                                  {m_workspace->action(u"state.sync"_s)}, false);
-    refreshRows();
 }
 
 void DeployedView::refreshRows()

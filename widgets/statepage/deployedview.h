@@ -40,6 +40,8 @@ public:
     void setStatus(const Result<operations::DeploymentStatus> &status);
     /// Call when something may have changed in AWS.
     void invalidate();
+    /// During a run nothing is read, because its half-recorded apply would look like a colleague's.
+    void setRunActive(bool active);
 
 Q_SIGNALS:
     void readAsked();
@@ -73,10 +75,12 @@ private:
     QLabel *m_readTime = new QLabel;
     QProgressBar *m_progress = new QProgressBar;
     QPushButton *m_refresh = new QPushButton;
+    QAction *m_startSandbox = new QAction(tr("Start the sandbox"), this);
     QList<std::pair<QAction *, Command>> m_commands;
     operations::DeploymentStatus m_status;
     QTimer m_expiry;
     bool m_due = true;
+    bool m_runActive = false;
 };
 
 } // namespace csis::shell

@@ -129,15 +129,13 @@ Result<CommandRequest> RowCommands::restore() const
                             .value =
                                 config::freeName(*project, u"storages"_s, row.item.name + u"-restored"_s),
                             .pattern = uR"(.*\S.*)"_s};
-    return CommandRequest{
-        .title = tr("Restore a snapshot of %1").arg(row.item.name),
-        .explanation =
-            tr("Declares a new storage, which the next apply creates from the snapshot. %1 is not changed.")
-                .arg(row.item.name),
-        .arguments = {u"snapshot"_s, u"restore"_s},
-        .confirmation = tr("Declare storage"),
-        .fields = {snapshot, name},
-        .applyPrompt = tr("The next apply restores the snapshot.")};
+    return CommandRequest{.title = tr("Restore a snapshot of %1").arg(row.item.name),
+                          .explanation = tr("Declares a new storage, which the next apply creates from the "
+                                            "snapshot. The original volume is not changed."),
+                          .arguments = {u"snapshot"_s, u"restore"_s},
+                          .confirmation = tr("Declare storage"),
+                          .fields = {snapshot, name},
+                          .applyPrompt = tr("The next apply restores the snapshot.")};
 }
 
 Result<CommandRequest> RowCommands::importStorage() const

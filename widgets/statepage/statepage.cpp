@@ -13,7 +13,8 @@ using namespace Qt::StringLiterals;
 namespace csis::shell {
 
 StatePage::StatePage(Workspace *workspace, ResourceOperations *resources)
-    : m_deployed(new DeployedView(workspace, resources)), m_view(new StateView)
+    : m_deployed(new DeployedView(workspace, resources)), m_images(new ImagesView(workspace, resources)),
+      m_view(new StateView)
 {
     const auto command = [workspace](const QString &id, const QString &icon, const CommandRequest &request) {
         return workspace->actions()->add(
@@ -59,6 +60,11 @@ StatePage::StatePage(Workspace *workspace, ResourceOperations *resources)
     m_tabs->setAccessibleName(tr("State"));
     m_tabs->addTab(m_deployed, tr("Deployed"));
     m_tabs->addTab(m_view, tr("Meta-state"));
+    const int imagesTab = m_tabs->addTab(m_images, tr("Images"));
+    connect(workspace, &Workspace::verdictChanged, this, [this, workspace, imagesTab] {
+        if (const auto project = workspace->configuration())
+            m_tabs->setTabVisible(imagesTab, project->settings.config.bakeImages);
+    });
     setFocusProxy(m_tabs);
 
     const auto showTarget = [workspace, header] {

@@ -4,6 +4,7 @@
 
 #include "widgets/operations/resourceoperations.h"
 #include "widgets/statepage/deployedview.h"
+#include "widgets/statepage/imagesview.h"
 #include "widgets/statepage/stateview.h"
 #include "widgets/workspace/workspace.h"
 
@@ -20,6 +21,7 @@ public:
     StatePage(Workspace *workspace, ResourceOperations *resources);
     QTabWidget *tabs() const { return m_tabs; }
     DeployedView *deployed() const { return m_deployed; }
+    ImagesView *images() const { return m_images; }
     StateView *view() const { return m_view; }
     model::ItemRef currentItem() const
     {
@@ -29,6 +31,7 @@ public:
 private:
     QTabWidget *m_tabs = new QTabWidget;
     DeployedView *m_deployed;
+    ImagesView *m_images;
     StateView *m_view;
 };
 

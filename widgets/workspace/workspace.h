@@ -100,6 +100,7 @@ Q_SIGNALS:
     void rescanAsked();
     void saveBytesAsked(const QString &name, const QByteArray &bytes);
     void commandAsked(const csis::shell::CommandRequest &request);
+    void runAsked(const csis::run::RunChoice &choice);
     void migrationAsked(const QString &rootModule);
 
 private:

@@ -81,6 +81,7 @@ public:
     void setSources(bool sandbox, const QStringList &overlays);
     /// Lifecycles of the preview.
     void setLifecycles(const QList<lifecycle::Lifecycle> &lifecycles);
+    const QList<lifecycle::Lifecycle> &lifecycles() const { return m_lifecycles; }
     /// Judges again, even when nothing changed.
     void judge();
     /// Looks at the disk again: after a run, when the window comes to the front.
