@@ -112,8 +112,7 @@ Shape pins()
 
 Shape lineage()
 {
-    const Shape mod = fields(each(text, {u"name"_s, u"type"_s, u"operation"_s, u"content_hash"_s, u"run"_s})
-                             + QList<Field>{{u"idempotent"_s, boolean}});
+    const Shape mod = fields(each(text, {u"name"_s, u"type"_s, u"operation"_s, u"content_hash"_s, u"run"_s, u"idempotent"_s}));
     const QList<Field> others{{u"capabilities"_s, fields(each(listed(text), {u"identity_types"_s, u"storage_types"_s}))},
                               {u"mods"_s, listed(mod)},
                               {u"tests"_s, fields({{u"in_bake"_s, boolean}, {u"assertions"_s, integer}})},

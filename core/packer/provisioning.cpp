@@ -80,10 +80,11 @@ QStringList aptUpdates(const QString &policy, const yaml::Node &update)
     return lines << u"mkdir -p /var/lib/csis"_s << u"dpkg-query -W >/var/lib/csis/packages.txt"_s;
 }
 
-QStringList yumUpdates(const QString &policy, const yaml::Node &update)
+QStringList yumUpdates(const QString &policy, const yaml::Node &update, bool isVersioned)
 {
-    const QString command =
-        (u"yum -y update "_s + quotedWords(textsOf(update.find(u"exclude")), u"--exclude="_s)).trimmed();
+    const QString command = (u"yum -y update "_s + (isVersioned ? u"--releasever=latest "_s : QString()) +
+                             quotedWords(textsOf(update.find(u"exclude")), u"--exclude="_s))
+                                .trimmed();
     const QString packages = quotedWords(textsOf(update.find(u"packages")));
     const yaml::Node pins = update.find(u"pin");
     QStringList lines;
@@ -136,12 +137,12 @@ QStringList ensureLines(const Series &series, const yaml::Node &ensure)
     const yaml::Node files = ensure.find(u"files");
     for (const yaml::Node &file : files.items()) {
         const QString mode = scalarOf(file.find(u"mode"));
-        lines.append(uR"sh(path=%1 content=%2
-mkdir -p -- "$(dirname -- "$path")"
-printf %s "$content" | cmp -s - "$path" || (umask 077 && printf %s "$content" >"$path")
-chmod -- %3 "$path")sh"_s.arg(shellQuote(file.find(u"path").text()),
-                              shellQuote(scalarOf(file.find(u"content"))),
-                              mode.isEmpty() ? u"0644"_s : shellQuote(mode)));
+        lines.append(uR"sh(csis_path=%1 csis_content=%2
+mkdir -p -- "$(dirname -- "$csis_path")"
+printf %s "$csis_content" | cmp -s - "$csis_path" || (umask 077 && printf %s "$csis_content" >"$csis_path")
+chmod -- %3 "$csis_path")sh"_s.arg(shellQuote(file.find(u"path").text()),
+                                   shellQuote(scalarOf(file.find(u"content"))),
+                                   mode.isEmpty() ? u"0644"_s : shellQuote(mode)));
     }
     if (const QStringList services = textsOf(ensure.find(u"services")); !services.isEmpty())
         lines.append(u"systemctl enable --now -- "_s + quotedWords(services));
@@ -161,9 +162,9 @@ QStringList runScriptFile(const QByteArray &bytes)
     const QString text = QString::fromUtf8(bytes);
     const QString interpreter =
         text.startsWith("#!"_L1) ? text.section(u'\n', 0, 0).mid(2).simplified() : u"bash -e"_s;
-    return {u"script=$(mktemp -p /dev/shm)"_s, u"trap 'rm -f \"$script\"' EXIT"_s,
-            u"printf %s "_s + shellQuote(text) + u" >\"$script\""_s,
-            quotedWords(interpreter.split(u' ')) + u" \"$script\""_s};
+    return {u"csis_script=$(mktemp -p /dev/shm)"_s, u"trap 'rm -f \"$csis_script\"' EXIT"_s,
+            u"printf %s "_s + shellQuote(text) + u" >\"$csis_script\""_s,
+            quotedWords(interpreter.split(u' ')) + u" \"$csis_script\""_s};
 }
 
 QList<Provisioner> modificationSteps(const Series &series, const Modification &modification)
@@ -216,8 +217,13 @@ QList<Provisioner> provisionersOf(const config::Configuration &configuration, co
     add(u"wait"_s, waitForBoot(series, isGuest), u"runtimes"_s);
     steps.last().isRoot = !isGuest;
     if (!series.image) {
-        const auto updates = aws::usesApt(os.type) ? aptUpdates : yumUpdates;
-        add(u"update"_s, updates(series.updatePolicy(), os.node.find(u"update")), u"update"_s);
+        const yaml::Node update = os.node.find(u"update");
+        // Amazon Linux 2023 sees no update until it is moved to a newer release.
+        const bool isVersioned = os.type == "amazon"_L1 && os.familyVersion != u'2';
+        add(u"update"_s,
+            aws::usesApt(os.type) ? aptUpdates(series.updatePolicy(), update)
+                                  : yumUpdates(series.updatePolicy(), update, isVersioned),
+            u"update"_s);
         const QString agent = series.runtime->sessionMechanism.isEmpty()
                                   ? QString()
                                   : aws::sessionAgentScript(os.type, series.runtime->region);

@@ -107,9 +107,22 @@ csis_ensure_test_tools() {
     fi
 }
 
+# Packer 1.9.5 is the last release that has the amazon and ansible plugins built in.
+csis_ensure_packer() {
+    local name tools=(packer=1.9.5 ansible-core)
+    [ -z "${CSIS_PACKER_TOOLS:-}" ] || return 0
+    name=tools-$(csis_hash <<<"${tools[*]}")
+    if csis_has_micromamba && csis_install_once "$name" "${tools[*]}" csis_conda_create "${tools[@]}"; then
+        export CSIS_PACKER_TOOLS=$CSIS_CACHE/$name/bin
+    else
+        csis_say "cannot install ${tools[*]} with micromamba; their tests will be skipped"
+    fi
+}
+
 # Installs what the tests labelled heavy need. Call it after csis_setup --with heavy.
 csis_ensure_heavy_tools() {
     local name
+    csis_ensure_packer
     name=guest-$(csis_hash <"$CSIS_TOP/tests/boot/make-guest.sh")
     [ -z "${CSIS_QEMU_GUEST:-}" ] || return 0
     [ -d "$CSIS_CACHE/$name" ] || csis_is_root ||

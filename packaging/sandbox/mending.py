@@ -67,6 +67,23 @@ def mend_moto():
 
     EFSResponse.update_file_system = update_file_system
     machines_answer()
+    support_packer()
+
+
+def support_packer():
+    """CreateImage accepts tags for the AMI's snapshot, which Packer sends, and makes an AMI that Packer can start from."""
+    from moto.ec2.models.amis import AmiBackend
+
+    original = AmiBackend.create_image
+
+    def create_image(backend, instance_id, name, description, tag_specifications):
+        for_snapshot = [one for one in tag_specifications if one["ResourceType"] == "snapshot"]
+        image = original(backend, instance_id, name, description, [one for one in tag_specifications if one not in for_snapshot])
+        image.ebs_snapshot.add_tags({tag["Key"]: tag["Value"] for one in for_snapshot for tag in one["Tags"]})
+        image.root_device_type = "ebs"
+        return image
+
+    AmiBackend.create_image = create_image
 
 
 # What a script says when a question is answered with yes: `… && echo 'mounted' || echo 'not mounted'`.

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: CSIS Studio contributors
 # SPDX-License-Identifier: Apache-2.0
 find_package(Python3 3.11 REQUIRED COMPONENTS Interpreter)
-foreach(name validation keys signin images launch_script defaults daily first_account real_aws qemu)
+foreach(name validation keys signin images launch_script defaults daily first_account real_aws qemu bake_plan)
   add_test(NAME boot_${name} COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_${name}.py)
   set_tests_properties(boot_${name} PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 300 ENVIRONMENT "CSIS_PROGRAM=$<TARGET_FILE:cs-image-system>")
 endforeach()
@@ -19,3 +19,9 @@ endforeach()
 set_tests_properties(boot_first_account boot_real_aws boot_self_test_passing boot_self_test_failing PROPERTIES LABELS long TIMEOUT 1800)
 set_tests_properties(boot_first_account boot_self_test_passing PROPERTIES COST 300)
 set_tests_properties(boot_qemu PROPERTIES LABELS heavy TIMEOUT 1800)
+foreach(case Lifecycle Failures Simulated)
+  string(TOLOWER ${case} name)
+  add_test(NAME boot_packer_${name} COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_packer.py ${case})
+  set_tests_properties(boot_packer_${name} PROPERTIES SKIP_RETURN_CODE 77 LABELS heavy TIMEOUT 1800
+    ENVIRONMENT "CSIS_PROGRAM=$<TARGET_FILE:cs-image-system>")
+endforeach()

@@ -149,7 +149,8 @@ private:
         const auto add = [&](events::StepKind kind, const QString &title, const QString &verb,
                              const QString &why) {
             process::Command command = tool.command;
-            command.arguments = {verb, u"."_s};
+            command.arguments << verb << (kind == events::StepKind::Init ? QStringList() : tool.buildOptions)
+                              << u"."_s;
             // Whatever a plugin sends to AWS despite the template ends at the emulator, which forwards
             // nothing.
             if (tool.site.isSandbox && kind != events::StepKind::Init) {

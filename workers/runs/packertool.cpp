@@ -91,6 +91,10 @@ Result<PackerTool> findPacker(const config::Configuration &configuration, const 
                                           "`micromamba install -c conda-forge packer`.")
                                            .arg(printed ? tr("%1 is another version or program").arg(binary)
                                                         : printed.error().message));
+    if (executable) {
+        tool.command.arguments = executable->prependedArguments;
+        tool.buildOptions = executable->appendedArguments;
+    }
     tool.site.hasBuiltInPlugins = found < QVersionNumber(1, 10);
     return checkPackerHelpers(configuration, series, tool).transform([&] { return tool; });
 }

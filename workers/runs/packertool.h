@@ -10,8 +10,9 @@ namespace csis::runs {
 /// Packer as it is started for one series.
 struct PackerTool
 {
-    process::Command command; ///< without arguments and folder
+    process::Command command; ///< with only the executable's prepended arguments
     packer::BuildSite site;
+    QStringList buildOptions = {}; ///< the executable's appended arguments
 };
 
 /// Finds Packer and the other programs that the series needs, and points Packer at the target. `environment`

@@ -37,7 +37,7 @@ os_builders:
         image_builder: bake
 
 image_builders:
-  # Links images to a runtime. CSIS Studio does not bake images.
+  # Links images to a runtime. Baking is off until `config` has `bake_images: true`.
   - name: bake
     type: packer-ebs
     is_default: true
