@@ -14,6 +14,12 @@ Field bakeTexts(const QString &name, const QString &doc)
     return {.name = name, .type = FieldType::TextList, .effect = Effect::Build, .doc = doc};
 }
 
+// Older versions accepted any value under these keys, so none may become an error.
+Field bakeValue(const QString &name, const QString &doc)
+{
+    return {.name = name, .type = FieldType::Any, .effect = Effect::Build, .doc = doc};
+}
+
 Field stockImageField()
 {
     static const Kind kind{
@@ -40,7 +46,16 @@ Describe<ImageRuntime> imageRuntime(bool ofBase)
         .checked(stockImageField())
         .add(&ImageRuntime::owners, bakeTexts(u"owners"_s, Say::tr("Accounts that may own the image to start from.")))
         .add(&ImageRuntime::query, {.name = u"query"_s, .type = FieldType::Object, .effect = Effect::Build,
-                                    .doc = Say::tr("How a bake finds its source AMI. To boot an existing AMI, use stock_image.")});
+                                    .doc = Say::tr("How a bake finds its source AMI. To boot an existing AMI, use stock_image.")})
+        .checked(bakeValue(u"machine_type"_s, Say::tr("Instance type of the bake.")))
+        .checked(bakeValue(u"default_machine_type"_s, Say::tr("The same, if machine_type is not set.")))
+        .checked(bakeValue(u"ssh_username"_s, Say::tr("SSH user of the bake.")))
+        .checked(bakeValue(u"tags"_s, Say::tr("More tags of the baked AMI.")))
+        .checked(bakeValue(u"tests"_s, Say::tr("Tests in the bake, which replace the image's on this runtime.")));
+    if (ofBase) {
+        d.checked(bakeValue(u"image_id"_s, Say::tr("The AMI that a bake starts from.")))
+            .checked(bakeValue(u"default_primary_disk_size"_s, Say::tr("Size in GiB of the baked root volume.")));
+    }
     return d;
 }
 
@@ -193,6 +208,7 @@ const Kind &imageBuilderKind()
         d.object(&ImageBuilder::requiredPlugins,
                  {.name = u"required_plugins"_s, .type = FieldType::ObjectList, .doc = Say::tr("Plugins that the bake requires.")},
                  packerPluginKind);
+        d.checked(bakeValue(u"default_machine_type"_s, Say::tr("Instance type of its bakes. The default is the runtime's.")));
         d.add(&ImageBuilder::variables, {.name = u"variables"_s, .type = FieldType::Object, .effect = Effect::Build,
                                          .doc = Say::tr("Variables for every modification: in the environment of scripts, and as extra variables of playbooks.")});
         return d.done();
@@ -206,7 +222,13 @@ const Kind &modBuilderKind()
         Describe<ModBuilder> d({.key = u"mod_builders"_s, .singular = Say::tr("modification builder"), .where = u"cfg"_s,
                                 .doc = Say::tr("How a bake runs the modifications of images. Any key is accepted."),
                                 .unknown = UnknownKeys::Keep});
-        describeBuilder(d, BuilderKeys::Plain, {u"bash-remote"_s, u"ansible"_s}, {}, Effect::Build);
+        describeBuilder(d, BuilderKeys::Plain, {u"bash-remote"_s, u"ansible"_s});
+        d.checked(bakeValue(u"configuration_user"_s, Say::tr("The user who runs the modifications.")))
+            .checked(bakeValue(u"environment_vars"_s, Say::tr("For bash-remote: environment variables of the scripts.")))
+            .checked(bakeValue(u"execute_command"_s, Say::tr("For bash-remote: Packer's command that runs a script.")))
+            .checked(bakeValue(u"expect_disconnect"_s, Say::tr("For bash-remote: true if a script ends the connection, as a reboot does.")))
+            .checked(bakeValue(u"extra_arguments"_s, Say::tr("For ansible: more arguments of ansible-playbook.")))
+            .checked(bakeValue(u"ansible_connection"_s, Say::tr("For ansible: the connection plugin.")));
         return d.done();
     }();
     return kind;

@@ -21,6 +21,7 @@ QList<Rule> operationRules();
 QList<Rule> machineTypeRules();
 QList<Rule> pendingUpdateRules();
 QList<Rule> unusedKeyRules();
+QList<Rule> unbuiltRules();
 QList<Rule> policyRules();
 QList<Rule> placementRules();
 QList<Rule> stateRules();

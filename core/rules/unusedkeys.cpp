@@ -3,12 +3,14 @@
 // Keys that are valid but have no effect where they are written.
 #include "core/aws/efsoptions.h"
 #include "core/aws/stockimage.h"
+#include "core/base/names.h"
 #include "core/config/runtimes.h"
 #include "core/lifecycle/bakeplan.h"
 #include "core/model/registry.h"
 #include "core/rules/areas.h"
 #include "core/rules/facts.h"
 #include "core/rules/findings.h"
+#include "core/terraform/sources.h"
 
 using namespace Qt::StringLiterals;
 
@@ -22,19 +24,33 @@ void warnIfSet(Findings &findings, const model::Item &item, const yaml::Node &ma
         findings.add(item, entry->key, u"'%1': `%2` has no effect: %3"_s.arg(item.name, key, reason));
 }
 
-void checkBakeKeys(Findings &findings, const model::Item &item, const schema::Kind &kind,
-                   const yaml::Node &mapping)
+constexpr QStringView needsBaking = u"it is used for baking, which requires `bake_images: true`";
+
+// The loader reports an unknown key where it is rejected, or where it looks like a misspelled one.
+bool isAcceptedSilently(const schema::Kind &kind, const QString &key)
+{
+    return key != "<<"_L1 &&
+           (kind.unknown == schema::UnknownKeys::Keep ||
+            (kind.unknown == schema::UnknownKeys::Warn && didYouMean(key, kind.fieldNames()).isEmpty()));
+}
+
+/// Reports unknown keys, and the keys of a bake unless the project `bakes`.
+void checkMapping(Findings &findings, bool bakes, const model::Item &item, const schema::Kind &kind,
+                  const yaml::Node &mapping)
 {
     for (const yaml::Entry &entry : mapping.entries()) {
-        const schema::Field *field = kind.field(entry.key.text());
+        const QString key = entry.key.text();
+        const schema::Field *field = kind.field(key);
+        if (!field && isAcceptedSilently(kind, key))
+            warnIfSet(findings, item, mapping, key, u"CSIS Studio does not know this key");
         if (!field || field->name == "post_bake"_L1) // `verify` runs those tests
             continue;
-        if (field->effect == schema::Effect::Build) {
-            warnIfSet(findings, item, mapping, field->name, u"CSIS Studio does not bake images");
+        if (field->effect == schema::Effect::Build && !bakes) {
+            warnIfSet(findings, item, mapping, key, needsBaking);
         } else if (field->object) {
             for (const yaml::Node &nested :
                  entry.value.isSequence() ? entry.value.items() : QList{entry.value})
-                checkBakeKeys(findings, item, *field->object(), nested);
+                checkMapping(findings, bakes, item, *field->object(), nested);
         }
     }
 }
@@ -75,7 +91,30 @@ void checkStorageKeys(const Subject &subject, Findings &findings, const model::S
     }
 }
 
-void checkBuilderKeys(Findings &findings, config::BuilderClass builderClass, const model::Builder &builder)
+void checkModBuilderKeys(Findings &findings, const model::Builder &builder)
+{
+    if (builder.type == "ansible"_L1) {
+        for (const QStringView key : {u"environment_vars", u"execute_command", u"expect_disconnect"})
+            warnIfSet(findings, builder, builder.node, key, u"it applies to bash-remote only");
+    } else {
+        for (const QStringView key : {u"extra_arguments", u"ansible_connection"})
+            warnIfSet(findings, builder, builder.node, key, u"it applies to ansible only");
+    }
+}
+
+void checkApplyFlags(const model::ConfigMap &config, Findings &findings)
+{
+    const auto warn = [&](const model::ApplyFlag &flag, const QString &key, const QString &reason) {
+        if (flag.allows({}, {}))
+            findings.add(terraform::settingsRef(), key, u"`%1` has no effect: %2"_s.arg(key, reason));
+    };
+    warn(config.applyIdentity, u"apply_identity"_s, u"CSIS Studio generates no identity root module"_s);
+    if (!config.bakeImages)
+        warn(config.applyRelease, u"apply_release"_s, u"releasing requires `bake_images: true`"_s);
+}
+
+void checkBuilderKeys(Findings &findings, bool bakes, config::BuilderClass builderClass,
+                      const model::Builder &builder)
 {
     using enum config::BuilderClass;
     const model::BuilderModel *known = model::builderModel(config::builderKey(builderClass), builder.type);
@@ -84,9 +123,15 @@ void checkBuilderKeys(Findings &findings, config::BuilderClass builderClass, con
     const auto warn = [&](QStringView key, QStringView reason) {
         warnIfSet(findings, builder, builder.node, key, reason);
     };
-    checkBakeKeys(findings, builder, known->kind(), builder.node);
-    if (builderClass != Storage && builderClass != Instance)
-        warn(u"executable", u"only storage and instance builders run a program");
+    checkMapping(findings, bakes, builder, known->kind(), builder.node);
+    if (builderClass == Image && !bakes)
+        warn(u"executable", needsBaking);
+    if (builderClass != Storage && builderClass != Instance && builderClass != Image)
+        warn(u"executable", u"only storage, instance and image builders run a program");
+    if (builderClass == Runtime && bakes)
+        warn(u"default_image_builder", u"an image uses its `image_builder`, or else the default one");
+    if (builderClass == Mod && bakes)
+        checkModBuilderKeys(findings, builder);
     if (builderClass == User)
         warn(u"email_as_username", u"a POSIX account is named by the user's `name`");
     if (const auto *runtime = dynamic_cast<const model::AwsRuntime *>(&builder);
@@ -97,16 +142,22 @@ void checkBuilderKeys(Findings &findings, config::BuilderClass builderClass, con
 void checkUnusedKeys(const Subject &subject, Findings &findings)
 {
     const config::Configuration &configuration = subject.configuration;
+    const bool bakes = configuration.settings.config.bakeImages;
+    checkApplyFlags(configuration.settings.config, findings);
     for (const auto &[builderClass, builders] : configuration.builders.asKeyValueRange()) {
         for (const config::BuilderPtr &builder : builders)
-            checkBuilderKeys(findings, builderClass, *builder);
+            checkBuilderKeys(findings, bakes, builderClass, *builder);
     }
     for (const model::Image &image : configuration.images) {
-        checkBakeKeys(findings, image, model::imageKind(), image.node);
+        checkMapping(findings, bakes, image, model::imageKind(), image.node);
+        for (const model::ImageRuntime &entry : bakes ? image.runtimes : QList<model::ImageRuntime>()) {
+            for (const QStringView key : {u"owners", u"query"})
+                warnIfSet(findings, image, entry.node, key, u"an image is baked from its `source_image`");
+        }
         const auto hasStockImage = [&](const QString &runtime) {
             return aws::stockImageOf(configuration, image, runtime).has_value();
         };
-        if (!image.node.find(u"primary_disk_size").isMissing() &&
+        if (!bakes && !image.node.find(u"primary_disk_size").isMissing() &&
             std::ranges::none_of(lifecycle::bakedRuntimes(configuration, image), hasStockImage))
             warnIfSet(findings, image, image.node, u"primary_disk_size",
                       u"it applies to stock images only; set `root_volume_size` on the instances");
@@ -139,7 +190,7 @@ QList<Rule> unusedKeyRules()
     // clang-format off
     return {
         {u"config.no-effect"_s, u"A key has no effect here"_s, Severity::Warning, checkUnusedKeys,
-         u"The key applies to another kind of item, or only to baking images, which CSIS Studio does not do."_s,
+         u"The key applies to another kind of item, is unknown, or applies only to baking images, which `bake_images` turns on."_s,
          u"Remove the key, or suppress the warning if another program reads it."_s,
          u"storages:\n  - {name: share, type: aws-efs, final_snapshot: true}"_s, u"storages:\n  - {name: share, type: aws-efs, protect: true}"_s},
     };

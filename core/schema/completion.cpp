@@ -103,7 +103,7 @@ QString effectText(Effect effect)
     case Effect::Emission: return Say::tr("Changes generated files");
     case Effect::Gate: return Say::tr("Changes what is checked, allowed or applied");
     case Effect::Identity: return Say::tr("Changes groups, users and accounts");
-    case Effect::Build: return Say::tr("Used for baking, which CSIS Studio does not do");
+    case Effect::Build: return Say::tr("Used for baking, with bake_images: true");
     case Effect::Documentation: return Say::tr("Informational");
     case Effect::Load: return Say::tr("Changes how the configuration is read");
     }

@@ -5,6 +5,7 @@
 #include "core/schema/completion.h"
 #include "core/schema/say.h"
 
+#include <QMap>
 #include <QSet>
 
 using namespace Qt::StringLiterals;
@@ -37,7 +38,7 @@ public:
             m_text += u"\n%1 %2\n"_s.arg(QString(level, u'#'), heading);
         if (!kind.doc.isEmpty())
             m_text += u"\n%1\n"_s.arg(kind.doc);
-        table(kind);
+        table(kind, level == 1 ? Say::tr("top level") : heading);
         switch (kind.unknown) {
         case UnknownKeys::Refuse: m_text += u"\n"_s + Say::tr("Other keys are rejected.") + u'\n'; break;
         case UnknownKeys::Warn:
@@ -47,10 +48,20 @@ public:
             below(field, level == 1 ? field.name : heading + u'.' + field.name, std::min(level + 1, 4));
     }
 
-    const QString &text() const { return m_text; }
+    QString text() const
+    {
+        if (m_ignored.isEmpty())
+            return m_text;
+        QString list = u"\n## %1\n\n%2\n\n| %3 | %4 |\n| --- | --- |\n"_s.arg(
+            Say::tr("Compatibility keys"), Say::tr("These keys of the Python program are accepted with a warning, and have no effect."),
+            Say::tr("key"), Say::tr("where"));
+        for (const auto &[key, places] : m_ignored.asKeyValueRange())
+            list += u"| `%1` | %2 |\n"_s.arg(key, places.join(u"; "_s));
+        return m_text + list;
+    }
 
 private:
-    void table(const Kind &kind)
+    void table(const Kind &kind, const QString &heading)
     {
         m_text += u"\n| %1 | %2 | %3 | %4 |\n| --- | --- | --- | --- |\n"_s.arg(Say::tr("key"), Say::tr("value"), Say::tr("default"),
                                                                               Say::tr("what it is"));
@@ -59,11 +70,13 @@ private:
                 m_text += u"| `%1` | – | – | %2 |\n"_s.arg(field.name, Say::tr("Retired; no longer accepted."));
                 continue;
             }
+            if (field.effect == Effect::None) {
+                m_ignored[field.name].append(heading);
+                continue;
+            }
             QStringList doc{cell(field.doc)};
             if (field.type != FieldType::Choice && !field.choices.isEmpty())
                 doc.append(Say::tr("Usual values: %1").arg(field.choices.join(u", "_s)) + u'.');
-            if (field.effect == Effect::None)
-                doc.append(effectText(field.effect) + u'.');
             if (!field.mayBeEncrypted)
                 doc.append(Say::tr("Must not be encrypted") + u'.');
             doc.removeAll(QString());
@@ -89,6 +102,7 @@ private:
 
     const TypesOf &m_typesOf;
     QSet<const Kind *> m_done;
+    QMap<QString, QStringList> m_ignored; ///< the sections of each key that nothing reads
     QString m_text;
 };
 

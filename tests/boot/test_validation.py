@@ -59,6 +59,26 @@ class Validation(ProjectTest):
                 self.assertIn(line, self.read(found["file"]).split("\n")[found["line"] - 1])
             self.write(file, original)
 
+    def warnings(self, rule):
+        return [one["message"] for one in json.loads(self.cli("--json", "validate").stdout) if one["id"] == rule]
+
+    def test_what_is_not_generated_is_named(self):
+        builders = "[{name: pd, type: tf-gcp-pd, runtime: g}, {name: typo, type: packer-nonsense}]"
+        self.write("cfg/x.yml", f"runtime_builders: [{{name: g, type: gcloud}}]\nstorage_builders: {builders}\n")
+        self.write("storages/g.yaml", "storages: [{name: gdisk, type: pd, groups: [research]}]\n")
+        unbuilt = self.warnings("config.not-generated")
+        self.assertEqual([message.split("'")[1] for message in unbuilt], ["g", "pd", "gdisk"])
+        self.assertIn("'packer-nonsense' is not a known type of storage_builders", *self.warnings("builder.unknown-type"))
+        self.assertIn("storage 'gdisk' will not be created", self.cli("generate", "--no-tool").stderr)
+
+    def test_keys_of_a_bake_need_the_opt_in(self):
+        self.edit(BUILDERS, "type: debian", "type: debian\n    update: {policy: full}\n    flavour: mild")
+        unknown = "'debian-13': `flavour` has no effect: CSIS Studio does not know this key"
+        unused = "'debian-13': `update` has no effect: it is used for baking, which requires `bake_images: true`"
+        self.assertEqual(self.warnings("config.no-effect"), [unused, unknown])
+        self.edit("cfg/_config.yml", "\nconfig:\n", "\nconfig:\n  bake_images: true\n")
+        self.assertEqual(self.warnings("config.no-effect"), [unknown])
+
     def test_valid_values_reach_the_generated_files(self):
         shell = 'echo "${#arr[@]} ${line%%#}"'
         self.edit(INSTANCES, MOTD, shell + " {{ 1 + 1 }}{# comment #}")

@@ -42,7 +42,7 @@ class Releases(ProjectTest):
         done = self.cli("run", *BOTH, "--no-dry-run")
         self.assertIn("release is skipped", done.stderr)
         self.assertIn("no build is deleted. To turn it on, set `bake_images: true`", done.stderr)
-        self.assertIn('"retention": "skipped"', done.stdout)
+        self.assertIn("release (skipped), retention (skipped)", done.stdout)
         self.assertLessEqual(set(self.amis), set(self.own()))
         self.assertFalse((self.root / "meta-state/releases.yaml").exists())
 

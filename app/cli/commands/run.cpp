@@ -281,7 +281,10 @@ int executeRun(const RunArguments &arguments, const GlobalOptions &global)
     if (!toOutput)
         print(QString::fromUtf8(engine->summaryText()));
     if (code == 0) {
-        const QString line = u"Run %1 completed: %2"_s.arg(engine->runId(), engine->summary().requested.join(u", "_s));
+        QStringList parts;
+        for (const QString &name : engine->summary().requested)
+            parts.append(engine->summary().apply.value(name) == "skipped"_L1 ? tr("%1 (skipped)").arg(name) : name);
+        const QString line = u"Run %1 completed: %2"_s.arg(engine->runId(), parts.join(u", "_s));
         toOutput ? complain(line) : printLine(line);
     } else {
         complain(u"Run %1 FAILED: %2"_s.arg(engine->runId(), engine->summary().error));
@@ -323,7 +326,7 @@ public:
         for (const lifecycle::Lifecycle one : lifecycle::allLifecycles())
             names.append(lifecycle::lifecycleName(one));
         if (isPlanOrApply())
-            options.list("lifecycles", a.lifecycles, "storage or instance-image (default: both)").suggest(deployingLifecycles());
+            options.list("lifecycles", a.lifecycles, "storage, instance-image, release or retention (default: the first two)").suggest(deployingLifecycles());
         else
             options.list("lifecycles", a.lifecycles, "identity, storage, base-image, instance-image, release, retention or all").suggest(names);
         options.flag("--state-query,!--no-state-query", a.stateQuery,

@@ -1,0 +1,124 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+// Builders and items that are valid, but for which nothing is generated.
+#include "core/base/names.h"
+#include "core/base/suggest.h"
+#include "core/model/registry.h"
+#include "core/rules/areas.h"
+#include "core/rules/findings.h"
+
+using namespace Qt::StringLiterals;
+
+namespace csis::rules {
+namespace {
+
+using config::BuilderClass;
+
+/// Whether the Python program has such a type for this class of builder.
+bool isExternalType(BuilderClass builderClass, const QString &type)
+{
+    switch (builderClass) {
+    case BuilderClass::Runtime:
+        return type == "gcloud"_L1;
+    case BuilderClass::Storage:
+        return type.startsWith("tf-gcp"_L1);
+    case BuilderClass::Instance:
+        return type == "tofu-gce"_L1;
+    case BuilderClass::Image:
+        return type.startsWith("packer-g"_L1);
+    case BuilderClass::Group:
+    case BuilderClass::User:
+        return type.startsWith("okta-"_L1);
+    default:
+        return false;
+    }
+}
+
+enum class Support { Built, External, Unknown, Rejected };
+
+Support supportOf(const config::Configuration &configuration, BuilderClass builderClass, const QString &type)
+{
+    if (model::builderModel(config::builderKey(builderClass), type))
+        return Support::Built;
+    if (isExternalType(builderClass, type) || configuration.settings.config.knownTypes.contains(type))
+        return Support::External;
+    return model::isElsewhereType(type) ? Support::Unknown : Support::Rejected;
+}
+
+void checkUnknownTypes(const Subject &subject, Findings &findings)
+{
+    for (const auto &[builderClass, builders] : subject.configuration.builders.asKeyValueRange()) {
+        const QString key = config::builderKey(builderClass);
+        for (const config::BuilderPtr &builder : builders) {
+            if (supportOf(subject.configuration, builderClass, builder->type) != Support::Unknown)
+                continue;
+            const QString result = builderClass == BuilderClass::Image ? u"it is read as packer-ebs"_s
+                                   : builderClass == BuilderClass::Mod ? u"it is read as bash-remote"_s
+                                                                       : u"nothing is generated for it"_s;
+            findings.add(*builder, builder->node.find(u"type"),
+                         u"'%1': '%2' is not a known type of %3, so %4"_s.arg(builder->name, builder->type,
+                                                                              key, result) +
+                             didYouMeanText(didYouMean(builder->type, model::builderTypes(key))));
+        }
+    }
+}
+
+void checkUnbuiltItem(const config::Configuration &configuration, Findings &findings, const model::Item &item,
+                      BuilderClass builderClass, const QString &builderName)
+{
+    const model::Builder *builder = configuration.builder(builderClass, builderName);
+    const Support support =
+        builder ? supportOf(configuration, builderClass, builder->type) : Support::Rejected;
+    const model::Builder *runtime =
+        builder ? configuration.builder(BuilderClass::Runtime, builder->runtime) : nullptr;
+    const bool isOutsideAws =
+        runtime && supportOf(configuration, BuilderClass::Runtime, runtime->type) == Support::External;
+    if (support == Support::Rejected || (support == Support::Built && !isOutsideAws))
+        return;
+    const model::Builder &cause = support == Support::Built ? *runtime : *builder;
+    findings.add(item.ref(), u"name"_s,
+                 u"%1 '%2' will not be created: CSIS Studio generates nothing for '%3' (%4)"_s.arg(
+                     model::className(item.kind), item.name, cause.name, cause.type));
+}
+
+void checkUnbuilt(const Subject &subject, Findings &findings)
+{
+    const config::Configuration &configuration = subject.configuration;
+    bool hasExternal = false;
+    for (const auto &[builderClass, builders] : configuration.builders.asKeyValueRange()) {
+        for (const config::BuilderPtr &builder : builders) {
+            const Support support = supportOf(configuration, builderClass, builder->type);
+            hasExternal = hasExternal || support != Support::Built;
+            if (support == Support::External)
+                findings.add(*builder, builder->node.find(u"type"),
+                             u"'%1' (%2) is externally managed: CSIS Studio generates nothing for it"_s.arg(
+                                 builder->name, builder->type));
+        }
+    }
+    if (!hasExternal)
+        return;
+    for (const model::Storage &storage : configuration.storages)
+        checkUnbuiltItem(configuration, findings, storage, BuilderClass::Storage, storage.type);
+    for (const model::Instance &instance : configuration.instances)
+        checkUnbuiltItem(configuration, findings, instance, BuilderClass::Instance, instance.type);
+}
+
+} // namespace
+
+QList<Rule> unbuiltRules()
+{
+    // clang-format off
+    return {
+        {u"builder.unknown-type"_s, u"A builder has an unknown type"_s, Severity::Warning, checkUnknownTypes,
+         u"The type resembles one of the Python program, so it is accepted, but it is not known for this kind of builder."_s,
+         u"Correct the type. If another program handles it, list it under `config.known_types`."_s,
+         u"storage_builders:\n  - {name: disks, type: packer-ebs}"_s, u"storage_builders:\n  - {name: disks, type: tf-aws-ebs}"_s},
+        {u"config.not-generated"_s, u"Nothing is generated for a builder or an item"_s, Severity::Warning, checkUnbuilt,
+         u"The builder belongs to another cloud or identity provider. CSIS Studio does not create its resources."_s,
+         u"Use an AWS builder, or suppress the warning if another program creates them."_s,
+         u"storages:\n  - {name: data, type: gcp-disks}"_s, u"storages:\n  - {name: data, type: aws-ebs}"_s},
+    };
+    // clang-format on
+}
+
+} // namespace csis::rules
