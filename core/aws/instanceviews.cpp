@@ -126,6 +126,7 @@ const InstanceViews::Launched &InstanceViews::launched(const QString &name)
         made.pattern = image->displayName + u'-' + made.builder;
         made.group = image->group;
         made.identity = identity::identityOf(m_scope.configuration, image->group);
+        made.readsToken = made.identity && identityState(m_scope.configuration, *made.identity);
         made.firstBoot = firstBootOf(m_scope.configuration, *image, m_runtime, newestBuild(m_scope.meta, made.image, m_runtime.name));
         if (made.firstBoot) {
             made.rootVolumeSize = image->primaryDiskSize;
@@ -187,6 +188,7 @@ InstanceView InstanceViews::of(const model::Instance &instance)
     view.imagePattern = image.pattern;
     view.group = image.group;
     view.identity = image.identity;
+    view.readsToken = image.readsToken;
     if (view.identity)
         view.identityType = view.identity->type;
     view.firstBoot = image.firstBoot;

@@ -49,6 +49,7 @@ struct InstanceView {
     QString group;        ///< empty when the image has none
     std::optional<identity::GroupIdentity> identity;
     QString identityType;
+    bool readsToken = false; ///< the enrollment token is an output of the identity root module
     QList<MountView> mounts;
     QString hostname;
     QString aliasName;    ///< a drawn pool name, recorded
@@ -99,6 +100,7 @@ private:
         QString pattern;
         QString group;
         std::optional<identity::GroupIdentity> identity;
+        bool readsToken = false;
         QString head; ///< the newest build for the runtime
         bool headIsBaked = false;
         std::optional<FirstBoot> firstBoot;

@@ -149,13 +149,16 @@ std::optional<terraform::RemoteState> identityState(const config::Configuration 
                                                     const identity::GroupIdentity &identity)
 {
     const model::Builder *builder = configuration.builder(config::BuilderClass::Group, identity.builder);
-    if (!identity.byReference || !builder)
+    if (!builder || (!identity.byReference && identity.type != "okta"_L1))
         return {};
     terraform::RemoteState state{builder->name, terraform::bindWorkspace(configuration, *builder, nullptr),
                                  gidSources(identity), {}};
     // An externally managed root module cannot be discovered, so it counts as having no backend.
     if (state.binding && state.binding.backend->type == "stateless"_L1)
         state.binding.kind = nullptr;
+    // With a declared gid only the enrollment token is read, and a variable can supply that.
+    if (!identity.byReference && !(state.binding && configuration.settings.config.useStateBackends))
+        return {};
     return state;
 }
 

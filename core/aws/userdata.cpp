@@ -67,8 +67,8 @@ hcl::Value efsMap(const InstanceView &instance)
 
 hcl::Value token(const InstanceView &instance)
 {
-    if (!instance.identity || !instance.identity->byReference)
-        return QString();
+    if (!instance.readsToken)
+        return instance.identityType == "okta"_L1 ? hcl::Value(hcl::Expression("var.sft_enrollment_token")) : hcl::Value(QString());
     const hcl::Expression minted = hcl::Expression("data.terraform_remote_state."
                                                    + superSafeName(instance.identity->builder).toUtf8()
                                                    + ".outputs.group_enrollment_tokens")

@@ -26,7 +26,7 @@ template<class Take> void ofInstance(const aws::InstanceView &instance, Take tak
     take(instance.name);
     if (instance.ephemeral)
         take(QString());
-    if (instance.identity && instance.identity->byReference) { // its number is read from another root
+    if (instance.readsToken) { // its token, and perhaps its number, is read from another root
         take(instance.image);
         take(instance.identity->group);
         take(instance.identity->builder);

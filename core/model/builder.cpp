@@ -32,6 +32,12 @@ const Kind &elsewhereBuilderKind()
                                       .doc = Say::tr("An externally managed builder. Any key is accepted."),
                                       .unknown = UnknownKeys::Keep});
         describeBuilder(d, BuilderKeys::WithRuntimeAndState, {}, {}, Effect::Build);
+        static const Kind registry{
+            .key = u"server_registry"_s, .singular = Say::tr("server registry"),
+            .doc = Say::tr("For an Okta group builder: an apply checks host names in Okta Privileged Access, and removes the registrations of destroyed instances."),
+            .fields = {{.name = u"api_host"_s, .required = true, .effect = Effect::Gate, .doc = Say::tr("Such as `https://example.pam.okta.com`.")},
+                       {.name = u"team"_s, .required = true, .effect = Effect::Gate, .doc = Say::tr("Name of the team.")}}};
+        d.checked({.name = registry.key, .type = FieldType::Object, .effect = Effect::Gate, .doc = registry.doc, .object = [] { return &registry; }});
         return d.done();
     }();
     return kind;

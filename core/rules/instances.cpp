@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
 #include "core/base/names.h"
+#include "core/identity/serverregistry.h"
 #include "core/model/registry.h"
 #include "core/rules/areas.h"
 #include "core/rules/facts.h"
@@ -247,7 +248,7 @@ void judgeClaims(const Subject &subject, Findings &findings)
     for (const model::Image &image : configuration.images) {
         const model::Group *group = configuration.group(image.group);
         const model::Builder *builder = group ? configuration.builder(config::BuilderClass::Group, group->type) : nullptr;
-        if (builder && !dynamic_cast<const model::PosixGroupBuilder *>(builder))
+        if (builder && !dynamic_cast<const model::PosixGroupBuilder *>(builder) && !identity::serverRegistryOf(*builder))
             registries.insert(&image, {group, builder});
     }
     if (registries.isEmpty())
@@ -308,7 +309,7 @@ QList<Rule> instanceRules()
         {u"instance.claimed-hostname"_s, u"A host name was not checked for conflicts"_s, Severity::Info, judgeClaims,
          u"The group's identity system has a server registry that CSIS Studio does not query, so a duplicate name would "
          "go unnoticed."_s,
-         u"Check that registry before you launch the instance."_s},
+         u"For Okta, add `server_registry` to the group builder. Otherwise check that registry before you launch the instance."_s},
     };
 }
 

@@ -95,8 +95,13 @@ QHash<QByteArray, QByteArray> responseHeaders(CURL *curl)
 {
     QHash<QByteArray, QByteArray> headers;
     for (curl_header *header = curl_easy_nextheader(curl, CURLH_HEADER, -1, nullptr); header;
-         header = curl_easy_nextheader(curl, CURLH_HEADER, -1, header))
-        headers.insert(QByteArray(header->name).toLower(), header->value);
+         header = curl_easy_nextheader(curl, CURLH_HEADER, -1, header)) {
+        const QByteArray name = QByteArray(header->name).toLower();
+        // Each link can come in a header of its own.
+        const QByteArray before =
+            name == "link" && headers.contains(name) ? QByteArray(headers[name] + ", ") : QByteArray();
+        headers.insert(name, before + header->value);
+    }
     return headers;
 }
 

@@ -27,7 +27,8 @@ using lifecycle::StepKind;
 
 ProjectRoot::ProjectRoot(RunContext &context, const PlannedRoot &planned, QString sibling)
     : RootRun(context, planned.deferred), m_context(context), m_root(*planned.root),
-      m_sibling(std::move(sibling)), m_recorder(context, m_root), m_termination(context, m_root)
+      m_sibling(std::move(sibling)), m_recorder(context, m_root), m_termination(context, m_root),
+      m_registrations(context, m_root)
 {
 }
 
@@ -100,6 +101,7 @@ Result<void> ProjectRoot::guardStep(const PlannedStep &step)
 
 QList<gate::Block> ProjectRoot::reviewPlan()
 {
+    const QList<gate::Block> claimed = m_registrations.review(planJsonPath(), m_gate.sideEffects);
     if (m_outcome) // the teardown of ephemeral instances
         return {};
     const bool isReadable = approvalTerms().has_value();
@@ -136,7 +138,7 @@ QList<gate::Block> ProjectRoot::reviewPlan()
             tr("No lease keeps other runs out while the side effects of %1 are carried out. The plan "
                "is checked again immediately before each. Cause: %2")
                 .arg(name(), problem));
-    return blocks;
+    return blocks + claimed;
 }
 
 Result<void> ProjectRoot::afterStep(const PlannedStep &step, const process::Outcome &outcome)
@@ -150,6 +152,8 @@ Result<void> ProjectRoot::afterStep(const PlannedStep &step, const process::Outc
         readSideEffects(step, outcome);
     else if (step.kind == StepKind::Apply && m_outcome != Applied)
         m_outcome = outcome.ok() ? Applied : Partial;
+    if (step.kind == StepKind::Apply)
+        m_registrations.retire(outcome.ok());
     m_isPlanApplied = m_isPlanApplied || step.kind == StepKind::Apply;
     return {};
 }

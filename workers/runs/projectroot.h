@@ -3,6 +3,7 @@
 #pragma once
 
 #include "workers/runs/applyrecorder.h"
+#include "workers/runs/oktaregistrations.h"
 #include "workers/runs/terminationprotection.h"
 
 namespace csis::runs {
@@ -41,6 +42,7 @@ private:
     ApplyRecorder m_recorder;
     std::optional<ApplyRecorder::Outcome> m_outcome;
     TerminationProtection m_termination;
+    OktaRegistrations m_registrations;
     bool m_isChecked = false;     ///< the current plan, under the lease
     bool m_isPlanApplied = false; ///< so that the state is no longer the planned one
 };

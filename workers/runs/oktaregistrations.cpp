@@ -1,0 +1,151 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "workers/runs/oktaregistrations.h"
+
+#include "core/aws/addresses.h"
+#include "core/base/text.h"
+#include "workers/cloud/oktaclient.h"
+#include "workers/process/aside.h"
+#include "workers/runs/planinputs.h"
+#include "workers/runs/say.h"
+
+#include <QJsonDocument>
+#include <QJsonObject>
+
+using namespace Qt::StringLiterals;
+
+namespace csis::runs {
+
+using identity::RegisteredServer;
+
+QList<gate::Block> OktaRegistrations::review(const QString &planJsonPath, QList<events::SideEffect> &effects)
+{
+    m_retirements.clear();
+    QList<gate::Block> blocks;
+    if (m_root.lifecycle == "storage"_L1 || !m_root.mayApply)
+        return blocks;
+    for (const auto &builder : m_context.tree.configuration->builders.value(config::BuilderClass::Group)) {
+        const std::optional<identity::ServerRegistry> registry = identity::serverRegistryOf(*builder);
+        if (!registry)
+            continue;
+        readPlan(QJsonDocument::fromJson(contentsOf(planJsonPath))["resource_changes"_L1].toArray());
+        if (m_created.isEmpty() && m_destroyed.isEmpty())
+            break;
+        if (m_context.request.target == Target::Sandbox)
+            m_context.note(tr("The sandbox does not contact the Okta registry of '%1'.").arg(builder->name));
+        else
+            blocks += reviewRegistry(*builder, *registry);
+    }
+    for (const Retirement &one : std::as_const(m_retirements)) {
+        effects.append({u"retire:"_s + one.instance, u"retire"_s, one.instance, one.server.id,
+                        m_context.conceal(tr("Remove the Okta registration %1 (%2) after the apply")
+                                              .arg(one.server.name, one.server.id))});
+    }
+    return blocks;
+}
+
+void OktaRegistrations::readPlan(const QJsonArray &changes)
+{
+    m_created.clear();
+    m_destroyed.clear();
+    QHash<QString, QString> names;
+    for (const QString &name : m_context.tree.meta.launchParams.keys())
+        names.insert(aws::moduleAddress({aws::instancesKind, name}), name);
+    for (const auto &entry : changes) {
+        if (entry["type"_L1] != "aws_instance"_L1)
+            continue;
+        const QString module = entry["address"_L1].toString().section(u'.', 0, 1).section(u'[', 0, 0);
+        const QJsonArray actions = entry["change"_L1]["actions"_L1].toArray();
+        const QJsonValue before = entry["change"_L1]["before"_L1];
+        if (actions.contains(u"create"_s))
+            m_created.append(module);
+        if (actions.contains(u"delete"_s))
+            m_destroyed.append({names.value(module, module), before["id"_L1].toString(),
+                                before["private_ip"_L1].toString()});
+    }
+}
+
+QList<gate::Block> OktaRegistrations::reviewRegistry(const model::Builder &builder,
+                                                     const identity::ServerRegistry &registry)
+{
+    Result<QList<RegisteredServer>> servers = process::aside([&] {
+        return cloud::OktaClient::signIn(registry, m_context.target.environment,
+                                         m_context.stopSource.get_token())
+            .and_then(&cloud::OktaClient::servers);
+    });
+    for (const Destroyed &instance : std::as_const(m_destroyed)) {
+        const QString hostname = m_context.tree.meta.launchParams.value(instance.name).hostname;
+        if (!servers) {
+            m_context.note(m_context.conceal(
+                tr("warning: any Okta registration of %1 (%2) will remain; remove it by hand. Cause: %3")
+                    .arg(instance.name, instance.id, servers.error().message)));
+            continue;
+        }
+        servers->removeIf([&](const RegisteredServer &server) {
+            const bool isOwn = server.belongsTo(instance.id, hostname, instance.privateIp);
+            const auto isListed = [&](const Retirement &one) { return one.server.id == server.id; };
+            if (isOwn && std::ranges::none_of(m_retirements, isListed))
+                m_retirements.append({registry, server, instance.name});
+            return isOwn;
+        });
+    }
+    const config::Configuration &configuration = *m_context.tree.configuration;
+    QList<gate::Block> blocks;
+    for (const model::Instance &instance : configuration.instances) {
+        const model::Image *image = configuration.image(instance.image);
+        const model::Group *group = image ? configuration.group(image->group) : nullptr;
+        if (instance.type != m_root.name || !group || group->type != builder.name)
+            continue;
+        if (const std::optional<gate::Block> block = checkName(instance, group->name, servers))
+            blocks.append(*block);
+    }
+    return blocks;
+}
+
+std::optional<gate::Block> OktaRegistrations::checkName(const model::Instance &instance, const QString &group,
+                                                        const Result<QList<RegisteredServer>> &servers) const
+{
+    const QString address = aws::moduleAddress(instance.ref());
+    const auto declared = m_context.emission.launchParams.value(instance.name);
+    if (!declared)
+        return std::nullopt;
+    const QString &hostname = declared->hostname;
+    const bool isCreated = m_created.contains(address);
+    QStringList ids;
+    for (const RegisteredServer &server : servers.value_or(QList<RegisteredServer>())) {
+        if (server.isNamed(hostname))
+            ids.append(server.id);
+    }
+    QString message;
+    if (!servers && isCreated)
+        message = tr("instance '%1': could not check whether canonical hostname '%2' is already claimed "
+                     "(group '%3's server registry did not answer); refusing to launch on silence. Cause: %4")
+                      .arg(instance.name, hostname, group, servers.error().message);
+    else if (ids.size() > (isCreated ? 0 : 1))
+        message = tr("instance '%1': canonical hostname '%2' is already registered to %3 server(s) in Okta "
+                     "(%4). Remove the stale registration there, or rename the instance.")
+                      .arg(instance.name, hostname, QString::number(ids.size()), ids.join(u", "_s));
+    if (message.isEmpty())
+        return std::nullopt;
+    return gate::Block{u"claimed-hostname"_s, m_context.conceal(message), address};
+}
+
+void OktaRegistrations::retire(bool isApplied)
+{
+    for (const Retirement &one : std::exchange(m_retirements, {})) {
+        const auto remove = [&] {
+            return cloud::OktaClient::signIn(one.registry, m_context.target.environment)
+                .and_then([&](const cloud::OktaClient &client) { return client.remove(one.server); });
+        };
+        const Result<void> removed =
+            isApplied ? process::aside(remove) : failure(u"run.apply"_s, tr("the apply did not finish"));
+        m_context.note(m_context.conceal(
+            removed
+                ? tr("Instance %1: removed its Okta registration as '%2'").arg(one.instance, one.server.name)
+                : tr("warning: instance %1: its Okta registration as '%2' was NOT retired (%3). If the "
+                     "instance is gone, remove server %4 in Okta by hand.")
+                      .arg(one.instance, one.server.name, removed.error().message, one.server.id)));
+    }
+}
+
+} // namespace csis::runs
