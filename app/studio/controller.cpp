@@ -197,7 +197,13 @@ void Controller::connectWindow()
         if (m_session.isOpen() && m_session.root() == m_treeRoot)
             keepLayout();
     });
-    connect(m_window.tabs(), &shell::EditorTabs::edited, &m_session, &live::Session::setBuffer);
+    connect(m_window.tabs(), &shell::EditorTabs::edited, this, [this](const QString &file, const QByteArray &bytes) {
+        const quint64 before = m_session.wanted();
+        m_session.setBuffer(file, bytes);
+        // The window waits for a validation even after an edit that was undone at once.
+        if (m_session.wanted() == before)
+            m_session.judge();
+    });
     connect(m_window.workspace(), &shell::Workspace::saveAsked, &m_session, &live::Session::save);
     connect(m_window.workspace(), &shell::Workspace::saveAllAsked, &m_session, &live::Session::saveAll);
     connect(m_window.workspace(), &shell::Workspace::reloadAsked, &m_session, &live::Session::reload);

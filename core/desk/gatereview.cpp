@@ -116,11 +116,14 @@ QList<ItemChanges> GateReview::itemsOf(const RootReport &root) const
         });
         const bool isOfInstance =
             effect.kind == "stop"_L1 || effect.kind == "update"_L1 || effect.kind == "retire"_L1;
-        const bool isOfImage = effect.kind.endsWith("release"_L1) || effect.kind == "delete-image"_L1;
+        const bool isOfImage = effect.kind.endsWith("release"_L1) || effect.kind == "delete-image"_L1 ||
+                               effect.kind == "bake"_L1;
         const QString kind = isOfInstance ? u"instances"_s : isOfImage ? u"images"_s : u"storages"_s;
         ItemChanges &item = items[known == items.keyEnd() ? model::ItemRef{kind, effect.item} : *known];
         item.notes.append(tr("Side effect: %1").arg(effect.text));
         item.destroysData |= effect.destroysData;
+        if (effect.kind == "bake"_L1)
+            mainActions.insert({kind, effect.item}, ReviewAction::Create);
     }
     for (auto [ref, item] : items.asKeyValueRange()) {
         item.item = ref;

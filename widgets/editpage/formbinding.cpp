@@ -136,8 +136,6 @@ void FormBinding::applyIntent(const forms::Intent &intent)
                                  tr("Nothing was edited: the file has changed or is read-only."));
     else
         m_formNow = m_workspace->tabs()->document(file)->bytes();
-    // An edit that fails or is undone at once causes no validation, which would refresh the form.
-    m_workspace->refresher()->mark(u"form"_s);
 }
 
 // Finds the form's item, which edits elsewhere in the file may have moved.
