@@ -7,10 +7,13 @@
 #include "core/config/runtimes.h"
 #include "core/lifecycle/bakeplan.h"
 #include "core/model/registry.h"
+#include "core/packer/series.h"
 #include "core/rules/areas.h"
 #include "core/rules/facts.h"
 #include "core/rules/findings.h"
 #include "core/terraform/sources.h"
+
+#include <QSet>
 
 using namespace Qt::StringLiterals;
 
@@ -102,6 +105,37 @@ void checkModBuilderKeys(Findings &findings, const model::Builder &builder)
     }
 }
 
+/// The keys of base images that a bake reads only together with another key.
+void checkBaseImageKeys(const config::Configuration &configuration, Findings &findings)
+{
+    constexpr QStringView needsQuery = u"it applies to a `query` with `filters` only";
+    QSet<const model::Item *> baked;
+    QSet<const model::Item *> queried;
+    const QList<packer::Series> all = packer::allSeries(configuration);
+    for (const packer::Series &series : all) {
+        if (series.image)
+            continue;
+        const model::OsBuilder &os = *series.os;
+        if (series.vendorImage().filters.isEmpty())
+            warnIfSet(findings, os, series.entry, u"owners", needsQuery);
+        else
+            queried << &os << series.runtime;
+        if (!baked.contains(&os)) {
+            warnIfSet(findings, os, os.node.find(u"tests"), u"post_bake",
+                      u"`verify` runs those of the instance's image only");
+            for (const QStringView key : {u"packages", u"exclude"}) {
+                if (series.updatePolicy() == "none"_L1)
+                    warnIfSet(findings, os, os.node.find(u"update"), key, u"the update policy is none");
+            }
+        }
+        baked << &os << series.runtime;
+    }
+    for (const model::Item *item : baked - queried) {
+        for (const QStringView key : {u"owners", u"default_owners"})
+            warnIfSet(findings, *item, item->node, key, needsQuery);
+    }
+}
+
 void checkApplyFlags(const model::ConfigMap &config, Findings &findings)
 {
     const auto warn = [&](const model::ApplyFlag &flag, const QString &key, const QString &reason) {
@@ -144,6 +178,7 @@ void checkUnusedKeys(const Subject &subject, Findings &findings)
     const config::Configuration &configuration = subject.configuration;
     const bool bakes = configuration.settings.config.bakeImages;
     checkApplyFlags(configuration.settings.config, findings);
+    checkBaseImageKeys(configuration, findings);
     for (const auto &[builderClass, builders] : configuration.builders.asKeyValueRange()) {
         for (const config::BuilderPtr &builder : builders)
             checkBuilderKeys(findings, bakes, builderClass, *builder);

@@ -78,6 +78,9 @@ class Validation(ProjectTest):
         self.assertEqual(self.warnings("config.no-effect"), [unused, unknown])
         self.edit("cfg/_config.yml", "\nconfig:\n", "\nconfig:\n  bake_images: true\n")
         self.assertEqual(self.warnings("config.no-effect"), [unknown])
+        self.edit(BUILDERS, "{policy: full}", "{packages: [jq]}\n    owners: [self]\n    tests: {post_bake: {users: [root]}}")
+        keys = [message.split("`")[1] for message in self.warnings("config.no-effect")]
+        self.assertEqual(keys, ["packages", "owners", "post_bake", "flavour"])
 
     def test_valid_values_reach_the_generated_files(self):
         shell = 'echo "${#arr[@]} ${line%%#}"'

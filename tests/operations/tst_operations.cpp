@@ -10,6 +10,7 @@
 #include "core/operations/drift.h"
 #include "core/operations/ephemerals.h"
 #include "core/operations/release.h"
+#include "core/operations/releaseplan.h"
 #include "tests/lifecycle/treesupport.h"
 #include "tests/support/testmain.h"
 
@@ -202,6 +203,50 @@ private Q_SLOTS:
         const operations::RecordChange change = operations::withoutBuilds(tree.meta, {u"ami-5"_s}, u"r9"_s);
         QVERIFY(!change.files.value(u"lineage.yaml"_s).contains("ami-5"));
         QVERIFY(change.files.value(u"pins.yaml"_s).contains("op: dispose"));
+    }
+
+    void retentionDeletesChildrenFirstAndOldestByRun()
+    {
+        test::EmittedTree tree = quickstart({{u"lineage.yaml"_s, R"(builds:
+- {build_id: base, series: debian-13, runtime: aws-ohio, run: r1}
+- {build_id: second, series: workbench, runtime: aws-ohio, run: r3, parent: base}
+- {build_id: imported, series: workbench, runtime: aws-ohio, run: r2, parent: base}
+- {build_id: third, series: workbench, runtime: aws-ohio, run: r4, parent: base}
+)"},
+                                             {u"pins.yaml"_s, "images: {workbench@aws-ohio: base}\n"}});
+        const auto disposed = [&](const auto &change) {
+            config::Configuration configuration = *tree.loaded.configuration;
+            config::BuilderPtr &slot = configuration.builders[config::BuilderClass::Runtime].first();
+            auto runtime = std::make_shared<model::AwsRuntime>(dynamic_cast<const model::AwsRuntime &>(*slot));
+            change(*runtime);
+            slot = runtime;
+            QStringList builds;
+            for (const auto plan = operations::planDisposal(configuration, tree.meta, {{}, {}, false, true}); const operations::Disposable &one : plan->builds)
+                builds.append(one.build);
+            return builds.join(u' ');
+        };
+        QCOMPARE(disposed([](model::AwsRuntime &runtime) { runtime.retentionKeep = 2; }), u"imported"_s);
+        QCOMPARE(disposed([](model::AwsRuntime &runtime) { runtime.retentionKeep = 0; }), u"second imported third"_s);
+        QCOMPARE(disposed([](model::AwsRuntime &runtime) { runtime.ephemeral = true; }), u"second imported third base"_s);
+    }
+
+    void aTagOfAnotherCheckoutsReleaseStays()
+    {
+        const test::EmittedTree tree = quickstart({{u"lineage.yaml"_s, builds}, {u"releases.yaml"_s, R"(current: {default: {workbench: ami-3}}
+releases:
+- {image: workbench, build_id: ami-1, model: default, run: a}
+- {image: workbench, build_id: ami-2, model: default, run: b}
+- {image: workbench, build_id: ami-3, model: default, run: c}
+)"}});
+        QCOMPARE(operations::releasedModels(tree.meta, u"ami-2"_s), QStringList{u"default"_s}); // ami-3 is on another runtime
+        config::Configuration configuration = *tree.loaded.configuration;
+        configuration.settings.config.applyRelease.on = true;
+        const auto untagged = [&](const QString &run) {
+            const live::OwnImage image{u"ami-1"_s, {}, {}, {}, {{operations::releaseTag, u"default"_s}, {operations::releaseRunTag, run}}};
+            return operations::planReleaseTags(configuration, tree.meta, u"aws-ohio"_s, {image}).size();
+        };
+        QCOMPARE(untagged(u"a"_s), 1);
+        QCOMPARE(untagged(u"theirs"_s), 0);
     }
 
     void aReleasedBuildStaysAlsoWhenItIsNamed()
