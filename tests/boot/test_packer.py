@@ -240,7 +240,7 @@ class Simulated(PackerTest):
 
     def test_the_tutorial(self):
         text = (SOURCE / "docs/tutorials/bake.md").read_text()
-        scripts, files = (re.findall(rf"(?s)```{kind}\n(.*?)```", text) for kind in ["sh", "yaml"])
+        scripts = re.findall(r"(?s)```sh\n(.*?)```", text)
         self.program("cs-image-system", f'echo yes yes | tr " " "\\n" | exec "{PROGRAM}" "$@"')
 
         def run(script):
@@ -254,8 +254,6 @@ class Simulated(PackerTest):
         self.project = self.home / "my-images"
         self.stop_sandbox_later()
         self.turn_on()
-        self.write("cfg/mods.yml", files[0])
-        self.write(IMAGES, files[1])
         output = run(scripts[1] + scripts[2])
         self.assertIn("Nothing to bake", output)
         first = re.search(r"workbench@aws-ohio: baked (\S+) \(simulated\)", output)[1]

@@ -71,13 +71,13 @@ public:
     {
         if (m_request.guest.port != 0 && m_request.guest.keyFile.isEmpty())
             return tr("--guest-port needs --guest-key");
-        if (const QString &key = m_request.guest.keyFile; !key.isEmpty() && !QFileInfo(key).isFile())
-            return tr("--guest-key: %1 is not a file").arg(key);
         return eventsConflict(m_events, global);
     }
 
     int execute(const GlobalOptions &global) override
     {
+        if (const QString &key = m_request.guest.keyFile; !key.isEmpty() && !QFileInfo(key).isFile())
+            return tell(global, runs::refusal(tr("--guest-key: %1 is not a file").arg(key)));
         m_request.tree = treeOptions(global);
         m_request.planOnly = m_request.planOnly || global.dryRun;
         m_request.ask = !m_yes && !m_request.planOnly;
