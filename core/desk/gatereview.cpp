@@ -128,7 +128,11 @@ QList<ItemChanges> GateReview::itemsOf(const RootReport &root) const
     for (auto [ref, item] : items.asKeyValueRange()) {
         item.item = ref;
         item.root = gate.root;
-        item.applied = root.applied;
+        item.applied =
+            root.applied || (m_kind == events::RunKind::Bake &&
+                             std::ranges::all_of(gate.sideEffects, [&](const events::SideEffect &build) {
+                                 return build.item != ref.name || root.finishedSteps.contains(build.step);
+                             }));
         item.action = mainActions.value(ref, ReviewAction::Update);
         item.notes.removeDuplicates();
         std::ranges::stable_sort(item.resources, {}, &ResourceChange::action);

@@ -23,6 +23,7 @@ struct RootReport
     QList<events::Resources::Resource> resources;
     events::Waiting waiting;
     std::optional<events::Answer::Choice> answer;
+    QStringList finishedSteps; ///< only of a bake
     bool asked = false;
     bool applied = false;
 };

@@ -69,7 +69,7 @@ void ReviewBuilder::take(const events::StepsPlanned &planned)
 {
     for (const events::Step &step : planned.steps) {
         m_steps.insert(step.id, step);
-        if (!step.root.isEmpty() && !m_roots.contains(step.root))
+        if (!step.root.isEmpty() && !m_roots.contains(step.root) && m_started.kind != events::RunKind::Bake)
             m_roots.insert(step.root, {});
     }
 }
@@ -82,6 +82,10 @@ void ReviewBuilder::take(const events::StepFinished &finished)
     if (finished.skipped || (step.parent.isEmpty() && step.command.isEmpty()) ||
         exitCode == gateBlockedExitCode)
         return;
+    if (exitCode == 0 && m_started.kind == events::RunKind::Bake) {
+        finishBakeStep(finished.step);
+        return;
+    }
     if (exitCode == 0) {
         m_roots[step.root].applied |= step.kind == events::StepKind::Apply;
         return;
@@ -92,6 +96,19 @@ void ReviewBuilder::take(const events::StepFinished &finished)
     if (!step.storage.isEmpty())
         block.remedies.append(GateReview::unmountRemedy(step.item, step.storage));
     m_failures.append(block);
+}
+
+// A bake has one review for all its builds, each of which is a side effect with a step of its own.
+void ReviewBuilder::finishBakeStep(const QString &step)
+{
+    for (RootReport &root : m_roots) {
+        if (!root.gate)
+            continue;
+        root.finishedSteps.append(step);
+        root.applied = std::ranges::all_of(root.gate->sideEffects, [&](const events::SideEffect &build) {
+            return root.finishedSteps.contains(build.step);
+        });
+    }
 }
 
 void ReviewBuilder::take(const events::ResourceProgress &progress)
@@ -248,7 +265,8 @@ void ReviewBuilder::addCosts(Review &review) const
     review.priceSources.removeDuplicates();
     for (ItemChanges &item : review.items)
         item.cost = differences.value(item.item);
-    if (!review.loading && !review.items.isEmpty() && review.kind != events::RunKind::Stateless)
+    if (!review.loading && !review.items.isEmpty() && review.kind != events::RunKind::Stateless &&
+        review.kind != events::RunKind::Bake)
         review.cost = total;
 }
 
@@ -309,6 +327,9 @@ Review::Status ReviewBuilder::statusOf(const Review &review) const
         return Failed;
     if (m_started.options.dryRun)
         return DryRunPassed;
+    // A bake that was only planned lists what is due in its notes.
+    if (m_started.kind == events::RunKind::Bake && m_started.options.untilGate)
+        return Planned;
     // A stateless apply without changes only writes records and outputs.
     if (any(&RootReport::applied) && !(m_estate && review.items.isEmpty()))
         return Applied;

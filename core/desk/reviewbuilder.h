@@ -47,6 +47,7 @@ public:
     void take(const events::Resources &found) { m_roots[found.root].resources = found.resources; }
 
 private:
+    void finishBakeStep(const QString &step);
     void addRoot(Review &review, const RootReport &root) const;
     void addEstate(Review &review) const;
     void addCosts(Review &review) const;

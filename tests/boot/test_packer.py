@@ -267,6 +267,9 @@ class Simulated(PackerTest):
         self.assertIn("add `owners`", self.bake(code=1)[0])
         self.edit(BUILDERS, "query:", 'owners: ["136693071363"]\n    query:')
         self.assertIn("Bake complete (simulated)", self.bake()[0])
+        review = self.cli("review").text
+        self.assertIn("# Run review: Applied", review)
+        self.assertIn("### Create: Image debian-13", review)
         self.cli("generate", "--no-tool")
         self.assertIn("alice", self.read(".csis/sandbox/generated/*/*/*/user-data-analysis.sh.tftpl"), "first boot creates the accounts")
 
