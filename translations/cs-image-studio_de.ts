@@ -1382,6 +1382,10 @@
         <source>Changes are planned for %1. Run `cs-image-system apply%2` to make them.</source>
         <translation>Für %1 sind Änderungen geplant. Führen Sie `cs-image-system apply%2` aus, um sie vorzunehmen.</translation>
     </message>
+    <message>
+        <source>%1 (skipped)</source>
+        <translation>%1 (übersprungen)</translation>
+    </message>
 </context>
 <context>
     <name>csis::cloud</name>
@@ -10069,6 +10073,14 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
 %1</source>
         <translation>Aus einem anderen Checkout wurden Änderungen angewendet. Holen Sie sie mit Git oder aktualisieren Sie den Meta-Zustand.
 %1</translation>
+    </message>
+    <message>
+        <source>Start the sandbox</source>
+        <translation>Sandbox starten</translation>
+    </message>
+    <message>
+        <source>Starts the AWS emulator with the resources that it had.</source>
+        <translation>Startet den AWS-Emulator mit seinen bisherigen Ressourcen.</translation>
     </message>
 </context>
 <context>

@@ -244,6 +244,10 @@ private Q_SLOTS:
         QVERIFY(!shell::isInView(page->problems()->parentWidget()));
         QTRY_VERIFY(page->preview()->code()->toPlainText().contains("analysis"_L1));
         keepPictures(&studio.window(), u"first-open"_s);
+
+        studio.window().tabs()->openFile(storagesFile);
+        studio.controller().open(studio.tree());
+        QTRY_COMPARE(page->form()->content().title, u"results"_s);
     }
 
     void aProjectWithErrorsOpensOnItsProblems()

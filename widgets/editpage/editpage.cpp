@@ -22,6 +22,7 @@
 #include <QSplitter>
 #include <QTabWidget>
 
+#include <algorithm>
 #include <functional>
 #include <utility>
 
@@ -386,13 +387,22 @@ void EditPage::showFirstItem()
     if (m_workspace->verdict()->count(Severity::Error) > 0)
         findChild<QDockWidget *>(u"problems"_s)->raise();
     const auto project = m_workspace->configuration();
-    if (!project || !m_workspace->tabs()->openFiles().isEmpty() || !isVisible())
+    const editor::EditorView *shown = m_workspace->tabs()->currentView();
+    if (!project || !isVisible() || (shown && shown->editor()->textCursor().position() > 0))
         return;
+    // A file that was restored from the last session stays in front.
+    const QString file = m_workspace->tabs()->currentFile();
+    const auto showFirstOf = [&](const auto &items) {
+        const auto first = std::ranges::find_if(items, [&](const model::Item &item) {
+            return file.isEmpty() || project->locate(item.ref()).file == file;
+        });
+        if (first != items.end())
+            m_workspace->showItem(first->ref());
+        return first != items.end();
+    };
     const QPointer<QWidget> focus = window()->focusWidget();
-    if (!project->instances.isEmpty())
-        m_workspace->showItem(project->instances.first().ref());
-    else if (!project->storages.isEmpty())
-        m_workspace->showItem(project->storages.first().ref());
+    if (!showFirstOf(project->instances))
+        showFirstOf(project->storages);
     if (focus)
         focus->setFocus();
 }

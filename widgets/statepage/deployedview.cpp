@@ -68,6 +68,7 @@ DeployedView::DeployedView(Workspace *workspace, ResourceOperations *resources)
     m_expiry.setInterval(std::chrono::minutes(2));
     connect(&m_expiry, &QTimer::timeout, this, &DeployedView::invalidate);
     connect(m_refresh, &QPushButton::clicked, this, [this] { isReading() ? cancel() : read(); });
+    m_startSandbox->setText(tr("Start the sandbox"));
     connect(m_startSandbox, &QAction::triggered, this, [workspace] {
         Q_EMIT workspace->commandAsked({tr("Start the sandbox"),
                                         tr("Starts the AWS emulator with the resources that it had."),

@@ -75,7 +75,7 @@ private:
     QLabel *m_readTime = new QLabel;
     QProgressBar *m_progress = new QProgressBar;
     QPushButton *m_refresh = new QPushButton;
-    QAction *m_startSandbox = new QAction(tr("Start the sandbox"), this);
+    QAction *m_startSandbox = new QAction(this);
     QList<std::pair<QAction *, Command>> m_commands;
     operations::DeploymentStatus m_status;
     QTimer m_expiry;
