@@ -79,6 +79,9 @@ public:
     {
         using enum config::BuilderClass;
         m_estimate.budget = m_configuration.settings.config.monthlyBudget;
+        const qsizetype expected = m_configuration.instances.size() + m_configuration.storages.size() + 1;
+        m_estimate.items.reserve(expected);
+        m_estimate.positions.reserve(expected);
         for (const model::Instance &instance : m_configuration.instances) {
             const auto *builder =
                 m_configuration.builderAs<model::TofuInstanceBuilder>(Instance, instance.type);
