@@ -121,7 +121,8 @@ void ReviewPanel::setReview(const desk::Review &review, bool remediesEnabled)
         theme.line().name(), theme.colour(look::Role::Accent).name()));
     m_target->setTarget(review.sandbox ? Target::Sandbox : Target::Cloud, ReviewText::account(review));
     m_planAgain->setVisible(remediesEnabled && review.status == desk::Review::Status::Planned &&
-                            review.kind != events::RunKind::Bootstrap && review.kind != events::RunKind::Bake);
+                            review.kind != events::RunKind::Bootstrap &&
+                            review.kind != events::RunKind::Bake);
     while (m_totals->count() > 1)
         delete m_totals->itemAt(0)->widget();
     for (const auto &[action, count] : review.totals.asKeyValueRange())
