@@ -97,6 +97,8 @@ private:
         for (const QWidget *widget : window.findChildren<QWidget *>()) {
             if (!widget->isVisible() || widget->visibleRegion().isEmpty())
                 continue;
+            if (qobject_cast<const QLineEdit *>(widget->parentWidget())) // a field's buttons show only their icons
+                continue;
             const auto *label = qobject_cast<const QLabel *>(widget);
             const auto *button = qobject_cast<const QAbstractButton *>(widget);
             const QString text = label ? label->text() : button ? button->text() : QString();
