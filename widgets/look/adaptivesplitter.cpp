@@ -16,8 +16,8 @@ AdaptiveSplitter::AdaptiveSplitter(QWidget *list, QWidget *content) : QSplitter(
 
 void AdaptiveSplitter::resizeEvent(QResizeEvent *event)
 {
-    constexpr int listExtent = 230;
-    const bool wide = width() > 3 * listExtent && width() > height();
+    const bool wide = width() > 700 && width() > height();
+    const int listExtent = wide ? 300 : 230;
     if (const Qt::Orientation wanted = wide ? Qt::Horizontal : Qt::Vertical; wanted != orientation()) {
         setOrientation(wanted);
         setSizes({listExtent, (wide ? width() : height()) - listExtent});

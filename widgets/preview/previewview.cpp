@@ -75,7 +75,7 @@ PreviewView::PreviewView(QWidget *parent)
     m_tree->setModel(m_proxy);
     m_tree->setAccessibleName(tr("Generated files"));
     m_tree->setHeaderHidden(true);
-    m_tree->setIndentation(look::space);
+    m_tree->setIndentation(look::spaceSmall);
     m_tree->setTextElideMode(Qt::ElideMiddle); // names begin alike, and end with what they are
     m_tree->setUniformRowHeights(true);
     m_tree->setFrameShape(QFrame::NoFrame);
