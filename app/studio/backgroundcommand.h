@@ -18,7 +18,6 @@ class BackgroundCommand : public QObject
 public:
     void start(const Invocation &invocation);
     void cancel();
-    bool isRunning() const { return m_client != nullptr; }
 
 Q_SIGNALS:
     void output(const QByteArray &bytes);

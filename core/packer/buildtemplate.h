@@ -7,7 +7,7 @@
 
 namespace csis::packer {
 
-/// A disposable machine on 127.0.0.1 that stands in for the sandbox's build instance.
+/// A disposable machine on 127.0.0.1 that replaces the sandbox's build instance.
 struct Guest
 {
     int port = 0; ///< 0: there is none

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Bakes with real Packer and Ansible against the sandbox. The provisioners run in a chroot of the QEMU guest's files.
 
-The emulator's AMIs have no contents, so one guest stands in for every build instance. It has no running systemd,
+The emulator's AMIs have no contents, so one guest replaces every build instance. It has no running systemd,
 and the SSM agent, the AWS CLI and the EFS helper are simulated. The test needs root, and Packer logs in as root,
 because no process of the development environment can gain privileges.
 """

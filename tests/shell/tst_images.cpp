@@ -68,6 +68,18 @@ private Q_SLOTS:
         QCOMPARE(sheetOf(studio)->findChild<QComboBox *>()->currentText(), u"ami-2"_s);
     }
 
+    void anInstanceOnTheStockImageIsBehind()
+    {
+        Studio studio;
+        open(studio);
+        studio.write(u".csis/sandbox/meta-state/pins.yaml"_s, "instances: {analysis: ami-stock}\n");
+        studio.session().rescan();
+        const QTreeWidget *tree = studio.window().statePage()->images()->tree();
+        QTRY_VERIFY(tree->findItems(u"notebook"_s, Qt::MatchRecursive).isEmpty());
+        QCOMPARE(tree->findItems(u"analysis"_s, Qt::MatchRecursive).size(), 1);
+        QCOMPARE(clickRow(studio, u"analysis"_s)->text(3), u"behind"_s);
+    }
+
     void bakingStartsARunThatAsks()
     {
         Studio studio;

@@ -89,6 +89,12 @@ private Q_SLOTS:
         editAndSave(studio, u": :"_s);
         CSIS_SHOWS(studio.window(), u"Fix the errors and save"_s);
         expectNoPlan(studio);
+        // The saved file still has the error.
+        for (int i = 0; i < 3; ++i)
+            press(studio.window(), Qt::Key_Backspace);
+        QVERIFY(studio.settle());
+        QCOMPARE(studio.session().verdict()->count(Severity::Error), 0);
+        expectNoPlan(studio);
     }
 
     void aFailureIsNotShownAsAPlan()

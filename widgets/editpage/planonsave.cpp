@@ -93,12 +93,12 @@ void PlanOnSave::startIfDue()
 {
     if (!m_due || m_runActive || m_pause.isActive() || !m_workspace->isCurrent() || !isInFrontDock(m_view))
         return;
+    m_due = false;
     const rules::VerdictPtr &verdict = m_workspace->verdict();
     if (verdict->count(Severity::Error) > 0) {
         m_view->showNote(tr("Fix the errors and save to get a plan."));
         return;
     }
-    m_due = false;
     m_digest = m_workspace->unsaved().isEmpty() ? verdict->digest : QString();
     m_follower = new run::RunFollower(this);
     m_follower->begin({.mode = run::Mode::Judge, .target = m_workspace->target()});

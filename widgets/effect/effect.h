@@ -46,7 +46,7 @@ QList<desk::MapMark> pendingMarks(const rules::Verdict &verdict);
 
 /// True when a machine is what it was recorded as.
 bool isAsRecorded(const meta::LaunchParameters &recorded, const meta::LaunchParameters &declared);
-/// "kind:name" of what is declared here and realised by another system.
+/// "kind:name" of the externally managed items.
 QSet<QString> elsewhereItems(const config::Configuration &tree);
 
 /// The sentences, each leading to its cause.

@@ -25,7 +25,6 @@ struct DeployedRow
 
     bool isInstance() const { return type == QLatin1StringView("instance"); }
     bool isVolume() const { return type == QLatin1StringView("ebs"); }
-    bool operator==(const DeployedRow &) const = default;
 };
 
 /// Instances first, each kind by name.

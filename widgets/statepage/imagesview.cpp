@@ -11,6 +11,7 @@
 #include <QToolBar>
 #include <QVBoxLayout>
 
+#include <algorithm>
 #include <ranges>
 
 using namespace Qt::StringLiterals;
@@ -20,6 +21,17 @@ namespace {
 
 constexpr int seriesRole = Qt::UserRole;     ///< NAME@RUNTIME, on an image's row
 constexpr int behindRole = Qt::UserRole + 1; ///< the name, on the row of an instance that is behind
+
+void addInstance(QTreeWidgetItem *parent, const QString &name, bool isBehind)
+{
+    auto *row = new QTreeWidgetItem(
+        parent, {name, {}, {}, isBehind ? ImagesView::tr("behind") : ImagesView::tr("up to date")});
+    row->setIcon(0, look::icon(u"instance"_s));
+    if (isBehind) {
+        row->setIcon(3, look::icon(u"warning"_s, look::Role::Warning));
+        row->setData(0, behindRole, name);
+    }
+}
 
 void addBuild(QTreeWidgetItem *image, const lifecycle::SeriesStatus &series, const meta::BuildRecord &build,
               const meta::MetaState &meta)
@@ -32,17 +44,8 @@ void addBuild(QTreeWidgetItem *image, const lifecycle::SeriesStatus &series, con
     auto *row = new QTreeWidgetItem(image, {build.buildId, build.raw[u"parent"_s].text(),
                                             time.isValid() ? DeployedModel::timeText(time) : QString(),
                                             status.join(u"; "_s)});
-    for (const auto &[instance, pinned] : meta.pins.instances.asKeyValueRange()) {
-        if (pinned != build.buildId)
-            continue;
-        auto *user = new QTreeWidgetItem(
-            row, {instance, {}, {}, isHead ? ImagesView::tr("up to date") : ImagesView::tr("behind")});
-        user->setIcon(0, look::icon(u"instance"_s));
-        if (!isHead) {
-            user->setIcon(3, look::icon(u"warning"_s, look::Role::Warning));
-            user->setData(0, behindRole, instance);
-        }
-    }
+    for (const QString &instance : meta.pins.instances.keys(build.buildId))
+        addInstance(row, instance, !isHead);
 }
 
 } // namespace
@@ -124,6 +127,12 @@ void ImagesView::fill(const QList<lifecycle::SeriesStatus> &series, const meta::
         image->setData(0, seriesRole, one.key());
         for (const meta::BuildRecord &build : one.builds | std::views::reverse)
             addBuild(image, one, build, meta);
+        // An instance that still uses the stock image belongs to none of the builds.
+        for (const QString &instance : one.instancesBehind) {
+            if (!std::ranges::contains(one.builds, meta.pins.instances.value(instance),
+                                       &meta::BuildRecord::buildId))
+                addInstance(image, instance, true);
+        }
     }
     m_tree->expandAll();
     m_tree->setCurrentItem(m_tree->findItems(current, Qt::MatchExactly | Qt::MatchRecursive).value(0));

@@ -6,7 +6,7 @@
 
 namespace csis::runs {
 
-/// The directory in which a run works, and the project that it stands for. They differ for a copy, whose
+/// The directory in which a run works, and that of the original project. They differ for a copy, whose
 /// stamps are interchangeable with those of its original.
 struct ProjectPaths
 {
