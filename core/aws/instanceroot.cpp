@@ -75,7 +75,7 @@ void referenceStates(const Scope &scope, const QList<StorageOwner> &storages, In
     QMap<QString, terraform::RemoteState> identities;
     for (const MadeInstancePtr &made : std::as_const(root.instances)) {
         const InstanceView &view = made->view;
-        if (!view.readsToken || identities.contains(view.identity->builder))
+        if (!(view.readsToken || (view.identity && view.identity->byReference)) || identities.contains(view.identity->builder))
             continue;
         if (auto state = identityState(scope.configuration, *view.identity)) {
             state->sources += groupSources(view);

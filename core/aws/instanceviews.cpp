@@ -6,6 +6,7 @@
 #include "core/aws/policytag.h"
 #include "core/aws/serviceroles.h"
 #include "core/base/names.h"
+#include "core/identity/serverregistry.h"
 #include "core/terraform/modulesource.h"
 
 #include <algorithm>
@@ -126,7 +127,8 @@ const InstanceViews::Launched &InstanceViews::launched(const QString &name)
         made.pattern = image->displayName + u'-' + made.builder;
         made.group = image->group;
         made.identity = identity::identityOf(m_scope.configuration, image->group);
-        made.readsToken = made.identity && identityState(m_scope.configuration, *made.identity);
+        made.readsToken = made.identity && identityState(m_scope.configuration, *made.identity)
+            && !identity::hasIdentityRoot(*m_scope.configuration.builder(config::BuilderClass::Group, made.identity->builder));
         made.firstBoot = firstBootOf(m_scope.configuration, *image, m_runtime, newestBuild(m_scope.meta, made.image, m_runtime.name));
         if (made.firstBoot) {
             made.rootVolumeSize = image->primaryDiskSize;

@@ -3,6 +3,7 @@
 #include "core/aws/place.h"
 
 #include "core/base/names.h"
+#include "core/identity/serverregistry.h"
 
 #include <QDir>
 #include <QSet>
@@ -157,7 +158,7 @@ std::optional<terraform::RemoteState> identityState(const config::Configuration 
     if (state.binding && state.binding.backend->type == "stateless"_L1)
         state.binding.kind = nullptr;
     // With a declared gid only the enrollment token is read, and a variable can supply that.
-    if (!identity.byReference && !(state.binding && configuration.settings.config.useStateBackends))
+    if (!identity.byReference && (identity::hasIdentityRoot(*builder) || !(state.binding && configuration.settings.config.useStateBackends)))
         return {};
     return state;
 }

@@ -114,8 +114,8 @@ QList<ItemChanges> GateReview::itemsOf(const RootReport &root) const
         const auto known = std::find_if(items.keyBegin(), items.keyEnd(), [&](const model::ItemRef &ref) {
             return hclLabel(ref.name) == hclLabel(effect.item);
         });
-        const bool isOfInstance =
-            effect.kind == "stop"_L1 || effect.kind == "update"_L1 || effect.kind == "retire"_L1;
+        const bool isOfInstance = effect.kind == "stop"_L1 || effect.kind == "update"_L1 ||
+                                  effect.kind == "retire"_L1 || effect.kind == "alias"_L1;
         const bool isOfImage = effect.kind.endsWith("release"_L1) || effect.kind == "delete-image"_L1 ||
                                effect.kind == "bake"_L1;
         const QString kind = isOfInstance ? u"instances"_s : isOfImage ? u"images"_s : u"storages"_s;

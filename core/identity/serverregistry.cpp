@@ -3,12 +3,21 @@
 #include "core/identity/serverregistry.h"
 
 #include "core/identity/identity.h"
+#include "core/schema/scalars.h"
 
 #include <QRegularExpression>
 
 using namespace Qt::StringLiterals;
 
 namespace csis::identity {
+
+ServerRegistry ServerRegistry::at(const QString &apiHost, const QString &team)
+{
+    QString host = apiHost.trimmed().toLower();
+    if (host.endsWith(u'/'))
+        host.chop(1);
+    return {host, team.trimmed()};
+}
 
 bool ServerRegistry::isTrusted() const
 {
@@ -22,10 +31,14 @@ std::optional<ServerRegistry> serverRegistryOf(const model::Builder &builder)
     const yaml::Node declared = builder.node.find(u"server_registry");
     if (identityType(builder) != "okta"_L1 || !declared.isMapping())
         return std::nullopt;
-    QString host = declared.find(u"api_host").text().trimmed().toLower();
-    if (host.endsWith(u'/'))
-        host.chop(1);
-    return ServerRegistry{host, declared.find(u"team").text().trimmed()};
+    return ServerRegistry::at(declared.find(u"api_host").text(), declared.find(u"team").text());
+}
+
+bool hasIdentityRoot(const model::Builder &builder)
+{
+    return serverRegistryOf(builder) &&
+           schema::booleanWord(builder.node.find(u"server_registry").find(u"identity_root").text())
+               .value_or(false);
 }
 
 bool RegisteredServer::belongsTo(const QString &instance, const QString &hostname,

@@ -14,6 +14,9 @@ struct ServerRegistry
     QString apiHost;
     QString team;
 
+    /// From the settings as they are written.
+    static ServerRegistry at(const QString &apiHost, const QString &team);
+
     /// Whether the API key may be sent there: to Okta over HTTPS, or to this computer.
     bool isTrusted() const;
     friend bool operator==(const ServerRegistry &, const ServerRegistry &) = default;
@@ -21,6 +24,8 @@ struct ServerRegistry
 
 /// Nothing unless it is an Okta builder with `server_registry`.
 std::optional<ServerRegistry> serverRegistryOf(const model::Builder &builder);
+/// Whether CSIS Studio generates the builder's root module, instead of reading that of another program.
+bool hasIdentityRoot(const model::Builder &builder);
 
 struct RegisteredServer
 {
@@ -29,10 +34,15 @@ struct RegisteredServer
     QString instanceId; ///< empty if Okta does not know it
     QString address;
     QString path; ///< of its API resource, below the team's
+    QStringList altNames;
 
     /// Whether this is the registration of that EC2 instance. A name alone could be another server's.
     bool belongsTo(const QString &instance, const QString &hostname, const QString &privateIp) const;
     bool isNamed(const QString &hostname) const { return name.compare(hostname, Qt::CaseInsensitive) == 0; }
+    bool answersTo(const QString &any) const
+    {
+        return isNamed(any) || altNames.contains(any, Qt::CaseInsensitive);
+    }
 };
 
 } // namespace csis::identity

@@ -4,6 +4,7 @@
 
 #include "core/lifecycle/emittermemory.h"
 #include "core/lifecycle/guardsfile.h"
+#include "core/lifecycle/identityroot.h"
 #include "core/lifecycle/imagebuilds.h"
 #include "core/lifecycle/intent.h"
 #include "core/lifecycle/recording.h"
@@ -40,7 +41,7 @@ public:
                 continue;
             m_results.clear();
             if (lifecycle == Lifecycle::Identity)
-                add(identityReadModel(m_configuration, m_options.runId));
+                identities();
             else if (lifecycle == Lifecycle::Storage)
                 storages();
             else if (lifecycle == Lifecycle::InstanceImage)
@@ -61,6 +62,15 @@ public:
 private:
     void add(EmittedFile file) { m_files.append(std::move(file)); }
     void add(QList<EmittedFile> files) { m_files.append(std::move(files)); }
+
+    void identities()
+    {
+        add(identityReadModel(m_configuration, m_options.runId));
+        for (const config::BuilderPtr &builder : m_configuration.builders.value(config::BuilderClass::Group)) {
+            if (auto root = identityRoot(m_scope, *builder))
+                m_results.push_back(std::move(*root));
+        }
+    }
 
     void storages()
     {

@@ -4,6 +4,7 @@
 
 #include "core/aws/addresses.h"
 #include "core/aws/storageviews.h"
+#include "core/identity/serverregistry.h"
 #include "core/lifecycle/emit.h"
 #include "core/gate/projectedstate.h"
 #include "core/lifecycle/resourcerecording.h"
@@ -415,6 +416,9 @@ QStringList unappliedProducers(const config::Configuration &configuration, const
     for (const QString &producer : root.dependsOn) {
         const bool isStorage = configuration.builder(BuilderClass::Storage, producer) != nullptr;
         if (isStorage && (neverApplied(meta, producer) || !unappliedMounts(configuration, meta, producer, root.name).isEmpty()))
+            producers.append(producer);
+        else if (const model::Builder *groups = configuration.builder(BuilderClass::Group, producer);
+                 groups && identity::hasIdentityRoot(*groups) && !meta::appliedRoots(meta).contains(producer))
             producers.append(producer);
     }
     return producers;

@@ -165,7 +165,7 @@ void recordResources(const config::Configuration &configuration, const meta::Met
     ResourceRecorder recorder(configuration, meta, root, run);
     if (root.lifecycle == "storage"_L1)
         recorder.storages();
-    else
+    else if (root.lifecycle == "instance-image"_L1)
         recorder.instances();
     if (recorder.resources().isModified())
         files.insert(QString(meta::file::resources), recorder.resources().encode());

@@ -34,9 +34,11 @@ const Kind &elsewhereBuilderKind()
         describeBuilder(d, BuilderKeys::WithRuntimeAndState, {}, {}, Effect::Build);
         static const Kind registry{
             .key = u"server_registry"_s, .singular = Say::tr("server registry"),
-            .doc = Say::tr("For an Okta group builder: an apply checks host names in Okta Privileged Access, and removes the registrations of destroyed instances."),
+            .doc = Say::tr("For an Okta group builder: an apply checks host names in Okta Privileged Access, adds alternative names, and removes the registrations of destroyed instances."),
             .fields = {{.name = u"api_host"_s, .required = true, .effect = Effect::Gate, .doc = Say::tr("Such as `https://example.pam.okta.com`.")},
-                       {.name = u"team"_s, .required = true, .effect = Effect::Gate, .doc = Say::tr("Name of the team.")}}};
+                       {.name = u"team"_s, .required = true, .effect = Effect::Gate, .doc = Say::tr("Name of the team.")},
+                       {.name = u"identity_root"_s, .type = FieldType::Boolean, .effect = Effect::Gate,
+                        .doc = Say::tr("Generates a root module that reads the GIDs of this builder's groups from Okta. Leave it off if the Python program manages the groups.")}}};
         d.checked({.name = registry.key, .type = FieldType::Object, .effect = Effect::Gate, .doc = registry.doc, .object = [] { return &registry; }});
         return d.done();
     }();

@@ -3,6 +3,7 @@
 // Builders and items that are valid, but for which nothing is generated.
 #include "core/base/names.h"
 #include "core/base/suggest.h"
+#include "core/identity/serverregistry.h"
 #include "core/model/registry.h"
 #include "core/rules/areas.h"
 #include "core/rules/findings.h"
@@ -89,7 +90,7 @@ void checkUnbuilt(const Subject &subject, Findings &findings)
         for (const config::BuilderPtr &builder : builders) {
             const Support support = supportOf(configuration, builderClass, builder->type);
             hasExternal = hasExternal || support != Support::Built;
-            if (support == Support::External)
+            if (support == Support::External && !identity::hasIdentityRoot(*builder))
                 findings.add(*builder, builder->node.find(u"type"),
                              u"'%1' (%2) is externally managed: CSIS Studio generates nothing for it"_s.arg(
                                  builder->name, builder->type));

@@ -5,6 +5,7 @@
 #include "core/aws/stockimage.h"
 #include "core/base/names.h"
 #include "core/config/runtimes.h"
+#include "core/identity/serverregistry.h"
 #include "core/lifecycle/bakeplan.h"
 #include "core/model/registry.h"
 #include "core/packer/series.h"
@@ -136,13 +137,18 @@ void checkBaseImageKeys(const config::Configuration &configuration, Findings &fi
     }
 }
 
-void checkApplyFlags(const model::ConfigMap &config, Findings &findings)
+void checkApplyFlags(const config::Configuration &configuration, Findings &findings)
 {
+    const model::ConfigMap &config = configuration.settings.config;
     const auto warn = [&](const model::ApplyFlag &flag, const QString &key, const QString &reason) {
         if (flag.allows({}, {}))
             findings.add(terraform::settingsRef(), key, u"`%1` has no effect: %2"_s.arg(key, reason));
     };
-    warn(config.applyIdentity, u"apply_identity"_s, u"CSIS Studio generates no identity root module"_s);
+    if (std::ranges::none_of(
+            configuration.builders.value(config::BuilderClass::Group),
+            [](const config::BuilderPtr &builder) { return identity::hasIdentityRoot(*builder); }))
+        warn(config.applyIdentity, u"apply_identity"_s,
+             u"no group builder has `server_registry.identity_root`"_s);
     if (!config.bakeImages)
         warn(config.applyRelease, u"apply_release"_s, u"releasing requires `bake_images: true`"_s);
 }
@@ -177,7 +183,7 @@ void checkUnusedKeys(const Subject &subject, Findings &findings)
 {
     const config::Configuration &configuration = subject.configuration;
     const bool bakes = configuration.settings.config.bakeImages;
-    checkApplyFlags(configuration.settings.config, findings);
+    checkApplyFlags(configuration, findings);
     checkBaseImageKeys(configuration, findings);
     for (const auto &[builderClass, builders] : configuration.builders.asKeyValueRange()) {
         for (const config::BuilderPtr &builder : builders)

@@ -56,6 +56,7 @@ CASES = {
     "gate-plan": [rejected("--planfile tfplan"), Case("plan.json")],
     "generate": [dry_run("--no-dry-run --no-tool")],
     "iam-policy": [Case("", "ec2:RunInstances")],
+    "identity export-gids": [Case("", "expected a JSON object", 2)],
     "image prerequisites": [Case("workbench")],
     "image register": [rejected("workbench --ami ami-0a1b2c3d4e5f60031")],
     "init-config": [rejected("another")],

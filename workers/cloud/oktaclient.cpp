@@ -124,7 +124,8 @@ Result<QList<identity::RegisteredServer>> OktaClient::servers() const
             const QString canonical = entry["canonical_name"_L1].toString();
             servers.append({id, canonical.isEmpty() ? entry["hostname"_L1].toString() : canonical,
                             entry["instance_details"_L1]["instance_id"_L1].toString(),
-                            entry["access_address"_L1].toString(), path + pathSegment(id)});
+                            entry["access_address"_L1].toString(), path + pathSegment(id),
+                            entry["alt_names"_L1].toVariant().toStringList()});
         }
     }
     return servers;
@@ -136,6 +137,23 @@ Result<void> OktaClient::remove(const identity::RegisteredServer &server) const
     if (response || response.error().code == "404"_L1)
         return {};
     return std::unexpected(response.error());
+}
+
+Result<int> OktaClient::gidOf(const QString &group) const
+{
+    const Result<QJsonArray> attributes = list(u"/groups"_s + pathSegment(group) + u"/attributes"_s);
+    if (!attributes && attributes.error().code == "404"_L1)
+        return oktaError(
+            tr("Okta has no group '%1'. Create it there, or give the group a `gid`.").arg(group));
+    if (!attributes)
+        return std::unexpected(attributes.error());
+    for (const auto &attribute : *attributes) {
+        if (const int gid = attribute["attribute_value"_L1].toInt();
+            attribute["attribute_name"_L1] == "unix_gid"_L1 && gid > 0)
+            return gid;
+    }
+    return oktaError(
+        tr("Okta's group '%1' has no unix_gid. Set it there, or give the group a `gid`.").arg(group));
 }
 
 } // namespace csis::cloud

@@ -10,7 +10,8 @@
 
 namespace csis::cloud {
 
-/// The servers of a team in Okta Privileged Access. Every call blocks, and no error quotes a secret.
+/// The servers and groups of a team in Okta Privileged Access. Every call blocks, and no error quotes a
+/// secret.
 class OktaClient
 {
 public:
@@ -23,6 +24,7 @@ public:
     Result<QList<identity::RegisteredServer>> servers() const;
     /// A server that is already gone is no error.
     Result<void> remove(const identity::RegisteredServer &server) const;
+    Result<int> gidOf(const QString &group) const;
 
 private:
     OktaClient(QString teamUrl, std::stop_token stop) : m_teamUrl(std::move(teamUrl)), m_stop(std::move(stop))

@@ -3,6 +3,7 @@
 #include "workers/runs/oktaregistrations.h"
 
 #include "core/aws/addresses.h"
+#include "core/base/jsonnumbers.h"
 #include "core/base/text.h"
 #include "workers/cloud/oktaclient.h"
 #include "workers/process/aside.h"
@@ -22,19 +23,26 @@ QList<gate::Block> OktaRegistrations::review(const QString &planJsonPath, QList<
 {
     m_retirements.clear();
     QList<gate::Block> blocks;
-    if (m_root.lifecycle == "storage"_L1 || !m_root.mayApply)
+    if (m_root.lifecycle != "instance-image"_L1 || !m_root.mayApply)
         return blocks;
     for (const auto &builder : m_context.tree.configuration->builders.value(config::BuilderClass::Group)) {
         const std::optional<identity::ServerRegistry> registry = identity::serverRegistryOf(*builder);
         if (!registry)
             continue;
-        readPlan(QJsonDocument::fromJson(contentsOf(planJsonPath))["resource_changes"_L1].toArray());
-        if (m_created.isEmpty() && m_destroyed.isEmpty())
+        const QJsonDocument plan = readStateJson(contentsOf(planJsonPath));
+        readPlan(plan["resource_changes"_L1].toArray());
+        if (m_created.isEmpty() && m_destroyed.isEmpty() &&
+            (m_running.isEmpty() || m_context.request.isSpeculative()))
             break;
+        if (!m_created.isEmpty() && identity::hasIdentityRoot(*builder) &&
+            plan["variables"_L1]["sft_enrollment_token"_L1]["value"_L1] == ""_L1)
+            m_context.note(tr("warning: TF_VAR_sft_enrollment_token is not set, so new instances of '%1' get "
+                              "no enrollment token.")
+                               .arg(builder->name));
         if (m_context.request.target == Target::Sandbox)
             m_context.note(tr("The sandbox does not contact the Okta registry of '%1'.").arg(builder->name));
         else
-            blocks += reviewRegistry(*builder, *registry);
+            blocks += reviewRegistry(*builder, *registry, effects);
     }
     for (const Retirement &one : std::as_const(m_retirements)) {
         effects.append({u"retire:"_s + one.instance, u"retire"_s, one.instance, one.server.id,
@@ -48,6 +56,7 @@ void OktaRegistrations::readPlan(const QJsonArray &changes)
 {
     m_created.clear();
     m_destroyed.clear();
+    m_running.clear();
     QHash<QString, QString> names;
     for (const QString &name : m_context.tree.meta.launchParams.keys())
         names.insert(aws::moduleAddress({aws::instancesKind, name}), name);
@@ -59,21 +68,28 @@ void OktaRegistrations::readPlan(const QJsonArray &changes)
         const QJsonValue before = entry["change"_L1]["before"_L1];
         if (actions.contains(u"create"_s))
             m_created.append(module);
+        const Existing existing{names.value(module, module), before["id"_L1].toString(),
+                                before["private_ip"_L1].toString()};
         if (actions.contains(u"delete"_s))
-            m_destroyed.append({names.value(module, module), before["id"_L1].toString(),
-                                before["private_ip"_L1].toString()});
+            m_destroyed.append(existing);
+        else if (before["instance_state"_L1] == "running"_L1)
+            m_running.insert(existing.name, existing);
     }
 }
 
 QList<gate::Block> OktaRegistrations::reviewRegistry(const model::Builder &builder,
-                                                     const identity::ServerRegistry &registry)
+                                                     const identity::ServerRegistry &registry,
+                                                     QList<events::SideEffect> &effects)
 {
     Result<QList<RegisteredServer>> servers = process::aside([&] {
         return cloud::OktaClient::signIn(registry, m_context.target.environment,
                                          m_context.stopSource.get_token())
             .and_then(&cloud::OktaClient::servers);
     });
-    for (const Destroyed &instance : std::as_const(m_destroyed)) {
+    if (!servers && m_created.isEmpty() && !m_running.isEmpty())
+        m_context.note(m_context.conceal(
+            tr("The Okta names of the instances were not checked: %1").arg(servers.error().message)));
+    for (const Existing &instance : std::as_const(m_destroyed)) {
         const QString hostname = m_context.tree.meta.launchParams.value(instance.name).hostname;
         if (!servers) {
             m_context.note(m_context.conceal(
@@ -98,8 +114,30 @@ QList<gate::Block> OktaRegistrations::reviewRegistry(const model::Builder &build
             continue;
         if (const std::optional<gate::Block> block = checkName(instance, group->name, servers))
             blocks.append(*block);
+        else if (const auto effect = servers ? reviewAltNames(instance, registry, *servers) : std::nullopt)
+            effects.append(*effect);
     }
     return blocks;
+}
+
+std::optional<events::SideEffect> OktaRegistrations::reviewAltNames(const model::Instance &instance,
+                                                                    const identity::ServerRegistry &registry,
+                                                                    const QList<RegisteredServer> &servers)
+{
+    if (m_created.contains(aws::moduleAddress(instance.ref())))
+        return m_altNames.review(instance, registry, servers, nullptr);
+    const auto running = m_running.constFind(instance.name);
+    if (running == m_running.cend())
+        return std::nullopt;
+    const QString hostname = m_context.tree.meta.launchParams.value(instance.name).hostname;
+    const auto own = std::ranges::find_if(servers, [&](const RegisteredServer &server) {
+        return server.belongsTo(running->id, hostname, running->privateIp);
+    });
+    if (own != servers.end())
+        return m_altNames.review(instance, registry, servers, &*own);
+    m_context.note(m_context.conceal(
+        tr("warning: instance %1 (%2) is not registered in Okta.").arg(instance.name, running->id)));
+    return std::nullopt;
 }
 
 std::optional<gate::Block> OktaRegistrations::checkName(const model::Instance &instance, const QString &group,

@@ -2,31 +2,32 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/identity/serverregistry.h"
-#include "workers/runs/runcontext.h"
+#include "workers/runs/oktaaltnames.h"
 
 #include <QJsonArray>
 
 namespace csis::runs {
 
 /// Keeps the host names of one root module unique in Okta. It acts only for group builders that have
-/// `server_registry`, on plans that create or destroy an instance, and never in the sandbox.
+/// `server_registry`, and never in the sandbox.
 class OktaRegistrations
 {
 public:
     OktaRegistrations(const RunContext &context, const lifecycle::Root &root)
-        : m_context(context), m_root(root)
+        : m_context(context), m_root(root), m_altNames(context)
     {
     }
 
     /// Blocks each host name that is taken or cannot be checked, and adds the registrations of the instances
-    /// that the plan destroys to `effects`.
+    /// that the plan destroys, and the missing alternative names, to `effects`.
     QList<gate::Block> review(const QString &planJsonPath, QList<events::SideEffect> &effects);
     /// Removes those registrations if the plan was applied. What remains gets a warning and fails nothing.
     void retire(bool isApplied);
+    /// To be called when the apply is recorded.
+    void addAltNames() { m_altNames.write(); }
 
 private:
-    struct Destroyed
+    struct Existing
     {
         QString name;
         QString id;
@@ -40,16 +41,21 @@ private:
     };
 
     void readPlan(const QJsonArray &changes);
-    QList<gate::Block> reviewRegistry(const model::Builder &builder,
-                                      const identity::ServerRegistry &registry);
+    QList<gate::Block> reviewRegistry(const model::Builder &builder, const identity::ServerRegistry &registry,
+                                      QList<events::SideEffect> &effects);
+    std::optional<events::SideEffect> reviewAltNames(const model::Instance &instance,
+                                                     const identity::ServerRegistry &registry,
+                                                     const QList<identity::RegisteredServer> &servers);
     std::optional<gate::Block> checkName(const model::Instance &instance, const QString &group,
                                          const Result<QList<identity::RegisteredServer>> &servers) const;
 
     const RunContext &m_context;
     const lifecycle::Root &m_root;
     QStringList m_created; ///< module addresses
-    QList<Destroyed> m_destroyed;
+    QList<Existing> m_destroyed;
+    QHash<QString, Existing> m_running; ///< those that the plan keeps, by name
     QList<Retirement> m_retirements;
+    OktaAltNames m_altNames;
 };
 
 } // namespace csis::runs

@@ -102,6 +102,7 @@ Result<void> ProjectRoot::guardStep(const PlannedStep &step)
 QList<gate::Block> ProjectRoot::reviewPlan()
 {
     const QList<gate::Block> claimed = m_registrations.review(planJsonPath(), m_gate.sideEffects);
+    m_gate.unchanged = m_gate.unchanged && m_gate.sideEffects.isEmpty();
     if (m_outcome) // the teardown of ephemeral instances
         return {};
     const bool isReadable = approvalTerms().has_value();
@@ -251,6 +252,8 @@ Result<void> ProjectRoot::record()
     if (m_outcome != Partial)
         m_termination.lift();
     m_termination.enforce();
+    if (m_outcome == Applied)
+        m_registrations.addAltNames();
     return status() == Status::Ok ? checkEphemerals() : Result<void>();
 }
 

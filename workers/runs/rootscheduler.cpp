@@ -40,23 +40,25 @@ bool RootScheduler::hasFailed() const
     return m_context.stopped() || has(RootRun::Status::Failed) || has(RootRun::Status::Refused);
 }
 
-// Storage comes before the instances that mount it, but a mounted storage is destroyed only after they have
-// released it.
+// Identity comes first. Storage comes before the instances that mount it, but a mounted storage is destroyed
+// only after they have released it.
 QList<QList<const PlannedRoot *>> RootScheduler::batches() const
 {
-    QList<QList<const PlannedRoot *>> batches(3);
+    QList<QList<const PlannedRoot *>> batches(4);
     for (const PlannedRoot &planned : m_roots) {
         // Planning a stateless root module also finds its outputs, which would otherwise be discovered twice.
         const bool readsStateless = std::ranges::any_of(m_roots, [&planned](const PlannedRoot &other) {
             return planned.root->dependsOn.contains(other.root->name) &&
                    !terraform::estateAt(other.root->location).isEmpty();
         });
-        if (m_context.request.untilGate)
-            batches[readsStateless ? 1 : 0].append(&planned);
+        if (planned.root->lifecycle == "identity"_L1)
+            batches[0].append(&planned);
+        else if (m_context.request.untilGate)
+            batches[readsStateless ? 2 : 1].append(&planned);
         else if (planned.root->lifecycle != "storage"_L1)
-            batches[1].append(&planned);
+            batches[2].append(&planned);
         else
-            batches[mountedStoragesToDestroy(*planned.root, m_context.tree.meta).isEmpty() ? 0 : 2].append(
+            batches[mountedStoragesToDestroy(*planned.root, m_context.tree.meta).isEmpty() ? 1 : 3].append(
                 &planned);
     }
     return batches;
@@ -77,9 +79,14 @@ bool RootScheduler::mustWait(const PlannedRoot &planned)
     if (m_context.request.untilGate)
         producers = lifecycle::unappliedProducers(*m_context.emitted, m_context.tree.meta, root);
     for (const ProjectRoot &run : m_runs) {
-        if (run.status() == RootRun::Status::Declined)
+        // Its state has other GIDs than Okta until it is applied.
+        const bool hasNewGids = run.root().lifecycle == "identity"_L1 &&
+                                root.dependsOn.contains(run.root().name) && run.hasChanges() &&
+                                (m_context.request.untilGate || !run.root().mayApply);
+        if (run.status() == RootRun::Status::Declined || hasNewGids)
             producers.append(run.root().name);
     }
+    producers.removeDuplicates();
     if (producers.isEmpty())
         return false;
     m_context.summary.waiting.append(root.name);

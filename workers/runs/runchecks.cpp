@@ -32,8 +32,9 @@ QList<lifecycle::Block> attachmentBlocks(const RunContext &context)
 {
     const QList<lifecycle::Root> &roots = context.emission.roots;
     const meta::MetaState &meta = context.tree.meta;
-    const bool appliesInstancesFirst = std::ranges::any_of(
-        roots, [](const lifecycle::Root &root) { return root.lifecycle != "storage"_L1 && root.mayApply; });
+    const bool appliesInstancesFirst = std::ranges::any_of(roots, [](const lifecycle::Root &root) {
+        return root.lifecycle == "instance-image"_L1 && root.mayApply;
+    });
     QList<lifecycle::Block> blocks;
     for (const lifecycle::Root &root : roots) {
         for (const QString &storage : mountedStoragesToDestroy(root, meta)) {
@@ -83,6 +84,7 @@ bool checkAccounts(RunContext &context)
     QMap<QString, QStringList> rootsByRuntime;
     for (const lifecycle::Root &root : std::as_const(context.emission.roots))
         rootsByRuntime[root.runtime].append(root.name);
+    rootsByRuntime.remove({}); // identity root modules use no AWS account
     events::TargetChecked target{targetName(context.request.target), context.target.description, {}};
     for (const auto &[runtime, roots] : rootsByRuntime.asKeyValueRange()) {
         if (const Result<void> checked = context.checkAccount(runtime, roots); !checked)

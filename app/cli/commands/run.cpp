@@ -326,7 +326,7 @@ public:
         for (const lifecycle::Lifecycle one : lifecycle::allLifecycles())
             names.append(lifecycle::lifecycleName(one));
         if (isPlanOrApply())
-            options.list("lifecycles", a.lifecycles, "storage, instance-image, release or retention (default: the first two)").suggest(deployingLifecycles());
+            options.list("lifecycles", a.lifecycles, "storage, instance-image, identity, release or retention (default: the first two)").suggest(deployingLifecycles());
         else
             options.list("lifecycles", a.lifecycles, "identity, storage, base-image, instance-image, release, retention or all").suggest(names);
         options.flag("--state-query,!--no-state-query", a.stateQuery,
