@@ -160,6 +160,8 @@ BuildUses usesInAccount(const meta::MetaState &meta, const ImageUsers &users)
     BuildUses uses;
     for (const QString &image : users.shared)
         uses.insert(image, tr("it is shared with other accounts"));
+    for (const auto &[image, name] : users.templates.asKeyValueRange())
+        uses.insert(image, tr("launch template %1 names it").arg(name));
     for (const live::OwnImage &image : users.images) {
         if (!std::ranges::contains(meta.lineage, image.id, &meta::BuildRecord::buildId))
             uses.insert(image.tags.value(u"csis_parent"_s), tr("%1, which this checkout does not record, was baked from it").arg(image.id));

@@ -37,6 +37,7 @@ struct ImageUsers {
     QList<live::OwnImage> images;
     QList<live::Machine> machines;
     QStringList shared; ///< the AMIs that other accounts may launch
+    QMap<QString, QString> templates = {}; ///< by AMI, a launch template with a version that names it
 };
 
 /// The uses that only AWS knows of, which include those of other checkouts.

@@ -69,6 +69,8 @@ struct FakeImages {
         }
         if (action == "DescribeInstances")
             return hidesInstances ? ec2Fault(403, "UnauthorizedOperation", "Not allowed") : Reply{200, "<DescribeInstancesResponse><reservationSet/></DescribeInstancesResponse>"};
+        if (action == "DescribeLaunchTemplates")
+            return {200, "<DescribeLaunchTemplatesResponse><launchTemplates/></DescribeLaunchTemplatesResponse>"};
         if (action == "DescribeImageAttribute")
             return {200, "<DescribeImageAttributeResponse><launchPermission/></DescribeImageAttributeResponse>"};
         if (action == "DeregisterImage")

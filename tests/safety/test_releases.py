@@ -84,7 +84,9 @@ class Releases(ProjectTest):
         (self.root / "state/machines.tfstate").write_text(text)
 
     def test_4_what_only_aws_or_the_backend_knows_is_kept(self):
-        running, tagged, shared, parent, pinned, newest = (self.register(f"used-{number}") for number in range(6))
+        running, tagged, shared, parent, templated, pinned, newest = (self.register(f"used-{number}") for number in range(7))
+        self.ec2.create_launch_template(LaunchTemplateName="fleet", LaunchTemplateData={"InstanceType": "t3.micro"})
+        self.ec2.create_launch_template_version(LaunchTemplateName="fleet", LaunchTemplateData={"ImageId": templated})
         instance = self.ec2.run_instances(ImageId=running, MinCount=1, MaxCount=1)["Instances"][0]["InstanceId"]
         self.ec2.stop_instances(InstanceIds=[instance])
         self.ec2.create_tags(Resources=[tagged], Tags=[{"Key": "csis_release", "Value": "theirs"}])
@@ -107,6 +109,7 @@ class Releases(ProjectTest):
             tagged: "it has the tag csis_release=theirs",
             shared: "it is shared with other accounts",
             parent: f"{child}, which this checkout does not record, was baked from it",
+            templated: "launch template fleet names it",
             pinned: "the backend of machines records it for instance 'theirs'",
         }
         listed = self.cli("dispose", "image", "--retention", "--no-dry-run").stdout

@@ -25,6 +25,26 @@ Result<bool> isShared(const cloud::AwsClient &client, const QString &image)
         .transform([](const QList<live::Element> &permissions) { return !permissions.isEmpty(); });
 }
 
+// Every version counts, because an Auto Scaling group or a fleet can use any of them.
+Result<QMap<QString, QString>> launchTemplatesByImage(const cloud::AwsClient &client)
+{
+    const auto templates = cloud::describe(client, u"DescribeLaunchTemplates"_s, "launchTemplates"_L1, {});
+    if (!templates)
+        return std::unexpected(templates.error());
+    QMap<QString, QString> byImage;
+    for (const live::Element &one : *templates) {
+        const auto versions =
+            cloud::describe(client, u"DescribeLaunchTemplateVersions"_s, "launchTemplateVersionSet"_L1,
+                            {{u"LaunchTemplateId"_s, one["launchTemplateId"_L1].text}});
+        if (!versions)
+            return std::unexpected(versions.error());
+        for (const live::Element &version : *versions)
+            byImage.insert(version["launchTemplateData"_L1]["imageId"_L1].text,
+                           one["launchTemplateName"_L1].text);
+    }
+    return byImage;
+}
+
 } // namespace
 
 Result<cloud::AwsClient> imageClient(const LoadedTree &tree, const QString &runtime,
@@ -64,9 +84,11 @@ Result<void> BuildDisposer::survey(const operations::Disposable &build, const st
         const auto client = imageClient(m_tree, build.runtime, m_environment);
         const auto images = client.and_then([&](const cloud::AwsClient &aws) { return aws.ownImages(stop); });
         const auto machines = images.and_then([&](const auto &) { return client->machinesNamed({}, stop); });
-        if (!machines)
-            return std::unexpected(machines.error());
-        m_accounts.emplace(build.runtime, Account{*client, {*images, *machines, {}}});
+        const auto templates =
+            machines.and_then([&](const auto &) { return launchTemplatesByImage(*client); });
+        if (!templates)
+            return std::unexpected(templates.error());
+        m_accounts.emplace(build.runtime, Account{*client, {*images, *machines, {}, *templates}});
     }
     if (!image(build))
         return {};
