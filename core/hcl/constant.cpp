@@ -71,6 +71,19 @@ Constant Constant::object(std::vector<Member> members)
     return value;
 }
 
+Constant Constant::withTyping(Typing typing) const
+{
+    Constant copy = *this;
+    copy.m_typing = isCollection() ? typing : Typing::Literal;
+    return copy;
+}
+
+bool Constant::isLiteral() const
+{
+    return m_typing == Typing::Literal && std::ranges::all_of(items(), &Constant::isLiteral)
+        && std::ranges::all_of(members(), [](const Member &member) { return member.value.isLiteral(); });
+}
+
 bool Constant::isWhole() const
 {
     return isEvaluated() && std::ranges::all_of(items(), &Constant::isWhole)

@@ -18,7 +18,7 @@ class Constant
 {
 public:
     enum class Kind {
-        Unevaluated, ///< only the tool knows: it depends on a reference or on a function
+        Unevaluated, ///< only the tool knows: it depends on a reference or on an unsupported function
         Null,
         Boolean,
         Number,
@@ -26,6 +26,9 @@ public:
         List,
         Object,
     };
+
+    /// What is known of a collection's type. A function may return a list, a tuple or a set, which `==` tells apart.
+    enum class Typing : quint8 { Literal, Unknown, Set };
 
     Constant() = default; ///< unevaluated
     static Constant null();
@@ -37,6 +40,11 @@ public:
     /// Members sorted by their keys, each key once.
     static Constant object(std::vector<Member> members);
 
+    Constant withTyping(Typing typing) const;
+
+    Typing typing() const { return m_typing; }
+    /// No collection in it is the result of a function.
+    bool isLiteral() const;
     Kind kind() const { return m_kind; }
     bool isEvaluated() const { return m_kind != Kind::Unevaluated; }
     /// Nothing in it is unevaluated.
@@ -64,6 +72,7 @@ private:
     struct Data;
     Kind m_kind = Kind::Unevaluated;
     bool m_boolean = false;
+    Typing m_typing = Typing::Literal;
     std::shared_ptr<const Data> d;
 };
 

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/hcl/evaluator.h"
 
+#include "core/hcl/functions.h"
+
 using namespace Qt::StringLiterals;
 
 namespace csis::hcl {
@@ -9,6 +11,20 @@ namespace {
 
 constexpr int maxSteps = 200'000;
 constexpr qsizetype maxBytes = 16'000'000;
+
+// Whether OpenTofu evaluates every part of the expression, so that an error in one is an error of the whole.
+bool isStrict(const Syntax &syntax, NodeId id)
+{
+    const NodeKind kind = syntax.node(id).kind;
+    if (kind == NodeKind::Conditional || kind == NodeKind::Binary || kind == NodeKind::ForList || kind == NodeKind::ForObject
+        || kind == NodeKind::Template || kind == NodeKind::Heredoc)
+        return false;
+    for (const NodeId child : syntax.children(id)) {
+        if (!isStrict(syntax, child))
+            return false;
+    }
+    return true;
+}
 
 } // namespace
 
@@ -70,8 +86,49 @@ Constant Evaluator::value(NodeId id)
     case NodeKind::Unary: return unary(id);
     case NodeKind::Binary: return binary(id);
     case NodeKind::Conditional: return conditional(id);
+    case NodeKind::Call: return call(id);
     default: return {};
     }
+}
+
+Constant Evaluator::call(NodeId id)
+{
+    const QByteArrayView name = m_syntax.nameOf(id);
+    const bool isExpanded = m_syntax.node(id).detail != 0;
+    if (name == "try" || name == "can")
+        return isExpanded ? Constant() : attempt(id, name == "can");
+    if (!isSupportedFunction(name))
+        return {};
+    std::vector<Constant> arguments;
+    for (const NodeId child : m_syntax.children(id))
+        arguments.push_back(value(child));
+    if (isExpanded) {
+        if (arguments.empty() || arguments.back().kind() != Constant::Kind::List)
+            return {};
+        const Constant last = arguments.back();
+        arguments.pop_back();
+        arguments.insert(arguments.end(), last.items().begin(), last.items().end());
+    }
+    const Constant result = callFunction(name, arguments);
+    return spend(id, result.bytes().size() + qsizetype((result.items().size() + result.members().size()) * sizeof(Member))) ? result : Constant();
+}
+
+// `try` and `can`. An argument is skipped only if it certainly fails.
+Constant Evaluator::attempt(NodeId id, bool isCan)
+{
+    for (const NodeId argument : m_syntax.children(id)) {
+        const QList<Diagnostic> earlier = std::exchange(m_diagnostics, {});
+        const Constant result = value(argument);
+        if (m_spent)
+            return {};
+        const QList<Diagnostic> errors = std::exchange(m_diagnostics, earlier);
+        if (result.isWhole())
+            return isCan ? Constant::boolean(true) : result;
+        const auto isMissing = [](const Diagnostic &one) { return one.id == "hcl.value-attribute"_L1 || one.id == "hcl.value-index"_L1; };
+        if (std::ranges::none_of(errors, isMissing) || !isStrict(m_syntax, argument))
+            return {};
+    }
+    return isCan ? Constant::boolean(false) : Constant();
 }
 
 Constant Evaluator::traversal(NodeId id)
@@ -129,7 +186,7 @@ Constant Evaluator::attribute(const Constant &value, NodeId step)
 Constant Evaluator::index(const Constant &value, NodeId step)
 {
     const Constant key = this->value(m_syntax.node(step).first);
-    if (!key.isEvaluated())
+    if (!key.isEvaluated() || value.typing() == Constant::Typing::Set)
         return {};
     if (value.kind() == Constant::Kind::List) {
         const auto number = key.asNumber();
@@ -214,7 +271,8 @@ bool Evaluator::elements(const Constant &collection, NodeId place, const std::fu
     for (size_t i = 0; i < collection.items().size(); ++i) {
         if (!spend(place))
             return false;
-        each(Constant::number(qint64(i)), collection.items()[i]);
+        // A set's keys are its values, unless a variable's type has made it a list.
+        each(collection.typing() == Constant::Typing::Set ? Constant() : Constant::number(qint64(i)), collection.items()[i]);
     }
     for (const Member &member : collection.members()) {
         if (!spend(place))

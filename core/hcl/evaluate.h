@@ -17,8 +17,8 @@ struct Evaluation {
     QList<Diagnostic> diagnostics; ///< ids "hcl.value…": the expression can have no value
 };
 
-/// The value of an expression as far as the text alone tells it: literals, operators, templates, collections, `for`
-/// and splats. Functions and references stay unevaluated, and so does what depends on them. The work is bounded: an
+/// The value of an expression as far as the text alone tells it: literals, operators, templates, collections, `for`,
+/// splats and common functions. Other functions and references stay unevaluated, and so does what depends on them. The work is bounded: an
 /// expression that would make more than 200,000 values or 16 MB of text is unevaluated with a finding.
 Evaluation evaluate(const Syntax &syntax, NodeId expression, const Scope &scope = {});
 

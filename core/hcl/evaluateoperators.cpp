@@ -34,6 +34,8 @@ Constant Evaluator::binary(NodeId id)
     case Operator::NotEqual:
         if (!left.isWhole() || !right.isWhole())
             return {};
+        if (left == right && !(left.isLiteral() && right.isLiteral()))
+            return {};
         return Constant::boolean((left == right) == (op == Operator::Equal));
     case Operator::And:
     case Operator::Or: {
@@ -91,6 +93,8 @@ Constant Evaluator::conditional(NodeId id)
     const Constant &chosen = holds->toBoolean() ? whenTrue : whenFalse;
     const Constant &other = holds->toBoolean() ? whenFalse : whenTrue;
     using Kind = Constant::Kind;
+    if (other.typing() == Constant::Typing::Set && chosen.typing() != other.typing() && chosen.items().size() > 1)
+        return {};
     if (chosen.kind() == other.kind() || chosen.kind() == Kind::Null || other.kind() == Kind::Null || !chosen.isEvaluated() || !other.isEvaluated())
         return chosen;
     if (chosen.isCollection() || other.isCollection())

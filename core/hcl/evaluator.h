@@ -42,6 +42,8 @@ private:
     Constant list(NodeId id);
     Constant object(NodeId id);
     Constant forExpression(NodeId id);
+    Constant call(NodeId id);
+    Constant attempt(NodeId id, bool isCan);
     std::optional<QByteArray> key(const Constant &value, NodeId place);
     /// Calls `each` with key and value of every element; false when there are none to be known.
     bool elements(const Constant &collection, NodeId place, const std::function<void(const Constant &, const Constant &)> &each);
