@@ -4,6 +4,7 @@
 
 #include "core/aws/instanceroot.h"
 #include "core/aws/serviceroles.h"
+#include "core/base/jsonnumbers.h"
 #include "core/base/names.h"
 #include "core/terraform/backends.h"
 
@@ -109,7 +110,7 @@ void keepManaged(BootstrapInputs &missing, const BootstrapInputs &needs, const Q
     const QMap<QString, QStringList *> lists{{u"state"_s, &missing.stateBuckets},
                                              {u"interface"_s, &missing.interfaceEndpoints},
                                              {u"s3"_s, &missing.s3RouteTables}};
-    const QJsonArray resources = QJsonDocument::fromJson(state)["resources"_L1].toArray();
+    const QJsonArray resources = readStateJson(state)["resources"_L1].toArray();
     for (const QJsonValue &resource : resources) {
         const QString name = resource["name"_L1].toString();
         const QJsonArray instances =

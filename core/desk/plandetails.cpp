@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/desk/plandetails.h"
 
+#include "core/base/jsonnumbers.h"
+
 #include <QCoreApplication>
 #include <QJsonDocument>
 #include <QJsonObject>
@@ -57,7 +59,7 @@ QList<gate::Attribute> withoutRepeatedTags(QList<gate::Attribute> attributes)
 PlanDetails parsePlanDetails(const QByteArray &json, const cost::PriceBook &prices)
 {
     PlanDetails details;
-    const QJsonDocument plan = QJsonDocument::fromJson(json);
+    const QJsonDocument plan = readExactJson(json);
     if (!plan.isObject()) {
         details.error = QCoreApplication::translate("csis::desk", "the plan file is not valid JSON");
         return details;

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/gate/attributes.h"
 
+#include "core/base/jsonnumbers.h"
+
 #include <QCoreApplication>
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -29,17 +31,17 @@ QString shown(const QJsonValue &value, const QString &path)
 {
     if (value.isUndefined() || value.isNull())
         return {};
-    if (!value.isString()) {
-        const QByteArray wrapped = QJsonDocument(QJsonArray{value}).toJson(QJsonDocument::Compact);
+    if (!value.isString() || taggedNumber(value)) {
+        const QByteArray wrapped = untagNumbers(QJsonDocument(QJsonArray{value}).toJson(QJsonDocument::Compact));
         return QString::fromUtf8(wrapped.sliced(1, wrapped.size() - 2));
     }
     const QString text = value.toString();
     if (path.section(u'.', -1).startsWith("user_data"_L1))
         return decodedUserData(text);
     if (text.startsWith(u'{') || text.startsWith(u'[')) {
-        const QJsonDocument document = QJsonDocument::fromJson(text.toUtf8());
+        const QJsonDocument document = readExactJson(text.toUtf8());
         if (!document.isNull())
-            return QString::fromUtf8(document.toJson(QJsonDocument::Indented)).trimmed();
+            return QString::fromUtf8(untagNumbers(document.toJson(QJsonDocument::Indented))).trimmed();
     }
     return text;
 }

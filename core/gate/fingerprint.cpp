@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/gate/fingerprint.h"
 
+#include "core/gate/jsonparse.h"
 #include "core/gate/jsonview.h"
 
 #include <QCryptographicHash>
@@ -241,7 +242,7 @@ Result<PlanTerms> readTerms(QByteArray json)
     dom::element root;
     const qsizetype size = json.size();
     json.reserve(size + qsizetype(simdjson::SIMDJSON_PADDING));
-    if (parser.parse(json.constData(), std::size_t(size), false).get(root) != simdjson::SUCCESS
+    if (json::parsePadded(parser, {json.constData(), std::size_t(size)}, root) != simdjson::SUCCESS
         || !root.is_object() || json::twin(parser))
         return failure(u"gate.unreadable"_s, u"the plan is not a JSON object; re-create it with `show -json` of a saved plan"_s);
     return termsOf(root);

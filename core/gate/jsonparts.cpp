@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/gate/jsonparts.h"
 
+#include "core/gate/jsonparse.h"
+
 using namespace Qt::StringLiterals;
 
 namespace csis::gate::json {
@@ -62,7 +64,7 @@ std::expected<dom::element, QString> PartParser::parse(std::string_view part)
             return std::unexpected(words(error));
     }
     dom::element value;
-    if (const auto error = m_parser.parse(part.data(), part.size(), false).get(value); error != simdjson::SUCCESS)
+    if (const auto error = parsePadded(m_parser, part, value); error != simdjson::SUCCESS)
         return std::unexpected(words(error));
     if (const auto key = m_twins.find(m_parser.doc))
         return std::unexpected(u"the key '%1' appears twice in one object"_s.arg(toText(*key)));

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/gate/jsonview.h"
 
+#include "core/base/jsonnumbers.h"
+
 #include <algorithm>
 #include <charconv>
 #include <cmath>
@@ -75,7 +77,12 @@ void append(std::string &out, const dom::element &element)
         out += '}';
         break;
     }
-    case dom::element_type::STRING: appendText(out += 's', element.get_string().value_unsafe()); break;
+    case dom::element_type::STRING:
+        if (const auto wide = taggedNumber(element.get_string().value_unsafe()))
+            out.append("n").append(*wide).push_back('\0');
+        else
+            appendText(out += 's', element.get_string().value_unsafe());
+        break;
     case dom::element_type::BOOL: out += element.get_bool().value_unsafe() ? 't' : 'f'; break;
     case dom::element_type::INT64: out.append("n").append(std::to_string(element.get_int64().value_unsafe())).push_back('\0'); break;
     case dom::element_type::UINT64: out.append("n").append(std::to_string(element.get_uint64().value_unsafe())).push_back('\0'); break;
@@ -143,6 +150,10 @@ std::optional<std::string_view> text(const std::optional<dom::element> &element)
 std::optional<double> number(const std::optional<dom::element> &element)
 {
     double value = 0;
+    if (const auto wide = taggedNumber(text(element).value_or(std::string_view()))) {
+        const bool fits = std::from_chars(wide->data(), wide->data() + wide->size(), value).ec == std::errc();
+        return fits ? value : wide->starts_with('-') ? -HUGE_VAL : HUGE_VAL;
+    }
     if (!element || element->get_double().get(value) != simdjson::SUCCESS)
         return std::nullopt;
     return value;

@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
+#include "core/gate/jsonparse.h"
 #include "core/gate/lossrules.h"
 
 #include "core/gate/traffic.h"
@@ -176,7 +177,7 @@ bool opens(const Element &policy)
         return false;
     dom::parser parser;
     dom::element document;
-    if (parser.parse(simdjson::padded_string(*text)).get(document) != simdjson::SUCCESS || json::twin(parser))
+    if (json::parsePadded(parser, simdjson::padded_string(*text), document) != simdjson::SUCCESS || json::twin(parser))
         return true;
     const Element statements = json::member(document, "Statement");
     if (!statements)

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/gate/planfile.h"
 
+#include "core/gate/jsonparse.h"
 #include "core/gate/jsonview.h"
 #include "core/gate/storedvalue.h"
 #include "core/secrets/zipreader.h"
@@ -49,7 +50,7 @@ Result<PlanState> readPlanState(QByteArrayView planFile)
     json::dom::parser parser;
     json::dom::element root;
     const simdjson::padded_string padded(member->constData(), std::size_t(member->size()));
-    if (parser.parse(padded).get(root) != simdjson::SUCCESS || !root.is_object() || json::twin(parser))
+    if (json::parsePadded(parser, padded, root) != simdjson::SUCCESS || !root.is_object() || json::twin(parser))
         return damaged(u"its member tfstate is not a valid state"_s);
     const auto lineage = json::text(json::member(root, "lineage"));
     const auto serial = json::member(root, "serial");

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/gate/storedvalue.h"
 
+#include "core/base/jsonnumbers.h"
+
 #include <QCoreApplication>
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -53,7 +55,7 @@ bool copyResources(simdjson::ondemand::value list, QLatin1StringView name, QByte
         if (element.raw_json().get(raw) != simdjson::SUCCESS)
             return false;
         const QByteArray resource(raw.data(), qsizetype(raw.size()));
-        if (!isHolder(QJsonDocument::fromJson(resource).object(), name))
+        if (!isHolder(readStateJson(resource).object(), name))
             resources.append(resource);
     }
     return true;
@@ -66,7 +68,7 @@ Result<StoredValue> readStoredValue(const QByteArray &state, QLatin1StringView n
     constexpr int stateFormat = 4;
     if (state.trimmed().isEmpty())
         return {};
-    const QJsonDocument document = QJsonDocument::fromJson(state);
+    const QJsonDocument document = readStateJson(state);
     if (document["version"_L1] != stateFormat)
         return unreadableState();
     StoredValue stored;

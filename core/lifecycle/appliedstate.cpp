@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/lifecycle/appliedstate.h"
 
+#include "core/base/jsonnumbers.h"
 #include "core/base/text.h"
 #include "core/gate/storedvalue.h"
 #include "core/hcl/body.h"
@@ -85,7 +86,7 @@ Result<RootState> readRootState(const QByteArray &json)
     if (json.trimmed().isEmpty())
         return state;
     QJsonParseError error;
-    const QJsonDocument document = QJsonDocument::fromJson(json, &error);
+    const QJsonDocument document = readStateJson(json, &error);
     const QJsonObject top = document.object();
     if (!document.isObject()) {
         return failure(u"state.unreadable"_s,

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/providers/usage.h"
 
+#include "core/base/jsonnumbers.h"
 #include "core/hcl/evaluate.h"
 #include "core/providers/blocks.h"
 #include "core/providers/say.h"
@@ -233,7 +234,7 @@ private:
     {
         if (json.trimmed().isEmpty())
             return {};
-        const QJsonObject state = QJsonDocument::fromJson(json).object();
+        const QJsonObject state = readStateJson(json).object();
         if (state["version"_L1] != 4)
             return failure(u"reuse.state"_s, tr("the state has an unknown format"));
         const QByteArray expected =

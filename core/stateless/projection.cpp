@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/stateless/projection.h"
 
+#include "core/base/jsonnumbers.h"
 #include "core/gate/projectedstate.h"
 #include "core/stateless/say.h"
 
@@ -31,14 +32,14 @@ QJsonObject instanceOf(const Seed &seed)
 
 QByteArray stateWith(const QJsonObject &outputs, const QJsonArray &resources)
 {
-    return QJsonDocument(QJsonObject{{u"version"_s, 4},
+    const QJsonDocument state(QJsonObject{{u"version"_s, 4},
                                      {u"terraform_version"_s, u"1.0.0"_s},
                                      {u"serial"_s, 1},
                                      {u"lineage"_s, gate::projectedLineage},
                                      {u"outputs"_s, outputs},
                                      {u"resources"_s, resources},
-                                     {u"check_results"_s, QJsonValue()}})
-        .toJson(QJsonDocument::Compact);
+                                     {u"check_results"_s, QJsonValue()}});
+    return untagNumbers(state.toJson(QJsonDocument::Compact));
 }
 
 } // namespace
@@ -69,7 +70,7 @@ QByteArray writeProjection(const QList<Seed> &seeds, const QString &providerSour
 
 Result<QByteArray> outputsOf(const QByteArray &state)
 {
-    const QJsonObject document = QJsonDocument::fromJson(state).object();
+    const QJsonObject document = readExactJson(state).object();
     if (!document["outputs"_L1].isObject())
         return failure(u"stateless.state"_s, tr("Cannot read the outputs"));
     QJsonObject outputs = document["outputs"_L1].toObject();

@@ -87,6 +87,12 @@ private Q_SLOTS:
         };
         QCOMPARE(gate::encodeTerms(terms(json)), gate::encodeTerms(kept));
     }
+    void numbersBeyond64BitsCount()
+    {
+        const auto plan = [](const QByteArray &number) { return planOf(updateOf("x", R"({"n":1})", R"({"n":)" + number + '}', "{}")); };
+        QCOMPARE(between(plan("4722366482869645213696"), plan("4722366482869645213696")), QStringList());
+        QCOMPARE(between(plan("4722366482869645213696"), plan("4722366482869645213697")).size(), 1);
+    }
     void whatCounts_data()
     {
         QTest::addColumn<QByteArray>("other");

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/runs/concealer.h"
 
+#include "core/base/jsonnumbers.h"
+
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
@@ -37,15 +39,15 @@ QByteArray Concealer::json(const QByteArray &text) const
 {
     if (!m_opened)
         return text;
-    const QJsonDocument document = QJsonDocument::fromJson(text);
+    const QJsonDocument document = readExactJson(text);
     // What cannot be read cannot be cleaned either.
-    return document.isNull() ? QByteArray() : QJsonDocument(concealed(document.object()).toObject()).toJson(QJsonDocument::Compact);
+    return document.isNull() ? QByteArray() : untagNumbers(QJsonDocument(concealed(document.object()).toObject()).toJson(QJsonDocument::Compact));
 }
 
 // Texts alone: a number that looks like a hidden text is none.
 QJsonValue Concealer::concealed(const QJsonValue &value) const
 {
-    if (value.isString()) {
+    if (value.isString() && !taggedNumber(value)) {
         const QString text = value.toString();
         return m_opened->hidden.contains(text) ? u"***"_s : m_opened->conceal(text);
     }

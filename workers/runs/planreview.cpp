@@ -5,6 +5,7 @@
 #include "core/aws/addresses.h"
 #include "core/aws/policytag.h"
 #include "core/aws/serviceroles.h"
+#include "core/base/jsonnumbers.h"
 #include "core/base/text.h"
 #include "core/lifecycle/sharedrecords.h"
 #include "core/meta/resources.h"
@@ -100,7 +101,7 @@ QList<gate::Block> policyTagBlocks(const RunContext &context, const lifecycle::R
         return values["tags"_L1][aws::policyTag].toString().split(u' ', Qt::SkipEmptyParts);
     };
     QList<gate::Block> blocks;
-    const QJsonArray changes = QJsonDocument::fromJson(planJson)["resource_changes"_L1].toArray();
+    const QJsonArray changes = readStateJson(planJson)["resource_changes"_L1].toArray();
     for (const QJsonValue &entry : changes) {
         const QJsonValue change = entry["change"_L1];
         const QString module = moduleCallOf(entry["address"_L1].toString());
@@ -154,7 +155,7 @@ QList<gate::Block> startBlocks(const RunContext &context, const QByteArray &plan
     const auto declared =
         itemsByAddress(aws::instancesKind, context.tree.configuration->names(aws::instancesKind));
     QList<gate::Block> blocks;
-    const QJsonArray changes = QJsonDocument::fromJson(planJson)["resource_changes"_L1].toArray();
+    const QJsonArray changes = readStateJson(planJson)["resource_changes"_L1].toArray();
     for (const QJsonValue &entry : changes) {
         const QJsonValue change = entry["change"_L1];
         const QJsonValue before = change["before"_L1];
@@ -206,7 +207,7 @@ QStringList unencryptedInstances(const RunContext &context, const QByteArray &pl
     const auto declared =
         itemsByAddress(aws::instancesKind, context.tree.configuration->names(aws::instancesKind));
     QStringList names;
-    const QJsonArray changes = QJsonDocument::fromJson(planJson)["resource_changes"_L1].toArray();
+    const QJsonArray changes = readStateJson(planJson)["resource_changes"_L1].toArray();
     for (const QJsonValue &entry : changes) {
         const QString module = moduleCallOf(entry["address"_L1].toString());
         if (declared.contains(module) &&

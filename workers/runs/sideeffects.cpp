@@ -4,6 +4,7 @@
 
 #include "core/aws/addresses.h"
 #include "core/aws/place.h"
+#include "core/base/jsonnumbers.h"
 #include "core/base/text.h"
 #include "core/gate/record.h"
 #include "core/lifecycle/intent.h"
@@ -64,7 +65,7 @@ private:
                 : contentsOf(m_request.planJson);
         if (!json)
             return std::unexpected(json.error());
-        const QJsonObject plan = QJsonDocument::fromJson(*json).object();
+        const QJsonObject plan = readStateJson(*json).object();
         if (plan.isEmpty())
             return failure(u"side-effect.plan"_s, tr("The plan cannot be read. Plan again."));
         QStringList steps = m_request.items;
