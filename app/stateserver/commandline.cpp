@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/stateserver/commandline.h"
 
+#include "workers/stateserver/auditlog.h"
+
 #include <CLI/CLI.hpp>
 
 #include <QFile>
@@ -38,6 +40,18 @@ QByteArray printable(QString line)
 }
 
 } // namespace
+
+void audit(const statestore::ServerSettings &settings, const QString &command, const Result<Report> &report,
+           const QString &path)
+{
+    CommandRecord record{.command = command, .path = path, .exitCode = report ? report->exitCode : 1};
+    if (!report)
+        record.note = report.error().message;
+    else
+        record.note = report->auditNote.isEmpty() ? report->lines.value(0) : report->auditNote;
+    if (const auto recorded = recordCommand(settings, record); !recorded)
+        std::fputs(printable(u"csis-state-server: "_s + recorded.error().message).constData(), stderr);
+}
 
 void writeOutput(const QByteArray &bytes)
 {
@@ -128,6 +142,18 @@ void CommandLine::onRun(Command command,
 {
     onRun(command,
           [this, action = std::move(action)] { return loadSettings(configFile()).and_then(action); });
+}
+
+void CommandLine::onAuditedRun(Command command,
+                               std::function<Result<Report>(const statestore::ServerSettings &)> action,
+                               const Command::Value<QString> &path)
+{
+    const QString name = QString::fromStdString(command.m_app->get_name());
+    onRun(command, [name, path, action = std::move(action)](const statestore::ServerSettings &settings) {
+        Result<Report> report = action(settings);
+        audit(settings, name, report, path ? *path : QString());
+        return report;
+    });
 }
 
 int CommandLine::run(int argc, char **argv)

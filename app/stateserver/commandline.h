@@ -23,6 +23,7 @@ struct Report
     QStringList lines;
     QJsonObject json; ///< empty if the command wrote its own output
     int exitCode = 0;
+    QString auditNote = {}; ///< for the audit log, instead of the first line
 };
 
 /// Declares the options of one command. Each returned value is filled in before the command runs. A name
@@ -59,6 +60,10 @@ public:
     /// For a command that needs the configuration.
     void onRun(Command command, std::function<Result<Report>(const statestore::ServerSettings &)> action);
 
+    /// The same, and records the command and its result in the audit log. `path` is the state it is about.
+    void onAuditedRun(Command command, std::function<Result<Report>(const statestore::ServerSettings &)> action,
+                      const Command::Value<QString> &path = {});
+
     QString configFile() const { return *m_configFile; }
     int run(int argc, char **argv);
 
@@ -68,6 +73,10 @@ private:
     Command::Value<bool> m_isJson;
     std::function<Result<Report>()> m_action;
 };
+
+/// Records a command in the audit log, or warns if it cannot: a full disk must not prevent a repair.
+void audit(const statestore::ServerSettings &settings, const QString &command, const Result<Report> &report,
+           const QString &path = {});
 
 void writeOutput(const QByteArray &bytes);
 

@@ -4,10 +4,8 @@
 
 #include "workers/process/signals.h"
 #include "workers/stateserver/initialize.h"
-#include "workers/stateserver/keystore.h"
-#include "workers/stateserver/listener.h"
+#include "workers/stateserver/selfcheck.h"
 #include "workers/stateserver/server.h"
-#include "workers/stateserver/vault.h"
 
 #include <QCoreApplication>
 #include <QFileInfo>
@@ -109,37 +107,8 @@ Result<Report> serve(const ServerSettings &settings)
 
 Result<Report> check(const ServerSettings &settings)
 {
-    QStringList problems;
-    const auto expect = [&problems](const auto &result) {
-        if (!result)
-            problems.append(result.error().message);
-    };
-    for (const statestore::ListenSettings &listen : settings.listen)
-        expect(Listener::check(listen));
-    // The first start generates a missing key, unless it is a credential.
-    if (QFileInfo::exists(keySource(settings)) || !settings.keyCredential.isEmpty())
-        expect(readKeys(settings));
-    if (settings.store == statestore::StoreKind::PostgreSql || QFileInfo::exists(storeFolder(settings)))
-        expect(openStore(settings, StoreUser::Command));
-
-    files::SystemRandom random;
-    PasswordFiles passwords(settings, random,
-                            [&problems](const QString &problem) { problems.append(problem); });
-    QStringList users;
-    for (const QByteArray &user : passwords.current().users())
-        users.append(QString::fromUtf8(user));
-    if (users.isEmpty())
-        problems.append(u"no user has a password; add one with 'password'"_s);
-    if (settings.vault.managesPassword()) {
-        expect(readVaultSecret(settings.vault, settings.vault.path));
-        users.append(settings.vault.user);
-    }
-    users.sort();
-    for (const QString &user : std::as_const(users)) {
-        if (!settings.access.knows(user.toUtf8()))
-            problems.append(u"user %1 is in no access rule and cannot sign in"_s.arg(user));
-    }
-    for (const QString &problem : std::as_const(problems))
+    const auto [users, problems] = checkServer(settings);
+    for (const QString &problem : problems)
         Server::say(problem);
     return Report{.lines = users,
                   .json = {{u"users"_s, QJsonArray::fromStringList(users)},
@@ -167,7 +136,7 @@ void addServerCommands(CommandLine &commandLine)
 {
     addInit(commandLine);
     commandLine.onRun(commandLine.add("serve", "Run the server"), serve);
-    commandLine.onRun(commandLine.add("check", "Validate the configuration and list the users"), check);
+    commandLine.onRun(commandLine.add("check", "Check the configuration, keys, certificates and store, and list the users"), check);
     addPassword(commandLine);
 }
 

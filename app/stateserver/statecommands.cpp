@@ -26,9 +26,13 @@ struct StateCommand : Command
 
     void onRun(Access access, const StateAction &action) const
     {
-        m_cli.onRun(*this, [path = m_path, access, action](const ServerSettings &settings) {
+        const auto run = [path = m_path, access, action](const ServerSettings &settings) {
             return StateSession::run(settings, *path, access, action);
-        });
+        };
+        if (access == Access::Read)
+            m_cli.onRun(*this, run);
+        else
+            m_cli.onAuditedRun(*this, run, m_path);
     }
 
 private:
@@ -70,6 +74,8 @@ void addStates(CommandLine &cli)
                     state.id.left(12) + u"  "_s + orDash(state.path) + versionColumns(state.latest);
                 if (state.isDeleted)
                     line += u"  deleted"_s;
+                if (state.isLost)
+                    line += u"  lost"_s;
                 if (!state.lock.id.isEmpty())
                     line += u"  locked by %1 since %2, ID %3"_s.arg(
                         orDash(state.lock.who), orDash(state.lock.created), state.lock.id);
@@ -135,7 +141,11 @@ void addRollback(CommandLine &cli)
     const StateCommand command(cli, "rollback", "Make an earlier version the current state");
     const auto version = command.required("version", "A name from 'versions', a serial or 'previous'");
     command.onRun(Access::Write, [=](Service &service, const StateCall &call) {
-        return Management(service).rollback(call, *version).transform(restoredReport);
+        return Management(service).rollback(call, *version).transform([&](const VersionSummary &current) {
+            Report report = restoredReport(current);
+            report.auditNote = u"rolled back to %1 as serial %2"_s.arg(*version, orDash(current.serial));
+            return report;
+        });
     });
 }
 

@@ -14,19 +14,46 @@ using csis::statestore::ServerSettings;
 namespace csis::stateserver {
 namespace {
 
-Result<Report> verify(const ServerSettings &settings)
+Report verifyReport(const statestore::VerifyReport &found, const QStringList &quarantined)
 {
-    return verifyStore(settings).transform([](const statestore::VerifyReport &found) {
-        QStringList lines;
-        QJsonArray problems;
-        for (const auto &[file, message] : found.problems.asKeyValueRange()) {
-            lines.append(file + u": "_s + message);
-            problems.append(QJsonObject{{u"file"_s, file}, {u"message"_s, message}});
-        }
-        lines.append(u"Files checked: %1. Problems: %2."_s.arg(found.files).arg(problems.size()));
-        return Report{.lines = lines,
-                      .json = {{u"files"_s, found.files}, {u"problems"_s, problems}},
-                      .exitCode = problems.isEmpty() ? 0 : 1};
+    QStringList lines;
+    for (const QString &file : quarantined)
+        lines.append(u"Moved %1 to damaged/"_s.arg(file));
+    QJsonArray problems;
+    for (const auto &[file, message] : found.problems.asKeyValueRange()) {
+        if (quarantined.contains(file))
+            continue;
+        lines.append(file + u": "_s + message);
+        problems.append(QJsonObject{{u"file"_s, file}, {u"message"_s, message}});
+    }
+    lines.append(u"Files checked: %1. Problems: %2."_s.arg(found.files).arg(problems.size()));
+    if (!problems.isEmpty())
+        lines.append(u"Repair a state with 'rollback' or 'restore', a lock with 'unlock', and an earlier "
+                     "version with 'verify --quarantine'."_s);
+    Report report{.lines = lines,
+                  .json = {{u"files"_s, found.files}, {u"problems"_s, problems}},
+                  .exitCode = problems.isEmpty() ? 0 : 1};
+    if (!quarantined.isEmpty()) {
+        report.json.insert(u"quarantined", QJsonArray::fromStringList(quarantined));
+        report.auditNote = u"quarantined "_s + quarantined.join(u", ");
+    }
+    return report;
+}
+
+void addVerify(CommandLine &cli)
+{
+    const Command command = cli.add("verify", "Check that every state, version and lock can be read");
+    const auto quarantines = command.flag("--quarantine", "Move damaged earlier versions out of the history");
+    cli.onRun(command, [=](const ServerSettings &settings) {
+        return verifyStore(settings).and_then([&](const statestore::VerifyReport &found) -> Result<Report> {
+            if (!*quarantines || found.damagedVersions.isEmpty())
+                return verifyReport(found, {});
+            auto report = quarantine(settings, found).transform([&](const QStringList &moved) {
+                return verifyReport(found, moved);
+            });
+            audit(settings, u"verify"_s, report);
+            return report;
+        });
     });
 }
 
@@ -41,13 +68,21 @@ Result<Report> newKey(const ServerSettings &settings)
     });
 }
 
-Report uploadReport(const UploadedBackup &uploaded)
+FinishedBackup warnOfDamage(const FinishedBackup &finished)
+{
+    for (const QString &problem : finished.damage)
+        Server::say(u"backed up although damaged: "_s + problem);
+    return finished;
+}
+
+Report uploadReport(const FinishedBackup &uploaded)
 {
     Report report{
         .lines = {u"Uploaded "_s + uploaded.name},
         .json = {{u"backup"_s, uploaded.name}, {u"expired"_s, QJsonArray::fromStringList(uploaded.expired)}}};
     for (const QString &name : uploaded.expired)
         report.lines.append(u"Deleted expired backup "_s + name);
+    report.auditNote = report.lines.join(u". ");
     return report;
 }
 
@@ -57,14 +92,17 @@ void addBackup(CommandLine &cli)
     const auto file = command.text("file", "The archive (default: standard output)");
     const auto toBucket =
         command.flag("--bucket", "Stream the archive to backup_bucket and delete expired backups");
-    cli.onRun(command, [=](const ServerSettings &settings) -> Result<Report> {
+    const auto allowsDamage =
+        command.flag("--allow-damaged", "Back up a damaged store as it is, and delete no older backup");
+    cli.onAuditedRun(command, [=](const ServerSettings &settings) -> Result<Report> {
         if (*toBucket && !file->isEmpty())
             return failure(u"usage"_s,
                            u"specify either a file or --bucket; the bucket's name is in the configuration"_s);
+        const BackupOptions options{.file = *file, .allowsDamage = *allowsDamage};
         if (*toBucket)
-            return backupToBucket(settings).transform(uploadReport);
-        return backup(settings, *file).transform([&] {
-            return file->isEmpty() ? Report() : Report{.json = {{u"backup"_s, *file}}};
+            return backupToBucket(settings, options).transform(warnOfDamage).transform(uploadReport);
+        return backup(settings, options).transform(warnOfDamage).transform([&](const FinishedBackup &) {
+            return file->isEmpty() ? Report() : Report{.json = {{u"backup"_s, *file}}, .auditNote = *file};
         });
     });
 }
@@ -97,7 +135,7 @@ void addRestore(CommandLine &cli)
     const auto identity =
         command.text("--identity", "An age identity file that decrypts the key in the archive");
     const auto unit = command.text("--unit", "A systemd unit to stop before the restore and start after it");
-    cli.onRun(command, [=](const ServerSettings &settings) {
+    cli.onAuditedRun(command, [=](const ServerSettings &settings) {
         return restore(settings, {.archive = *file,
                                   .key = *key,
                                   .identity = *identity,
@@ -111,7 +149,7 @@ void addMigrate(CommandLine &cli)
 {
     const Command command = cli.add("migrate", "Move all states between the data directory and PostgreSQL");
     const auto to = command.required("--to", "The destination", {"postgresql", "directory"});
-    cli.onRun(command, [=](const ServerSettings &settings) {
+    cli.onAuditedRun(command, [=](const ServerSettings &settings) {
         const auto kind =
             *to == "directory"_L1 ? statestore::StoreKind::Directory : statestore::StoreKind::PostgreSql;
         return migrateStore(settings, kind).transform([&](qsizetype count) {
@@ -129,9 +167,8 @@ void addMigrate(CommandLine &cli)
 
 void addStoreCommands(CommandLine &commandLine)
 {
-    commandLine.onRun(commandLine.add("verify", "Check that every state, version and lock can be read"),
-                      verify);
-    commandLine.onRun(
+    addVerify(commandLine);
+    commandLine.onAuditedRun(
         commandLine.add("new-key", "Add an encryption key, which the server uses after a restart"), newKey);
     addBackup(commandLine);
     commandLine.onRun(commandLine.add("backups", "List the backups in backup_bucket, oldest first"),

@@ -26,7 +26,7 @@ bool anyCovers(const QList<Pattern> &patterns, QByteArrayView path)
     return false;
 }
 
-Result<QList<Pattern>> readPatterns(const yaml::Record &rule, const QString &key, bool arePaths)
+Result<QList<Pattern>> readPatterns(const yaml::Record &rule, const QString &key, bool upperCase)
 {
     QList<Pattern> patterns;
     if (!rule.has(key))
@@ -37,8 +37,11 @@ Result<QList<Pattern>> readPatterns(const yaml::Record &rule, const QString &key
         const Result<Pattern> pattern = Pattern::read(one.text());
         if (!pattern)
             return std::unexpected(pattern.error());
+        const bool arePaths = key != "users"_L1;
         if (arePaths && !one.text().contains(u'/'))
             return failure(u"config.access"_s, u"access: %1: '%2' must have the form project/name"_s.arg(key, one.text()));
+        if (const auto possible = arePaths ? pattern->checkAsPath(upperCase, key == "never"_L1) : pattern->checkAsUser(); !possible)
+            return failure(possible.error().id, u"access: %1: %2"_s.arg(key, possible.error().message));
         patterns.append(*pattern);
     }
     return patterns;
@@ -73,6 +76,27 @@ Result<Pattern> Pattern::read(const QString &text)
     return pattern;
 }
 
+Result<void> Pattern::checkAsPath(bool upperCase, bool coversNested) const
+{
+    QByteArray sample = m_text.toUtf8();
+    sample.replace("<name>", "a").replace("<person>", "a").replace("<uuid>", QByteArray(36, 'a'));
+    for (const char *path : {"a", "a/a"}) {
+        const QByteArray filled = QByteArray(sample).replace("<path>", path);
+        if (readPath(filled, upperCase) || (coversNested && readPath(filled + "/a", upperCase)))
+            return {};
+    }
+    return failure(u"config.pattern"_s,
+                   u"'%1' can never match a state. Use <name> or <path> instead of '*', no leading or trailing slash, and only "
+                   "%2letters, digits, '.', '_' and '-' in names"_s.arg(m_text, upperCase ? QString() : u"lowercase "_s));
+}
+
+Result<void> Pattern::checkAsUser() const
+{
+    if (std::ranges::none_of(m_text, [](QChar letter) { return letter == u'*' || letter == u':' || letter < u' ' || letter > u'~'; }))
+        return {};
+    return failure(u"config.pattern"_s, u"'%1' can never match a user. Use <name> instead of '*', and only ASCII characters other than ':'"_s.arg(m_text));
+}
+
 bool Pattern::matches(QByteArrayView text) const
 {
     return m_expression.match(QString::fromLatin1(text)).hasMatch();
@@ -98,7 +122,7 @@ AccessRules AccessRules::standard()
     return *read(*yaml::readRecord(QByteArrayView(standardRules.data(), standardRules.size())));
 }
 
-Result<AccessRules> AccessRules::read(const yaml::Record &record)
+Result<AccessRules> AccessRules::read(const yaml::Record &record, bool upperCase)
 {
     QList<AccessRule> rules;
     for (const yaml::Record &one : record.list()) {
@@ -106,10 +130,10 @@ Result<AccessRules> AccessRules::read(const yaml::Record &record)
             if (key != "users"_L1 && key != "all"_L1 && key != "read"_L1 && key != "never"_L1)
                 return failure(u"config.access"_s, u"access: '%1' is unknown; a rule has users, all, read and never"_s.arg(key));
         }
-        const auto users = readPatterns(one, u"users"_s, false);
-        const auto all = readPatterns(one, u"all"_s, true);
-        const auto reads = readPatterns(one, u"read"_s, true);
-        const auto never = readPatterns(one, u"never"_s, true);
+        const auto users = readPatterns(one, u"users"_s, upperCase);
+        const auto all = readPatterns(one, u"all"_s, upperCase);
+        const auto reads = readPatterns(one, u"read"_s, upperCase);
+        const auto never = readPatterns(one, u"never"_s, upperCase);
         for (const auto *part : {&users, &all, &reads, &never}) {
             if (!*part)
                 return std::unexpected(part->error());
@@ -136,6 +160,14 @@ bool AccessRules::permits(QByteArrayView user, Method method, const StatePath &p
             && (anyMatches(rule.all, text) || (method == Method::Get && anyMatches(rule.read, text)));
     };
     return owns(path) && std::ranges::any_of(m_rules, lets);
+}
+
+bool AccessRules::permitsAnyone(const StatePath &path) const
+{
+    const QByteArray text = path.text();
+    return std::ranges::any_of(m_rules, [&text](const AccessRule &rule) {
+        return !anyCovers(rule.never, text) && (anyMatches(rule.all, text) || anyMatches(rule.read, text));
+    });
 }
 
 bool AccessRules::owns(const StatePath &path) const

@@ -22,6 +22,10 @@ public:
     /// Error: "config.pattern" for a gap of another kind.
     static Result<Pattern> read(const QString &text);
 
+    /// Error: "config.pattern" if no valid path matches. With `coversNested`, a path nested in a match counts too.
+    Result<void> checkAsPath(bool upperCase, bool coversNested = false) const;
+    /// Error: "config.pattern" if no user name matches.
+    Result<void> checkAsUser() const;
     bool matches(QByteArrayView text) const;
     const QString &text() const { return m_text; }
 
@@ -47,12 +51,14 @@ public:
     /// `workstation-<person>` have every other state.
     static AccessRules standard();
     /// Reads the list `access` of the configuration. Errors: "config.access", "config.pattern".
-    static Result<AccessRules> read(const yaml::Record &record);
+    static Result<AccessRules> read(const yaml::Record &record, bool upperCase = false);
 
     /// True when a rule is about this user.
     bool knows(QByteArrayView user) const;
     /// True when a rule lets the user do this, and the path is the one that its state goes by.
     bool permits(QByteArrayView user, Method method, const StatePath &path) const;
+    /// True if some rule allows reading the state.
+    bool permitsAnyone(const StatePath &path) const;
     /// False for a path whose state belongs to another spelling: `project1-x/y` where the rules know a project `project1`,
     /// whose `project1/x-y` has the same id.
     bool owns(const StatePath &path) const;

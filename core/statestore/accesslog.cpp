@@ -18,6 +18,8 @@ QByteArray logLine(const LogEntry &entry, const Answer &answer)
     };
     add(u"peer"_s, QString::fromUtf8(entry.peer));
     add(u"by"_s, QString::fromUtf8(entry.by));
+    add(u"user"_s, entry.by.isEmpty() ? QString::fromUtf8(entry.user) : QString());
+    add(u"certificate"_s, entry.certificate);
     add(u"method"_s, QString::fromLatin1(entry.method));
     add(u"path"_s, QString::fromLatin1(entry.path));
     add(u"lock"_s, QString::fromUtf8(answer.lockId.isEmpty() ? entry.lockId : answer.lockId));

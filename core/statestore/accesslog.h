@@ -19,6 +19,8 @@ struct LogEntry {
     qint64 received = 0; ///< bytes of the body
     std::chrono::microseconds took{0};
     QByteArray route; ///< Route::name; empty if no route matched
+    QByteArray user;  ///< who the client claimed to be, if that was not proved
+    QString certificate; ///< subject of a rejected client certificate
 };
 
 /// One line of JSON, without a line end.

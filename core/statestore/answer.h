@@ -27,6 +27,11 @@ inline Answer refusal(int status, QString note)
     return {.status = status, .note = std::move(note)};
 }
 
+inline Answer outOfMemory()
+{
+    return {.status = 503, .retryAfter = 2, .note = QStringLiteral("the system has no memory for the request; lower limits.bodies_mb or add memory")};
+}
+
 /// For what went wrong on our side: 507 for a full disk, else 500. Clients try both again.
 inline Answer trouble(const Error &error)
 {

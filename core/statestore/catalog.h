@@ -14,6 +14,8 @@ namespace csis::statestore {
 /// The version name of the state that clients read.
 inline constexpr QLatin1StringView currentVersion("current");
 
+class AccessRules;
+
 struct VersionSummary
 {
     QString name;
@@ -46,6 +48,7 @@ struct StateSummary
     bool isDeleted = false;
     VersionSummary latest; ///< has no name before the first write
     LockSummary lock;
+    bool isLost = false; ///< missing, although nobody deleted it
 
     static StateSummary fromJson(const QJsonObject &json);
     QJsonObject toJson() const;
@@ -61,10 +64,22 @@ struct VerifyReport
 {
     int files = 0;
     QMap<QString, QString> problems; ///< by file name
+    QStringList damagedVersions;     ///< those of the files that are earlier versions and beyond repair
 };
 
-/// Decrypts and parses every state and version, and parses every lock.
-VerifyReport verifyStorage(const Storage &storage, const KeyRing &keys);
+/// Decrypts and parses every state and version, parses every lock, and reports what the next two functions do.
+VerifyReport verifyStorage(const Storage &storage, const KeyRing &keys, QByteArrayView idSecret);
+/// Describes each state whose path does not hash to its ID, by file name.
+QMap<QString, QString> statesOfAnotherSecret(const Storage &storage, const KeyRing &keys, QByteArrayView idSecret);
+/// Describes each state that is missing although nobody deleted it, by file name.
+QMap<QString, QString> lostStates(const Storage &storage);
+/// Describes each state that no user can read under its path.
+QStringList unreachableStates(Storage &storage, const AccessRules &rules, bool upperCase);
+
+/// Removes the byte-for-byte copies of versions that earlier releases left after an interrupted write.
+Result<void> removeDuplicateVersions(Storage &storage);
+/// Moves the report's damaged versions to damaged/, and returns their names.
+Result<QStringList> quarantineVersions(Storage &storage, const VerifyReport &report);
 
 template<class T> QJsonArray toJsonArray(const QList<T> &items)
 {

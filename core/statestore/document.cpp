@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/statestore/document.h"
 
+#include "core/base/jsonnumbers.h"
+
 #include <simdjson.h>
 
 #include <mutex>
@@ -12,7 +14,7 @@ namespace csis::statestore {
 namespace {
 
 constexpr std::uint64_t stateVersion = 4;
-constexpr size_t deepest = 256;
+constexpr size_t deepest = 10000; // the limit of the clients' own parser
 
 std::unexpected<Error> noState(const QString &why)
 {
@@ -63,7 +65,13 @@ Result<StateDocument> readStateDocument(QByteArrayView text)
     simdjson::dom::object fields;
     if (parser.capacity() < size_t(text.size()) && parser.allocate(size_t(text.size()), deepest) != simdjson::SUCCESS)
         return failure(u"state.memory"_s, u"not enough memory to parse the state"_s);
-    const auto parsed = parser.parse(text.data(), size_t(text.size()));
+    auto parsed = parser.parse(text.data(), size_t(text.size()));
+    if (parsed.error() == simdjson::BIGINT_ERROR || parsed.error() == simdjson::NUMBER_ERROR) {
+        const QByteArray tagged = tagNumbers(tagNumbers(text, WideNumbers::BeyondInteger), WideNumbers::BeyondDouble);
+        parsed = parser.parse(tagged.constData(), size_t(tagged.size()));
+    }
+    if (parsed.error() == simdjson::MEMALLOC)
+        return failure(u"state.memory"_s, u"not enough memory to parse the state"_s);
     if (parsed.error() != simdjson::SUCCESS)
         return noState(u"invalid JSON (%1)"_s.arg(QLatin1StringView(simdjson::error_message(parsed.error()))));
     if (parsed.get(fields) != simdjson::SUCCESS)
@@ -85,7 +93,7 @@ Result<StateDocument> readStateDocument(QByteArrayView text)
         }
         if (key == "lineage") {
             std::string_view lineage;
-            if (value.get(lineage) != simdjson::SUCCESS)
+            if (value.get(lineage) != simdjson::SUCCESS || taggedNumber(lineage))
                 return noState(u"its lineage is not a string"_s);
             state.lineage = QByteArray(lineage.data(), qsizetype(lineage.size()));
         }

@@ -95,32 +95,37 @@ Answer Locks::lock(const QByteArray &id, const QByteArray &text)
 Answer Locks::unlock(const QByteArray &id, const QByteArray &text, bool mayForce)
 {
     QByteArray asked;
+    QByteArray who;
     if (!text.trimmed().isEmpty()) {
         const Result<LockRecord> record = LockRecord::read(text);
         if (!record)
             return refusal(400, record.error().message);
         asked = record->id();
+        who = record->field("Who");
     }
     const Result<std::optional<LockRecord>> known = knownHolder(id);
     if (!known)
         return trouble(known.error());
     const std::optional<LockRecord> &before = *known;
-    if (!before) {
+    if (!before || (!asked.isEmpty() && !isSameSecret(asked, before->id()))) {
+        // The client may be repeating an unlock, even after another client has taken the lock.
         const Result<QByteArray> last = m_storage.read(releasedFile(id));
         if (!last && isBusy(last.error()))
             return trouble(last.error());
         const Result<LockRecord> released = last ? LockRecord::read(*last) : std::unexpected(last.error());
-        const bool isRepeat = asked.isEmpty() || (released && isSameSecret(released->id(), asked));
-        return isRepeat ? repeated(id, {.note = u"already unlocked"_s}) : refusal(409, u"the state is not locked"_s);
+        if (asked.isEmpty() || (released && isSameSecret(released->id(), asked)))
+            return repeated(id, {.note = u"already unlocked"_s});
+        return before ? held(409, *before) : refusal(409, u"the state is not locked"_s);
     }
     const bool isForced = asked.isEmpty() || !before->isKnown();
-    if (!asked.isEmpty() && !isSameSecret(asked, before->id()))
-        return held(409, *before);
     if (isForced && !mayForce)
         return refusal(403, u"force-unlock is disabled (force_unlock)"_s);
     if (const auto done = release(id, before->isKnown()); !done)
         return trouble(done.error());
-    return {.note = isForced ? u"forced unlock without an ID: "_s + described(*before) : QString()};
+    if (isForced)
+        return {.note = u"forced unlock without an ID: "_s + described(*before)};
+    // The holder sends its whole record again, and `tofu force-unlock` only the ID.
+    return {.note = who == before->field("Who") ? QString() : u"forced unlock: "_s + described(*before)};
 }
 
 Result<std::optional<LockRecord>> Locks::force(const QByteArray &id)

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/statestore/management.h"
 
+#include "core/statestore/inventory.h"
+
 #include <QJsonDocument>
 
 using namespace Qt::StringLiterals;
@@ -51,7 +53,7 @@ Result<QList<VersionSummary>> Management::versions(const StateCall &call) const
     if (const auto owned = checkOwner(call); !owned)
         return std::unexpected(owned.error());
     QList<VersionSummary> found;
-    const auto current = storedHeader(m_service.storage(), States::fileOf(call.id));
+    const auto current = readStateFile(m_service.storage(), call.id, longestHeader).and_then(readHeader);
     if (current || !isMissing(current.error()))
         found.append(VersionSummary::fromHeader(currentVersion, current.value_or(StateHeader())));
     for (const StateVersion &version : m_service.states().versions(call.id)) {

@@ -25,7 +25,8 @@ QByteArray writeManifest(const Manifest &manifest)
     QJsonObject files;
     for (auto file = manifest.files.cbegin(); file != manifest.files.cend(); ++file)
         files.insert(file.key(), QString::fromLatin1(*file));
-    return QJsonDocument(QJsonObject{{u"version"_s, manifestVersion}, {u"at"_s, QString::fromLatin1(manifest.at)}, {u"keys"_s, keys}, {u"files"_s, files}}).toJson();
+    return QJsonDocument(QJsonObject{{u"version"_s, manifestVersion}, {u"at"_s, QString::fromLatin1(manifest.at)}, {u"keys"_s, keys}, {u"files"_s, files},
+                                     {u"sample_id"_s, QString::fromLatin1(manifest.sampleId)}, {u"store_id"_s, QString::fromLatin1(manifest.storeId)}}).toJson();
 }
 
 Result<Manifest> readManifest(const QByteArray &text)
@@ -35,6 +36,8 @@ Result<Manifest> readManifest(const QByteArray &text)
         return failure(u"backup.manifest"_s, u"this is not a state server backup, or a newer version wrote it"_s);
     Manifest manifest;
     manifest.at = object.value("at"_L1).toString().toLatin1();
+    manifest.sampleId = object.value("sample_id"_L1).toString().toLatin1();
+    manifest.storeId = object.value("store_id"_L1).toString().toLatin1();
     for (const QJsonValue key : object.value("keys"_L1).toArray())
         manifest.keys.append(key.toString().toLatin1());
     const QJsonObject files = object.value("files"_L1).toObject();

@@ -13,6 +13,8 @@ struct Manifest {
     QByteArray at;                   ///< when it was taken, RFC 3339
     QByteArrayList keys;             ///< digests of the keys that its states need, the active one first
     QMap<QString, QByteArray> files; ///< relative name → SHA-256 in hexadecimal digits
+    QByteArray sampleId;             ///< identifies id_secret; empty in backups of earlier releases
+    QByteArray storeId;              ///< empty in backups of earlier releases
 };
 
 QByteArray writeManifest(const Manifest &manifest);

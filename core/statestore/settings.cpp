@@ -152,6 +152,7 @@ void readPostgreSql(Section &section, PostgreSqlSettings &settings)
     section.text(u"connection"_s, settings.connection);
     section.path(u"password_file"_s, settings.passwordFile);
     section.number(u"connections"_s, settings.connections, 1, 32);
+    section.number(u"timeout_seconds"_s, settings.timeoutSeconds, 1, 3600);
     section.require(!settings.connection.isEmpty(), u"connection"_s, u"is required"_s);
 }
 
@@ -245,6 +246,7 @@ Result<ServerSettings> readSettings(QByteArrayView text, const QString &folder)
     section.path(u"passwords"_s, settings.passwords);
     section.path(u"log"_s, settings.log);
     section.flag(u"upper_case"_s, settings.upperCase);
+    section.flag(u"create_store"_s, settings.createsStore);
     section.flag(u"force_unlock"_s, settings.forceUnlock);
     section.number(u"versions"_s, settings.versions, 0, 100000);
     section.list(u"backup_recipients"_s, settings.backupRecipients);
@@ -262,7 +264,7 @@ Result<ServerSettings> readSettings(QByteArrayView text, const QString &folder)
             section.fail(listen.error().id, listen.error().message);
     }
     if (const Record &access = section.take(u"access"_s); !access.isNull()) {
-        if (const Result<AccessRules> rules = AccessRules::read(access))
+        if (const Result<AccessRules> rules = AccessRules::read(access, settings.upperCase))
             settings.access = *rules;
         else
             section.fail(rules.error().id, rules.error().message);
@@ -273,10 +275,11 @@ Result<ServerSettings> readSettings(QByteArrayView text, const QString &folder)
         unlocked.clear();
     section.list(u"write_without_lock"_s, unlocked);
     for (const QString &one : std::as_const(unlocked)) {
-        if (const Result<Pattern> pattern = Pattern::read(one))
+        const Result<Pattern> pattern = Pattern::read(one);
+        if (const auto possible = pattern.and_then([&](const Pattern &read) { return read.checkAsPath(settings.upperCase); }))
             settings.writeWithoutLock.append(*pattern);
         else
-            section.fail(pattern.error().id, pattern.error().message);
+            section.fail(possible.error().id, u"write_without_lock: "_s + possible.error().message);
     }
     if (settings.data.isEmpty())
         section.fail(u"config.value"_s, u"data is missing; set it to the directory for states and locks"_s);

@@ -41,6 +41,7 @@ struct PostgreSqlSettings {
     QString connection; ///< a libpq connection string or URI
     QString passwordFile;
     int connections = 8;
+    int timeoutSeconds = 20; ///< for one query
 };
 
 /// A KV version 2 secrets engine of OpenBao or Vault.
@@ -91,6 +92,7 @@ struct ServerSettings {
     PostgreSqlSettings postgreSql;
     VaultSettings vault;
     BucketSettings bucket;
+    bool createsStore = true;          ///< whether the first start creates an empty store
 };
 
 /// Reads a configuration; relative paths are taken from `folder`. Errors: "config.syntax", "config.key" (an unknown key, with

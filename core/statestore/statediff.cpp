@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/statestore/statediff.h"
 
+#include "core/base/jsonnumbers.h"
+
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QRegularExpression>
@@ -30,7 +32,7 @@ QString compactJson(const QJsonValue &value)
     if (value.isUndefined())
         return {};
     return QString::fromUtf8(
-        QJsonDocument(QJsonArray{value}).toJson(QJsonDocument::Compact).sliced(1).chopped(1));
+        untagNumbers(QJsonDocument(QJsonArray{value}).toJson(QJsonDocument::Compact)).sliced(1).chopped(1));
 }
 
 // Older clients do not record the attributes that only the provider schema marks as sensitive.
@@ -85,7 +87,7 @@ DiffItem instanceItem(const QString &type, const QJsonObject &instance)
 
 Result<DiffItems> readDiffItems(const QByteArray &text)
 {
-    const QJsonObject state = QJsonDocument::fromJson(text).object();
+    const QJsonObject state = readExactJson(text).object();
     if (state.isEmpty())
         return failure(u"state.syntax"_s, u"cannot compare: one of the versions is not a valid state"_s);
     if (state.contains(u"encrypted_data"))
@@ -121,7 +123,7 @@ template<class Visit> void visitLeaves(const QJsonValue &value, bool isSecret, c
     } else if (value.isArray()) {
         for (const auto &element : value.toArray())
             visitLeaves(element, isSecret, visit);
-    } else if (value.isDouble()) {
+    } else if (value.isDouble() || taggedNumber(value)) {
         visit(compactJson(value), isSecret);
     } else if (!value.toString().isEmpty()) {
         visit(value.toString(), isSecret);

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/statestore/states.h"
 
+#include "core/statestore/inventory.h"
+
 #include <QCryptographicHash>
 
 #include <algorithm>
@@ -61,7 +63,7 @@ QString States::fileOf(const QByteArray &id)
 
 Answer States::read(const StateCall &call) const
 {
-    const Result<QByteArray> file = m_storage.read(fileOf(call.id));
+    const Result<QByteArray> file = readStateFile(m_storage, call.id);
     if (!file)
         return isMissing(file.error()) ? refusal(404, u"there is no such state"_s) : trouble(file.error());
     const Result<StateHeader> header = readHeader(*file);
@@ -90,6 +92,8 @@ std::optional<Answer> States::claimedElsewhere(const StateCall &call) const
         if (header && !header->path.isEmpty())
             return belongsElsewhere(*header, call);
     }
+    if (const QByteArray expected = expectedPath(m_storage, call.id); !expected.isEmpty())
+        return belongsElsewhere({.path = expected}, call);
     if (!m_locks.holder(call.id))
         return std::nullopt;
     const Result<QByteArray> path = m_locks.recordedPath(call.id);
@@ -125,7 +129,7 @@ Result<QByteArray> States::opened(const QByteArray &id) const
 // What the state that stands here is. Another server's file shows it only when it is open.
 Result<StateHeader> States::standing(const QByteArray &id) const
 {
-    const Result<QByteArray> start = m_storage.read(fileOf(id), longestHeader);
+    const Result<QByteArray> start = readStateFile(m_storage, id, longestHeader);
     if (!start)
         return std::unexpected(start.error());
     Result<StateHeader> header = readHeader(*start);
@@ -157,7 +161,9 @@ std::optional<Answer> States::outdated(const StateCall &call, const StateHeader 
     if (*old != body)
         return refusal(409, serials + u", and the contents differ"_s);
     // The same bytes again: the answer to the first request got lost, or the disk failed after it had them.
-    return repeated(call.id, {.note = u"already stored"_s, .serial = QByteArray::number(state.serial)});
+    Answer answer = repeated(call.id, {.note = u"already stored"_s, .serial = QByteArray::number(state.serial)});
+    const auto listed = answer.status == 200 ? Inventory(m_storage).add(call.id, call.path.text()) : Result<void>();
+    return listed ? answer : trouble(listed.error());
 }
 
 Answer States::repeated(const QByteArray &id, Answer answer) const
@@ -172,7 +178,7 @@ Answer States::write(const StateCall &call, const QByteArray &digest, QByteArray
         return refusal(400, fault);
     Result<StateDocument> state = readStateDocument(body);
     if (!state)
-        return refusal(state.error().id == "state.syntax"_L1 ? 400 : 500, state.error().message);
+        return state.error().id == "state.syntax"_L1 ? refusal(400, state.error().message) : outOfMemory();
     if (const std::optional<Answer> locked = lockedOut(call))
         return misnamed(call).value_or(*locked); // do not reveal the lock of another path
 
@@ -188,7 +194,8 @@ Answer States::write(const StateCall &call, const QByteArray &digest, QByteArray
             return *old;
     }
     const StateHeader old = before.value_or(StateHeader());
-    if (const auto done = install(call, *state, body, isNew ? nullptr : &old, m_keys.active()); !done)
+    const bool hasFile = before || (!isNew && !isLost(before.error()));
+    if (const auto done = install(call, *state, body, !hasFile ? nullptr : &old, m_keys.active()); !done)
         return trouble(done.error());
     Answer answer{.serial = QByteArray::number(state->serial)};
     if (isAccepted) {
@@ -215,7 +222,7 @@ Result<StateHeader> States::install(const StateCall &call, const StateDocument &
         return std::unexpected(done.error());
     }
     prune(call.id, *kept);
-    return header;
+    return Inventory(m_storage).add(call.id, header.path).transform([&header] { return header; });
 }
 
 Result<StateHeader> States::reinstate(const StateCall &call, const QString &name)
@@ -243,7 +250,7 @@ Result<StateHeader> States::reinstate(const StateCall &call, const QString &name
     }
     // A running server does not know a key that was added after it started.
     const StateKey *key = m_keys.find(newest.key);
-    return install(call, *state, *body, isDeleted ? nullptr : &newest, key ? *key : m_keys.active());
+    return install(call, *state, *body, isDeleted || (!current && isLost(current.error())) ? nullptr : &newest, key ? *key : m_keys.active());
 }
 
 Answer States::remove(const StateCall &call)
@@ -253,9 +260,12 @@ Answer States::remove(const StateCall &call)
         return trouble(holder.error());
     if (*holder)
         return {.status = 423, .body = (*holder)->forOthers(), .note = u"locked by %1"_s.arg(QString::fromUtf8((*holder)->field("Who")))};
-    const Result<QByteArray> file = m_storage.read(fileOf(call.id));
-    if (!file)
-        return isMissing(file.error()) ? repeated(call.id, {.note = u"there was no such state"_s}) : trouble(file.error());
+    const Result<QByteArray> file = m_storage.read(fileOf(call.id), longestHeader);
+    Inventory inventory(m_storage);
+    if (!file) {
+        const auto unlisted = isMissing(file.error()) ? inventory.remove(call.id) : std::unexpected(file.error());
+        return unlisted ? repeated(call.id, {.note = u"there was no such state"_s}) : trouble(unlisted.error());
+    }
     const Result<StateHeader> header = readHeader(*file);
     if (const auto elsewhere = header ? belongsElsewhere(*header, call) : std::nullopt)
         return *elsewhere;
@@ -264,8 +274,11 @@ Answer States::remove(const StateCall &call)
         return trouble(kept.error());
     // The version is about to be the only copy, so it must be durable first.
     const Result<void> settled = kept->name.isEmpty() ? Result<void>() : m_storage.settle(folderOfVersions(call.id) + u'/' + kept->name);
-    if (const auto done = settled ? m_storage.remove(fileOf(call.id)) : settled; !done) {
+    const auto done = settled.and_then([&] { return inventory.remove(call.id); }).and_then([&] { return m_storage.remove(fileOf(call.id)); });
+    if (!done) {
         forget(call.id, kept->name);
+        if (m_storage.sizeOf(fileOf(call.id)))
+            std::ignore = inventory.add(call.id, call.path.text());
         return trouble(done.error());
     }
     prune(call.id, *kept);
@@ -279,11 +292,29 @@ Result<States::KeptVersion> States::keepOld(const QByteArray &id, const StateHea
         return {};
     // Names keep their order even if the clock was set back or another server's clock is ahead.
     const QStringList older = m_storage.list(folderOfVersions(id));
+    if (!older.isEmpty() && isCopyOfCurrent(id, older.back(), before.serial))
+        return KeptVersion{older.back(), older.first(older.size() - 1)};
     const qint64 last = older.isEmpty() ? 0 : older.back().left(16).toLongLong();
     const QString name = u"%1-%2.tfstate"_s.arg(std::max<qint64>(m_clock.now().sinceEpoch.count(), last + 1), 16, 10, QChar(u'0')).arg(before.serial);
     if (const auto kept = m_storage.keep(fileOf(id), folderOfVersions(id) + u'/' + name); !kept)
         return std::unexpected(kept.error());
     return KeptVersion{name, older};
+}
+
+// An interrupted write and an undelete both leave the current state among the versions.
+bool States::isCopyOfCurrent(const QByteArray &id, const QString &name, quint64 serial) const
+{
+    if (!name.endsWith(u"-%1.tfstate"_s.arg(serial)))
+        return false;
+    const Result<QByteArray> kept = m_storage.read(folderOfVersions(id) + u'/' + name);
+    const Result<QByteArray> current = m_storage.read(fileOf(id));
+    if (!kept || !current)
+        return false;
+    if (*kept == *current)
+        return true;
+    const Result<QByteArray> keptState = openState(*kept, id, m_keys);
+    const Result<QByteArray> currentState = openState(*current, id, m_keys);
+    return keptState && currentState && *keptState == *currentState;
 }
 
 // Removes the oldest versions above the number that is kept.
@@ -315,7 +346,10 @@ Result<void> States::accept(const QByteArray &id)
 QList<StateVersion> States::versions(const QByteArray &id) const
 {
     QList<StateVersion> found;
-    for (const QString &name : m_storage.list(folderOfVersions(id))) {
+    QStringList names = m_storage.list(folderOfVersions(id));
+    if (const auto current = storedHeader(m_storage, fileOf(id)); current && !names.isEmpty() && isCopyOfCurrent(id, names.back(), current->serial))
+        names.removeLast();
+    for (const QString &name : std::as_const(names)) {
         const Result<StateHeader> header = storedHeader(m_storage, folderOfVersions(id) + u'/' + name);
         found.prepend({name, header.value_or(StateHeader())});
     }

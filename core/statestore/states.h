@@ -39,7 +39,7 @@ public:
     };
     States(Storage &storage, const KeyRing &keys, Random &random, const Clock &clock, Options options);
 
-    /// 200 with the state's bytes as they came; 404 when there is none; 500 when there is one that cannot be read: a client
+    /// 200 with the state's bytes as they came; 404 when there is none; 500 when it is lost or cannot be read: a client
     /// takes every other answer for "no state yet" and would make everything anew.
     Answer read(const StateCall &call) const;
 
@@ -80,6 +80,7 @@ private:
     std::optional<Answer> claimedElsewhere(const StateCall &call) const;
     Result<StateHeader> install(const StateCall &call, const StateDocument &state, QByteArrayView body, const StateHeader *replaced, const StateKey &key);
     Result<KeptVersion> keepOld(const QByteArray &id, const StateHeader &before);
+    bool isCopyOfCurrent(const QByteArray &id, const QString &name, quint64 serial) const;
     void prune(const QByteArray &id, const KeptVersion &kept);
     void forget(const QByteArray &id, const QString &kept);
 

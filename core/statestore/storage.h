@@ -20,6 +20,10 @@ public:
 
     /// The bytes of a file, or its first `most`.
     virtual Result<QByteArray> read(const QString &name, qint64 most = -1) const = 0;
+    virtual Result<qint64> sizeOf(const QString &name) const
+    {
+        return read(name).transform([](const QByteArray &bytes) { return qint64(bytes.size()); });
+    }
     /// Puts a file in place, whole or not at all.
     virtual Result<void> replace(const QString &name, QByteArrayView bytes) = 0;
     /// The same where nothing stands yet; false when something does.

@@ -95,6 +95,17 @@ class Case(unittest.TestCase):
         run("age-keygen", "-o", file)
         return file, run("age-keygen", "-y", file).strip()
 
+    def certificate(self, issuer=None, names=None, options=()):
+        """Returns a directory with cert.pem and key.pem. Without an issuer, it is a CA."""
+        folder = self.folder()
+        command = ["openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes"]
+        command += ["-subj", f"/O={folder.name}", "-keyout", "key.pem", "-out", "cert.pem", *options]
+        if issuer:
+            command += ["-CA", issuer / "cert.pem", "-CAkey", issuer / "key.pem"]
+            command += ["-addext", "basicConstraints=CA:FALSE", "-addext", f"subjectAltName={names}"]
+        run(*command, cwd=folder)
+        return folder
+
 
 class Server:
     def __init__(self, case, **settings):
@@ -115,8 +126,8 @@ class Server:
         self.config.write_text(json.dumps(self.settings))
         return self
 
-    def start(self, env=None):
-        self.process = self.case.spawn([PROGRAM, "-c", self.config, "serve"], self.log, env)
+    def start(self, env=None, wrapper=(), **options):
+        self.process = self.case.spawn([*wrapper, PROGRAM, "-c", self.config, "serve"], self.log, env, **options)
         wait_for(lambda: "serving" in self.log.read_text() or self.process.poll() is not None)
         assert self.process.poll() is None, self.log.read_text()
         return self
@@ -125,6 +136,15 @@ class Server:
         self.process.kill()
         self.process.wait()
         return self
+
+    def records(self, **fields):
+        """The lines of the access log that have these fields."""
+        lines = self.log.read_text().splitlines(keepends=True)
+        records = [json.loads(line) for line in lines if line.startswith("{") and line.endswith("\n")]
+        return [record for record in records if fields.items() <= record.items()]
+
+    def await_health(self, status):
+        wait_for(lambda: json.loads(self.send("GET", "/health")[1])["status"] == status)
 
     def cli(self, *arguments, **options):
         return run(PROGRAM, "-c", self.config, *arguments, **options)
@@ -156,7 +176,7 @@ class Server:
 class Postgres:
     """One cluster for a test class. Each call of database() creates an empty database in it."""
 
-    def __init__(self, case_class):
+    def __init__(self, case_class, standby_of=None):
         found = sorted(Path("/usr/lib/postgresql").glob("*/bin/initdb"))
         if not found:
             raise unittest.SkipTest("PostgreSQL is not installed")
@@ -172,13 +192,22 @@ class Postgres:
             self.options |= {"user": nobody.pw_uid, "group": nobody.pw_gid}
         self.port = free_port()
         self.databases = 0
-        run(self.bin / "initdb", "-N", "-U", "csis", "-A", "scram-sha-256", "--pwfile=password", "data", **self.options)
+        if standby_of:
+            self.databases = standby_of.databases
+            copy = ["-N", "-R", "-c", "fast", "-D", "data", "-d", standby_of.uri()]
+            run(self.bin / "pg_basebackup", *copy, env={"PGPASSWORD": PASSWORD}, **self.options)
+        else:
+            run(self.bin / "initdb", "-N", "-U", "csis", "-A", "scram-sha-256", "--pwfile=password", "data", **self.options)
         with (self.folder / "data/postgresql.conf").open("a") as file:
             file.write(f"port = {self.port}\nlisten_addresses = '127.0.0.1'\nunix_socket_directories = ''\n")
             # The server must not depend on safe defaults.
             file.write("synchronous_commit = off\ndefault_transaction_isolation = 'repeatable read'\n")
         self.control("start")
-        case_class.addClassCleanup(self.control, "stop")
+        case_class.addClassCleanup(self.stop_if_running)
+
+    def stop_if_running(self):
+        if (self.folder / "data/postmaster.pid").exists():
+            self.control("stop")
 
     def control(self, verb):
         """Stopping is immediate, as in a crash."""

@@ -3,6 +3,7 @@
 """s3emulator.py PORT FLAG: moto's S3, with signatures checked by botocore.
 
 The secret key is "bucket-secret". While the file FLAG exists, the second part of every upload is denied.
+While FLAG.hang exists, that part waits. If FLAG.error exists, the next completion fails once, with status 200.
 Unsigned requests, which tests use to prepare and inspect the bucket, need the header X-Test.
 """
 
@@ -10,6 +11,7 @@ import hashlib
 import io
 import re
 import sys
+import time
 from pathlib import Path
 
 from botocore.auth import S3SigV4Auth
@@ -39,6 +41,11 @@ def application(request):
         return Response("<Error><Code>SignatureDoesNotMatch</Code></Error>", 403)
     if request.args.get("partNumber") == "2" and Path(sys.argv[2]).exists():
         return Response("<Error><Code>QuotaExceeded</Code></Error>", 403)
+    while request.args.get("partNumber") == "2" and Path(sys.argv[2] + ".hang").exists():
+        time.sleep(0.05)
+    if request.method == "POST" and "uploadId" in request.args and Path(sys.argv[2] + ".error").exists():
+        Path(sys.argv[2] + ".error").unlink()
+        return Response("<Error><Code>InternalError</Code></Error>", 200)
     return S3
 
 

@@ -34,12 +34,16 @@ class Clients(Case):
                 self.server.expect(200, "LOCK", path, lock("stale"))
                 self.assertIn("already locked", tofu("plan", code=1))
                 tofu("force-unlock", "-force", "stale")
+                [forced] = [one for one in self.server.records(path=path) if "forced unlock" in one.get("note", "")]
+                self.assertEqual(forced["by"], "cd")
                 tofu("force-unlock", "-force", "stale")  # no lock is held now
                 self.assertIn("No changes", tofu("plan"))
 
     def test_address_without_locking(self):
-        tofu = Tofu(self, address=self.base + "team/web")
+        source = Tofu.RESOURCE + 'output "addresses" { value = pow(2, 128 - 56) }'  # case big-integer
+        tofu = Tofu(self, source, address=self.base + "team/web")
         tofu.apply()
+        self.assertGreater(json.loads(self.server.read("team/web"))["outputs"]["addresses"]["value"], 2**71)
         self.assertIn("1 changed", tofu.apply("-var=v=2"))
 
     def test_invalid_addresses_fail_at_init(self):

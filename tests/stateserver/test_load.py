@@ -10,6 +10,7 @@ import socket
 import time
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
+from resource import RLIMIT_DATA, prlimit
 
 from harness import PASSWORD, Case, Server, lock, main, state, wait_for
 
@@ -43,6 +44,42 @@ class Uploads(Case):
         wait_for(lambda: b"buffered_bytes 0" in server.read("/metrics"))
 
 
+class Memory(Case):
+    def start(self, **settings):
+        server = Server(self, **settings).start()
+        if re.search("lib[at]san", Path(f"/proc/{server.process.pid}/maps").read_text()):
+            self.skipTest("sanitizers change memory use")
+        return server
+
+    def megabytes(self, server, field):
+        return int(re.search(field + r":\s*(\d+)", Path(f"/proc/{server.process.pid}/status").read_text())[1]) >> 10
+
+    def test_reads_wait_for_their_turn(self):
+        """Case reads-exceed-memory-limit."""
+        server = self.start(limits={"bodies_mb": 128})
+        bodies = [state(1, letter * (50 << 20)) for letter in "ab"]  # the cache cannot hold both
+        for number, body in enumerate(bodies):
+            server.write(f"team/s{number}", body)
+        server.kill().start()
+        with ThreadPoolExecutor(24) as pool:
+            self.assertTrue(all(pool.map(lambda n: server.read(f"team/s{n % 2}") == bodies[n % 2], range(24))))
+        print("peak resident memory:", self.megabytes(server, "VmHWM"), "MiB")
+        self.assertLess(self.megabytes(server, "VmHWM"), 128 + 64 + 50)
+        wait_for(lambda: b"buffered_bytes 0" in server.read("/metrics"))
+
+    def test_failed_allocation_fails_one_request(self):
+        """Case reads-exceed-memory-limit."""
+        server = self.start(limits={"state_mb": 128})
+        server.write("team/web", state(1))
+        limit = (self.megabytes(server, "VmData") + 256) << 20
+        prlimit(server.process.pid, RLIMIT_DATA, (limit, limit))
+        with ThreadPoolExecutor(8) as pool:
+            statuses = pool.map(lambda n: server.send("POST", f"team/s{n}", iter([b" " * (1 << 20)] * 100))[0], range(8))
+        self.assertLessEqual(set(statuses), {0, 503})
+        self.assertTrue([one for one in server.records(status=503) if "no memory" in one["note"]])
+        server.write("team/web", state(2, "x" * (8 << 20)))
+
+
 class Writer:
     """Repeats lock, write and unlock on its own state, and remembers what was acknowledged."""
 
@@ -71,6 +108,8 @@ class Writer:
         if self.acknowledged:
             expected = [state(self.acknowledged + unacknowledged, self.value) for unacknowledged in (0, 1)]
             assert self.server.read(self.path) in expected, f"{self.path} lost serial {self.acknowledged}"
+            serials = [one["serial"] for one in json.loads(self.server.read("/api/v1/versions/" + self.path))["versions"]]
+            assert len(serials) == len(set(serials)), serials
 
 
 class Kills(Case):

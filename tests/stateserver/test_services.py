@@ -7,7 +7,7 @@ import shutil
 import ssl
 from pathlib import Path
 
-from harness import LOGIN, Case, Server, Vault, free_port, lock, main, request, run, state, wait_for
+from harness import LOGIN, PROGRAM, Case, Server, Vault, free_port, lock, main, request, state, wait_for
 
 ADDRESSES = "project1/example-hosting-provider-addresses"
 SECRET = "secret/data/terraform-backend-operator/password"
@@ -92,6 +92,35 @@ class BucketBackup(Case):
         other.kill().cli("restore", "--bucket", names[1], env=keys)
         self.assertEqual(other.start().read("team/web"), state(2))
 
+    def test_interrupted_and_damaged_backups(self):
+        """Cases interrupted-backup, protocol-retries (b) and backup-of-damaged-store."""
+        keys = {"AWS_ACCESS_KEY_ID": "bucket-key", "AWS_SECRET_ACCESS_KEY": "bucket-secret"}
+        server = Server(self, versions=0, **self.settings).start()
+        server.write("team/web", state(1, "x" * (17 << 20)))
+        self.quota.with_suffix(".hang").touch()
+        backup = self.spawn([PROGRAM, "-c", server.config, "backup", "--bucket"], server.folder / "backup.log", keys)
+        wait_for(lambda: any(note.read_text() for note in server.folder.glob("data/unfinished-upload-*")))
+        server.write("team/web", state(2))
+        names = [server.json("backup", "--bucket", env=keys)["backup"]]  # leaves the running one alone
+        backup.terminate()
+        backup.wait()
+        self.assertEqual(len(list(server.folder.glob("data/archive-*"))), 1)
+        self.assertIn(b"<UploadId>", self.s3("GET", "?uploads")[1])
+
+        self.quota.with_suffix(".error").touch()
+        names.append(server.json("backup", "--bucket", env=keys)["backup"])
+        self.assertFalse(self.quota.with_suffix(".error").exists())
+        self.assertEqual([*server.folder.glob("data/archive-*"), *server.folder.glob("data/unfinished-*")], [])
+        self.assertNotIn(b"<UploadId>", self.s3("GET", "?uploads")[1])
+
+        [file] = server.folder.glob("data/store/states/*")
+        file.write_bytes(file.read_bytes()[:-1])
+        for _ in range(2):
+            self.assertIn("the store is damaged", server.cli("backup", "--bucket", env=keys, code=1))
+        self.assertEqual(server.json("backups", env=keys)["backups"], names)
+        names.append(server.json("backup", "--bucket", "--allow-damaged", env=keys)["backup"])
+        self.assertEqual(server.json("backups", env=keys)["backups"], names)
+
     def test_profile_and_page_tokens(self):
         config = self.folder() / "config"
         keys = '{"Version": 1, "AccessKeyId": "bucket-key", "SecretAccessKey": "bucket-secret"}'
@@ -130,17 +159,6 @@ class Credentials(Case):
         self.assertFalse(server.key.exists())
         credential.chmod(0o444)
         self.assertIn("other users can read", server.kill().cli("serve", env=env, code=1))
-
-    def certificate(self, issuer=None, names=None):
-        """Returns a directory with cert.pem and key.pem. Without an issuer, it is a CA."""
-        folder = self.folder()
-        command = ["openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes"]
-        command += ["-subj", f"/O={folder.name}", "-keyout", "key.pem", "-out", "cert.pem"]
-        if issuer:
-            command += ["-CA", issuer / "cert.pem", "-CAkey", issuer / "key.pem"]
-            command += ["-addext", "basicConstraints=CA:FALSE", "-addext", f"subjectAltName={names}"]
-        run(*command, cwd=folder)
-        return folder
 
     def test_spiffe_ids_and_rotation(self):
         server = Server(self)

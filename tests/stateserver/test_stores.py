@@ -7,7 +7,7 @@ import shutil
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
-from harness import Case, Postgres, Server, lock, main, run, state
+from harness import LOGIN, Case, Postgres, Server, lock, main, run, state, wait_for
 
 DATA = Path(__file__).parent / "data"
 DEPLOYMENT = "project1/example-123e4567-e89b-42d3-a456-426614174000"
@@ -146,14 +146,126 @@ class StoreContract:
         self.assertIn("is damaged", server.json("verify", code=1)["problems"][0]["message"])
         server.cli("rollback", "team/web", "previous")
         self.assertEqual(server.read("team/web"), state(3))
+        server.configure(backup_recipients=[self.identity()[1]])
+        archive = self.folder() / "states.tar"
+        self.assertIn("the store is damaged", server.cli("backup", archive, code=1))  # now in an earlier version
+        self.assertFalse(archive.exists())
+        self.assertEqual(len(server.json("verify", "--quarantine")["quarantined"]), 1)
+        server.cli("backup", archive)
 
-    def old_node(self):
+    def test_lost_state_is_not_empty(self):
+        """Case lost-store-looks-empty (a)."""
+        server = self.server(backup_recipients=[self.identity()[1]]).start()
+        server.write("team/web", state(1), state(2, "b"))
+        server.write("team/once", state(1))
+        server.read("team/web")
+        self.lose_states(server)
+        for _ in range(2):
+            for path in ("team/web", "team/once"):
+                server.expect(500, "GET", path)
+            server.expect(404, "GET", "team/new")
+            server.kill().start()
+        self.assertIn("team/once is missing but was never deleted", server.log.read_text())
+        for command in (["verify"], ["check"], ["backup", server.folder / "states.tar"]):
+            self.assertIn("never deleted", server.cli(*command, code=1))
+        self.assertEqual([one["lost"] for one in server.json("states")["states"]], [True, True])
+        server.expect(200, "LOCK", "team/once", lock("a"))
+        server.expect(500, "POST", "team/once?ID=a", state(1))
+        server.cli("unlock", "team/once")
+        server.cli("rollback", "team/web", "previous")
+        self.assertEqual(server.read("team/web"), state(3))
+        server.expect(200, "DELETE", "team/once")
+        server.expect(404, "GET", "team/once")
+        server.cli("check")
+
+    def test_lost_store_is_not_empty(self):
+        """Case lost-store-looks-empty (b) and (c)."""
+        server = self.server(backup_recipients=[self.identity()[1]])
+        server.cli("check")
+        self.assertFalse(self.has_store(server) or (server.folder / "data").exists())
+        self.assertIn("create_store is false", server.configure(create_store=False).cli("serve", code=1))
+        server.configure(create_store=True).start().write("team/web", state(1))
+        server.cli("backup", server.folder / "states.tar")
+        self.lose_store(server)
+        for command in ("check", "verify", "states"):
+            self.assertIn("missing or was replaced", server.cli(command, code=1))
+        server.expect(503, "GET", "team/web")
+        server.expect(503, "LOCK", "team/web", lock("a"))
+        server.await_health("the store is missing")
+        self.assertIn("missing or was replaced", server.kill().cli("serve", code=1))
+        self.assertFalse(self.has_store(server))
+        server.cli("restore", server.folder / "states.tar")
+        self.assertEqual(server.start().read("team/web"), state(1))
+        self.empty_store(server)
+        server.expect(503, "GET", "team/web")
+        self.assertIn("missing or was replaced", server.kill().cli("serve", code=1))
+        (server.folder / "data/store.id").unlink()
+        server.start().expect(404, "GET", "team/web")
+
+    def test_wrong_id_secret(self):
+        """Case restore-id-secret."""
+        identity, recipient = self.identity()
+        server = self.server(id_secret="legacy-password", backup_recipients=[recipient]).start()
+        server.write("team/web", state(1))
+        server.cli("backup", server.folder / "states.tar")
+        server.kill().configure(id_secret="other")
+        for command in ("serve", "check", "verify"):
+            self.assertIn("id_secret", server.cli(command, code=1))
+        other = self.server()
+        restore = ("restore", server.folder / "states.tar", "--identity", identity)
+        self.assertIn("different id_secret", other.cli(*restore, code=1))
+        self.assertFalse(self.has_store(other) or other.key.exists())
+        other.configure(id_secret="legacy-password").cli(*restore)
+        self.assertIn("different id_secret", other.configure(id_secret="other").cli("serve", code=1))
+        self.assertEqual(other.configure(id_secret="legacy-password").start().read("team/web"), state(1))
+
+    def test_numbers_of_any_size(self):
+        """Case big-integer."""
+        server = self.server().start()
+        numbers = [2**64 - 1, 2**64, 2**72, -(2**63) - 1, 10**400, "0.10000000000000000000001", f"{10**400}.5"]
+        for serial, number in enumerate(map(str, numbers), 1):
+            body = state(serial, "NUMBER").replace(b'"NUMBER"', number.encode())
+            server.write("team/web", body)
+            self.assertEqual(server.read("team/web"), body)
+            server.cli("publish", server.url + "/state/team/web", "--output", "x", env=LOGIN)
+            self.assertIn(f'"value": {number}\n'.encode(), server.read("team/web-addresses"))
+        self.assertEqual(server.cli("diff", "team/web", "1", "2"), f"~ output.x.value: {2**64 - 1} -> {2**64}\n")
+        server.cli("rollback", "team/web", "3")
+        self.assertEqual(server.read("team/web"), state(8, 2**72))
+        server.cli("verify")
+        server.expect(400, "POST", "team/new", state(1, 2**72)[:-1])
+
+    def test_unlock_is_safe_to_repeat(self):
+        """Case protocol-retries (c)."""
+        server = self.server().start()
+        for method, name in [("LOCK", "a"), ("UNLOCK", "a"), ("LOCK", "b"), ("UNLOCK", "a")]:
+            server.expect(200, method, "team/web", lock(name))
+        self.assertEqual(json.loads(server.expect(423, "LOCK", "team/web", lock("c")))["ID"], "b")
+
+    def test_commands_are_audited(self):
+        """Case audit-gaps."""
+        server = self.server().start()
+        server.write("team/web", state(1), state(2))
+        server.expect(200, "LOCK", "team/web", lock("a"))
+        ada = {"SUDO_USER": "ada"}
+        server.cli("rollback", "team/web", "1", env=ada, code=1)
+        for command in (["unlock", "team/web"], ["rollback", "team/web", "1"], ["accept", "team/web"], ["new-key"]):
+            server.cli(*command, env=ada)
+        wait_for(lambda: server.records(command="new-key"))
+        found = [(one["command"], one["exit"], one.get("path")) for one in server.records(by="local:ada")]
+        web = [("rollback", 1), ("unlock", 0), ("rollback", 0), ("accept", 0)]
+        self.assertEqual(found, [*((*one, "team/web") for one in web), ("new-key", 0, None)])
+        self.assertIn("ci@runner", server.records(command="unlock")[0]["note"])
+        server.configure(log="access.log").cli("accept", "team/web")
+        self.assertEqual(json.loads((server.folder / "access.log").read_text())["command"], "accept")
+
+    def old_node(self, release="0.1.0"):
         folder = self.folder()
-        run("tar", "-xzf", DATA / "node-0.1.0.tar.gz", "--no-same-owner", "-C", folder)
+        run("tar", "-xzf", DATA / f"node-{release}.tar.gz", "--no-same-owner", "-C", folder)
         return folder
 
-    def check_old_contents(self, server):
-        self.assertEqual(server.json("verify"), {"files": 7, "problems": []})
+    def check_old_contents(self, server, files=7):
+        self.assertEqual(server.json("verify"), {"files": files, "problems": []})
         self.assertEqual(server.read("team/prod-web"), state(3, "three"))
         self.assertEqual(server.cli("diff", "team/prod-web", "1", "2"), '~ output.x.value: "one" -> "two"\n')
         self.assertEqual(server.read("team/lock"), state(1))
@@ -163,6 +275,27 @@ class StoreContract:
         server.cli("undelete", "team/deleted")
         self.assertEqual(server.read("team/deleted"), state(7))
 
+    def check_contents_of_9d67bf1(self, server):
+        self.check_old_contents(server, files=8)
+        self.assertEqual(server.read("live/prod/eu/vpc"), state(1, "nested"))
+        server.expect(409, "DELETE", "live/prod/eu/vpc")  # its clients unlock with DELETE
+        self.lose_states(server)
+        server.expect(500, "GET", "team/lock")
+
+    def test_data_of_9d67bf1(self):
+        server = self.server()
+        self.install(server, self.old_node("9d67bf1"))
+        server.cli("check")
+        self.check_contents_of_9d67bf1(server.start())
+
+    def test_backup_of_9d67bf1(self):
+        old = self.old_node("9d67bf1")
+        restore = ("restore", old / "backup.tar", "--identity", old / "identity")
+        server = self.server(id_secret="other")
+        self.assertIn("different id_secret", server.cli(*restore, code=1))
+        server.configure(id_secret="fake-secret").cli(*restore)
+        self.check_contents_of_9d67bf1(server.start())
+
     def test_data_of_version_0_1_0(self):
         server = self.server()
         shutil.copytree(self.old_node() / "data", server.folder / "data")
@@ -170,6 +303,8 @@ class StoreContract:
             self.assertIn("migrate --to postgresql", server.cli("serve", code=1))
             server.cli("migrate", "--to", "postgresql")
         self.check_old_contents(server.start())
+        self.lose_states(server)
+        server.expect(500, "GET", "team/lock")
 
     def test_backup_of_version_0_1_0(self):
         old = self.old_node()
@@ -192,6 +327,47 @@ class DirectoryStore(StoreContract, Case):
         for file in server.folder.glob("data/store/states/*"):
             file.write_bytes(file.read_bytes() + b"x")
 
+    def lose_states(self, server):
+        for file in server.folder.glob("data/store/states/*"):
+            file.unlink()
+
+    def lose_store(self, server):
+        (server.folder / "data/store").rename(server.folder / "moved")
+
+    def empty_store(self, server):
+        for file in server.folder.glob("data/store/*/*"):
+            file.unlink()
+
+    def has_store(self, server):
+        return (server.folder / "data/store").exists()
+
+    def install(self, server, old):
+        shutil.copytree(old / "data", server.folder / "data")
+
+    def test_store_lost_before_the_upgrade(self):
+        server = self.server()
+        self.install(server, self.old_node())
+        self.lose_store(server)
+        self.assertIn("missing or was replaced", server.cli("serve", code=1))
+
+    def test_each_serial_is_stored_once(self):
+        """Case duplicate-versions. A link stands in for the kill; test_load.py sends real ones."""
+        server = self.server()
+        self.install(server, self.old_node("9d67bf1"))
+        [first] = server.folder.glob("data/store/versions/*/*-1.tfstate")
+        first.with_name("0000000000000001-1.tfstate").hardlink_to(first)
+        current = server.folder / f"data/store/states/{first.parent.name}.tfstate"
+        first.with_name("9000000000000000-3.tfstate").hardlink_to(current)
+
+        def serials():
+            return [one["serial"] for one in server.json("versions", "team/prod-web")["versions"]]
+
+        server.start()
+        self.assertEqual(serials(), ["3", "2", "1"])
+        server.expect(200, "POST", "team/prod-web?ID=held", state(4))
+        self.assertEqual(serials(), ["4", "3", "2", "1"])
+        self.assertEqual(len(list(first.parent.iterdir())), 3)
+
 
 class PostgresStore(StoreContract, Case):
     @classmethod
@@ -203,6 +379,22 @@ class PostgresStore(StoreContract, Case):
 
     def damage_states(self, _server):
         self.postgres.sql("UPDATE csis_state_files SET bytes = bytes || 'x' WHERE name LIKE 'states/%'")
+
+    def lose_states(self, _server):
+        self.postgres.sql("DELETE FROM csis_state_files WHERE name LIKE 'states/%'")
+
+    def lose_store(self, _server):
+        self.postgres.sql("DROP TABLE csis_state_files")
+
+    def empty_store(self, _server):
+        self.postgres.sql("TRUNCATE csis_state_files")
+
+    def has_store(self, _server):
+        return self.postgres.sql("SELECT to_regclass('csis_state_files') IS NOT NULL") == "t\n"
+
+    def install(self, server, old):
+        self.postgres.sql((old / "postgresql.sql").read_text())
+        server.configure(key_file=str(old / "postgresql.key"))
 
 
 if __name__ == "__main__":

@@ -239,7 +239,7 @@ private Q_SLOTS:
     {
         ServerStand stand;
         QVERIFY(serve(stand));
-        QVERIFY(QDir().mkpath(stand.file(u"data/gate.entrance"_s)));
+        QVERIFY(QFile::remove(stand.file(u"data/gate.entrance"_s)) && QDir().mkpath(stand.file(u"data/gate.entrance"_s)));
         QCOMPARE(stand.cd("LOCK", "team/web", lockRecord(one)).status, 500);
         QVERIFY2(stand.log().contains("files of the server's user"), stand.log().constData());
         QVERIFY(QDir().rmdir(stand.file(u"data/gate.entrance"_s)));

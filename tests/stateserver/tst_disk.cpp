@@ -57,7 +57,11 @@ private:
     }
 
 private Q_SLOTS:
-    void init() { m_storage = std::make_unique<stateserver::DiskStorage>(m_folder.filePath(u"store"_s)); }
+    void init()
+    {
+        m_storage = std::make_unique<stateserver::DiskStorage>(m_folder.filePath(u"store"_s));
+        QVERIFY(m_storage->makeFolders());
+    }
     void cleanup()
     {
         nextFlush = nullptr;

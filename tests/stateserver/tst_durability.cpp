@@ -236,7 +236,7 @@ private Q_SLOTS:
         // The first lock of a state also records its path.
         QCOMPARE(locked, (QByteArrayList{"flush draft", "rename locks", "flush locks", "flush draft", "link locks", "flush locks", "answer client"}));
         const QByteArrayList written = steps("POST", "team/web?ID=" + one, stateText(1));
-        QCOMPARE(written, (QByteArrayList{"flush draft", "rename states", "flush states", "answer client"}));
+        QCOMPARE(written, (QByteArrayList{"flush draft", "rename states", "flush states", "flush draft", "rename inventory", "flush inventory", "answer client"}));
         const QByteArrayList again = steps("POST", "team/web?ID=" + one, stateText(2));
         QCOMPARE(again, (QByteArrayList{"link versions", "flush draft", "rename states", "flush states", "answer client"}));
         const QByteArrayList released = steps("UNLOCK", "team/web", lockRecord(one));

@@ -255,12 +255,13 @@ private Q_SLOTS:
             slow.back()->write(request("GET", "/state/team/large", who));
             QVERIFY(slow.back()->waitForReadyRead(20000));
         }
-        const Reply refused = m_stand.cd("GET", "team/large");
-        QCOMPARE(refused.status, 503);
-        QVERIFY(refused.field("Retry-After").toInt() > 0);
+        QTcpSocket waiting;
+        QVERIFY(m_stand.connectTo(waiting));
+        waiting.write(request("GET", "/state/team/large", who));
+        QVERIFY(!waiting.waitForReadyRead(300));
         QCOMPARE(m_stand.cd("LOCK", "team/large", lockRecord("2")).status, 423);
         slow.clear();
-        QTRY_VERIFY(m_stand.cd("GET", "team/large").body == state);
+        QVERIFY(readReply(waiting).body == state);
     }
 
     // Guessing takes time of the machine, but none of those whose password is known.

@@ -128,7 +128,7 @@ private Q_SLOTS:
         QTest::newRow("no serial") << QByteArray(R"({"version":4,"lineage":"x"})");
         QTest::newRow("a serial below zero") << state("-1");
         QTest::newRow("a bad word inside") << QByteArray(R"({"version":4,"serial":1,"lineage":"x","resources":[tru]})");
-        QTest::newRow("too deep") << QByteArray(R"({"version":4,"serial":1,"lineage":"x","resources":)" + QByteArray(2000, '[') + QByteArray(2000, ']') + '}');
+        QTest::newRow("too deep") << QByteArray(R"({"version":4,"serial":1,"lineage":"x","resources":)" + QByteArray(20000, '[') + QByteArray(20000, ']') + '}');
         QTest::newRow("half encrypted") << QByteArray(R"({"serial":1,"lineage":"x","encryption_version":"v0"})");
     }
     void whatIsNoState()

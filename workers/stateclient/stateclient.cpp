@@ -2,7 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/stateclient/stateclient.h"
 
-#include <QJsonDocument>
+#include "core/base/jsonnumbers.h"
+
 #include <QUrl>
 
 using namespace Qt::StringLiterals;
@@ -57,7 +58,7 @@ Result<QJsonObject> StateClient::send(const QByteArray &method, const QString &u
     const net::Request request{
         .method = method,
         .url = url,
-        .body = body.isEmpty() ? QByteArray() : QJsonDocument(body).toJson(),
+        .body = body.isEmpty() ? QByteArray() : untagNumbers(QJsonDocument(body).toJson()),
         .headers = {"Content-Type: application/json"},
         .user = orVariable(m_login.user.toUtf8(), "TF_HTTP_USERNAME"),
         .password = orVariable(m_login.password.toUtf8(), "TF_HTTP_PASSWORD"),
@@ -69,7 +70,7 @@ Result<QJsonObject> StateClient::send(const QByteArray &method, const QString &u
         return std::unexpected(response.error());
     if (response->status != 200)
         return failure(u"http.%1"_s.arg(response->status), describe(*response));
-    return QJsonDocument::fromJson(response->body).object();
+    return readExactJson(response->body).object();
 }
 
 Result<QJsonValue> StateClient::call(const QByteArray &method, const QString &target, QStringView field) const

@@ -30,6 +30,7 @@ public:
     Result<statestore::LockSummary> unlock(const QString &path, const QString &lockId) const;
 
     /// Sends an authenticated request. A status other than 200 is the error "http.<status>".
+    /// Wide numbers are tagged in both objects, as readExactJson() does.
     Result<QJsonObject> send(const QByteArray &method, const QString &url,
                              const QJsonObject &body = {}) const;
 

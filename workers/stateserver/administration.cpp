@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/stateserver/administration.h"
 
+#include "workers/stateserver/auditlog.h"
 #include "workers/stateserver/keystore.h"
 
 #include <QFile>
@@ -24,7 +25,7 @@ Result<StateSession> StateSession::open(const ServerSettings &settings, const QS
         return std::unexpected(store.error());
     StateSession session;
     session.m_call = *call;
-    session.m_call.by = "local:" + qEnvironmentVariable("SUDO_USER", qEnvironmentVariable("USER", u"admin"_s)).toLatin1();
+    session.m_call.by = localUser().toLatin1();
     session.m_keys = std::move(*keys);
     session.m_store = std::move(*store);
     return session;
@@ -43,7 +44,14 @@ Result<statestore::VerifyReport> verifyStore(const ServerSettings &settings)
     if (!keys)
         return std::unexpected(keys.error());
     return openStore(settings, StoreUser::Command).and_then([&](const auto &store) {
-        return store->query([&](statestore::Storage &storage) -> Result<statestore::VerifyReport> { return statestore::verifyStorage(storage, *keys); });
+        return store->query([&](statestore::Storage &storage) -> Result<statestore::VerifyReport> { return statestore::verifyStorage(storage, *keys, settings.idSecret); });
+    });
+}
+
+Result<QStringList> quarantine(const ServerSettings &settings, const statestore::VerifyReport &report)
+{
+    return openStore(settings, StoreUser::Command).and_then([&](const auto &store) {
+        return store->update([&](statestore::Storage &storage) { return statestore::quarantineVersions(storage, report); });
     });
 }
 

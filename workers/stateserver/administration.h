@@ -46,6 +46,8 @@ private:
 
 Result<QList<statestore::StateSummary>> listStoredStates(const statestore::ServerSettings &settings);
 Result<statestore::VerifyReport> verifyStore(const statestore::ServerSettings &settings);
+/// Moves the damaged versions that verifyStore() found out of the history, and returns their names.
+Result<QStringList> quarantine(const statestore::ServerSettings &settings, const statestore::VerifyReport &report);
 /// Adds a key at the top of the key file. The server writes with it after its next start.
 Result<void> addKey(const statestore::ServerSettings &settings);
 

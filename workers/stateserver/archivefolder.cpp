@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/stateserver/archivefolder.h"
 
-#include "workers/stateserver/descriptor.h"
+#include "workers/stateserver/leftovers.h"
 
 #include <QCryptographicHash>
 #include <QDir>
@@ -19,12 +19,22 @@ using namespace Qt::StringLiterals;
 
 namespace csis::stateserver {
 
-Result<ArchiveFolder> ArchiveFolder::make(const QString &beside)
+Result<ArchiveFolder> ArchiveFolder::make(const QString &beside, const QString &prefix)
 {
-    QByteArray path = QFile::encodeName(beside + u"/archive-XXXXXX"_s);
-    if (!::mkdtemp(path.data()))
-        return failure(u"backup.folder"_s, u"cannot create a directory in %1: %2"_s.arg(beside, qt_error_string(errno)));
-    return ArchiveFolder(QFile::decodeName(path));
+    for (const QFileInfo &old : QDir(beside).entryInfoList({prefix + u"??????"_s}, QDir::Dirs | QDir::Hidden | QDir::NoSymLinks)) {
+        // After an interrupted restore, a folder with "accept" in it can be the store that was replaced.
+        if (const Descriptor lock = claimFile(old.filePath()); lock && !QFileInfo::exists(old.filePath() + u"/accept"_s))
+            QDir(old.filePath()).removeRecursively();
+    }
+    constexpr int attempts = 3; // another command can take a new folder for a leftover before it is locked
+    for (int attempt = 0; attempt < attempts; ++attempt) {
+        QByteArray path = QFile::encodeName(beside + u'/' + prefix + u"XXXXXX"_s);
+        if (!::mkdtemp(path.data()))
+            break;
+        if (Descriptor lock = claimFile(QFile::decodeName(path)))
+            return ArchiveFolder(QFile::decodeName(path), std::move(lock));
+    }
+    return failure(u"backup.folder"_s, u"cannot create a directory in %1: %2"_s.arg(beside, qt_error_string(errno)));
 }
 
 ArchiveFolder::~ArchiveFolder()

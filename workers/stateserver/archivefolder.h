@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/base/result.h"
+#include "workers/stateserver/descriptor.h"
 
 #include <QMap>
 #include <QStringList>
@@ -15,9 +16,9 @@ namespace csis::stateserver {
 class ArchiveFolder
 {
 public:
-    /// Error: "backup.folder".
-    static Result<ArchiveFolder> make(const QString &beside);
-    ArchiveFolder(ArchiveFolder &&other) noexcept : m_path(std::exchange(other.m_path, QString())) {}
+    /// First removes the folders that interrupted commands left there. Error: "backup.folder".
+    static Result<ArchiveFolder> make(const QString &beside, const QString &prefix = QStringLiteral("archive-"));
+    ArchiveFolder(ArchiveFolder &&other) noexcept : m_path(std::exchange(other.m_path, QString())), m_lock(std::move(other.m_lock)) {}
     ArchiveFolder &operator=(ArchiveFolder &&) = delete;
     ~ArchiveFolder();
 
@@ -31,8 +32,9 @@ public:
     Result<QMap<QString, QByteArray>> digests() const;
 
 private:
-    explicit ArchiveFolder(QString path) : m_path(std::move(path)) {}
+    ArchiveFolder(QString path, Descriptor lock) : m_path(std::move(path)), m_lock(std::move(lock)) {}
     QString m_path;
+    Descriptor m_lock;
 };
 
 /// Flushes a file or directory to disk.

@@ -3,6 +3,7 @@
 #include "workers/stateserver/backup.h"
 
 #include "core/secrets/identities.h"
+#include "core/statestore/catalog.h"
 #include "core/statestore/lockrecord.h"
 #include "workers/files/atomic.h"
 #include "workers/files/system.h"
@@ -10,8 +11,11 @@
 #include "workers/stateserver/archivefolder.h"
 #include "workers/stateserver/backupbucket.h"
 #include "workers/stateserver/keystore.h"
+#include "workers/stateserver/leftovers.h"
 #include "workers/stateserver/store.h"
+#include "workers/stateserver/storeid.h"
 
+#include <QDir>
 #include <QFile>
 #include <QFileInfo>
 #include <QProcess>
@@ -58,8 +62,13 @@ Result<QByteArray> sealedKey(const statestore::ServerSettings &settings)
     return sealed;
 }
 
+struct StagedBackup {
+    ArchiveFolder folder;
+    QStringList damage;
+};
+
 // A snapshot of the store with the encrypted key and the manifest.
-Result<ArchiveFolder> stageBackup(const statestore::ServerSettings &settings)
+Result<StagedBackup> stageIn(Result<ArchiveFolder> folder, const statestore::ServerSettings &settings, Store &store)
 {
     const auto keys = readKeys(settings);
     if (!keys)
@@ -67,69 +76,93 @@ Result<ArchiveFolder> stageBackup(const statestore::ServerSettings &settings)
     const Result<QByteArray> key = sealedKey(settings);
     if (!key)
         return std::unexpected(key.error());
-    auto folder = ArchiveFolder::make(settings.data);
     if (!folder)
-        return folder;
-    const auto staged = openStore(settings, StoreUser::Command)
-                            .and_then([&](const auto &store) { return store->exportTo(folder->path()); })
-                            .and_then([&] { return files::replaceFile(folder->file(sealedKeyName), *key, {.mode = 0600}); });
+        return std::unexpected(folder.error());
+    const auto staged = store.exportTo(folder->path()).and_then([&] { return files::replaceFile(folder->file(sealedKeyName), *key, {.mode = 0600}); });
     if (!staged)
         return std::unexpected(staged.error());
     const auto digests = folder->digests();
     if (!digests)
         return std::unexpected(digests.error());
-    statestore::Manifest manifest{.at = statestore::timeText(files::SystemClock().now()), .files = *digests};
+    statestore::Manifest manifest{.at = statestore::timeText(files::SystemClock().now()), .files = *digests,
+                                  .sampleId = statestore::stateId({}, settings.idSecret), .storeId = store.query(&storedStoreId).value_or(QByteArray())};
     for (const statestore::StateKey &one : keys->keys())
         manifest.keys.append(one.digest);
     if (const auto written = files::replaceFile(folder->file(manifestName), statestore::writeManifest(manifest), {.mode = 0600}); !written)
         return std::unexpected(written.error());
-    return folder;
+    QStringList damage;
+    const statestore::VerifyReport report = statestore::verifyStorage(DiskStorage(folder->path()), *keys, settings.idSecret);
+    for (const auto &[file, problem] : report.problems.asKeyValueRange())
+        damage.append(file + u": "_s + problem);
+    return StagedBackup{std::move(*folder), damage};
+}
+
+Result<StagedBackup> stageBackup(const statestore::ServerSettings &settings, const BackupOptions &options)
+{
+    const auto store = openStore(settings, StoreUser::Command);
+    if (!store)
+        return std::unexpected(store.error());
+    auto staged = stageIn(ArchiveFolder::make(settings.data), settings, **store).or_else([&](const Error &error) -> Result<StagedBackup> {
+        if (error.id != "backup.folder"_L1 && !error.id.startsWith("files."_L1))
+            return std::unexpected(error);
+        // A full data disk is a good reason for a backup.
+        const QString elsewhere = options.file.isEmpty() ? QDir::tempPath() : QFileInfo(options.file).absolutePath();
+        return stageIn(ArchiveFolder::make(elsewhere, u".csis-state-archive-"_s), settings, **store);
+    });
+    if (!staged || staged->damage.isEmpty() || options.allowsDamage)
+        return staged;
+    return failure(u"backup.damaged"_s, u"no backup was made, because the store is damaged (%1). Run 'verify' to list all problems and their "
+                                        "fixes, or pass --allow-damaged"_s.arg(staged->damage.front()));
 }
 
 } // namespace
 
-Result<UploadedBackup> backupToBucket(const statestore::ServerSettings &settings)
+Result<FinishedBackup> backupToBucket(const statestore::ServerSettings &settings, const BackupOptions &options)
 {
     const auto bucket = BackupBucket::open(settings);
     if (!bucket)
         return std::unexpected(bucket.error());
-    const auto folder = stageBackup(settings);
-    if (!folder)
-        return std::unexpected(folder.error());
+    const auto staged = stageBackup(settings, options);
+    if (!staged)
+        return std::unexpected(staged.error());
     // The timer of a replacement node can fire before anyone has restored it.
-    if (!QFile::exists(folder->file(u"states"_s)) && !QFile::exists(folder->file(u"versions"_s)))
+    if (!statestore::hasStates(DiskStorage(staged->folder.path())))
         return failure(u"backup.empty"_s, u"the store has no states; an empty backup is not uploaded, because it would displace earlier ones"_s);
     QProcess tar;
-    tar.start(u"tar"_s, tarArguments(*folder, u"-"_s));
+    tar.start(u"tar"_s, tarArguments(staged->folder, u"-"_s));
     if (!tar.waitForStarted())
         return failure(u"backup.tar"_s, u"cannot start tar: "_s + tar.errorString());
-    const auto name = bucket->upload([&tar](qint64 size) { return readTarOutput(tar, size); });
+    const auto name = bucket->upload([&tar](qint64 size) { return readTarOutput(tar, size); }, settings.data);
     if (!name) {
         tar.kill();
         tar.waitForFinished();
         return std::unexpected(name.error());
     }
-    const auto expired = bucket->prune(*name);
+    const auto expired = staged->damage.isEmpty() ? bucket->prune(*name) : QStringList();
     if (!expired)
         return failure(expired.error().id, u"uploaded %1, but cannot delete expired backups: %2"_s.arg(*name, expired.error().message));
-    return UploadedBackup{*name, *expired};
+    return FinishedBackup{*name, *expired, staged->damage};
 }
 
-Result<void> backup(const statestore::ServerSettings &settings, const QString &file)
+Result<FinishedBackup> backup(const statestore::ServerSettings &settings, const BackupOptions &options)
 {
-    const auto folder = stageBackup(settings);
-    if (!folder)
-        return std::unexpected(folder.error());
+    const auto staged = stageBackup(settings, options);
+    if (!staged)
+        return std::unexpected(staged.error());
+    const QString &file = options.file;
+    const FinishedBackup finished{.name = file, .damage = staged->damage};
     const QString target = file.isEmpty() ? u"-"_s : file + u".part"_s;
-    const auto packed = runToEnd(u"tar"_s, tarArguments(*folder, target), u"backup.tar"_s);
+    CleanupNote::sweep(settings.data, u"file"_s, [](const QString &part) { return !part.endsWith(".part"_L1) || !QFile::exists(part) || QFile::remove(part); });
+    const CleanupNote note(settings.data, u"file"_s, file.isEmpty() ? QString() : QFileInfo(target).absoluteFilePath());
+    const auto packed = runToEnd(u"tar"_s, tarArguments(staged->folder, target), u"backup.tar"_s);
     if (file.isEmpty())
-        return packed;
+        return packed.transform([&] { return finished; });
     if (!packed || !syncPath(target) || ::rename(QFile::encodeName(target).constData(), QFile::encodeName(file).constData()) != 0) {
         QFile::remove(target);
-        return packed ? failure(u"backup.folder"_s, u"%1 cannot be written"_s.arg(file)) : packed;
+        return packed ? failure(u"backup.folder"_s, u"%1 cannot be written"_s.arg(file)) : std::unexpected(packed.error());
     }
     syncPath(QFileInfo(file).absolutePath()); // a file system without this still has the file
-    return {};
+    return finished;
 }
 
 } // namespace csis::stateserver

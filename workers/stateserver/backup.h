@@ -12,18 +12,25 @@ inline constexpr QLatin1StringView manifestName("manifest.json");
 inline constexpr QLatin1StringView keyName("state.key");
 inline constexpr QLatin1StringView sealedKeyName("state.key.age");
 
-/// A tar archive of all states, locks and versions as they stood in one moment, with the key encrypted to the recipients of
-/// the configuration. The server goes on meanwhile. `file`: where to; empty for standard output.
-/// Errors: "backup.recipients", "backup.busy", "backup.tar", "backup.folder", those of readKeys.
-Result<void> backup(const statestore::ServerSettings &settings, const QString &file);
-
-struct UploadedBackup {
-    QString name;
-    QStringList expired; ///< older backups that were deleted
+struct BackupOptions {
+    QString file;              ///< empty for standard output
+    bool allowsDamage = false; ///< back up a damaged store as it is
 };
 
-/// Streams the same archive to the configured bucket, then applies its retention. Errors: also "backup.empty", "backup.bucket".
-Result<UploadedBackup> backupToBucket(const statestore::ServerSettings &settings);
+struct FinishedBackup {
+    QString name;
+    QStringList expired; ///< older backups that were deleted
+    QStringList damage;  ///< what is wrong with the store, if that was allowed
+};
+
+/// A tar archive of all states, locks and versions as they stood in one moment, with the key encrypted to the recipients of
+/// the configuration. The server goes on meanwhile. The snapshot is verified before anything is written.
+/// Errors: "backup.recipients", "backup.busy", "backup.damaged", "backup.tar", "backup.folder", those of readKeys and openStore.
+Result<FinishedBackup> backup(const statestore::ServerSettings &settings, const BackupOptions &options);
+
+/// Streams the same archive to the configured bucket, then applies its retention unless the store is damaged.
+/// Errors: also "backup.empty", "backup.bucket".
+Result<FinishedBackup> backupToBucket(const statestore::ServerSettings &settings, const BackupOptions &options);
 
 struct RestoreOptions {
     QString archive;  ///< the file; "-" for standard input
@@ -37,7 +44,7 @@ struct Restored {
     QStringList unreadable; ///< files that were damaged before the backup was taken
 };
 /// Puts the states of a backup in the place of those here. All is looked at first: an archive that is damaged, or needs a key
-/// that is nowhere, changes nothing and stops no server. Locks come back with a remark that says so. Errors: "backup.manifest", "backup.damaged", "backup.key", "backup.tar", "backup.unit",
+/// that is nowhere, changes nothing and stops no server. Locks come back with a remark that says so. Errors: "backup.manifest", "backup.damaged", "backup.key", "backup.id-secret", "backup.tar", "backup.unit",
 /// "server.running".
 Result<Restored> restore(const statestore::ServerSettings &settings, const RestoreOptions &options);
 

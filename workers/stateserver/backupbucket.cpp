@@ -3,6 +3,7 @@
 #include "workers/stateserver/backupbucket.h"
 
 #include "workers/cloud/credentials.h"
+#include "workers/stateserver/leftovers.h"
 #include "workers/stateserver/vault.h"
 
 #include <QCryptographicHash>
@@ -134,8 +135,19 @@ Result<void> BackupBucket::uploadParts(const QString &object, const QString &upl
     return {};
 }
 
-Result<QString> BackupBucket::upload(const Source &source) const
+bool BackupBucket::abortUpload(const QString &target) const
 {
+    // Without an upload ID, the request would delete an object.
+    static const QRegularExpression upload(uR"(\?uploadId=[^&#]+\z)"_s);
+    if (!upload.match(target).hasMatch())
+        return true;
+    const auto aborted = send("DELETE", target);
+    return aborted || aborted.error().code == "NoSuchUpload"_L1;
+}
+
+Result<QString> BackupBucket::upload(const Source &source, const QString &data) const
+{
+    CleanupNote::sweep(data, u"upload"_s, [this](const QString &target) { return abortUpload(target); });
     QString name =
         u"csis-state-%1Z.tar"_s.arg(QDateTime::currentDateTimeUtc().toString(u"yyyyMMdd'T'HHmmss.zzz"));
     const auto started = send("POST", objectPath(name) + u"?uploads="_s);
@@ -145,8 +157,11 @@ Result<QString> BackupBucket::upload(const Source &source) const
     if (uploadId.isEmpty())
         return bucketFailure(
             u"%1 is not an S3 endpoint; check backup_bucket.endpoint"_s.arg(m_settings.endpoint));
+    const QString target = objectPath(name) + u"?uploadId="_s + uploadId;
+    CleanupNote note(data, u"upload"_s, target);
     if (const auto sent = uploadParts(objectPath(name), uploadId, source); !sent) {
-        std::ignore = send("DELETE", objectPath(name) + u"?uploadId="_s + uploadId);
+        if (!abortUpload(target))
+            note.keep();
         return std::unexpected(sent.error());
     }
     return name;

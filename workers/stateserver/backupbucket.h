@@ -20,8 +20,9 @@ public:
     /// Takes the access key from Vault, or signs in as the CLI does.
     static Result<BackupBucket> open(const statestore::ServerSettings &settings);
 
-    /// Streams an archive and returns its name. If anything fails, no object appears.
-    Result<QString> upload(const Source &source) const;
+    /// Streams an archive and returns its name. If anything fails, no object appears. First aborts the
+    /// uploads that interrupted backups of the data directory `data` left open.
+    Result<QString> upload(const Source &source, const QString &data) const;
     /// Oldest first.
     Result<QStringList> list() const;
     /// `name` may be "latest".
@@ -38,6 +39,7 @@ private:
     Result<net::Response> send(const QByteArray &method, const QString &target, const QByteArray &body = {},
                                QIODevice *sink = nullptr) const;
     Result<void> uploadParts(const QString &object, const QString &uploadId, const Source &source) const;
+    bool abortUpload(const QString &target) const;
     QString objectPath(const QString &name) const;
 
     statestore::BucketSettings m_settings;

@@ -8,6 +8,7 @@
 #include <QJsonObject>
 #include <QSslSocket>
 
+#include <sys/mman.h>
 #include <sys/socket.h>
 
 using namespace Qt::StringLiterals;
@@ -17,6 +18,7 @@ namespace {
 
 constexpr qint64 readBuffer = 256 << 10;
 constexpr qint64 slowestBytes = 16384; // a second; who is slower for long only keeps memory
+constexpr qint64 checkedBody = 2 << 20;
 constexpr int drainMs = 5000;
 constexpr qsizetype smallAnswer = 4096; // a refusal gets through whatever the memory
 
@@ -64,6 +66,14 @@ qint64 unsent(QTcpSocket *socket)
     return socket->bytesToWrite() + (secure ? secure->encryptedBytesToWrite() : 0);
 }
 
+// Qt's sockets cannot survive a failed allocation, so no body may take the last of the system's memory.
+bool hasHeadroom()
+{
+    constexpr size_t headroom = 16 << 20;
+    void *const spare = ::mmap(nullptr, headroom, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
+    return spare != MAP_FAILED && ::munmap(spare, headroom) == 0;
+}
+
 statestore::Answer later(QString why)
 {
     return {.status = 503, .retryAfter = 2, .note = std::move(why)};
@@ -87,6 +97,21 @@ Connection::Connection(QTcpSocket *socket, Server &server)
 
 void Connection::advance()
 {
+    try {
+        readRequest();
+    } catch (const std::bad_alloc &) {
+        m_input.clear();
+        m_reader.dropBody();
+        m_isLast = true;
+        if (m_phase == Phase::Reading)
+            answer(statestore::outOfMemory());
+        else
+            end();
+    }
+}
+
+void Connection::readRequest()
+{
     if (m_phase == Phase::Draining) {
         m_socket->skip(m_socket->bytesAvailable());
         return;
@@ -103,6 +128,11 @@ void Connection::advance()
             m_deadline = QDeadlineTimer(m_server.settings().limits.head);
             m_entry = m_server.logEntry(*m_socket);
         }
+        if (const qint64 allocated = m_reader.bodyCapacity(); allocated > std::max(m_headroomAt, checkedBody)) {
+            m_headroomAt = allocated;
+            if (!hasHeadroom())
+                throw std::bad_alloc();
+        }
         switch (step) {
         case RequestReader::Step::NeedsMore:
             if (!m_entry.by.isEmpty())
@@ -114,20 +144,72 @@ void Connection::advance()
         case RequestReader::Step::Refused: answer(m_reader.fault()); break;
         case RequestReader::Step::Done:
             m_entry.received = m_reader.body().size();
-            if (m_admission.endpoint == statestore::Endpoint::Metrics) {
-                answer(m_server.metrics());
-                break;
-            }
-            if (const auto known = m_server.remembered(m_admission)) {
-                answer(*known);
-                break;
-            }
-            m_phase = Phase::Serving;
-            if (!m_server.serve(m_admission, m_reader.body(), this))
-                answer(later(u"too many pending requests"_s));
+            dispatch();
             break;
         }
     }
+}
+
+void Connection::dispatch()
+{
+    if (m_admission.endpoint == statestore::Endpoint::Metrics)
+        return answer(m_server.metrics());
+    if (const auto known = m_server.remembered(m_admission)) {
+        if (reserve(bytesToSend(*known), &Connection::dispatch))
+            answer(*known);
+        return;
+    }
+    if (!m_server.serve(m_admission, m_reader.body(), m_reserved, this))
+        return answer(later(u"too many pending requests"_s));
+    m_phase = Phase::Serving;
+}
+
+void Connection::needsMemory(qint64 bytes)
+{
+    if (m_isAway)
+        return gone();
+    if (reserve(bytes, &Connection::dispatch))
+        dispatch();
+}
+
+// True if the bytes are reserved. Otherwise the request waits for them and then continues with `next`.
+bool Connection::reserve(qint64 bytes, void (Connection::*next)())
+{
+    if (bytes <= std::max<qint64>(m_reserved, smallAnswer))
+        return true;
+    MemoryBudget &memory = m_server.memory();
+    memory.release(std::exchange(m_reserved, 0));
+    const auto resume = [this, bytes, next](bool isGranted) {
+        m_reserved = isGranted ? bytes : 0;
+        QMetaObject::invokeMethod(this, [this, isGranted, next] {
+            if (m_phase != Phase::Queued)
+                return; // the client disconnected
+            if (!isGranted)
+                return answer(later(u"timed out waiting for memory (limits.bodies_mb)"_s));
+            m_phase = Phase::Reading;
+            (this->*next)();
+            advance();
+        }, Qt::QueuedConnection);
+    };
+    if (!memory.takeOrWait({.owner = this, .bytes = bytes, .isWrite = m_admission.method != statestore::Method::Get, .resume = resume})) {
+        m_phase = Phase::Queued;
+        return false;
+    }
+    m_reserved = bytes;
+    return true;
+}
+
+void Connection::releaseMemory()
+{
+    m_server.memory().leave(this);
+    m_server.memory().release(std::exchange(m_held, 0) + std::exchange(m_reserved, 0));
+}
+
+// With TLS, an encrypted copy waits to be sent.
+qint64 Connection::bytesToSend(const statestore::Answer &answer) const
+{
+    const int copies = qobject_cast<QSslSocket *>(m_socket) ? 2 : 1;
+    return answer.body.size() <= smallAnswer ? 0 : std::min<qint64>(copies * answer.body.size(), m_server.memory().limit());
 }
 
 void Connection::admit()
@@ -178,11 +260,12 @@ void Connection::leaveQueue()
 
 void Connection::beginBody()
 {
+    if (!reserve(m_reader.bodySize(), &Connection::beginBody))
+        return;
+    m_held = std::exchange(m_reserved, 0);
     m_moved = 0;
     m_moving.start();
     extend(0);
-    if (!holdBody())
-        return answer(later(u"not enough memory for the request (limits.bodies_mb)"_s));
     if (m_reader.expectsContinue() && !m_reader.isWhole())
         m_socket->write("HTTP/1.1 100 Continue\r\n\r\n");
 }
@@ -209,12 +292,19 @@ void Connection::answer(statestore::Answer given)
     if (given.body.isEmpty() && (given.status == 400 || given.status == 409 || given.status == 413))
         given.body = QJsonDocument(QJsonObject{{u"error"_s, given.note}}).toJson(QJsonDocument::Compact);
     // A state waits in memory until its reader has taken it, and he may be slow.
-    if (given.body.size() > smallAnswer && !m_isAway) {
-        if (m_server.hold(given.body.size()))
-            m_held += given.body.size();
-        else
-            given = later(u"not enough memory for the response (limits.bodies_mb)"_s);
+    const qint64 needed = m_isAway ? 0 : bytesToSend(given);
+    if (needed <= m_reserved)
+        m_server.memory().release(std::exchange(m_reserved, needed) - needed);
+    else if (m_server.memory().take(needed - m_reserved))
+        m_reserved = needed;
+    else
+        given = later(u"not enough memory for the response (limits.bodies_mb)"_s);
+    if (!m_reader.isWhole()) { // the rest is drained, which takes time
+        m_reader.dropBody();
+        m_server.memory().release(std::exchange(m_held, 0));
     }
+    if (m_entry.by.isEmpty())
+        m_entry.user = m_server.claimedUser(m_reader.head());
     m_entry.took = std::chrono::microseconds(m_clock.nsecsElapsed() / 1000);
     if (m_reader.head().target != "/health")
         m_server.record(m_entry, given);
@@ -224,10 +314,14 @@ void Connection::answer(statestore::Answer given)
     m_moved = 0;
     m_moving.start();
     extend(0);
-    m_socket->write(headOf(given, m_isLast));
-    if (m_reader.head().method != "HEAD") // the next answer would follow a body that nobody expects
-        m_socket->write(given.body);
-    m_socket->flush();
+    try {
+        m_socket->write(headOf(given, m_isLast));
+        if (m_reader.head().method != "HEAD") // the next answer would follow a body that nobody expects
+            m_socket->write(given.body);
+        m_socket->flush();
+    } catch (const std::bad_alloc &) {
+        end();
+    }
 }
 
 void Connection::written(qint64 bytes)
@@ -250,9 +344,9 @@ void Connection::written(qint64 bytes)
 
 void Connection::beginNext()
 {
-    m_server.hold(-m_held);
-    m_held = 0;
+    releaseMemory();
     m_reader.reset();
+    m_headroomAt = 0;
     m_admission = {};
     m_entry = {};
     m_phase = Phase::Reading;
@@ -264,9 +358,9 @@ void Connection::beginNext()
 bool Connection::holdBody()
 {
     const qint64 more = m_phase == Phase::Reading && !m_entry.by.isEmpty() ? m_reader.bodySize() - m_held : 0;
-    if (more <= 0)
+    if (more <= 0 || m_reader.bodySize() <= smallAnswer)
         return true;
-    if (!m_server.hold(more))
+    if (!m_server.memory().take(more))
         return false;
     m_held += more;
     return true;
@@ -309,8 +403,7 @@ void Connection::gone()
         return; // who works for it comes back here
     m_phase = Phase::Ended;
     m_server.uploads().leave(this);
-    m_server.hold(-m_held);
-    m_held = 0;
+    releaseMemory();
     Q_EMIT ended();
 }
 

@@ -34,6 +34,8 @@ public:
     void checked(bool isRight);
     /// The request was served.
     void served(const statestore::Answer &answer);
+    /// The request can be served once this much memory is reserved for it.
+    void needsMemory(qint64 bytes);
 
 Q_SIGNALS:
     /// Nothing of it is needed any more.
@@ -43,6 +45,11 @@ private:
     enum class Phase { Reading, Checking, Queued, Serving, Answering, Draining, Ended };
 
     void advance();
+    void readRequest();
+    void dispatch();
+    bool reserve(qint64 bytes, void (Connection::*next)());
+    void releaseMemory();
+    qint64 bytesToSend(const statestore::Answer &answer) const;
     void admit();
     void judge(bool isRight);
     void beginBody();
@@ -62,6 +69,8 @@ private:
     bool m_isLast = false;  ///< no further request is read
     bool m_isAway = false;  ///< the client is gone, but something still works for it
     qint64 m_held = 0;      ///< bytes that the server counts for the body
+    qint64 m_reserved = 0;  ///< and for reading a state and sending it
+    qint64 m_headroomAt = 0; ///< size of the body when the system last had memory to spare
     qint64 m_moved = 0;     ///< bytes of the body or the answer that went over the wire
     QElapsedTimer m_moving; ///< since when
     QElapsedTimer m_clock;  ///< since the request began

@@ -22,12 +22,17 @@ public:
     Result<void> exportTo(const QString &directory) override;
     Result<QString> replaceWith(ArchiveFolder &snapshot) override;
     FileStamp stampOf(const QByteArray &id) const override;
-    bool isHealthy() override { return m_storage.isSound(); }
+    Result<void> probe(const Work &work) override;
+    Result<bool> exists() override;
+    Result<void> create() override;
 
 private:
     Result<Descriptor> pauseWriters() const;
+    Result<void> checkPresent() const;
+    Result<void> runChecked(const Work &work);
 
     QString m_data;
+    QString m_ownerFolder; ///< for AsOwner; empty in a server, whose threads share one user
     QString m_folder;
     DiskStorage m_storage;
     SnapshotGate m_gate;

@@ -59,13 +59,44 @@ QByteArray parentOf(const QByteArray &path)
 
 } // namespace
 
-DiskStorage::DiskStorage(QString folder) : m_folder(std::move(folder))
+DiskStorage::DiskStorage(QString folder) : m_folder(std::move(folder)) {}
+
+Result<void> DiskStorage::makeFolders()
 {
     const mode_t before = ::umask(077);
     QDir().mkpath(m_folder);
     ::umask(before);
-    for (const char *name : {"states", "locks", "versions", "accept", "damaged", "meta"})
-        makeFolder(pathOf(QLatin1StringView(name)));
+    // The flushes also make durable whatever a killed server had changed but not yet flushed.
+    for (const QString &name : {u"states"_s, u"locks"_s, u"versions"_s, u"inventory"_s, u"accept"_s, u"damaged"_s, u"meta"_s}) {
+        if (!makeFolder(pathOf(name)))
+            return diskError(m_folder + u'/' + name, errno == ENOENT ? EACCES : errno);
+        if (auto settled = settle(name + u"/."_s); !settled)
+            return settled;
+    }
+    const Descriptor parent(::open(parentOf(QFile::encodeName(m_folder)).constData(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
+    return parent ? flush(parent, m_folder) : diskError(m_folder, errno);
+}
+
+Result<qint64> DiskStorage::sizeOf(const QString &name) const
+{
+    struct stat status = {};
+    if (::lstat(pathOf(name).constData(), &status) != 0)
+        return diskError(name, errno);
+    return status.st_size;
+}
+
+qint64 DiskStorage::lackedBytes() const
+{
+    return std::chrono::steady_clock::now() < m_lackedUntil.load() ? m_lackedBytes.load() : 0;
+}
+
+// A quota does not show in the free space, so no amount of that is enough.
+void DiskStorage::noteFailedWrite(int error, qint64 bytes)
+{
+    if (error != ENOSPC && error != EDQUOT)
+        return;
+    m_lackedBytes = error == EDQUOT ? std::numeric_limits<qint64>::max() : bytes;
+    m_lackedUntil = std::chrono::steady_clock::now() + std::chrono::minutes(1);
 }
 
 void DiskStorage::sweepDrafts()
@@ -108,15 +139,24 @@ Result<QByteArray> DiskStorage::draft(const QString &name, QByteArrayView bytes)
 {
     if (!m_isSound)
         return unsound();
+    const qsizetype size = bytes.size();
     const QByteArray folder = parentOf(pathOf(name));
     QByteArray path = folder + '/' + draftPrefix.toLatin1() + "XXXXXX";
     Descriptor file(::mkostemp(path.data(), O_CLOEXEC));
-    if (!file && errno == ENOENT && makeFolder(folder)) {
+    // A command can be the first to need these folders in a store of an earlier release.
+    if (!file && errno == ENOENT && (name.startsWith("meta/"_L1) || name.startsWith("inventory/"_L1)) && makeFolder(folder)) {
+        if (const auto settled = settle(name); !settled)
+            return std::unexpected(settled.error());
         path.replace(path.size() - 6, 6, "XXXXXX");
         file = Descriptor(::mkostemp(path.data(), O_CLOEXEC));
     }
-    if (!file)
-        return diskError(name, errno == ENOENT ? EIO : errno);
+    if (!file) {
+        const int error = errno;
+        noteFailedWrite(error, size);
+        if (error == ENOENT)
+            return failure(u"storage.failed"_s, u"the directory %1 is missing"_s.arg(QFile::decodeName(folder)));
+        return diskError(name, error);
+    }
     int error = 0;
     while (!bytes.isEmpty() && error == 0) {
         const ssize_t part = ::write(file.get(), bytes.data(), size_t(bytes.size()));
@@ -133,6 +173,7 @@ Result<QByteArray> DiskStorage::draft(const QString &name, QByteArrayView bytes)
     if (error == 0)
         return path;
     ::unlink(path.constData());
+    noteFailedWrite(error, size);
     return diskError(name, error);
 }
 
@@ -158,8 +199,11 @@ Result<void> DiskStorage::settle(const QString &name)
 {
     if (!m_isSound)
         return unsound();
-    const auto folder = folderOf(name);
-    return folder ? flush(*folder, name) : std::unexpected(folder.error());
+    // A folder is durable only once the folder above it has been flushed too.
+    Result<void> settled;
+    for (QString entry = name; settled && !entry.isEmpty(); entry = entry.section(u'/', 0, -2))
+        settled = folderOf(entry).and_then([&](const Descriptor &folder) { return flush(folder, name); });
+    return settled;
 }
 
 Result<void> DiskStorage::replace(const QString &name, QByteArrayView bytes)
@@ -212,19 +256,23 @@ Result<void> DiskStorage::keep(const QString &name, const QString &as)
 
 Result<void> DiskStorage::rename(const QString &name, const QString &as)
 {
+    if (!m_isSound)
+        return unsound();
     const auto from = folderOf(name);
     const auto to = folderOf(as);
     if (!from || !to)
         return std::unexpected(from ? to.error() : from.error());
     if (::rename(pathOf(name).constData(), pathOf(as).constData()) != 0)
         return diskError(name, errno);
-    if (const auto flushed = flush(*from, name); !flushed || parentOf(pathOf(name)) == parentOf(pathOf(as)))
+    if (const auto flushed = flush(*to, as); !flushed || parentOf(pathOf(name)) == parentOf(pathOf(as)))
         return flushed;
-    return flush(*to, as);
+    return flush(*from, name);
 }
 
 Result<void> DiskStorage::remove(const QString &name)
 {
+    if (!m_isSound)
+        return unsound();
     const auto folder = folderOf(name);
     if (!folder)
         return std::unexpected(folder.error());

@@ -27,13 +27,16 @@ FileStamp stampOfFile(const QString &path);
 class DiskStorage : public statestore::Storage
 {
 public:
-    /// The folder is made where it is missing.
     explicit DiskStorage(QString folder);
+
+    /// Creates the folders that are missing. Nothing else creates those of states and locks, so a store that vanished cannot come back empty.
+    Result<void> makeFolders();
 
     /// Removes what a killed server had begun to write. Only for who has the folder for itself.
     void sweepDrafts();
 
     Result<QByteArray> read(const QString &name, qint64 most = -1) const override;
+    Result<qint64> sizeOf(const QString &name) const override;
     Result<void> replace(const QString &name, QByteArrayView bytes) override;
     Result<bool> create(const QString &name, QByteArrayView bytes) override;
     Result<void> keep(const QString &name, const QString &as) override;
@@ -48,15 +51,20 @@ public:
 
     /// False once the disk refused to flush: what it holds is no longer known, so nothing more is written until a restart.
     bool isSound() const { return m_isSound; }
+    /// The size of a write that did not fit on the disk during the last minute, or 0.
+    qint64 lackedBytes() const;
 
 private:
     Result<QByteArray> draft(const QString &name, QByteArrayView bytes);
     Result<Descriptor> folderOf(const QString &name) const;
     Result<void> flush(const Descriptor &folder, const QString &name);
+    void noteFailedWrite(int error, qint64 bytes);
     QByteArray pathOf(const QString &name) const;
 
     QString m_folder;
     std::atomic<bool> m_isSound = true;
+    std::atomic<qint64> m_lackedBytes = 0;
+    std::atomic<std::chrono::steady_clock::time_point> m_lackedUntil;
 };
 
 } // namespace csis::stateserver

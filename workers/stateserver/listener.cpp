@@ -109,6 +109,26 @@ Result<QSslConfiguration> tlsOf(const statestore::ListenSettings &settings)
     return tls;
 }
 
+Result<void> checkDatesOf(const QSslCertificate &certificate, const QString &file)
+{
+    const QDateTime now = QDateTime::currentDateTimeUtc();
+    if (certificate.expiryDate() < now)
+        return unfit(file, u"expired at %1; renew it"_s.arg(certificate.expiryDate().toString(Qt::ISODate)));
+    if (certificate.effectiveDate() > now)
+        return unfit(file, u"is not valid before %1; check the clock"_s.arg(certificate.effectiveDate().toString(Qt::ISODate)));
+    return {};
+}
+
+QString certificateName(const QSslCertificate &certificate)
+{
+    if (certificate.isNull())
+        return {};
+    return u"%1, issued by %2, SHA-256 %3"_s.arg(certificate.subjectDisplayName(), certificate.issuerDisplayName(),
+                                                 QString::fromLatin1(certificate.digest(QCryptographicHash::Sha256).toHex()));
+}
+
+const QString foreignSource = u"the address is not in listen.sources"_s;
+
 // The sockets that a service manager holds open for us (LISTEN_FDS of systemd): clients wait in them while we restart.
 int inheritedSocket(const QHostAddress &address, quint16 port)
 {
@@ -134,7 +154,10 @@ int inheritedSocket(const QHostAddress &address, quint16 port)
 class TlsServer : public QTcpServer
 {
 public:
-    TlsServer(int handshakes, std::function<bool(const QHostAddress &)> isAllowed) : m_most(handshakes), m_isAllowed(std::move(isAllowed)) {}
+    TlsServer(int handshakes, std::function<bool(const QHostAddress &)> isAllowed, Listener &listener)
+        : m_most(handshakes), m_isAllowed(std::move(isAllowed)), m_listener(listener)
+    {
+    }
     ~TlsServer() override
     {
         close();
@@ -153,7 +176,10 @@ protected:
         const bool isTaken = socket->setSocketDescriptor(handle);
         if (!isTaken)
             ::close(int(handle));
-        if (!isTaken || m_shaking >= m_most || !m_isAllowed(socket->peerAddress())) {
+        const QHostAddress peer = socket->peerAddress();
+        if (!isTaken || m_shaking >= m_most || !m_isAllowed(peer)) {
+            if (isTaken)
+                Q_EMIT m_listener.rejected(peer, {}, m_isAllowed(peer) ? u"too many pending TLS handshakes"_s : foreignSource);
             delete socket; // closes what it took
             return;
         }
@@ -176,6 +202,15 @@ protected:
             over();
             addPendingConnection(socket);
         });
+        // Qt forgets the certificate before it reports that the handshake failed.
+        const auto presented = std::make_shared<QString>();
+        connect(socket, &QSslSocket::sslErrors, handshake, [presented, socket](const QList<QSslError> &errors) {
+            *presented = certificateName(socket->peerCertificate().isNull() ? errors.value(0).certificate() : socket->peerCertificate());
+        });
+        connect(socket, &QSslSocket::errorOccurred, handshake, [this, presented, peer, socket](QAbstractSocket::SocketError error) {
+            if (error != QAbstractSocket::RemoteHostClosedError) // as a load balancer's check does
+                Q_EMIT m_listener.rejected(peer, *presented, u"the TLS handshake failed: "_s + socket->errorString());
+        });
         connect(socket, &QSslSocket::disconnected, handshake, drop);
         connect(handshake, &QTimer::timeout, socket, drop);
         handshake->setSingleShot(true);
@@ -187,6 +222,7 @@ private:
     QSslConfiguration m_tls;
     int m_most;
     std::function<bool(const QHostAddress &)> m_isAllowed;
+    Listener &m_listener;
     int m_shaking = 0;
 };
 
@@ -195,7 +231,7 @@ Listener::Listener(statestore::ListenSettings settings, int handshakes) : m_sett
     if (m_settings.isPlain()) {
         m_server = std::make_unique<QTcpServer>();
     } else {
-        m_server = std::make_unique<TlsServer>(handshakes, [this](const QHostAddress &peer) { return isAllowed(peer); });
+        m_server = std::make_unique<TlsServer>(handshakes, [this](const QHostAddress &peer) { return isAllowed(peer); }, *this);
     }
     m_server->setMaxPendingConnections(mostWaiting);
     m_server->setListenBacklogSize(backlog);
@@ -226,6 +262,19 @@ Result<void> Listener::check(const statestore::ListenSettings &settings)
     return tls ? Result<void>() : std::unexpected(tls.error());
 }
 
+Result<void> Listener::checkDates(const statestore::ListenSettings &settings)
+{
+    if (settings.isPlain())
+        return {};
+    return tlsOf(settings).and_then([&](const QSslConfiguration &tls) {
+        const QList<QSslCertificate> authorities = tls.caCertificates();
+        const auto isCurrent = [](const QSslCertificate &one) { return checkDatesOf(one, {}).has_value(); };
+        if (!settings.clientCa.isEmpty() && std::ranges::none_of(authorities, isCurrent))
+            return checkDatesOf(authorities.front(), settings.clientCa);
+        return checkDatesOf(tls.localCertificate(), settings.certificate);
+    });
+}
+
 Result<std::unique_ptr<Listener>> Listener::open(const statestore::ListenSettings &settings, int handshakes)
 {
     if (const auto fit = check(settings); !fit)
@@ -245,9 +294,17 @@ Result<void> Listener::reload()
     if (m_settings.isPlain())
         return {};
     m_loadedStamps = tlsStamps();
+    m_reloadAt = {};
     const auto tls = tlsOf(m_settings);
     if (!tls)
         return std::unexpected(tls.error());
+    const QDateTime now = QDateTime::currentDateTimeUtc();
+    const QSslCertificate certificate = tls->localCertificate();
+    if (const auto current = checkDatesOf(certificate, m_settings.certificate); !current && m_expiry.isValid() && m_expiry > now) {
+        m_reloadAt = certificate.effectiveDate() > now ? certificate.effectiveDate() : QDateTime();
+        return failure(current.error().id, current.error().message + u". The previous certificate stays in use."_s);
+    }
+    m_expiry = certificate.expiryDate();
     static_cast<TlsServer *>(m_server.get())->setTls(*tls);
     return {};
 }
@@ -259,7 +316,8 @@ QList<FileStamp> Listener::tlsStamps() const
 
 Result<void> Listener::reloadIfChanged()
 {
-    return m_settings.isPlain() || tlsStamps() == m_loadedStamps ? Result<void>() : reload();
+    const bool isDue = m_reloadAt.isValid() && m_reloadAt <= QDateTime::currentDateTimeUtc();
+    return m_settings.isPlain() || (tlsStamps() == m_loadedStamps && !isDue) ? Result<void>() : reload();
 }
 
 bool Listener::hasAllowedIdentity(const QTcpSocket &socket) const
@@ -289,6 +347,9 @@ void Listener::take()
         if (isAllowed(socket->peerAddress()) && hasAllowedIdentity(*socket)) {
             Q_EMIT connected(socket);
         } else {
+            const auto *secure = qobject_cast<const QSslSocket *>(socket);
+            Q_EMIT rejected(socket->peerAddress(), secure ? certificateName(secure->peerCertificate()) : QString(),
+                            isAllowed(socket->peerAddress()) ? u"the certificate has no ID in listen.client_spiffe_ids"_s : foreignSource);
             socket->abort();
             socket->deleteLater();
         }

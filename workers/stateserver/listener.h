@@ -5,6 +5,7 @@
 #include "core/statestore/settings.h"
 #include "workers/stateserver/diskstorage.h"
 
+#include <QDateTime>
 #include <QHostAddress>
 #include <QTcpServer>
 
@@ -27,10 +28,15 @@ public:
     /// What would keep it from opening, the port aside.
     static Result<void> check(const statestore::ListenSettings &settings);
 
-    /// Takes certificate and key from their files again; the old ones stay when those are unfit.
+    /// Fails if the certificate in the file, or every client CA, has expired or is not valid yet.
+    static Result<void> checkDates(const statestore::ListenSettings &settings);
+
+    /// Takes certificate and key from their files again; the old ones stay when those are unfit, or out of date while the old ones are not.
     Result<void> reload();
     /// Reloads if the certificate, key or client CA file has changed since the last attempt.
     Result<void> reloadIfChanged();
+    /// When the certificate in use expires; invalid without TLS.
+    QDateTime expiry() const { return m_expiry; }
     void close() { m_server->close(); }
     /// `https://127.0.0.1:8443`
     QString address() const;
@@ -38,6 +44,8 @@ public:
 Q_SIGNALS:
     /// A client from an allowed network, its handshake done.
     void connected(QTcpSocket *socket);
+    /// `certificate` names the one that the client presented, if any.
+    void rejected(const QHostAddress &peer, const QString &certificate, const QString &reason);
 
 private:
     Listener(statestore::ListenSettings settings, int handshakes);
@@ -50,6 +58,8 @@ private:
     QList<std::pair<QHostAddress, int>> m_sources;
     std::unique_ptr<QTcpServer> m_server;
     QList<FileStamp> m_loadedStamps;
+    QDateTime m_expiry;
+    QDateTime m_reloadAt; ///< when the certificate in the file becomes valid
 };
 
 } // namespace csis::stateserver

@@ -7,6 +7,7 @@
 #include "workers/stateserver/asowner.h"
 #include "workers/stateserver/store.h"
 #include "workers/stateserver/storefolder.h"
+#include "workers/stateserver/storeid.h"
 
 using namespace Qt::StringLiterals;
 using csis::statestore::StoreKind;
@@ -28,6 +29,8 @@ Result<MigrationSide> openSide(statestore::ServerSettings settings, StoreKind ki
     if (!store)
         return std::unexpected(store.error());
     MigrationSide side{.store = std::move(*store)};
+    if (const auto exists = side.store->exists(); !exists || !*exists)
+        return exists.transform([&](bool) { return std::move(side); });
     const auto inspected = side.store->read([&side](statestore::Storage &storage) {
         side.isEmpty = statestore::listStates(storage).isEmpty();
         side.migratedAt = storage.read(migratedMarker).value_or(QByteArray());
@@ -35,14 +38,15 @@ Result<MigrationSide> openSide(statestore::ServerSettings settings, StoreKind ki
     return inspected.transform([&] { return std::move(side); });
 }
 
-Result<qsizetype> copyStore(Store &from, Store &to, const QString &data)
+Result<qsizetype> copyStore(Store &from, Store &to, const statestore::ServerSettings &settings)
 {
-    auto snapshot = ArchiveFolder::make(data);
-    const auto readBack = ArchiveFolder::make(data);
+    const QByteArray id = from.query(&storedStoreId).value_or(QByteArray());
+    auto snapshot = ArchiveFolder::make(settings.data);
+    const auto readBack = ArchiveFolder::make(settings.data);
     if (!snapshot || !readBack)
         return std::unexpected(snapshot ? readBack.error() : snapshot.error());
     const auto expected = from.exportTo(snapshot->path()).and_then([&] { return snapshot->digests(); });
-    const auto found = expected.and_then([&](const auto &) { return to.replaceWith(*snapshot); })
+    const auto found = expected.and_then([&](const auto &) { return replaceStore(settings, to, *snapshot, id); })
                            .and_then([&](const auto &) { return to.exportTo(readBack->path()); })
                            .and_then([&] { return readBack->digests(); });
     if (!found)
@@ -83,7 +87,7 @@ Result<qsizetype> migrateStore(const statestore::ServerSettings &settings, Store
         return wasInUse ? storage.replace(migratedMarker, statestore::timeText(files::SystemClock().now()))
                         : Result<void>();
     });
-    auto copied = marked.and_then([&] { return copyStore(*from->store, *to->store, settings.data); });
+    auto copied = marked.and_then([&] { return copyStore(*from->store, *to->store, settings); });
     if (!copied && wasInUse) {
         // The source goes back into service only if the destination certainly did not take over.
         const auto after = openSide(settings, destination);

@@ -24,7 +24,7 @@ PasswordFiles::PasswordFiles(const statestore::ServerSettings &settings, Random 
 const statestore::PasswordBook &PasswordFiles::current()
 {
     QByteArray now = stamp();
-    if (now != m_stamp) {
+    if (now != m_stamp || m_retryAt.hasExpired()) {
         m_stamp = std::move(now);
         load();
     }
@@ -42,7 +42,8 @@ QByteArray PasswordFiles::stamp() const
         struct stat status = {};
         if (path.isEmpty() || ::stat(QFile::encodeName(path).constData(), &status) != 0)
             status = {};
-        for (const qint64 part : {qint64(status.st_ino), qint64(status.st_size), qint64(status.st_mtim.tv_sec), qint64(status.st_mtim.tv_nsec)})
+        for (const qint64 part : {qint64(status.st_ino), qint64(status.st_size), qint64(status.st_mtim.tv_sec), qint64(status.st_mtim.tv_nsec),
+                                  qint64(status.st_ctim.tv_sec), qint64(status.st_ctim.tv_nsec)})
             text += ' ' + QByteArray::number(part);
     };
     add(m_file);
@@ -56,6 +57,8 @@ void PasswordFiles::load()
     QStringList faults;
     QFile file(m_file);
     const bool isRead = m_file.isEmpty() || file.open(QIODevice::ReadOnly);
+    constexpr std::chrono::seconds retryPause(5); // the cause may be temporary, such as too many open files
+    m_retryAt = isRead ? QDeadlineTimer(QDeadlineTimer::Forever) : QDeadlineTimer(retryPause);
     if (!isRead)
         m_say(u"cannot read %1, so its users cannot sign in: %2"_s.arg(m_file, file.errorString()));
     m_book = statestore::PasswordBook::read(file.isOpen() ? file.readAll() : QByteArray(), faults);
@@ -66,6 +69,11 @@ void PasswordFiles::load()
         m_book.remove(user); // a hash that somebody else gave for this user has no effect
         QFile secret(*own);
         QByteArray password = secret.open(QIODevice::ReadOnly) ? secret.readAll() : QByteArray();
+        if (!secret.isOpen() && secret.exists()) {
+            m_retryAt = QDeadlineTimer(retryPause);
+            m_say(u"cannot read %1, so %2 cannot sign in: %3"_s.arg(*own, own.key(), secret.errorString()));
+            continue;
+        }
         while (password.endsWith('\n') || password.endsWith('\r'))
             password.chop(1);
         if (const Result<QByteArray> hash = statestore::hashPassword(password, ownCost, m_random))

@@ -7,6 +7,8 @@
 #include <array>
 #include <vector>
 
+#include <poll.h>
+
 using namespace Qt::StringLiterals;
 
 namespace csis::stateserver {
@@ -64,8 +66,14 @@ Result<std::unique_ptr<PostgresSession>> PostgresSession::connect(const QString 
                                      password.constData(), "read-write", nullptr});
     std::unique_ptr<PostgresSession> session(
         new PostgresSession(PQconnectdbParams(keys.data(), values.data(), 1)));
-    if (!session->isConnected())
+    // In blocking mode, libpq waits forever for a database that has stopped responding.
+    if (!session->isConnected() || PQsetnonblocking(session->m_connection, 1) != 0)
         return session->fail();
+    const auto noteWarning = [](void *hasWarning, const PGresult *notice) {
+        if (qstrcmp(PQresultErrorField(notice, PG_DIAG_SEVERITY_NONLOCALIZED), "WARNING") == 0)
+            *static_cast<bool *>(hasWarning) = true;
+    };
+    PQsetNoticeReceiver(session->m_connection, noteWarning, &session->m_hasWarning);
     return session;
 }
 
@@ -79,19 +87,77 @@ bool PostgresSession::isConnected() const
     return PQstatus(m_connection) == CONNECTION_OK;
 }
 
-std::unexpected<Error> PostgresSession::fail() const
+std::unexpected<Error> PostgresSession::fail(const PGresult *result) const
 {
-    m_error =
-        Error{.id = u"store.unavailable"_s,
-              .message = u"PostgreSQL: "_s + QString::fromUtf8(PQerrorMessage(m_connection)).simplified()};
+    const QByteArrayView state(PQresultErrorField(result, PG_DIAG_SQLSTATE));
+    const QString message =
+        m_hasTimedOut
+            ? u"no response within %1 seconds; check the database and its synchronous standby, or raise "
+              "postgresql.timeout_seconds"_s.arg(m_timeout.count())
+            : QString::fromUtf8(result ? PQresultErrorMessage(result) : PQerrorMessage(m_connection));
+    const bool isDiskFull = state == "53100";
+    const bool isTableMissing = state == "42P01";
+    m_error = Error{.id = isDiskFull       ? u"storage.full"_s
+                          : isTableMissing ? u"store.lost"_s
+                                           : u"store.unavailable"_s,
+                    .message = u"PostgreSQL: "_s + message.simplified()};
     return std::unexpected(*m_error);
 }
 
-Result<void> PostgresSession::begin(const QByteArray &statements)
+bool PostgresSession::waitForSocket(short events, const QDeadlineTimer &deadline) const
+{
+    pollfd socket{.fd = PQsocket(m_connection), .events = events, .revents = 0};
+    m_hasTimedOut = ::poll(&socket, 1, int(deadline.remainingTime())) == 0;
+    return !m_hasTimedOut && PQconsumeInput(m_connection) == 1;
+}
+
+// Waits for the query that was just sent, and returns the rows of its last statement.
+Result<QByteArrayList> PostgresSession::collectRows(bool isSent) const
+{
+    if (!isSent)
+        return fail();
+    const QDeadlineTimer deadline(m_timeout);
+    while (const int unsent = PQflush(m_connection)) {
+        if (unsent < 0 || !waitForSocket(POLLIN | POLLOUT, deadline))
+            return fail();
+    }
+    Result<QByteArrayList> rows;
+    while (true) {
+        while (PQisBusy(m_connection) == 1) {
+            if (!waitForSocket(POLLIN, deadline))
+                return rows ? fail() : rows;
+        }
+        const QueryResult result(PQgetResult(m_connection), PQclear);
+        if (!result)
+            return rows;
+        if (!rows)
+            continue;
+        if (!succeeded(result)) {
+            rows = fail(result.get());
+            continue;
+        }
+        rows->clear();
+        for (int row = 0; row < PQntuples(result.get()); ++row)
+            rows->append(QByteArray(PQgetvalue(result.get(), row, 0), PQgetlength(result.get(), row, 0)));
+    }
+}
+
+Result<void> PostgresSession::begin(const QByteArray &statements, std::chrono::seconds timeout)
 {
     m_error.reset();
-    if (!succeeded(QueryResult(PQexec(m_connection, statements.constData()), PQclear)))
-        return fail();
+    m_timeout = timeout;
+    return collectRows(PQsendQuery(m_connection, statements.constData()) == 1).transform([](const auto &) {});
+}
+
+Result<void> PostgresSession::commit()
+{
+    m_hasWarning = false;
+    if (const auto done = execute("COMMIT"); !done)
+        return std::unexpected(done.error());
+    // If someone cancels the wait for the standby, PostgreSQL reports success with a warning.
+    if (m_hasWarning)
+        return failure(u"store.unavailable"_s,
+                       u"PostgreSQL: the commit may not have reached the synchronous standby"_s);
     return {};
 }
 
@@ -108,15 +174,15 @@ Result<QByteArrayList> PostgresSession::execute(const char *statement,
         values.push_back(parameter.isEmpty() ? "" : parameter.data()); // a null pointer would be SQL NULL
         lengths.push_back(int(parameter.size()));
     }
-    const QueryResult result(PQexecParams(m_connection, statement, int(values.size()), nullptr, values.data(),
-                                          lengths.data(), formats.data(), binary),
-                             PQclear);
-    if (!succeeded(result))
-        return fail();
-    QByteArrayList rows;
-    for (int row = 0; row < PQntuples(result.get()); ++row)
-        rows.append(QByteArray(PQgetvalue(result.get(), row, 0), PQgetlength(result.get(), row, 0)));
-    return rows;
+    return collectRows(PQsendQueryParams(m_connection, statement, int(values.size()), nullptr, values.data(),
+                                         lengths.data(), formats.data(), binary) == 1);
+}
+
+Result<qint64> PostgresSession::sizeOf(const QString &name) const
+{
+    return onlyRow(execute("SELECT length(bytes)::text FROM csis_state_files WHERE name = $1", {name.toUtf8()}),
+                   name)
+        .transform([](const QByteArray &size) { return size.toLongLong(); });
 }
 
 Result<QByteArray> PostgresSession::read(const QString &name, qint64 most) const
@@ -169,9 +235,11 @@ Result<void> PostgresSession::remove(const QString &name)
                       name);
 }
 
-Result<void> PostgresSession::settle(const QString &)
+// What a transaction sees may not be on the standby yet, and only a transaction that writes waits for it.
+Result<void> PostgresSession::settle(const QString &name)
 {
-    return {}; // whatever a transaction sees is committed, or commits with it
+    const QString scratch = u"meta/settle/"_s + name;
+    return replace(scratch, {}).and_then([&] { return remove(scratch); });
 }
 
 // '0' follows '/', so the range covers exactly the names below the folder and can use the primary key.

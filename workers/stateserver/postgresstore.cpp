@@ -12,21 +12,23 @@ using namespace Qt::StringLiterals;
 namespace csis::stateserver {
 namespace {
 
-constexpr const char *beginReading = "BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY";
+// A restore replaces every row with one statement.
+constexpr int restoreTimeoutFactor = 30;
 
-// READ COMMITTED lets each statement see what the previous holder of the advisory lock committed.
-QByteArray beginWriting(const QByteArray &id)
+Result<void> checkWritable(const PostgresSession &session)
 {
-    const QByteArray lockSpace = QByteArray::number(0x63736973); // "csis"; key -1 in it is the whole store
-    const QByteArray opening = "BEGIN ISOLATION LEVEL READ COMMITTED; SET LOCAL lock_timeout = '60s';"
-                               "SELECT set_config('synchronous_commit', 'on', true) "
-                               "WHERE current_setting('synchronous_commit') = 'off';";
-    if (id.isEmpty())
-        return opening + "SELECT pg_advisory_xact_lock(" + lockSpace + ", -1)";
-    // The timeout frees the state if this server freezes or loses its network.
-    return opening + "SET LOCAL idle_in_transaction_session_timeout = '30s';" +
-           "SELECT pg_advisory_xact_lock_shared(" + lockSpace + ", -1);" + "SELECT pg_advisory_xact_lock(" +
-           lockSpace + ", " + QByteArray::number(id.left(7).toInt(nullptr, 16)) + ')';
+    const auto problem = session.execute(R"(SELECT CASE
+        WHEN pg_is_in_recovery() OR current_setting('default_transaction_read_only')::boolean
+            THEN 'the database is read-only'
+        WHEN EXISTS (SELECT FROM pg_stat_activity WHERE wait_event = 'SyncRep' AND datname = current_database()
+                     AND clock_timestamp() - query_start > interval '5 seconds')
+            THEN 'commits are waiting for a synchronous standby'
+        ELSE '' END)");
+    if (!problem)
+        return std::unexpected(problem.error());
+    if (!problem->value(0).isEmpty())
+        return failure(u"store.unavailable"_s, u"PostgreSQL: "_s + QString::fromUtf8(problem->front()));
+    return {};
 }
 
 Result<void> createTable(PostgresSession &session)
@@ -89,23 +91,65 @@ Result<std::unique_ptr<Store>> PostgresStore::open(const statestore::ServerSetti
 {
     if (settings.postgreSql.connection.isEmpty())
         return failure(u"store.unavailable"_s, u"no database is configured; set postgresql.connection"_s);
-    std::unique_ptr<PostgresStore> store(new PostgresStore(settings, user));
-    if (const auto created = store->transact(beginWriting({}), createTable); !created)
-        return std::unexpected(created.error());
-    return store;
+    return std::unique_ptr<Store>(new PostgresStore(settings, user));
 }
 
-Result<std::unique_ptr<PostgresSession>> PostgresStore::begin(const QByteArray &opening)
+PostgresStore::Opening PostgresStore::reading() const
+{
+    const std::chrono::seconds timeout(m_settings.timeoutSeconds);
+    return {.statements = "BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY; SET LOCAL lock_timeout = " +
+                          QByteArray::number(std::chrono::milliseconds(timeout).count()),
+            .timeout = timeout};
+}
+
+// READ COMMITTED lets each statement see what the previous holder of the advisory lock committed.
+PostgresStore::Opening PostgresStore::writing(const QByteArray &id) const
+{
+    const std::chrono::seconds timeout(m_settings.timeoutSeconds);
+    const QByteArray lockSpace = QByteArray::number(0x63736973); // "csis"; key -1 in it is the whole store
+    QByteArray statements = "BEGIN ISOLATION LEVEL READ COMMITTED; SET LOCAL lock_timeout = " +
+                            QByteArray::number(std::chrono::milliseconds(timeout).count()) +
+                            "; SET LOCAL client_min_messages = warning;"
+                            "SELECT set_config('synchronous_commit', 'on', true) "
+                            "WHERE current_setting('synchronous_commit') IN ('off', 'local');";
+    if (id.isEmpty()) {
+        statements += "SELECT pg_advisory_xact_lock(" + lockSpace + ", -1)";
+    } else {
+        // The timeout frees the state if this server freezes or loses its network.
+        statements += "SET LOCAL idle_in_transaction_session_timeout = '30s';"
+                      "SELECT pg_advisory_xact_lock_shared(" +
+                      lockSpace + ", -1); SELECT pg_advisory_xact_lock(" + lockSpace + ", " +
+                      QByteArray::number(id.left(7).toInt(nullptr, 16)) + ')';
+    }
+    return {.statements = statements, .timeout = timeout};
+}
+
+Result<bool> PostgresStore::exists()
+{
+    bool found = false;
+    const auto done = transact(reading(), [&found](PostgresSession &session) {
+        return session.execute("SELECT 'yes' WHERE to_regclass('csis_state_files') IS NOT NULL")
+            .transform([&found](const QByteArrayList &rows) { found = !rows.isEmpty(); });
+    });
+    return done.transform([&found] { return found; });
+}
+
+Result<void> PostgresStore::create()
+{
+    return transact(writing({}), createTable);
+}
+
+Result<std::unique_ptr<PostgresSession>> PostgresStore::begin(const Opening &opening)
 {
     std::unique_lock guard(m_mutex);
     if (!m_idle.empty()) {
         auto session = std::move(m_idle.back());
         m_idle.pop_back();
         guard.unlock();
-        const auto begun = session->begin(opening);
+        const auto begun = session->begin(opening.statements, opening.timeout);
         if (begun)
             return session;
-        if (session->isConnected())
+        if (session->isConnected() || session->hasTimedOut())
             return std::unexpected(begun.error());
         guard.lock();
         m_idle.clear(); // the database restarted, so the other connections are dead too
@@ -117,55 +161,67 @@ Result<std::unique_ptr<PostgresSession>> PostgresStore::begin(const QByteArray &
         return std::unexpected(password.error());
     const AsOwner owner(m_user == StoreUser::Server ? QString() : m_data); // for peer authentication
     auto session = PostgresSession::connect(m_settings.connection, password->trimmed());
-    if (const auto begun = session ? (*session)->begin(opening) : Result<void>(); !begun)
+    if (const auto begun = session ? (*session)->begin(opening.statements, opening.timeout) : Result<void>(); !begun)
         return std::unexpected(begun.error());
     return session;
 }
 
-Result<void> PostgresStore::transact(const QByteArray &opening,
-                                     const std::function<Result<void>(PostgresSession &)> &body)
+Result<void> PostgresStore::transactNow(const Opening &opening, const Body &body)
 {
-    if (!m_freeConnections.tryAcquire(1, std::chrono::seconds(30)))
-        return failure(u"store.unavailable"_s,
-                       u"all PostgreSQL connections are busy (postgresql.connections)"_s);
-    const QSemaphoreReleaser releaser(m_freeConnections);
     auto session = begin(opening);
     if (!session)
         return std::unexpected(session.error());
-    if (const auto done = body(**session).and_then([&] { return (*session)->execute("COMMIT"); }); !done)
-        return std::unexpected(done.error()); // closing the connection rolls back
+    if (auto done = body(**session).and_then([&] { return (*session)->commit(); }); !done) {
+        if (done.error().id == "storage.full"_L1)
+            m_fullUntil = std::chrono::steady_clock::now() + std::chrono::minutes(1);
+        return done; // closing the connection rolls back
+    }
     const std::lock_guard guard(m_mutex);
     m_idle.push_back(std::move(*session));
     return {};
 }
 
-Result<void> PostgresStore::run(const QByteArray &opening, const Work &work)
+Result<void> PostgresStore::transact(const Opening &opening, const Body &body)
 {
-    return transact(opening, [&](PostgresSession &session) {
-        // Another node can migrate the states away while this server runs.
-        const auto usable = m_user == StoreUser::Migration ? Result<void>() : checkNotMigrated(session);
-        return usable.transform([&] { work(session); });
-    });
+    if (!m_freeConnections.tryAcquire(1, opening.timeout))
+        return failure(u"store.unavailable"_s,
+                       u"all PostgreSQL connections are busy (postgresql.connections)"_s);
+    const QSemaphoreReleaser releaser(m_freeConnections);
+    return transactNow(opening, body);
+}
+
+Result<void> PostgresStore::runChecked(PostgresSession &session, const Work &work) const
+{
+    // Another node can migrate the states away while this server runs.
+    const auto usable = m_user == StoreUser::Migration ? Result<void>() : checkNotMigrated(session);
+    return usable.and_then([&] { return checkId(session); }).transform([&] { work(session); });
 }
 
 Result<void> PostgresStore::read(const Work &work)
 {
-    return run(beginReading, work);
+    return transact(reading(), [&](PostgresSession &session) { return runChecked(session, work); });
 }
 
 Result<void> PostgresStore::write(const QByteArray &id, const Work &work)
 {
-    return run(beginWriting(id), work);
+    return transact(writing(id), [&](PostgresSession &session) { return runChecked(session, work); });
 }
 
-bool PostgresStore::isHealthy()
+Result<void> PostgresStore::probe(const Work &work)
 {
-    return read([](statestore::Storage &) {}).has_value();
+    if (std::chrono::steady_clock::now() < m_fullUntil.load())
+        return failure(u"storage.full"_s, u"PostgreSQL: the disk is full"_s);
+    // Outside the pool, because a server that is merely busy is healthy.
+    return transactNow(reading(), [&](PostgresSession &session) {
+        return runChecked(session, work).and_then([&] { return checkWritable(session); });
+    });
 }
 
 Result<void> PostgresStore::exportTo(const QString &directory)
 {
-    return transact(beginReading, [&](PostgresSession &session) { return exportRows(session, directory); });
+    return transact(reading(), [&](PostgresSession &session) {
+        return checkId(session).and_then([&] { return exportRows(session, directory); });
+    });
 }
 
 Result<QString> PostgresStore::replaceWith(ArchiveFolder &snapshot)
@@ -174,8 +230,13 @@ Result<QString> PostgresStore::replaceWith(ArchiveFolder &snapshot)
     if (!saved)
         return std::unexpected(saved.error());
     QString previous;
-    const auto done = transact(beginWriting({}), [&](PostgresSession &session) {
-        if (auto kept = exportRows(session, saved->path()).and_then([&] { return saved->handOver(); }); !kept)
+    Opening opening = writing({});
+    opening.timeout *= restoreTimeoutFactor;
+    const auto done = transact(opening, [&](PostgresSession &session) {
+        auto kept = createTable(session)
+                        .and_then([&] { return exportRows(session, saved->path()); })
+                        .and_then([&] { return saved->handOver(); });
+        if (!kept)
             return kept;
         if (!QDir(saved->path()).isEmpty())
             previous = saved->keepAs(previousStoreFolder(m_data));

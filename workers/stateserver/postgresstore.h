@@ -17,7 +17,7 @@ namespace csis::stateserver {
 class PostgresStore : public Store
 {
 public:
-    /// Connects, and creates the table if it is missing.
+    /// Connections are made on first use.
     static Result<std::unique_ptr<Store>> open(const statestore::ServerSettings &settings, StoreUser user);
 
     Result<void> read(const Work &work) override;
@@ -25,15 +25,28 @@ public:
     Result<void> exportTo(const QString &directory) override;
     Result<QString> replaceWith(ArchiveFolder &snapshot) override;
     FileStamp stampOf(const QByteArray &) const override { return {}; }
-    bool isHealthy() override;
+    Result<void> probe(const Work &work) override;
+    Result<bool> exists() override;
+    Result<void> create() override;
 
 private:
+    using Body = std::function<Result<void>(PostgresSession &)>;
+    struct Opening
+    {
+        QByteArray statements;
+        std::chrono::seconds timeout;
+    };
+
     PostgresStore(const statestore::ServerSettings &settings, StoreUser user);
-    Result<std::unique_ptr<PostgresSession>> begin(const QByteArray &opening);
+    Opening reading() const;
+    /// An empty `id` locks the whole store.
+    Opening writing(const QByteArray &id) const;
+    Result<std::unique_ptr<PostgresSession>> begin(const Opening &opening);
     /// Commits if `body` succeeds, and rolls back otherwise.
-    Result<void> transact(const QByteArray &opening,
-                          const std::function<Result<void>(PostgresSession &)> &body);
-    Result<void> run(const QByteArray &opening, const Work &work);
+    Result<void> transactNow(const Opening &opening, const Body &body);
+    /// The same, once a connection of the pool is free.
+    Result<void> transact(const Opening &opening, const Body &body);
+    Result<void> runChecked(PostgresSession &session, const Work &work) const;
 
     statestore::PostgreSqlSettings m_settings;
     QString m_data;
@@ -41,6 +54,7 @@ private:
     QSemaphore m_freeConnections;
     std::mutex m_mutex;
     std::vector<std::unique_ptr<PostgresSession>> m_idle;
+    std::atomic<std::chrono::steady_clock::time_point> m_fullUntil;
 };
 
 } // namespace csis::stateserver

@@ -2,10 +2,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/stateserver/publish.h"
 
+#include "core/base/jsonnumbers.h"
 #include "workers/files/system.h"
 #include "workers/stateclient/stateclient.h"
 
-#include <QJsonDocument>
 #include <QSysInfo>
 #include <QUuid>
 
@@ -19,7 +19,7 @@ Result<QJsonObject> sourceOutputs(const StateClient &client, const PublishOption
 {
     if (!options.valuesFile.isEmpty()) {
         return net::readWholeFile(options.valuesFile == "-"_L1 ? u"/dev/stdin"_s : options.valuesFile)
-            .transform([](const QByteArray &text) { return QJsonDocument::fromJson(text).object(); });
+            .transform([](const QByteArray &text) { return readExactJson(text).object(); });
     }
     const auto state = client.send("GET", options.address);
     if (!state)

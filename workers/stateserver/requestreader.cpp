@@ -145,6 +145,16 @@ QByteArrayView RequestReader::body() const
     return {text.data(), qsizetype(text.size())};
 }
 
+qint64 RequestReader::bodyCapacity() const
+{
+    return qint64(m_parser->http.get().body().capacity());
+}
+
+void RequestReader::dropBody()
+{
+    std::string().swap(m_parser->http.get().body());
+}
+
 bool RequestReader::isWhole() const
 {
     return m_hasHead && m_parser->http.is_done();

@@ -34,6 +34,10 @@ public:
     const statestore::Answer &fault() const { return m_fault; }
     /// Bytes that the body will have, or has by now where the client does not say.
     qint64 bodySize() const;
+    /// Bytes that are allocated for the body.
+    qint64 bodyCapacity() const;
+    /// Frees the body of a request that is not going to be served.
+    void dropBody();
     bool expectsContinue() const { return m_expectsContinue; }
     bool keepsConnection() const { return m_keepsConnection; }
     /// True when nothing of the request is left to read.

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/base/memoryworld.h"
 #include "core/secrets/identities.h"
+#include "core/statestore/catalog.h"
 #include "core/statestore/envelope.h"
 #include "core/statestore/lockrecord.h"
 #include "workers/files/atomic.h"
@@ -14,6 +15,7 @@
 #include "workers/stateserver/keystore.h"
 #include "workers/stateserver/store.h"
 #include "workers/stateserver/storefolder.h"
+#include "workers/stateserver/storeid.h"
 
 #include <QDir>
 #include <QDirIterator>
@@ -168,7 +170,13 @@ Result<Restored> restore(const statestore::ServerSettings &settings, const Resto
     const auto ring = statestore::KeyRing::read(secrets::viewOf(*keys));
     if (!ring)
         return std::unexpected(ring.error());
-    Restored done{.unreadable = unreadableIn(*folder, *ring)};
+    const DiskStorage contents(folder->path());
+    if ((!manifest->sampleId.isEmpty() && manifest->sampleId != statestore::stateId({}, settings.idSecret))
+        || !statestore::statesOfAnotherSecret(contents, *ring, settings.idSecret).isEmpty()) {
+        return failure(u"backup.id-secret"_s, u"nothing was changed, because the backup was made with a different id_secret and clients would not "
+                                              "find its states; copy id_secret from the configuration of the server that made it"_s);
+    }
+    Restored done{.unreadable = unreadableIn(*folder, *ring) + statestore::lostStates(contents).keys()};
     for (const auto name : {manifestName, keyName, sealedKeyName})
         QFile::remove(folder->file(name));
     markLocks(folder->path(), manifest->at);
@@ -196,7 +204,7 @@ Result<Restored> restore(const statestore::ServerSettings &settings, const Resto
             return std::unexpected(written.error());
         if (::geteuid() == 0 && settings.keyCredential.isEmpty() && ::chown(QFile::encodeName(settings.keyFile).constData(), owner.st_uid, owner.st_gid) != 0)
             return failure(u"backup.folder"_s, u"cannot change the owner of %1 to the server's user"_s.arg(settings.keyFile));
-        return (*store)->replaceWith(*folder);
+        return replaceStore(settings, **store, *folder, manifest->storeId);
     }();
     const auto started = systemctl(u"start"_s);
     if (!before || !started)

@@ -4,6 +4,7 @@
 
 #include "core/statestore/management.h"
 #include "workers/stateserver/connection.h"
+#include "workers/stateserver/keystore.h"
 #include "workers/stateserver/listener.h"
 #include "workers/stateserver/startup.h"
 
@@ -33,6 +34,7 @@ constexpr int workerThreads = 32; // they wait for the disk most of the time
 constexpr int otherFiles = 64 + 3 * workerThreads; // descriptors beside those of clients: a thread has up to three open
 constexpr rlim_t mostFiles = 1 << 24;
 constexpr int sweepMs = 1000;
+constexpr qint64 unreservedBytes = 512 << 10; // that a worker may use without asking
 
 secrets::SecretBytes randomKey(Random &random)
 {
@@ -85,7 +87,8 @@ Result<process::FileLock> takeStore(const statestore::ServerSettings &settings)
 Server::Server(statestore::ServerSettings settings, statestore::KeyRing keys, process::FileLock lock, std::unique_ptr<Store> store)
     : m_settings(std::move(settings)), m_keys(std::move(keys)), m_lock(std::move(lock)), m_store(std::move(store)),
       m_front(m_settings.access, m_settings.idSecret, m_settings.upperCase),
-      m_passwords(m_settings, m_random, &Server::say), m_verdicts(randomKey(m_random))
+      m_passwords(m_settings, m_random, &Server::say), m_verdicts(randomKey(m_random)), m_memory(m_settings.limits.bodiesAtOnce),
+      m_commandLog(m_settings), m_health([this] { return probe(); })
 {
     tuneAllocator();
     if (m_settings.vault.managesPassword())
@@ -95,7 +98,7 @@ Server::Server(statestore::ServerSettings settings, statestore::KeyRing keys, pr
     const int securePorts = int(std::ranges::count_if(m_settings.listen, [](const auto &one) { return !one.isPlain(); }));
     m_handshakes = securePorts > 0 ? std::min(Listener::mostWaiting, files / 2 / securePorts) : 0;
     m_settings.limits.connections = std::min(m_settings.limits.connections, files - securePorts * m_handshakes);
-    m_read.setMaxCost(readStatesBytes);
+    m_read.setMaxCost(std::min<qint64>(readStatesBytes, m_settings.limits.bodiesAtOnce / 2));
     m_workers.setMaxThreadCount(workerThreads);
     // Guessed passwords cost time; they must not take it from those who are known.
     m_checkers.setMaxThreadCount(std::max(1, QThread::idealThreadCount() / 2));
@@ -133,6 +136,10 @@ Result<std::unique_ptr<Server>> Server::start(statestore::ServerSettings setting
     auto keys = prepareStore(settings, **store);
     if (!keys)
         return std::unexpected(keys.error());
+    std::ignore = (*store)->read([&settings](statestore::Storage &storage) {
+        for (const QString &problem : statestore::lostStates(storage).values() + statestore::unreachableStates(storage, settings.access, settings.upperCase))
+            say(problem);
+    });
     std::unique_ptr<Server> server(new Server(std::move(settings), std::move(*keys), std::move(*lock), std::move(*store)));
     const QByteArrayList users = server->m_passwords.current().users();
     for (const QByteArray &user : users) {
@@ -148,6 +155,7 @@ Result<std::unique_ptr<Server>> Server::start(statestore::ServerSettings setting
         if (!listener)
             return std::unexpected(listener.error());
         connect(listener->get(), &Listener::connected, server.get(), &Server::accept);
+        connect(listener->get(), &Listener::rejected, server.get(), &Server::recordRejection);
         server->m_listeners.push_back(std::move(*listener));
     }
     return server;
@@ -180,6 +188,7 @@ void Server::openLog()
 void Server::reload()
 {
     openLog();
+    m_passwords.reload();
     for (const auto &listener : m_listeners) {
         if (const auto loaded = listener->reload(); !loaded)
             say(loaded.error().message);
@@ -191,6 +200,7 @@ void Server::accept(QTcpSocket *socket)
     if (m_connections.size() >= m_settings.limits.connections) {
         const auto idle = std::ranges::find_if(m_connections, &Connection::isIdle);
         if (idle == m_connections.end()) {
+            recordRejection(socket->peerAddress(), {}, u"too many connections (limits.connections)"_s);
             socket->abort();
             socket->deleteLater();
             return;
@@ -217,13 +227,11 @@ void Server::sweep()
         if (const auto loaded = listener->reloadIfChanged(); !loaded)
             say(loaded.error().message);
     }
-    if (!m_isProbing.exchange(true)) {
-        constexpr int beforeRequests = 1;
-        m_workers.start([this] {
-            m_isHealthy = m_store->isHealthy();
-            m_isProbing = false;
-        }, beforeRequests);
-    }
+    m_memory.expire(2 * m_settings.limits.stalled); // after which every stalled client has been dropped
+    writeLog(m_commandLog.takeNewLines());
+    const Result<void> now = status();
+    if (const QString problem = now ? QString() : now.error().id; std::exchange(m_reportedProblem, problem) != problem)
+        say(now ? u"the server is healthy again"_s : u"the server is unhealthy: "_s + now.error().message);
     if (m_isStopping && m_stopBy.hasExpired())
         Q_EMIT stopped();
 }
@@ -286,11 +294,27 @@ std::optional<statestore::Answer> Server::remembered(const statestore::Admission
     return statestore::Answer{.body = read->body};
 }
 
+// The peak while a state is read: the file, its plaintext, and for a diff or rollback what they are parsed into.
+qint64 Server::bytesToRead(const statestore::Admission &admission, const statestore::Storage &storage) const
+{
+    int copies = 0;
+    if (admission.readsState())
+        copies = m_settings.store == statestore::StoreKind::Directory ? 2 : 3;
+    else if (admission.endpoint == statestore::Endpoint::Diff || admission.endpoint == statestore::Endpoint::Rollback)
+        copies = 10;
+    return copies == 0 ? 0 : std::min(copies * storage.sizeOf(statestore::States::fileOf(admission.call.id)).value_or(0), m_memory.limit());
+}
+
 // Runs on a worker thread.
-statestore::Answer Server::execute(const statestore::Admission &admission, QByteArrayView body)
+Server::Outcome Server::execute(const statestore::Admission &admission, QByteArrayView body, qint64 reserved)
 {
     statestore::Answer answer;
+    qint64 neededBytes = 0;
     const auto work = [&](statestore::Storage &storage) {
+        if (const qint64 bytes = bytesToRead(admission, storage); bytes > std::max(reserved, unreservedBytes)) {
+            neededBytes = bytes;
+            return;
+        }
         statestore::Service service(storage, m_keys, m_random, m_clock, {m_settings.versions, m_settings.writeWithoutLock, m_settings.writesNeverLocked},
                                     m_settings.forceUnlock);
         answer = admission.endpoint == statestore::Endpoint::Backend ? service.serve(admission, body)
@@ -298,48 +322,96 @@ statestore::Answer Server::execute(const statestore::Admission &admission, QByte
     };
     const auto done = admission.method == statestore::Method::Get ? m_store->read(work) : m_store->write(admission.call.id, work);
     if (done)
-        return answer;
+        return {answer, neededBytes};
     if (done.error().id.startsWith("store."_L1))
-        return {.status = 503, .retryAfter = 5, .note = done.error().message};
-    return statestore::trouble(done.error());
+        return {{.status = 503, .retryAfter = 5, .note = done.error().message}};
+    return {statestore::trouble(done.error())};
+}
+
+// Runs on the monitor's thread. The keys are in memory, but without their file no restart or backup would work.
+Result<void> Server::probe()
+{
+    Result<void> shared;
+    const auto usable = m_store->probe([&](statestore::Storage &storage) { shared = checkSharedKey(m_settings, storage, m_keys); });
+    return usable.and_then([&] { return shared; }).and_then([this]() -> Result<void> {
+        const auto keys = readKeys(m_settings);
+        if (keys && keys->find(m_keys.active().id))
+            return {};
+        return failure(u"server.key"_s, keys ? u"the key in use is no longer in %1; put it back before a restart"_s.arg(m_settings.keyFile) : keys.error().message);
+    });
+}
+
+QDateTime Server::certificateExpiry() const
+{
+    QDateTime earliest;
+    for (const auto &listener : m_listeners) {
+        if (listener->expiry().isValid() && (!earliest.isValid() || listener->expiry() < earliest))
+            earliest = listener->expiry();
+    }
+    return earliest;
+}
+
+Result<void> Server::status() const
+{
+    return m_health.status().and_then([this]() -> Result<void> {
+        if (const QDateTime expiry = certificateExpiry(); expiry.isValid() && expiry < QDateTime::currentDateTimeUtc())
+            return failure(u"listen.certificate"_s, u"a certificate expired at %1; renew it"_s.arg(expiry.toString(Qt::ISODate)));
+        return {};
+    });
 }
 
 statestore::Answer Server::health() const
 {
-    if (m_isHealthy)
+    const Result<void> now = status();
+    if (now)
         return {.body = R"({"status":"ok"})"};
+    // Anyone can ask, so the details are only in the server's messages.
+    static const QHash<QString, QByteArray> causes{{u"storage.full"_s, "the disk is full"}, {u"store.lost"_s, "the store is missing"},
+                                                   {u"server.key"_s, "a key is missing"}, {u"server.memory"_s, "out of memory"},
+                                                   {u"listen.certificate"_s, "a certificate has expired"}};
     const bool isDisk = m_settings.store == statestore::StoreKind::Directory;
-    return {.status = 503, .body = isDisk ? R"({"status":"the disk fails"})" : R"({"status":"the database is unavailable"})"};
+    return {.status = 503, .body = R"({"status":")" + causes.value(now.error().id, isDisk ? "the disk fails" : "the database is unavailable") + R"("})"};
 }
 
 statestore::Answer Server::metrics() const
 {
-    QList<statestore::Metrics::Gauge> gauges{{"store_up", "Whether the store accepts writes.", m_isHealthy ? 1 : 0},
+    const Result<void> probed = m_health.status();
+    const bool lacksKey = !probed && probed.error().id == "server.key"_L1;
+    QList<statestore::Metrics::Gauge> gauges{{"store_up", "Whether the store accepts writes.", probed || lacksKey ? 1 : 0},
+                                             {"healthy", "Whether /health returns 200.", status() ? 1 : 0},
                                              {"connections", "Open client connections.", m_connections.size()},
-                                             {"buffered_bytes", "Bytes reserved for request and response bodies.", m_held},
+                                             {"buffered_bytes", "Bytes reserved for request and response bodies.", m_memory.used()},
+                                             {"requests_waiting", "Requests that are waiting for limits.bodies_mb.", m_memory.waiting()},
                                              {"uploads_waiting", "Uploads that are waiting for memory.", m_uploads.waiting()}};
+    if (const QDateTime expiry = certificateExpiry(); expiry.isValid())
+        gauges.append({"certificate_expiry_timestamp_seconds", "When the first certificate in use expires.", expiry.toSecsSinceEpoch()});
     if (m_vaultPassword)
         gauges.append({"vault_up", "Whether the last password refresh succeeded.", m_vaultPassword->isReachable() ? 1 : 0});
     return {.body = m_metrics.render(gauges), .contentType = "text/plain; version=0.0.4; charset=utf-8"};
 }
 
-bool Server::serve(const statestore::Admission &admission, QByteArrayView body, Connection *connection)
+bool Server::serve(const statestore::Admission &admission, QByteArrayView body, qint64 reserved, Connection *connection)
 {
     if (m_serving >= mostServing)
         return false;
     ++m_serving;
-    m_workers.start([this, connection, admission, body] {
-        statestore::Answer answer;
+    m_workers.start([this, connection, admission, body, reserved] {
+        Outcome outcome;
         FileStamp stamp; // from before the read: a state that is written meanwhile has another
         try {
             if (admission.readsState())
                 stamp = m_store->stampOf(admission.call.id);
-            answer = execute(admission, body);
-        } catch (const std::exception &error) { // no memory
-            answer = statestore::refusal(500, QString::fromUtf8(error.what()));
+            outcome = execute(admission, body, reserved);
+        } catch (const std::bad_alloc &) {
+            outcome.answer = statestore::outOfMemory();
+        } catch (const std::exception &error) {
+            outcome.answer = statestore::refusal(500, QString::fromUtf8(error.what()));
         }
-        QMetaObject::invokeMethod(connection, [this, connection, answer, stamp, call = admission.call, method = admission.method] {
+        QMetaObject::invokeMethod(connection, [this, connection, outcome = std::move(outcome), stamp, call = admission.call, method = admission.method] {
             --m_serving;
+            if (outcome.neededBytes > 0)
+                return connection->needsMemory(outcome.neededBytes);
+            const statestore::Answer &answer = outcome.answer;
             if (stamp.node != 0 && answer.status == 200)
                 m_read.insert(call.id, new ReadState{stamp, call.path.text(), answer.body}, answer.body.size() + 1);
             if (method != statestore::Method::Get)
@@ -350,12 +422,18 @@ bool Server::serve(const statestore::Admission &admission, QByteArrayView body, 
     return true;
 }
 
-bool Server::hold(qint64 bytes)
+QByteArray Server::claimedUser(const statestore::RequestHead &head) const
 {
-    if (bytes > 0 && m_held + bytes > m_settings.limits.bodiesAtOnce)
-        return false;
-    m_held += bytes;
-    return true;
+    const auto credential = statestore::readCredential(head.authorization);
+    if (!credential)
+        return {};
+    return m_front.rules().knows(credential->user) || m_passwords.has(credential->user) ? credential->user.left(128) : "(unknown)"_ba;
+}
+
+void Server::recordRejection(const QHostAddress &peer, const QString &certificate, const QString &reason)
+{
+    record({.at = statestore::timeText(m_clock.now()), .peer = peer.toString().toLatin1(), .route = "connect", .certificate = certificate},
+           statestore::refusal(403, reason));
 }
 
 statestore::LogEntry Server::logEntry(const QTcpSocket &socket) const
@@ -366,8 +444,14 @@ statestore::LogEntry Server::logEntry(const QTcpSocket &socket) const
 void Server::record(const statestore::LogEntry &entry, const statestore::Answer &answer)
 {
     m_metrics.count(entry.route.isEmpty() ? "invalid"_ba : entry.route, answer.status, entry.took);
-    const QByteArray line = statestore::logLine(entry, answer) + '\n';
-    [[maybe_unused]] const ssize_t written = ::write(m_log ? m_log.get() : STDOUT_FILENO, line.constData(), size_t(line.size()));
+    writeLog(statestore::logLine(entry, answer) + '\n');
+}
+
+void Server::writeLog(const QByteArray &lines)
+{
+    // The log's disk may be full.
+    if (!lines.isEmpty() && ::write(m_log ? m_log.get() : STDOUT_FILENO, lines.constData(), size_t(lines.size())) != lines.size())
+        std::fputs(lines.constData(), stderr);
 }
 
 } // namespace csis::stateserver

@@ -8,6 +8,9 @@
 #include "core/statestore/settings.h"
 #include "workers/files/system.h"
 #include "workers/files/systemrandom.h"
+#include "workers/stateserver/auditlog.h"
+#include "workers/stateserver/healthmonitor.h"
+#include "workers/stateserver/memorybudget.h"
 #include "workers/stateserver/passwordfiles.h"
 #include "workers/stateserver/store.h"
 #include "workers/stateserver/storefolder.h"
@@ -50,7 +53,7 @@ public:
 
     /// Takes no new connection, answers what was asked, and says `stopped`.
     void stop();
-    /// Reads certificates anew and opens the log again.
+    /// Reads certificates and passwords anew and opens the log again.
     void reload();
     /// Where it answers, as `https://address:port`.
     QStringList addresses() const;
@@ -64,10 +67,12 @@ public:
     Verdict check(const statestore::Admission &admission, const QHostAddress &peer, Connection *connection);
     /// The answer to a GET of a state that was read before and that nobody wrote since.
     std::optional<statestore::Answer> remembered(const statestore::Admission &admission) const;
-    /// Lets a thread serve the request; the connection is told. False when too many wait already.
-    bool serve(const statestore::Admission &admission, QByteArrayView body, Connection *connection);
-    /// Counts memory for bodies; false when there is none left.
-    bool hold(qint64 bytes);
+    /// Lets a thread serve the request; the connection is told. False when too many wait already. A request that needs more
+    /// memory than `reserved` to read its state is not served, and the connection is told how much it needs.
+    bool serve(const statestore::Admission &admission, QByteArrayView body, qint64 reserved, Connection *connection);
+    MemoryBudget &memory() { return m_memory; }
+    /// The user that a request names, for the log. An unknown name could be a password in the wrong field.
+    QByteArray claimedUser(const statestore::RequestHead &head) const;
     statestore::LogEntry logEntry(const QTcpSocket &socket) const;
     void record(const statestore::LogEntry &entry, const statestore::Answer &answer);
     bool isStopping() const { return m_isStopping; }
@@ -85,7 +90,17 @@ private:
         QByteArray body;
     };
     Server(statestore::ServerSettings settings, statestore::KeyRing keys, process::FileLock lock, std::unique_ptr<Store> store);
-    statestore::Answer execute(const statestore::Admission &admission, QByteArrayView body);
+    struct Outcome {
+        statestore::Answer answer;
+        qint64 neededBytes = 0; ///< if not 0, nothing was done
+    };
+    Outcome execute(const statestore::Admission &admission, QByteArrayView body, qint64 reserved);
+    qint64 bytesToRead(const statestore::Admission &admission, const statestore::Storage &storage) const;
+    Result<void> probe();
+    Result<void> status() const;
+    QDateTime certificateExpiry() const;
+    void recordRejection(const QHostAddress &peer, const QString &certificate, const QString &reason);
+    void writeLog(const QByteArray &lines);
     void accept(QTcpSocket *socket);
     void openLog();
     void sweep();
@@ -102,8 +117,10 @@ private:
     std::optional<VaultPassword> m_vaultPassword;
     statestore::Metrics m_metrics;
     UploadQueue m_uploads;
-    std::atomic<bool> m_isHealthy = true;
-    std::atomic<bool> m_isProbing = false;
+    MemoryBudget m_memory;
+    CommandLogReader m_commandLog;
+    HealthMonitor m_health;
+    QString m_reportedProblem; ///< the ID of the last one
     QCache<QByteArray, ReadState> m_read; ///< by id; what it costs is its bytes
     QThreadPool m_workers;
     QThreadPool m_checkers;
@@ -112,7 +129,6 @@ private:
     int m_checking = 0;
     QHash<QHostAddress, int> m_checkingOf; ///< the same by client
     QHash<QByteArray, QList<Connection *>> m_awaitingCheck; ///< by a digest of the credential that is being checked
-    qint64 m_held = 0;
     std::vector<std::unique_ptr<Listener>> m_listeners;
     QSet<Connection *> m_connections;
     QTimer m_sweeper;

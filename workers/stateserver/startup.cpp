@@ -3,12 +3,12 @@
 #include "workers/stateserver/startup.h"
 
 #include "core/statestore/catalog.h"
+#include "core/statestore/inventory.h"
 #include "core/statestore/states.h"
 #include "workers/files/systemrandom.h"
 #include "workers/stateserver/keystore.h"
 #include "workers/stateserver/storefolder.h"
-
-#include <QFile>
+#include "workers/stateserver/storeid.h"
 
 using namespace Qt::StringLiterals;
 using csis::statestore::KeyRing;
@@ -44,63 +44,135 @@ Result<void> checkKeysCover(const Storage &storage, const KeyRing &keys, const Q
     return result;
 }
 
-Result<KeyRing> readOrGenerateKeys(const ServerSettings &settings, bool isStoreInUse)
+constexpr QLatin1StringView sampleIdName("meta/sample-id");
+constexpr QLatin1StringView activeKeyName("meta/key-id");
+
+bool isDatabase(const ServerSettings &settings)
 {
-    auto keys = readKeys(settings);
-    if (keys || keys.error().id != "key.missing"_L1 || !settings.keyCredential.isEmpty())
-        return keys;
-    if (isStoreInUse) {
-        return failure(u"key.missing"_s,
-                       u"%1 is missing, but the store already uses a key; copy the file from another "
-                       "server or restore a backup"_s.arg(settings.keyFile));
-    }
-    files::SystemRandom random;
-    return KeyRing::make(random)
-        .and_then([&](const auto &text) { return writeKeys(settings.keyFile, text); })
-        .and_then([&] { return readKeys(settings); });
+    return settings.store == statestore::StoreKind::PostgreSql;
 }
 
-// Servers that share a database must agree on the key and on state IDs, even before the first write.
-Result<KeyRing> joinDatabase(const ServerSettings &settings, Storage &database)
+// Servers that share a database must agree on state IDs, even before the first write. In a directory, this
+// protects imported states, which do not record their path.
+Result<void> checkSampleId(const ServerSettings &settings, const Storage &storage)
 {
-    const bool hasStates = statestore::hasStates(database);
-    if (!hasStates && QFile::exists(storeFolder(settings)) &&
-        statestore::hasStates(DiskStorage(storeFolder(settings)))) {
-        return failure(u"server.unmigrated"_s,
-                       u"the database is empty, but %1 has states; run 'migrate --to postgresql' first"_s.arg(
-                           storeFolder(settings)));
-    }
     const QByteArray sampleId = statestore::stateId({}, settings.idSecret);
-    if (database.read(u"meta/sample-id"_s).value_or(sampleId) != sampleId)
+    if (storage.read(sampleIdName).value_or(sampleId) == sampleId)
+        return {};
+    if (isDatabase(settings))
         return failure(u"server.key"_s,
                        u"id_secret differs from that of the other servers of this database"_s);
-    const auto sharedKey = database.read(u"meta/key-id"_s);
-    if (!sharedKey && !statestore::isMissing(sharedKey.error()))
-        return std::unexpected(sharedKey.error());
-    auto keys = readOrGenerateKeys(settings, hasStates || sharedKey);
-    if (!keys)
-        return keys;
-    if (sharedKey && !keys->find(*sharedKey))
-        return failure(u"server.key"_s, u"the database needs the key %1; copy %2 from another server"_s.arg(
-                                            QString::fromLatin1(*sharedKey), settings.keyFile));
-    return checkKeysCover(database, *keys, settings.keyFile)
-        .and_then([&] { return database.replace(u"meta/sample-id"_s, sampleId); })
-        .and_then([&] { return database.replace(u"meta/key-id"_s, keys->active().id); })
-        .and_then([&] { return std::move(keys); });
+    return failure(u"server.key"_s,
+                   u"id_secret has changed, so clients would not find their states; set it to its earlier "
+                   "value. If that value was a mistake in an import, delete %1/%2"_s.arg(storeFolder(settings),
+                                                                                         sampleIdName));
+}
+
+Result<void> checkNothingToMigrate(const ServerSettings &settings)
+{
+    if (!isDatabase(settings) || !statestore::hasStates(DiskStorage(storeFolder(settings))))
+        return {};
+    return failure(u"server.unmigrated"_s,
+                   u"the database is empty, but %1 has states; run 'migrate --to postgresql' first"_s.arg(
+                       storeFolder(settings)));
+}
+
+bool mayGenerateKeys(const ServerSettings &settings, const Result<KeyRing> &keys)
+{
+    return !keys && keys.error().id == "key.missing"_L1 && settings.keyCredential.isEmpty();
+}
+
+Result<void> replaceIfDifferent(Storage &storage, const QString &name, const QByteArray &bytes)
+{
+    return storage.read(name) == bytes ? Result<void>() : storage.replace(name, bytes);
+}
+
+// Also upgrades a store of an earlier release. Every step can be repeated, and the ID comes last.
+Result<QByteArray> recordMetadata(const ServerSettings &settings, Storage &storage, const KeyRing &keys)
+{
+    Result<QByteArray> id = storedStoreId(storage);
+    if (!id)
+        return id;
+    Result<void> done = statestore::Inventory(storage).addStoredStates();
+    if (done && (isDatabase(settings) || statestore::hasStates(storage)))
+        done = replaceIfDifferent(storage, sampleIdName, statestore::stateId({}, settings.idSecret));
+    if (done && isDatabase(settings))
+        done = replaceIfDifferent(storage, activeKeyName, keys.active().id);
+    if (id->isEmpty()) {
+        id = newStoreId();
+        done = done.and_then([&] { return statestore::removeDuplicateVersions(storage); }).and_then([&] {
+            return storage.replace(storeIdName, *id);
+        });
+    } else if (!done && done.error().id == "storage.full"_L1) {
+        return id; // states can still be read, and the next start catches up
+    }
+    return done.and_then([&] { return id; });
 }
 
 } // namespace
 
+Result<void> checkSharedKey(const ServerSettings &settings, const Storage &storage, const KeyRing &keys)
+{
+    const auto shared = storage.read(activeKeyName);
+    if (!shared)
+        return statestore::isMissing(shared.error()) ? Result<void>() : std::unexpected(shared.error());
+    if (keys.find(*shared))
+        return {};
+    return failure(u"server.key"_s, u"the database needs the key %1; copy %2 from another server"_s.arg(
+                                        QString::fromLatin1(*shared), settings.keyFile));
+}
+
+Result<void> checkNewStore(const ServerSettings &settings, const Result<KeyRing> &keys)
+{
+    if (!keys && !mayGenerateKeys(settings, keys))
+        return std::unexpected(keys.error());
+    return checkNothingToMigrate(settings);
+}
+
+Result<void> checkStore(const ServerSettings &settings, const Storage &storage, const Result<KeyRing> &keys)
+{
+    const bool hasStates = statestore::hasStates(storage);
+    if (auto migrated = hasStates ? Result<void>() : checkNothingToMigrate(settings); !migrated)
+        return migrated;
+    if (auto same = checkSampleId(settings, storage); !same)
+        return same;
+    if (mayGenerateKeys(settings, keys)) {
+        if (!hasStates && !storage.sizeOf(activeKeyName))
+            return {};
+        return failure(u"key.missing"_s,
+                       u"%1 is missing, but the store already uses a key; copy the file from another "
+                       "server or restore a backup"_s.arg(settings.keyFile));
+    }
+    if (!keys)
+        return std::unexpected(keys.error());
+    return checkSharedKey(settings, storage, *keys)
+        .and_then([&] { return checkKeysCover(storage, *keys, settings.keyFile); })
+        .and_then([&]() -> Result<void> {
+            const auto hidden = statestore::statesOfAnotherSecret(storage, *keys, settings.idSecret);
+            return hidden.isEmpty() ? Result<void>() : failure(u"server.key"_s, hidden.first());
+        });
+}
+
 Result<KeyRing> prepareStore(const ServerSettings &settings, Store &store)
 {
-    if (settings.store == statestore::StoreKind::PostgreSql)
-        return store.update([&](Storage &database) { return joinDatabase(settings, database); });
-    return store.query([&](const Storage &storage) {
-        return readOrGenerateKeys(settings, statestore::hasStates(storage))
-            .and_then([&](const KeyRing &keys) {
-                return checkKeysCover(storage, keys, settings.keyFile).transform([&] { return keys; });
-            });
+    Result<KeyRing> keys;
+    const auto id = store.update([&](Storage &storage) -> Result<QByteArray> {
+        keys = readKeys(settings);
+        if (const auto usable = checkStore(settings, storage, keys); !usable)
+            return std::unexpected(usable.error());
+        if (mayGenerateKeys(settings, keys)) {
+            files::SystemRandom random;
+            keys = KeyRing::make(random)
+                       .and_then([&](const auto &text) { return writeKeys(settings.keyFile, text); })
+                       .and_then([&] { return readKeys(settings); });
+        }
+        return keys.and_then([&](const KeyRing &ring) { return recordMetadata(settings, storage, ring); });
     });
+    return id.and_then([&](const QByteArray &found) { return rememberStoreId(settings, found); })
+        .and_then([&] {
+            store.requireId(*id, settings.data);
+            return std::move(keys);
+        });
 }
 
 } // namespace csis::stateserver

@@ -7,8 +7,17 @@
 
 namespace csis::stateserver {
 
-/// Checks that a server can safely use a store, and returns its keys. A key is generated only for a store
-/// that has never had one. Errors: "server.key", "server.unmigrated", those of readKeys.
+/// Checks that a server with these keys can safely use a store, and changes nothing. A missing key file is
+/// accepted for a store that has never had a key. Errors: "server.key", "server.unmigrated", that of `keys`.
+Result<void> checkStore(const statestore::ServerSettings &settings, const statestore::Storage &storage,
+                        const Result<statestore::KeyRing> &keys);
+/// The same for a store that does not exist yet.
+Result<void> checkNewStore(const statestore::ServerSettings &settings, const Result<statestore::KeyRing> &keys);
+/// Checks that `keys` include the one that the other servers of a database write with. Error: "server.key".
+Result<void> checkSharedKey(const statestore::ServerSettings &settings, const statestore::Storage &storage,
+                            const statestore::KeyRing &keys);
+
+/// Runs checkStore(), generates the first key, upgrades a store of an earlier release, and returns the keys.
 Result<statestore::KeyRing> prepareStore(const statestore::ServerSettings &settings, Store &store);
 
 } // namespace csis::stateserver

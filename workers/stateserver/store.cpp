@@ -4,25 +4,60 @@
 
 #include "core/statestore/lockrecord.h"
 #include "workers/files/system.h"
-#include "workers/stateserver/asowner.h"
 #include "workers/stateserver/directorystore.h"
 #include "workers/stateserver/postgresstore.h"
+#include "workers/stateserver/storeid.h"
 
 using namespace Qt::StringLiterals;
 
 namespace csis::stateserver {
 
+namespace {
+
+Result<void> checkOrCreate(Store &store, const statestore::ServerSettings &settings, StoreUser user)
+{
+    const Result<QByteArray> id = expectedStoreId(settings);
+    const Result<bool> exists = id.and_then([&](const QByteArray &) { return store.exists(); });
+    if (!exists)
+        return std::unexpected(exists.error());
+    if (*exists) {
+        // The marker explains more than a different ID would.
+        if (auto usable = store.query(&checkNotMigrated); !usable)
+            return usable;
+        store.requireId(*id, settings.data);
+        if (auto same = store.read([](statestore::Storage &) {}); !same)
+            return same;
+    } else if (!id->isEmpty() || hadDirectoryStore(settings)) {
+        return lostStore(settings.data);
+    } else if (!settings.createsStore) {
+        return failure(u"store.lost"_s, u"the store is missing, and create_store is false; check that its "
+                                        "disk is mounted, or restore a backup"_s);
+    } else if (user != StoreUser::Server) {
+        return failure(u"store.absent"_s, u"there is no store yet; 'serve' or 'restore' creates it"_s);
+    }
+    return user == StoreUser::Server ? store.create() : Result<void>();
+}
+
+} // namespace
+
+Result<void> Store::checkId(const statestore::Storage &storage) const
+{
+    if (m_requiredId.isEmpty())
+        return {};
+    return storedStoreId(storage).and_then([this](const QByteArray &id) {
+        return id == m_requiredId ? Result<void>() : lostStore(m_idHolder);
+    });
+}
+
 Result<std::unique_ptr<Store>> openStore(const statestore::ServerSettings &settings, StoreUser user)
 {
     Result<std::unique_ptr<Store>> store;
-    if (settings.store == statestore::StoreKind::PostgreSql) {
+    if (settings.store == statestore::StoreKind::PostgreSql)
         store = PostgresStore::open(settings, user);
-    } else {
-        const AsOwner owner(user == StoreUser::Server ? QString() : settings.data);
+    else
         store = std::make_unique<DirectoryStore>(settings, user);
-    }
     if (store && user != StoreUser::Migration) {
-        if (const auto usable = (*store)->query(&checkNotMigrated); !usable)
+        if (const auto usable = checkOrCreate(**store, settings, user); !usable)
             return std::unexpected(usable.error());
     }
     return store;
@@ -40,7 +75,7 @@ Result<void> checkNotMigrated(const statestore::Storage &storage)
 
 bool belongsInSnapshot(const QString &name)
 {
-    static const QRegularExpression form(uR"(\A(states|locks|versions/\w+)/[^./][^/]*\z)"_s);
+    static const QRegularExpression form(uR"(\A(states|locks|inventory|versions/\w+)/[^./][^/]*\z)"_s);
     return form.match(name).hasMatch();
 }
 

@@ -31,8 +31,18 @@ public:
     virtual Result<QString> replaceWith(ArchiveFolder &snapshot) = 0;
     /// Identifies the current contents of a state without blocking. A zero `node` means "do not cache".
     virtual FileStamp stampOf(const QByteArray &id) const = 0;
-    /// Whether the store accepts writes. May block.
-    virtual bool isHealthy() = 0;
+    /// Fails unless the store accepts writes, and runs `work` as read() does. May block.
+    virtual Result<void> probe(const Work &work) = 0;
+    virtual Result<bool> exists() = 0;
+    /// Creates whatever is missing of an empty store.
+    virtual Result<void> create() = 0;
+
+    /// From now on, all work fails with "store.lost" unless the store has this ID. Not thread-safe.
+    void requireId(const QByteArray &id, const QString &data)
+    {
+        m_requiredId = id;
+        m_idHolder = data;
+    }
 
     /// read() for work that returns a Result.
     template<class F> auto query(const F &work)
@@ -48,16 +58,24 @@ public:
         const auto done = write({}, [&](statestore::Storage &storage) { result = work(storage); });
         return done.and_then([&] { return std::move(result); });
     }
+
+protected:
+    Result<void> checkId(const statestore::Storage &storage) const;
+    bool hasRequiredId() const { return !m_requiredId.isEmpty(); }
+
+private:
+    QByteArray m_requiredId;
+    QString m_idHolder;
 };
 
-/// Who opens a store. A command that root runs acts as the owner of the data directory. Only a migration or
-/// restore can use a store whose contents were migrated away.
+/// Who opens a store. Only a server creates one. A command that root runs acts as the owner of the data
+/// directory. Only a migration or restore can open a store that is missing or was migrated away.
 enum class StoreUser { Server, Command, Migration };
 
 /// The file that marks a store whose contents were migrated away. It holds the time of the migration.
 inline constexpr QLatin1StringView migratedMarker("meta/migrated");
 
-/// Errors: "store.migrated", "store.unavailable".
+/// Errors: "store.absent" (not created yet), "store.lost", "store.migrated", "store.unavailable".
 Result<std::unique_ptr<Store>> openStore(const statestore::ServerSettings &settings, StoreUser user);
 Result<void> checkNotMigrated(const statestore::Storage &storage);
 /// Whether a file of a store belongs in a backup or a migration.

@@ -14,6 +14,21 @@ using namespace Qt::StringLiterals;
 namespace csis::stateserver {
 namespace {
 
+// A standby node that does not forward requests redirects them to the active node.
+Result<net::Response> sendToActiveNode(net::Request request, const std::stop_token &stop)
+{
+    auto response = net::transfer(request, stop);
+    if (!response || response->status != 307)
+        return response;
+    const QUrl standby(request.url);
+    const QUrl active = standby.resolved(QUrl::fromEncoded(response->headers.value("location")));
+    if (active.scheme() != "https"_L1 && active.scheme() != standby.scheme())
+        return failure(u"vault.failed"_s, u"Vault redirected to an address without TLS, so the token was not "
+                                          "sent there; correct api_addr on the active node"_s);
+    request.url = active.toString(QUrl::FullyEncoded);
+    return net::transfer(request, stop);
+}
+
 // Reads the secret if `body` is empty, and writes it otherwise.
 Result<QJsonObject> vaultRequest(const statestore::VaultSettings &vault, const QString &path,
                                  const QJsonObject &body, const std::stop_token &stop)
@@ -34,7 +49,7 @@ Result<QJsonObject> vaultRequest(const statestore::VaultSettings &vault, const Q
         request.method = "POST";
         request.body = QJsonDocument(body).toJson();
     }
-    const auto response = net::transfer(request, stop);
+    const auto response = sendToActiveNode(request, stop);
     if (!response)
         return std::unexpected(response.error());
     const QJsonObject reply = QJsonDocument::fromJson(response->body).object();
