@@ -83,6 +83,8 @@ QStringList StatelessOptions::arguments(StatelessAction action) const
     add("--undeclared"_L1, undeclared);
     if (lease)
         list.append(u"--lease"_s);
+    if (initRecords)
+        list.append(u"--init-records"_s);
     if (reportForeign)
         list.append(u"--report-foreign"_s);
     for (const Decision &decision : decisions)

@@ -39,6 +39,7 @@ public:
     QStringList variables; ///< NAME=VALUE
     QStringList variableFiles;
     bool lease = false;
+    bool initRecords = false;
     bool reportForeign = true;
     QList<Decision> decisions;
 

@@ -3,6 +3,7 @@
 #include "core/stateless/convergence.h"
 
 #include "core/stateless/children.h"
+#include "core/stateless/estatemembers.h"
 #include "core/stateless/planchecks.h"
 #include "core/stateless/readback.h"
 #include "core/stateless/say.h"
@@ -42,6 +43,18 @@ QJsonObject initialAttributes(const TypeRow &row, const LiveObject &object)
 QString keptNote(const Seed &seed)
 {
     return tr("%1 (%2) is not in the configuration and is kept").arg(seed.address.text(), seed.id);
+}
+
+bool changesOnlyOwnershipTags(const PlannedInstance &instance)
+{
+    const auto rest = [](QJsonObject attributes) {
+        Tags tags = tagsIn(attributes);
+        tags.removeIf([](const auto &tag) { return isMarkerTag(tag.key()); });
+        attributes.remove("tags"_L1);
+        attributes.remove("tags_all"_L1);
+        return std::pair(attributes, tags);
+    };
+    return instance.isNoOp() || rest(instance.before) == rest(instance.after);
 }
 
 int layerOf(const Address &address)
@@ -98,9 +111,10 @@ void Convergence::remember(const QList<Seed> &known)
     }
 }
 
-void Convergence::start(Inventory inventory, const std::optional<Records> &records)
+void Convergence::start(Inventory inventory, const std::optional<Records> &records, qint64 revision)
 {
     m_inventory = std::move(inventory);
+    m_revision = revision;
     m_hasRecords = records.has_value();
     for (LiveObject &object : m_inventory.owned)
         rename(object);
@@ -110,13 +124,17 @@ void Convergence::start(Inventory inventory, const std::optional<Records> &recor
         const TypeRow *row = rowOf(seed.address.type);
         m_recordsById.insert(typed(seed.address.type, seed.id), *one);
         // A record never overrides tags: bind() replaces this entry if the resource was listed, and isOurs() checks it otherwise.
-        add({seed, row && row->isTaggable() ? Standing::Named : Standing::Owned});
+        // The provider creates a few resources without their tags, such as a restored table; the next plan adds them.
+        const bool hasNoTags = !tagsIn(attributesOf(*one)).contains(QLatin1StringView(estateTag));
+        add({seed, row && row->isTaggable() && !isRecordOnly(seed.address) ? Standing::Named : Standing::Owned, hasNoTags});
     }
     bind();
-    for (const Entry &entry : std::as_const(m_entries)) {
-        if (const Result<Tags> tags = tagsFor(entry.seed.address, m_scope, m_binding))
-            m_markers.insert(entry.seed.address.text(), *tags);
-    }
+    QHash<QString, Tags> listed;
+    for (const BoundObject &bound : std::as_const(m_binding.bound))
+        listed.insert(bound.address.text(), bound.object.tags);
+    // An address that does not fit in tags is an error only if it turns out to be declared.
+    for (const auto &[address, entry] : m_entries.asKeyValueRange())
+        std::ignore = mark(entry.seed.address, listed.value(address, tagsIn(attributesOf(entry.seed.record))), false);
 }
 
 QList<Seed> Convergence::seeds() const
@@ -274,12 +292,24 @@ void Convergence::complete(Entry &entry, const PlannedInstance &instance)
     const TypeRow *row = rowOf(entry.seed.address.type);
     if (!row || instance.isNoOp() || !instance.isDeclared() || !entry.seed.record.isEmpty())
         return;
-    const QJsonObject arguments = restorableArguments(*row, instance, m_blocks.value(instance.address.declaration()).written, [&] {
+    const QSet<QString> written = m_blocks.value(instance.address.declaration()).written;
+    QJsonObject arguments = restorableArguments(*row, instance, written, [&] {
         const Result<bool> same = m_cloud.hasSameBody(entry.seed.provider, instance);
         if (!same)
             note(tr("%1 is uploaded again because its content cannot be compared: %2").arg(instance.address.text(), same.error().message));
         return same.value_or(false);
     });
+    // A first record must not claim a value that was never applied, so the provider sends it again if it can do so in place.
+    for (const QString &path : m_hasRecords ? unrecordedArguments(*row, instance, written) : QStringList()) {
+        const QString name = path.section(u'.', 0, 0);
+        if (!instance.isReplacedBy(name)) {
+            if (!row->evidence.contains(name))
+                arguments.remove(name);
+        } else if (m_policy.initsRecords && instance.after.contains(name) && !entry.restored.contains(name) && std::ranges::all_of(valuesAt(instance.before, path), [&](const QJsonValue &live) { return live == row->unrecorded[path]; })) {
+            arguments.insert(name, instance.after[name]);
+            note(tr("%1: AWS does not report `%2`, so its configured value is recorded").arg(instance.address.text(), path));
+        }
+    }
     for (auto one = arguments.begin(); one != arguments.end(); ++one) {
         // Nested blocks contain computed values, which could differ in each plan.
         if (!one.value().isArray() || !entry.restored.contains(one.key()))
@@ -328,8 +358,9 @@ void Convergence::sweep(const TypeRow &row, const Entry &parent, const PlannedIn
     }
 }
 
-void Convergence::noteLimits(const PlanView &view, const QSet<QString> &managed)
+void Convergence::noteLimits(const PlanView &view)
 {
+    const EstateMembers members(view);
     QStringList unnoticed;
     for (const PlannedInstance &instance : view.instances) {
         const TypeRow *row = rowOf(instance.address.type);
@@ -337,8 +368,7 @@ void Convergence::noteLimits(const PlanView &view, const QSet<QString> &managed)
             continue;
         if (!row->isTested && row->finding != Finding::Record)
             note(tr("Discovery of %1 is untested. After applying, check that the next plan is empty.").arg(row->type));
-        const QString parent = instance.after[row->parentArgument].toString();
-        if (!m_hasRecords && !m_known && !row->isTaggable() && (row->parentType.isEmpty() || (!parent.isEmpty() && !managed.contains(parent))))
+        if (!m_hasRecords && !m_known && !row->isTaggable() && !row->hasHarmlessRemoval && !members.revealRemovalOf(*row, instance))
             unnoticed.append(instance.address.text());
     }
     if (!unnoticed.isEmpty())
@@ -347,9 +377,47 @@ void Convergence::noteLimits(const PlanView &view, const QSet<QString> &managed)
         note(tr("Could not check for removed resources of these types: %1. First error: %2").arg(m_inventory.gaps.keys().join(u", "_s), m_inventory.gaps.first()));
 }
 
+// An untagged resource that exists outside the estate's own resources and has no record is someone else's.
+void Convergence::checkTakeovers(const PlanView &view)
+{
+    if (!m_hasRecords)
+        return;
+    const EstateMembers members(view);
+    for (const auto &[address, entry] : m_entries.asKeyValueRange()) {
+        const TypeRow *row = rowOf(entry.seed.address.type);
+        const PlannedInstance *instance = view.find(address);
+        if (!row || row->finding != Finding::Parents || !entry.seed.record.isEmpty() || !instance || !instance->stands() || !instance->isDeclared())
+            continue;
+        // An estate that gets its first store has no records yet for what it created earlier.
+        const bool isUnchanged = m_policy.initsRecords && !instance->destroys() && changesOnlyOwnershipTags(*instance);
+        if (isUnchanged || members.includeOwnerOf(*row, *instance) || m_policy.adopts(address) || instance->after["allow_overwrite"_L1].toBool())
+            continue;
+        const QString id = instance->before["id"_L1].toString();
+        if (m_policy.declaredUntagged != Policy::Taken::Report)
+            problem(u"stateless.unowned"_s, tr("%1: %2 already exists, and neither tags nor a record show that it belongs to this estate. Use another name, or pass --adopt '%1'.").arg(address, id));
+        else if (!std::ranges::contains(m_obstacles, address, &AdoptionCandidate::address))
+            m_obstacles.append({address, id, row->seeds, true});
+    }
+}
+
+// Tags the resources that change anyway with the next revision, by which a later run recognizes an older copy of the records.
+bool Convergence::revise(const PlanView &view)
+{
+    if (!m_hasRecords || m_policy.untagsDeclared)
+        return false;
+    for (const PlannedInstance &instance : view.instances) {
+        if (instance.isDeclared() && !instance.isNoOp() && m_markers.contains(instance.address.text()) && !isRecordOnly(instance.address))
+            m_revised.insert(instance.address.text());
+    }
+    const QMap<QString, Tags> before = m_markers;
+    mark(view);
+    return m_markers != before;
+}
+
 bool Convergence::settle(const PlanView &view)
 {
     m_problems += checkPlannedValues(view, {m_scope.estate, m_policy, m_cloud.places, m_blocks, m_hasRecords});
+    checkTakeovers(view);
     QSet<QString> managed; // IDs and names of resources, and typed keys of children
     QSet<QString> declaredTypes;
     for (const PlannedInstance &instance : view.instances) {
@@ -376,8 +444,8 @@ bool Convergence::settle(const PlanView &view)
                 sweep(row, parent, *instance, managed, declaredTypes);
         }
     }
-    if (m_entries.size() == parents.size()) {
-        noteLimits(view, managed);
+    if (!revise(view) && m_entries.size() == parents.size()) {
+        noteLimits(view);
         return false;
     }
     orderDestroys(view);
@@ -424,7 +492,7 @@ void Convergence::lookUp(const TypeRow &row, const PlannedInstance &instance, Se
 void Convergence::seek(const PlannedInstance &instance, const PlanView &view)
 {
     const TypeRow *row = rowOf(instance.address.type);
-    if (!row || row->finding == Finding::Record)
+    if (!row || row->finding == Finding::Record || (row->isTaggable() && isRecordOnly(instance.address)))
         return;
     const DeclaredBlock block = view.blocks.value(instance.address.declaration());
     Seed seed{instance.address, {}, block.provider, block.schemaVersion, seedsOf(*row, instance.after), {}};
@@ -447,17 +515,40 @@ void Convergence::seek(const PlannedInstance &instance, const PlanView &view)
         add({seed, Standing::Owned});
 }
 
+Result<void> Convergence::mark(const Address &address, const Tags &live, bool isChanged)
+{
+    const TypeRow *row = rowOf(address.type);
+    const bool isDiscovered = row && row->isTaggable();
+    if (!isDiscovered && !(m_hasRecords && catalog().taggedByRecord.contains(address.type)))
+        return {};
+    if (isRecordOnly(address) || m_fixedTags.contains(address.text())) {
+        Tags kept = m_policy.repairsMarkers && isRecordOnly(address) ? Tags() : live;
+        kept.removeIf([](const auto &tag) { return !isMarkerTag(tag.key()); });
+        m_markers.insert(address.text(), kept);
+        return {};
+    }
+    Result<Tags> tags = isDiscovered ? tagsFor(address, m_scope, m_binding) : markerTags(m_scope.estate, address);
+    if (!tags) // a record identifies the resource even if its address does not fit in tags
+        return isDiscovered ? std::unexpected(tags.error()) : Result<void>();
+    const QString key = QString::fromLatin1(revisionTag);
+    if (m_hasRecords && isChanged)
+        tags->insert(key, QString::number(m_revision));
+    else if (live.contains(key))
+        tags->insert(key, live.value(key));
+    m_markers.insert(address.text(), *tags);
+    return {};
+}
+
 void Convergence::mark(const PlanView &view)
 {
     for (const PlannedInstance &instance : view.instances) {
-        const TypeRow *row = rowOf(instance.address.type);
-        if (!instance.isDeclared() || !row || !row->isTaggable())
+        const QString address = instance.address.text();
+        if (!instance.isDeclared())
             continue;
-        const Result<Tags> tags = tagsFor(instance.address, m_scope, m_binding);
-        if (tags)
-            m_markers.insert(instance.address.text(), *tags);
-        else
-            m_problems.append(tags.error());
+        if (instance.isReplacedBy(u"tags"_s) && catalog().taggedByRecord.contains(instance.address.type))
+            m_fixedTags.insert(address);
+        if (const Result<void> marked = mark(instance.address, tagsIn(instance.before), instance.isNew() || m_revised.contains(address)); !marked)
+            m_problems.append(marked.error());
     }
 }
 

@@ -30,8 +30,11 @@ public:
     /// Call before start(), with the resources that a project's meta-state records. The plan then treats them as a state would:
     /// those that no longer exist show as vanished, and no other rule, route or policy is deleted.
     void remember(const QList<Seed> &known);
-    /// Call once, before the first plan. `records` has a value if there is a record store.
-    void start(Inventory inventory, const std::optional<Records> &records = {});
+    /// Call once, before the first plan. `records` has a value if there is a record store; the resources that the
+    /// plan creates or changes are then tagged with `revision`.
+    void start(Inventory inventory, const std::optional<Records> &records = {}, qint64 revision = 0);
+    /// True if the plan writes that revision to a tag.
+    bool usesRevision() const { return !m_revised.isEmpty(); }
 
     /// What the next plan is to be made from.
     QList<Seed> seeds() const;
@@ -88,12 +91,16 @@ private:
     void keep(const Seed &seed);
     void leaveUntagged(const Seed &seed);
     void reconsider(const QMap<QString, Entry> &earlier);
-    void noteLimits(const PlanView &view, const QSet<QString> &managed);
+    void noteLimits(const PlanView &view);
     Lister &lister(const QString &provider);
     void note(const QString &text);
     void seek(const PlannedInstance &instance, const PlanView &view);
     void add(const Entry &entry);
     void mark(const PlanView &view);
+    Result<void> mark(const Address &address, const Tags &live, bool isChanged);
+    bool revise(const PlanView &view);
+    void checkTakeovers(const PlanView &view);
+    bool isRecordOnly(const Address &address) const { return m_policy.recordOnly.covers(address.type, address.text()); }
     void orderDestroys(const PlanView &view);
     void findTwins();
     void problem(const QString &id, const QString &message) { m_problems.append({id, message}); }
@@ -105,6 +112,9 @@ private:
     std::map<QString, Lister> m_listers;
     Inventory m_inventory;
     bool m_hasRecords = false;
+    qint64 m_revision = 0;
+    QSet<QString> m_revised;   ///< addresses that get m_revision
+    QSet<QString> m_fixedTags; ///< addresses that a change of tags would replace
     QHash<QString, QJsonObject> m_recordsById; ///< by type and id
     Binding m_binding;
     QMap<QString, Entry> m_entries; ///< by address

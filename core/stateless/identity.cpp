@@ -66,6 +66,8 @@ TypeRow readTypeRow(const QString &type, const QJsonValue &json)
     row.switches = json["switches"_L1].toVariant().toStringList();
     row.evidence = json["evidence"_L1].toObject();
     row.needsRecords = json["needsRecords"_L1].toObject();
+    row.unrecorded = json["unrecorded"_L1].toObject();
+    row.hasHarmlessRemoval = json["harmlessRemoval"_L1].toBool();
     row.generatedName = json["generated"_L1].toString();
     row.parentType = json["parent"_L1]["type"_L1].toString();
     row.parentArgument = json["parent"_L1]["argument"_L1].toString();
@@ -84,7 +86,9 @@ Catalog readCatalog(const QByteArray &bytes)
 {
     const QJsonObject json = QJsonDocument::fromJson(bytes).object();
     Catalog read{json["provider"_L1].toString(), json["services"_L1].toObject(), readListing(json["index"_L1]),
-                 readListing(json["globalIndex"_L1]), readListing(json["ec2Index"_L1]), {}};
+                 readListing(json["globalIndex"_L1]), readListing(json["ec2Index"_L1]), {}, {}};
+    for (const QJsonValue &type : json["taggedByRecord"_L1].toArray())
+        read.taggedByRecord.insert(type.toString());
     const QJsonObject types = json["types"_L1].toObject();
     for (auto one = types.begin(); one != types.end(); ++one)
         read.types.insert(one.key(), readTypeRow(one.key(), one.value()));

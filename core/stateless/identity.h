@@ -5,6 +5,7 @@
 
 #include <QJsonObject>
 #include <QMap>
+#include <QSet>
 #include <QStringList>
 
 #include <optional>
@@ -57,6 +58,7 @@ struct TypeRow {
     QStringList switches; ///< the boolean settings
     QJsonObject evidence;
     QJsonObject needsRecords;
+    QJsonObject unrecorded; ///< paths of arguments that only a record remembers, each with its default
     QString generatedName;
     QString parentType;
     QString parentArgument;
@@ -67,6 +69,7 @@ struct TypeRow {
     bool needsLookup = false;
     bool hasTagBlocks = false;
     bool copiesTags = false;
+    bool hasHarmlessRemoval = false; ///< a destroy changes nothing in AWS
     bool isTested = false;
 
     bool isTaggable() const { return finding == Finding::Marker || finding == Finding::Name; }
@@ -79,6 +82,7 @@ struct Catalog {
     Listing globalTagIndex; ///< covers Route 53 and CloudFront
     Listing ec2TagIndex;
     QMap<QString, TypeRow> types;
+    QSet<QString> taggedByRecord; ///< types that can have tags, but are not discovered by them
 };
 const Catalog &catalog();
 /// Replaces the built-in catalog. Call it before any other use. Returns false if `json` is not a catalog.

@@ -28,6 +28,8 @@ public:
     Result<void> run()
     {
         const QSet<QString> services = servicesInUse();
+        for (const ListedItem &item : m_index.value_or(QList<ListedItem>()))
+            noteRecorded(tagsAt(item.fields, catalog().tagIndex.tags));
         QList<const TypeRow *> undeclaredEc2;
         for (const TypeRow &row : catalog().types) {
             if (!row.isTaggable() || !isWanted(row, services))
@@ -42,6 +44,24 @@ public:
     }
 
 private:
+    void noteRevision(const Tags &tags)
+    {
+        m_inventory.revision =
+            std::max<qint64>(m_inventory.revision, tags.value(QLatin1StringView(revisionTag)).toUInt());
+    }
+
+    // Returns true if the tags are those of a resource that its record identifies. Another type's listing can
+    // include it.
+    bool noteRecorded(const Tags &tags)
+    {
+        const std::optional<Address> address = unescaped(readMarker(tags, m_scope.estate).address);
+        if (!address || !catalog().taggedByRecord.contains(address->type))
+            return false;
+        m_inventory.hasRecordedResources = true;
+        noteRevision(tags);
+        return true;
+    }
+
     // The indexes only decide where to look for removed resources. Declared types are always listed.
     QSet<QString> servicesInUse()
     {
@@ -150,7 +170,7 @@ private:
         if (row.type != (inFamily ? markedRow->type : row.family))
             return;
         m_seen.insert(expand(listing.indexId, item.fields).value_or(item.id));
-        if (address && !inFamily && row.copiesTags)
+        if (noteRecorded(object.tags) || (address && !inFamily && row.copiesTags))
             return;
         // default_tags also reach volumes that an instance creates, and named resources before their first
         // apply.
@@ -158,6 +178,7 @@ private:
                                  (!listing.implicit.isEmpty() && satisfies(listing.implicit, item.fields))))
             return;
         object.attributes = expandAll(listing.attributes, item.fields);
+        noteRevision(object.tags);
         m_inventory.owned.append(object);
     }
 

@@ -21,9 +21,11 @@ struct DiscoveryScope
 struct Inventory
 {
     QList<LiveObject> owned;
-    QList<LiveObject> others;    ///< not the estate's; `attributes` holds their unique arguments
-    QMap<QString, QString> gaps; ///< by type: why its list is incomplete
-    QSet<QString> indexedOnly;   ///< types whose list relies on the tag index, which can lag
+    QList<LiveObject> others;          ///< not the estate's; `attributes` holds their unique arguments
+    QMap<QString, QString> gaps;       ///< by type: why its list is incomplete
+    QSet<QString> indexedOnly;         ///< types whose list relies on the tag index, which can lag
+    qint64 revision = 0;               ///< the highest one in the estate's tags
+    bool hasRecordedResources = false; ///< the estate's tags are on a resource that only a record identifies
 };
 
 /// One account and region.

@@ -4,6 +4,7 @@
 
 #include "core/stateless/blocks.h"
 #include "core/stateless/identity.h"
+#include "core/stateless/readback.h"
 #include "core/stateless/say.h"
 #include "core/stateless/source.h"
 #include "core/stateless/stamping.h"
@@ -148,7 +149,7 @@ private:
             if (one.type == "backend" || one.type == "cloud")
                 report(u"state-backend"_s, one.node, tr("This backend is ignored: stateless mode does not read or write state"), Severity::Info);
             else if (one.type == "encryption")
-                report(u"state-encryption"_s, one.node, tr("State and plan encryption is ignored: both stay in memory. Records and exported state are not encrypted."), Severity::Info);
+                report(u"state-encryption"_s, one.node, tr("State and plan encryption is ignored: both stay in memory. It does not apply to records or to an exported state."), Severity::Info);
         }
     }
 
@@ -173,33 +174,48 @@ private:
         }
     }
 
-    QSet<QString> writtenIn(const Block &block) const
+    /// An argument or nested block that a resource block sets, or may set.
+    struct Written {
+        QString path;
+        NodeId node = hcl::noNode;
+        bool isBlock = false;
+        bool isCertain = true; ///< false in a dynamic block that may be empty
+    };
+
+    void collectWritten(NodeId body, const QString &prefix, bool isCertain, QList<Written> &into) const
     {
-        QSet<QString> names;
-        for (const NodeId item : m_file->children(block.body)) {
+        for (const NodeId item : m_file->children(body)) {
             if (m_file->node(item).kind == NodeKind::Attribute && !isNull(m_file->child(item, 0)))
-                names.insert(QString::fromUtf8(m_file->nameOf(item)));
+                into.append({prefix + QString::fromUtf8(m_file->nameOf(item)), m_file->child(item, 0), false, isCertain});
         }
-        for (const Block &nested : blocksIn(*m_file, block.body)) {
-            if (nested.type != "dynamic")
-                names.insert(QString::fromUtf8(nested.type));
-            else if (presenceOf(*m_file, nested.body, m_scope) != Presence::None)
-                names.insert(nested.labels.value(0));
+        for (const Block &nested : blocksIn(*m_file, body)) {
+            const bool isDynamic = nested.type == "dynamic";
+            const Presence presence = isDynamic ? presenceOf(*m_file, nested.body, m_scope) : Presence::Some;
+            if (presence == Presence::None)
+                continue;
+            const Written block{prefix + (isDynamic ? nested.labels.value(0) : QString::fromUtf8(nested.type)), nested.node, true, isCertain && presence == Presence::Some};
+            into.append(block);
+            for (const Block &content : isDynamic ? blocksIn(*m_file, nested.body, "content") : QList<Block>{nested})
+                collectWritten(content.body, block.path + u'.', block.isCertain, into);
         }
-        return names;
     }
 
     void readResource(const Block &block)
     {
         const QString type = block.labels.first();
         const TypeRow *row = rowOf(type);
+        const bool isRecordOnly = m_run.options.recordOnly.covers(type, m_prefix + block.labels.join(u'.'));
         m_presence = std::min(m_modulePresence, presenceOf(*m_file, block.body, m_scope));
-        m_facts = {writtenIn(block), {}};
+        QList<Written> written;
+        collectWritten(block.body, {}, true, written);
+        m_facts = {};
+        for (const Written &one : std::as_const(written))
+            m_facts.written.insert(one.path);
         readType(block, row);
         for (const Block &one : blocksIn(*m_file, block.body)) {
             if ((one.type == "provisioner" || one.type == "connection") && !m_run.options.hasRecords)
                 reject(u"provisioner"_s, one.node, tr("AWS does not know whether a provisioner succeeded; pass --records, or use user data"));
-            else if (one.type == "lifecycle" && row && row->isTaggable())
+            else if (one.type == "lifecycle" && row && row->isTaggable() && !isRecordOnly)
                 readIgnored(one);
         }
         if (row && m_presence != Presence::None) {
@@ -207,6 +223,8 @@ private:
             readRegion(block);
             if (!m_run.options.hasRecords)
                 readUnverifiable(block, *row);
+            if (!m_run.options.hasRecords && !m_run.options.allowsUnrecorded)
+                readUnrecorded(written, *row);
         }
         m_run.result.blocks.insert(m_prefix + block.labels.join(u'.'), m_facts);
     }
@@ -223,6 +241,27 @@ private:
             reject(u"strict"_s, block.node, tr("Discovery of %1 is untested; omit --strict to use it").arg(type));
         else if (row && options.strict && !options.hasRecords && !row->isTaggable() && row->parentType.isEmpty())
             reject(u"strict"_s, block.node, tr("Removing %1 would go unnoticed; pass --records, or omit --strict").arg(type));
+        else if (row && !options.hasRecords && !options.allowsUnrecorded && !row->isTaggable() && row->parentType.isEmpty() && !row->hasHarmlessRemoval)
+            reject(u"unrecorded-removal"_s, block.node, tr("Only a record can show that an %1 was removed. %2").arg(type, unrecordedAdvice()));
+    }
+
+    void readUnrecorded(const QList<Written> &written, const TypeRow &row)
+    {
+        for (const Written &one : written) {
+            if (!row.unrecorded.contains(one.path))
+                continue;
+            const hcl::Constant value = one.isBlock ? hcl::Constant() : valueOf(one.node);
+            const std::optional<hcl::Constant> text = one.isBlock || !value.isEvaluated() ? std::nullopt : value.asText();
+            const bool isText = text && text->kind() == hcl::Constant::Kind::Text;
+            const QString given = isText ? QString::fromUtf8(text->bytes()) : QString();
+            const bool isEmptyList = value.kind() == hcl::Constant::Kind::List && value.items().empty();
+            if (isEmptyList || (isText && (given.isEmpty() || given == row.unrecorded[one.path].toVariant().toString())))
+                continue;
+            if (one.isCertain && (one.isBlock || value.isEvaluated()))
+                reject(u"unrecorded-argument"_s, one.node, tr("Only a record can show a later change of `%1`. %2").arg(one.path, unrecordedAdvice()));
+            else
+                defer(u"unrecorded-argument"_s, one.node, tr("Depending on its value, `%1` needs --records").arg(one.path));
+        }
     }
 
     void readRegion(const Block &block)

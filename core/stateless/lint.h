@@ -4,6 +4,7 @@
 
 #include "core/base/diagnostic.h"
 #include "core/hcl/evaluate.h"
+#include "core/stateless/policy.h"
 
 #include <QSet>
 #include <QStringList>
@@ -15,7 +16,7 @@ namespace csis::stateless {
 /// What the configuration shows about one resource block.
 struct BlockFacts
 {
-    QSet<QString> written;       ///< arguments and nested blocks that are set, or may be
+    QSet<QString> written;       ///< paths of the arguments and nested blocks that are set, or may be
     QList<Diagnostic> ifPlanned; ///< errors if a plan contains an instance of the block
 };
 
@@ -32,6 +33,8 @@ struct LintOptions
 {
     bool hasRecords = false;
     bool strict = false; ///< reject untested types, and types whose removal would go unnoticed
+    bool allowsUnrecorded = false;
+    RecordOnly recordOnly = {};
 };
 
 /// Returns the files of a called module, or none if it is not installed. `key` is as in modules.json:

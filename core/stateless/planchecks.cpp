@@ -3,6 +3,7 @@
 #include "core/stateless/planchecks.h"
 
 #include "core/stateless/convergence.h"
+#include "core/stateless/estatemembers.h"
 #include "core/stateless/readback.h"
 #include "core/stateless/say.h"
 #include "core/stateless/templates.h"
@@ -54,6 +55,29 @@ Result<void> checkDiscoverable(const PlannedInstance &instance, const PlanView &
         return failure(u"stateless.needs-records"_s,
                        tr("%1: this value of `%2` cannot be verified in AWS; pass --records")
                            .arg(address, names.first()));
+    return {};
+}
+
+// Without records, a later plan could differ from the one that OpenTofu makes with a state.
+Result<void> checkRemembered(const PlannedInstance &instance, const EstateMembers &members,
+                             const PlanCheckContext &context)
+{
+    const TypeRow *row = rowOf(instance.address.type);
+    if (!row || context.hasRecords || context.policy.allowsUnrecorded)
+        return {};
+    const QString address = instance.address.text();
+    const QStringList paths =
+        unrecordedArguments(*row, instance, context.blocks.value(instance.address.declaration()).written);
+    if (!paths.isEmpty())
+        return failure(u"stateless.unrecorded-argument"_s,
+                       tr("%1: only a record can show a later change of `%2`. %3")
+                           .arg(address, paths.join(u"`, `"_s), unrecordedAdvice()));
+    if (row->finding == Finding::Parents && !row->hasHarmlessRemoval &&
+        !members.revealRemovalOf(*row, instance))
+        return failure(u"stateless.unrecorded-removal"_s,
+                       tr("%1 has no tags and refers to something outside the estate, so only a record can "
+                          "show that it was edited or removed. %2")
+                           .arg(address, unrecordedAdvice()));
     return {};
 }
 
@@ -126,6 +150,7 @@ void offerRemedies(gate::Block &block, const gate::Change &change, const gate::P
 QList<Error> checkPlannedValues(const PlanView &view, const PlanCheckContext &context)
 {
     QList<Error> errors;
+    const EstateMembers members(view);
     QMap<QString, QString> unadopted = context.policy.adoptIds;
     for (const PlannedInstance &instance : view.instances) {
         // The provider's read is more recent than the listing that selected the resource.
@@ -138,9 +163,10 @@ QList<Error> checkPlannedValues(const PlanView &view, const PlanCheckContext &co
             continue;
         if (instance.before["id"_L1] == unadopted.value(instance.address.text()))
             unadopted.remove(instance.address.text());
-        if (const Result<void> checked = checkDiscoverable(instance, view, context).and_then([&] {
-                return checkOwnership(instance, context);
-            });
+        if (const Result<void> checked =
+                checkDiscoverable(instance, view, context)
+                    .and_then([&] { return checkOwnership(instance, context); })
+                    .and_then([&] { return checkRemembered(instance, members, context); });
             !checked)
             errors.append(checked.error());
     }
@@ -180,7 +206,8 @@ gate::Verdict gateEstate(gate::Plan plan, const gate::Whitelist &whitelist,
                  {},
                  {}});
         else if (policy.refusesUnrecorded && change.action == gate::PlanAction::Create &&
-                 (!row || row->finding == Finding::Record))
+                 (!row || row->finding == Finding::Record ||
+                  policy.recordOnly.covers(change.type, change.address)))
             change.losses.append({u"recreate"_s,
                                   gate::LossClass::Loss,
                                   tr("it has no record, so it may exist already"),

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/stateless/planview.h"
 
+#include "core/base/jsonnumbers.h"
 #include "core/stateless/lister.h"
 #include "core/stateless/say.h"
 
@@ -28,7 +29,7 @@ void readBlocks(const QJsonObject &module, const QString &path, QHash<QString, D
         // "aws", "aws.disks"; of a module with a configuration of its own "module.x:aws", which is refused elsewhere.
         const QString key = one["provider_config_key"_L1].toString();
         blocks.insert(path + one["type"_L1].toString() + u'.' + one["name"_L1].toString(),
-                      {key.section(u':', -1).section(u'.', 1), int(one["schema_version"_L1].toInteger())});
+                      {key.section(u':', -1).section(u'.', 1), int(one["schema_version"_L1].toInteger()), one["expressions"_L1].toObject()});
     }
     const QJsonObject calls = module["module_calls"_L1].toObject();
     for (auto call = calls.begin(); call != calls.end(); ++call)
@@ -46,6 +47,12 @@ Tags tagsIn(const QJsonObject &attributes)
     return tags;
 }
 
+bool PlannedInstance::isReplacedBy(const QString &argument) const
+{
+    const QJsonArray paths = entry["change"_L1]["replace_paths"_L1].toArray();
+    return std::any_of(paths.begin(), paths.end(), [&argument](const QJsonValue &path) { return path[0] == argument; });
+}
+
 void PlanView::add(PlannedInstance instance)
 {
     m_places.insert(instance.previousAddress.isEmpty() ? instance.address.text() : instance.previousAddress, instances.size());
@@ -61,7 +68,7 @@ const PlannedInstance *PlanView::find(const QString &address) const
 Result<PlanView> readPlanView(const QByteArray &json)
 {
     QJsonParseError error;
-    const QJsonDocument document = QJsonDocument::fromJson(json, &error);
+    const QJsonDocument document = readStateJson(json, &error);
     const QJsonValue configuration = document["configuration"_L1];
     if (!document.isObject() || !configuration.isObject())
         return failure(u"stateless.plan"_s, tr("the plan cannot be read: %1").arg(error.errorString()));

@@ -27,6 +27,8 @@ struct PlannedInstance {
     bool destroys() const { return actions.contains(QStringLiteral("delete")); }
     bool forgets() const { return actions.contains(QStringLiteral("forget")); }
     bool isNew() const { return isDeclared() && !stands(); }
+    /// True if a change of this top-level argument forces the replacement.
+    bool isReplacedBy(const QString &argument) const;
     bool isNoOp() const { return actions == QStringList{QStringLiteral("no-op")}; }
 };
 
@@ -37,6 +39,7 @@ Tags tagsIn(const QJsonObject &attributes);
 struct DeclaredBlock {
     QString provider; ///< the alias of its provider's configuration in the root; empty: the one without
     int schemaVersion = 0;
+    QJsonObject expressions = {}; ///< by argument, as the plan describes them
 };
 
 /// A plan, as far as identities need it.

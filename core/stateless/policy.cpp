@@ -11,6 +11,11 @@ using namespace Qt::StringLiterals;
 
 namespace csis::stateless {
 
+bool RecordOnly::covers(const QString &type, const QString &address) const
+{
+    return types.contains(type) || std::ranges::any_of(addresses, [&address](const QString &entry) { return gate::sanctions(entry, address); });
+}
+
 bool Policy::adopts(const QString &address) const
 {
     return declaredUntagged == Taken::Adopt || adoptIds.contains(address)

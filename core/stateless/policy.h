@@ -20,6 +20,15 @@ struct PolicyScope {
     bool isEmpty() const { return services.isEmpty() && types.isEmpty() && regions.isEmpty(); }
 };
 
+/// Resources that get no ownership tags, so that only their records identify them.
+struct RecordOnly {
+    QStringList types;
+    QStringList addresses;
+
+    bool isEmpty() const { return types.isEmpty() && addresses.isEmpty(); }
+    bool covers(const QString &type, const QString &address) const;
+};
+
 /// What happens to an object, by whether the source declares it and whether it carries the estate's tags.
 struct Policy {
     enum class Undeclared {
@@ -50,6 +59,11 @@ struct Policy {
     QString tagValue;   ///< empty: any value
     bool refusesSecrets = false;    ///< in the record store
     bool refusesUnrecorded = false; ///< creating a resource that only the record store could identify
+    bool allowsUnrecorded = false;  ///< run without records although plans can differ from those with a state
+    bool initsRecords = false;      ///< an estate that exists may get a new record store
+    bool acceptsOutdated = false;   ///< a record store may be older than the estate
+    RecordOnly recordOnly;
+    bool repairsMarkers = true; ///< false: the ownership tags that a record-only resource has are left as they are
 
     bool adopts(const QString &address) const;
     bool isForeign(const QString &address) const;

@@ -2,7 +2,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/stateless/readback.h"
 
+#include "core/stateless/say.h"
 #include "core/stateless/templates.h"
+
+#include <algorithm>
 
 using namespace Qt::StringLiterals;
 
@@ -70,6 +73,25 @@ QStringList unverifiableArguments(const TypeRow &row, const PlannedInstance &ins
         instance.after[hash].toString().size() != base64Sha256Length)
         names.append(hash);
     return names;
+}
+
+QStringList unrecordedArguments(const TypeRow &row, const PlannedInstance &instance,
+                                const QSet<QString> &written)
+{
+    const QJsonValue unknown = instance.entry["change"_L1]["after_unknown"_L1];
+    QStringList paths = row.unrecorded.keys();
+    paths.removeIf([&](const QString &path) {
+        const auto isDefault = [&](const QJsonValue &value) { return value == row.unrecorded[path]; };
+        return !written.contains(path) || (!valuesAt(unknown, path).contains(QJsonValue(true)) &&
+                                           std::ranges::all_of(valuesAt(instance.after, path), isDefault));
+    });
+    return paths;
+}
+
+QString unrecordedAdvice()
+{
+    return tr("Pass --records, with --init-records if the estate exists. To accept plans that can miss "
+              "changes, pass --allow-unrecorded.");
 }
 
 } // namespace csis::stateless

@@ -21,4 +21,11 @@ QJsonObject restorableArguments(const TypeRow &row, const PlannedInstance &insta
 QStringList unverifiableArguments(const TypeRow &row, const PlannedInstance &instance,
                                   const QSet<QString> &written);
 
+/// The paths of the arguments in TypeRow::unrecorded that a block sets to something other than their default.
+QStringList unrecordedArguments(const TypeRow &row, const PlannedInstance &instance,
+                                const QSet<QString> &written);
+
+/// What the errors about such arguments, and about removals that only a record shows, tell the user to do.
+QString unrecordedAdvice();
+
 } // namespace csis::stateless

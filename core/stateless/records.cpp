@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/stateless/records.h"
 
+#include "core/base/jsonnumbers.h"
 #include "core/stateless/say.h"
 
 #include <QJsonArray>
@@ -13,7 +14,7 @@ namespace csis::stateless {
 
 Result<Records> recordsInState(const QByteArray &state)
 {
-    const QJsonObject json = QJsonDocument::fromJson(state).object();
+    const QJsonObject json = readExactJson(state).object();
     if (json["version"_L1].toInteger() != 4 || !json["resources"_L1].isArray())
         return failure(u"stateless.state"_s,
                        tr("This is not an unencrypted version 4 state. Create one with `tofu state pull`."));
@@ -38,9 +39,9 @@ Result<Records> recordsInState(const QByteArray &state)
     return records;
 }
 
-Result<Records> decodeRecords(const QByteArray &json, const QString &estate)
+Result<StoredRecords> decodeRecords(const QByteArray &json, const QString &estate)
 {
-    const QJsonObject document = QJsonDocument::fromJson(json).object();
+    const QJsonObject document = readExactJson(json).object();
     const QJsonObject entries = document["records"_L1].toObject();
     bool isValid =
         document["format"_L1] == 1 && document["estate"_L1] == estate && document["records"_L1].isObject();
@@ -55,16 +56,25 @@ Result<Records> decodeRecords(const QByteArray &json, const QString &estate)
                        tr("%1/records.json in the record store is damaged, belongs to another estate or was "
                           "written by a newer version. Restore it from a backup, or upgrade.")
                            .arg(estate));
-    return records;
+    return StoredRecords{records, document["revision"_L1].toInteger(),
+                         document["recipients"_L1].toVariant().toStringList(), true};
 }
 
-QByteArray encodeRecords(const Records &records, const QString &estate)
+QByteArray encodeRecords(const StoredRecords &stored, const QString &estate)
 {
     QJsonObject entries;
-    for (auto one = records.begin(); one != records.end(); ++one)
-        entries.insert(one.key(), *one);
-    return QJsonDocument(QJsonObject{{u"format"_s, 1}, {u"estate"_s, estate}, {u"records"_s, entries}})
-        .toJson();
+    for (const auto &[address, record] : stored.records.asKeyValueRange())
+        entries.insert(address, record);
+    QJsonObject document{
+        {u"format"_s, 1}, {u"estate"_s, estate}, {u"revision"_s, stored.revision}, {u"records"_s, entries}};
+    if (!stored.recipients.isEmpty())
+        document.insert("recipients"_L1, QJsonArray::fromStringList(stored.recipients));
+    return untagNumbers(QJsonDocument(document).toJson());
+}
+
+QJsonObject attributesOf(const QJsonObject &record)
+{
+    return record["instance"_L1]["attributes"_L1].toObject();
 }
 
 Records mergeRecords(const Records &base, const Records &ours, Records theirs)

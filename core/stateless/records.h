@@ -16,9 +16,23 @@ using Records = QMap<QString, QJsonObject>;
 /// Errors: "stateless.state".
 Result<Records> recordsInState(const QByteArray &state);
 
+/// The contents of an estate's records.json.
+struct StoredRecords
+{
+    Records records;
+    qint64 revision = 0;         ///< no resource of the estate has a higher one in its tags
+    QStringList recipients = {}; ///< the age keys that the file is encrypted to
+    bool exists = false;
+
+    bool operator==(const StoredRecords &) const = default;
+};
+
 /// Errors: "stateless.records" (damaged, a newer format, or another estate's).
-Result<Records> decodeRecords(const QByteArray &json, const QString &estate);
-QByteArray encodeRecords(const Records &records, const QString &estate);
+Result<StoredRecords> decodeRecords(const QByteArray &json, const QString &estate);
+QByteArray encodeRecords(const StoredRecords &stored, const QString &estate);
+
+/// The attributes of the resource as the last apply left it.
+QJsonObject attributesOf(const QJsonObject &record);
 
 /// Applies the differences between `base` and `ours` to `theirs`.
 Records mergeRecords(const Records &base, const Records &ours, Records theirs);

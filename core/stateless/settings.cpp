@@ -3,6 +3,7 @@
 #include "core/stateless/settings.h"
 
 #include "core/hcl/evaluate.h"
+#include "core/secrets/identities.h"
 #include "core/stateless/blocks.h"
 #include "core/stateless/say.h"
 #include "core/stateless/unowned.h"
@@ -54,7 +55,8 @@ public:
         return number;
     }
 
-    QStringList list(const QString &path, const std::function<bool(const QString &)> &isValid)
+    QStringList list(const QString &path, const std::function<bool(const QString &)> &isValid,
+                     const QString &invalid = tr("%1: stateless mode cannot search '%2'; check the spelling"))
     {
         QStringList items;
         if (!take(path))
@@ -68,8 +70,7 @@ public:
         for (const hcl::Constant &item : given.items()) {
             items.append(literalText(item));
             if (!isValid(items.last()))
-                reject(
-                    tr("%1: stateless mode cannot search '%2'; check the spelling").arg(path, items.last()));
+                reject(invalid.arg(path, items.last()));
         }
         return items;
     }
@@ -158,6 +159,21 @@ Policy readPolicy(SettingsReader &reader)
     policy.refusesSecrets = reader.text(u"strict.secrets"_s, {u"store"_s, u"refuse"_s}) == "refuse"_L1;
     policy.refusesUnrecorded =
         reader.text(u"strict.no_source_create"_s, {u"create"_s, u"refuse"_s}) == "refuse"_L1;
+    policy.allowsUnrecorded = reader.flag(u"allow_unrecorded"_s);
+    policy.recordOnly.types = reader.list(
+        u"strict.markers.record.types"_s,
+        [](const QString &type) {
+            return catalog().taggedByRecord.contains(type) || (rowOf(type) && rowOf(type)->isTaggable());
+        },
+        tr("%1: '%2' is not a resource type with tags; check the spelling"));
+    policy.recordOnly.addresses = reader.list(
+        u"strict.markers.record.addresses"_s,
+        [](const QString &address) { return parseAddress(address) || address.startsWith("module."_L1); },
+        tr("%1: '%2' is not the address of a resource or module"));
+    policy.repairsMarkers = reader.text(u"strict.marker_repair"_s, {u"repair"_s, u"never"_s}) != "never"_L1;
+    if (!policy.repairsMarkers && policy.recordOnly.isEmpty())
+        reader.reject(
+            tr("marker_repair = \"never\" requires a markers \"record\" block that selects the resources"));
     return policy;
 }
 
@@ -177,6 +193,11 @@ Result<EstateSettings> readSettings(const hcl::Syntax &file)
                          "starting with a letter.")
                           .arg(settings.estate));
     settings.records = reader.text(u"records"_s);
+    // The message leaves out the value, which could be a secret key.
+    settings.recipients = reader.list(u"encryption.recipients"_s, [](const QString &) { return true; });
+    if (!settings.recipients.isEmpty() && !secrets::readRecipients(settings.recipients))
+        reader.reject(tr("encryption.recipients must hold public age keys, which start with age1"));
+    settings.keyProject = reader.text(u"encryption.project"_s);
     settings.takesLease = reader.flag(u"lease"_s);
     settings.policy = readPolicy(reader);
     settings.strict = reader.flag(u"strict.discovery"_s);

@@ -90,16 +90,35 @@ QByteArray edited(const hcl::Syntax &file, QList<Insertion> insertions)
     return text + file.text().sliced(from);
 }
 
-void stampResource(const hcl::Syntax &file, const Block &block, const QString &estate, QList<Insertion> &into)
+// An instance reads `volume_tags` from every attached volume, and would remove the ownership tags of those volumes.
+void spareVolumeTags(const hcl::Syntax &file, const Block &block, QList<Insertion> &into)
 {
+    const QByteArray address = addressTag;
+    QByteArray keys;
+    for (const QByteArray &key : QByteArrayList{estateTag, slotTag, revisionTag, address, address + "-2", address + "-3", address + "-4"})
+        keys += "volume_tags[\"" + key + "\"], ";
+    const QList<Block> lifecycles = blocksIn(file, block.body, "lifecycle");
+    if (lifecycles.isEmpty())
+        return insertArgument(file, block, "lifecycle {\nignore_changes = [" + keys + "]\n}", into);
+    const hcl::NodeId list = argumentOf(file, lifecycles.first().body, "ignore_changes");
+    if (!list)
+        insertArgument(file, lifecycles.first(), "ignore_changes = [" + keys + ']', into);
+    else if (file.textOf(list).startsWith('['))
+        into.append({file.node(list).begin + 1, keys});
+}
+
+void stampResource(const hcl::Syntax &file, const Block &block, const QString &estate, const QSet<QString> &moreTypes, QList<Insertion> &into)
+{
+    if (argumentOf(file, block.body, "volume_tags"))
+        spareVolumeTags(file, block, into);
     const TypeRow *row = rowOf(block.labels.value(0));
     if (row && !row->generatedName.isEmpty())
         stampName(file, block, row->generatedName.toUtf8(), estate, into);
-    if (!row || !row->isTaggable())
+    if ((!row || !row->isTaggable()) && !moreTypes.contains(block.labels.first()))
         return;
     const QByteArray name = block.labels.join(u'.').toUtf8();
     const QByteArray markers = "lookup(local." + QByteArray(markersLocal) + ", " + addressTemplate(file, block, name) + "\", {})";
-    if (row->hasTagBlocks) {
+    if (row && row->hasTagBlocks) {
         insertArgument(file, block,
                        "dynamic \"tag\" {\nfor_each = " + markers + "\ncontent {\nkey = tag.key\nvalue = tag.value\npropagate_at_launch = false\n}\n}", into);
     } else if (const hcl::NodeId tags = argumentOf(file, block.body, "tags")) {
@@ -112,12 +131,12 @@ void stampResource(const hcl::Syntax &file, const Block &block, const QString &e
 
 } // namespace
 
-QByteArray stamped(const hcl::Syntax &file, const QString &estate)
+QByteArray stamped(const hcl::Syntax &file, const QString &estate, const QSet<QString> &moreTypes)
 {
     QList<Insertion> insertions;
     for (const Block &block : blocksIn(file, file.root())) {
         if (block.type == "resource" && block.labels.size() == 2) {
-            stampResource(file, block, estate, insertions);
+            stampResource(file, block, estate, moreTypes, insertions);
         } else if (block.type == "terraform") {
             for (const Block &encryption : blocksIn(file, block.body, "encryption"))
                 removeEncryption(file, encryption.body, insertions);

@@ -6,6 +6,7 @@
 #include "core/stateless/markers.h"
 
 #include <QMap>
+#include <QSet>
 
 namespace csis::stateless {
 
@@ -20,7 +21,8 @@ inline constexpr char markersLocal[] = "csis_stateless_markers";
 /// A file of a module, changed so that each taggable resource carries the tags that the markers file has for its address, on
 /// top of its own, and each call of a module passes its own address to the module. Untaggable resources that the provider would name
 /// at random get a name derived from `estate` and their address. State and plan encryption is removed.
-QByteArray stamped(const hcl::Syntax &file, const QString &estate = {});
+/// `moreTypes` are tagged although they are not discovered by their tags.
+QByteArray stamped(const hcl::Syntax &file, const QString &estate = {}, const QSet<QString> &moreTypes = {});
 
 /// The value of TF_ENCRYPTION without state and plan encryption. Keys for reading remote state are kept.
 QByteArray withoutEncryption(const QByteArray &configuration);

@@ -20,6 +20,8 @@ ROOT = Path(__file__).resolve().parents[2]
 CATALOG = ROOT / "core/stateless/catalog"
 PLACEHOLDER = re.compile(r"\{([^}!?]+)([^}]*)\}")
 PROVIDER_ONLY = re.compile(r"(force|skip|wait_for|bypass)_.*|.*_on_delete|apply_immediately|auto_accept")
+# With these, a destroy keeps data. They are forgotten with their block, which is when they matter.
+KEEPS_DATA = ("skip_destroy", "retain_on_delete", "final_snapshot")
 TAG_MEMBERS = ("Tags", "tags", "TagList", "TagSet")
 ESTATE_FILTER = re.compile(r"tofu-estate|\{@estate\}")
 ITEM_KEYS = ("unique", "match", "automatic")  # keys of a type that apply to each of its listings
@@ -29,6 +31,7 @@ SESSION = importlib.import_module("botocore.session").get_session()
 SERIALIZE = importlib.import_module("botocore.serialize")
 YAML = importlib.import_module("yaml")
 UNTAG = YAML.safe_load((CATALOG / "untag.yaml").read_text())
+DIFFERENTIAL = json.loads((CATALOG / "differential.json").read_text())
 
 
 def arguments_in(template: str) -> list[str]:
@@ -201,7 +204,27 @@ def compile_untag(service: str, source: Json, attributes: Json) -> Json:
     return Operation(service, name).request(parameters) | {"needs": needed}
 
 
-def compile_type(source: Json, schema: Json) -> Json:
+def schema_members(block: Json, prefix: str = "") -> Json:
+    """The settable attributes and the nested blocks of a schema, by path."""
+    members = {prefix + name: one for name, one in block.get("attributes", {}).items() if one.get("optional") or one.get("required")}
+    for name, nested in block.get("block_types", {}).items():
+        members |= {prefix + name: nested} | schema_members(nested["block"], f"{prefix}{name}.")
+    return members
+
+
+def unrecorded_arguments(name: str, source: Json, schema: Json, steering: list[str]) -> Json:
+    """The arguments that only a record remembers, each with the value that is the same as leaving it out."""
+    members = schema_members(schema["block"])
+    found = DIFFERENTIAL["differences"].get(name, {}) | DIFFERENTIAL["differences"].get(source.get("like"), {})
+    paths = {path for path in found if path in members and path.split(".")[0] not in steering}
+    paths |= {path for path, member in members.items() if member.get("sensitive") or member.get("write_only") or path in KEEPS_DATA}
+    paths |= set(source.get("unrecorded", "").split())
+    paths -= {path for path, pattern in source.get("needsRecords", {}).items() if pattern == ".+"}
+    zeros = {"bool": False, "number": 0}
+    return {path: found.get(path, {}).get("default", zeros.get(str(members[path].get("type")))) for path in sorted(paths)}
+
+
+def compile_type(kind: str, source: Json, schema: Json) -> Json:
     attributes = schema["block"]["attributes"]
     known = attributes | schema["block"].get("block_types", {})
     tagged = "list" in source and ("tags" in known or "tag" in known)
@@ -214,7 +237,12 @@ def compile_type(source: Json, schema: Json) -> Json:
     naming = sorted(set(arguments_in(source.get("name", "") + source.get("key", ""))))
     row["seeds"] = source["seeds"].split() if "seeds" in source else naming
     settable = [name for name, attribute in attributes.items() if attribute.get("optional")]
-    row["settings"] = sorted({*source.get("settings", "").split(), *filter(PROVIDER_ONLY.fullmatch, settable)})
+    steering = {*source.get("steering", "").split(), *filter(PROVIDER_ONLY.fullmatch, settable)}
+    row["settings"] = sorted({*source.get("settings", "").split(), *steering})
+    # Where content comes from does not matter once the content itself was compared.
+    steering |= {name for name, evidence in source.get("evidence", {}).items() if evidence in ("code", "body")}
+    row["steering"] = sorted(steering - set(KEEPS_DATA))
+    row["unrecorded"] = {} if row["found"] == "record" else unrecorded_arguments(kind, source, schema, row["steering"])
     row["switches"] = [name for name in row["settings"] if attributes.get(name, {}).get("type") == "bool"]
     row["needsRecords"] = source.get("needsRecords", {}) | {name: ".+" for name in settable if name.endswith("_wo_version")}
     listings = source.get("list", [])
@@ -242,6 +270,29 @@ def describe_service(name: str) -> Json:
     return {"signingName": model.signing_name} | ({"global": True} if entry.get("isRegionalized") is False else {})
 
 
+def differential_counts(types: Json) -> list[str]:
+    counts = DIFFERENTIAL["counts"]
+    found = [(types[name], path) for name, paths in DIFFERENTIAL["differences"].items() for path in paths]
+    steering = sum(path.split(".")[0] in row.get("steering", []) if path else "harmlessRemoval" in row for row, path in found)
+    rows = {
+        "Types compared": len(DIFFERENTIAL["tested"]),
+        "Types that always need a record store, and are not compared": sum(
+            row["found"] == "record" or ("tested" in row and name not in DIFFERENTIAL["tested"]) for name, row in types.items()
+        ),
+        "Other types that the emulator lacks (untested)": sum(row["found"] != "record" and "tested" not in row for row in types.values()),
+        "Resources": counts["resources"],
+        "Pairs of planned changes compared": counts["comparisons"],
+        "Arguments and nested blocks in the schemas of the compared types": counts["arguments"],
+        "Of those, edited in a compared plan": counts["edited"],
+        "Of those, edited and applied, then reverted and changed from outside": counts["applied"],
+        "Of those, checked for whether the provider reads them": counts["probed"],
+        "Of those, not reached (mostly inside blocks that no fixture has)": counts["arguments"] - counts["reached"],
+        "Differences that are rejected without a record store": len(found) - steering,
+        "Accepted differences: arguments that only steer the provider, and destroys that change nothing in AWS": steering,
+    }
+    return ["| Measure | Count |", "| --- | ---: |", *(f"| {title} | {count} |" for title, count in rows.items())]
+
+
 def reference_page(types: Json, version: str) -> str:
     found_by = {"tags": "tags", "name": "tags or name", "parent": "arguments", "record": "record store"}
     recorded = sum(row["found"] == "record" for row in types.values())
@@ -251,28 +302,31 @@ def reference_page(types: Json, version: str) -> str:
         "",
         f"[Stateless mode](../stateless.md) supports {len(types)} AWS resource types, of which {recorded} need a record store.",
         f"{sum('tested' in row for row in types.values())} were tested with AWS provider {version} in the emulator (simulated).",
-        "The test covers creation, an empty plan, tag updates and removal.",
         "None was tested in a real account. The requests for untested types were only checked against AWS's service models.",
         "",
-        "**Removal detected** tells whether a plan without a record store notices that you deleted the block.",
-        "A setting that equals AWS's default is not reported. Neither are:",
+        "## Differential test",
         "",
-        "- an attachment or association whose other end (instance or DHCP options) is not in the estate;",
-        "- a bucket notification that only enables EventBridge;",
-        "- a permission, URL or invocation setting of a Lambda alias or version;",
-        "- a launch configuration that has a fixed `name`, or that no group of the estate uses. If its group moves to another",
-        "  block, the plan reports the old launch configuration and keeps it.",
+        "The test compares stateless plans with those of OpenTofu with a state, in the emulator (simulated).",
         "",
-        "| Type | Found by | Removal detected | Arguments that can need a record store | Status |",
+        *differential_counts(types),
+        "",
+        "## Types",
+        "",
+        "An argument in the list needs a record store when it is set to something other than its default; a few need one only",
+        "for some values. The status is *compared* for the differential test, and *tested* if only creation, an empty plan, a tag",
+        "update and removal were tested. For the others, the list comes from the provider's schema alone and can be incomplete.",
+        "",
+        "| Type | Found by | Needs a record store | Arguments that need a record store | Status |",
         "| --- | --- | --- | --- | --- |",
     ]
     for name, row in types.items():
-        removal = "yes" if row["found"] in ("tags", "name") else "no"
+        needs = "always" if row["found"] in ("parent", "record") and not row.get("harmlessRemoval") else "no"
         if "parent" in row:
-            removal = f"if the estate owns the `{row['parent']['type']}`"
-        arguments = ", ".join(f"`{one}`" for one in row.get("needsRecords", {}))
+            needs = f"unless the estate owns the `{row['parent']['type']}`" + (f" and the `{row['peer']}`" if "peer" in row else "")
+        arguments = ", ".join(f"`{one}`" for one in sorted({*row.get("needsRecords", {}), *row.get("unrecorded", {})}))
         route = found_by[row["found"]] + (", through Cloud Control" if '"cloudcontrol"' in json.dumps(row) else "")
-        lines.append(f"| `{name}` | {route} | {removal} | {arguments} | {'tested' if 'tested' in row else 'untested'} |")
+        status = "compared" if name in DIFFERENTIAL["tested"] else "tested" if "tested" in row else "untested"
+        lines.append(f"| `{name}` | {route} | {needs} | {arguments} | {status} |")
     return "\n".join(lines) + "\n"
 
 
@@ -294,15 +348,21 @@ def main() -> None:
     for name, source in sorted(sources.items()):
         try:
             complete = sources.get(source.get("like"), {}) | source | {"tested": f'resource "{name}"' in fixtures}
-            types[name] = compile_type(complete, schemas[name])
+            types[name] = compile_type(name, complete, schemas[name])
         except (KeyError, ValueError) as error:
             raise SystemExit(f"types.yaml: {name}: {error!r}") from error
     indexes = compile_indexes()
     listings = [*indexes.values(), *(one for row in types.values() for one in row.get("list", []) if "request" in one)]
     used = {one["request"]["service"] for one in listings} | {row["service"] for row in types.values() if "service" in row}
     services = {name: describe_service(name) for name in sorted(used)}
+    # An accepter shares its tags with the resource that it accepts.
+    taggable = {
+        name for name, one in schemas.items() if "tags_all" in one["block"].get("attributes", {}) and not name.endswith("_accepter")
+    }
+    by_record = sorted(name for name in taggable if types.get(name, {}).get("found") not in ("tags", "name"))
     (CATALOG / "catalog.json").write_text(
         f'{{"provider": "{options.version}",{one_per_line(indexes)[1:-2]},\n'
+        f'"taggedByRecord": {json.dumps(by_record)},\n'
         f'"services": {one_per_line(services)},\n"types": {one_per_line(types)}}}\n'
     )
     (ROOT / "docs/reference/stateless-types.md").write_text(reference_page(types, options.version))

@@ -41,22 +41,17 @@ resource "aws_s3_bucket_ownership_controls" "archive" {
     object_ownership = "BucketOwnerEnforced"
   }
 }
-resource "aws_s3_object" "hello" {
-  bucket  = aws_s3_bucket.archive.id
-  key     = "hello"
-  content = "hello"
-}
 )");
         const Printed refused = call(u"apply"_s); // nobody says yes
         CSIS_ENDS_WITH(refused, 3);
         QCOMPARE(volumes(), u"0"_s);
         const Printed applied = call(u"apply"_s, {u"--yes"_s});
         CSIS_ENDS_WITH(applied, 0);
-        QVERIFY2(applied.out.contains(u"Estate lab: 7 to create, 0 to change, 0 to replace, 0 to destroy."_s), ending(applied.out).constData());
+        QVERIFY2(applied.out.contains(u"Estate lab: 6 to create, 0 to change, 0 to replace, 0 to destroy."_s), ending(applied.out).constData());
         QCOMPARE(volumes(), u"4"_s);
         const Printed again = call(u"plan"_s, {u"--detailed-exitcode"_s});
         CSIS_ENDS_WITH(again, 0);
-        QCOMPARE(again.out.trimmed(), u"No changes: estate lab matches the configuration (7 resources)."_s);
+        QCOMPARE(again.out.trimmed(), u"No changes: estate lab matches the configuration (6 resources)."_s);
         QCOMPARE(filesOfRoot(), QStringList{u"main.tf"_s});
     }
 };

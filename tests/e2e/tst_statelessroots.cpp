@@ -38,7 +38,9 @@ private Q_SLOTS:
             CSIS_ENDS_WITH(generated, 0);
         }
         const QString builder = QString::fromLatin1(QTest::currentDataTag());
-        const QStringList estate{u"--root-dir"_s, m_tree, u"--target"_s, u"sandbox"_s, u"--estate"_s, u"quickstart-"_s + builder};
+        QStringList estate{u"--root-dir"_s, m_tree, u"--target"_s, u"sandbox"_s, u"--estate"_s, u"quickstart-"_s + builder};
+        if (builder == "buckets"_L1 || builder == "machines"_L1) // they can have S3 objects and parameters
+            estate.append(u"--records="_s + m_folder.path());
         const auto ask = [&](const QString &action, const QStringList &more) {
             return runProgram(QStringList{u"stateless"_s, action, root} + more + estate, m_folder.path(), {}, {}, 600000);
         };

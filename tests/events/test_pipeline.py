@@ -103,7 +103,7 @@ class Stateless(PipelineTest):
         self.start_emulator()
         self.project = self.home / "root"
         self.declare(1)
-        options = ["--estate", f"pipeline-{os.getpid()}", "--var", "token=hunter2hunter2"]
+        options = ["--estate", f"pipeline-{os.getpid()}", "--var", "token=hunter2hunter2", "--allow-unrecorded"]
         apply = ["stateless", "apply", *options]
         self.assertTrue(self.events(*apply, answers="y\n", code=3)[-1]["cancelled"])
         self.assertIn("configuration changed", self.answered(apply, lambda: self.declare(2), 1)["reason"])

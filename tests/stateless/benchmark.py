@@ -8,7 +8,7 @@ import time
 
 from estate import PROVIDER, EstateTest
 
-MAX_CALLS, MAX_TIME = 1.15, 2
+MAX_CALLS, MAX_TIME = 1.15, 1
 ROOT = """
 resource "aws_iam_role" "a" {
   count              = %d
@@ -30,7 +30,7 @@ def measure(estate, size):
     records = f"--records={estate.folder}"
     estate.stateless("apply", "--yes", "--parallelism=50", records)
     estate.stateless("export-state", "terraform.tfstate", records)
-    plans = {"stateless": estate.assert_converged, "with --records": lambda: estate.assert_converged(records)}
+    plans = {"stateless": lambda: estate.assert_converged("--allow-unrecorded"), "with --records": lambda: estate.assert_converged(records)}
 
     def cost(plan):
         """The median number of requests and seconds."""

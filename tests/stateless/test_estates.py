@@ -21,6 +21,7 @@ def allowing(addresses):
 class Sample(EstateTest):
     def test_converges_and_notices_removals(self):
         shutil.copy(DATA / "sample/main.tf", self.root)
+        self.write("allow_unrecorded = true\n", "estate.csis.hcl")  # for the S3 object
         self.write("a" * 6_000_000, "large.bin")
         self.stateless("apply", "--yes")
         self.assertIn("-", self.aws("client('s3').head_object(Bucket='sample-files', Key='large file')['ETag']"))
@@ -125,7 +126,7 @@ class Team(EstateTest):
         self.tofu_init()
         plan = self.execute("tofu", "plan", "-no-color").stdout
         self.assertIn("0 to add, 1 to change, 0 to destroy", plan)
-        self.assertEqual(set(re.findall(r'- "(\S+)"', plan)), {"tofu-address", "tofu-estate"})
+        self.assertEqual(set(re.findall(r'- "(\S+)"', plan)), {"tofu-address", "tofu-estate", "tofu-revision"})
 
 
 class PublicModules(EstateTest):

@@ -29,6 +29,9 @@ class Settings(RootTest):
             "retry { max_attempts = 31 }": "from 1 to 30",
             'retry { mode = "legacy" }': "standard, adaptive",
             "strict { discovery = true }\nstrict { discovery = false }": "set twice",
+            'strict { marker_repair = "never" }': 'requires a markers "record" block',
+            'strict {\nmarkers "record" { types = ["aws_route"] }\n}': "not a resource type with tags",
+            'encryption { recipients = ["age1typo"] }': "public age keys",
             "estate = = 1": "error",
         }
         for text, advice in mistakes.items():

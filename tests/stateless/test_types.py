@@ -40,6 +40,17 @@ def blocks_of(addresses):
     return {address.split("[")[0] for address in addresses}
 
 
+def write_function(folder):
+    with zipfile.ZipFile(folder / "function.zip", "w") as archive:
+        archive.writestr(zipfile.ZipInfo("main.py"), "def handle(event, context): pass\n")
+
+
+def create_prerequisites(test):
+    test.aws("client('s3').create_bucket(Bucket='access-logs', CreateBucketConfiguration={'LocationConstraint': 'us-east-2'})")
+    test.aws("client('s3').put_bucket_acl(Bucket='access-logs', ACL='log-delivery-write')")
+    test.aws("client('ecs').register_task_definition(family='shared', containerDefinitions=[dict(name='a', image='a', memory=128)])")
+
+
 class TypesTest(EstateTest):
     target = "sandbox"
     options = ()
@@ -49,8 +60,7 @@ class TypesTest(EstateTest):
         self.blocks = {".".join(labels) for labels in RESOURCE.findall(self.fixtures)}
         self.tagged = {block for block in self.blocks if CATALOG[type_of(block)]["found"] in ("tags", "name")}
         self.configure()
-        with zipfile.ZipFile(self.root / "function.zip", "w") as archive:
-            archive.writestr(zipfile.ZipInfo("main.py"), "def handle(event, context): pass\n")
+        write_function(self.root)
 
     def configure(self, without=()):
         self.write(PROVIDER + RESOURCE.sub(lambda block: "" if ".".join(block.groups()) in without else block[0], self.fixtures))
@@ -76,6 +86,9 @@ class TypesTest(EstateTest):
 
 
 class Discovered(TypesTest):
+    def command(self, *arguments):
+        return super().command(*arguments, "--allow-unrecorded")
+
     def test_life(self):
         self.load(DATA.glob("*.tf"))
         self.create()
@@ -90,9 +103,7 @@ class Discovered(TypesTest):
         self.remove_all()
 
     def create(self):
-        self.aws("client('s3').create_bucket(Bucket='access-logs', CreateBucketConfiguration={'LocationConstraint': 'us-east-2'})")
-        self.aws("client('s3').put_bucket_acl(Bucket='access-logs', ACL='log-delivery-write')")
-        self.aws("client('ecs').register_task_definition(family='shared', containerDefinitions=[dict(name='a', image='a', memory=128)])")
+        create_prerequisites(self)
         self.assertEqual(blocks_of(self.apply()), self.blocks)
 
     def update(self):

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // How plans lead to identities: what each one teaches, when it is enough, and what stops everything.
 #include "core/stateless/convergence.h"
+#include "core/stateless/storecheck.h"
 #include "tests/support/testmain.h"
 
 #include <QJsonArray>
@@ -276,6 +277,26 @@ private Q_SLOTS:
         one.learn(planned({change(u"aws_s3_bucket.a"_s, create, {}, object(R"({"bucket":"archive"})")),
                            change(u"aws_s3_bucket.b"_s, create, {}, object(R"({"bucket":"archive"})"))}));
         QCOMPARE(problemsOf(one), QStringList{u"stateless.same-identity"_s});
+    }
+
+    void aStoreIsComparedWithTheTags()
+    {
+        using enum StoreStatus;
+        const Inventory old{{{u"aws_vpc"_s, u"vpc-1"_s, {}, {}, marked(u"aws_vpc.a"_s)}}, {}, {}, {}};
+        Inventory revised = old;
+        revised.revision = 2;
+        const Records records{{u"aws_vpc.a"_s, object(R"({"instance":{"attributes":{"id":"vpc-1"}}})")}};
+        const auto status = [](const std::optional<StoredRecords> &stored, const Inventory &inventory) {
+            return compareStore(stored, inventory, u"lab"_s, {u"aws_vpc.a"_s});
+        };
+        QCOMPARE(status({}, old), Unused);
+        QCOMPARE(status({}, revised), Omitted);
+        QCOMPARE(status(StoredRecords(), {}), Current);
+        QCOMPARE(status(StoredRecords(), old), Missing);
+        QCOMPARE(status(StoredRecords{records, 0, {}, true}, old), Current); // written by an earlier version
+        QCOMPARE(status(StoredRecords{{}, 0, {}, true}, old), Outdated);
+        QCOMPARE(status(StoredRecords{records, 1, {}, true}, revised), Outdated);
+        QCOMPARE(status(StoredRecords{records, 3, {}, true}, revised), Current);
     }
 
     void aSetLosesItsHighestSlot()

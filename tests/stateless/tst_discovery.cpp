@@ -7,6 +7,7 @@
 #include "core/stateless/unowned.h"
 #include "core/stateless/untag.h"
 #include "tests/support/testmain.h"
+#include "workers/stateless/recordfile.h"
 #include "workers/store/awssite.h"
 #include "workers/store/lease.h"
 
@@ -405,11 +406,12 @@ private Q_SLOTS:
         const auto store = RecordStore::open(folder.path(), {}, {}, 1).value();
         const QJsonObject record{{u"instance"_s, QJsonObject()}};
         const Records base{{u"random_id.old"_s, record}};
-        QVERIFY(store->save(u"lab"_s, {}, {{u"random_id.old"_s, record}, {u"random_id.theirs"_s, record}}));
-        QVERIFY(store->save(u"lab"_s, base, {{u"random_id.ours"_s, record}}));
-        QCOMPARE(store->load(u"lab"_s)->keys(), (QStringList{u"random_id.ours"_s, u"random_id.theirs"_s}));
-        QVERIFY(!decodeRecords(encodeRecords(base, u"lab"_s), u"other"_s));
-        QVERIFY(!decodeRecords(encodeRecords(base, u"lab"_s).chopped(5), u"lab"_s));
+        const RecordFile file(*store, u"lab"_s);
+        QVERIFY(file.save({}, {{u"random_id.old"_s, record}, {u"random_id.theirs"_s, record}}));
+        QVERIFY(file.save(base, {{u"random_id.ours"_s, record}}));
+        QCOMPARE(file.load()->records.keys(), (QStringList{u"random_id.ours"_s, u"random_id.theirs"_s}));
+        QVERIFY(!decodeRecords(encodeRecords({base}, u"lab"_s), u"other"_s));
+        QVERIFY(!decodeRecords(encodeRecords({base}, u"lab"_s).chopped(5), u"lab"_s));
     }
 };
 

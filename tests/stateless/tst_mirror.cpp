@@ -4,7 +4,9 @@
 #include "tests/support/program.h"
 #include "workers/stateless/mirror.h"
 #include "workers/stateless/scratch.h"
+#include "workers/stateless/writtenfiles.h"
 
+#include <QDir>
 #include <QTemporaryDir>
 #include <QTest>
 
@@ -44,6 +46,28 @@ private Q_SLOTS:
         QVERIFY(fileBytes(tree + u"/roots/disks/main.tf"_s).startsWith("module"));
         QVERIFY(fileBytes(tree + u"/modules/disk/main.tf"_s).startsWith("module"));
         QCOMPARE(fileBytes(tree + u"/modules/disk/nested/main.tf"_s), "locals {\n}\n");
+    }
+
+    void modesAreKeptAndWrittenFilesComeBack()
+    {
+        const QTemporaryDir folder;
+        const QTemporaryDir copy;
+        const QString original = folder.filePath(u"root"_s);
+        for (const QString &name : {u"main.tf"_s, u"index.py"_s, u"changed"_s, u"deleted"_s, u"sub/kept"_s})
+            QVERIFY(writeBytes(original + u'/' + name, "\n"));
+        const auto source = readSourceTree(original, "../up.txt");
+        const QString root = Mirror::make(*source, copy.path())->inside(source->root);
+        QCOMPARE(QFile::permissions(root + u"/index.py"_s), QFile::permissions(original + u"/index.py"_s));
+        QTest::qSleep(20); // file times are coarse
+        const WrittenFiles written(copy.path(), source->top);
+        for (const QString &name : {u"main.tf"_s, u"changed"_s, u"new/deep"_s, u"../up.txt"_s, u"csis-stateless.plan"_s, u"a.tfstate.backup"_s})
+            QVERIFY(writeBytes(root + u'/' + name, "written"));
+        QVERIFY(QFile::remove(root + u"/deleted"_s) && QFile::remove(root + u"/sub"_s));
+        QVERIFY(written.copyBack());
+        QCOMPARE(QDir(original).entryList(QDir::AllEntries | QDir::NoDotAndDotDot), (QStringList{u"changed"_s, u"index.py"_s, u"main.tf"_s, u"new"_s, u"sub"_s}));
+        for (const QString &name : {u"changed"_s, u"new/deep"_s, u"../up.txt"_s})
+            QCOMPARE(fileBytes(original + u'/' + name), "written");
+        QCOMPARE(fileBytes(original + u"/main.tf"_s), "\n");
     }
 
     void whatIsNoRootIsSaid()

@@ -49,6 +49,8 @@ FolderForm::FolderForm()
     m_profile->lineEdit()->setPlaceholderText(tr("Default credentials"));
     m_profile->setToolTip(tr("Used by provider blocks that name no profile"));
     m_lease->setToolTip(tr("Lets only one apply run at a time. Requires a record store."));
+    m_initRecords->setToolTip(tr("Records the resources that exist (--init-records). Do not use this if the "
+                                 "store was lost and you have a backup."));
     m_variables->setPlaceholderText(tr("NAME=VALUE, one per line"));
     m_variableFiles->setPlaceholderText(tr("One per line"));
     m_undeclared->addItem(tr("Folder setting, or destroy"), QString());
@@ -79,6 +81,7 @@ FolderForm::FolderForm()
             m_records->setText(path);
     });
     column->addWidget(m_lease);
+    column->addWidget(m_initRecords);
     addField(tr("&Variables"), m_variables);
     addField(tr("Varia&ble files"), m_variableFiles, [this] {
         for (const QString &path :
@@ -128,7 +131,7 @@ void FolderForm::connectFields()
     connect(m_undeclared, &QComboBox::currentIndexChanged, this, &FolderForm::edited);
     for (const QPlainTextEdit *edit : {m_variables, m_variableFiles})
         connect(edit, &QPlainTextEdit::textChanged, this, &FolderForm::edited);
-    for (const QCheckBox *box : {m_lease, m_reportForeign})
+    for (const QCheckBox *box : {m_lease, m_initRecords, m_reportForeign})
         connect(box, &QCheckBox::toggled, this, &FolderForm::edited);
 }
 
@@ -140,6 +143,7 @@ void FolderForm::loadFolderSettings()
     if (folder == previous)
         return;
     setDefaults({}, {});
+    m_initRecords->setChecked(false);
     if (!m_knownFolders.contains(folder) && !m_knownFolders.contains(previous))
         return;
     const auto stored = desk::StatelessOptions::fromSettings(m_knownFolders.value(folder).toMap());
@@ -165,6 +169,7 @@ desk::StatelessOptions FolderForm::options() const
     for (const QString &line : filledLines(m_variableFiles))
         options.variableFiles.append(expandedPath(line));
     options.lease = m_lease->isChecked();
+    options.initRecords = m_initRecords->isChecked();
     options.reportForeign = m_reportForeign->isChecked();
     return options;
 }

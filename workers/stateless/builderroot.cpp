@@ -3,6 +3,7 @@
 #include "workers/stateless/builderroot.h"
 
 #include "core/aws/place.h"
+#include "core/base/jsonnumbers.h"
 #include "core/base/names.h"
 #include "core/gate/planfile.h"
 #include "core/model/statelessbackend.h"
@@ -69,6 +70,7 @@ Result<EstateRequest> BuilderRoot::estateRequest() const
     request.planArguments = m_request.arguments;
     request.known = known.seeds;
     request.policy.moves = known.moves;
+    request.policy.allowsUnrecorded = true; // meta-state records a builder's untagged resources
     request.policy.declaredUntagged = Policy::Taken::Report;
     if (!m_request.importedState.isEmpty() && QFile::exists(m_request.importedState))
         request.state = runs::contentsOf(m_request.importedState);
@@ -100,9 +102,9 @@ Result<void> BuilderRoot::writeOutputs(const Result<QByteArray> &state) const
 {
     return write(terraform::statelessOutputsFile,
                  state.and_then(outputsOf).transform([](const QByteArray &outputs) {
-                     QJsonObject json = QJsonDocument::fromJson(outputs).object();
+                     QJsonObject json = readExactJson(outputs).object();
                      json.insert(outputsRunKey, currentRun());
-                     return QJsonDocument(json).toJson();
+                     return untagNumbers(QJsonDocument(json).toJson());
                  }));
 }
 
@@ -204,7 +206,7 @@ Result<void> BuilderRoot::apply(const std::function<void(const QString &)> &outp
 Result<void> BuilderRoot::refreshOutputs()
 {
     const QJsonDocument outputs =
-        QJsonDocument::fromJson(runs::contentsOf(m_request.folder + u'/' + terraform::statelessOutputsFile));
+        readStateJson(runs::contentsOf(m_request.folder + u'/' + terraform::statelessOutputsFile));
     if (!currentRun().isEmpty() && outputs[outputsRunKey] == currentRun())
         return {};
     // The outputs of a plan with changes describe the future.

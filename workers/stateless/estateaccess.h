@@ -4,6 +4,7 @@
 
 #include "workers/stateless/estaterequest.h"
 #include "workers/stateless/pendingapply.h"
+#include "workers/stateless/recordfile.h"
 #include "workers/stateless/scratch.h"
 #include "workers/store/lease.h"
 
@@ -38,6 +39,8 @@ public:
     /// `error`, unless the cause was a stop.
     Error orStopped(const Error &error) const;
     const std::shared_ptr<RecordStore> &store() const { return m_store; }
+    /// Requires a store.
+    RecordFile recordFile() const { return {*m_store, m_request.estate, m_request.recipients}; }
     CloudReader &reader() { return *m_reader; }
 
 Q_SIGNALS:

@@ -2,8 +2,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/stateless/estateplanner.h"
 
+#include "core/base/jsonnumbers.h"
 #include "core/stateless/planchecks.h"
 #include "core/stateless/statefile.h"
+#include "core/stateless/storecheck.h"
 #include "core/stateless/unowned.h"
 #include "workers/process/aside.h"
 #include "workers/stateless/plannedchange.h"
@@ -30,7 +32,7 @@ EstatePlanner::EstatePlanner(EstateRequest request, Reporter reporter)
 Result<void> EstatePlanner::inspect()
 {
     return survey(m_request.root, m_request.variables, m_request.valueFiles, m_request.environment,
-                  {!m_request.records.isEmpty(), m_request.strict}, false)
+                  m_request.lintOptions(), false)
         .and_then([this](Survey found) {
             m_survey = std::move(found);
             return report(m_survey.inspection.findings);
@@ -59,9 +61,9 @@ Result<QByteArray> EstatePlanner::exportState()
         return failure(u"stateless.tool"_s,
                        say("The refresh failed:\n%1").arg(ended.said.trimmed() + ended.outcome.message));
     // Backends tell unrelated states apart by their lineage.
-    QJsonObject state = QJsonDocument::fromJson(m_workspace->state()).object();
+    QJsonObject state = readExactJson(m_workspace->state()).object();
     state.insert("lineage"_L1, QUuid::createUuid().toString(QUuid::WithoutBraces));
-    return QJsonDocument(state).toJson();
+    return untagNumbers(QJsonDocument(state).toJson());
 }
 
 void EstatePlanner::stop()
@@ -146,25 +148,46 @@ Result<Convergence> EstatePlanner::discover()
     m_inventory = *inventory;
     if (const Result<void> claimed = claimState(inventory->owned); !claimed)
         return std::unexpected(claimed.error());
-    std::optional<Records> records;
-    if (m_access.store()) {
-        const Result<Records> stored = m_access.store()->load(m_request.estate);
-        if (!stored)
-            return std::unexpected(stored.error());
-        m_plan.records = *stored;
-        m_plan.movesRecords = std::ranges::any_of(stored->keys(), [this](const QString &address) {
-            return m_request.policy.moved(parseAddress(address).value_or(Address())).text() != address;
-        });
-        records = recordsInState(m_request.state.value_or(QByteArray())).value_or(Records());
-        records->insert(*stored);
-    }
+    const Result<std::optional<Records>> records = loadRecords();
+    if (!records)
+        return std::unexpected(records.error());
     const Inspection &inspection = m_workspace->inspection();
     Convergence convergence({m_request.estate, inspection.sets, {}}, m_request.policy,
                             m_access.reader().access(m_workspace->folder()), inspection.blocks);
     if (m_request.known)
         convergence.remember(*m_request.known);
-    convergence.start(*inventory, records);
+    convergence.start(*inventory, *records, m_plan.revision + 1);
     return convergence;
+}
+
+// Has no value without a store. Fails if the tags show that the records are not those of the last apply.
+Result<std::optional<Records>> EstatePlanner::loadRecords()
+{
+    std::optional<StoredRecords> stored;
+    if (m_access.store()) {
+        const Result<StoredRecords> loaded = m_access.recordFile().load();
+        if (!loaded)
+            return std::unexpected(loaded.error());
+        stored = m_plan.records = *loaded;
+    }
+    Policy &policy = m_request.policy;
+    // An imported state supplies the records that the store lacks.
+    const QStringList blocks = m_request.state ? QStringList() : m_workspace->inspection().blocks.keys();
+    const StoreStatus status = compareStore(stored, m_inventory, m_request.estate, blocks);
+    if (const Result<void> checked = checkStore(status, policy, m_request.estate); !checked)
+        return std::unexpected(checked.error());
+    if (!stored)
+        return std::nullopt;
+    const bool isIncomplete = status == StoreStatus::Missing || status == StoreStatus::Outdated;
+    policy.refusesUnrecorded = policy.refusesUnrecorded || isIncomplete;
+    policy.initsRecords = isIncomplete || (policy.initsRecords && !stored->exists);
+    m_plan.revision = std::max(stored->revision, m_inventory.revision);
+    m_plan.movesRecords = std::ranges::any_of(stored->records.keys(), [&policy](const QString &address) {
+        return policy.moved(parseAddress(address).value_or(Address())).text() != address;
+    });
+    Records records = recordsInState(m_request.state.value_or(QByteArray())).value_or(Records());
+    records.insert(stored->records);
+    return records;
 }
 
 // Adds the resources of an imported state, except those that are tagged already.
@@ -311,6 +334,7 @@ Result<void> EstatePlanner::conclude(const Convergence &convergence)
     estate.notes += convergence.notes();
     estate.known = convergence.seeds().size();
     estate.kept = convergence.kept();
+    m_plan.revision += convergence.usesRevision() ? 1 : 0;
     estate.complete = convergence.isComplete();
     if (m_request.strict && !estate.complete)
         return failure(u"stateless.strict"_s, estate.notes.last());

@@ -16,7 +16,8 @@ struct EstatePlan
     gate::PlanTerms terms;
     QList<events::Account> places; ///< one for each provider configuration
     PendingApply pending;
-    Records records;           ///< as stored before the plan
+    StoredRecords records;     ///< as stored before the plan
+    qint64 revision = 0;       ///< of the records after the apply
     QString toolOutput;        ///< the changes, as `tofu plan` printed them
     bool movesRecords = false; ///< a move changes the address of a record
     bool onlyTags = true;      ///< it changes nothing but ownership tags
@@ -52,6 +53,7 @@ private:
     Result<void> initialize();
     Result<void> signIn();
     Result<Convergence> discover();
+    Result<std::optional<Records>> loadRecords();
     Result<void> claimState(QList<LiveObject> &objects) const;
     Result<void> planOnce(const Convergence &convergence);
     Result<void> checkProviderPlaces() const;

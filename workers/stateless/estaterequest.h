@@ -29,6 +29,11 @@ struct EstateRequest : EstateSettings
     QList<gate::GuardSanction> allowedChanges;
     bool allServices = false;
     int parallelism = 10;
+
+    LintOptions lintOptions() const
+    {
+        return {!records.isEmpty(), strict, policy.allowsUnrecorded, policy.recordOnly};
+    }
 };
 
 /// Receives what a stateless run reports while it works.

@@ -176,8 +176,9 @@ private:
         EstateAccess &access = m_planner.access();
         step.process = m_planner.workspace().tool().command(step.process.arguments);
         return access.beforeApply(m_plan.pending).and_then([&] {
-            return access.store() ? m_records.emplace(*access.store(), m_planner.workspace(), m_plan).begin()
-                                  : Result<void>();
+            return access.store()
+                       ? m_records.emplace(access.recordFile(), m_planner.workspace(), m_plan).begin()
+                       : Result<void>();
         });
     }
 
@@ -188,7 +189,11 @@ private:
         if (step.kind != StepKind::Apply)
             return {};
         EstateAccess &access = m_planner.access();
-        return (m_records ? m_records->finish(outcome.ok()) : Result<void>())
+        const Result<void> recorded = m_records ? m_records->finish(outcome.ok()) : Result<void>();
+        const Result<void> copied = m_planner.workspace().copyBack();
+        if (m_records)
+            m_plan.pending.skipUntagged(m_records->stored());
+        return recorded.and_then([&] { return copied; })
             .and_then([&] {
                 return outcome.ok() ? access.afterApply(m_plan.pending)
                                     : std::unexpected(access.applyError());

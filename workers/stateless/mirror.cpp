@@ -77,13 +77,13 @@ Result<QList<hcl::Syntax>> readModuleFiles(const QString &folder)
     return files;
 }
 
-Result<SourceTree> readSourceTree(const QString &root)
+Result<SourceTree> readSourceTree(const QString &root, const QByteArray &values)
 {
     // Links are followed once, here: above a linked folder lies what the tool finds there.
     SourceTree tree{QFileInfo(root).canonicalFilePath(), {}, {}};
     if (!QFileInfo(tree.root).isDir())
         return failure(u"stateless.root"_s, say("%1 is not a directory").arg(root));
-    tree.top = tree.root;
+    tree.top = above(tree.root, climbIn(values));
     QStringList waiting{tree.root};
     while (!waiting.isEmpty()) {
         const QString folder = waiting.takeFirst();
@@ -159,8 +159,10 @@ Result<void> Mirror::open(const QString &original)
         const bool made = isModule && entry.isFile() ? QFile::copy(entry.filePath(), target) : QFile::link(entry.filePath(), target);
         if (!made && !QFileInfo(target).isSymLink())
             return failure(u"stateless.copy"_s, say("Cannot copy %1 to %2").arg(entry.filePath(), target));
-        if (made && isModule && entry.isFile())
-            QFile::setPermissions(target, QFile::ReadOwner | QFile::WriteOwner | (entry.isExecutable() ? QFile::ExeOwner : QFile::Permission(0)));
+        if (made && isModule && entry.isFile()) { // an archive of these files holds their modes
+            std::error_code error;
+            std::filesystem::permissions(QFileInfo(target).filesystemFilePath(), std::filesystem::status(entry.filesystemFilePath(), error).permissions(), error);
+        }
     }
     return {};
 }

@@ -20,11 +20,12 @@ struct SourceTree {
     QMap<QString, QList<hcl::Syntax>> modules; ///< by folder, the root's among them
     QString top;                              ///< the folder above which no path in them leads
 };
-/// Errors: "stateless.root" (no such folder, or none that holds a root), those of reading.
-Result<SourceTree> readSourceTree(const QString &root);
+/// `values` is the text of the variables' values, which can hold paths too. Errors: "stateless.root" (no such folder, or none
+/// that holds a root), those of reading.
+Result<SourceTree> readSourceTree(const QString &root, const QByteArray &values = {});
 
 /// A copy in which the tool may work: the folders of the source tree are real ones with copies of their files, everything else
-/// below its top are links, so that each relative path leads where it did. Nothing is ever written into the original.
+/// below its top are links, so that each relative path leads where it did. WrittenFiles brings back what an apply writes to the copy.
 class Mirror
 {
 public:

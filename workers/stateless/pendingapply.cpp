@@ -113,6 +113,15 @@ Result<void> PendingApply::checkUnchanged(CloudReader &reader) const
     return {};
 }
 
+void PendingApply::skipUntagged(const Records &records)
+{
+    for (const QString &tag : m_created.keys()) {
+        const QJsonObject record = records.value(m_created[tag].toString());
+        if (!record.isEmpty() && !tagsIn(attributesOf(record)).contains(QLatin1StringView(addressTag)))
+            m_created.remove(tag);
+    }
+}
+
 Result<void> PendingApply::finish(CloudReader &reader, const Progress &progress,
                                   const std::stop_token &stop) const
 {

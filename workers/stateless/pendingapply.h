@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/stateless/records.h"
 #include "workers/stateless/cloudreader.h"
 
 namespace csis::stateless {
@@ -25,6 +26,8 @@ public:
     /// Errors: "stateless.changed" if tagged resources appeared or disappeared after the plan, those of
     /// discovery.
     Result<void> checkUnchanged(CloudReader &reader) const;
+    /// Makes finish() not wait for resources whose records have no ownership tags.
+    void skipUntagged(const Records &records);
     /// After a successful apply: untags the released resources and waits until AWS lists the new ones.
     /// Errors: "stateless.untag", "stateless.not-listed", those of discovery.
     Result<void> finish(CloudReader &reader, const Progress &progress, const std::stop_token &stop) const;

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/stateless/workspace.h"
 
+#include "core/stateless/identity.h"
 #include "core/terraform/backendstateless.h"
 #include "workers/store/recordstore.h"
 #include "workers/stateless/say.h"
@@ -112,7 +113,12 @@ Result<Survey> survey(const QString &root, const QMap<QString, QString> &variabl
         if (!QFileInfo(file).isReadable())
             return failure(u"stateless.file"_s, say("Cannot read %1").arg(file));
     }
-    Result<SourceTree> source = readSourceTree(root);
+    QByteArray given = (variables.values() + environment.toStringList().filter(QRegularExpression(u"^TF_VAR_"_s))).join(u'"').toUtf8() + '"';
+    for (const QFileInfo &file : QDir(root).entryInfoList({u"*.tfvars"_s, u"*.tfvars.json"_s}, QDir::Files))
+        given += fileText(file.filePath());
+    for (const QString &file : valueFiles)
+        given += fileText(file);
+    Result<SourceTree> source = readSourceTree(root, given);
     if (!source)
         return std::unexpected(source.error());
     Survey survey;
@@ -167,8 +173,10 @@ Result<EstateSettings> loadSettings(const QString &root)
     if (!file.isFile() || !file.isReadable() || file.size() > maxSize)
         return failure(u"stateless.file"_s, say("%1 must be a readable file of at most 1 MiB").arg(file.filePath()));
     Result<EstateSettings> settings = readSettings(hcl::parse(file.filePath(), fileText(file.filePath())));
-    if (settings)
+    if (settings) {
         settings->records = RecordStore::locate(settings->records, root);
+        settings->keyProject = RecordStore::locate(settings->keyProject, root);
+    }
     return settings;
 }
 
@@ -180,6 +188,11 @@ Result<Workspace> Workspace::make(const Survey &survey, const QString &estate, c
         return std::unexpected(mirror.error());
     Workspace made;
     made.m_estate = estate;
+    if (survey.options.hasRecords) {
+        made.m_taggedByRecord = catalog().taggedByRecord;
+        for (const QString &type : survey.options.recordOnly.types)
+            made.m_taggedByRecord.remove(type);
+    }
     made.m_scratch = QFileInfo(scratch).canonicalFilePath();
     made.m_folder = mirror->inside(survey.source.root);
     for (auto module = survey.source.modules.begin(); module != survey.source.modules.end(); ++module) {
@@ -208,6 +221,7 @@ Result<Workspace> Workspace::make(const Survey &survey, const QString &estate, c
     made.m_providerVersion = locked.captured(2);
     if (made.m_provider.isEmpty())
         return failure(u"stateless.root"_s, say("%1 does not use the hashicorp/aws provider, which stateless mode requires").arg(survey.source.root));
+    made.m_written = {mirror->inside(survey.source.top), survey.source.top};
     return made;
 }
 
@@ -225,7 +239,7 @@ Result<void> Workspace::put(const QString &path, const QByteArray &bytes) const
 Result<void> Workspace::stampModule(const QList<hcl::Syntax> &files, const QString &folder) const
 {
     for (const hcl::Syntax &file : files) {
-        if (const auto written = put(folder + u'/' + file.file().section(u'/', -1), stamped(file, m_estate)); !written)
+        if (const auto written = put(folder + u'/' + file.file().section(u'/', -1), stamped(file, m_estate, m_taggedByRecord)); !written)
             return written;
     }
     return put(folder + u'/' + QString::fromLatin1(stampFile), stampDeclarations());

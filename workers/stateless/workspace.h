@@ -9,6 +9,7 @@
 #include "core/stateless/stamping.h"
 #include "workers/stateless/mirror.h"
 #include "workers/stateless/tool.h"
+#include "workers/stateless/writtenfiles.h"
 
 #include <memory>
 
@@ -53,6 +54,8 @@ public:
     Result<void> write(const QList<Seed> &seeds, const QMap<QString, Tags> &markers) const;
     /// The state as the tool left it.
     QByteArray state() const;
+    /// Gives the original the files that an apply wrote. Errors: "stateless.copy".
+    Result<void> copyBack() const { return m_written.copyBack(); }
 
 private:
     Result<void> stampModule(const QList<hcl::Syntax> &files, const QString &folder) const;
@@ -66,6 +69,8 @@ private:
     QString m_estate;
     QString m_scratch;
     Inspection m_inspection;
+    QSet<QString> m_taggedByRecord;
+    WrittenFiles m_written;
 };
 
 } // namespace csis::stateless

@@ -27,18 +27,6 @@ std::unexpected<Error> keepsChanging(const QString &key)
         say("Other runs keep changing %1 in the record store. Use --lease for every apply.").arg(key));
 }
 
-QString recordsKey(const QString &estate)
-{
-    return estate + u"/records.json"_s;
-}
-
-Result<Records> recordsIn(const Result<RecordStore::Value> &value, const QString &estate)
-{
-    if (!value)
-        return std::unexpected(value.error());
-    return value->version.isEmpty() ? Records() : decodeRecords(value->bytes, estate);
-}
-
 class DirectoryStore : public RecordStore
 {
 public:
@@ -181,27 +169,6 @@ QString RecordStore::locate(const QString &location, const QString &base)
 {
     return location.isEmpty() || location.contains("://"_L1) ? location
                                                              : QDir(base).absoluteFilePath(location);
-}
-
-Result<Records> RecordStore::load(const QString &estate)
-{
-    return recordsIn(get(recordsKey(estate)), estate);
-}
-
-Result<void> RecordStore::save(const QString &estate, const Records &base, const Records &records)
-{
-    const QString key = recordsKey(estate);
-    for (int attempt = 0; attempt < maxConflicts; ++attempt) {
-        const Result<Value> stored = get(key);
-        const Result<bool> written = recordsIn(stored, estate).and_then([&](const Records &theirs) {
-            return putIf(key, encodeRecords(mergeRecords(base, records, theirs), estate), stored->version);
-        });
-        if (!written)
-            return std::unexpected(written.error());
-        if (*written)
-            return {};
-    }
-    return keepsChanging(key);
 }
 
 } // namespace csis::stateless

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/stateless/records.h"
+#include "core/base/result.h"
 #include "core/stateless/source.h"
 
 #include <QProcessEnvironment>
@@ -34,10 +34,6 @@ public:
     virtual Result<Value> get(const QString &key) = 0;
     /// Writes only if the key still has `version`. Returns false if it does not.
     virtual Result<bool> putIf(const QString &key, const QByteArray &bytes, const QString &version) = 0;
-
-    Result<Records> load(const QString &estate);
-    /// Stores the differences between `base` and `records`, and keeps what other runs wrote in the meantime.
-    Result<void> save(const QString &estate, const Records &base, const Records &records);
 };
 
 } // namespace csis::stateless

@@ -53,6 +53,9 @@ struct StatelessOptions {
     int attempts = 0;
     bool reportForeign = false;
     bool lease = false;
+    bool initRecords = false;
+    bool acceptOutdated = false;
+    bool allowUnrecorded = false;
     bool strict = false;
     bool allServices = false;
     bool yes = false;
@@ -113,6 +116,13 @@ Result<stateless::EstateSettings> withOptions(stateless::EstateSettings settings
     settings.takesLease = settings.takesLease || arguments.lease;
     if (settings.takesLease && settings.records.isEmpty())
         return failure(u"stateless.usage"_s, tr("--lease requires --records, because the lease is kept in the record store"));
+    if (settings.records.isEmpty() && (arguments.initRecords || arguments.acceptOutdated))
+        return failure(u"stateless.usage"_s, tr("--init-records and --accept-outdated-records require --records"));
+    if (settings.records.isEmpty() && !settings.policy.recordOnly.isEmpty())
+        return failure(u"stateless.usage"_s, tr("markers \"record\" requires a record store. Set `records` in %1, or pass --records.").arg(stateless::settingsFile));
+    settings.policy.initsRecords = arguments.initRecords;
+    settings.policy.acceptsOutdated = arguments.acceptOutdated;
+    settings.policy.allowsUnrecorded = settings.policy.allowsUnrecorded || arguments.allowUnrecorded || arguments.action == "foreign"_L1;
     settings.strict = settings.strict || arguments.strict;
     if (arguments.attempts > 0)
         settings.attempts = arguments.attempts;
@@ -176,6 +186,18 @@ Result<stateless::EstateRequest> statelessRequest(const StatelessOptions &argume
         request.allowedChanges.append(*sanction);
     }
     return request;
+}
+
+Result<void> addProjectKeys(GlobalOptions global, stateless::EstateRequest &request)
+{
+    if (request.keyProject.isEmpty())
+        return {};
+    global.rootDir = request.keyProject;
+    const Result<runs::LoadedTree> tree = runs::loadTree(treeOptions(global), files::SystemClock().now());
+    if (!tree || !tree->configuration || tree->configuration->settings.recipients.isEmpty())
+        return failure(u"stateless.settings"_s, tr("encryption.project: %1 is not a project with `encryption.recipients`. Correct the path, or add the keys there.").arg(request.keyProject));
+    request.recipients += tree->configuration->settings.recipients;
+    return {};
 }
 
 // What a command is about beside the root.
@@ -262,7 +284,7 @@ int planOrApply(const StatelessOptions &arguments, const GlobalOptions &global)
     Result<stateless::EstateRequest> request = statelessRequest(arguments, arguments.operands.value(subjects, u"."_s));
     if (!request)
         return giveUp(request.error());
-    if (const auto added = addSubject(arguments, *request); !added)
+    if (const auto added = addSubject(arguments, *request).and_then([&] { return addProjectKeys(global, *request); }); !added)
         return giveUp(added.error());
     const Result<QProcessEnvironment> environment = statelessEnvironment(global);
     if (!environment)
@@ -285,7 +307,7 @@ int planOrApply(const StatelessOptions &arguments, const GlobalOptions &global)
 Result<stateless::Survey> surveyOffline(const stateless::EstateRequest &request)
 {
     return stateless::survey(request.root, request.variables, request.valueFiles, QProcessEnvironment::systemEnvironment(),
-                             {!request.records.isEmpty(), request.strict}, true);
+                             request.lintOptions(), true);
 }
 
 // Prints the edit instead of making it, because the state must be pulled while the backend is still configured.
@@ -404,6 +426,9 @@ public:
             .onlyFor(applying, IfIgnored::Fail);
         options.text("--outputs", m_options.outputs, "Write the outputs to this file, for terraform_remote_state").onlyFor(applying);
         options.text("--records", m_options.records, "Use a record store: a directory or s3://BUCKET/PREFIX");
+        options.flag("--init-records", m_options.initRecords, "Create the first record store of an estate that already has resources").onlyFor(online);
+        options.flag("--accept-outdated-records", m_options.acceptOutdated, "Use a record store that is older than the estate's resources").onlyFor(online);
+        options.flag("--allow-unrecorded", m_options.allowUnrecorded, "Run without a record store although plans can miss some edits and removals");
         // A plan takes no lease, but Studio passes the same options to plan and apply.
         options.flag("--lease", m_options.lease, "Take a lease in the record store, so that only one apply runs at a time")
             .onlyFor({"plan", "apply", "onboard", "mv", "import-state", "export-state"});

@@ -31,7 +31,7 @@ aws_eip:
 aws_eip_association:
   name: "{allocation_id}"
   lookup: true
-  settings: allow_reassociation
+  steering: allow_reassociation
   parent: allocation_id = aws_eip.id
   peer: instance_id
   list:
@@ -47,7 +47,7 @@ aws_eip_association:
 aws_nat_gateway: {layer: 5, list: {call: ec2.DescribeNatGateways, id: "{NatGatewayId}", where: {"{State}": pending|available}}}
 aws_network_interface:
   layer: 4
-  settings: private_ip_list_enabled ipv6_address_list_enabled
+  steering: private_ip_list_enabled ipv6_address_list_enabled
   list: {call: ec2.DescribeNetworkInterfaces, id: "{NetworkInterfaceId}"}
   automatic: {"{RequesterManaged}": "true", "{Attachment.DeviceIndex}": "0", "{Attachment.DeleteOnTermination}": "true", "{InterfaceType}": "(?!interface|efa).+"}
 aws_vpc_endpoint:
@@ -195,7 +195,8 @@ aws_ec2_transit_gateway_vpc_attachment: {layer: 4, list: {call: ec2.DescribeTran
 aws_instance:
   layer: 6
   version: 1
-  settings: user_data_replace_on_change get_password_data volume_tags network_interface
+  settings: volume_tags network_interface
+  steering: user_data_replace_on_change get_password_data
   evidence: {user_data_base64: present user_data}
   list: {call: ec2.DescribeInstances, items: Reservations.Instances, id: "{InstanceId}", where: {"{State.Name}": pending|running|stopping|stopped}}
 aws_ebs_volume:
@@ -213,7 +214,7 @@ aws_volume_attachment:
   name: "{device_name}:{volume_id}:{instance_id}"
   key: "{volume_id}:{instance_id}"
   lookup: true
-  settings: stop_instance_before_detaching
+  steering: stop_instance_before_detaching
   parent: volume_id = aws_ebs_volume.id
   peer: instance_id
   list:
@@ -232,7 +233,7 @@ aws_key_pair:
   untag: {DeleteTags: {Resources: ["{key_pair_id}"], Tags: [{Key: "{@key}"}]}}
 aws_launch_template:
   layer: 4
-  settings: update_default_version
+  steering: update_default_version
   list: {call: ec2.DescribeLaunchTemplates, id: "{LaunchTemplateId}"}
   match: {name: "{LaunchTemplateName}"}
   automatic: {"{Tags.Key}": .*eks:nodegroup-name.*}
@@ -241,6 +242,7 @@ aws_launch_configuration:
   # A replacement needs a new name, so only the prefix is derived from the address.
   name: "{name_prefix|name}"
   generated: name_prefix
+  unrecorded: name
   lookup: true
   evidence: {user_data_base64: present user_data}
   parent: name = aws_autoscaling_group.launch_configuration
@@ -265,7 +267,8 @@ aws_ec2_tag: {name: "{resource_id},{key}"}
 aws_autoscaling_group:
   layer: 7
   name: "{name}"
-  settings: min_elb_capacity ignore_failed_scaling_activities instance_refresh initial_lifecycle_hook
+  settings: initial_lifecycle_hook
+  steering: min_elb_capacity ignore_failed_scaling_activities instance_refresh
   list: {call: autoscaling.DescribeAutoScalingGroups, id: "{AutoScalingGroupName}", where: {"{Status}": *alive}}
   automatic: {"{Tags.Key}": .*eks:nodegroup-name.*}
 aws_autoscaling_schedule:
@@ -376,7 +379,7 @@ aws_iam_instance_profile:
 aws_iam_policy:
   layer: 0
   name: "arn:{@partition}:iam::{@account}:policy{path}{name}"
-  settings: delay_after_policy_creation_in_ms
+  steering: delay_after_policy_creation_in_ms
   list: {call: iam.ListPolicies, with: {Scope: Local}, id: "{Arn}", then: {ListPolicyTags: {PolicyArn: "{@id}"}}}
   untag: {UntagPolicy: {PolicyArn: "{id}", TagKeys: ["{@key}"]}}
 aws_iam_user:
@@ -411,7 +414,7 @@ aws_iam_account_password_policy: {name: iam-account-password-policy}
 # ---- KMS, Secrets Manager, Systems Manager, ACM
 aws_kms_key:
   layer: 0
-  settings: deletion_window_in_days
+  steering: deletion_window_in_days
   list:
     call: kms.ListKeys
     id: "{KeyId}"
@@ -431,31 +434,37 @@ aws_kms_key_policy:
   list: {state: policy, inline: policy, where: {"{value.Id} {value.Statement.Action}": '(?!(key-default-1|default) kms:\*$).*'}}
 aws_secretsmanager_secret:
   layer: 1
-  settings: recovery_window_in_days
+  steering: recovery_window_in_days
   # Without a recovery window, the provider would delete a removed secret at once.
   list: {call: secretsmanager.ListSecrets, id: "{ARN}", where: {"{DeletedDate}": "", "{OwningService}": ""}, set: {recovery_window_in_days: 30}}
 aws_secretsmanager_secret_version:
   name: "{secret_id}"
   lookup: true
+  # After a rotation, the block still means the version that the provider created.
   list:
-    call: secretsmanager.ListSecretVersionIds
-    with: {SecretId: "{arg.secret_id}"}
-    id: "{arg.secret_id}|{VersionId}"
-    where: {"{VersionStages}": .*AWSCURRENT.*}
-    set: {secret_id: "{arg.secret_id}", version_id: "{VersionId}"}
+    - &versions
+      call: secretsmanager.ListSecretVersionIds
+      with: {SecretId: "{arg.secret_id}", IncludeDeprecated: true}
+      id: "{arg.secret_id}|{VersionId}"
+      where: {"{VersionId}": terraform-.*, "{VersionStages}": .*AWSCURRENT.*}
+      set: {secret_id: "{arg.secret_id}", version_id: "{VersionId}"}
+    - {<<: *versions, where: {"{VersionId}": terraform-.*, "{VersionStages}": .*AWSPREVIOUS.*}}
+    - {<<: *versions, where: {"{VersionId}": terraform-.*}}
+    - {<<: *versions, where: {"{VersionStages}": .*AWSCURRENT.*}}
 aws_secretsmanager_secret_policy:
   name: "{secret_arn}"
-  settings: block_public_policy
+  steering: block_public_policy
   parent: secret_arn = aws_secretsmanager_secret.id
   list: &policy {state: policy, inline: policy}
 aws_ssm_parameter:
   layer: 1
   name: "{name}"
-  settings: overwrite insecure_value
+  settings: insecure_value
+  steering: overwrite
   list: {call: ssm.DescribeParameters, with: {ParameterFilters: [{Key: "tag:tofu-estate", Values: ["{@estate}"]}]}, id: "{Name}", then: {ListTagsForResource: {ResourceType: Parameter, ResourceId: "{@id}"}}}
 aws_acm_certificate:
   layer: 0
-  settings: early_renewal_duration
+  steering: early_renewal_duration
   needsRecords: {private_key: .+}
   list:
     call: acm.ListCertificates
@@ -463,7 +472,7 @@ aws_acm_certificate:
     id: "{CertificateArn}"
     then: {ListTagsForCertificate: {CertificateArn: "{@id}"}}
   match: {domain_name: "{DomainName}"}
-aws_acm_certificate_validation: {name: "{certificate_arn}", settings: validation_record_fqdns}
+aws_acm_certificate_validation: {name: "{certificate_arn}", steering: validation_record_fqdns, harmlessRemoval: true}
 
 # ---- S3
 aws_s3_bucket:
@@ -477,6 +486,7 @@ aws_s3_bucket_website_configuration: {name: "{bucket}", parent: *bucket, list: {
 aws_s3_bucket_logging: {name: "{bucket}", parent: *bucket, list: {state: logging, inline: logging}}
 aws_s3_bucket_replication_configuration: {name: "{bucket}", parent: *bucket, list: {state: replication_configuration, inline: replication_configuration}}
 aws_s3_bucket_notification:
+  unrecorded: eventbridge
   name: "{bucket}"
   parent: *bucket
   list:
@@ -539,6 +549,7 @@ aws_s3_bucket_metric:
 aws_s3_bucket_acl:
   # The provider takes a canned ACL from the ID without checking it, so it is recognized by its grants.
   name: "{bucket}{acl?,}"
+  harmlessRemoval: true
   lookup: true
   needsRecords: {acl: "(?!(private|public-read|log-delivery-write)$).+"}
   list:
@@ -592,7 +603,7 @@ aws_dynamodb_table:
   list: {call: dynamodb.ListTables, id: "{value}", then: {ListTagsOfResource: {ResourceArn: "arn:{@partition}:dynamodb:{@region}:{@account}:table/{@id}"}}}
 aws_db_instance:
   layer: 6
-  settings: &database final_snapshot_identifier delete_automated_backups allow_major_version_upgrade
+  steering: &database final_snapshot_identifier delete_automated_backups allow_major_version_upgrade
   evidence: &managed {manage_master_user_password: present master_user_secret}
   needsRecords: {password: .+, snapshot_identifier: .+}
   list:
@@ -603,7 +614,7 @@ aws_db_instance:
 aws_rds_cluster:
   layer: 5
   name: "{cluster_identifier}"
-  settings: *database
+  steering: *database
   evidence: *managed
   needsRecords: {master_password: .+, snapshot_identifier: .+}
   list: {call: rds.DescribeDBClusters, id: "{DBClusterIdentifier}", where: {"{Status}": *alive}, set: {final_snapshot_identifier: "final-{DbClusterResourceId}"}}
@@ -647,10 +658,12 @@ aws_redshift_subnet_group:
 aws_lambda_function:
   layer: 6
   name: "{function_name}"
-  settings: publish replace_security_groups_on_destroy replacement_security_group_ids
+  settings: publish
+  steering: replace_security_groups_on_destroy replacement_security_group_ids
   evidence: {source_code_hash: code, filename: code, s3_bucket: code, s3_key: code, s3_object_version: code}
   list: {call: lambda.ListFunctions, id: "{FunctionName}", then: {ListTags: {Resource: "{FunctionArn}"}}}
 aws_lambda_permission:
+  unrecorded: qualifier
   name: "{statement_id}"
   key: "{function_name!last}{qualifier?:}/{statement_id}"
   generated: statement_id
@@ -662,11 +675,13 @@ aws_lambda_alias:
   parent: *function
   list: {call: lambda.ListAliases, with: *ofFunction, id: "{AliasArn}", set: {name: "{Name}"}}
 aws_lambda_function_event_invoke_config:
+  unrecorded: qualifier
   name: "{function_name}{qualifier?:}"
   key: "{function_name!last}"
   parent: *function
   list: {call: lambda.GetFunctionEventInvokeConfig, with: *ofFunction, items: ""}
 aws_lambda_function_url:
+  unrecorded: qualifier
   name: "{function_name}{qualifier?/}"
   key: "{function_name!last}{qualifier?:}"
   parent: *function
@@ -715,7 +730,7 @@ aws_sns_topic_policy: {name: "{arn}", parent: arn = aws_sns_topic.id, list: {<<:
 aws_sns_topic_subscription:
   name: "{topic_arn}/{protocol}/{endpoint}"
   lookup: true
-  settings: confirmation_timeout_in_minutes endpoint_auto_confirms
+  steering: confirmation_timeout_in_minutes endpoint_auto_confirms
   # SNS does not list the ARN of a subscription until it is confirmed.
   needsRecords: {protocol: email.*|http.*}
   parent: topic_arn = aws_sns_topic.id
@@ -728,7 +743,7 @@ aws_sns_topic_subscription:
 aws_kinesis_stream:
   layer: 1
   name: "arn:{@partition}:kinesis:{@region}:{@account}:stream/{name}"
-  settings: enforce_consumer_deletion
+  steering: enforce_consumer_deletion
   list: {call: kinesis.ListStreams, items: StreamSummaries, id: "{StreamARN}", set: {name: "{StreamName}"}, then: {ListTagsForStream: {StreamName: "{StreamName}", Limit: 50}}}
 aws_sfn_state_machine:
   layer: 7
@@ -801,7 +816,7 @@ aws_route53_health_check:
 aws_route53_record:
   name: "{zone_id}_{name?}_{type}{set_identifier?_}"
   key: "{zone_id}_{fqdn|name|zone_id!dns}_{type}{set_identifier?_}"
-  settings: allow_overwrite
+  steering: allow_overwrite
   parent: zone_id = aws_route53_zone.id
   list:
     call: route53.ListResourceRecordSets
@@ -846,7 +861,7 @@ aws_apigatewayv2_api:
   layer: 5
   service: apigatewayv2
   needsRecords: {body: .+, target: .+, route_key: .+, credentials_arn: .+}
-  settings: fail_on_warnings
+  steering: fail_on_warnings
   list: {cloudControl: "AWS::ApiGatewayV2::Api"}
 aws_appconfig_application: {layer: 1, service: appconfig, list: {cloudControl: "AWS::AppConfig::Application"}}
 aws_athena_workgroup: {layer: 2, service: athena, name: "{name}", automatic: {"{@id}": primary}, list: {cloudControl: "AWS::Athena::WorkGroup"}}

@@ -1,0 +1,89 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "workers/stateless/recordfile.h"
+
+#include "core/secrets/identities.h"
+#include "workers/files/diskfiles.h"
+#include "workers/files/system.h"
+#include "workers/files/systemrandom.h"
+#include "workers/stateless/say.h"
+
+using namespace Qt::StringLiterals;
+
+namespace csis::stateless {
+namespace {
+
+constexpr int maxConflicts = 8;
+
+} // namespace
+
+RecordFile::RecordFile(RecordStore &store, QString estate, QStringList recipients)
+    : m_store(store), m_estate(std::move(estate)), m_recipients(std::move(recipients))
+{
+}
+
+QString RecordFile::key() const
+{
+    return m_estate + u"/records.json"_s;
+}
+
+Result<StoredRecords> RecordFile::decode(const RecordStore::Value &value) const
+{
+    if (value.version.isEmpty())
+        return StoredRecords();
+    if (!value.bytes.startsWith("age-encryption.org/"))
+        return decodeRecords(value.bytes, m_estate);
+    const Result<secrets::SecretBytes> json =
+        secrets::readIdentities(files::SystemEnvironment(), files::DiskFiles())
+            .and_then([&](const auto &identities) { return secrets::age::decrypt(value.bytes, identities); });
+    if (!json)
+        return failure(u"stateless.records"_s,
+                       say("Cannot decrypt %1. Set CSIS_CONFIG_IDENTITY to a matching age identity. (%2)")
+                           .arg(key(), json.error().message));
+    return decodeRecords(secrets::viewOf(*json).toByteArray(), m_estate);
+}
+
+Result<QByteArray> RecordFile::encode(StoredRecords stored) const
+{
+    if (!m_recipients.isEmpty())
+        stored.recipients = m_recipients;
+    const QByteArray json = encodeRecords(stored, m_estate);
+    if (stored.recipients.isEmpty())
+        return json;
+    files::SystemRandom random;
+    return secrets::readRecipients(stored.recipients).and_then([&](const auto &recipients) {
+        return secrets::age::encrypt(secrets::bytesOf(json), recipients, random);
+    });
+}
+
+Result<StoredRecords> RecordFile::load() const
+{
+    return encode({})
+        .and_then([this](const QByteArray &sample) { return decode({sample, u"sample"_s}); })
+        .and_then([this](const StoredRecords &) { return m_store.get(key()); })
+        .and_then([this](const RecordStore::Value &value) { return decode(value); });
+}
+
+Result<void> RecordFile::save(const Records &base, const Records &records, qint64 revision) const
+{
+    for (int attempt = 0; attempt < maxConflicts; ++attempt) {
+        const Result<RecordStore::Value> value = m_store.get(key());
+        const Result<bool> written =
+            value.and_then([this](const RecordStore::Value &one) { return decode(one); })
+                .and_then([&](const StoredRecords &theirs) {
+                    return encode({mergeRecords(base, records, theirs.records),
+                                   std::max(revision, theirs.revision), theirs.recipients});
+                })
+                .and_then(
+                    [&](const QByteArray &bytes) { return m_store.putIf(key(), bytes, value->version); });
+        if (!written)
+            return std::unexpected(written.error());
+        if (*written)
+            return {};
+    }
+    return failure(
+        u"stateless.records"_s,
+        say("Other runs keep changing %1 in the record store. Use --lease for every apply.").arg(key()));
+}
+
+} // namespace csis::stateless
