@@ -34,12 +34,14 @@ access:
 # versions: 100                          # earlier versions to keep per state
 # force_unlock: true
 # upper_case: false                      # allow uppercase letters in state names
-# id_secret: fake-secret                 # changing it hides all existing states
+# id_secret: fake-secret                 # part of every state ID; it cannot change later
+# create_store: true                     # false: never start with a new, empty store
 
 # store: directory                       # or postgresql; run `migrate` before you change it
 # postgresql:
 #   connection: postgresql://csis@db.example.org/states?sslmode=verify-full&sslrootcert=system
 #   password_file: database-password
+#   timeout_seconds: 20
 
 # vault:                                 # generates and stores the password of `operator`
 #   address: https://vault.example.org:8200
