@@ -61,7 +61,8 @@ public:
     void onRun(Command command, std::function<Result<Report>(const statestore::ServerSettings &)> action);
 
     /// The same, and records the command and its result in the audit log. `path` is the state it is about.
-    void onAuditedRun(Command command, std::function<Result<Report>(const statestore::ServerSettings &)> action,
+    void onAuditedRun(Command command,
+                      std::function<Result<Report>(const statestore::ServerSettings &)> action,
                       const Command::Value<QString> &path = {});
 
     QString configFile() const { return *m_configFile; }

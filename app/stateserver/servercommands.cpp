@@ -136,7 +136,9 @@ void addServerCommands(CommandLine &commandLine)
 {
     addInit(commandLine);
     commandLine.onRun(commandLine.add("serve", "Run the server"), serve);
-    commandLine.onRun(commandLine.add("check", "Check the configuration, keys, certificates and store, and list the users"), check);
+    commandLine.onRun(
+        commandLine.add("check", "Check the configuration, keys, certificates and store, and list the users"),
+        check);
     addPassword(commandLine);
 }
 

@@ -124,10 +124,12 @@ QList<StateSummary> listStates(Storage &storage)
 
 bool hasStates(const Storage &storage)
 {
-    return !storage.list(u"states"_s).isEmpty() || !storage.folders(u"versions"_s).isEmpty() || !expectedStates(storage).isEmpty();
+    return !storage.list(u"states"_s).isEmpty() || !storage.folders(u"versions"_s).isEmpty() ||
+           !expectedStates(storage).isEmpty();
 }
 
-QMap<QString, QString> statesOfAnotherSecret(const Storage &storage, const KeyRing &keys, QByteArrayView idSecret)
+QMap<QString, QString> statesOfAnotherSecret(const Storage &storage, const KeyRing &keys,
+                                             QByteArrayView idSecret)
 {
     QMap<QString, QString> problems;
     for (const QString &name : storage.list(u"states"_s)) {
@@ -137,9 +139,11 @@ QMap<QString, QString> statesOfAnotherSecret(const Storage &storage, const KeyRi
         if (!path || stateId(*path, idSecret) == header->id)
             continue;
         // A damaged header says nothing about the secret.
-        if (storage.read(file).and_then([&](const QByteArray &bytes) { return openState(bytes, header->id, keys); }))
-            problems.insert(file, u"%1 was stored with a different id_secret, so clients would not find it; set "
-                                  "id_secret to its earlier value"_s.arg(QString::fromUtf8(header->path)));
+        if (storage.read(file).and_then(
+                [&](const QByteArray &bytes) { return openState(bytes, header->id, keys); }))
+            problems.insert(file,
+                            u"%1 was stored with a different id_secret, so clients would not find it; set "
+                            "id_secret to its earlier value"_s.arg(QString::fromUtf8(header->path)));
     }
     return problems;
 }
@@ -165,7 +169,8 @@ QStringList unreachableStates(Storage &storage, const AccessRules &rules, bool u
         if (!path)
             cause = u"it has uppercase letters; set upper_case: true"_s;
         else if (!rules.owns(*path))
-            cause = u"an access rule gives its ID to another project; rename that project or move the state"_s;
+            cause =
+                u"an access rule gives its ID to another project; rename that project or move the state"_s;
         else if (!rules.permitsAnyone(*path))
             cause = u"no access rule allows it; add a rule or delete the state"_s;
         if (!cause.isEmpty())

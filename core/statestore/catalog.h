@@ -67,10 +67,12 @@ struct VerifyReport
     QStringList damagedVersions;     ///< those of the files that are earlier versions and beyond repair
 };
 
-/// Decrypts and parses every state and version, parses every lock, and reports what the next two functions do.
+/// Decrypts and parses every state and version, parses every lock, and reports what the next two functions
+/// do.
 VerifyReport verifyStorage(const Storage &storage, const KeyRing &keys, QByteArrayView idSecret);
 /// Describes each state whose path does not hash to its ID, by file name.
-QMap<QString, QString> statesOfAnotherSecret(const Storage &storage, const KeyRing &keys, QByteArrayView idSecret);
+QMap<QString, QString> statesOfAnotherSecret(const Storage &storage, const KeyRing &keys,
+                                             QByteArrayView idSecret);
 /// Describes each state that is missing although nobody deleted it, by file name.
 QMap<QString, QString> lostStates(const Storage &storage);
 /// Describes each state that no user can read under its path.

@@ -74,11 +74,10 @@ Result<QByteArray> readStateFile(const Storage &storage, const QByteArray &id, q
         if (!entry)
             return isMissing(entry.error()) ? file : entry;
     }
-    return failure(
-        u"state.lost"_s,
-        u"the state %1 is missing but was never deleted; put its file back, restore a backup, run "
-        "'rollback', or send a DELETE request to give it up"_s.arg(
-            QString::fromUtf8(entry->isEmpty() ? id : *entry)));
+    return failure(u"state.lost"_s,
+                   u"the state %1 is missing but was never deleted; put its file back, restore a backup, run "
+                   "'rollback', or send a DELETE request to give it up"_s.arg(
+                       QString::fromUtf8(entry->isEmpty() ? id : *entry)));
 }
 
 bool isLost(const Error &error)

@@ -171,7 +171,12 @@ Answer Management::serve(const Admission &request, const AccessRules &rules)
         return apiList(u"changes"_s, diff(call, parameter("from", "previous"), parameter("to", "current")));
     case Endpoint::Rollback: {
         // The timestamp also makes a repeated or forged request harmless.
-        if (parameter("version").isEmpty() || parameter("latest_at").isEmpty())
+        // A lost or damaged state has none.
+        const bool lacksTimestamp =
+            parameter("latest_at").isEmpty() &&
+            (!request.query.contains("latest_at") ||
+             !versions(call).value_or(QList<VersionSummary>()).value(0).writtenAt.isEmpty());
+        if (parameter("version").isEmpty() || lacksTimestamp)
             return refusal(400, u"the version and latest_at parameters are required"_s);
         const auto done = rollback(call, parameter("version"), parameter("latest_at"));
         return done

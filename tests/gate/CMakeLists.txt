@@ -10,6 +10,7 @@ csis_test(gate_attributes SOURCES tst_attributes.cpp plans.h USES csis_core_gate
 csis_test(gate_applycheck SOURCES tst_applycheck.cpp USES csis_core_gate)
 csis_test(gate_planfile SOURCES tst_planfile.cpp USES csis_core_gate ZLIB::ZLIB)
 csis_test(gate_fingerprint SOURCES tst_fingerprint.cpp plans.h USES csis_core_gate)
+csis_test(gate_widenumbers SOURCES tst_widenumbers.cpp USES csis_core_gate csis_core_desk csis_core_stateless)
 csis_test(gate_oracle SOURCES tst_oracle.cpp oracle.h oracle.cpp randomplans.h randomplans.cpp USES csis_core_gate)
 csis_test(gate_attacks SOURCES tst_attacks.cpp plans.h USES csis_core_gate)
 csis_test(gate_speed SOURCES tst_speed.cpp USES csis_core_gate csis_workers_files LABELS bench)

@@ -13,9 +13,9 @@
 
 namespace csis::test {
 
-/// Simulates a disk under a real directory by replacing the C library's write, fsync, rename, link, unlink and
-/// mkdir. It promises only what POSIX does: a file's contents are durable after an fsync of that file, and its
-/// name after an fsync of its directory. No real fsync happens. One may exist at a time.
+/// Simulates a disk under a real directory by replacing the C library's write, fsync, rename, link, unlink
+/// and mkdir. It promises only what POSIX does: a file's contents are durable after an fsync of that file,
+/// and its name after an fsync of its directory. No real fsync happens. One may exist at a time.
 class SimulatedDisk
 {
 public:

@@ -172,7 +172,8 @@ class StoreContract:
         server.expect(200, "LOCK", "team/once", lock("a"))
         server.expect(500, "POST", "team/once?ID=a", state(1))
         server.cli("unlock", "team/once")
-        server.cli("rollback", "team/web", "previous")
+        for status in (200, 400):  # as Studio sends it
+            server.expect(status, "POST", "/api/v1/rollback/team/web?version=1&latest_at=")
         self.assertEqual(server.read("team/web"), state(3))
         server.expect(200, "DELETE", "team/once")
         server.expect(404, "GET", "team/once")

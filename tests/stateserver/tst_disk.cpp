@@ -9,6 +9,7 @@
 
 #include <cerrno>
 #include <functional>
+#include <thread>
 
 #include <fcntl.h>
 #include <sys/resource.h>
@@ -94,6 +95,36 @@ private Q_SLOTS:
         const auto full = m_storage->replace(u"states/a"_s, "1");
         QCOMPARE(full.error().id, u"storage.full"_s);
         QVERIFY(!m_storage->isSound());
+    }
+
+    void sharedSyncsCoverEveryCaller()
+    {
+        stateserver::GroupSync group;
+        std::atomic<int> changes = 0;
+        std::atomic<int> durable = 0;
+        std::atomic<int> syncs = 0;
+        std::atomic<int> uncovered = 0;
+        const auto sync = [&] {
+            const int seen = changes;
+            std::this_thread::sleep_for(std::chrono::microseconds(500));
+            durable = seen;
+            ++syncs;
+            return 0;
+        };
+        std::vector<std::jthread> writers(8);
+        for (std::jthread &writer : writers) {
+            writer = std::jthread([&] {
+                for (int i = 0; i < 50; ++i) {
+                    const int change = ++changes;
+                    uncovered += group.run(sync) != 0 || durable < change ? 1 : 0;
+                }
+            });
+        }
+        writers.clear();
+        QCOMPARE(uncovered.load(), 0);
+        QCOMPARE_LT(syncs.load(), changes.load());
+        QCOMPARE(group.run([] { return EIO; }), EIO);
+        QCOMPARE(group.run(sync), EIO);
     }
 
     void full()

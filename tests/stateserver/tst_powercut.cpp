@@ -30,7 +30,8 @@ QByteArray stateText(int serial, int value)
            QByteArray::number(value) + "}}";
 }
 
-// What clients can observe: "<path>" is a state, "<path> lock" its lock, "<path> deleted" what undelete restores.
+// What clients can observe: "<path>" is a state, "<path> lock" its lock, "<path> deleted" what undelete
+// restores.
 using Contents = QMap<QByteArray, QByteArray>;
 
 // A server without its sockets.
@@ -161,7 +162,9 @@ QList<Step> scenario()
         write(web, 4),
         unlockWeb,
         command(web, {{web, stateText(5, 3)}},
-                [](Service &service, const StateCall &call) { return Management(service).rollback(call, u"3"_s); }),
+                [](Service &service, const StateCall &call) {
+                    return Management(service).rollback(call, u"3"_s);
+                }),
         lock(db),
         write(db, 7),
         command(db, {{db + " lock", {}}},
@@ -171,7 +174,8 @@ QList<Step> scenario()
                 [](Service &service, const StateCall &call) { return Management(service).undelete(call); }),
         lock(db),
         write(db, 8),
-        command(db, {}, [](Service &service, const StateCall &call) { return service.states().accept(call.id); }),
+        command(db, {},
+                [](Service &service, const StateCall &call) { return service.states().accept(call.id); }),
         write(db, 1),
         {.run = &Node::restoreOwnSnapshot},
         write(db, 2),
@@ -243,8 +247,10 @@ private:
                 continue;
             }
             if (isAcknowledged || trial.fault == Fault::PowerCut)
-                return checkAfterCut(disk, trial.loss, seed, isAcknowledged ? QList{after} : QList{before, after});
-            // The client tries again, with a restarted server if need be. The power fails right after the response.
+                return checkAfterCut(disk, trial.loss, seed,
+                                     isAcknowledged ? QList{after} : QList{before, after});
+            // The client tries again, with a restarted server if need be. The power fails right after the
+            // response.
             disk.repair();
             if (stops || !step.isRequest || !step.run(node)) {
                 QVERIFY(node.start());
@@ -298,7 +304,8 @@ private Q_SLOTS:
             for (int kind = 0; kind < trials.size(); ++kind) {
                 if (runsAll || kind == operation % trials.size())
                     runTrial(operation, trials[kind], unsigned(operation * 100 + kind));
-                QVERIFY2(!QTest::currentTestFailed(), qPrintable(u"operation %1, trial %2"_s.arg(operation).arg(kind)));
+                QVERIFY2(!QTest::currentTestFailed(),
+                         qPrintable(u"operation %1, trial %2"_s.arg(operation).arg(kind)));
             }
         }
         qInfo("simulated: %d power cuts at %d operations", m_cuts, operations);

@@ -181,9 +181,10 @@ void StateServerPanel::setStates(const QList<StateSummary> &states)
     m_states = states;
     m_stateTable->clear();
     for (const StateSummary &state : states) {
-        auto *item = new QTreeWidgetItem(m_stateTable,
-                                         {state.path, state.isDeleted ? tr("Deleted") : state.latest.serial,
-                                          localTime(state.latest.writtenAt), state.latest.writtenBy});
+        const QString serial = state.isLost ? tr("Lost") : state.latest.serial;
+        auto *item =
+            new QTreeWidgetItem(m_stateTable, {state.path, state.isDeleted ? tr("Deleted") : serial,
+                                               localTime(state.latest.writtenAt), state.latest.writtenBy});
         if (!state.lock.id.isEmpty()) {
             const int column = m_stateTable->columnCount() - 1;
             item->setIcon(column, look::icon(u"lock"_s, look::Role::Warning));

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/stateless/tool.h"
 
+#include "core/base/jsonnumbers.h"
+
 #include <QEventLoop>
 #include <QJsonDocument>
 
@@ -97,7 +99,7 @@ Result<QJsonValue> Tool::evaluate(const QByteArray &expression, const QStringLis
     if (!console)
         return std::unexpected(console.error());
     for (const QByteArray &line : console->out.split('\n')) {
-        if (const QJsonDocument json = QJsonDocument::fromJson(QByteArray::fromBase64(line)); line.startsWith('"') && json.isArray())
+        if (const QJsonDocument json = readStateJson(QByteArray::fromBase64(line)); line.startsWith('"') && json.isArray())
             return json[0];
     }
     return failure(u"stateless.tool"_s, QString::fromUtf8(console->err).trimmed());

@@ -118,8 +118,12 @@ void Connection::readRequest()
     }
     if (m_phase != Phase::Reading)
         return; // what comes now waits in the socket
-    const QByteArray more = m_socket->readAll();
-    m_input += more;
+    QByteArray more = m_socket->readAll();
+    const qsizetype received = more.size();
+    if (m_input.isEmpty()) // as it is throughout a body, which is then not copied once more
+        m_input = std::move(more);
+    else
+        m_input += more;
     while (m_phase == Phase::Reading) {
         const bool wasIdle = !m_reader.hasBegun();
         const RequestReader::Step step = m_reader.read(m_input);
@@ -136,7 +140,7 @@ void Connection::readRequest()
         switch (step) {
         case RequestReader::Step::NeedsMore:
             if (!m_entry.by.isEmpty())
-                extend(more.size());
+                extend(received);
             if (!holdBody())
                 answer(later(u"not enough memory for the request (limits.bodies_mb)"_s));
             return;

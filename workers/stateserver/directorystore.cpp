@@ -79,7 +79,8 @@ Result<void> DirectoryStore::probe(const Work &work)
     struct statvfs disk = {};
     if (::faccessat(AT_FDCWD, folder.constData(), W_OK, AT_EACCESS) != 0 ||
         ::statvfs(folder.constData(), &disk) != 0)
-        return failure(u"storage.failed"_s, u"cannot write to %1: %2"_s.arg(m_folder, qt_error_string(errno)));
+        return failure(u"storage.failed"_s,
+                       u"cannot write to %1: %2"_s.arg(m_folder, qt_error_string(errno)));
     constexpr qint64 leastFreeBytes = 64 << 10;
     const bool lacksSpace = disk.f_blocks > 0 && qint64(disk.f_bavail * disk.f_frsize) <
                                                      std::max(leastFreeBytes, m_storage.lackedBytes());
@@ -135,7 +136,8 @@ Result<QString> DirectoryStore::replaceWith(ArchiveFolder &snapshot)
     if (const auto synced = snapshot.handOver(); !synced)
         return std::unexpected(synced.error());
     bool wasEmpty = true;
-    for (QDirIterator files(m_folder, QDir::Files, QDirIterator::Subdirectories); wasEmpty && files.hasNext();)
+    for (QDirIterator files(m_folder, QDir::Files, QDirIterator::Subdirectories);
+         wasEmpty && files.hasNext();)
         wasEmpty = files.next().startsWith(m_folder + u"/meta/"_s);
     // Renamed first, so that the replaced states are never under a temporary name that a later run removes.
     const QString previous = snapshot.keepAs(previousStoreFolder(m_data));

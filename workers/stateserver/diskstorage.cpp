@@ -188,9 +188,10 @@ Result<Descriptor> DiskStorage::folderOf(const QString &name) const
 
 Result<void> DiskStorage::flush(const Descriptor &folder, const QString &name)
 {
-    if (::fsync(folder.get()) == 0)
+    const auto sync = [&folder] { return ::fsync(folder.get()) == 0 ? 0 : errno; };
+    const int error = name.startsWith("states/"_L1) ? m_statesSync.run(sync) : sync();
+    if (error == 0)
         return {};
-    const int error = errno;
     m_isSound = false;
     return failure(u"storage.failed"_s, u"%1: %2"_s.arg(name, qt_error_string(error)));
 }
@@ -202,7 +203,7 @@ Result<void> DiskStorage::settle(const QString &name)
     // A folder is durable only once the folder above it has been flushed too.
     Result<void> settled;
     for (QString entry = name; settled && !entry.isEmpty(); entry = entry.section(u'/', 0, -2))
-        settled = folderOf(entry).and_then([&](const Descriptor &folder) { return flush(folder, name); });
+        settled = folderOf(entry).and_then([&](const Descriptor &folder) { return flush(folder, entry); });
     return settled;
 }
 

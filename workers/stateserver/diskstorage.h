@@ -4,6 +4,7 @@
 
 #include "core/statestore/storage.h"
 #include "workers/stateserver/descriptor.h"
+#include "workers/stateserver/groupsync.h"
 
 #include <atomic>
 
@@ -62,6 +63,7 @@ private:
     QByteArray pathOf(const QString &name) const;
 
     QString m_folder;
+    GroupSync m_statesSync;
     std::atomic<bool> m_isSound = true;
     std::atomic<qint64> m_lackedBytes = 0;
     std::atomic<std::chrono::steady_clock::time_point> m_lackedUntil;

@@ -15,7 +15,8 @@ constexpr std::chrono::seconds probeDeadline(5);
 } // namespace
 
 HealthMonitor::HealthMonitor(std::function<Result<void>()> probe)
-    : m_probe(std::move(probe)), m_last(m_probe()), m_thread([this](const std::stop_token &stop) { run(stop); })
+    : m_probe(std::move(probe)), m_last(m_probe()),
+      m_thread([this](const std::stop_token &stop) { run(stop); })
 {
 }
 

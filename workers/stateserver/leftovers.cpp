@@ -31,7 +31,8 @@ CleanupNote::CleanupNote(const QString &data, const QString &kind, const QString
     const QByteArray text = subject.toUtf8();
     if (!m_file)
         m_path.clear();
-    else if (::flock(m_file.get(), LOCK_EX) == 0 && ::write(m_file.get(), text.constData(), size_t(text.size())) > 0)
+    else if (::flock(m_file.get(), LOCK_EX) == 0 &&
+             ::write(m_file.get(), text.constData(), size_t(text.size())) > 0)
         ::fsync(m_file.get());
 }
 

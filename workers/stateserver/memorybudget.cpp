@@ -17,7 +17,8 @@ bool MemoryBudget::take(qint64 bytes)
 bool MemoryBudget::takeOrWait(Waiter waiter)
 {
     constexpr qint64 smallRequest = 256 << 10;
-    const auto position = waiter.isWrite ? std::ranges::find(m_waiting, false, &Waiter::isWrite) : m_waiting.end();
+    const auto position =
+        waiter.isWrite ? std::ranges::find(m_waiting, false, &Waiter::isWrite) : m_waiting.end();
     if ((position == m_waiting.begin() || waiter.bytes <= smallRequest) && take(waiter.bytes))
         return true;
     if (m_waiting.isEmpty())

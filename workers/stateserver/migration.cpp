@@ -46,9 +46,10 @@ Result<qsizetype> copyStore(Store &from, Store &to, const statestore::ServerSett
     if (!snapshot || !readBack)
         return std::unexpected(snapshot ? readBack.error() : snapshot.error());
     const auto expected = from.exportTo(snapshot->path()).and_then([&] { return snapshot->digests(); });
-    const auto found = expected.and_then([&](const auto &) { return replaceStore(settings, to, *snapshot, id); })
-                           .and_then([&](const auto &) { return to.exportTo(readBack->path()); })
-                           .and_then([&] { return readBack->digests(); });
+    const auto found =
+        expected.and_then([&](const auto &) { return replaceStore(settings, to, *snapshot, id); })
+            .and_then([&](const auto &) { return to.exportTo(readBack->path()); })
+            .and_then([&] { return readBack->digests(); });
     if (!found)
         return std::unexpected(found.error());
     if (*found != *expected)

@@ -180,8 +180,9 @@ Result<QByteArrayList> PostgresSession::execute(const char *statement,
 
 Result<qint64> PostgresSession::sizeOf(const QString &name) const
 {
-    return onlyRow(execute("SELECT length(bytes)::text FROM csis_state_files WHERE name = $1", {name.toUtf8()}),
-                   name)
+    return onlyRow(
+               execute("SELECT length(bytes)::text FROM csis_state_files WHERE name = $1", {name.toUtf8()}),
+               name)
         .transform([](const QByteArray &size) { return size.toLongLong(); });
 }
 

@@ -161,7 +161,8 @@ Result<std::unique_ptr<PostgresSession>> PostgresStore::begin(const Opening &ope
         return std::unexpected(password.error());
     const AsOwner owner(m_user == StoreUser::Server ? QString() : m_data); // for peer authentication
     auto session = PostgresSession::connect(m_settings.connection, password->trimmed());
-    if (const auto begun = session ? (*session)->begin(opening.statements, opening.timeout) : Result<void>(); !begun)
+    if (const auto begun = session ? (*session)->begin(opening.statements, opening.timeout) : Result<void>();
+        !begun)
         return std::unexpected(begun.error());
     return session;
 }
@@ -233,9 +234,10 @@ Result<QString> PostgresStore::replaceWith(ArchiveFolder &snapshot)
     Opening opening = writing({});
     opening.timeout *= restoreTimeoutFactor;
     const auto done = transact(opening, [&](PostgresSession &session) {
-        auto kept = createTable(session)
-                        .and_then([&] { return exportRows(session, saved->path()); })
-                        .and_then([&] { return saved->handOver(); });
+        auto kept =
+            createTable(session).and_then([&] { return exportRows(session, saved->path()); }).and_then([&] {
+                return saved->handOver();
+            });
         if (!kept)
             return kept;
         if (!QDir(saved->path()).isEmpty())

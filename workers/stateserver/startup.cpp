@@ -64,8 +64,8 @@ Result<void> checkSampleId(const ServerSettings &settings, const Storage &storag
                        u"id_secret differs from that of the other servers of this database"_s);
     return failure(u"server.key"_s,
                    u"id_secret has changed, so clients would not find their states; set it to its earlier "
-                   "value. If that value was a mistake in an import, delete %1/%2"_s.arg(storeFolder(settings),
-                                                                                         sampleIdName));
+                   "value. If that value was a mistake in an import, delete %1/%2"_s.arg(
+                       storeFolder(settings), sampleIdName));
 }
 
 Result<void> checkNothingToMigrate(const ServerSettings &settings)

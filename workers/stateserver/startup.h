@@ -12,7 +12,8 @@ namespace csis::stateserver {
 Result<void> checkStore(const statestore::ServerSettings &settings, const statestore::Storage &storage,
                         const Result<statestore::KeyRing> &keys);
 /// The same for a store that does not exist yet.
-Result<void> checkNewStore(const statestore::ServerSettings &settings, const Result<statestore::KeyRing> &keys);
+Result<void> checkNewStore(const statestore::ServerSettings &settings,
+                           const Result<statestore::KeyRing> &keys);
 /// Checks that `keys` include the one that the other servers of a database write with. Error: "server.key".
 Result<void> checkSharedKey(const statestore::ServerSettings &settings, const statestore::Storage &storage,
                             const statestore::KeyRing &keys);

@@ -44,9 +44,8 @@ Result<void> Store::checkId(const statestore::Storage &storage) const
 {
     if (m_requiredId.isEmpty())
         return {};
-    return storedStoreId(storage).and_then([this](const QByteArray &id) {
-        return id == m_requiredId ? Result<void>() : lostStore(m_idHolder);
-    });
+    return storedStoreId(storage).and_then(
+        [this](const QByteArray &id) { return id == m_requiredId ? Result<void>() : lostStore(m_idHolder); });
 }
 
 Result<std::unique_ptr<Store>> openStore(const statestore::ServerSettings &settings, StoreUser user)
