@@ -341,6 +341,7 @@ MATTERS = {
     'fingerprint.cpp': ['fingerprint', 'attacks', 'oracle'],
     'guardcheck.cpp': ['guards', 'sections', 'losses', 'oracle'],
     'guards.cpp': ['guards', 'losses'],
+    'jsonparse.cpp': ['plan', 'losses', 'fingerprint'],
     'jsonparts.cpp': ['plan', 'sections', 'guards', 'oracle'],
     'jsonview.cpp': ['plan', 'losses', 'attacks', 'fingerprint', 'planfile', 'guards', 'sections', 'oracle'],
     'judge.cpp': ['judge', 'guards', 'oracle'],

@@ -226,7 +226,7 @@ private Q_SLOTS:
         QCOMPARE(::prlimit(server, RLIMIT_NOFILE, &none, nullptr), 0);
         QTcpSocket early;
         const bool isConnected = m_stand.connectTo(early);
-        early.write(request("GET", "/health", {}));
+        early.write(request("GET", "/state/team/none", who));
         early.flush();
         known.write(request("LOCK", "/state/team/scarce", who, lockRecord(one)));
         const int refused = readReply(known).status;
@@ -234,7 +234,7 @@ private Q_SLOTS:
         QCOMPARE(::prlimit(server, RLIMIT_NOFILE, &before, nullptr), 0);
         QVERIFY(isConnected);
         QCOMPARE(refused, 500);
-        QCOMPARE(readReply(early, 5000).status, 200);
+        QCOMPARE(readReply(early, 5000).status, 404);
         QCOMPARE(m_stand.cd("LOCK", "team/scarce", lockRecord(one)).status, 200);
     }
 
