@@ -215,7 +215,8 @@ def schema_members(block: Json, prefix: str = "") -> Json:
 def unrecorded_arguments(name: str, source: Json, schema: Json, steering: list[str]) -> Json:
     """The arguments that only a record remembers, each with the value that is the same as leaving it out."""
     members = schema_members(schema["block"])
-    found = DIFFERENTIAL["differences"].get(name, {}) | DIFFERENTIAL["differences"].get(source.get("like"), {})
+    alias = name.replace("aws_alb", "aws_lb") if "aws_alb" in name else name.replace("aws_lb", "aws_alb")
+    found = {path: one for kind in (source.get("like"), alias, name) for path, one in DIFFERENTIAL["differences"].get(kind, {}).items()}
     paths = {path for path in found if path in members and path.split(".")[0] not in steering}
     paths |= {path for path, member in members.items() if member.get("sensitive") or member.get("write_only") or path in KEEPS_DATA}
     paths |= set(source.get("unrecorded", "").split())

@@ -1,0 +1,204 @@
+# SPDX-FileCopyrightText: CSIS Studio contributors
+# SPDX-License-Identifier: Apache-2.0
+"""Root modules that once got a wrong plan. Each now gets OpenTofu's plan, or is rejected before anything is created."""
+
+import json
+import shutil
+import zipfile
+
+from estate import PROVIDER, EstateTest, RootTest, main
+from test_types import DATA, write_function
+
+RECIPIENT = "age17rxgruwuwh59qsn4ghlt8jkgau4eftkhtlsqgg7p2dfhtkjs4qfsjmfe5n"  # of complete.age-identity
+SETTINGS = "estate.csis.hcl"
+
+
+def case(name):
+    return (DATA / f"cases/{name}.tf").read_text()
+
+
+class Check(RootTest):
+    def rejected(self, *arguments):
+        errors = self.report("check", *arguments, code=1)["findings"]
+        return sorted(one["message"].split("`")[1] if "`" in one["message"] else one["id"] for one in errors)
+
+    def test_arguments_that_only_a_record_remembers(self):
+        expected = {
+            "edit-hidden-by-seed": ["default_action.authenticate_oidc.client_secret", "publish"],
+            "restored-database-replaced": ["restore_source_name", "restore_to_latest_time", "restore_to_point_in_time"],
+            "rotated-secret-reverted": ["secret_string", "stateless.unrecorded-removal"],
+        }
+        for name, arguments in expected.items():
+            with self.subTest(name):
+                self.write(PROVIDER + case(name))
+                self.assertEqual(self.rejected("--var=edited=true"), arguments)
+                self.stateless("check", "--var=edited=true", "--records=.")
+                self.stateless("check", "--var=edited=true", "--allow-unrecorded")
+
+    def test_a_default_needs_no_record(self):
+        self.write(PROVIDER + 'variable "keep" { default = false }\nresource "aws_cloudwatch_log_group" "a" { skip_destroy = var.keep }\n')
+        self.assertEqual(self.report("check")["undecided"], [])
+        self.assertEqual(self.rejected("--var=keep=true"), ["skip_destroy"])
+        self.write("allow_unrecorded = true\n", SETTINGS)
+        self.stateless("check", "--var=keep=true")
+
+    def test_record_only_markers_may_ignore_tags(self):
+        self.write(PROVIDER + 'resource "aws_vpc" "a" {\nlifecycle { ignore_changes = [tags] }\n}\n')
+        self.assertEqual(self.rejected("--records=."), ["stateless.ignore-changes"])
+        self.write('strict {\nmarker_repair = "never"\nmarkers "record" { addresses = ["aws_vpc.a"] }\n}\n', SETTINGS)
+        self.stateless("check", "--records=.")
+        self.assertIn("requires a record store", self.stateless("check", code=1).stderr)
+
+
+class CaseTest(EstateTest):
+    target = "sandbox"
+
+    def setUp(self):
+        super().setUp()
+        self.store = self.folder / "store"
+        self.store.mkdir()
+        self.records = f"--records={self.store}"
+        self.file = self.store / ".sandbox" / self.estate / "records.json"
+
+    def refusal(self, *arguments, code=1):
+        """Runs an apply that must change nothing in AWS."""
+        journal = self.folder / "emulator/journal.jsonl"
+        before = journal.read_bytes()
+        error = self.stateless("apply", "--yes", *arguments, code=code).stderr
+        self.assertEqual(journal.read_bytes(), before)
+        return error
+
+
+class Estates(CaseTest):
+    def test_an_existing_estate_gets_records(self):
+        names = ("edit-hidden-by-seed", "narrowed-rule-stays-open", "rotated-secret-reverted")
+        for name in names:
+            self.write(case(name) + ("" if "edited" in case(name) else 'variable "edited" {}\n'), f"{name}/main.tf")
+        calls = [f'module "{name.split("-")[0]}" {{\nsource = "./{name}"\nedited = var.edited\n}}\n' for name in names]
+        header = PROVIDER + 'variable "edited" { default = false }\n'
+        write_function(self.root)
+        self.write(header + calls[1])
+        error = self.refusal()
+        for address in ("aws_security_group_rule.ssh", 'aws_lb_target_group_attachment.ip["10.9.1.10"]'):
+            self.assertIn(f"module.narrowed.{address} has no tags", error)
+
+        self.write(header + "".join(calls))
+        self.stateless("apply", "--yes", "--allow-unrecorded", "--allow-change=module.narrowed.aws_security_group_rule.ssh=ingress")
+        self.aws("client('secretsmanager').put_secret_value(SecretId='rot', SecretString='rotated')")
+        self.assertIn("--init-records", self.refusal(self.records))
+        # The provider sends the listener's secret again, because nothing shows that it is the configured one.
+        self.assertEqual(self.changes("apply", "--yes", self.records, "--init-records"), {"module.edit.aws_lb_listener.main": "update"})
+        self.assertEqual(self.aws("client('secretsmanager').get_secret_value(SecretId='rot')['SecretString']"), "rotated")
+        expected = {
+            "module.edit.aws_lambda_function.fn": "update",
+            "module.edit.aws_lb_listener.main": "update",
+            "module.narrowed.aws_security_group_rule.ssh": "replace",
+            'module.narrowed.aws_lb_target_group_attachment.ip["10.9.1.11"]': "destroy",
+        }
+        self.assertEqual(self.changes("plan", self.records, "--var=edited=true", code=3), expected)
+
+    def test_restored_databases_are_not_replaced(self):
+        key = "KeySchema=[dict(AttributeName='id', KeyType='HASH')], AttributeDefinitions=[dict(AttributeName='id', AttributeType='S')]"
+        self.aws(f"client('dynamodb').create_table(TableName='source', BillingMode='PAY_PER_REQUEST', {key})")
+        database = (
+            "DBInstanceClass='db.t3.micro', Engine='postgres', AllocatedStorage=20, MasterUsername='lab', MasterUserPassword='only-a-test'"
+        )
+        self.aws(f"client('rds').create_db_instance(DBInstanceIdentifier='source', {database})")
+        self.write(PROVIDER + case("restored-database-replaced"))
+        self.stateless("apply", "--yes", self.records)
+        self.assertLessEqual(set(self.changes("apply", "--yes", self.records).values()), {"update"})
+        self.file.unlink()
+        self.assertLessEqual(set(self.changes("apply", "--yes", self.records, "--init-records").values()), {"update"})
+
+    def test_another_estate_keeps_its_dns_record(self):
+        self.write(PROVIDER + case("dns-record-taken-over-owner"))
+        self.stateless("apply", "--yes")
+        self.estate += "-other"
+        self.write(PROVIDER + case("dns-record-taken-over-other"))
+        self.assertIn("stateless.unrecorded-removal", self.refusal())
+        self.assertIn("--adopt 'aws_route53_record.www'", self.refusal(self.records, "--init-records"))
+        self.assertEqual(self.changes("plan", self.records, "--adopt=aws_route53_record.www"), {"aws_route53_record.www": "update"})
+
+    def test_volume_tags_leave_ownership_tags(self):
+        self.write(PROVIDER + case("volume-tags-strip-ownership"))
+        self.stateless("apply", "--yes")
+        self.assert_converged()
+        self.write(PROVIDER + case("volume-tags-strip-ownership").replace('"lab"', '"ops"'))
+        self.stateless("apply", "--yes")
+        volumes = [{tag["Key"]: tag["Value"] for tag in one["Tags"]} for one in self.aws("client('ec2').describe_volumes()['Volumes']")]
+        owned = {"Team": "ops", "tofu-estate": self.estate, "tofu-address": "aws_ebs_volume.data"}
+        self.assertCountEqual(volumes, [{"Team": "ops"}, owned])
+
+
+class Stores(CaseTest):
+    def pool_tags(self):
+        pools = "client('cognito-idp').list_user_pools(MaxResults=9)['UserPools']"
+        return self.aws(f"[client('cognito-idp').describe_user_pool(UserPoolId=p['Id'])['UserPool'].get('UserPoolTags') for p in {pools}]")
+
+    def test_a_missing_or_outdated_store_stops_the_run(self):
+        self.write(PROVIDER + case("wrong-records-overwrite"))
+        self.stateless("apply", "--yes", self.records)
+        self.assertEqual(
+            self.pool_tags(), [{"tofu-estate": self.estate, "tofu-address": "aws_cognito_user_pool.users", "tofu-revision": "1"}]
+        )
+        first = self.file.read_bytes()
+        self.file.unlink()
+        self.assertIn("has no " + self.estate + "/records.json", self.refusal(self.records))
+        error = self.refusal(self.records, "--init-records", code=3)
+        for address in ("random_password.key", "aws_cognito_user_pool.users"):
+            self.assertIn(f"--allow-change {address}=recreate", error)
+
+        self.file.write_bytes(first)
+        rotation = ("--var=generation=2", "--allow-destroy=random_password.key")
+        changes = self.changes("apply", "--yes", self.records, *rotation)
+        self.assertEqual(changes, {"random_password.key": "replace", "aws_ssm_parameter.key": "update"})
+        self.file.write_bytes(first)
+        self.assertIn("older than the estate", self.refusal(self.records))
+        self.assertEqual(self.changes("plan", self.records, "--accept-outdated-records"), {"aws_ssm_parameter.key": "update"})
+        self.write(PROVIDER + 'resource "aws_sns_topic" "a" {}\n')
+        self.assertIn("uses a record store", self.refusal())
+
+    def test_a_store_without_revisions_is_upgraded_and_encrypted(self):
+        """The first apply leaves what earlier versions left: plaintext records, and no tags on a type that they identify."""
+        self.aws("client('s3').create_bucket(Bucket='files', CreateBucketConfiguration={'LocationConstraint': 'us-east-2'})")
+        tags = "sorted(tag['Key'] for tag in client('s3').get_object_tagging(Bucket='files', Key='plain-name')['TagSet'])"
+        self.write(PROVIDER + 'resource "aws_s3_object" "a" {\nbucket = "files"\nkey = "plain-name"\n}\n')
+        self.write('strict {\nmarkers "record" { types = ["aws_s3_object"] }\n}\n', SETTINGS)
+        self.stateless("apply", "--yes", self.records)
+        self.assertEqual(self.aws(tags), [])
+        self.file.write_text(json.dumps({key: value for key, value in json.loads(self.file.read_text()).items() if key != "revision"}))
+
+        project, identity = self.folder / "project", DATA.parent / "complete.age-identity"
+        self.execute(self.environment["CSIS_PROGRAM"], "init-config", project)
+        (project / "cfg/keys.yml").write_text(f"encryption:\n  recipients: [{RECIPIENT}]\n")
+        self.write(f'encryption {{ project = "{project}" }}\n', SETTINGS)
+        self.environment.pop("CSIS_CONFIG_IDENTITY", None)
+        self.assertIn("Set CSIS_CONFIG_IDENTITY", self.refusal(self.records))
+        self.environment["CSIS_CONFIG_IDENTITY"] = str(identity)
+        self.assertEqual(self.changes("apply", "--yes", self.records), {"aws_s3_object.a": "update"})
+        self.assertEqual(self.aws(tags), ["tofu-address", "tofu-estate", "tofu-revision"])
+        (self.root / SETTINGS).unlink()
+        self.assertEqual(self.changes("apply", "--yes", self.records), {})
+        self.assertNotIn(b"plain-name", self.file.read_bytes())
+        if shutil.which("age"):
+            self.assertIn("plain-name", self.execute("age", "-d", "-i", self.environment["CSIS_CONFIG_IDENTITY"], self.file).stdout)
+
+    def test_files_keep_their_modes_and_reach_the_root_module(self):
+        """Provisioners stand in for the archive and local providers, which the tests do not have."""
+        self.write("pass\n", "index.py")
+        (self.root / "index.py").chmod(0o644)
+        self.write(
+            PROVIDER
+            + """resource "terraform_data" "files" {
+                provisioner "local-exec" { command = "python3 -m zipfile -c code.zip index.py && mkdir out && echo pool >out/pool.txt" }
+            }"""
+        )
+        self.stateless("apply", "--yes", self.records)
+        with zipfile.ZipFile(self.root / "code.zip") as archive:
+            self.assertEqual(archive.getinfo("index.py").external_attr >> 16 & 0o777, 0o644)
+        files = sorted(str(path.relative_to(self.root)) for path in self.root.rglob("*") if path.is_file())
+        self.assertEqual(files, ["code.zip", "index.py", "main.tf", "out/pool.txt"])
+
+
+if __name__ == "__main__":
+    main()
