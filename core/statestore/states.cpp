@@ -8,9 +8,6 @@
 
 #include <algorithm>
 
-#include <openssl/err.h>
-#include <openssl/evp.h>
-
 using namespace Qt::StringLiterals;
 
 namespace csis::statestore {
@@ -36,16 +33,6 @@ std::optional<Answer> belongsElsewhere(const StateHeader &header, const StateCal
     return refusal(409, u"this path and %1 have the same ID; choose another name"_s.arg(QString::fromUtf8(header.path)));
 }
 
-// OpenSSL's MD5 is faster than Qt's, but it is absent in FIPS mode.
-QByteArray md5Of(QByteArrayView body)
-{
-    QByteArray digest(QCryptographicHash::hashLength(QCryptographicHash::Md5), Qt::Uninitialized);
-    if (EVP_Digest(body.data(), size_t(body.size()), reinterpret_cast<unsigned char *>(digest.data()), nullptr, EVP_md5(), nullptr) == 1)
-        return digest;
-    ERR_clear_error();
-    return QCryptographicHash::hash(body, QCryptographicHash::Md5);
-}
-
 // Empty when the bytes are those that the client's digest is of.
 QString digestFault(const QByteArray &digest, QByteArrayView body)
 {
@@ -54,7 +41,7 @@ QString digestFault(const QByteArray &digest, QByteArrayView body)
     const auto given = QByteArray::fromBase64Encoding(digest, QByteArray::AbortOnBase64DecodingErrors);
     if (!given || given.decoded.size() != QCryptographicHash::hashLength(QCryptographicHash::Md5))
         return u"Content-MD5 is not a base64 MD5 digest"_s;
-    return given.decoded == md5Of(body) ? QString() : u"the body does not match Content-MD5"_s;
+    return given.decoded == QCryptographicHash::hash(body, QCryptographicHash::Md5) ? QString() : u"the body does not match Content-MD5"_s;
 }
 
 } // namespace
