@@ -25,6 +25,8 @@ module "bucket" {
   object_ownership                      = "ObjectWriter"
   versioning                            = { enabled = true }
   attach_deny_insecure_transport_policy = true
+
+  skip_destroy_public_access_block = false # the default needs records
 }
 
 module "instance" {
