@@ -14,6 +14,7 @@ pkg_check_modules(libzip REQUIRED IMPORTED_TARGET libzip>=1.11)
 pkg_check_modules(libpq REQUIRED IMPORTED_TARGET libpq)
 pkg_check_modules(libyaml REQUIRED IMPORTED_TARGET yaml-0.1)
 pkg_check_modules(libnghttp2 REQUIRED IMPORTED_TARGET libnghttp2>=1.60)
+find_package(nlohmann_json 3.11 REQUIRED)
 # protozero is header-only and ships no package file.
 find_path(PROTOZERO_INCLUDE_DIR protozero/pbf_reader.hpp REQUIRED)
 add_library(protozero INTERFACE IMPORTED)

@@ -130,6 +130,8 @@ def compile_listing(source: Json, tagged: bool) -> Json:
         return source
     if "cloudControl" in source:
         return compile_cloud_control(source)
+    if "provider" in source:
+        return compile_provider_listing(source)
     service, name = source["call"].split(".")
     operation = Operation(service, name)
     details = {name: Operation(service, name) for name in source.get("then", {})}
@@ -165,6 +167,12 @@ def compile_listing(source: Json, tagged: bool) -> Json:
     elif tagged:
         listing["tags"] = operation.tags_path(shape)
     return {key: value for key, value in listing.items() if value}
+
+
+def compile_provider_listing(source: Json) -> Json:
+    request = {"service": "provider", "action": "ListResource", "path": source["provider"], "requires": "resources"}
+    listing: Json = {"request": request, "items": "resources", "id": "{id}", "tags": "tags_all"}
+    return listing | {key: value for key, value in source.items() if key != "provider"}
 
 
 def compile_cloud_control(source: Json) -> Json:
@@ -326,6 +334,7 @@ def reference_page(types: Json, version: str) -> str:
             needs = f"unless the estate owns the `{row['parent']['type']}`" + (f" and the `{row['peer']}`" if "peer" in row else "")
         arguments = ", ".join(f"`{one}`" for one in sorted({*row.get("needsRecords", {}), *row.get("unrecorded", {})}))
         route = found_by[row["found"]] + (", through Cloud Control" if '"cloudcontrol"' in json.dumps(row) else "")
+        route += ", through the provider" if '"ListResource"' in json.dumps(row) else ""
         status = "compared" if name in DIFFERENTIAL["tested"] else "tested" if "tested" in row else "untested"
         lines.append(f"| `{name}` | {route} | {needs} | {arguments} | {status} |")
     return "\n".join(lines) + "\n"
@@ -355,7 +364,7 @@ def main() -> None:
     indexes = compile_indexes()
     listings = [*indexes.values(), *(one for row in types.values() for one in row.get("list", []) if "request" in one)]
     used = {one["request"]["service"] for one in listings} | {row["service"] for row in types.values() if "service" in row}
-    services = {name: describe_service(name) for name in sorted(used)}
+    services = {name: describe_service(name) for name in sorted(used - {"provider"})}
     # An accepter shares its tags with the resource that it accepts.
     taggable = {
         name for name, one in schemas.items() if "tags_all" in one["block"].get("attributes", {}) and not name.endswith("_accepter")

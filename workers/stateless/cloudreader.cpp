@@ -7,6 +7,7 @@
 
 #include <QCryptographicHash>
 #include <QDir>
+#include <QJsonDocument>
 
 using namespace Qt::StringLiterals;
 
@@ -23,8 +24,31 @@ Result<CloudReader> CloudReader::open(const QList<ProviderPlace> &places, const 
         if (!site)
             return std::unexpected(site.error());
         reader.m_sites.insert_or_assign(place.alias, *site);
+        reader.m_places.append(place);
     }
     return reader;
+}
+
+void CloudReader::useProviderOf(const QString &rootFolder, const QProcessEnvironment &environment)
+{
+    const auto orNull = [](const QString &text) { return text.isEmpty() ? QJsonValue() : QJsonValue(text); };
+    for (const ProviderPlace &place : std::as_const(m_places)) {
+        QJsonArray roles;
+        for (const AssumedRole &role : place.roles)
+            roles.append(QJsonObject{{u"role_arn"_s, role.arn}, {u"session_name"_s, orNull(role.sessionName)}, {u"external_id"_s, orNull(role.externalId)}});
+        const QJsonObject arguments{{u"region"_s, m_sites.at(place.alias).place().region}, {u"profile"_s, orNull(place.profile)}, {u"assume_role"_s, roles}};
+        m_listers[place.alias] = std::make_unique<providers::ProviderLister>(rootFolder, environment, arguments);
+    }
+}
+
+Result<QByteArray> CloudReader::listWithProvider(const QString &alias, const QString &type)
+{
+    const auto lister = m_listers.find(alias);
+    if (lister == m_listers.end())
+        return failure(u"provider.list"_s, say("%1 can be listed only in a run of `stateless plan` or `stateless apply`").arg(type));
+    return lister->second->list(type.toUtf8(), m_stop).transform([](const QJsonArray &resources) {
+        return QJsonDocument(QJsonObject{{u"resources"_s, resources}}).toJson(QJsonDocument::Compact);
+    });
 }
 
 Transport CloudReader::transport(const QString &alias)
@@ -33,7 +57,7 @@ Transport CloudReader::transport(const QString &alias)
         const auto site = m_sites.find(alias);
         if (site == m_sites.end())
             return failure(u"stateless.region"_s, say("The root module does not configure provider aws.%1").arg(alias));
-        return site->second.fetch(request, m_stop);
+        return request.service == "provider"_L1 ? listWithProvider(alias, request.path) : site->second.fetch(request, m_stop);
     };
 }
 
