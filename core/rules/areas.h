@@ -38,5 +38,6 @@ QList<Rule> collectorRules();
 QList<Rule> silenceRules();
 QList<Rule> executableRules();
 QList<Rule> accountRules();
+QList<Rule> statelessRules();
 
 } // namespace csis::rules

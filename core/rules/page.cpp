@@ -22,7 +22,7 @@ QString indented(const QString &text)
 
 QString silencing(const Rule &rule)
 {
-    const bool own = rule.id.startsWith("silence."_L1);
+    const bool own = rule.id.startsWith("silence."_L1) || rule.id.startsWith("stateless."_L1);
     if (own || (rule.severity == Severity::Error && !rule.varies))
         return {};
     return u"To suppress it, add a comment before or inside the entry: `# csis: ignore %1 <reason>`."_s.arg(rule.id);

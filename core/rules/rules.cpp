@@ -54,7 +54,7 @@ const QList<Rule> &allRules()
         + instanceRules() + imageRules() + policyRules() + placementRules() + stateRules() + launchRules() + aliasRules()
         + releaseRules() + reportRules() + readingRules() + namingRules() + itemRules() + templateRules() + collectorRules() + silenceRules()
         + executableRules() + accountRules() + stockImageRules() + awsLimitRules() + volumeRules() + moduleCopyRules()
-        + operationRules() + machineTypeRules() + pendingUpdateRules() + unusedKeyRules() + unbuiltRules();
+        + operationRules() + machineTypeRules() + pendingUpdateRules() + unusedKeyRules() + unbuiltRules() + statelessRules();
     return rules;
 }
 

@@ -4,6 +4,7 @@
 
 #include "core/base/names.h"
 #include "core/base/text.h"
+#include "core/stateless/refusal.h"
 #include "workers/files/atomic.h"
 #include "workers/files/largefile.h"
 #include "workers/files/system.h"
@@ -103,7 +104,7 @@ private:
     {
         const Result<EstatePlan> planned = m_planner.plan();
         if (!planned)
-            return std::unexpected(planned.error());
+            return std::unexpected(withRuleId(planned.error()));
         m_plan = *planned;
         m_workingCopy = m_planner.workspace().folder();
         m_session.events.send(events::TargetChecked{
@@ -260,7 +261,7 @@ EstateResult runEstate(const EstateJob &job, runs::RunSession &session)
         QObject::connect(&planner.access(), &EstateAccess::leaseLost, &planner.access(),
                          [&session] { session.stop(); });
         if (const Result<void> inspected = planner.inspect(); !inspected) {
-            session.report(inspected.error().message);
+            session.report(withRuleId(inspected.error()).message);
         } else {
             using enum runs::RootRun::Status;
             EstateRoot root(session, job, planner);

@@ -7,6 +7,7 @@
 #include "app/cli/usagecheck.h"
 #include "core/events/codec.h"
 #include "core/stateless/onboarding.h"
+#include "core/stateless/refusal.h"
 #include "workers/cloud/toolsignin.h"
 #include "workers/files/atomic.h"
 #include "workers/files/largefile.h"
@@ -72,7 +73,7 @@ qsizetype subjectCount(const QString &action)
 
 int giveUp(const Error &error)
 {
-    complain(u"stateless: "_s + error.message);
+    complain(u"stateless: "_s + stateless::withRuleId(error).message);
     return exitFailed;
 }
 
