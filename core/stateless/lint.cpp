@@ -3,6 +3,7 @@
 #include "core/stateless/lint.h"
 
 #include "core/stateless/blocks.h"
+#include "core/stateless/clusterkinds.h"
 #include "core/stateless/identity.h"
 #include "core/stateless/readback.h"
 #include "core/stateless/say.h"
@@ -155,6 +156,8 @@ private:
 
     void readProvider(const Block &block)
     {
+        if (block.labels == QStringList{u"kubernetes"_s} && !m_calls.isEmpty() && !m_run.options.hasRecords)
+            report(u"module-provider"_s, block.node, tr("Discovery does not use a provider configured in a child module; pass one from the root module with `providers`"));
         if (block.labels != QStringList{u"aws"_s})
             return;
         const ProviderPlace place = providerPlace(*m_file, block.node, m_scope);
@@ -233,6 +236,8 @@ private:
     {
         const QString type = block.labels.first();
         const LintOptions &options = m_run.options;
+        if (clusterKindOf(type))
+            return;
         if (!row && !isLogical(type) && (!options.hasRecords || options.strict))
             reject(u"unadmitted-type"_s, block.node, tr("Stateless mode cannot discover %1; pass --records without --strict, or move it to a root module with a state").arg(type));
         else if (!options.hasRecords && (!row || row->finding == Finding::Record))

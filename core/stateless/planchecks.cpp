@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/stateless/planchecks.h"
 
+#include "core/stateless/clusterkinds.h"
 #include "core/stateless/convergence.h"
 #include "core/stateless/estatemembers.h"
 #include "core/stateless/readback.h"
@@ -38,7 +39,7 @@ Result<void> checkDiscoverable(const PlannedInstance &instance, const PlanView &
     const QString address = instance.address.text();
     const TypeRow *row = rowOf(instance.address.type);
     if (!row)
-        return context.hasRecords
+        return context.hasRecords || clusterKindOf(instance.address.type)
                    ? Result<void>()
                    : failure(u"stateless.unadmitted-type"_s,
                              tr("%1: stateless mode cannot discover this type; pass --records").arg(address));

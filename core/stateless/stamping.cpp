@@ -3,6 +3,7 @@
 #include "core/stateless/stamping.h"
 
 #include "core/stateless/blocks.h"
+#include "core/stateless/clusterobjects.h"
 #include "core/stateless/identity.h"
 
 #include <QJsonDocument>
@@ -107,8 +108,29 @@ void spareVolumeTags(const hcl::Syntax &file, const Block &block, QList<Insertio
         into.append({file.node(list).begin + 1, keys});
 }
 
+void mergeInto(const hcl::Syntax &file, const Block &block, const QByteArray &argument, const QByteArray &map, QList<Insertion> &into)
+{
+    if (const hcl::NodeId given = argumentOf(file, block.body, argument)) {
+        into.append({file.node(given).begin, "merge(\n"});
+        into.append({file.node(given).end, "\n, " + map + ')'});
+    } else {
+        insertArgument(file, block, argument + " = " + map, into);
+    }
+}
+
+// A label's value cannot hold an address, so that goes into an annotation.
+void stampClusterObject(const hcl::Syntax &file, const Block &block, const QString &estate, QList<Insertion> &into)
+{
+    for (const Block &metadata : blocksIn(file, block.body, "metadata")) {
+        mergeInto(file, metadata, "labels", "{ " + QByteArray(estateTag) + " = \"" + estate.toUtf8() + "\" }", into);
+        mergeInto(file, metadata, "annotations", "{ " + QByteArray(addressTag) + " = " + addressTemplate(file, block, block.labels.join(u'.').toUtf8()) + "\" }", into);
+    }
+}
+
 void stampResource(const hcl::Syntax &file, const Block &block, const QString &estate, const QSet<QString> &moreTypes, QList<Insertion> &into)
 {
+    if (clusterKindOf(block.labels.first()) && fitsInLabel(estate))
+        return stampClusterObject(file, block, estate, into);
     if (argumentOf(file, block.body, "volume_tags"))
         spareVolumeTags(file, block, into);
     const TypeRow *row = rowOf(block.labels.value(0));
@@ -121,11 +143,8 @@ void stampResource(const hcl::Syntax &file, const Block &block, const QString &e
     if (row && row->hasTagBlocks) {
         insertArgument(file, block,
                        "dynamic \"tag\" {\nfor_each = " + markers + "\ncontent {\nkey = tag.key\nvalue = tag.value\npropagate_at_launch = false\n}\n}", into);
-    } else if (const hcl::NodeId tags = argumentOf(file, block.body, "tags")) {
-        into.append({file.node(tags).begin, "merge(\n"});
-        into.append({file.node(tags).end, "\n, " + markers + ')'});
     } else {
-        insertArgument(file, block, "tags = " + markers, into);
+        mergeInto(file, block, "tags", markers, into);
     }
 }
 

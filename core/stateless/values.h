@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
-// The values that can be worked out from the configuration alone. Functions and resource attributes stay
-// unevaluated.
+// The values that can be worked out from the configuration alone. Resource attributes and uncommon
+// functions stay unevaluated.
 #pragma once
 
 #include "core/hcl/evaluate.h"

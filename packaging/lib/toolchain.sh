@@ -9,6 +9,7 @@ CSIS_AWS_PROVIDER_VERSION=6.46.0
 CSIS_PROVIDERS=("aws=$CSIS_AWS_PROVIDER_VERSION" external=2.4.0 null=3.3.0 random=3.9.0)
 CSIS_CURRENT_TOOLS=(terraform=1.15.5 vault=2.0.1)
 CSIS_OLDEST_TOOLS=(terraform=1.11.2 terraform-provider-aws=5.100.0)
+CSIS_KUBERNETES=(kubernetes-server=1.34.3 etcd terraform-provider-kubernetes=3.1.0)
 
 # csis_ensure_toolchain PURPOSE PROJECT
 #   studio    the user's OpenTofu, else the pinned one; projects choose their own provider versions
@@ -123,6 +124,7 @@ csis_ensure_packer() {
 csis_ensure_heavy_tools() {
     local name
     csis_ensure_packer
+    csis_ensure_kubernetes
     name=guest-$(csis_hash <"$CSIS_TOP/tests/boot/make-guest.sh")
     [ -z "${CSIS_QEMU_GUEST:-}" ] || return 0
     [ -d "$CSIS_CACHE/$name" ] || csis_is_root ||
@@ -141,4 +143,20 @@ csis_program_behind() {
     CHECKPOINT_DISABLE=1 env -C "$2" timeout 120 "$1" -chdir="$empty" console 2>/dev/null \
         <<<'regex("/.*", file("/proc/self/maps"))' | sed -n 's|^"\(/.*\)"$|\1|p' || true
     rm -rf -- "$empty"
+}
+
+# csis_fetch_kubernetes FOLDER: an API server and etcd in FOLDER/bin, and the provider in the mirror FOLDER/plugins.
+csis_fetch_kubernetes() {
+    csis_conda_create "$1" "${CSIS_KUBERNETES[@]}" && cp -al -- "$1/plugins/registry.terraform.io" "$1/plugins/registry.opentofu.org"
+}
+
+csis_ensure_kubernetes() {
+    local name
+    [ -z "${CSIS_KUBERNETES_TOOLS:-}" ] || return 0
+    name=kubernetes-$(csis_hash <<<"${CSIS_KUBERNETES[*]}")
+    if csis_has_micromamba && csis_install_once "$name" "${CSIS_KUBERNETES[*]}" csis_fetch_kubernetes; then
+        export CSIS_KUBERNETES_TOOLS=$CSIS_CACHE/$name
+    else
+        csis_say "cannot install ${CSIS_KUBERNETES[*]} with micromamba; their tests will be skipped"
+    fi
 }

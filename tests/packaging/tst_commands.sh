@@ -52,7 +52,7 @@ same "an unexpected skip fails CI" 1 $?
 CI='' CTEST_RESULTS='<testcase name="t"><skipped/></testcase>' bash ./test >"$work/out" 2>&1
 same "but not a developer's run" 0 $?
 holds "which lists it" grep -q 'UNEXPECTED t' "$work/out"
-out=$(CSIS_QEMU_GUEST=$work CSIS_PACKER_TOOLS=$work ./test --heavy 2>/dev/null)
+out=$(CSIS_QEMU_GUEST=$work CSIS_PACKER_TOOLS=$work CSIS_KUBERNETES_TOOLS=$work ./test --heavy 2>/dev/null)
 holds "heavy tests run alone" grep -qF -- '-L ^heavy$' <<<"$out"
 
 ./run nowhere >"$work/out" 2>&1

@@ -78,7 +78,7 @@ class Providers(EstateTest):
         self.write(f"""{PROVIDER}
             provider "aws" {{
               alias  = "far"
-              region = lower("EU-WEST-1")
+              region = basename("regions/eu-west-1")
               dynamic "assume_role" {{
                 for_each = ["123456789012"]
                 content {{ role_arn = "arn:aws:iam::${{assume_role.value}}:role/deploy" }}

@@ -34,6 +34,7 @@ public:
     Result<void> afterApply(const PendingApply &pending);
     /// The error for an apply that did not succeed.
     Error applyError() const;
+    std::stop_token stopToken() const { return m_stop.get_token(); }
 
     void stop() { m_stop.request_stop(); }
     /// `error`, unless the cause was a stop.

@@ -112,7 +112,8 @@ Result<void> EstatePlanner::initialize()
     m_workspace = *workspace;
     if (const QList<Diagnostic> &found = workspace->inspection().findings; hasErrors(found))
         return report(found);
-    if (workspace->providerVersion().section(u'.', 0, 0) == catalog().providerVersion.section(u'.', 0, 0))
+    if (workspace->providerVersion().isEmpty() ||
+        workspace->providerVersion().section(u'.', 0, 0) == catalog().providerVersion.section(u'.', 0, 0))
         return {};
     const QString warning = say("Discovery was tested with AWS provider %1, but this root module uses %2.")
                                 .arg(catalog().providerVersion, workspace->providerVersion());
@@ -122,6 +123,8 @@ Result<void> EstatePlanner::initialize()
 
 Result<void> EstatePlanner::signIn()
 {
+    if (m_workspace->providerVersion().isEmpty())
+        return m_access.signIn({});
     QList<ProviderPlace> places = m_survey.places;
     if (m_request.known) // a generated root module never uses the default credentials
         places.removeIf([](const ProviderPlace &place) { return place.alias.isEmpty(); });
@@ -136,7 +139,10 @@ Result<void> EstatePlanner::signIn()
         }
         place = *evaluated;
     }
-    return m_access.signIn(places).and_then([&] { return m_access.openStore(places); });
+    return m_access.signIn(places).and_then([&] {
+        m_access.reader().useProviderOf(m_workspace->folder(), m_request.environment);
+        return m_access.openStore(places);
+    });
 }
 
 Result<Convergence> EstatePlanner::discover()
@@ -208,7 +214,9 @@ Result<void> EstatePlanner::claimState(QList<LiveObject> &objects) const
 
 Result<void> EstatePlanner::planOnce(const Convergence &convergence)
 {
-    if (Result<void> written = m_workspace->write(convergence.seeds(), convergence.markers()); !written)
+    if (Result<void> written =
+            m_workspace->write(convergence.seeds() + m_clusters->seeds(), convergence.markers());
+        !written)
         return written;
     m_reporter.say(say("Planning (pass %1)").arg(++m_passes));
     const Tool::Ended ended = m_tool->ask(
@@ -292,6 +300,26 @@ Result<bool> EstatePlanner::reviewForeign(Convergence &convergence)
     });
 }
 
+// Once a store has records, they identify the Kubernetes objects.
+Result<void> EstatePlanner::startClusterSweep()
+{
+    m_clusters.emplace(m_request, *m_workspace, m_access.store() != nullptr);
+    return m_plan.records.exists || (m_access.store() && m_request.state)
+               ? Result<void>()
+               : m_clusters->start(m_survey.source.modules.value(m_survey.source.root));
+}
+
+// Returns true if another plan is needed, or the convergence has problems. Undeclared rules and routes are
+// looked for last, because a declared one may depend on a Kubernetes object.
+Result<bool> EstatePlanner::learn(Convergence &convergence)
+{
+    if (convergence.learn(m_view) || !convergence.problems().isEmpty())
+        return true;
+    return m_clusters->learn(m_view, m_json, m_access.stopToken()).transform([&](bool isNew) {
+        return isNew || convergence.settle(m_view) || !convergence.problems().isEmpty();
+    });
+}
+
 Result<void> EstatePlanner::converge()
 {
     constexpr int mostPlans = 12; // chains of owners are short, so more would never end
@@ -301,6 +329,8 @@ Result<void> EstatePlanner::converge()
                m_request.policy.foreign,
                m_request.allServices};
     Result<Convergence> convergence = aside([this] { return discover(); });
+    if (Result<void> started = startClusterSweep(); convergence && !started)
+        return started;
     bool hasSeenForeign = false;
     for (int round = 0; round < mostPlans; ++round) {
         if (!convergence)
@@ -313,9 +343,13 @@ Result<void> EstatePlanner::converge()
             convergence = aside([this] { return discover(); });
             continue;
         }
-        if (aside([&] { return convergence->learn(m_view) || convergence->settle(m_view); }) ||
-            !convergence->problems().isEmpty())
+        const Result<bool> isUnsettled = aside([&] { return learn(*convergence); });
+        if (!isUnsettled)
+            return std::unexpected(isUnsettled.error());
+        if (*isUnsettled)
             continue;
+        if (Result<void> checked = report(m_clusters->check(m_view)); !checked)
+            return checked;
         const Result<bool> deletesForeign =
             std::exchange(hasSeenForeign, true) ? false : aside([&] { return reviewForeign(*convergence); });
         if (!deletesForeign)
@@ -336,6 +370,9 @@ Result<void> EstatePlanner::conclude(const Convergence &convergence)
     estate.kept = convergence.kept();
     m_plan.revision += convergence.usesRevision() ? 1 : 0;
     estate.complete = convergence.isComplete();
+    m_clusters->report(estate);
+    for (const QString &server : m_clusters->servers())
+        m_plan.places.append({server, {}, u"Kubernetes"_s});
     if (m_request.strict && !estate.complete)
         return failure(u"stateless.strict"_s, estate.notes.last());
     m_plan.pending = {m_scope, m_inventory, m_view, convergence.released()};

@@ -3,8 +3,8 @@
 #pragma once
 
 #include "core/gate/fingerprint.h"
+#include "workers/stateless/clustersweep.h"
 #include "workers/stateless/estateaccess.h"
-#include "workers/stateless/workspace.h"
 
 namespace csis::stateless {
 
@@ -59,6 +59,8 @@ private:
     Result<void> checkProviderPlaces() const;
     bool widenDiscovery();
     Result<bool> reviewForeign(Convergence &convergence);
+    Result<void> startClusterSweep();
+    Result<bool> learn(Convergence &convergence);
     Result<void> converge();
     Result<void> conclude(const Convergence &convergence);
     Result<void> evaluate();
@@ -69,6 +71,7 @@ private:
     Survey m_survey;
     std::shared_ptr<Tool> m_tool;
     std::optional<Workspace> m_workspace;
+    std::optional<ClusterSweep> m_clusters;
     DiscoveryScope m_scope;
     Inventory m_inventory; ///< as listed before the plan
     ForeignReport m_foreign;

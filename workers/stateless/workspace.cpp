@@ -215,12 +215,16 @@ Result<Workspace> Workspace::make(const Survey &survey, const QString &estate, c
         return failure(u"stateless.tool"_s, say("%1 init failed: %2").arg(tool, lastLines(ended.said + ended.outcome.message)));
     if (const auto read = made.readModules(survey); !read)
         return std::unexpected(read.error());
-    static const QRegularExpression lock(u"^provider \"(\\S+/hashicorp/aws)\" \\{\\s*version\\s*= \"(\\S+)\""_s, QRegularExpression::MultilineOption);
-    const QRegularExpressionMatch locked = lock.match(QString::fromUtf8(fileText(made.m_folder + u"/.terraform.lock.hcl"_s)));
-    made.m_provider = locked.captured(1);
-    made.m_providerVersion = locked.captured(2);
-    if (made.m_provider.isEmpty())
-        return failure(u"stateless.root"_s, say("%1 does not use the hashicorp/aws provider, which stateless mode requires").arg(survey.source.root));
+    const QString lockFile = QString::fromUtf8(fileText(made.m_folder + u"/.terraform.lock.hcl"_s));
+    const auto locked = [&lockFile](const QString &name) {
+        return QRegularExpression(u"^provider \"(\\S+/hashicorp/%1)\" \\{\\s*version\\s*= \"(\\S+)\""_s.arg(name), QRegularExpression::MultilineOption).match(lockFile);
+    };
+    const QRegularExpressionMatch aws = locked(u"aws"_s);
+    made.m_provider = aws.captured(1);
+    made.m_providerVersion = aws.captured(2);
+    made.m_kubernetesProvider = locked(u"kubernetes"_s).captured(1);
+    if (made.m_provider.isEmpty() && made.m_kubernetesProvider.isEmpty())
+        return failure(u"stateless.root"_s, say("%1 does not use the hashicorp/aws or hashicorp/kubernetes provider; stateless mode requires one").arg(survey.source.root));
     made.m_written = {mirror->inside(survey.source.top), survey.source.top};
     return made;
 }

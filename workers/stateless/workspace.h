@@ -45,7 +45,10 @@ public:
 
     Tool &tool() const { return *m_tool; }
     const QString &folder() const { return m_folder; }
+    /// Empty if the root module uses only the Kubernetes provider.
     const QString &providerVersion() const { return m_providerVersion; }
+    /// Its full name; empty if the root module does not use it.
+    const QString &kubernetesProvider() const { return m_kubernetesProvider; }
     /// Of all modules, including those that init installed.
     const Inspection &inspection() const { return m_inspection; }
     /// Has OpenTofu evaluate a provider configuration. Errors: "stateless.copy", "stateless.tool".
@@ -56,14 +59,16 @@ public:
     QByteArray state() const;
     /// Gives the original the files that an apply wrote. Errors: "stateless.copy".
     Result<void> copyBack() const { return m_written.copyBack(); }
+    /// Writes a file of the copy. Errors: "stateless.copy".
+    Result<void> put(const QString &path, const QByteArray &bytes) const;
 
 private:
     Result<void> stampModule(const QList<hcl::Syntax> &files, const QString &folder) const;
     Result<void> readModules(const Survey &survey);
-    Result<void> put(const QString &path, const QByteArray &bytes) const;
 
     QString m_folder;
     QString m_provider;
+    QString m_kubernetesProvider;
     std::shared_ptr<Tool> m_tool;
     QString m_providerVersion;
     QString m_estate;

@@ -880,6 +880,10 @@ aws_scheduler_schedule: {name: "{group_name}/{name}"}
 aws_dlm_lifecycle_policy: {layer: 2, list: {call: dlm.GetLifecyclePolicies, id: "{PolicyId}"}}
 aws_xray_group: {layer: 1, service: xray, automatic: {"{@id!last}": Default}, list: {cloudControl: "AWS::XRay::Group"}}
 
+# ---- Listed by the provider itself
+aws_glue_job: {layer: 7, service: glue, name: "{name}", list: {provider: aws_glue_job}}
+aws_route53_resolver_rule: {layer: 7, service: route53resolver, automatic: {"{id}": "rslvr-autodefined.*"}, list: {provider: aws_route53_resolver_rule}}
+
 # ---- Types with no reliable sign of ownership in AWS. They need a record store.
 aws_spot_instance_request: {recorded: true}
 aws_ecs_task_definition: {recorded: true}

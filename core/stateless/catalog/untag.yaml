@@ -40,3 +40,7 @@ backup: {UntagResource: {ResourceArn: "{arn}", TagKeyList: *keys}}
 codeartifact: {UntagResource: {resourceArn: "{arn}", tagKeys: *keys}}
 scheduler: {UntagResource: {ResourceArn: "{arn}", TagKeys: *keys}}
 xray: {UntagResource: {ResourceARN: "{arn}", TagKeys: *keys}}
+
+# Services that the provider lists
+glue: {UntagResource: {ResourceArn: "{arn}", TagsToRemove: *keys}}
+route53resolver: {UntagResource: {ResourceArn: "{arn}", TagKeys: *keys}}

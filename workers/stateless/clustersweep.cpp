@@ -1,0 +1,141 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "workers/stateless/clustersweep.h"
+
+#include "workers/stateless/clusterlogin.h"
+#include "workers/stateless/say.h"
+
+#include <QDir>
+#include <QUrl>
+
+using namespace Qt::StringLiterals;
+
+namespace csis::stateless {
+namespace {
+
+constexpr auto clustersFile = "csis_stateless_clusters.tf"_L1;
+
+bool declaresKind(const PlanView &view, const ClusterKind &kind)
+{
+    return std::ranges::any_of(view.instances, [&kind](const PlannedInstance &one) {
+        return kind.types.contains(one.address.type);
+    });
+}
+
+} // namespace
+
+ClusterSweep::ClusterSweep(const EstateRequest &request, const Workspace &workspace, bool hasRecords)
+    : m_request(request), m_workspace(workspace), m_hasRecords(hasRecords),
+      m_objects(request.estate, request.policy, workspace.kubernetesProvider())
+{
+}
+
+Result<void> ClusterSweep::start(const QList<hcl::Syntax> &root)
+{
+    const QByteArray output =
+        m_workspace.kubernetesProvider().isEmpty() ? QByteArray() : clusterProvidersOutput(root);
+    if (output.isEmpty() || (m_hasRecords && (m_request.isSandbox || !fitsInLabel(m_request.estate))))
+        return {};
+    if (m_request.isSandbox)
+        return failure(u"stateless.provider-place"_s,
+                       say("The sandbox has no Kubernetes cluster, and the provider would change a real one. "
+                           "Use --target cloud."));
+    if (!fitsInLabel(m_request.estate))
+        return failure(
+            u"stateless.estate"_s,
+            say("A Kubernetes label cannot hold the name of this estate. Use at most 63 characters, "
+                "without a hyphen at the end, or pass --records."));
+    m_isEvaluating = true;
+    return m_workspace.put(clustersFile, output);
+}
+
+Result<bool> ClusterSweep::learn(const PlanView &view, const QByteArray &planJson,
+                                 const std::stop_token &stop)
+{
+    if (!std::exchange(m_isEvaluating, false))
+        return m_objects.learn(view);
+    if (!QDir(m_workspace.folder()).remove(clustersFile))
+        return failure(u"stateless.copy"_s, say("Cannot remove %1 from the working copy").arg(clustersFile));
+    m_providers = readClusterProviders(planJson);
+    for (const QString &alias : m_providers.keys()) {
+        const Result<void> listed = list(alias, view, stop);
+        if (listed)
+            continue;
+        const QString message =
+            say("Cannot list the objects of provider %1: %2")
+                .arg(alias.isEmpty() ? u"kubernetes"_s : u"kubernetes."_s + alias, listed.error().message);
+        if (!m_hasRecords)
+            return failure(listed.error().id, message);
+        m_gaps.append(message);
+    }
+    m_objects.learn(view);
+    return true;
+}
+
+Result<void> ClusterSweep::list(const QString &alias, const PlanView &view, const std::stop_token &stop)
+{
+    constexpr int timeoutMs = 120000;
+    const std::optional<QJsonObject> arguments = m_providers.value(alias);
+    if (!arguments) {
+        // A cluster that does not exist yet has no objects.
+        if (std::ranges::any_of(view.instances, [](const PlannedInstance &one) {
+                return one.address.type == "aws_eks_cluster"_L1 && one.isNew();
+            }))
+            return {};
+        return failure(
+            u"stateless.provider-place"_s,
+            say("its arguments are known only after an apply. Apply the cluster's changes first."));
+    }
+    const Result<net::Request> login =
+        clusterLogin(*arguments, m_request.environment, m_workspace.folder(), stop);
+    if (!login)
+        return std::unexpected(login.error());
+    m_servers.append(QUrl(login->url).toString(QUrl::RemoveUserInfo));
+    QStringList denied;
+    for (const ClusterKind &kind : clusterKinds()) {
+        net::Request request = *login;
+        request.url +=
+            kind.path + u"?labelSelector="_s + QLatin1StringView(estateTag) + u"%3D"_s + m_request.estate;
+        // Metadata only, so that no secret is read.
+        request.headers.append("Accept: application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1");
+        request.timeoutMs = timeoutMs;
+        const Result<net::Response> response = net::transfer(request, stop);
+        if (!response)
+            return std::unexpected(response.error());
+        if (response->status == 200) {
+            if (Result<void> added = m_objects.add(kind, response->body, alias); !added)
+                return added;
+        } else if (response->status == 403 && !declaresKind(view, kind)) {
+            denied.append(kind.path.section(u'/', -1));
+        } else if (response->status != 404 ||
+                   kind.path.startsWith("/api/"_L1)) { // an older cluster lacks some groups
+            return failure(u"stateless.discovery"_s,
+                           say("the cluster responded to %1 with HTTP %2. The credentials must be allowed "
+                               "to list it in all namespaces.")
+                               .arg(kind.path)
+                               .arg(response->status));
+        }
+    }
+    if (!denied.isEmpty())
+        m_gaps.append(
+            say("Could not check for removed Kubernetes objects, because these may not be listed: %1")
+                .arg(denied.join(u", "_s)));
+    return {};
+}
+
+QList<Error> ClusterSweep::check(const PlanView &view) const
+{
+    return m_hasRecords ? QList<Error>() : m_objects.check(view, m_providers);
+}
+
+void ClusterSweep::report(events::Estate &estate) const
+{
+    estate.known += m_objects.seeds().size();
+    estate.kept += m_objects.kept();
+    for (const QString &address : m_objects.kept())
+        estate.notes.append(say("%1 is not in the configuration and is kept").arg(address));
+    estate.notes += m_gaps;
+    estate.complete = estate.complete && m_gaps.isEmpty();
+}
+
+} // namespace csis::stateless
