@@ -1386,6 +1386,22 @@
         <source>%1 (skipped)</source>
         <translation>%1 (übersprungen)</translation>
     </message>
+    <message>
+        <source>identity export-gids: expected a JSON object of at most 1 MiB on standard input, with identity_type &quot;okta&quot;, api_host, team and groups</source>
+        <translation>identity export-gids: Auf der Standardeingabe wird ein JSON-Objekt von höchstens 1 MiB erwartet, mit identity_type &quot;okta&quot;, api_host, team und groups</translation>
+    </message>
+    <message>
+        <source>--init-records and --accept-outdated-records require --records</source>
+        <translation>--init-records und --accept-outdated-records erfordern --records</translation>
+    </message>
+    <message>
+        <source>markers &quot;record&quot; requires a record store. Set `records` in %1, or pass --records.</source>
+        <translation>markers &quot;record&quot; erfordert eine Datensatzablage. Setzen Sie `records` in %1 oder übergeben Sie --records.</translation>
+    </message>
+    <message>
+        <source>encryption.project: %1 is not a project with `encryption.recipients`. Correct the path, or add the keys there.</source>
+        <translation>encryption.project: %1 ist kein Projekt mit `encryption.recipients`. Korrigieren Sie den Pfad oder tragen Sie die Schlüssel dort ein.</translation>
+    </message>
 </context>
 <context>
     <name>csis::cloud</name>
@@ -1680,6 +1696,14 @@
     <message>
         <source>Cannot cache the prices of %1: %2</source>
         <translation>Die Preise von %1 können nicht zwischengespeichert werden: %2</translation>
+    </message>
+    <message>
+        <source>Okta has no group &apos;%1&apos;. Create it there, or give the group a `gid`.</source>
+        <translation>Okta hat keine Gruppe &apos;%1&apos;. Legen Sie sie dort an oder geben Sie der Gruppe eine `gid`.</translation>
+    </message>
+    <message>
+        <source>Okta&apos;s group &apos;%1&apos; has no unix_gid. Set it there, or give the group a `gid`.</source>
+        <translation>Die Okta-Gruppe &apos;%1&apos; hat keine unix_gid. Setzen Sie sie dort oder geben Sie der Gruppe eine `gid`.</translation>
     </message>
 </context>
 <context>
@@ -5474,10 +5498,6 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
         <translation>Serververzeichnis</translation>
     </message>
     <message>
-        <source>For an Okta group builder: an apply checks host names in Okta Privileged Access, and removes the registrations of destroyed instances.</source>
-        <translation>Für einen Okta-Gruppen-Builder: Beim Anwenden werden Hostnamen in Okta Privileged Access geprüft und die Registrierungen gelöschter Instanzen entfernt.</translation>
-    </message>
-    <message>
         <source>Such as `https://example.pam.okta.com`.</source>
         <translation>Zum Beispiel `https://example.pam.okta.com`.</translation>
     </message>
@@ -5596,6 +5616,14 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
     <message>
         <source>monthly_budget is %1, but must be 0 or more. Remove the key for no budget.</source>
         <translation>monthly_budget ist %1, muss aber 0 oder mehr sein. Entfernen Sie den Schlüssel, wenn es kein Budget gibt.</translation>
+    </message>
+    <message>
+        <source>For an Okta group builder: an apply checks host names in Okta Privileged Access, adds alternative names, and removes the registrations of destroyed instances.</source>
+        <translation>Für einen Okta-Gruppen-Builder: Das Anwenden prüft Hostnamen in Okta Privileged Access, ergänzt alternative Namen und entfernt die Registrierungen gelöschter Instanzen.</translation>
+    </message>
+    <message>
+        <source>Generates a root module that reads the GIDs of this builder&apos;s groups from Okta. Leave it off if the Python program manages the groups.</source>
+        <translation>Erzeugt ein Root-Modul, das die GIDs der Gruppen dieses Builders aus Okta liest. Lassen Sie es aus, wenn das Python-Programm die Gruppen verwaltet.</translation>
     </message>
 </context>
 <context>
@@ -5746,6 +5774,10 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
     <message>
         <source>image &apos;%1&apos; is not released on %2 (%3)</source>
         <translation>Image &apos;%1&apos; wird auf %2 nicht freigegeben (%3)</translation>
+    </message>
+    <message>
+        <source>launch template %1 names it</source>
+        <translation>die Startvorlage %1 nennt es</translation>
     </message>
 </context>
 <context>
@@ -6674,6 +6706,26 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
     <message>
         <source>cannot create a private directory for the socket</source>
         <translation>für den Socket kann kein privates Verzeichnis angelegt werden</translation>
+    </message>
+    <message>
+        <source>the provider returned a resource without its attributes</source>
+        <translation>der Provider hat eine Ressource ohne ihre Attribute geliefert</translation>
+    </message>
+    <message>
+        <source>this version of the AWS provider cannot list %1; upgrade it</source>
+        <translation>diese Version des AWS-Providers kann %1 nicht auflisten; aktualisieren Sie ihn</translation>
+    </message>
+    <message>
+        <source>cancelled</source>
+        <translation>abgebrochen</translation>
+    </message>
+    <message>
+        <source>the provider did not answer %1 within 15 minutes</source>
+        <translation>der Provider hat %1 nicht innerhalb von 15 Minuten beantwortet</translation>
+    </message>
+    <message>
+        <source>the provider failed in %1: %2</source>
+        <translation>der Provider ist bei %1 fehlgeschlagen: %2</translation>
     </message>
 </context>
 <context>
@@ -8939,6 +8991,38 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
     <message>
         <source>A speculative plan needs a `generation_directory` inside the project. Change that setting, or run `plan`.</source>
         <translation>Ein spekulativer Plan braucht ein `generation_directory` innerhalb des Projekts. Ändern Sie diese Einstellung oder führen Sie `plan` aus.</translation>
+    </message>
+    <message>
+        <source>Add %1 to the Okta names of instance %2 after the apply</source>
+        <translation>Nach dem Anwenden %1 zu den Okta-Namen der Instanz %2 hinzufügen</translation>
+    </message>
+    <message>
+        <source>warning: instance %1 does not get the Okta name &apos;%2&apos;, because server %3 has it.</source>
+        <translation>Warnung: Instanz %1 erhält den Okta-Namen &apos;%2&apos; nicht, weil Server %3 ihn hat.</translation>
+    </message>
+    <message>
+        <source>warning: instance %1 did NOT get its Okta names; the next apply tries again. Cause: %2</source>
+        <translation>Warnung: Instanz %1 hat ihre Okta-Namen NICHT erhalten; das nächste Anwenden versucht es erneut. Ursache: %2</translation>
+    </message>
+    <message>
+        <source>Instance %1: waiting until it has enrolled in Okta</source>
+        <translation>Instanz %1: Warten auf ihre Registrierung in Okta</translation>
+    </message>
+    <message>
+        <source>Instance %1: added %2 to its AltNames</source>
+        <translation>Instanz %1: %2 zu ihren AltNames hinzugefügt</translation>
+    </message>
+    <message>
+        <source>warning: TF_VAR_sft_enrollment_token is not set, so new instances of &apos;%1&apos; get no enrollment token.</source>
+        <translation>Warnung: TF_VAR_sft_enrollment_token ist nicht gesetzt, daher erhalten neue Instanzen von &apos;%1&apos; kein Registrierungstoken.</translation>
+    </message>
+    <message>
+        <source>The Okta names of the instances were not checked: %1</source>
+        <translation>Die Okta-Namen der Instanzen wurden nicht geprüft: %1</translation>
+    </message>
+    <message>
+        <source>warning: instance %1 (%2) is not registered in Okta.</source>
+        <translation>Warnung: Instanz %1 (%2) ist nicht in Okta registriert.</translation>
     </message>
 </context>
 <context>
@@ -13042,10 +13126,6 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <translation>Dieses Backend wird ignoriert: Der zustandslose Modus liest und schreibt keinen Zustand</translation>
     </message>
     <message>
-        <source>State and plan encryption is ignored: both stay in memory. Records and exported state are not encrypted.</source>
-        <translation>Die Verschlüsselung von Zustand und Plan wird ignoriert: Beide bleiben im Arbeitsspeicher. Datensätze und exportierte Zustände sind unverschlüsselt.</translation>
-    </message>
-    <message>
         <source>Discovery does not use a provider configured in a child module; pass one from the root module with `providers`</source>
         <translation>Die Erkennung verwendet keinen in einem Untermodul konfigurierten Provider; übergeben Sie einen mit `providers` aus dem Root-Modul</translation>
     </message>
@@ -13330,10 +13410,6 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <translation>%1 init ist fehlgeschlagen: %2</translation>
     </message>
     <message>
-        <source>%1 does not use the hashicorp/aws provider, which stateless mode requires</source>
-        <translation>%1 verwendet nicht den Provider hashicorp/aws, den der zustandslose Modus braucht</translation>
-    </message>
-    <message>
         <source>%1 is a link to a module outside the working copy. Call the module by its real path.</source>
         <translation>%1 ist ein Link auf ein Modul außerhalb der Arbeitskopie. Rufen Sie das Modul über seinen echten Pfad auf.</translation>
     </message>
@@ -13545,6 +13621,162 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <source>Another apply holds the lease. Try again when it has finished.</source>
         <translation>Ein anderer Apply hält die Lease. Versuchen Sie es erneut, wenn er beendet ist.</translation>
     </message>
+    <message>
+        <source>The cluster&apos;s response for %1 is not a list</source>
+        <translation>Die Antwort des Clusters für %1 ist keine Liste</translation>
+    </message>
+    <message>
+        <source>%1 and %2 are both annotated as %3. Remove the label tofu-estate from the copy.</source>
+        <translation>%1 und %2 sind beide als %3 annotiert. Entfernen Sie das Label tofu-estate von der Kopie.</translation>
+    </message>
+    <message>
+        <source>%1 would not get its label and annotation. Write a plain metadata block, do not ignore its changes, and use no quotes or backslashes in keys.</source>
+        <translation>%1 bekäme Label und Annotation nicht. Schreiben Sie einen einfachen metadata-Block, ignorieren Sie seine Änderungen nicht und verwenden Sie in Schlüsseln weder Anführungszeichen noch Backslashes.</translation>
+    </message>
+    <message>
+        <source>%1: only a record can show a later change of `%2`; pass --records</source>
+        <translation>%1: Nur ein Datensatz kann eine spätere Änderung von `%2` zeigen; übergeben Sie --records</translation>
+    </message>
+    <message>
+        <source>%1: a Kubernetes object cannot be released here. Remove its block, and remove its label tofu-estate with kubectl.</source>
+        <translation>%1: Ein Kubernetes-Objekt kann hier nicht freigegeben werden. Entfernen Sie seinen Block und mit kubectl sein Label tofu-estate.</translation>
+    </message>
+    <message>
+        <source>%1: discovery needs its provider &quot;kubernetes&quot; block in the root module, without for_each. Add one, or pass --records.</source>
+        <translation>%1: Die Suche braucht den zugehörigen Block provider &quot;kubernetes&quot; im Root-Modul, ohne for_each. Fügen Sie ihn hinzu oder übergeben Sie --records.</translation>
+    </message>
+    <message>
+        <source>%1: AWS does not report `%2`, so its configured value is recorded</source>
+        <translation>%1: AWS meldet `%2` nicht, daher wird der konfigurierte Wert aufgezeichnet</translation>
+    </message>
+    <message>
+        <source>%1: %2 already exists, and neither tags nor a record show that it belongs to this estate. Use another name, or pass --adopt &apos;%1&apos;.</source>
+        <translation>%1: %2 existiert bereits, und weder Tags noch ein Datensatz zeigen, dass es zu diesem Bestand gehört. Verwenden Sie einen anderen Namen oder übergeben Sie --adopt &apos;%1&apos;.</translation>
+    </message>
+    <message>
+        <source>State and plan encryption is ignored: both stay in memory. It does not apply to records or to an exported state.</source>
+        <translation>Die Verschlüsselung von State und Plan wird ignoriert: Beide bleiben im Arbeitsspeicher. Sie gilt nicht für Datensätze oder einen exportierten State.</translation>
+    </message>
+    <message>
+        <source>Only a record can show that an %1 was removed. %2</source>
+        <translation>Nur ein Datensatz kann zeigen, dass ein %1 entfernt wurde. %2</translation>
+    </message>
+    <message>
+        <source>Only a record can show a later change of `%1`. %2</source>
+        <translation>Nur ein Datensatz kann eine spätere Änderung von `%1` zeigen. %2</translation>
+    </message>
+    <message>
+        <source>%1: only a record can show a later change of `%2`. %3</source>
+        <translation>%1: Nur ein Datensatz kann eine spätere Änderung von `%2` zeigen. %3</translation>
+    </message>
+    <message>
+        <source>%1 has no tags and refers to something outside the estate, so only a record can show that it was edited or removed. %2</source>
+        <translation>%1 hat keine Tags und verweist auf etwas außerhalb des Bestands, daher kann nur ein Datensatz zeigen, dass es geändert oder entfernt wurde. %2</translation>
+    </message>
+    <message>
+        <source>Pass --records, with --init-records if the estate exists. To accept plans that can miss changes, pass --allow-unrecorded.</source>
+        <translation>Übergeben Sie --records, bei einem bestehenden Bestand mit --init-records. Um Pläne zu akzeptieren, die Änderungen übersehen können, übergeben Sie --allow-unrecorded.</translation>
+    </message>
+    <message>
+        <source>%1: &apos;%2&apos; is not a resource type with tags; check the spelling</source>
+        <translation>%1: &apos;%2&apos; ist kein Ressourcentyp mit Tags; prüfen Sie die Schreibweise</translation>
+    </message>
+    <message>
+        <source>%1: &apos;%2&apos; is not the address of a resource or module</source>
+        <translation>%1: &apos;%2&apos; ist nicht die Adresse einer Ressource oder eines Moduls</translation>
+    </message>
+    <message>
+        <source>marker_repair = &quot;never&quot; requires a markers &quot;record&quot; block that selects the resources</source>
+        <translation>marker_repair = &quot;never&quot; erfordert einen Block markers &quot;record&quot;, der die Ressourcen auswählt</translation>
+    </message>
+    <message>
+        <source>encryption.recipients must hold public age keys, which start with age1</source>
+        <translation>encryption.recipients muss öffentliche age-Schlüssel enthalten, die mit age1 beginnen</translation>
+    </message>
+    <message>
+        <source>The tags of estate %1 show that it uses a record store. Pass --records, or --allow-unrecorded to continue without it.</source>
+        <translation>Die Tags des Bestands %1 zeigen, dass er eine Datensatzablage verwendet. Übergeben Sie --records, oder --allow-unrecorded, um ohne sie fortzufahren.</translation>
+    </message>
+    <message>
+        <source>Estate %1 has resources in AWS, but the record store has no %1/records.json. Check the location, or restore the file from a backup. If this is the estate&apos;s first store, apply once with --init-records.</source>
+        <translation>Bestand %1 hat Ressourcen in AWS, aber die Datensatzablage enthält kein %1/records.json. Prüfen Sie den Ort oder stellen Sie die Datei aus einer Sicherung wieder her. Wenn dies die erste Ablage des Bestands ist, wenden Sie einmal mit --init-records an.</translation>
+    </message>
+    <message>
+        <source>%1/records.json is older than the estate&apos;s resources: it is an old copy, or an apply is running or was killed. Use the current store. If there is none, apply once with --accept-outdated-records.</source>
+        <translation>%1/records.json ist älter als die Ressourcen des Bestands: Es ist eine alte Kopie, oder ein Anwenden läuft noch oder wurde abgebrochen. Verwenden Sie die aktuelle Ablage. Gibt es keine, wenden Sie einmal mit --accept-outdated-records an.</translation>
+    </message>
+    <message>
+        <source>%1 can be listed only in a run of `stateless plan` or `stateless apply`</source>
+        <translation>%1 kann nur in einem Lauf von `stateless plan` oder `stateless apply` aufgelistet werden</translation>
+    </message>
+    <message>
+        <source>%1 gave no credentials (exit code %2). Run it yourself to see why.</source>
+        <translation>%1 hat keine Zugangsdaten geliefert (Exit-Code %2). Führen Sie es selbst aus, um den Grund zu sehen.</translation>
+    </message>
+    <message>
+        <source>discovery does not support `%1` in the provider&apos;s settings</source>
+        <translation>die Suche unterstützt `%1` in den Einstellungen des Providers nicht</translation>
+    </message>
+    <message>
+        <source>the provider names no cluster; set `host` or `config_path`</source>
+        <translation>der Provider nennt keinen Cluster; setzen Sie `host` oder `config_path`</translation>
+    </message>
+    <message>
+        <source>discovery connects to a cluster only over HTTPS</source>
+        <translation>die Suche verbindet sich nur über HTTPS mit einem Cluster</translation>
+    </message>
+    <message>
+        <source>the cluster&apos;s token contains a line break</source>
+        <translation>das Token des Clusters enthält einen Zeilenumbruch</translation>
+    </message>
+    <message>
+        <source>The sandbox has no Kubernetes cluster, and the provider would change a real one. Use --target cloud.</source>
+        <translation>Die Sandbox hat keinen Kubernetes-Cluster, und der Provider würde einen echten ändern. Verwenden Sie --target cloud.</translation>
+    </message>
+    <message>
+        <source>A Kubernetes label cannot hold the name of this estate. Use at most 63 characters, without a hyphen at the end, or pass --records.</source>
+        <translation>Ein Kubernetes-Label kann den Namen dieses Bestands nicht aufnehmen. Verwenden Sie höchstens 63 Zeichen ohne Bindestrich am Ende oder übergeben Sie --records.</translation>
+    </message>
+    <message>
+        <source>Cannot remove %1 from the working copy</source>
+        <translation>%1 kann nicht aus der Arbeitskopie entfernt werden</translation>
+    </message>
+    <message>
+        <source>Cannot list the objects of provider %1: %2</source>
+        <translation>Die Objekte des Providers %1 können nicht aufgelistet werden: %2</translation>
+    </message>
+    <message>
+        <source>its arguments are known only after an apply. Apply the cluster&apos;s changes first.</source>
+        <translation>seine Argumente sind erst nach dem Anwenden bekannt. Wenden Sie zuerst die Änderungen des Clusters an.</translation>
+    </message>
+    <message>
+        <source>the cluster responded to %1 with HTTP %2. The credentials must be allowed to list it in all namespaces.</source>
+        <translation>der Cluster hat auf %1 mit HTTP %2 geantwortet. Die Zugangsdaten müssen das Auflisten in allen Namespaces erlauben.</translation>
+    </message>
+    <message>
+        <source>Could not check for removed Kubernetes objects, because these may not be listed: %1</source>
+        <translation>Entfernte Kubernetes-Objekte konnten nicht geprüft werden, weil diese nicht aufgelistet werden dürfen: %1</translation>
+    </message>
+    <message>
+        <source>%1 is not in the configuration and is kept</source>
+        <translation>%1 steht nicht in der Konfiguration und bleibt erhalten</translation>
+    </message>
+    <message>
+        <source>Cannot decrypt %1. Set CSIS_CONFIG_IDENTITY to a matching age identity. (%2)</source>
+        <translation>%1 kann nicht entschlüsselt werden. Setzen Sie CSIS_CONFIG_IDENTITY auf eine passende age-Identität. (%2)</translation>
+    </message>
+    <message>
+        <source>%1 does not use the hashicorp/aws or hashicorp/kubernetes provider; stateless mode requires one</source>
+        <translation>%1 verwendet weder den Provider hashicorp/aws noch hashicorp/kubernetes; der zustandslose Modus erfordert einen davon</translation>
+    </message>
+    <message>
+        <source>%1: cannot delete it</source>
+        <translation>%1: kann nicht gelöscht werden</translation>
+    </message>
+    <message>
+        <source>Cannot keep the files that the apply wrote. Make these writable and apply again:</source>
+        <translation>Die Dateien, die beim Anwenden geschrieben wurden, können nicht übernommen werden. Machen Sie diese beschreibbar und wenden Sie erneut an:</translation>
+    </message>
 </context>
 <context>
     <name>csis::stateless::AdoptionTab</name>
@@ -13754,6 +13986,14 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
     <message>
         <source>Search for resources to adopt</source>
         <translation>Ressourcen zur Übernahme suchen</translation>
+    </message>
+    <message>
+        <source>Records the resources that exist (--init-records). Do not use this if the store was lost and you have a backup.</source>
+        <translation>Zeichnet die vorhandenen Ressourcen auf (--init-records). Verwenden Sie dies nicht, wenn die Ablage verloren ging und Sie eine Sicherung haben.</translation>
+    </message>
+    <message>
+        <source>First store of an existing estate</source>
+        <translation>Erste Ablage eines bestehenden Bestands</translation>
     </message>
 </context>
 <context>
@@ -14161,6 +14401,10 @@ Make sure that the operation has stopped. If it is still running, it will not be
         <translation>Die Sperre von %1 auf %2 aufheben?
 
 Stellen Sie sicher, dass der Vorgang beendet ist. Läuft er noch, kann er seinen Zustand nicht speichern.</translation>
+    </message>
+    <message>
+        <source>Lost</source>
+        <translation>Verloren</translation>
     </message>
 </context>
 <context>
