@@ -82,7 +82,7 @@ Result<void> DirectoryStore::probe(const Work &work)
         return failure(u"storage.failed"_s,
                        u"cannot write to %1: %2"_s.arg(m_folder, qt_error_string(errno)));
     constexpr qint64 leastFreeBytes = 64 << 10;
-    const bool lacksSpace = disk.f_blocks > 0 && qint64(disk.f_bavail * disk.f_frsize) <
+    const bool lacksSpace = disk.f_blocks > 0 && qint64(disk.f_bavail) * qint64(disk.f_frsize) <
                                                      std::max(leastFreeBytes, m_storage.lackedBytes());
     if (lacksSpace || (disk.f_files > 0 && disk.f_favail == 0))
         return failure(u"storage.full"_s, u"the disk of %1 is full; free some space"_s.arg(m_folder));
