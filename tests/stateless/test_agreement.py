@@ -3,6 +3,7 @@
 """Root modules that once got a wrong plan. Each now gets OpenTofu's plan, or is rejected before anything is created."""
 
 import json
+import re
 import shutil
 import zipfile
 
@@ -78,7 +79,14 @@ class Estates(CaseTest):
         header = PROVIDER + 'variable "edited" { default = false }\n'
         write_function(self.root)
         self.write(header + calls[1])
+        self.assertIn("later change of `port`", self.refusal())
+        # Without the attachment's port, only the plan finds a reason.
+        narrowed = self.root / names[1] / "main.tf"
+        whole = narrowed.read_text()
+        group, attachment = whole.split('resource "aws_lb_target_group_attachment"')
+        narrowed.write_text(group + 'resource "aws_lb_target_group_attachment"' + re.sub(r"\n *port *=.*", "", attachment))
         error = self.refusal()
+        narrowed.write_text(whole)
         for address in ("aws_security_group_rule.ssh", 'aws_lb_target_group_attachment.ip["10.9.1.10"]'):
             self.assertIn(f"module.narrowed.{address} has no tags", error)
 
