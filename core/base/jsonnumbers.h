@@ -21,7 +21,7 @@ enum class WideNumbers {
 QByteArray tagNumbers(QByteArrayView json, WideNumbers which);
 /// Turns the tagged strings in JSON text back into numbers.
 QByteArray untagNumbers(QByteArray json);
-/// The number that a tagged string stands for.
+/// The number in a tagged string.
 std::optional<std::string_view> taggedNumber(std::string_view text);
 std::optional<QString> taggedNumber(const QJsonValue &value);
 

@@ -119,7 +119,7 @@ class Registrations(OktaProject):
         self.assertEqual(self.running(), [])
 
     def simulate_alt_names(self, settings):
-        """Runs the last script that was sent to an instance in a folder that stands in for it."""
+        """Runs the last script that was sent to an instance in a folder that simulates it."""
         commands = [one for one in self.ssm.list_commands()["Commands"] if one["Comment"] == "add AltNames"]
         script = "\n".join(commands[-1]["Parameters"]["commands"])
         with tempfile.TemporaryDirectory() as folder:

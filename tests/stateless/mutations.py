@@ -180,7 +180,7 @@ def survives(invented, found):
 
 
 def differences(expected, found, edited_paths):
-    """The paths that two summaries disagree about. The empty path stands for the whole resource."""
+    """The paths that two summaries disagree about. The empty path means the whole resource."""
     if expected[0] != found[0] and {"create", "delete"} & {expected[0], found[0]}:
         return edited_paths if len(edited_paths) == 1 else {""}
     forcing = expected[2] ^ found[2]

@@ -229,7 +229,7 @@ class Differential(EstateTest):
         return self.summaries(json.loads(plan.read_text()))
 
     def compare(self, name, edits, stock, stateless, only=None):
-        """Records the differences of one round, by type and path. The empty path stands for the whole resource."""
+        """Records the differences of one round, by type and path. The empty path means the whole resource."""
         swept = collections.Counter(type_of(one) for one, (action, _, _) in stateless.items() if one not in stock and action == "delete")
         explained = set()  # one rule with several sources is destroyed source by source
         for address in stock if only is None else only:

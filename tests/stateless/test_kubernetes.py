@@ -220,6 +220,10 @@ class Cluster(RootTest):
                 errors = self.stateless("apply", "--yes", code=1).stderr
                 self.assertIn(message, errors)
                 self.assertNotIn("-token", errors)
+        self.write(self.provider + config_map("refused"))
+        self.environment |= {"CSIS_TARGET": "sandbox", "AWS_ENDPOINT_URL": f"http://127.0.0.1:{free_port()}"}
+        self.assertIn("The sandbox has no Kubernetes cluster", self.stateless("apply", "--yes", code=1).stderr)
+        self.environment["CSIS_TARGET"] = "cloud"
         self.assertNotIn("refused", self.names(MAPS))
 
         self.write(self.provider + config_map("original"))

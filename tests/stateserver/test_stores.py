@@ -352,7 +352,7 @@ class DirectoryStore(StoreContract, Case):
         self.assertIn("missing or was replaced", server.cli("serve", code=1))
 
     def test_each_serial_is_stored_once(self):
-        """Case duplicate-versions. A link stands in for the kill; test_load.py sends real ones."""
+        """Case duplicate-versions. A link simulates the kill; test_load.py sends real ones."""
         server = self.server()
         self.install(server, self.old_node("9d67bf1"))
         [first] = server.folder.glob("data/store/versions/*/*-1.tfstate")

@@ -53,7 +53,7 @@ public:
 
     /// Takes no new connection, answers what was asked, and says `stopped`.
     void stop();
-    /// Reads certificates and passwords anew and opens the log again.
+    /// Reloads certificates and passwords, and reopens the log.
     void reload();
     /// Where it answers, as `https://address:port`.
     QStringList addresses() const;
