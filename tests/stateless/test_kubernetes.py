@@ -222,7 +222,8 @@ class Cluster(RootTest):
                 self.assertNotIn("-token", errors)
         self.write(self.provider + config_map("refused"))
         self.environment |= {"CSIS_TARGET": "sandbox", "AWS_ENDPOINT_URL": f"http://127.0.0.1:{free_port()}"}
-        self.assertIn("The sandbox has no Kubernetes cluster", self.stateless("apply", "--yes", code=1).stderr)
+        for options in ((), ("--records", str(self.folder))):
+            self.assertIn("The sandbox has no Kubernetes cluster", self.stateless("apply", "--yes", *options, code=1).stderr)
         self.environment["CSIS_TARGET"] = "cloud"
         self.assertNotIn("refused", self.names(MAPS))
 

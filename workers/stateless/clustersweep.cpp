@@ -34,12 +34,8 @@ Result<void> ClusterSweep::start(const QList<hcl::Syntax> &root)
 {
     const QByteArray output =
         m_workspace.kubernetesProvider().isEmpty() ? QByteArray() : clusterProvidersOutput(root);
-    if (output.isEmpty() || (m_hasRecords && (m_request.isSandbox || !fitsInLabel(m_request.estate))))
+    if (output.isEmpty() || (m_hasRecords && !fitsInLabel(m_request.estate)))
         return {};
-    if (m_request.isSandbox)
-        return failure(u"stateless.provider-place"_s,
-                       say("The sandbox has no Kubernetes cluster, and the provider would change a real one. "
-                           "Use --target cloud."));
     if (!fitsInLabel(m_request.estate))
         return failure(
             u"stateless.estate"_s,

@@ -17,7 +17,7 @@ public:
     ClusterSweep(const EstateRequest &request, const Workspace &workspace, bool hasRecords);
 
     /// Call before the first plan. Without it, nothing is listed. Errors: "stateless.copy",
-    /// "stateless.estate", "stateless.provider-place".
+    /// "stateless.estate".
     Result<void> start(const QList<hcl::Syntax> &root);
     /// Call with a plan from which AWS discovery learned nothing. Returns true if another plan is needed.
     Result<bool> learn(const PlanView &view, const QByteArray &planJson, const std::stop_token &stop);

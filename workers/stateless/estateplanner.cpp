@@ -303,6 +303,10 @@ Result<bool> EstatePlanner::reviewForeign(Convergence &convergence)
 // Once a store has records, they identify the Kubernetes objects.
 Result<void> EstatePlanner::startClusterSweep()
 {
+    if (m_request.isSandbox && !m_workspace->kubernetesProvider().isEmpty())
+        return failure(u"stateless.provider-place"_s,
+                       say("The sandbox has no Kubernetes cluster, and the provider would change a real one. "
+                           "Use --target cloud."));
     m_clusters.emplace(m_request, *m_workspace, m_access.store() != nullptr);
     return m_plan.records.exists || (m_access.store() && m_request.state)
                ? Result<void>()
