@@ -10,14 +10,14 @@ aws_vpc:
   list: {call: ec2.DescribeVpcs, id: "{VpcId}"}
   match: {cidr_block: "{CidrBlock}"}
   automatic: {"{IsDefault}": "true"}
-aws_default_vpc: {like: aws_vpc}
+aws_default_vpc: {like: aws_vpc, unrecorded: force_destroy} # without it, a destroy leaves the VPC in place
 aws_subnet:
   layer: 3
   version: 1
   list: {call: ec2.DescribeSubnets, id: "{SubnetId}"}
   match: {cidr_block: "{CidrBlock}", availability_zone: "{AvailabilityZone}"}
   automatic: {"{DefaultForAz}": "true"}
-aws_default_subnet: {like: aws_subnet}
+aws_default_subnet: {like: aws_subnet, unrecorded: force_destroy}
 aws_internet_gateway:
   layer: 2
   list: {call: ec2.DescribeInternetGateways, id: "{InternetGatewayId}"}
@@ -214,7 +214,7 @@ aws_volume_attachment:
   name: "{device_name}:{volume_id}:{instance_id}"
   key: "{volume_id}:{instance_id}"
   lookup: true
-  steering: stop_instance_before_detaching
+  settings: stop_instance_before_detaching
   parent: volume_id = aws_ebs_volume.id
   peer: instance_id
   list:
