@@ -373,7 +373,7 @@ QList<Rule> stateRules()
          u"address: https://state.example.org"_s},
         {u"state.moved"_s, u"A state that has resources must be migrated"_s, Severity::Error, judgeMoves,
          u"The new location is empty, so every resource would be created a second time."_s,
-         u"Undo the edit, or move the state with `run --no-dry-run … --migrate-state <root>`."_s},
+         u"Undo the edit, or move the state with `apply --migrate-state BUILDER`."_s},
         {u"state.free-move"_s, u"An empty state needs no migration"_s, Severity::Info, judgeFreeMoves,
          u"Meta-state records no resources in the old state."_s,
          u"No action is needed."_s},

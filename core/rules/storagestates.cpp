@@ -79,7 +79,7 @@ QList<Rule> storageStateRules()
          "destroyed storage can only become active again."_s,
          u"storages:\n  - name: data\n    state: archived   # never applied"_s,
          u"storages:\n  - name: data\n    state: active"_s},
-        {u"storage.orphan"_s, u"A recorded storage that left the tree has an owner"_s, Severity::Error, judgeOrphans,
+        {u"storage.orphan"_s, u"A removed storage's record names its builder"_s, Severity::Error, judgeOrphans,
          u"The destroy of a storage that is no longer declared is planned by the builder that its record names. "
          "Without one nothing would ever remove it."_s,
          u"Declare the storage again, or record it with `state import`."_s},
