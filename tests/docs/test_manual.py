@@ -90,6 +90,10 @@ class Manual(unittest.TestCase):
         page.write_text("# A title\n[a](page.md#a-title) [b](#other) [c](missing.md)\n")
         self.assertEqual(list(broken_links(page)), ["#other", "missing.md"])
 
+    def test_every_screenshot_is_used(self):
+        used = set(re.findall(r"screenshots/([\w.-]+)\)", "".join(map(prose, all_pages()))))
+        self.assertEqual({picture.name for picture in SOURCE.glob("docs/screenshots/*")}, used)
+
     def test_yaml_examples_are_valid(self):
         validated = 0
         for page in sorted(SOURCE.glob("docs/**/*.md")):

@@ -17,11 +17,11 @@ csis_test(shell_account SOURCES tst_account.cpp ../cloud/standin.h ../cloud/stan
 csis_test(shell_pages SOURCES tst_pages.cpp userinput.h sheets.h USES csis_tests_studio TIMEOUT 240
   ENVIRONMENT "CSIS_PROGRAM=$<TARGET_FILE:cs-image-system>")
 add_dependencies(tst_shell_pages cs-image-system)
-# The README tour, with OpenTofu and the sandbox. It writes screenshots/page-*.png.
 csis_test(shell_costs SOURCES tst_costs.cpp userinput.h sheets.h USES csis_tests_studio)
 csis_test(shell_deployed SOURCES tst_deployed.cpp userinput.h sheets.h USES csis_tests_studio)
 csis_test(shell_images SOURCES tst_images.cpp userinput.h sheets.h USES csis_tests_studio)
 csis_test(shell_plan_on_save SOURCES tst_planonsave.cpp userinput.h sheets.h USES csis_tests_studio)
+# The README tour, with OpenTofu and the sandbox. It writes screenshots/page-*.png in the build directory.
 csis_test(shell_tour SOURCES tst_tour.cpp userinput.h sheets.h USES csis_tests_studio LABELS e2e TIMEOUT 1500
   ENVIRONMENT "QTEST_FUNCTION_TIMEOUT=1200000" "CSIS_PROGRAM=$<TARGET_FILE:cs-image-system>" "CSIS_SANDBOX_LAUNCHER=${CMAKE_SOURCE_DIR}/packaging/sandbox/launcher.py")
 add_dependencies(tst_shell_tour cs-image-system)
@@ -31,8 +31,9 @@ if(EXISTS ${CMAKE_SOURCE_DIR}/tests/tools/synthetic.h)
 endif()
 # Needs a display with real fonts and styles: starts an Xvfb of its own, is skipped where there is none.
 csis_test(shell_screenshots SOURCES tst_screenshots.cpp USES csis_tests_studio TIMEOUT 480)
-add_test(NAME shell_screenshots_commit COMMAND ${CMAKE_COMMAND} -E copy_directory ${CMAKE_BINARY_DIR}/screenshots
-         ${CMAKE_SOURCE_DIR}/docs/screenshots)
-set_tests_properties(shell_screenshots_commit PROPERTIES LABELS screenshots)
-set_tests_properties(shell_screenshots PROPERTIES FIXTURES_SETUP screenshots)
-set_tests_properties(shell_screenshots_commit PROPERTIES FIXTURES_REQUIRED screenshots)
+# Refreshes only the pictures that the manual already has.
+file(GLOB manual_pictures CONFIGURE_DEPENDS RELATIVE ${CMAKE_SOURCE_DIR}/docs ${CMAKE_SOURCE_DIR}/docs/screenshots/*.png)
+add_test(NAME shell_screenshots_commit COMMAND ${CMAKE_COMMAND} -E copy ${manual_pictures} ${CMAKE_SOURCE_DIR}/docs/screenshots
+         WORKING_DIRECTORY ${CMAKE_BINARY_DIR})
+set_tests_properties(shell_screenshots_commit PROPERTIES LABELS screenshots FIXTURES_REQUIRED screenshots)
+set_tests_properties(shell_tour PROPERTIES FIXTURES_SETUP screenshots)
