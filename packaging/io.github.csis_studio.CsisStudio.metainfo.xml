@@ -6,18 +6,18 @@
   <metadata_license>CC0-1.0</metadata_license>
   <project_license>Apache-2.0</project_license>
   <name>CSIS Studio</name>
-  <summary>Machines and storage on AWS from one YAML tree</summary>
-  <summary xml:lang="de">Maschinen und Speicher auf AWS aus einem YAML-Baum</summary>
+  <summary>AWS instances and storage, described in YAML</summary>
+  <summary xml:lang="de">AWS-Instanzen und Speicher, beschrieben in YAML</summary>
   <developer id="io.github.csis_studio">
     <name>CSIS Studio contributors</name>
   </developer>
   <description>
-    <p>Edit a tree of YAML files that declares instances and storage, see mistakes as you make them and the generated
-      Terraform files as they change, then run it in a sandbox before any cloud hears of it.</p>
+    <p>Describe AWS instances and storage in YAML. CSIS Studio generates OpenTofu configuration from it, and lets you
+      review and apply the plan, in your account or in a local emulator.</p>
     <ul>
-      <li>Problems, preview and effect follow every keystroke</li>
-      <li>A gate refuses every destroy that nothing sanctions, and says why</li>
-      <li>Saving keeps comments, quotes and line ends</li>
+      <li>Problems, generated files and costs update as you type</li>
+      <li>A gate blocks any deletion that you did not request</li>
+      <li>Forms and quick fixes keep your comments and layout</li>
     </ul>
   </description>
   <launchable type="desktop-id">io.github.csis_studio.CsisStudio.desktop</launchable>
@@ -33,9 +33,19 @@
   </branding>
   <content_rating type="oars-1.1"/>
   <releases>
-    <release version="0.1.0" date="2026-11-30" type="development">
+    <release version="0.3.0" date="2026-12-27" type="development">
       <description>
-        <p>The main job on a real tree: edit, preview, run, gate.</p>
+        <p>One-file projects, teamwork, live updates, backups, cost estimates and image baking.</p>
+      </description>
+    </release>
+    <release version="0.2.0" date="2026-12-25" type="development">
+      <description>
+        <p>Plan review, the map, account setup, renames and protection from deletion.</p>
+      </description>
+    </release>
+    <release version="0.1.0" date="2026-12-24" type="development">
+      <description>
+        <p>The editor, the preview, runs, the gate and the sandbox.</p>
       </description>
     </release>
   </releases>

@@ -20,6 +20,9 @@ for name in cs-image-system csis-state-server; do
     lacks "$name needs no GUI library" grep -E 'gui|widgets|libgl[x1]|x11' <<<"$depends"
 done
 same "no file is in two packages" "" "$(for deb in *.deb; do dpkg-deb --fsys-tarfile "$deb" | tar -t; done | grep -v '/$' | sort | uniq -d)"
+version=$("$1/app/csis-state-server" --version)
+same "the packages have the programs' version" "$version" "$(for deb in *.deb; do dpkg-deb -f "$deb" Version; done | sort -u)"
+holds "and so has the archive" test -f "cs-image-system-$version-linux-$(uname -m).tar.gz"
 dpkg-deb -x csis-state-server_*.deb server
 same "the units start the packaged program" ExecStart=/usr/bin/csis-state-server "$(grep -rho '^ExecStart=[^ ]*' server/usr/lib | sort -u)"
 
