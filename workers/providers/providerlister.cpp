@@ -7,11 +7,8 @@
 #include "workers/providers/reuse.h"
 #include "workers/providers/schemaloader.h"
 
-#include <QDeadlineTimer>
 #include <QFile>
 #include <QtEndian>
-
-#include <future>
 
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
@@ -41,15 +38,6 @@ std::optional<QByteArrayList> streamedMessages(QByteArrayView body)
 ProviderLister::ProviderLister(QString rootFolder, QProcessEnvironment environment, QJsonObject arguments)
     : m_command{{}, {}, std::move(rootFolder), std::move(environment)}, m_arguments(std::move(arguments))
 {
-    m_context.moveToThread(&m_thread);
-}
-
-ProviderLister::~ProviderLister()
-{
-    if (m_thread.isRunning())
-        QMetaObject::invokeMethod(&m_context, [this] { m_provider.reset(); }, Qt::BlockingQueuedConnection);
-    m_thread.quit();
-    m_thread.wait();
 }
 
 Result<void> ProviderLister::start(const std::stop_token &stop)
@@ -72,10 +60,7 @@ Result<void> ProviderLister::start(const std::stop_token &stop)
         return std::unexpected(schema.error());
     m_schema = *schema;
     m_command.program = package->executable;
-    m_thread.start();
-    QMetaObject::invokeMethod(&m_context, [this, socketFolder] {
-        m_provider = std::make_unique<ProviderProcess>(m_command, socketFolder);
-    });
+    m_provider.emplace(m_command, socketFolder);
     return configureRequest(m_schema, m_arguments)
         .and_then([&](const QByteArray &request) { return call("Configure", request, stop); })
         .and_then([](const QByteArrayList &response) { return readConfigureResponse(response.value(0)); });
@@ -84,28 +69,17 @@ Result<void> ProviderLister::start(const std::stop_token &stop)
 Result<QByteArrayList> ProviderLister::call(const char *method, const QByteArray &message,
                                             const std::stop_token &stop)
 {
-    // Shared, because the reply may arrive after this function has given up.
-    const auto promise = std::make_shared<std::promise<GrpcReply>>();
-    std::future<GrpcReply> future = promise->get_future();
-    QMetaObject::invokeMethod(&m_context, [this, method, message, promise] {
-        m_provider->call(providerService.toByteArray() + method, grpcBody(message),
-                         [promise](const GrpcReply &reply) { promise->set_value(reply); });
-    });
-    const QDeadlineTimer deadline(15min);
-    while (future.wait_for(100ms) != std::future_status::ready) {
-        if (stop.stop_requested())
-            return failure(u"http.cancelled"_s, tr("cancelled"));
-        if (deadline.hasExpired())
-            return failure(
-                u"provider.list"_s,
-                tr("the provider did not answer %1 within 15 minutes").arg(QLatin1StringView(method)));
-    }
-    const GrpcReply reply = future.get();
-    const std::optional<QByteArrayList> messages = streamedMessages(reply.body);
-    if (reply.status != GrpcReply::Ok || !messages)
+    const std::optional<GrpcReply> reply = m_provider->call(method, message, 15min, stop);
+    if (!reply && stop.stop_requested())
+        return failure(u"http.cancelled"_s, tr("cancelled"));
+    if (!reply)
+        return failure(u"provider.list"_s,
+                       tr("the provider did not answer %1 within 15 minutes").arg(QLatin1StringView(method)));
+    const std::optional<QByteArrayList> messages = streamedMessages(reply->body);
+    if (reply->status != GrpcReply::Ok || !messages)
         return failure(u"provider.list"_s,
                        tr("the provider failed in %1: %2")
-                           .arg(QLatin1StringView(method), QString::fromUtf8(reply.statusText)));
+                           .arg(QLatin1StringView(method), QString::fromUtf8(reply->statusText)));
     return *messages;
 }
 

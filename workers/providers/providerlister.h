@@ -3,23 +3,20 @@
 #pragma once
 
 #include "core/providers/listprotocol.h"
-#include "workers/providers/providerprocess.h"
+#include "workers/providers/providerclient.h"
 #include "workers/providers/socketfolder.h"
 
 #include <QJsonArray>
-#include <QThread>
 
 namespace csis::providers {
 
-/// Lists resources through the AWS provider's list protocol. The provider starts with the first listing and
-/// runs on a thread of its own. Use it from one thread at a time.
+/// Lists resources through the AWS provider's list protocol. The provider starts with the first listing.
+/// Use it from one thread at a time.
 class ProviderLister
 {
 public:
     /// `rootFolder` is an initialized root module, and `arguments` configure its provider.
     ProviderLister(QString rootFolder, QProcessEnvironment environment, QJsonObject arguments);
-    ~ProviderLister();
-    Q_DISABLE_COPY_MOVE(ProviderLister)
 
     /// The attributes of every resource of a type. A listing may leave out tags, so a resource that is listed
     /// without any is read again. Errors: "provider.list", "http.cancelled", those of verifyPackage.
@@ -37,9 +34,7 @@ private:
     std::optional<Result<void>> m_started;
     std::optional<SocketFolder> m_sockets;
     Schema m_schema;
-    QThread m_thread;
-    QObject m_context;                           ///< lives in m_thread
-    std::unique_ptr<ProviderProcess> m_provider; ///< used only in m_thread
+    std::optional<ProviderClient> m_provider;
 };
 
 } // namespace csis::providers
