@@ -4,6 +4,7 @@
 
 #include "workers/files/largefile.h"
 
+#include <QCryptographicHash>
 #include <QFileInfo>
 
 #include <utility>
@@ -100,8 +101,17 @@ void Relay::answer(Client &client, int stream, const QByteArray &method, const Q
             stream, m_settings.schema.identities.transform(replyWith).value_or(unimplemented));
     if (name == "Stop" && !client.configured && !m_unconfigured)
         return client.connection.reply(stream, replyWith({}));
+    if (name == "Configure")
+        client.configuration = QCryptographicHash::hash(body, QCryptographicHash::Sha256).toHex();
+    PlanReplies *replies = PlanReplies::isRepeatable(name) ? m_settings.replies.get() : nullptr;
+    const QByteArray request =
+        replies ? QByteArray(client.configuration + ' ' + name + ' ' + body) : QByteArray();
+    if (const std::optional<GrpcReply> reply = replies ? replies->take(request) : std::nullopt)
+        return client.connection.reply(stream, *reply);
     providerFor(client, name == "Configure")
-        .call(method, body, [this, &client, stream](const GrpcReply &reply) {
+        .call(method, body, [this, &client, stream, replies, request](const GrpcReply &reply) {
+            if (replies)
+                replies->add(request, reply);
             if (reply.status == GrpcReply::Unavailable)
                 Q_EMIT failed(tr("the provider stopped responding"));
             client.connection.reply(stream, reply);

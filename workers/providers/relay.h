@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/providers/schema.h"
+#include "workers/providers/planreplies.h"
 #include "workers/providers/providerprocess.h"
 
 #include <QLocalServer>
@@ -26,6 +27,7 @@ public:
         QString rootFolder;
         QString socketFolder;
         Schema schema;
+        std::shared_ptr<PlanReplies> replies = {}; ///< null: every request is forwarded
     };
 
     explicit Relay(Settings settings);
@@ -42,6 +44,7 @@ private:
         explicit Client(QLocalSocket *socket) : connection(GrpcConnection::Role::Server, socket) {}
         GrpcConnection connection;
         ProviderProcess *configured = nullptr;
+        QByteArray configuration; ///< a digest of its Configure request
     };
 
     void accept();

@@ -127,11 +127,20 @@ Result<Attachment> ProviderReuse::attach(const process::Command &command, const 
     if (!schema)
         return std::unexpected(schema.error());
 
-    data->relay.emplace(Relay::Settings{package->executable, command.folder, data->sockets.path(), *schema},
-                        data->sockets.relaySocket(), m_anyFailed);
+    const auto replies = command.arguments.startsWith(u"plan"_s) ? m_planReplies : nullptr;
+    if (replies)
+        replies->startPlan();
+    data->relay.emplace(
+        Relay::Settings{package->executable, command.folder, data->sockets.path(), *schema, replies},
+        data->sockets.relaySocket(), m_anyFailed);
     if (!data->relay->listen())
         return failure(u"reuse.socket"_s, tr("cannot listen on %1").arg(data->sockets.relaySocket()));
     return Attachment(std::move(data));
+}
+
+void ProviderReuse::startRepeatedPlans()
+{
+    m_planReplies = std::make_shared<PlanReplies>();
 }
 
 void ProviderReuse::run(const process::Command &command,

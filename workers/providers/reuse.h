@@ -13,6 +13,8 @@
 
 namespace csis::providers {
 
+class PlanReplies;
+
 /// The relay for one command. Keep it until the command has ended: its destructor ends the provider and
 /// removes the socket.
 class Attachment
@@ -60,9 +62,13 @@ public:
     /// the provider was creating.
     void setSandbox(bool isSandbox) { m_isSandbox = isSandbox; }
     bool isSandbox() const { return m_isSandbox; }
+    /// From now on, a plan gets the replies of the plan before it for the requests that it repeats. Calling
+    /// it again forgets those replies.
+    void startRepeatedPlans();
 
 private:
     QString m_cacheFolder;
+    std::shared_ptr<PlanReplies> m_planReplies;
     bool m_isSandbox = false;
     QHash<QByteArray, Result<Schema>> m_schemas; ///< by the package's checksum
     std::shared_ptr<std::atomic_bool> m_anyFailed = std::make_shared<std::atomic_bool>(false);
