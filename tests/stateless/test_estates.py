@@ -128,6 +128,17 @@ class Team(EstateTest):
         self.assertIn("0 to add, 1 to change, 0 to destroy", plan)
         self.assertEqual(set(re.findall(r'- "(\S+)"', plan)), {"tofu-address", "tofu-estate", "tofu-revision"})
 
+        def put(key, body):
+            self.aws(f"client('s3').put_object(Bucket='records', Key='team/{key}', Body={json.dumps(body)!r})")
+
+        put("retired/records.json", {"format": 1, "estate": "retired", "records": {}})
+        put("leased/lease.json", {})
+        self.assertEqual(self.report("list-records", records), {"estates": ["retired", self.estate]})
+        self.assertIn("still records resources", self.stateless("delete-records", records, code=1).stderr)
+        current, self.estate = self.estate, "retired"
+        self.assertEqual([self.report("delete-records", records)["deleted"] for _ in range(2)], [True, False])
+        self.assertEqual(self.stateless("list-records", records).stdout, current + "\n")
+
 
 class PublicModules(EstateTest):
     def test_apply_then_empty_plan(self):

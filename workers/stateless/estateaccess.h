@@ -39,7 +39,7 @@ public:
     void stop() { m_stop.request_stop(); }
     /// `error`, unless the cause was a stop.
     Error orStopped(const Error &error) const;
-    const std::shared_ptr<RecordStore> &store() const { return m_store; }
+    const std::shared_ptr<FileStore> &store() const { return m_store; }
     /// Requires a store.
     RecordFile recordFile() const { return {*m_store, m_request.estate, m_request.recipients}; }
     CloudReader &reader() { return *m_reader; }
@@ -52,7 +52,7 @@ private:
     const EstateRequest &m_request;
     Reporter m_reporter;
     std::stop_source m_stop;
-    std::shared_ptr<RecordStore> m_store;
+    std::shared_ptr<FileStore> m_store;
     std::unique_ptr<Lease> m_lease;
     std::optional<Scratch> m_scratch;
     std::optional<CloudReader> m_reader;

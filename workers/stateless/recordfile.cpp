@@ -3,6 +3,7 @@
 #include "workers/stateless/recordfile.h"
 
 #include "core/secrets/identities.h"
+#include "core/stateless/markers.h"
 #include "workers/files/diskfiles.h"
 #include "workers/files/system.h"
 #include "workers/files/systemrandom.h"
@@ -14,17 +15,18 @@ namespace csis::stateless {
 namespace {
 
 constexpr int maxConflicts = 8;
+constexpr auto fileName = "/records.json"_L1;
 
 } // namespace
 
-RecordFile::RecordFile(RecordStore &store, QString estate, QStringList recipients)
+RecordFile::RecordFile(FileStore &store, QString estate, QStringList recipients)
     : m_store(store), m_estate(std::move(estate)), m_recipients(std::move(recipients))
 {
 }
 
 QString RecordFile::key() const
 {
-    return m_estate + u"/records.json"_s;
+    return m_estate + fileName;
 }
 
 Result<StoredRecords> RecordFile::decode(const RecordStore::Value &value) const
@@ -84,6 +86,40 @@ Result<void> RecordFile::save(const Records &base, const Records &records, qint6
     return failure(
         u"stateless.records"_s,
         say("Other runs keep changing %1 in the record store. Use --lease for every apply.").arg(key()));
+}
+
+Result<bool> RecordFile::removeIfEmpty() const
+{
+    const Result<RecordStore::Value> value = m_store.get(key());
+    const Result<StoredRecords> stored =
+        value.and_then([this](const RecordStore::Value &one) { return decode(one); });
+    if (!stored || !stored->exists)
+        return stored.transform([](const StoredRecords &) { return false; });
+    if (!stored->records.isEmpty())
+        return failure(u"stateless.records"_s,
+                       say("%1 still records resources, such as %2. Destroy or release them first.")
+                           .arg(key(), stored->records.firstKey()));
+    Result<bool> removed = m_store.removeIf(key(), value->version);
+    if (removed && !*removed)
+        return failure(
+            u"stateless.records"_s,
+            say("Another run just changed %1, so it was not deleted. Try again when it has finished.")
+                .arg(key()));
+    return removed;
+}
+
+Result<QStringList> recordedEstates(FileStore &store)
+{
+    return store.list({}).transform([](const QStringList &keys) {
+        QStringList estates;
+        for (const QString &key : keys) {
+            if (const QString estate = key.section(u'/', 0, 0);
+                key == estate + fileName && isEstateName(estate))
+                estates.append(estate);
+        }
+        estates.sort();
+        return estates;
+    });
 }
 
 } // namespace csis::stateless

@@ -27,7 +27,7 @@ std::unexpected<Error> keepsChanging(const QString &key)
         say("Other runs keep changing %1 in the record store. Use --lease for every apply.").arg(key));
 }
 
-class DirectoryStore : public RecordStore
+class DirectoryStore : public FileStore
 {
 public:
     explicit DirectoryStore(const QString &path) : m_path(path + u'/') {}
@@ -47,6 +47,48 @@ public:
 
     Result<bool> putIf(const QString &key, const QByteArray &bytes, const QString &version) override
     {
+        return changeIf(key, version,
+                        [&] { return files::replaceFile(m_path + key, bytes, {.root = {}, .mode = 0600}); });
+    }
+
+    // The lock file stays, because another process may be waiting for it.
+    Result<bool> removeIf(const QString &key, const QString &version) override
+    {
+        return changeIf(key, version, [&]() -> Result<void> {
+            QFile file(m_path + key);
+            if (version.isEmpty() || file.remove())
+                return {};
+            return failure(u"stateless.records"_s,
+                           say("Cannot delete %1: %2").arg(file.fileName(), file.errorString()));
+        });
+    }
+
+    Result<QStringList> list(const QString &prefix) override
+    {
+        QStringList keys;
+        for (QStringList folders{QString()}; !folders.isEmpty();) {
+            const QString folder = folders.takeLast();
+            const QDir directory(m_path + folder);
+            if (!directory.isReadable())
+                return failure(u"stateless.records"_s,
+                               say("Cannot read directory %1. Check its permissions.").arg(directory.path()));
+            // Hidden entries are temporary files, and the store of the sandbox.
+            for (const QFileInfo &entry : directory.entryInfoList(QDir::AllEntries | QDir::NoDotAndDotDot)) {
+                const QString key = folder + entry.fileName();
+                if (entry.isDir() && !entry.isSymLink())
+                    folders.append(key + u'/');
+                else if (entry.isFile() && key.startsWith(prefix) && !key.endsWith(".lock"_L1))
+                    keys.append(key);
+            }
+        }
+        keys.sort();
+        return keys;
+    }
+
+private:
+    Result<bool> changeIf(const QString &key, const QString &version,
+                          const std::function<Result<void>()> &change)
+    {
         const Result<process::FileLock> lock =
             process::FileLock::take(m_path + key + u".lock"_s, storeLockTimeoutMs);
         const Result<Value> current = lock ? get(key) : std::unexpected(lock.error());
@@ -54,17 +96,14 @@ public:
             return std::unexpected(current.error());
         if (current->version != version)
             return false;
-        return files::replaceFile(m_path + key, bytes, {.root = {}, .mode = 0600}).transform([] {
-            return true;
-        });
+        return change().transform([] { return true; });
     }
 
-private:
     QString m_path;
 };
 
 // Requests cannot be cancelled: an interrupted apply must still store its records and release its lease.
-class BucketStore : public RecordStore
+class BucketStore : public FileStore
 {
 public:
     BucketStore(AwsSite site, QString bucket, QString prefix)
@@ -104,7 +143,43 @@ public:
         return responseBody(request, response).transform([](const QByteArray &) { return true; });
     }
 
+    Result<bool> removeIf(const QString &key, const QString &version) override
+    {
+        const auto isAbsent = [&] {
+            return etagOf(m_prefix + key).transform([](const QString &etag) { return etag.isEmpty(); });
+        };
+        if (version.isEmpty())
+            return isAbsent();
+        const ApiRequest request{
+            u"s3"_s, u"DeleteObject"_s, "DELETE", getObjectRequest(m_bucket, m_prefix + key).path, {}, {},
+            {}};
+        const Result<net::Response> response = send(request, {"If-Match: " + version.toLatin1()});
+        // A request that was retried after a lost response finds nothing to delete.
+        if (isConflict(response) || (response && response->status == 404))
+            return isAbsent();
+        return responseBody(request, response).transform([](const QByteArray &) { return true; });
+    }
+
+    Result<QStringList> list(const QString &prefix) override
+    {
+        QStringList keys;
+        QString parameters;
+        do {
+            const Result<QJsonObject> page = listPage(m_prefix + prefix, parameters);
+            if (!page)
+                return std::unexpected(page.error());
+            for (const QJsonValue &key : valuesAt(*page, u"Contents.Key"_s))
+                keys.append(key.toString().mid(m_prefix.size()));
+            const QString next = expand(u"{NextContinuationToken}"_s, *page).value_or(QString());
+            parameters = next.isEmpty() ? next : u"&continuation-token="_s + encoded(next);
+        } while (!parameters.isEmpty());
+        keys.sort();
+        return keys;
+    }
+
 private:
+    static QString encoded(const QString &text) { return QString::fromLatin1(QUrl::toPercentEncoding(text)); }
+
     static bool isConflict(const Result<net::Response> &response)
     {
         return response && (response->status == 412 || response->status == 409);
@@ -115,22 +190,26 @@ private:
         return m_site.send(request, headers, {});
     }
 
-    // Unlike a failed GET, a listing tells a missing key from a missing bucket.
-    Result<QString> etagOf(const QString &key)
+    Result<QJsonObject> listPage(const QString &prefix, const QString &parameters) const
     {
-        const QString path = m_bucket + u"?list-type=2&max-keys=1&prefix="_s +
-                             QString::fromLatin1(QUrl::toPercentEncoding(key));
+        const QString path = m_bucket + u"?list-type=2"_s + parameters + u"&prefix="_s + encoded(prefix);
         const ApiRequest request{u"s3"_s, u"ListObjectsV2"_s, "GET", path, {}, {}, {}};
-        const Result<QJsonObject> list =
-            responseBody(request, send(request, {})).and_then([](const QByteArray &xml) {
-                return xmlToJson(xml);
+        return responseBody(request, send(request, {}))
+            .and_then([](const QByteArray &xml) { return xmlToJson(xml); })
+            .transform_error([this](const Error &error) {
+                return Error{
+                    u"stateless.records"_s,
+                    say("Cannot read the record store in bucket %1: %2").arg(m_bucket, error.message)};
             });
-        if (!list)
-            return failure(
-                u"stateless.records"_s,
-                say("Cannot read the record store in bucket %1: %2").arg(m_bucket, list.error().message));
-        const QJsonValue first = valuesAt(*list, u"Contents"_s).value(0);
-        return first["Key"_L1] == key ? first["ETag"_L1].toString().simplified() : QString();
+    }
+
+    // Unlike a failed GET, a listing tells a missing key from a missing bucket.
+    Result<QString> etagOf(const QString &key) const
+    {
+        return listPage(key, u"&max-keys=1"_s).transform([&key](const QJsonObject &page) {
+            const QJsonValue first = valuesAt(page, u"Contents"_s).value(0);
+            return first["Key"_L1] == key ? first["ETag"_L1].toString().simplified() : QString();
+        });
     }
 
     AwsSite m_site;
@@ -140,8 +219,8 @@ private:
 
 } // namespace
 
-Result<std::shared_ptr<RecordStore>> RecordStore::open(const QString &location, ProviderPlace provider,
-                                                       const QProcessEnvironment &environment, int attempts)
+Result<std::shared_ptr<FileStore>> RecordStore::open(const QString &location, ProviderPlace provider,
+                                                     const QProcessEnvironment &environment, int attempts)
 {
     const QUrl url(location);
     if (url.scheme() != "s3"_L1 || url.host().isEmpty()) {

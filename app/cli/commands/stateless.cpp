@@ -57,6 +57,7 @@ struct StatelessOptions {
     bool initRecords = false;
     bool acceptOutdated = false;
     bool allowUnrecorded = false;
+    bool cloudControl = false;
     bool strict = false;
     bool allServices = false;
     bool yes = false;
@@ -277,6 +278,15 @@ int runEstate(const stateless::EstateRequest &request, const StatelessOptions &a
     return result.exitCode == 0 && !job.applies && arguments.detailedExit && hasChanges ? exitChanges : result.exitCode;
 }
 
+// A sandbox run must not overwrite the records of the real estate.
+QString storeFor(const GlobalOptions &global, const QString &records)
+{
+    if (global.target != runs::Target::Sandbox || !QFileInfo(records).isDir())
+        return records;
+    QDir(records).mkpath(u".sandbox"_s);
+    return records + u"/.sandbox"_s;
+}
+
 int planOrApply(const StatelessOptions &arguments, const GlobalOptions &global)
 {
     if (!arguments.approved.isEmpty() && QFileInfo(absolutePath(arguments.approved)) == QFileInfo(absolutePath(arguments.approvalOut)))
@@ -290,11 +300,7 @@ int planOrApply(const StatelessOptions &arguments, const GlobalOptions &global)
     const Result<QProcessEnvironment> environment = statelessEnvironment(global);
     if (!environment)
         return giveUp(environment.error());
-    // A sandbox run must not overwrite the records of the real estate.
-    if (global.target == runs::Target::Sandbox && QFileInfo(request->records).isDir()) {
-        request->records += u"/.sandbox"_s;
-        QDir().mkpath(request->records);
-    }
+    request->records = storeFor(global, request->records);
     request->environment = *environment;
     const Result<QString> tool = statelessTool(arguments.tool, *environment);
     if (!tool)
@@ -348,6 +354,49 @@ int onboard(const StatelessOptions &arguments)
     return 0;
 }
 
+// The store is accessed as in a plan, except that OpenTofu does not evaluate the provider block.
+Result<std::shared_ptr<stateless::FileStore>> openStore(const stateless::EstateRequest &request, const stateless::Survey &survey, const GlobalOptions &global)
+{
+    if (request.records.isEmpty())
+        return failure(u"stateless.usage"_s, tr("There is no record store. Set `records` in %1, or pass --records.").arg(stateless::settingsFile));
+    const stateless::ProviderPlace provider = *std::ranges::min_element(survey.places, {}, &stateless::ProviderPlace::alias);
+    if (!provider.isKnown && !QFileInfo(request.records).isDir())
+        return failure(u"stateless.provider-place"_s, tr("Cannot evaluate the provider's region, profile or role. Give its variables values with --var."));
+    return statelessEnvironment(global).and_then([&](const QProcessEnvironment &environment) {
+        return stateless::RecordStore::open(storeFor(global, request.records), provider, environment, request.attempts);
+    });
+}
+
+int listOrDeleteRecords(const StatelessOptions &arguments, const GlobalOptions &global)
+{
+    const Result<stateless::EstateRequest> request = statelessRequest(arguments, arguments.operands.value(0, u"."_s));
+    const Result<stateless::Survey> found = request.and_then(surveyOffline);
+    const auto store = found.and_then([&](const stateless::Survey &survey) { return openStore(*request, survey, global); });
+    if (!store)
+        return giveUp(store.error());
+    if (arguments.action == "list-records"_L1) {
+        const Result<QStringList> estates = stateless::recordedEstates(**store);
+        if (!estates)
+            return giveUp(estates.error());
+        if (arguments.json)
+            printJson(QJsonObject{{u"estates"_s, QJsonArray::fromStringList(*estates)}});
+        else if (estates->isEmpty())
+            complain(tr("The store has no records."));
+        else
+            printLine(estates->join(u'\n'));
+        return 0;
+    }
+    const Result<QString> estate = stateless::estateOf(*found, request->estate);
+    const Result<bool> deleted = estate.and_then([&](const QString &name) { return stateless::RecordFile(**store, name).removeIfEmpty(); });
+    if (!deleted)
+        return giveUp(deleted.error());
+    if (arguments.json)
+        printJson(QJsonObject{{u"estate"_s, *estate}, {u"deleted"_s, *deleted}});
+    else
+        printLine((*deleted ? tr("Deleted the records of estate %1.") : tr("The store has no records of estate %1.")).arg(*estate));
+    return 0;
+}
+
 // What the source alone shows: no credentials, no tool.
 int checkSource(const StatelessOptions &arguments)
 {
@@ -396,7 +445,10 @@ public:
                  {"mv", "Change the address in the ownership tags (operands: OLD NEW [ROOT])", plans, online},
                  {"import-state", "Add ownership tags to the resources in a state (operands: FILE [ROOT])", plans, online},
                  {"export-state", "Write a state of the tagged resources (operands: FILE [ROOT])",
-                  DryRun::rejected(tr("`stateless plan` finds the same resources without writing a state.")), online}},
+                  DryRun::rejected(tr("`stateless plan` finds the same resources without writing a state.")), online},
+                 {"list-records", "List the estates in a record store", DryRun::readOnly(), online},
+                 {"delete-records", "Delete the record file of an estate that has no resources left",
+                  DryRun::rejected(tr("It only deletes a file without records. `stateless list-records` shows the files.")), online}},
                 "stateless check roots/network\nstateless apply roots/network --estate network"};
     }
 
@@ -429,6 +481,7 @@ public:
         options.text("--records", m_options.records, "Use a record store: a directory or s3://BUCKET/PREFIX");
         options.flag("--init-records", m_options.initRecords, "Create the first record store of an estate that already has resources").onlyFor(online);
         options.flag("--accept-outdated-records", m_options.acceptOutdated, "Use a record store that is older than the estate's resources").onlyFor(online);
+        options.flag("--cloud-control", m_options.cloudControl, "Also discover untested types through Cloud Control");
         options.flag("--allow-unrecorded", m_options.allowUnrecorded, "Run without a record store although plans can miss some edits and removals");
         // A plan takes no lease, but Studio passes the same options to plan and apply.
         options.flag("--lease", m_options.lease, "Take a lease in the record store, so that only one apply runs at a time")
@@ -448,7 +501,7 @@ public:
     QString validate(const GlobalOptions &global) const override
     {
         const qsizetype subjects = subjectCount(action());
-        const bool applies = action() == "apply"_L1 || action() == "mv"_L1 || action() == "import-state"_L1;
+        const bool applies = action() == "apply"_L1 || action() == "mv"_L1 || action() == "import-state"_L1 || action() == "delete-records"_L1;
         QStringList ignored;
         for (const QString &operand : m_options.operands.mid(subjects + 1))
             ignored.append(tr("the extra argument '%1'").arg(operand));
@@ -473,11 +526,15 @@ public:
         const QString catalog = qEnvironmentVariable("CSIS_STATELESS_CATALOG");
         if (!catalog.isEmpty() && !csis::stateless::useCatalog(files::readLargeFile(catalog).value_or(QByteArray())))
             return giveUp({u"stateless.file"_s, tr("CSIS_STATELESS_CATALOG: %1 is not a type catalog").arg(catalog)});
+        if (m_options.cloudControl)
+            csis::stateless::useMappedTypes();
         m_options.action = action();
         m_options.json = global.json;
         m_options.dryRun = global.dryRun;
         if (m_options.action == "onboard"_L1)
             return onboard(m_options);
+        if (m_options.action.endsWith("-records"_L1))
+            return listOrDeleteRecords(m_options, global);
         return m_options.action == "check"_L1 ? checkSource(m_options) : planOrApply(m_options, global);
     }
 
