@@ -89,6 +89,9 @@ Result<void> ClusterObjects::add(const ClusterKind &kind, const QByteArray &list
                             metadata["uid"_L1].toString(),
                             labels};
         const QString key = object.seed.address.text();
+        m_listed.insert(object.uid + u' ' + key);
+        m_revision = std::max<qint64>(
+            m_revision, metadata["annotations"_L1][QLatin1StringView(revisionTag)].toString().toUInt());
         // Two provider configurations may reach the same cluster.
         if (const auto other = m_objects.constFind(key); other == m_objects.cend())
             m_objects.insert(key, object);

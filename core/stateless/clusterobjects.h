@@ -24,6 +24,10 @@ public:
     /// Completes the seeds from a plan, and drops those that the policy keeps. Returns true if any changed.
     bool learn(const PlanView &view);
     QList<Seed> seeds() const;
+    /// The highest revision in the annotations.
+    qint64 revision() const { return m_revision; }
+    /// The UID and address of each object that was added.
+    const QSet<QString> &listed() const { return m_listed; }
     /// Undeclared objects that stay because of the policy.
     const QStringList &kept() const { return m_kept; }
     /// Why the next plan without records could differ from one with a state.
@@ -44,6 +48,8 @@ private:
     QString m_providerSource;
     QMap<QString, Object> m_objects; ///< by address
     QStringList m_kept;
+    QSet<QString> m_listed;
+    qint64 m_revision = 0;
 };
 
 /// Whether an estate's name can be the value of a label.

@@ -4,11 +4,10 @@
 
 #include "core/base/jsonnumbers.h"
 #include "core/stateless/blocks.h"
+#include "core/stateless/planview.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
-
-#include <algorithm>
 
 using namespace Qt::StringLiterals;
 
@@ -30,15 +29,6 @@ QByteArray bodyAsObject(const hcl::Syntax &file, hcl::NodeId body)
     if (!blocksIn(file, body, "dynamic").isEmpty())
         text += "dynamic = true\n";
     return text + '}';
-}
-
-bool hasUnknownPart(const QJsonValue &mask)
-{
-    const QVariantList parts =
-        mask.isObject() ? mask.toObject().toVariantMap().values() : mask.toArray().toVariantList();
-    return mask.toBool() || std::ranges::any_of(parts, [](const QVariant &part) {
-               return hasUnknownPart(part.toJsonValue());
-           });
 }
 
 } // namespace

@@ -2,7 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/stateless/convergence.h"
 
+#include "core/stateless/bucketdefaults.h"
 #include "core/stateless/children.h"
+#include "core/stateless/clusterkinds.h"
 #include "core/stateless/estatemembers.h"
 #include "core/stateless/planchecks.h"
 #include "core/stateless/readback.h"
@@ -55,6 +57,16 @@ bool changesOnlyOwnershipTags(const PlannedInstance &instance)
         return std::pair(attributes, tags);
     };
     return instance.isNoOp() || rest(instance.before) == rest(instance.after);
+}
+
+// A Kubernetes object has its revision in an annotation.
+Tags liveMarkers(const QJsonObject &attributes)
+{
+    Tags tags = tagsIn(attributes);
+    const QString key = QString::fromLatin1(revisionTag);
+    if (const QJsonValue revision = attributes["metadata"_L1][0]["annotations"_L1][key]; revision.isString())
+        tags.insert(key, revision.toString());
+    return tags;
 }
 
 int layerOf(const Address &address)
@@ -134,7 +146,7 @@ void Convergence::start(Inventory inventory, const std::optional<Records> &recor
         listed.insert(bound.address.text(), bound.object.tags);
     // An address that does not fit in tags is an error only if it turns out to be declared.
     for (const auto &[address, entry] : m_entries.asKeyValueRange())
-        std::ignore = mark(entry.seed.address, listed.value(address, tagsIn(attributesOf(entry.seed.record))), false);
+        std::ignore = mark(entry.seed.address, listed.value(address, liveMarkers(attributesOf(entry.seed.record))), false);
 }
 
 QList<Seed> Convergence::seeds() const
@@ -310,6 +322,8 @@ void Convergence::complete(Entry &entry, const PlannedInstance &instance)
             note(tr("%1: AWS does not report `%2`, so its configured value is recorded").arg(instance.address.text(), path));
         }
     }
+    if (instance.destroys() && !m_known)
+        arguments = merged(arguments, protectiveArguments(*row, instance));
     for (auto one = arguments.begin(); one != arguments.end(); ++one) {
         // Nested blocks contain computed values, which could differ in each plan.
         if (!one.value().isArray() || !entry.restored.contains(one.key()))
@@ -358,12 +372,24 @@ void Convergence::sweep(const TypeRow &row, const Entry &parent, const PlannedIn
     }
 }
 
+void Convergence::noteProtection(const TypeRow &row, const PlannedInstance &instance)
+{
+    const QSet<QString> written = m_blocks.value(instance.address.declaration()).written;
+    QStringList names = protectiveArguments(row, instance).keys();
+    names.removeIf([&written](const QString &name) { return !written.contains(name); });
+    const QString address = instance.previousAddress.isEmpty() ? instance.address.text() : instance.previousAddress;
+    if (!names.isEmpty() && m_entries.value(address).seed.record.isEmpty())
+        note(tr("%1 is replaced and has no record, so `%2` does not apply to the old resource").arg(instance.address.text(), names.join(u"`, `"_s)));
+}
+
 void Convergence::noteLimits(const PlanView &view)
 {
-    const EstateMembers members(view);
+    const EstateMembers members(view, m_blocks);
     QStringList unnoticed;
     for (const PlannedInstance &instance : view.instances) {
         const TypeRow *row = rowOf(instance.address.type);
+        if (row && instance.isDeclared() && instance.destroys() && !m_known)
+            noteProtection(*row, instance);
         if (!row || instance.stands() || !instance.isDeclared())
             continue;
         if (!row->isTested && row->finding != Finding::Record)
@@ -382,7 +408,7 @@ void Convergence::checkTakeovers(const PlanView &view)
 {
     if (!m_hasRecords)
         return;
-    const EstateMembers members(view);
+    const EstateMembers members(view, m_blocks);
     for (const auto &[address, entry] : m_entries.asKeyValueRange()) {
         const TypeRow *row = rowOf(entry.seed.address.type);
         const PlannedInstance *instance = view.find(address);
@@ -445,6 +471,8 @@ bool Convergence::settle(const PlanView &view)
         }
     }
     if (!revise(view) && m_entries.size() == parents.size()) {
+        if (!m_hasRecords && !m_policy.allowsUnrecorded && !m_known)
+            m_problems += checkBucketDefaults(view, [this](const QString &provider) -> Lister & { return lister(provider); });
         noteLimits(view);
         return false;
     }
@@ -519,7 +547,9 @@ Result<void> Convergence::mark(const Address &address, const Tags &live, bool is
 {
     const TypeRow *row = rowOf(address.type);
     const bool isDiscovered = row && row->isTaggable();
-    if (!isDiscovered && !(m_hasRecords && catalog().taggedByRecord.contains(address.type)))
+    const QString key = QString::fromLatin1(revisionTag);
+    const bool isClusterObject = clusterKindOf(address.type) && (m_hasRecords || live.contains(key));
+    if (!isDiscovered && !isClusterObject && !(m_hasRecords && catalog().taggedByRecord.contains(address.type)))
         return {};
     if (isRecordOnly(address) || m_fixedTags.contains(address.text())) {
         Tags kept = m_policy.repairsMarkers && isRecordOnly(address) ? Tags() : live;
@@ -527,10 +557,9 @@ Result<void> Convergence::mark(const Address &address, const Tags &live, bool is
         m_markers.insert(address.text(), kept);
         return {};
     }
-    Result<Tags> tags = isDiscovered ? tagsFor(address, m_scope, m_binding) : markerTags(m_scope.estate, address);
+    Result<Tags> tags = isDiscovered ? tagsFor(address, m_scope, m_binding) : isClusterObject ? Tags() : markerTags(m_scope.estate, address);
     if (!tags) // a record identifies the resource even if its address does not fit in tags
         return isDiscovered ? std::unexpected(tags.error()) : Result<void>();
-    const QString key = QString::fromLatin1(revisionTag);
     if (m_hasRecords && isChanged)
         tags->insert(key, QString::number(m_revision));
     else if (live.contains(key))
@@ -547,7 +576,7 @@ void Convergence::mark(const PlanView &view)
             continue;
         if (instance.isReplacedBy(u"tags"_s) && catalog().taggedByRecord.contains(instance.address.type))
             m_fixedTags.insert(address);
-        if (const Result<void> marked = mark(instance.address, tagsIn(instance.before), instance.isNew() || m_revised.contains(address)); !marked)
+        if (const Result<void> marked = mark(instance.address, liveMarkers(instance.before), instance.isNew() || m_revised.contains(address)); !marked)
             m_problems.append(marked.error());
     }
 }

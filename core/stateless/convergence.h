@@ -91,6 +91,7 @@ private:
     void keep(const Seed &seed);
     void leaveUntagged(const Seed &seed);
     void reconsider(const QMap<QString, Entry> &earlier);
+    void noteProtection(const TypeRow &row, const PlannedInstance &instance);
     void noteLimits(const PlanView &view);
     Lister &lister(const QString &provider);
     void note(const QString &text);

@@ -17,17 +17,19 @@ QString familyOf(const QString &type)
     return row ? row->family : type;
 }
 
-// A plan does not show what these refer to.
-bool isIndirect(const QString &reference)
-{
-    return QStringList{u"var"_s, u"local"_s, u"module"_s, u"each"_s}.contains(reference.section(u'.', 0, 0));
-}
-
 } // namespace
 
-EstateMembers::EstateMembers(const PlanView &view) : m_view(view)
+EstateMembers::EstateMembers(const PlanView &view, const QHash<QString, BlockFacts> &blocks)
+    : m_blocks(blocks)
 {
+    for (const QString &declaration : view.deferredReads)
+        m_unknown.insert({declaration, {}});
     for (const PlannedInstance &instance : view.instances) {
+        const QJsonObject unknown = instance.entry["change"_L1]["after_unknown"_L1].toObject();
+        for (const QString &name : unknown.keys()) {
+            if (hasUnknownPart(unknown[name]))
+                m_unknown.insert({instance.address.declaration(), name});
+        }
         const TypeRow *row = rowOf(instance.address.type);
         if (!instance.isDeclared() || !instance.address.type.startsWith("aws_"_L1) ||
             (row && row->finding == Finding::Parents))
@@ -35,7 +37,7 @@ EstateMembers::EstateMembers(const PlanView &view) : m_view(view)
         const QString family = familyOf(instance.address.type);
         m_declared.insert(family);
         if (instance.actions.contains("create"_L1))
-            m_created << family << instance.address.type;
+            m_created.insert(instance.address.type);
         m_ids.insert(instance.before["id"_L1].toString());
         for (const QLatin1StringView name : {"id"_L1, "arn"_L1, "name"_L1, "bucket"_L1, "function_name"_L1}) {
             m_families.insert(instance.before[name].toString(), family);
@@ -46,10 +48,31 @@ EstateMembers::EstateMembers(const PlanView &view) : m_view(view)
     m_ids.remove(QString());
 }
 
-QStringList EstateMembers::references(const PlannedInstance &instance, const QString &argument) const
+// An argument that only the apply knows gets its value from an origin that only the apply knows.
+bool EstateMembers::allUnknown(QList<Origin> origins,
+                               const std::function<bool(const Origin &)> &isAccepted) const
 {
-    const QJsonObject expressions = m_view.blocks.value(instance.address.declaration()).expressions;
-    return expressions[argument]["references"_L1].toVariant().toStringList();
+    origins.removeIf([this](const Origin &origin) {
+        return !origin.declaration.isEmpty() && !m_unknown.contains({origin.declaration, origin.attribute});
+    });
+    return !origins.isEmpty() && std::ranges::none_of(origins, &Origin::isAltered) &&
+           std::ranges::all_of(origins, isAccepted);
+}
+
+bool EstateMembers::isParent(const TypeRow &row, const Origin &origin) const
+{
+    // What AWS creates along with a VPC has no tags, unless a block adopts it.
+    if (origin.attribute == u"default_%1_id"_s.arg(row.parentType.sliced(4)))
+        return m_created.contains(u"aws_"_s + origin.attribute.chopped(3));
+    static const QRegularExpression identifier(
+        u"^(id|arn|url|name|bucket|function_name|(key|zone|allocation)_id)$"_s);
+    if (familyOf(origin.type) == row.parentType)
+        return origin.attribute == row.parentAttribute || origin.attribute.contains(identifier);
+    // Another part of the same parent, which is checked itself.
+    const TypeRow *sibling = rowOf(origin.type);
+    return sibling && sibling->parentType == row.parentType &&
+           (origin.attribute == sibling->parentArgument ||
+            (origin.attribute == "id"_L1 && sibling->id == u"{%1}"_s.arg(sibling->parentArgument)));
 }
 
 bool EstateMembers::includeParentOf(const TypeRow &row, const PlannedInstance &instance) const
@@ -59,29 +82,19 @@ bool EstateMembers::includeParentOf(const TypeRow &row, const PlannedInstance &i
             row.parentType); // the parent refers to it, as a group does to its launch configuration
     if (instance.after.contains(row.parentArgument))
         return m_families.contains(instance.after[row.parentArgument].toString(), row.parentType);
-    // The parent does not exist yet. If AWS creates it, as it does a VPC's default security group, it has no
-    // tags.
-    static const QRegularExpression implicit(
-        uR"(\.(default_\w+|\w*main_route_table|cluster_primary_security_group)_id$)"_s);
-    const QStringList found = references(instance, row.parentArgument);
-    if (!found.filter(implicit).isEmpty())
-        return m_created.contains(u"aws_default_"_s + row.parentType.sliced(4)) &&
-               !found.filter(u"default_"_s).isEmpty();
-    const auto mayBeParent = [&row](const QString &reference) {
-        const QString type = reference.section(u'.', 0, 0);
-        return isIndirect(reference) || familyOf(type) == row.parentType ||
-               type.startsWith(row.parentType + u'_');
-    };
-    return m_created.contains(row.parentType) && std::ranges::any_of(found, mayBeParent);
+    return allUnknown(m_blocks.value(instance.address.declaration()).parentOrigins,
+                      [&](const Origin &origin) { return isParent(row, origin); });
 }
 
 bool EstateMembers::includePeerOf(const TypeRow &row, const PlannedInstance &instance) const
 {
     if (instance.after.contains(row.peerArgument))
         return m_ids.contains(instance.after[row.peerArgument].toString());
-    static const QRegularExpression otherThanId(uR"(^data\.|^aws_\w+\.[\w-]+(\[.*\])?\.(?!id$))"_s);
-    const QStringList found = references(instance, row.peerArgument);
-    return !found.isEmpty() && found.filter(otherThanId).isEmpty();
+    return allUnknown(m_blocks.value(instance.address.declaration()).peerOrigins, [](const Origin &origin) {
+        const TypeRow *peer = rowOf(origin.type);
+        return origin.attribute == "id"_L1 && origin.type.startsWith("aws_"_L1) &&
+               (!peer || peer->finding != Finding::Parents);
+    });
 }
 
 bool EstateMembers::includeOwnerOf(const TypeRow &row, const PlannedInstance &instance) const

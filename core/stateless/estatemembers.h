@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/stateless/identity.h"
+#include "core/stateless/lint.h"
 #include "core/stateless/planview.h"
 
 namespace csis::stateless {
@@ -12,8 +13,8 @@ namespace csis::stateless {
 class EstateMembers
 {
 public:
-    /// `view` must outlive this object.
-    explicit EstateMembers(const PlanView &view);
+    /// The arguments must outlive this object.
+    EstateMembers(const PlanView &view, const QHash<QString, BlockFacts> &blocks);
 
     /// True if an untagged resource is part of a member, such as a record in the estate's zone.
     bool includeOwnerOf(const TypeRow &row, const PlannedInstance &instance) const;
@@ -23,13 +24,15 @@ public:
 private:
     bool includeParentOf(const TypeRow &row, const PlannedInstance &instance) const;
     bool includePeerOf(const TypeRow &row, const PlannedInstance &instance) const;
-    QStringList references(const PlannedInstance &instance, const QString &argument) const;
+    bool isParent(const TypeRow &row, const Origin &origin) const;
+    bool allUnknown(QList<Origin> origins, const std::function<bool(const Origin &)> &isAccepted) const;
 
-    const PlanView &m_view;
-    QMultiHash<QString, QString> m_families; ///< by each ID, ARN and name of a member
+    const QHash<QString, BlockFacts> &m_blocks;
+    QSet<std::pair<QString, QString>> m_unknown; ///< declarations with an attribute that only the apply knows
+    QMultiHash<QString, QString> m_families;     ///< by each ID, ARN and name of a member
     QSet<QString> m_ids;
     QSet<QString> m_declared; ///< families
-    QSet<QString> m_created;  ///< types and families with a member whose ID is not known yet
+    QSet<QString> m_created;  ///< types with a member whose ID is not known yet
 };
 
 } // namespace csis::stateless

@@ -32,6 +32,9 @@ struct LintRun {
     QList<ProviderPlace> places;
     Inspection result;
     int moduleCalls = 0;
+    ModuleFiles modules = {};
+    QSet<QString> providers = {};          ///< the configurations that discovery uses
+    QList<Diagnostic> clusterObjects = {}; ///< errors if there are several of those
 };
 
 class Lint
@@ -46,6 +49,7 @@ public:
     void read(const QList<hcl::Syntax> &files, const hcl::Constant &variables)
     {
         m_scope = moduleScope(files, variables);
+        m_run.modules.insert(m_prefix, files);
         for (const QString &set : alikeSets(files))
             m_run.result.sets.insert(m_prefix + set);
         for (const hcl::Syntax &file : files)
@@ -156,6 +160,8 @@ private:
 
     void readProvider(const Block &block)
     {
+        if (block.labels == QStringList{u"kubernetes"_s})
+            m_run.providers.insert(u"%1:%2"_s.arg(m_file->file()).arg(block.node));
         if (block.labels == QStringList{u"kubernetes"_s} && !m_calls.isEmpty() && !m_run.options.hasRecords)
             report(u"module-provider"_s, block.node, tr("Discovery does not use a provider configured in a child module; pass one from the root module with `providers`"));
         if (block.labels != QStringList{u"aws"_s})
@@ -236,9 +242,16 @@ private:
     {
         const QString type = block.labels.first();
         const LintOptions &options = m_run.options;
-        if (clusterKindOf(type))
+        if (type.startsWith("aws_"_L1) && m_presence != Presence::None)
+            m_run.providers.insert(u"aws"_s);
+        if (clusterKindOf(type)) {
+            if (m_presence != Presence::None && !options.hasRecords && !options.allowsUnrecorded)
+                m_run.clusterObjects.append(diagnostic(u"unrecorded-removal"_s, block.node, tr("Beside AWS resources or a second cluster, only a record can show that a cluster's objects were removed together with their provider block. %1").arg(unrecordedAdvice()), Severity::Error));
             return;
-        if (!row && !isLogical(type) && (!options.hasRecords || options.strict))
+        }
+        if (!row && !options.hasRecords && !options.strict && catalog().mapped.contains(type))
+            reject(u"unadmitted-type"_s, block.node, tr("Plans for %1 were not compared with OpenTofu's; pass --records, or accept that with --cloud-control --allow-unrecorded").arg(type));
+        else if (!row && !isLogical(type) && (!options.hasRecords || options.strict))
             reject(u"unadmitted-type"_s, block.node, tr("Stateless mode cannot discover %1; pass --records without --strict, or move it to a root module with a state").arg(type));
         else if (!options.hasRecords && (!row || row->finding == Finding::Record))
             reject(row ? u"needs-records"_s : u"logical-resource"_s, block.node, tr("%1 cannot be discovered in AWS; pass --records to keep it in a record store").arg(type));
@@ -296,9 +309,6 @@ private:
             else if (satisfies({{u"{value}"_s, one.value()}}, {{u"value"_s, text}}))
                 reject(u"needs-records"_s, argument ? argument : block.node, message.arg(one.key()));
         }
-        const QString hash = u"source_code_hash"_s;
-        if (row.evidence.contains(hash) && !m_facts.written.contains(hash) && !m_facts.written.contains(u"image_uri"_s))
-            reject(u"needs-records"_s, block.node, tr("The deployed code cannot be compared; set source_code_hash with filebase64sha256(), or pass --records"));
     }
 
     void readIgnored(const Block &lifecycle)
@@ -326,12 +336,31 @@ private:
     BlockFacts m_facts;
 };
 
+void traceOwners(LintRun &run)
+{
+    for (const auto &[prefix, files] : std::as_const(run.modules).asKeyValueRange()) {
+        for (const hcl::Syntax &file : files) {
+            for (const Block &block : blocksIn(file, file.root(), "resource")) {
+                const TypeRow *row = rowOf(block.labels.value(0));
+                const auto facts = run.result.blocks.find(prefix + block.labels.join(u'.'));
+                if (!row || row->parentType.isEmpty() || facts == run.result.blocks.end())
+                    continue;
+                facts->parentOrigins = traceOrigins(run.modules, prefix, file, block.body, row->parentArgument.toUtf8());
+                facts->peerOrigins = traceOrigins(run.modules, prefix, file, block.body, row->peerArgument.toUtf8());
+            }
+        }
+    }
+}
+
 } // namespace
 
 Inspection inspect(const QList<hcl::Syntax> &root, const hcl::Constant &variables, const LintOptions &options, const ModuleLoader &load)
 {
     LintRun run{options, load, providerPlaces(root, variables), {}, 0};
     Lint(run, {}, Presence::Some).read(root, variables);
+    traceOwners(run);
+    if (run.providers.size() > 1)
+        run.result.findings += run.clusterObjects.mid(0, 1);
     return run.result;
 }
 

@@ -4,6 +4,7 @@
 
 #include "core/base/diagnostic.h"
 #include "core/hcl/evaluate.h"
+#include "core/stateless/origins.h"
 #include "core/stateless/policy.h"
 
 #include <QSet>
@@ -16,8 +17,10 @@ namespace csis::stateless {
 /// What the configuration shows about one resource block.
 struct BlockFacts
 {
-    QSet<QString> written;       ///< paths of the arguments and nested blocks that are set, or may be
-    QList<Diagnostic> ifPlanned; ///< errors if a plan contains an instance of the block
+    QSet<QString> written;            ///< paths of the arguments and nested blocks that are set, or may be
+    QList<Diagnostic> ifPlanned;      ///< errors if a plan contains an instance of the block
+    QList<Origin> parentOrigins = {}; ///< of the argument that names an untagged resource's parent
+    QList<Origin> peerOrigins = {};
 };
 
 struct Inspection

@@ -59,9 +59,23 @@ Result<void> checkDiscoverable(const PlannedInstance &instance, const PlanView &
     return {};
 }
 
+// An undeclared resource of the same parent, which OpenTofu with a state may update instead of creating
+// `instance`.
+const PlannedInstance *possiblePredecessor(const TypeRow &row, const PlannedInstance &instance,
+                                           const PlanView &view)
+{
+    if (!row.isRenamedInPlace || !instance.isNew())
+        return nullptr;
+    const auto found = std::ranges::find_if(view.instances, [&](const PlannedInstance &other) {
+        return other.address.type == row.type && !other.isDeclared() && other.destroys() &&
+               other.before[row.parentArgument] == instance.after[row.parentArgument];
+    });
+    return found == view.instances.end() ? nullptr : &*found;
+}
+
 // Without records, a later plan could differ from the one that OpenTofu makes with a state.
-Result<void> checkRemembered(const PlannedInstance &instance, const EstateMembers &members,
-                             const PlanCheckContext &context)
+Result<void> checkRemembered(const PlannedInstance &instance, const PlanView &view,
+                             const EstateMembers &members, const PlanCheckContext &context)
 {
     const TypeRow *row = rowOf(instance.address.type);
     if (!row || context.hasRecords || context.policy.allowsUnrecorded)
@@ -73,6 +87,16 @@ Result<void> checkRemembered(const PlannedInstance &instance, const EstateMember
         return failure(u"stateless.unrecorded-argument"_s,
                        tr("%1: only a record can show a later change of `%2`. %3")
                            .arg(address, paths.join(u"`, `"_s), unrecordedAdvice()));
+    if (hasUnexplainedCode(*row, instance, context.blocks.value(instance.address.declaration()).written))
+        return failure(u"stateless.unrecorded-argument"_s,
+                       tr("%1: the deployed code is not the configured package. To upload it, set "
+                          "source_code_hash with filebase64sha256(). Otherwise: %2")
+                           .arg(address, unrecordedAdvice()));
+    if (const PlannedInstance *earlier = possiblePredecessor(*row, instance, view))
+        return failure(u"stateless.unrecorded-removal"_s,
+                       tr("%1 is new and %2 is no longer declared. Only a record can show whether one was "
+                          "edited into the other. Add and remove them in separate applies. Otherwise: %3")
+                           .arg(address, earlier->address.text(), unrecordedAdvice()));
     if (row->finding == Finding::Parents && !row->hasHarmlessRemoval &&
         !members.revealRemovalOf(*row, instance))
         return failure(u"stateless.unrecorded-removal"_s,
@@ -151,7 +175,7 @@ void offerRemedies(gate::Block &block, const gate::Change &change, const gate::P
 QList<Error> checkPlannedValues(const PlanView &view, const PlanCheckContext &context)
 {
     QList<Error> errors;
-    const EstateMembers members(view);
+    const EstateMembers members(view, context.blocks);
     QMap<QString, QString> unadopted = context.policy.adoptIds;
     for (const PlannedInstance &instance : view.instances) {
         // The provider's read is more recent than the listing that selected the resource.
@@ -167,7 +191,7 @@ QList<Error> checkPlannedValues(const PlanView &view, const PlanCheckContext &co
         if (const Result<void> checked =
                 checkDiscoverable(instance, view, context)
                     .and_then([&] { return checkOwnership(instance, context); })
-                    .and_then([&] { return checkRemembered(instance, members, context); });
+                    .and_then([&] { return checkRemembered(instance, view, members, context); });
             !checked)
             errors.append(checked.error());
     }

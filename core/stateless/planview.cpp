@@ -29,7 +29,7 @@ void readBlocks(const QJsonObject &module, const QString &path, QHash<QString, D
         // "aws", "aws.disks"; of a module with a configuration of its own "module.x:aws", which is refused elsewhere.
         const QString key = one["provider_config_key"_L1].toString();
         blocks.insert(path + one["type"_L1].toString() + u'.' + one["name"_L1].toString(),
-                      {key.section(u':', -1).section(u'.', 1), int(one["schema_version"_L1].toInteger()), one["expressions"_L1].toObject()});
+                      {key.section(u':', -1).section(u'.', 1), int(one["schema_version"_L1].toInteger())});
     }
     const QJsonObject calls = module["module_calls"_L1].toObject();
     for (auto call = calls.begin(); call != calls.end(); ++call)
@@ -37,6 +37,15 @@ void readBlocks(const QJsonObject &module, const QString &path, QHash<QString, D
 }
 
 } // namespace
+
+bool hasUnknownPart(const QJsonValue &mask)
+{
+    const QVariantList parts =
+        mask.isObject() ? mask.toObject().toVariantMap().values() : mask.toArray().toVariantList();
+    return mask.toBool() || std::ranges::any_of(parts, [](const QVariant &part) {
+               return hasUnknownPart(part.toJsonValue());
+           });
+}
 
 Tags tagsIn(const QJsonObject &attributes)
 {
@@ -79,6 +88,8 @@ Result<PlanView> readPlanView(const QByteArray &json)
         view.variables.insert(one.key(), one->toObject()["value"_L1]);
     for (const QJsonValue &value : document["resource_changes"_L1].toArray()) {
         const QJsonObject entry = value.toObject();
+        if (entry["mode"_L1] == "data"_L1)
+            view.deferredReads.insert(Address{entry["module_address"_L1].toString(), u"data."_s + entry["type"_L1].toString(), entry["name"_L1].toString(), {}}.declaration());
         if (entry["mode"_L1].toString() != "managed"_L1 || !entry["deposed"_L1].toString().isEmpty())
             continue;
         PlannedInstance one;

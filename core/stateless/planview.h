@@ -8,6 +8,7 @@
 #include <QHash>
 #include <QJsonObject>
 #include <QList>
+#include <QSet>
 #include <QStringList>
 
 namespace csis::stateless {
@@ -32,6 +33,9 @@ struct PlannedInstance {
     bool isNoOp() const { return actions == QStringList{QStringLiteral("no-op")}; }
 };
 
+/// Whether a part of `after_unknown` marks any value as known only after the apply.
+bool hasUnknownPart(const QJsonValue &mask);
+
 /// The tags among the attributes of a resource.
 Tags tagsIn(const QJsonObject &attributes);
 
@@ -39,7 +43,6 @@ Tags tagsIn(const QJsonObject &attributes);
 struct DeclaredBlock {
     QString provider; ///< the alias of its provider's configuration in the root; empty: the one without
     int schemaVersion = 0;
-    QJsonObject expressions = {}; ///< by argument, as the plan describes them
 };
 
 /// A plan, as far as identities need it.
@@ -47,6 +50,7 @@ struct PlanView {
     QList<PlannedInstance> instances;
     QHash<QString, DeclaredBlock> blocks; ///< by Address::declaration
     QJsonObject variables; ///< of the root, as the tool took them: value by name
+    QSet<QString> deferredReads; ///< declarations of the data sources that only the apply reads
 
     void add(PlannedInstance instance);
     /// The instance that stood at an address before the plan.

@@ -14,6 +14,11 @@ namespace {
 
 constexpr qsizetype base64Sha256Length = 44;
 
+bool hasPackageHash(const PlannedInstance &function)
+{
+    return function.after["source_code_hash"_L1].toString().size() == base64Sha256Length;
+}
+
 bool isConfirmed(const QString &evidence, const PlannedInstance &instance,
                  const std::function<bool()> &hasSameBody)
 {
@@ -21,9 +26,11 @@ bool isConfirmed(const QString &evidence, const PlannedInstance &instance,
     const QString attribute = evidence.section(u' ', 1);
     if (kind == "present"_L1)
         return hasValue(instance.before[attribute]);
-    if (kind == "code"_L1)
-        return hasValue(instance.before["code_sha256"_L1]) &&
-               instance.before["code_sha256"_L1] == instance.after["source_code_hash"_L1];
+    if (kind == "code"_L1) {
+        const QJsonValue deployed = instance.before["code_sha256"_L1];
+        return hasValue(deployed) &&
+               (hasPackageHash(instance) ? deployed == instance.after["source_code_hash"_L1] : hasSameBody());
+    }
     if (kind == "same-key"_L1) { // EC2 replaces the comment of a public key
         const auto material = [&](const QJsonObject &values) {
             return values[attribute].toString().simplified().section(u' ', 0, 1);
@@ -39,6 +46,12 @@ QJsonObject restorableArguments(const TypeRow &row, const PlannedInstance &insta
                                 const QSet<QString> &written, const std::function<bool()> &hasSameBody)
 {
     QJsonObject restorable;
+    std::optional<bool> isSame; // a comparison can download the content
+    const auto compareOnce = [&] {
+        if (!isSame)
+            isSame = hasSameBody();
+        return *isSame;
+    };
     for (auto one = instance.after.begin(); one != instance.after.end(); ++one) {
         const QString name = one.key();
         const QJsonValue wanted = one.value();
@@ -49,12 +62,37 @@ QJsonObject restorableArguments(const TypeRow &row, const PlannedInstance &insta
                                (!written.contains(name) && !wanted.isObject() && !wanted.isArray());
         const bool isSafe =
             row.evidence.contains(name)
-                ? !wanted.isNull() && isConfirmed(row.evidence[name].toString(), instance, hasSameBody)
+                ? !wanted.isNull() && isConfirmed(row.evidence[name].toString(), instance, compareOnce)
                 : row.settings.contains(name);
         if (isSafe || (live.isNull() && isDefault))
             restorable.insert(name, wanted);
     }
     return restorable;
+}
+
+QJsonObject protectiveArguments(const TypeRow &row, const PlannedInstance &instance)
+{
+    constexpr int longestWindow = 30;
+    QJsonObject values{{u"force_destroy"_s, false},
+                       {u"force_detach"_s, false},
+                       {u"skip_final_snapshot"_s, false},
+                       {u"delete_automated_backups"_s, false},
+                       {u"deletion_window_in_days"_s, longestWindow},
+                       {u"recovery_window_in_days"_s, longestWindow}};
+    if (row.type == "aws_ecr_repository"_L1) // for other types, this only skips a wait
+        values.insert("force_delete"_L1, false);
+    for (const QString &name : values.keys()) {
+        const QJsonValue configured = instance.after[name];
+        if (!row.settings.contains(name) || configured.isNull() || configured == values.value(name))
+            values.remove(name);
+    }
+    const QString snapshot = u"final_snapshot_identifier"_s;
+    if (values.contains("skip_final_snapshot"_L1) && row.settings.contains(snapshot) &&
+        !hasValue(instance.after[snapshot]))
+        values.insert(
+            snapshot,
+            expand(u"final-{resource_id|cluster_resource_id|id}"_s, instance.before).value_or(QString()));
+    return values;
 }
 
 QStringList unverifiableArguments(const TypeRow &row, const PlannedInstance &instance,
@@ -68,11 +106,24 @@ QStringList unverifiableArguments(const TypeRow &row, const PlannedInstance &ins
         if (isPending(one.key()) || satisfies({{u"{%1}"_s.arg(one.key()), one.value()}}, instance.after))
             names.append(one.key());
     }
-    const QString hash = u"source_code_hash"_s;
-    if (row.evidence.contains(hash) && instance.after["package_type"_L1] != "Image"_L1 && !isPending(hash) &&
-        instance.after[hash].toString().size() != base64Sha256Length)
-        names.append(hash);
     return names;
+}
+
+bool hasUnexplainedCode(const TypeRow &row, const PlannedInstance &instance, const QSet<QString> &written)
+{
+    if (!instance.stands() || instance.destroys() || hasPackageHash(instance))
+        return false;
+    bool differs = false;
+    for (auto one = row.evidence.begin(); one != row.evidence.end(); ++one) {
+        if (one.value() != "code"_L1 || !written.contains(one.key()))
+            continue;
+        if (!instance.after.contains(
+                one.key())) // OpenTofu also uploads the code if the value is not known yet
+            return false;
+        differs = differs || (hasValue(instance.after[one.key()]) &&
+                              instance.after[one.key()] != instance.before[one.key()]);
+    }
+    return differs;
 }
 
 QStringList unrecordedArguments(const TypeRow &row, const PlannedInstance &instance,

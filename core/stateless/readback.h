@@ -13,13 +13,22 @@
 namespace csis::stateless {
 
 /// The configured values that can go into the prior state without hiding a real change. `written` holds the
-/// arguments that the block sets. `hasSameBody` compares an S3 object with its configured content.
+/// arguments that the block sets. `hasSameBody` compares an S3 object or a function's code with the
+/// configured content.
 QJsonObject restorableArguments(const TypeRow &row, const PlannedInstance &instance,
                                 const QSet<QString> &written, const std::function<bool()> &hasSameBody);
+
+/// For a resource that is replaced without a record: the values that keep its data, for those arguments whose
+/// configured value would not. A state would hold the values of the last apply, which nothing shows.
+QJsonObject protectiveArguments(const TypeRow &row, const PlannedInstance &instance);
 
 /// The arguments whose value a later run could not verify without a record store.
 QStringList unverifiableArguments(const TypeRow &row, const PlannedInstance &instance,
                                   const QSet<QString> &written);
+
+/// True if a function's code differs from its package and no SHA-256 hash is configured. With a state, the
+/// code is uploaded only if the package's name or hash changed, which AWS cannot show.
+bool hasUnexplainedCode(const TypeRow &row, const PlannedInstance &instance, const QSet<QString> &written);
 
 /// The paths of the arguments in TypeRow::unrecorded that a block sets to something other than their default.
 QStringList unrecordedArguments(const TypeRow &row, const PlannedInstance &instance,

@@ -118,12 +118,18 @@ void mergeInto(const hcl::Syntax &file, const Block &block, const QByteArray &ar
     }
 }
 
+QByteArray markersOf(const hcl::Syntax &file, const Block &block)
+{
+    return "lookup(local." + QByteArray(markersLocal) + ", " + addressTemplate(file, block, block.labels.join(u'.').toUtf8()) + "\", {})";
+}
+
 // A label's value cannot hold an address, so that goes into an annotation.
 void stampClusterObject(const hcl::Syntax &file, const Block &block, const QString &estate, QList<Insertion> &into)
 {
     for (const Block &metadata : blocksIn(file, block.body, "metadata")) {
         mergeInto(file, metadata, "labels", "{ " + QByteArray(estateTag) + " = \"" + estate.toUtf8() + "\" }", into);
-        mergeInto(file, metadata, "annotations", "{ " + QByteArray(addressTag) + " = " + addressTemplate(file, block, block.labels.join(u'.').toUtf8()) + "\" }", into);
+        mergeInto(file, metadata, "annotations",
+                  "merge({ " + QByteArray(addressTag) + " = " + addressTemplate(file, block, block.labels.join(u'.').toUtf8()) + "\" }, " + markersOf(file, block) + ')', into);
     }
 }
 
@@ -138,8 +144,7 @@ void stampResource(const hcl::Syntax &file, const Block &block, const QString &e
         stampName(file, block, row->generatedName.toUtf8(), estate, into);
     if ((!row || !row->isTaggable()) && !moreTypes.contains(block.labels.first()))
         return;
-    const QByteArray name = block.labels.join(u'.').toUtf8();
-    const QByteArray markers = "lookup(local." + QByteArray(markersLocal) + ", " + addressTemplate(file, block, name) + "\", {})";
+    const QByteArray markers = markersOf(file, block);
     if (row && row->hasTagBlocks) {
         insertArgument(file, block,
                        "dynamic \"tag\" {\nfor_each = " + markers + "\ncontent {\nkey = tag.key\nvalue = tag.value\npropagate_at_launch = false\n}\n}", into);

@@ -49,7 +49,7 @@ Result<void> checkStore(StoreStatus status, const Policy &policy, const QString 
                            .arg(estate));
     if (status == StoreStatus::Missing && !policy.initsRecords)
         return failure(u"stateless.records-missing"_s,
-                       tr("Estate %1 has resources in AWS, but the record store has no %1/records.json. "
+                       tr("Estate %1 has resources, but the record store has no %1/records.json. "
                           "Check the location, or restore the file from a backup. If this is the estate's "
                           "first store, apply once with --init-records.")
                            .arg(estate));

@@ -43,6 +43,22 @@ class Check(RootTest):
         self.write("allow_unrecorded = true\n", SETTINGS)
         self.stateless("check", "--var=keep=true")
 
+    def test_arguments_that_only_matter_at_a_destroy(self):
+        self.write(
+            PROVIDER
+            + 'resource "aws_volume_attachment" "a" { stop_instance_before_detaching = true }\n'
+            + 'resource "aws_default_vpc" "a" { force_destroy = true }\n'
+        )
+        self.assertEqual(self.rejected(), ["force_destroy", "stop_instance_before_detaching"])
+
+    def test_a_provider_block_that_could_go_with_its_objects(self):
+        cluster = 'provider "kubernetes" {}\nresource "kubernetes_namespace_v1" "a" {}\n'
+        for other in (PROVIDER + 'resource "aws_sns_topic" "a" {}\n', 'provider "kubernetes" { alias = "other" }\n'):
+            self.write(cluster + other)
+            self.assertEqual(self.rejected(), ["stateless.unrecorded-removal"])
+            self.stateless("check", "--records=.")
+            self.stateless("check", "--allow-unrecorded")
+
     def test_record_only_markers_may_ignore_tags(self):
         self.write(PROVIDER + 'resource "aws_vpc" "a" {\nlifecycle { ignore_changes = [tags] }\n}\n')
         self.assertEqual(self.rejected("--records=."), ["stateless.ignore-changes"])
@@ -126,6 +142,35 @@ class Estates(CaseTest):
         self.assertIn("stateless.unrecorded-removal", self.refusal())
         self.assertIn("--adopt 'aws_route53_record.www'", self.refusal(self.records, "--init-records"))
         self.assertEqual(self.changes("plan", self.records, "--adopt=aws_route53_record.www"), {"aws_route53_record.www": "update"})
+
+    def test_a_parent_that_comes_through_a_variable(self):
+        rule = 'type = "egress"\nprotocol = "tcp"\nfrom_port = 443\nto_port = 443\ncidr_blocks = ["10.0.0.0/8"]\n'
+        self.write(f'variable "id" {{}}\nresource "aws_security_group_rule" "a" {{\n{rule}security_group_id = var.id\n}}\n', "rule/main.tf")
+        root = (
+            PROVIDER
+            + 'resource "aws_vpc" "a" { cidr_block = "10.0.0.0/16" }\nresource "aws_security_group" "a" { vpc_id = aws_vpc.a.id }\n'
+        )
+        root += 'module "own" {\nsource = "./rule"\nid = aws_security_group.a.id\n}\n'
+        self.write(root + 'module "default" {\nsource = "./rule"\nid = aws_vpc.a.default_security_group_id\n}\n')
+        self.assertEqual(re.findall(r"(\S+) has no tags", self.refusal()), ["module.default.aws_security_group_rule.a"])
+
+    def test_a_bucket_keeps_its_defaults_and_its_objects(self):
+        bucket = PROVIDER + 'resource "aws_s3_bucket" "a" {\nbucket = "%s"\nforce_destroy = %s\n}\n'
+        switches = ("block_public_acls", "block_public_policy", "ignore_public_acls", "restrict_public_buckets")
+        block = 'resource "aws_s3_bucket_public_access_block" "a" {\nbucket = aws_s3_bucket.a.id\n%s}\n'
+        self.write(bucket % ("first", "false") + block % "".join(f"{name} = true\n" for name in switches))
+        self.stateless("apply", "--yes")
+        statement = {"Effect": "Allow", "Principal": "*", "Action": "s3:GetObject", "Resource": "arn:aws:s3:::first/*"}
+        policy = f'policy = jsonencode({{ Version = "2012-10-17", Statement = [{json.dumps(statement)}] }})'
+        self.write(bucket % ("first", "false") + f'resource "aws_s3_bucket_policy" "a" {{\nbucket = aws_s3_bucket.a.id\n{policy}\n}}\n')
+        self.assertIn("forbidden by the aws_s3_bucket_public_access_block of bucket first", self.refusal())
+
+        # With a state, the replacement would use the force_destroy of the last apply.
+        self.aws("client('s3').put_object(Bucket='first', Key='results', Body='1')")
+        self.write(bucket % ("second", "true"))
+        done = self.stateless("apply", "--yes", "--allow-destroy=aws_s3_bucket.a", "--allow-change=aws_s3_bucket.a=force-destroy", code=1)
+        self.assertIn("`force_destroy` does not apply to the old resource", done.stdout + done.stderr)
+        self.assertEqual(self.aws("client('s3').list_objects_v2(Bucket='first')['KeyCount']"), 1)
 
     def test_volume_tags_leave_ownership_tags(self):
         self.write(PROVIDER + case("volume-tags-strip-ownership"))

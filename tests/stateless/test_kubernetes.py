@@ -197,9 +197,45 @@ class Cluster(RootTest):
         self.assert_converged()
 
         records = ("--records", str(self.folder))
+        self.assertIn("--init-records", self.stateless("plan", *records, code=1).stderr)
         self.assertEqual(self.apply(*records, "--init-records"), {})
         self.write(provider + renamed.replace('"1"', '"2"'))
         self.assertEqual(list(self.apply(*records).values()), ["update"])
+
+    def test_a_missing_or_outdated_store_stops_the_run(self):
+        records, file = f"--records={self.folder}", self.folder / self.estate / "records.json"
+        self.write(self.provider + config_map("early"))
+        self.apply(records)
+        self.assertEqual(self.api(MAPS + "/early")["metadata"]["annotations"]["tofu-revision"], "1")
+        self.assert_converged(records)
+        self.assertIn("uses a record store", self.stateless("plan", code=1).stderr)
+        self.assert_converged("--allow-unrecorded")
+        first = file.read_bytes()
+        self.write(self.provider + config_map("early") + config_map("late"))
+        self.assertEqual(self.apply(records), {"kubernetes_config_map_v1.late": "create"})
+        file.write_bytes(first)
+        self.assertIn("older than the estate", self.stateless("plan", records, code=1).stderr)
+        self.assertEqual(self.apply(records, "--accept-outdated-records"), {})
+        self.assert_converged(records)
+
+    def test_a_change_between_plan_and_apply_stops_the_apply(self):
+        # This program lets another object appear once the clusters have been listed, before the last plan ends.
+        self.write(self.provider + config_map("planned"))
+        tool, waiting, proceed = self.folder / "tofu", self.folder / "waiting", self.folder / "proceed"
+        pause = f"touch {waiting}; while [ ! -e {proceed} ]; do sleep 0.1; done"
+        tool.write_text(f'#!/bin/sh\nif [ "$1" = plan ] && [ ! -e csis_stateless_clusters.tf ]; then {pause}; fi\nexec tofu "$@"\n')
+        tool.chmod(0o755)
+        options = {"cwd": self.root, "env": self.environment, "stdout": subprocess.PIPE, "stderr": subprocess.STDOUT, "text": True}
+        with subprocess.Popen(self.command("apply", "--yes", f"--tofu={tool}"), **options) as run:
+            try:
+                while not waiting.exists() and run.poll() is None:
+                    time.sleep(0.1)
+                marks = {"labels": {"tofu-estate": self.estate}, "annotations": {"tofu-address": "kubernetes_config_map_v1.other"}}
+                self.api(MAPS, {"metadata": {"name": "meanwhile"} | marks})
+            finally:
+                proceed.touch()
+            self.assertIn("The estate changed after the plan", run.communicate()[0])
+        self.assertNotIn("planned", self.names(MAPS))
 
     def test_what_could_give_a_wrong_plan_is_refused(self):
         internal = config_map("refused", metadata='labels = { "pod-security.kubernetes.io/enforce" = "baseline" }')
@@ -212,6 +248,10 @@ class Cluster(RootTest):
             (self.provider + internal, "only a record can show a later change"),
             (self.provider + ignored, "would not get its label and annotation"),
             (self.provider_with("reader-token") + config_map("refused"), "/api/v1/configmaps with HTTP 403"),
+            (
+                'terraform {\nrequired_providers {\nkubernetes = { source = "hashicorp/kubernetes" }\n}\n}\n',
+                "until its objects are destroyed",
+            ),
             (self.provider_with("wrong-token") + config_map("refused"), "HTTP 401"),
         ]
         for text, message in cases:

@@ -3,6 +3,7 @@
 #include "workers/stateless/clustersweep.h"
 
 #include "workers/stateless/clusterlogin.h"
+#include "workers/stateless/pendingapply.h"
 #include "workers/stateless/say.h"
 
 #include <QDir>
@@ -15,17 +16,10 @@ namespace {
 
 constexpr auto clustersFile = "csis_stateless_clusters.tf"_L1;
 
-bool declaresKind(const PlanView &view, const ClusterKind &kind)
-{
-    return std::ranges::any_of(view.instances, [&kind](const PlannedInstance &one) {
-        return kind.types.contains(one.address.type);
-    });
-}
-
 } // namespace
 
-ClusterSweep::ClusterSweep(const EstateRequest &request, const Workspace &workspace, bool hasRecords)
-    : m_request(request), m_workspace(workspace), m_hasRecords(hasRecords),
+ClusterSweep::ClusterSweep(const EstateRequest &request, const Workspace &workspace, Source source)
+    : m_request(request), m_workspace(workspace), m_source(source), m_usesLabels(source != Source::Records),
       m_objects(request.estate, request.policy, workspace.kubernetesProvider())
 {
 }
@@ -34,7 +28,12 @@ Result<void> ClusterSweep::start(const QList<hcl::Syntax> &root)
 {
     const QByteArray output =
         m_workspace.kubernetesProvider().isEmpty() ? QByteArray() : clusterProvidersOutput(root);
-    if (output.isEmpty() || (m_hasRecords && !fitsInLabel(m_request.estate)))
+    if (output.isEmpty() && m_source == Source::Labels && m_workspace.providerVersion().isEmpty())
+        return failure(
+            u"stateless.provider-place"_s,
+            say("Discovery needs a provider \"kubernetes\" block in the root module, without for_each, "
+                "until its objects are destroyed. Add one, or pass --records."));
+    if (output.isEmpty() || (m_source != Source::Labels && !fitsInLabel(m_request.estate)))
         return {};
     if (!fitsInLabel(m_request.estate))
         return failure(
@@ -49,30 +48,33 @@ Result<bool> ClusterSweep::learn(const PlanView &view, const QByteArray &planJso
                                  const std::stop_token &stop)
 {
     if (!std::exchange(m_isEvaluating, false))
-        return m_objects.learn(view);
+        return m_usesLabels && m_objects.learn(view);
     if (!QDir(m_workspace.folder()).remove(clustersFile))
         return failure(u"stateless.copy"_s, say("Cannot remove %1 from the working copy").arg(clustersFile));
     m_providers = readClusterProviders(planJson);
+    for (const PlannedInstance &instance : view.instances) {
+        if (const ClusterKind *kind = clusterKindOf(instance.address.type))
+            m_declaredKinds.insert(kind->path);
+    }
     for (const QString &alias : m_providers.keys()) {
-        const Result<void> listed = list(alias, view, stop);
+        const Result<void> listed = sweep(alias, view, stop);
         if (listed)
             continue;
         const QString message =
             say("Cannot list the objects of provider %1: %2")
                 .arg(alias.isEmpty() ? u"kubernetes"_s : u"kubernetes."_s + alias, listed.error().message);
-        if (!m_hasRecords)
+        if (m_source == Source::Labels)
             return failure(listed.error().id, message);
         m_gaps.append(message);
     }
-    m_objects.learn(view);
+    if (m_usesLabels)
+        m_objects.learn(view);
     return true;
 }
 
-Result<void> ClusterSweep::list(const QString &alias, const PlanView &view, const std::stop_token &stop)
+Result<void> ClusterSweep::sweep(const QString &alias, const PlanView &view, const std::stop_token &stop)
 {
-    constexpr int timeoutMs = 120000;
-    const std::optional<QJsonObject> arguments = m_providers.value(alias);
-    if (!arguments) {
+    if (!m_providers.value(alias)) {
         // A cluster that does not exist yet has no objects.
         if (std::ranges::any_of(view.instances, [](const PlannedInstance &one) {
                 return one.address.type == "aws_eks_cluster"_L1 && one.isNew();
@@ -82,12 +84,27 @@ Result<void> ClusterSweep::list(const QString &alias, const PlanView &view, cons
             u"stateless.provider-place"_s,
             say("its arguments are known only after an apply. Apply the cluster's changes first."));
     }
-    const Result<net::Request> login =
-        clusterLogin(*arguments, m_request.environment, m_workspace.folder(), stop);
+    return list(alias, m_objects, stop).transform([&](const Listed &listed) {
+        m_listedAliases.append(alias);
+        if (m_source == Source::Records)
+            return;
+        m_servers.append(listed.server);
+        if (!listed.denied.isEmpty())
+            m_gaps.append(
+                say("Could not check for removed Kubernetes objects, because these may not be listed: %1")
+                    .arg(listed.denied.join(u", "_s)));
+    });
+}
+
+Result<ClusterSweep::Listed> ClusterSweep::list(const QString &alias, ClusterObjects &into,
+                                                const std::stop_token &stop) const
+{
+    constexpr int timeoutMs = 120000;
+    const Result<net::Request> login = clusterLogin(m_providers.value(alias).value_or(QJsonObject()),
+                                                    m_request.environment, m_workspace.folder(), stop);
     if (!login)
         return std::unexpected(login.error());
-    m_servers.append(QUrl(login->url).toString(QUrl::RemoveUserInfo));
-    QStringList denied;
+    Listed listed{QUrl(login->url).toString(QUrl::RemoveUserInfo), {}};
     for (const ClusterKind &kind : clusterKinds()) {
         net::Request request = *login;
         request.url +=
@@ -99,10 +116,10 @@ Result<void> ClusterSweep::list(const QString &alias, const PlanView &view, cons
         if (!response)
             return std::unexpected(response.error());
         if (response->status == 200) {
-            if (Result<void> added = m_objects.add(kind, response->body, alias); !added)
-                return added;
-        } else if (response->status == 403 && !declaresKind(view, kind)) {
-            denied.append(kind.path.section(u'/', -1));
+            if (Result<void> added = into.add(kind, response->body, alias); !added)
+                return std::unexpected(added.error());
+        } else if (response->status == 403 && !m_declaredKinds.contains(kind.path)) {
+            listed.denied.append(kind.path.section(u'/', -1));
         } else if (response->status != 404 ||
                    kind.path.startsWith("/api/"_L1)) { // an older cluster lacks some groups
             return failure(u"stateless.discovery"_s,
@@ -112,26 +129,49 @@ Result<void> ClusterSweep::list(const QString &alias, const PlanView &view, cons
                                .arg(response->status));
         }
     }
-    if (!denied.isEmpty())
-        m_gaps.append(
-            say("Could not check for removed Kubernetes objects, because these may not be listed: %1")
-                .arg(denied.join(u", "_s)));
+    return listed;
+}
+
+QList<Seed> ClusterSweep::seeds(const QList<Seed> &known) const
+{
+    QList<Seed> seeds = m_usesLabels ? m_objects.seeds() : QList<Seed>();
+    seeds.removeIf([&known](const Seed &seed) {
+        return std::ranges::any_of(known, [&seed](const Seed &other) {
+            return other.address == seed.address || (other.address.type == seed.address.type &&
+                                                     other.id == seed.id && other.provider == seed.provider);
+        });
+    });
+    return seeds;
+}
+
+Result<void> ClusterSweep::checkUnchanged(const std::stop_token &stop) const
+{
+    ClusterObjects now(m_request.estate, m_request.policy, {});
+    for (const QString &alias : m_listedAliases) {
+        if (const Result<Listed> listed = list(alias, now, stop); !listed)
+            return std::unexpected(listed.error());
+    }
+    // A listing that failed halfway has added objects that this one does not look for.
+    const bool isWhole = m_listedAliases.size() == m_providers.size();
+    const bool isSame =
+        isWhole ? now.listed() == m_objects.listed() : m_objects.listed().contains(now.listed());
+    if (!isSame || now.revision() > m_objects.revision())
+        return std::unexpected(estateChanged());
     return {};
 }
 
 QList<Error> ClusterSweep::check(const PlanView &view) const
 {
-    return m_hasRecords ? QList<Error>() : m_objects.check(view, m_providers);
+    return m_source == Source::Labels ? m_objects.check(view, m_providers) : QList<Error>();
 }
 
 void ClusterSweep::report(events::Estate &estate) const
 {
-    estate.known += m_objects.seeds().size();
     estate.kept += m_objects.kept();
     for (const QString &address : m_objects.kept())
         estate.notes.append(say("%1 is not in the configuration and is kept").arg(address));
     estate.notes += m_gaps;
-    estate.complete = estate.complete && m_gaps.isEmpty();
+    estate.complete = estate.complete && (m_gaps.isEmpty() || m_source == Source::Records);
 }
 
 } // namespace csis::stateless

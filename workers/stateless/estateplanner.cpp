@@ -66,6 +66,11 @@ Result<QByteArray> EstatePlanner::exportState()
     return untagNumbers(QJsonDocument(state).toJson());
 }
 
+Result<void> EstatePlanner::checkClusters() const
+{
+    return aside([this] { return m_clusters->checkUnchanged(m_access.stopToken()); });
+}
+
 void EstatePlanner::stop()
 {
     m_access.stop();
@@ -152,6 +157,11 @@ Result<Convergence> EstatePlanner::discover()
     if (!inventory)
         return std::unexpected(inventory.error());
     m_inventory = *inventory;
+    m_tool->providers().startRepeatedPlans();
+    if (m_hasClusterEvidence) {
+        m_inventory.revision = std::max(m_inventory.revision, m_clusters->objects().revision());
+        m_inventory.hasRecordedResources = true;
+    }
     if (const Result<void> claimed = claimState(inventory->owned); !claimed)
         return std::unexpected(claimed.error());
     const Result<std::optional<Records>> records = loadRecords();
@@ -185,6 +195,7 @@ Result<std::optional<Records>> EstatePlanner::loadRecords()
     if (!stored)
         return std::nullopt;
     const bool isIncomplete = status == StoreStatus::Missing || status == StoreStatus::Outdated;
+    m_isStoreIncomplete = isIncomplete;
     policy.refusesUnrecorded = policy.refusesUnrecorded || isIncomplete;
     policy.initsRecords = isIncomplete || (policy.initsRecords && !stored->exists);
     m_plan.revision = std::max(stored->revision, m_inventory.revision);
@@ -212,11 +223,17 @@ Result<void> EstatePlanner::claimState(QList<LiveObject> &objects) const
         });
 }
 
+QList<Seed> EstatePlanner::seedsOf(const Convergence &convergence) const
+{
+    const QList<Seed> seeds = convergence.seeds();
+    return seeds + m_clusters->seeds(seeds);
+}
+
 Result<void> EstatePlanner::planOnce(const Convergence &convergence)
 {
-    if (Result<void> written =
-            m_workspace->write(convergence.seeds() + m_clusters->seeds(), convergence.markers());
-        !written)
+    if (m_isStoreIncomplete)
+        m_clusters->completeRecords();
+    if (Result<void> written = m_workspace->write(seedsOf(convergence), convergence.markers()); !written)
         return written;
     m_reporter.say(say("Planning (pass %1)").arg(++m_passes));
     const Tool::Ended ended = m_tool->ask(
@@ -300,17 +317,27 @@ Result<bool> EstatePlanner::reviewForeign(Convergence &convergence)
     });
 }
 
-// Once a store has records, they identify the Kubernetes objects.
 Result<void> EstatePlanner::startClusterSweep()
 {
     if (m_request.isSandbox && !m_workspace->kubernetesProvider().isEmpty())
         return failure(u"stateless.provider-place"_s,
                        say("The sandbox has no Kubernetes cluster, and the provider would change a real one. "
                            "Use --target cloud."));
-    m_clusters.emplace(m_request, *m_workspace, m_access.store() != nullptr);
-    return m_plan.records.exists || (m_access.store() && m_request.state)
-               ? Result<void>()
-               : m_clusters->start(m_survey.source.modules.value(m_survey.source.root));
+    using Source = ClusterSweep::Source;
+    const bool isRecorded = m_plan.records.exists || m_request.state;
+    const Source withStore = isRecorded ? Source::Records : Source::FirstStore;
+    return m_clusters.emplace(m_request, *m_workspace, m_access.store() ? withStore : Source::Labels)
+        .start(m_survey.source.modules.value(m_survey.source.root));
+}
+
+// The clusters are listed after the first plans. Returns true, once, if their objects are newer than the
+// store or exist without one, so that discovery must check the store again.
+bool EstatePlanner::clustersChangeStoreCheck()
+{
+    const ClusterObjects &objects = m_clusters->objects();
+    const bool lacksStore = m_access.store() && !m_plan.records.exists && !objects.listed().isEmpty();
+    const bool isNewer = objects.revision() > std::max(m_plan.records.revision, m_inventory.revision);
+    return (lacksStore || isNewer) && !std::exchange(m_hasClusterEvidence, true);
 }
 
 // Returns true if another plan is needed, or the convergence has problems. Undeclared rules and routes are
@@ -350,6 +377,8 @@ Result<void> EstatePlanner::converge()
         const Result<bool> isUnsettled = aside([&] { return learn(*convergence); });
         if (!isUnsettled)
             return std::unexpected(isUnsettled.error());
+        if (clustersChangeStoreCheck())
+            convergence = aside([this] { return discover(); });
         if (*isUnsettled)
             continue;
         if (Result<void> checked = report(m_clusters->check(m_view)); !checked)
@@ -370,7 +399,7 @@ Result<void> EstatePlanner::conclude(const Convergence &convergence)
 {
     events::Estate &estate = m_plan.estate;
     estate.notes += convergence.notes();
-    estate.known = convergence.seeds().size();
+    estate.known = seedsOf(convergence).size();
     estate.kept = convergence.kept();
     m_plan.revision += convergence.usesRevision() ? 1 : 0;
     estate.complete = convergence.isComplete();

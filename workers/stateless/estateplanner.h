@@ -37,6 +37,8 @@ public:
     Result<EstatePlan> plan();
     /// An ordinary state of the resources that plan() found. Changes nothing in AWS.
     Result<QByteArray> exportState();
+    /// Call before applying the plan. Errors: those of ClusterSweep::checkUnchanged.
+    Result<void> checkClusters() const;
     /// Ends the current work politely; called again, less so.
     void stop();
 
@@ -53,6 +55,7 @@ private:
     Result<void> initialize();
     Result<void> signIn();
     Result<Convergence> discover();
+    QList<Seed> seedsOf(const Convergence &convergence) const;
     Result<std::optional<Records>> loadRecords();
     Result<void> claimState(QList<LiveObject> &objects) const;
     Result<void> planOnce(const Convergence &convergence);
@@ -60,6 +63,7 @@ private:
     bool widenDiscovery();
     Result<bool> reviewForeign(Convergence &convergence);
     Result<void> startClusterSweep();
+    bool clustersChangeStoreCheck();
     Result<bool> learn(Convergence &convergence);
     Result<void> converge();
     Result<void> conclude(const Convergence &convergence);
@@ -76,6 +80,8 @@ private:
     Inventory m_inventory; ///< as listed before the plan
     ForeignReport m_foreign;
     int m_passes = 0;
+    bool m_isStoreIncomplete = false;
+    bool m_hasClusterEvidence = false; ///< the check of the store includes the Kubernetes objects
     PlanView m_view;
     QByteArray m_json;
     EstatePlan m_plan;

@@ -176,11 +176,13 @@ private:
             return {};
         EstateAccess &access = m_planner.access();
         step.process = m_planner.workspace().tool().command(step.process.arguments);
-        return access.beforeApply(m_plan.pending).and_then([&] {
-            return access.store()
-                       ? m_records.emplace(access.recordFile(), m_planner.workspace(), m_plan).begin()
-                       : Result<void>();
-        });
+        return m_planner.checkClusters()
+            .and_then([&] { return access.beforeApply(m_plan.pending); })
+            .and_then([&] {
+                return access.store()
+                           ? m_records.emplace(access.recordFile(), m_planner.workspace(), m_plan).begin()
+                           : Result<void>();
+            });
     }
 
     Result<void> afterStep(const PlannedStep &step, const process::Outcome &outcome) override
