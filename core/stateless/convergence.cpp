@@ -42,6 +42,13 @@ QJsonObject initialAttributes(const TypeRow &row, const LiveObject &object)
     return merged(attributes, object.attributes);
 }
 
+// Some IDs, such as the name of an API's stage, are unique only together with the seeds that the listing gives.
+bool agreesWithListing(const LiveObject &object, const QJsonObject &attributes)
+{
+    const TypeRow *row = rowOf(object.type);
+    return !row || std::ranges::all_of(row->seeds, [&](const QString &name) { return !object.attributes.contains(name) || object.attributes[name] == attributes[name]; });
+}
+
 QString keptNote(const Seed &seed)
 {
     return tr("%1 (%2) is not in the configuration and is kept").arg(seed.address.text(), seed.id);
@@ -182,8 +189,9 @@ void Convergence::bind()
             continue;
         Entry entry = before.value(bound.address.text());
         if (entry.seed.id != bound.object.id) {
+            const QJsonObject record = m_recordsById.value(typed(row->type, bound.object.id));
             entry = {{bound.address, bound.object.id, bound.object.provider, row->schemaVersion, initialAttributes(*row, bound.object), {},
-                      m_recordsById.value(typed(row->type, bound.object.id))}};
+                      agreesWithListing(bound.object, attributesOf(record)) ? record : QJsonObject()}};
         }
         entry.isClaimed = bound.object.isClaimed;
         entry.standing = entry.isClaimed ? Standing::Named : row->finding == Finding::Name ? Standing::Listed : Standing::Marked;
@@ -288,7 +296,8 @@ void Convergence::reconsider(const QMap<QString, Entry> &earlier)
     for (const Entry &entry : earlier) {
         const Seed &seed = entry.seed;
         const auto isRebound = [&seed](const BoundObject &bound) {
-            return bound.object.id == seed.id && bound.object.type == seed.address.type && bound.object.provider == seed.provider && bound.address != seed.address;
+            return bound.object.id == seed.id && bound.object.type == seed.address.type && bound.object.provider == seed.provider && bound.address != seed.address
+                && agreesWithListing(bound.object, merged(attributesOf(seed.record), seed.attributes));
         };
         if (m_entries.contains(seed.address.text()) || std::ranges::none_of(m_binding.bound, isRebound))
             continue;

@@ -78,6 +78,7 @@ TypeRow readTypeRow(const QString &type, const QJsonValue &json)
     row.needsLookup = json["lookup"_L1].toBool();
     row.hasTagBlocks = json["tagBlocks"_L1].toBool();
     row.copiesTags = json["copiesTags"_L1].toBool();
+    row.isRenamedInPlace = json["renamedInPlace"_L1].toBool();
     row.isTested = json["tested"_L1].toBool();
     return row;
 }
@@ -86,7 +87,7 @@ Catalog readCatalog(const QByteArray &bytes)
 {
     const QJsonObject json = QJsonDocument::fromJson(bytes).object();
     Catalog read{json["provider"_L1].toString(), json["services"_L1].toObject(), readListing(json["index"_L1]),
-                 readListing(json["globalIndex"_L1]), readListing(json["ec2Index"_L1]), {}, {}};
+                 readListing(json["globalIndex"_L1]), readListing(json["ec2Index"_L1]), {}, {}, json["mapped"_L1].toObject()};
     for (const QJsonValue &type : json["taggedByRecord"_L1].toArray())
         read.taggedByRecord.insert(type.toString());
     const QJsonObject types = json["types"_L1].toObject();
@@ -115,6 +116,15 @@ bool useCatalog(const QByteArray &json)
         return false;
     activeCatalog() = std::move(read);
     return true;
+}
+
+void useMappedTypes()
+{
+    Catalog &active = activeCatalog();
+    for (auto one = active.mapped.constBegin(); one != active.mapped.constEnd(); ++one) {
+        active.types.insert(one.key(), readTypeRow(one.key(), one.value()));
+        active.taggedByRecord.remove(one.key());
+    }
 }
 
 const TypeRow *rowOf(const QString &type)

@@ -70,6 +70,7 @@ struct TypeRow {
     bool hasTagBlocks = false;
     bool copiesTags = false;
     bool hasHarmlessRemoval = false; ///< a destroy changes nothing in AWS
+    bool isRenamedInPlace = false;   ///< the provider can change its key without replacing it
     bool isTested = false;
 
     bool isTaggable() const { return finding == Finding::Marker || finding == Finding::Name; }
@@ -83,10 +84,13 @@ struct Catalog {
     Listing ec2TagIndex;
     QMap<QString, TypeRow> types;
     QSet<QString> taggedByRecord; ///< types that can have tags, but are not discovered by them
+    QJsonObject mapped;           ///< untested types that only useMappedTypes() adds
 };
 const Catalog &catalog();
 /// Replaces the built-in catalog. Call it before any other use. Returns false if `json` is not a catalog.
 bool useCatalog(const QByteArray &json);
+/// Adds the types of the general Cloud Control mapping to the catalog. Call it before any use of a type.
+void useMappedTypes();
 
 /// Returns null for a type that is not in the catalog.
 const TypeRow *rowOf(const QString &type);

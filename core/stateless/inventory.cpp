@@ -57,6 +57,12 @@ private:
         const std::optional<Address> address = unescaped(readMarker(tags, m_scope.estate).address);
         if (!address || !catalog().taggedByRecord.contains(address->type))
             return false;
+        // A run with a record store would have added a revision.
+        if (catalog().mapped.contains(address->type) && !tags.contains(QLatin1StringView(revisionTag)))
+            m_fatal =
+                Error{u"stateless.unadmitted-type"_s, tr("%1 was created with --cloud-control and has no "
+                                                         "record. Pass --cloud-control to discover it.")
+                                                          .arg(address->text())};
         m_inventory.hasRecordedResources = true;
         noteRevision(tags);
         return true;

@@ -74,6 +74,25 @@ Result<QJsonObject> parseResponse(const QJsonObject &spec, const QByteArray &bod
     return response->value(QString(action + "Result"_L1)).toObject(*response);
 }
 
+// Collects the fields of each item. `*` stands for every value of a map. What a step `name` or `name.*`
+// passed through is available as {@name}.
+void collectItems(const QJsonValue &value, const QStringList &steps, QJsonObject context,
+                  QList<QJsonObject> &into)
+{
+    if (steps.isEmpty())
+        return into.append(merged(value.toObject({{u"value"_s, value}}), context));
+    const bool isMap = steps.value(1) == u'*';
+    const QStringList rest = steps.sliced(isMap ? 2 : 1);
+    for (const QJsonValue &member : valuesAt(value, steps.first())) {
+        const QJsonObject elements = isMap ? member.toObject() : QJsonObject{{QString(), member}};
+        for (const QJsonValue &element : elements) {
+            if (!rest.isEmpty())
+                context.insert(QString(u'@' + steps.first()), element);
+            collectItems(element, rest, context, into);
+        }
+    }
+}
+
 } // namespace
 
 ApiRequest buildRequest(const QJsonObject &spec, const QJsonObject &context)
@@ -183,8 +202,11 @@ Result<QList<ListedItem>> Lister::listIn(const Listing &listing, const QJsonObje
     if (!listing.document.isEmpty())
         source = QJsonDocument::fromJson(valuesAt(*source, listing.document).value(0).toString().toUtf8())
                      .object();
-    for (const QJsonValue &value : valuesAt(*source, listing.items)) {
-        ListedItem item{{}, merged(value.toObject({{u"value"_s, value}}), context)};
+    QList<QJsonObject> found;
+    for (const QJsonValue &page : valuesAt(*source, {}))
+        collectItems(page, listing.items.split(u'.', Qt::SkipEmptyParts), context, found);
+    for (const QJsonObject &fields : std::as_const(found)) {
+        ListedItem item{{}, fields};
         item.id = expand(listing.id, item.fields).value_or(QString());
         item.fields.insert("@id"_L1, item.id);
         if (!satisfies(listing.where, item.fields))

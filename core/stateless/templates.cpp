@@ -42,7 +42,8 @@ QString firstText(const QJsonObject &context, const QString &alternatives)
 QString filtered(QString text, const QString &filter)
 {
     if (filter == "!last"_L1)
-        return text.sliced(std::max(text.lastIndexOf(u'/'), text.lastIndexOf(u':')) + 1);
+        return text.sliced(
+            std::max({text.lastIndexOf(u'/'), text.lastIndexOf(u':'), text.lastIndexOf(u'|')}) + 1);
     if (filter == "!dns"_L1) {
         text.replace("\\052"_L1, "*"_L1);
         return text.chopped(text.endsWith(u'.') ? 1 : 0).toLower();
@@ -83,7 +84,7 @@ QList<QJsonValue> valuesAt(const QJsonValue &root, const QString &path)
 
 std::optional<QString> expand(const QString &pattern, const QJsonObject &context, bool forUrl)
 {
-    static const QRegularExpression placeholder(u"\\{([^}!?]+)([^}]*)\\}"_s);
+    static const QRegularExpression placeholder(uR"(\{([^}!?"]+)([^}"]*)\})"_s);
     QString text;
     qsizetype from = 0;
     for (const QRegularExpressionMatch &match : placeholder.globalMatch(pattern)) {

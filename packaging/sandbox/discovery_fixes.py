@@ -9,6 +9,7 @@ import importlib
 import json
 from collections.abc import Callable
 from typing import Any
+from urllib.parse import unquote
 
 JSON_HEADERS = {"Content-Type": "application/json"}
 
@@ -74,6 +75,10 @@ def fix_ec2() -> None:
     def modify_managed_prefix_list(original: Any, backend: Any, prefix_list_name: str | None = None, **arguments: Any) -> Any:
         name = prefix_list_name or backend.managed_prefix_lists[arguments["prefix_list_id"]].prefix_list_name
         return original(backend, prefix_list_name=name, **arguments)
+
+    @wraps("ec2.responses.network_acls.NetworkACLs")
+    def _get_param(original: Any, response: Any, name: str, *default: Any, **options: Any) -> Any:
+        return original(response, name.replace("Icmp.", "IcmpTypeCode."), *default, **options)
 
     @wraps("ec2.models.network_acls.NetworkAclBackend")
     def describe_network_acls(original: Any, *arguments: Any, **options: Any) -> Any:
@@ -335,6 +340,32 @@ def fix_stepfunctions() -> None:
     responses.list_state_machine_versions = lambda _: json.dumps({"stateMachineVersions": []})
 
 
+def fix_api_gateway() -> None:
+    @wraps("apigatewayv2.responses.ApiGatewayV2Response")
+    def get_authorizers(_: Any, response: Any) -> Any:
+        api = response.apigatewayv2_backend.get_api(response.path.split("/")[-2])
+        return 200, {}, json.dumps({"items": [one.to_json() for one in api.authorizers.values()]})
+
+    @wraps("apigatewayv2.responses.ApiGatewayV2Response")
+    def update_stage(_: Any, response: Any) -> Any:
+        api_id, _, name = unquote(response.path).split("/")[-3:]
+        api = response.apigatewayv2_backend.get_api(api_id)
+        stage = api.get_stage(name)
+        return 200, {}, json.dumps(api.create_stage(stage.config | {"tags": stage.tags} | json.loads(response.body)).to_json())
+
+    @wraps("apigateway.models.Integration")
+    def to_json(original: Any, integration: Any) -> Any:
+        return original(integration) | {"responseTransferMode": "BUFFERED"}
+
+
+def fix_waf() -> None:
+    @wraps("wafv2.models.WAFV2Backend")
+    def get_logging_configuration(original: Any, backend: Any, arn: str) -> Any:
+        if arn not in backend.logging_configurations:
+            raise moto("wafv2.exceptions.WAFNonexistentItemException")()
+        return original(backend, arn)
+
+
 def support_discovery() -> None:
     """Applies the fixes for a service when it is first used, because importing a service is slow."""
     fixes = {name: functools.cache(fix) for name, fix in FIXES.items()}
@@ -348,6 +379,7 @@ def support_discovery() -> None:
 
 
 FIXES = {
+    "apigateway": fix_api_gateway,
     "applicationautoscaling": fix_application_autoscaling,
     "autoscaling": fix_autoscaling,
     "backup": fix_backup,
@@ -366,4 +398,5 @@ FIXES = {
     "secretsmanager": fix_secrets_manager,
     "sqs": fix_sqs,
     "stepfunctions": fix_stepfunctions,
+    "wafv2": fix_waf,
 }

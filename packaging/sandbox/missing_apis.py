@@ -12,6 +12,7 @@ from typing import Any, NamedTuple
 from lifecycle_policies import LifecyclePolicies
 
 Json = dict[str, Any]
+GATEWAY_TAGS = re.compile(r"(?:/v2)?/tags/arn:[^:]*:apigateway:[^/]*/((?:restapis|apikeys|usageplans)/.*|apis/.*/stages/.*)")
 CREDENTIAL_SCOPE = re.compile(r"Credential=[^/]*/\d+/([^/]*)/")
 
 
@@ -20,6 +21,7 @@ class CloudControlType(NamedTuple):
     identifier: str  # the names of two CloudFormation properties
     tags: str
     resources: Callable[[Any, str], Iterator[tuple[str, str, Any]]]  # yields identifier, ARN and tags
+    parent: str = ""  # the property that ListResources requires, whose value starts each identifier
 
 
 def http_apis(client: Any, arn_prefix: str) -> Iterator[tuple[str, str, Any]]:
@@ -59,6 +61,34 @@ def applications(client: Any, arn_prefix: str) -> Iterator[tuple[str, str, Any]]
         yield one.id, one.arn, client.list_tags_for_resource(ResourceArn=one.arn)["Tags"]
 
 
+def configuration_profiles(client: Any, arn_prefix: str) -> Iterator[tuple[str, str, Any]]:
+    for application, application_arn, _ in applications(client, arn_prefix):
+        for profile in client.list_configuration_profiles(ApplicationId=application)["Items"]:
+            arn = f"{application_arn}/configurationprofile/{profile['Id']}"
+            yield f"{application}|{profile['Id']}", arn, client.list_tags_for_resource(ResourceArn=arn)["Tags"]
+
+
+def activities(client: Any, _: str) -> Iterator[tuple[str, str, Any]]:
+    for arn in (one["activityArn"] for one in client.list_activities()["activities"]):
+        yield arn, arn, [{"Key": tag["key"], "Value": tag["value"]} for tag in client.list_tags_for_resource(resourceArn=arn)["tags"]]
+
+
+def gateway_tags(region: str, account: str, arn_path: list[str], request: Any) -> Any:
+    """moto can change the tags of few API Gateway resources. `arn_path` is the end of the ARN, such as restapis/ID."""
+    rest = importlib.import_module("moto.apigateway.models").apigateway_backends[account][region]
+    http = importlib.import_module("moto.apigatewayv2.models").apigatewayv2_backends[account][region]
+    resource = {"restapis": rest.apis, "apikeys": rest.keys, "usageplans": rest.usage_plans, "apis": http.apis}[arn_path[0]].get(
+        arn_path[1]
+    )
+    if resource and len(arn_path) > 2:
+        resource = resource.stages.get(arn_path[3])
+    if not resource:
+        return response(b"{}", 404, headers={"x-amzn-ErrorType": "NotFoundException"})
+    tags = (resource.tags or {}) | json.loads(request.get_data() or "{}").get("tags", {})
+    resource.tags = {key: value for key, value in tags.items() if key not in request.args.getlist("tagKeys")}
+    return json_response({"tags": resource.tags})
+
+
 def route53_resources(client: Any) -> Iterator[tuple[str, str, Any]]:
     kinds = {"hostedzone": client.list_hosted_zones()["HostedZones"], "healthcheck": client.list_health_checks()["HealthChecks"]}
     for kind, items in kinds.items():
@@ -71,10 +101,12 @@ TYPES = {
     "AWS::APS::Workspace": CloudControlType("amp", "Arn", "Tags", prometheus_workspaces),
     "AWS::ApiGatewayV2::Api": CloudControlType("apigatewayv2", "ApiId", "Tags", http_apis),
     "AWS::AppConfig::Application": CloudControlType("appconfig", "ApplicationId", "Tags", applications),
+    "AWS::AppConfig::ConfigurationProfile": CloudControlType("appconfig", "ApplicationId", "Tags", configuration_profiles, "ApplicationId"),
     "AWS::Athena::WorkGroup": CloudControlType("athena", "Name", "Tags", workgroups),
     "AWS::Backup::BackupPlan": CloudControlType("backup", "BackupPlanId", "BackupPlanTags", backup_plans),
     "AWS::Backup::BackupVault": CloudControlType("backup", "BackupVaultName", "BackupVaultTags", backup_vaults),
     "AWS::Scheduler::ScheduleGroup": CloudControlType("scheduler", "Name", "Tags", schedule_groups),
+    "AWS::StepFunctions::Activity": CloudControlType("stepfunctions", "Arn", "Tags", activities),
 }
 
 
@@ -105,6 +137,9 @@ class MissingApis:
             application = json_response(self._tag_index(region, json.load(environ["wsgi.input"])))
         elif f"/{region}/dlm/" in environ.get("HTTP_AUTHORIZATION", ""):
             application = self.lifecycle_policies.answer(region, self._account(region), environ)
+        elif tagged := GATEWAY_TAGS.fullmatch(path):
+            request = importlib.import_module("werkzeug.wrappers").Request(environ)
+            application = gateway_tags(region, self._account(region), tagged[1].split("/"), request)
         elif path.startswith("/service/GraniteServiceVersion20100801/"):
             application = self._cloudwatch_cbor(region, path.rpartition("/")[2], environ["wsgi.input"].read())
         elif path == "/2015-02-01/file-systems/replication-configurations":  # the emulator cannot create one
@@ -148,7 +183,11 @@ class MissingApis:
             return {"__type": "TypeNotFoundException", "message": "The sandbox does not simulate this type."}
         tags = {name: tags for name, _, tags in self._resources(kind, region)}
         if action == "ListResources":
-            return {"ResourceDescriptions": [{"Identifier": name, "Properties": json.dumps({kind.identifier: name})} for name in tags]}
+            parent = json.loads(request.get("ResourceModel", "{}")).get(kind.parent)
+            if kind.parent and not parent:
+                return {"__type": "InvalidRequestException", "message": f"The ResourceModel lacks {kind.parent}."}
+            names = [name for name in tags if not parent or name.startswith(parent + "|")]
+            return {"ResourceDescriptions": [{"Identifier": name, "Properties": json.dumps({kind.identifier: name})} for name in names]}
         name = request["Identifier"]
         if name not in tags:
             return {"__type": "ResourceNotFoundException", "message": f"{name} does not exist."}

@@ -10,15 +10,18 @@ import argparse
 import importlib
 import json
 import re
+from collections import Counter
 from collections.abc import Callable
 from pathlib import Path
 from typing import Any
 from urllib.parse import unquote
 
+import cloud_control_mapping
+
 Json = dict[str, Any]
 ROOT = Path(__file__).resolve().parents[2]
 CATALOG = ROOT / "core/stateless/catalog"
-PLACEHOLDER = re.compile(r"\{([^}!?]+)([^}]*)\}")
+PLACEHOLDER = re.compile(r'\{([^}!?"]+)([^}"]*)\}')
 PROVIDER_ONLY = re.compile(r"(force|skip|wait_for|bypass)_.*|.*_on_delete|apply_immediately|auto_accept")
 # With these, a destroy keeps data. They are forgotten with their block, which is when they matter.
 KEEPS_DATA = ("skip_destroy", "retain_on_delete", "final_snapshot")
@@ -26,12 +29,18 @@ TAG_MEMBERS = ("Tags", "tags", "TagList", "TagSet")
 ESTATE_FILTER = re.compile(r"tofu-estate|\{@estate\}")
 ITEM_KEYS = ("unique", "match", "automatic")  # keys of a type that apply to each of its listings
 TAGGING, GLOBAL_TAGGING = "resourcegroupstaggingapi", "globaltagging"
+NOT_STORED = ("id", "region", "tags", "tags_all", "timeouts")
 CHILD_LAYER = 9
 SESSION = importlib.import_module("botocore.session").get_session()
 SERIALIZE = importlib.import_module("botocore.serialize")
 YAML = importlib.import_module("yaml")
 UNTAG = YAML.safe_load((CATALOG / "untag.yaml").read_text())
-DIFFERENTIAL = json.loads((CATALOG / "differential.json").read_text())
+RUNS = [json.loads(path.read_text()) for path in sorted(CATALOG.glob("differential*.json"))]  # each has its own types
+DIFFERENTIAL: Json = {
+    "counts": sum((Counter(run["counts"]) for run in RUNS), Counter()),
+    "tested": [name for run in RUNS for name in run["tested"]],
+    "differences": {name: paths for run in RUNS for name, paths in run["differences"].items()},
+}
 
 
 def arguments_in(template: str) -> list[str]:
@@ -65,6 +74,10 @@ class Operation:
         """Returns the path as it appears in a response, and the shape of the values there."""
         steps = []
         for name in filter(None, path.split(".")):
+            if name == "*":
+                steps.append(name)
+                shape = shape.value
+                continue
             is_payload = shape.serialization.get("payload") == name
             shape = shape.members[name]
             if not is_payload:
@@ -94,7 +107,7 @@ class Operation:
             paginator = SESSION.get_paginator_model(self.service).get_paginator(self.name)
             inputs, outputs = paginator["input_token"], paginator["output_token"]
         except (ValueError, importlib.import_module("botocore.exceptions").DataNotFoundError):
-            inputs = outputs = [name for name in ("NextToken", "nextToken") if name in getattr(self.output, "members", {})]
+            inputs = outputs = [name for name in ("NextToken", "nextToken", "NextMarker") if name in getattr(self.output, "members", {})]
             if "NextContinuationToken" in getattr(self.output, "members", {}):
                 inputs, outputs = "ContinuationToken", "NextContinuationToken"
             elif self.service == "cloudfront" and "Marker" in self.model.input_shape.members:
@@ -176,13 +189,15 @@ def compile_provider_listing(source: Json) -> Json:
 
 
 def compile_cloud_control(source: Json) -> Json:
-    """Lists a type through Cloud Control. Its CloudFormation schema, which cfn-lint provides, locates the tags."""
+    """Lists a type through Cloud Control. Its CloudFormation schema locates the tags and names the parent's property."""
     name = source["cloudControl"]
-    schema = importlib.import_module("cfnlint.schema").PROVIDER_SCHEMA_MANAGER.get_resource_schema("us-east-1", name).schema
-    tags = schema["tagging"]["tagProperty"]
-    if "handlerSchema" in schema["handlers"]["list"] or tags in schema.get("writeOnlyProperties", []):
-        raise ValueError(f"Cloud Control cannot list {name} with its tags")
-    calls = {"call": "cloudcontrol.ListResources", "with": {"TypeName": name}, "id": "{Identifier}"}
+    schema = cloud_control_mapping.schema_of(name)
+    tags = cloud_control_mapping.tags_property(schema)
+    scope = cloud_control_mapping.required_scope(schema)
+    if not tags or len(scope) != ("within" in source):
+        raise ValueError(f"Cloud Control cannot list {name} with its tags, or only within {scope}")
+    parameters = {"TypeName": name} | ({"ResourceModel": json.dumps({scope[0]: "{@outer}"})} if scope else {})
+    calls = {"call": "cloudcontrol.ListResources", "with": parameters, "id": "{Identifier}"}
     calls["then"] = {"GetResource": {"TypeName": name, "Identifier": "{Identifier}"}}
     listing = compile_listing(calls | {key: value for key, value in source.items() if key != "cloudControl"}, False)
     properties = "ResourceDescription.Properties."
@@ -271,6 +286,16 @@ def compile_type(kind: str, source: Json, schema: Json) -> Json:
     return {key: value for key, value in row.items() if value}
 
 
+def compile_mapped(sources: Json, provider: Json) -> Json:
+    """The other types that Cloud Control can list. No test shows that an argument is read back, so each needs a record."""
+    rows = {}
+    for name, source in cloud_control_mapping.derive(sources, provider).items():
+        schema = provider["resource_schemas"][name]
+        arguments = [path for path in schema_members(schema["block"]) if "." not in path and path not in NOT_STORED]
+        rows[name] = compile_type(name, source, schema) | {"unrecorded": dict.fromkeys(arguments)}
+    return rows
+
+
 def describe_service(name: str) -> Json:
     if name == GLOBAL_TAGGING:  # Route 53 and CloudFront resources are in the tag index of this region
         return describe_service(TAGGING) | {"global": True}
@@ -291,7 +316,7 @@ def differential_counts(types: Json) -> list[str]:
         "Other types that the emulator lacks (untested)": sum(row["found"] != "record" and "tested" not in row for row in types.values()),
         "Resources": counts["resources"],
         "Pairs of planned changes compared": counts["comparisons"],
-        "Arguments and nested blocks in the schemas of the compared types": counts["arguments"],
+        "Arguments and nested blocks in the schemas of the compared types, without the contents of WAF statements": counts["arguments"],
         "Of those, edited in a compared plan": counts["edited"],
         "Of those, edited and applied, then reverted and changed from outside": counts["applied"],
         "Of those, checked for whether the provider reads them": counts["probed"],
@@ -340,6 +365,21 @@ def reference_page(types: Json, version: str) -> str:
     return "\n".join(lines) + "\n"
 
 
+def mapped_section(mapped: Json) -> str:
+    lines = [
+        "",
+        "## Types that need `--cloud-control`",
+        "",
+        f"[`--cloud-control`](../guides/stateless.md#more-types-through-cloud-control) adds these {len(mapped)} types. All are untested,",
+        "so each of their arguments needs a record store.",
+        "",
+        "| Type | CloudFormation type |",
+        "| --- | --- |",
+    ]
+    lines += [f"| `{name}` | `{row['list'][0]['request']['body']['TypeName']}` |" for name, row in mapped.items()]
+    return "\n".join(lines) + "\n"
+
+
 def one_per_line(entries: Json) -> str:
     return "{\n" + ",\n".join(f'"{name}": {json.dumps(value, sort_keys=True)}' for name, value in entries.items()) + "\n}"
 
@@ -350,10 +390,11 @@ def main() -> None:
     parser.add_argument("version", help="version of the AWS provider that the schema describes")
     options = parser.parse_args()
     providers = json.loads(options.schema.read_text())["provider_schemas"]
-    schemas = next(one for name, one in providers.items() if name.endswith("/aws"))["resource_schemas"]
+    provider = next(one for name, one in providers.items() if name.endswith("/aws"))
+    schemas = provider["resource_schemas"]
     sources = YAML.safe_load((CATALOG / "types.yaml").read_text())
     data = ROOT / "tests/data/stateless"
-    fixtures = "".join(path.read_text() for path in [*data.glob("*.tf"), *data.glob("recorded/*.tf")])
+    fixtures = "".join(path.read_text() for path in [*data.glob("*.tf"), *data.glob("recorded/*.tf"), *data.glob("services/*.tf")])
     types = {}
     for name, source in sorted(sources.items()):
         try:
@@ -361,9 +402,10 @@ def main() -> None:
             types[name] = compile_type(name, complete, schemas[name])
         except (KeyError, ValueError) as error:
             raise SystemExit(f"types.yaml: {name}: {error!r}") from error
+    mapped = compile_mapped(sources, provider)
     indexes = compile_indexes()
     listings = [*indexes.values(), *(one for row in types.values() for one in row.get("list", []) if "request" in one)]
-    used = {one["request"]["service"] for one in listings} | {row["service"] for row in types.values() if "service" in row}
+    used = {one["request"]["service"] for one in listings} | {row["service"] for row in (types | mapped).values() if "service" in row}
     services = {name: describe_service(name) for name in sorted(used - {"provider"})}
     # An accepter shares its tags with the resource that it accepts.
     taggable = {
@@ -373,9 +415,9 @@ def main() -> None:
     (CATALOG / "catalog.json").write_text(
         f'{{"provider": "{options.version}",{one_per_line(indexes)[1:-2]},\n'
         f'"taggedByRecord": {json.dumps(by_record)},\n'
-        f'"services": {one_per_line(services)},\n"types": {one_per_line(types)}}}\n'
+        f'"services": {one_per_line(services)},\n"types": {one_per_line(types)},\n"mapped": {one_per_line(mapped)}}}\n'
     )
-    (ROOT / "docs/reference/stateless-types.md").write_text(reference_page(types, options.version))
+    (ROOT / "docs/reference/stateless-types.md").write_text(reference_page(types, options.version) + mapped_section(mapped))
 
 
 if __name__ == "__main__":

@@ -6,7 +6,7 @@ OpenTofu applies the fixtures once, with ownership tags. Each round then edits e
 compares the plans argument by argument. References are replaced by their values, so that one edit cannot affect another
 resource. Every difference must be one that the catalog rejects without a record store.
 
-`Full` with CSIS_UPDATE_GOLDEN=1 writes its results to the catalog's differential.json instead.
+With CSIS_UPDATE_GOLDEN=1, `Full` and its subclasses write their results to the catalog's differential*.json instead.
 """
 
 import collections
@@ -17,12 +17,13 @@ import signal
 import subprocess
 import sys
 import time
+from collections.abc import Set
 
 import mutations
 from estate import SOURCE, EstateTest, main
 from test_types import CATALOG, DATA, DEFAULTS, RESOURCE, create_prerequisites, type_of, write_function
 
-RESULTS = SOURCE / "core/stateless/catalog/differential.json"
+RESULTS = SOURCE / "core/stateless/catalog"
 PROVIDER = 'provider "aws" {\nmax_retries = 1\n}\n'
 # Keeps the last plan that stateless mode reads, so that both plans are compared in the same form.
 RECORDER = '#!/bin/sh\nif [ "$1" = show ]; then tofu "$@" | tee %s; else exec tofu "$@"; fi\n'
@@ -33,6 +34,7 @@ UPDATE_SECONDS = 100  # the provider waits much longer for a value that the emul
 class Differential(EstateTest):
     target = "sandbox"
     options: tuple[str, ...] = ()
+    supporting: Set[str] = frozenset()  # types that exist but are not edited
 
     def tofu(self, *arguments, seconds=None):
         """Runs OpenTofu with its state. Returns its messages."""
@@ -64,6 +66,8 @@ class Differential(EstateTest):
 
     def with_tags(self, match):
         row = CATALOG[match[1]]
+        if row.get("generated") == "description":
+            return match[0][:-2] + f'description = "terraform-{"0" * 26}"\n}}\n'
         if row["found"] not in ("tags", "name"):
             return match[0]
         index = "_${count.index}" if re.search(r"^  count ", match[0], re.M) else ""
@@ -134,6 +138,8 @@ class Differential(EstateTest):
 
     def editable(self, address):
         """The arguments that can be edited together. Stateless mode rejects the others, or finds the resource by them."""
+        if type_of(address) in self.supporting:
+            return []
         row = CATALOG[type_of(address)]
         skipped = self.identifying(address) | set(row.get("needsRecords", {})) | {"source_code_hash", "package_type"}
         skipped |= {name + "_prefix" for name in self.identifying(address)}
@@ -167,6 +173,8 @@ class Differential(EstateTest):
         members = mutations.members(self.schema(address))
         written = [name for name in sorted(names) if self.base[address].get(name) is not None]
         values = {name: mutations.other_value(name, members[name], self.base[address][name]) for name in written[:1]}
+        if row.get("generated") == "description":
+            return {"description": "terraform-" + "1" * 26}
         return {name: value + address.split(".")[1] if value == "probe" else value for name, value in values.items()}
 
     def reject(self, edits, address, path, message):
@@ -238,7 +246,10 @@ class Differential(EstateTest):
             self.counts["comparisons"] += 1
             self.compared |= {(type_of(address), path) for path in own}
             # An untagged resource that is no longer declared is destroyed under another address.
-            if swept[type_of(address)] and (expected[0], found[0]) in (("delete", "no-op"), ("replace", "create"), ("replace", "no-op")):
+            pairs = [("delete", "no-op"), ("replace", "create"), ("replace", "no-op")]
+            # Without --allow-unrecorded, this plan is rejected.
+            pairs += [("update", "create")] if CATALOG[type_of(address)].get("renamedInPlace") else []
+            if swept[type_of(address)] and (expected[0], found[0]) in pairs:
                 swept[type_of(address)] -= 1
                 explained.add(type_of(address))
                 continue
@@ -252,7 +263,7 @@ class Differential(EstateTest):
         self.say(f"compared: {name}")
 
     def round(self, name, edits_of):
-        edits = {address: edits_of(address) for address in self.base}
+        edits = {address: {} if type_of(address) in self.supporting else edits_of(address) for address in self.base}
         if any(edits.values()):
             self.make_valid(edits, self.state)
         self.configure(edits)
@@ -379,13 +390,15 @@ class Sample(Differential):
 
 class Full(Differential):
     options = ("--all-services",)
+    fixtures = (*DATA.glob("*.tf"), DATA / "differential/arguments.tf")
+    results_file = "differential.json"
 
     def test_plans_agree(self):
         create_prerequisites(self)
-        self.create("".join(path.read_text() for path in sorted([*DATA.glob("*.tf"), DATA / "differential/arguments.tf"])))
+        self.create("".join(path.read_text() for path in sorted(self.fixtures)))
         self.run_rounds()
         if os.environ.get("CSIS_UPDATE_GOLDEN"):
-            RESULTS.write_text(json.dumps(self.results(), indent=1) + "\n")
+            (RESULTS / self.results_file).write_text(json.dumps(self.results(), indent=1) + "\n")
         else:
             self.assert_all_rejected()
 
@@ -401,7 +414,7 @@ class Full(Differential):
         self.update(*changed)
 
     def results(self):
-        tested = sorted({type_of(address) for address in self.base})
+        tested = sorted({type_of(address) for address in self.base} - self.supporting)
         types = collections.defaultdict(dict)
         for (kind, path), reason in sorted(self.findings().items()):
             unset = [one for one in self.base if type_of(one) == kind and mutations.get(self.base[one], path) is None]
@@ -410,10 +423,30 @@ class Full(Differential):
             types[kind][path] = {"found": reason} | (
                 {"default": default} if default and not computed and isinstance(default, int | str) else {}
             )
-        arguments = sum(len(list(mutations.paths(self.schemas[kind]["block"]))) for kind in tested)
-        counts = {"resources": len(self.base), "arguments": arguments, "edited": len(self.compared), "applied": len(self.applied)}
-        counts |= {"probed": len(self.probed), "reached": len(self.compared | self.probed)} | self.counts
-        return {"counts": counts, "tested": tested, "differences": types}
+        arguments = {(kind, path) for kind in tested for path, _ in mutations.paths(self.schemas[kind]["block"])}
+        groups = {"arguments": arguments, "edited": self.compared, "applied": self.applied, "probed": self.probed}
+        groups["reached"] = self.compared | self.probed
+        # WAF statements contain each other, which gives tens of thousands of paths.
+        counts = {name: sum(not path.startswith("rule.statement.") for _, path in group) for name, group in groups.items()}
+        counts = {"resources": len(self.base)} | counts | self.counts
+        return {"counts": counts, "tested": tested, "differences": {kind: types[kind] for kind in tested if kind in types}}
+
+
+class Services(Full):
+    fixtures = tuple(DATA / f"services/{name}.tf" for name in ("network", "gateways", "listed"))
+    results_file = "differential-services.json"
+
+    def create(self, fixtures):
+        super().create(fixtures)
+        # `Full` compares these. Here they are only parents.
+        self.supporting = set(json.loads((RESULTS / Full.results_file).read_text())["tested"])
+
+
+class Firewall(Services):
+    """The schemas of WAF make every plan slow."""
+
+    fixtures = (DATA / "services/network.tf", DATA / "services/firewall.tf")
+    results_file = "differential-firewall.json"
 
 
 if __name__ == "__main__":

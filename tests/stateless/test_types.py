@@ -86,11 +86,15 @@ class TypesTest(EstateTest):
 
 
 class Discovered(TypesTest):
+    folder_of_fixtures = DATA
+    replaced = frozenset({"aws_launch_configuration.c"})
+    survivors = SURVIVORS
+
     def command(self, *arguments):
         return super().command(*arguments, "--allow-unrecorded")
 
     def test_life(self):
-        self.load(DATA.glob("*.tf"))
+        self.load(self.folder_of_fixtures.glob("*.tf"))
         self.create()
         self.assert_converged()
         self.environment["TF_VAR_revision"] = "2"
@@ -107,11 +111,10 @@ class Discovered(TypesTest):
         self.assertEqual(blocks_of(self.apply()), self.blocks)
 
     def update(self):
-        replaced = {"aws_launch_configuration.c"}
         updated = self.apply(
-            "--allow-change=aws_efs_file_system_policy.b=policy", "--allow-change=aws_s3_object.c=object-content", destroy=replaced
+            "--allow-change=aws_efs_file_system_policy.b=policy", "--allow-change=aws_s3_object.c=object-content", destroy=self.replaced
         )
-        self.assertEqual({address for address, action in updated.items() if action != "update"}, replaced)
+        self.assertEqual({address for address, action in updated.items() if action != "update"}, self.replaced)
         self.assertEqual(self.tagged - blocks_of(updated), set())
 
     def untag(self):
@@ -147,11 +150,25 @@ class Discovered(TypesTest):
         removed = self.apply("--all-services", destroy=[*self.tagged, "aws_launch_configuration.undeclared"])
         self.assertEqual(self.tagged - blocks_of(removed), set())
         self.assert_converged("--all-services")
+        self.assertEqual(set(self.remaining()), self.survivors)
+
+    def remaining(self):
         existing = self.existing()
         # The provider can still read these two after their deletion.
         self.assertFalse(existing.pop("aws_secretsmanager_secret_policy.b")["policy"])
         self.assertNotIn(existing.pop("aws_backup_plan.c")["id"], self.aws("str(client('backup').list_backup_plans())"))
-        self.assertEqual(set(existing), SURVIVORS)
+        return existing
+
+
+class Services(Discovered):
+    """API Gateway, WAF and other services that need none of the other fixtures."""
+
+    folder_of_fixtures = DATA / "services"
+    replaced = frozenset()
+    survivors = frozenset()
+
+    def remaining(self):
+        return self.existing()
 
 
 class Recorded(TypesTest):

@@ -232,6 +232,50 @@ private Q_SLOTS:
         QVERIFY(aws.inventory({type}).gaps.contains(type));
     }
 
+    void cloudControlListsWithinEachParent()
+    {
+        Lister lister(
+            [](const ApiRequest &request) -> QByteArray {
+                const QString model = QJsonDocument::fromJson(request.body)["ResourceModel"_L1].toString();
+                const QByteArray parent =
+                    QJsonDocument::fromJson(model.toUtf8())["ApplicationId"_L1].toString().toUtf8();
+                if (parent.isEmpty())
+                    return R"({"ResourceDescriptions":[{"Identifier":"a"},{"Identifier":"b"}]})";
+                return R"({"ResourceDescriptions":[{"Identifier":")" + parent + R"(|p"}]})";
+            },
+            {});
+        const auto items = lister.list(rowOf(u"aws_appconfig_configuration_profile"_s)->listings.first());
+        QVERIFY(items);
+        QCOMPARE(items->size(), 2);
+        QCOMPARE(items->first().id, u"p:a"_s);
+        QCOMPARE(items->last().id, u"p:b"_s);
+    }
+
+    void nestedItemsKnowWhatEnclosesThem()
+    {
+        SimulatedAws aws;
+        aws.responses[u"GetResources"_s] = R"({"item":[{"id":"root"},{"id":"r","resourceMethods":{
+            "ANY":{"httpMethod":"ANY"},
+            "GET":{"httpMethod":"GET","methodIntegration":{"httpMethod":"POST"}}}}]})"_ba;
+        const QJsonObject api{{u"rest_api_id"_s, u"a"_s}};
+        QCOMPARE(aws.children(u"aws_api_gateway_method"_s, api).size(), 2);
+        const QList<ChildResource> integrations = aws.children(u"aws_api_gateway_integration"_s, api);
+        QCOMPARE(integrations.size(), 1);
+        QCOMPARE(integrations.first().id, u"agi-a-r-GET"_s);
+    }
+
+    void cloudFrontFirewallsAreListedInOneRegion()
+    {
+        for (const QString &region : {u"us-east-1"_s, u"us-east-2"_s}) {
+            SimulatedAws aws;
+            aws.responses[u"ListWebACLs"_s] = "{}"_ba;
+            Lister lister(aws.transport(), CloudPlace{region, {}}.context());
+            for (const Listing &listing : rowOf(u"aws_wafv2_web_acl"_s)->listings)
+                QVERIFY(lister.list(listing));
+            QCOMPARE(aws.sent.size(), region == "us-east-1"_L1 ? 2 : 1);
+        }
+    }
+
     void aUniqueNameIsFoundOnAnyPage()
     {
         Lister lister(
@@ -412,6 +456,21 @@ private Q_SLOTS:
         QCOMPARE(file.load()->records.keys(), (QStringList{u"random_id.ours"_s, u"random_id.theirs"_s}));
         QVERIFY(!decodeRecords(encodeRecords({base}, u"lab"_s), u"other"_s));
         QVERIFY(!decodeRecords(encodeRecords({base}, u"lab"_s).chopped(5), u"lab"_s));
+    }
+
+    // This changes the catalog, so it is the last test.
+    void mappedTypesAreOnlyUsedOnRequest()
+    {
+        const QString type = u"aws_sfn_activity"_s;
+        QVERIFY(!rowOf(type) && catalog().taggedByRecord.contains(type));
+        useMappedTypes();
+        for (const QString &name : catalog().mapped.keys()) {
+            const TypeRow *row = rowOf(name);
+            QVERIFY2(row && row->isTaggable() && !row->isTested && !row->unrecorded.isEmpty(),
+                     qPrintable(name));
+            QVERIFY(!catalog().taggedByRecord.contains(name));
+        }
+        untaggingNamesEveryKeyInOneRequest();
     }
 };
 

@@ -83,8 +83,29 @@ CloudAccess CloudReader::access(const QString &rootFolder)
     for (const auto &[alias, site] : m_sites)
         cloud.places.insert(alias, site.place());
     cloud.transport = [this](const QString &alias) { return transport(alias); };
-    cloud.hasSameBody = [this, rootFolder](const QString &alias, const PlannedInstance &object) { return hasSameBody(alias, object, rootFolder); };
+    cloud.hasSameBody = [this, rootFolder](const QString &alias, const PlannedInstance &object) {
+        return object.before.contains("code_sha256"_L1) ? hasSameCode(alias, object, rootFolder) : hasSameBody(alias, object, rootFolder);
+    };
     return cloud;
+}
+
+Result<bool> CloudReader::hasSameCode(const QString &alias, const PlannedInstance &function, const QString &rootFolder)
+{
+    QCryptographicHash package(QCryptographicHash::Sha256);
+    const QJsonObject &wanted = function.after;
+    if (const QString name = wanted["filename"_L1].toString(); !name.isEmpty()) {
+        QFile file(QDir(rootFolder).absoluteFilePath(name));
+        if (!file.open(QIODevice::ReadOnly) || !package.addData(&file))
+            return failure(u"stateless.file"_s, say("Cannot read %1").arg(name));
+    } else if (hasValue(wanted["s3_bucket"_L1]) && hasValue(wanted["s3_key"_L1]) && wanted.contains("s3_object_version"_L1)) {
+        ApiRequest request = getObjectRequest(wanted["s3_bucket"_L1].toString(), wanted["s3_key"_L1].toString());
+        request.path += expand(u"?versionId={s3_object_version}"_s, wanted, true).value_or(QString());
+        const Result<QByteArray> body = transport(alias)(request);
+        if (!body)
+            return std::unexpected(body.error());
+        package.addData(*body);
+    }
+    return package.result().toBase64() == function.before["code_sha256"_L1].toString().toLatin1();
 }
 
 Result<bool> CloudReader::hasSameBody(const QString &alias, const PlannedInstance &object, const QString &rootFolder)

@@ -24,6 +24,7 @@ public:
 private:
     Transport transport(const QString &alias);
     Result<QByteArray> listWithProvider(const QString &alias, const QString &type);
+    Result<bool> hasSameCode(const QString &alias, const PlannedInstance &function, const QString &rootFolder);
     Result<bool> hasSameBody(const QString &alias, const PlannedInstance &object, const QString &rootFolder);
 
     std::map<QString, AwsSite> m_sites; ///< by alias

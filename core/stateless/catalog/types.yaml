@@ -856,14 +856,155 @@ aws_route53_cidr_collection:
   lookup: true
   list: {call: route53.ListCidrCollections, id: "{Id}", set: {name: "{Name}"}}
 
-# ---- Listed through Cloud Control
+# ---- API Gateway
+aws_api_gateway_rest_api:
+  layer: 5
+  steering: fail_on_warnings put_rest_api_mode
+  needsRecords: {body: .+}
+  list: {call: apigateway.GetRestApis, id: "{id}"}
+  match: {name: "{name}"}
+aws_api_gateway_resource:
+  layer: 6
+  name: "{rest_api_id}/{parent_id}/{path_part}"
+  lookup: true
+  renamedInPlace: true
+  parent: &restApi rest_api_id = aws_api_gateway_rest_api.id
+  list:
+    <<: &restResources
+      call: apigateway.GetResources
+      with: {restApiId: "{arg.rest_api_id}", embed: [methods], limit: 500}
+      inline: body
+      unless: aws_api_gateway_rest_api_put
+    id: "{id}"
+    where: {"{parentId}": .+}
+    set: {parent_id: "{parentId}", path_part: "{pathPart}"}
+aws_api_gateway_method:
+  layer: 7
+  name: "agm-{rest_api_id}-{resource_id}-{http_method}"
+  parent: *restApi
+  list: {<<: *restResources, items: items.resourceMethods.*, set: {resource_id: "{@item.id}", http_method: "{httpMethod}"}}
+aws_api_gateway_integration:
+  layer: 8
+  name: "agi-{rest_api_id}-{resource_id}-{http_method}"
+  parent: *restApi
+  list:
+    <<: *restResources
+    items: items.resourceMethods.*.methodIntegration
+    set: &method {resource_id: "{@item.id}", http_method: "{@resourceMethods.httpMethod}"}
+aws_api_gateway_method_response:
+  layer: 8
+  name: "agmr-{rest_api_id}-{resource_id}-{http_method}-{status_code}"
+  parent: *restApi
+  list: {<<: *restResources, items: items.resourceMethods.*.methodResponses.*, set: &response {<<: *method, status_code: "{statusCode}"}}
+aws_api_gateway_integration_response:
+  name: "agir-{rest_api_id}-{resource_id}-{http_method}-{status_code}"
+  parent: *restApi
+  list: {<<: *restResources, items: items.resourceMethods.*.methodIntegration.integrationResponses.*, set: *response}
+aws_api_gateway_authorizer:
+  layer: 6
+  name: "{rest_api_id}/{name}"
+  lookup: true
+  renamedInPlace: true
+  parent: *restApi
+  list: {<<: *restResources, call: apigateway.GetAuthorizers, with: {restApiId: "{arg.rest_api_id}"}, id: "{id}", set: {name: "{name}"}}
+aws_api_gateway_api_key: {layer: 1, list: {call: apigateway.GetApiKeys, items: items, id: "{id}"}, match: {name: "{name}"}}
+aws_api_gateway_usage_plan: {layer: 7, list: {call: apigateway.GetUsagePlans, id: "{id}"}, match: {name: "{name}"}}
+aws_api_gateway_usage_plan_key:
+  name: "{key_id}"
+  key: "{usage_plan_id}/{key_id}"
+  parent: usage_plan_id = aws_api_gateway_usage_plan.id
+  peer: key_id
+  list: {call: apigateway.GetUsagePlanKeys, with: {usagePlanId: "{arg.usage_plan_id}"}, set: {key_id: "{id}"}}
 aws_apigatewayv2_api:
   layer: 5
   service: apigatewayv2
   needsRecords: {body: .+, target: .+, route_key: .+, credentials_arn: .+}
   steering: fail_on_warnings
   list: {cloudControl: "AWS::ApiGatewayV2::Api"}
+aws_apigatewayv2_stage:
+  layer: 8
+  seeds: api_id
+  list:
+    within: aws_apigatewayv2_api
+    call: apigatewayv2.GetStages
+    with: {ApiId: "{@outer}"}
+    id: "{StageName}"
+    where: &notQuickCreate {"{ApiGatewayManaged}": "(?!true).*"}
+    set: {api_id: "{@outer}"}
+aws_apigatewayv2_route:
+  name: "{api_id}/{route_key}"
+  lookup: true
+  renamedInPlace: true
+  parent: &httpApi api_id = aws_apigatewayv2_api.id
+  list: {call: apigatewayv2.GetRoutes, with: &ofHttpApi {ApiId: "{arg.api_id}"}, id: "{RouteId}", where: *notQuickCreate, set: {route_key: "{RouteKey}"}, inline: body}
+aws_apigatewayv2_integration:
+  layer: 6
+  # Two integrations can be equal in every argument, so only a generated description identifies one.
+  name: "{api_id}/{description}"
+  generated: description
+  needsRecords: {description: "(?!terraform-[0-9a-f]{26}$).+"}
+  lookup: true
+  renamedInPlace: true
+  parent: *httpApi
+  list: {call: apigatewayv2.GetIntegrations, with: *ofHttpApi, id: "{IntegrationId}", where: {"{Description}": "terraform-[0-9a-f]{26}"}, set: {description: "{Description}"}}
+aws_apigatewayv2_authorizer:
+  layer: 6
+  name: "{api_id}/{name}"
+  lookup: true
+  renamedInPlace: true
+  parent: *httpApi
+  list: {call: apigatewayv2.GetAuthorizers, with: *ofHttpApi, id: "{AuthorizerId}", set: {name: "{Name}"}, inline: body}
+aws_apigatewayv2_vpc_link: {layer: 4, list: {call: apigatewayv2.GetVpcLinks, id: "{VpcLinkId}"}, match: {name: "{Name}"}}
+
+# ---- WAF. Resources for CloudFront are in us-east-1.
+aws_wafv2_web_acl:
+  layer: 2
+  unrecorded: rule_json
+  match: {name: "{Name}"}
+  list:
+    - &webAcls {call: wafv2.ListWebACLs, with: {Scope: REGIONAL}, id: "{Id}", set: &regional {name: "{Name}", scope: REGIONAL}, then: &wafTags {ListTagsForResource: {ResourceARN: "{ARN}"}}}
+    - {<<: *webAcls, if: &cloudFrontRegion {"{@region}": us-east-1}, with: {Scope: CLOUDFRONT}, set: &cloudFront {name: "{Name}", scope: CLOUDFRONT}}
+aws_wafv2_rule_group:
+  layer: 1
+  unrecorded: rules_json
+  match: {name: "{Name}"}
+  list:
+    - &ruleGroups {call: wafv2.ListRuleGroups, with: {Scope: REGIONAL}, id: "{Id}", set: *regional, then: *wafTags}
+    - {<<: *ruleGroups, if: *cloudFrontRegion, with: {Scope: CLOUDFRONT}, set: *cloudFront}
+aws_wafv2_ip_set:
+  layer: 0
+  match: {name: "{Name}"}
+  list:
+    - &ipSets {call: wafv2.ListIPSets, with: {Scope: REGIONAL}, id: "{Id}", set: *regional, then: *wafTags}
+    - {<<: *ipSets, if: *cloudFrontRegion, with: {Scope: CLOUDFRONT}, set: *cloudFront}
+aws_wafv2_regex_pattern_set:
+  layer: 0
+  match: {name: "{Name}"}
+  list:
+    - &patternSets {call: wafv2.ListRegexPatternSets, with: {Scope: REGIONAL}, id: "{Id}", set: *regional, then: *wafTags}
+    - {<<: *patternSets, if: *cloudFrontRegion, with: {Scope: CLOUDFRONT}, set: *cloudFront}
+aws_wafv2_web_acl_association:
+  name: "{web_acl_arn},{resource_arn}"
+  lookup: true
+  parent: resource_arn = aws_lb.arn
+  list:
+    call: wafv2.GetWebACLForResource
+    if: {"{parent.load_balancer_type}": "|application"}
+    with: {ResourceArn: "{arg.resource_arn}"}
+    items: WebACL
+    where: {"{ManagedByFirewallManager}": "(?!true).*"}
+    set: {web_acl_arn: "{ARN}"}
+aws_wafv2_web_acl_logging_configuration:
+  name: "{resource_arn}"
+  parent: resource_arn = aws_wafv2_web_acl.arn
+  list: {call: wafv2.GetLoggingConfiguration, with: {ResourceArn: "{arg.resource_arn}"}, items: LoggingConfiguration}
+
+# ---- Listed through Cloud Control
 aws_appconfig_application: {layer: 1, service: appconfig, list: {cloudControl: "AWS::AppConfig::Application"}}
+aws_appconfig_configuration_profile:
+  layer: 2
+  service: appconfig
+  list: {cloudControl: "AWS::AppConfig::ConfigurationProfile", within: aws_appconfig_application, id: "{Identifier!last}:{@outer}"}
 aws_athena_workgroup: {layer: 2, service: athena, name: "{name}", automatic: {"{@id}": primary}, list: {cloudControl: "AWS::Athena::WorkGroup"}}
 aws_backup_vault:
   layer: 1
@@ -876,7 +1017,11 @@ aws_codeartifact_domain: {layer: 1, service: codeartifact, list: {cloudControl: 
 aws_codeartifact_repository: {layer: 2, service: codeartifact, list: {cloudControl: "AWS::CodeArtifact::Repository"}}
 aws_prometheus_workspace: {layer: 2, service: amp, list: {cloudControl: "AWS::APS::Workspace", id: "{Identifier!last}"}}
 aws_scheduler_schedule_group: {layer: 1, service: scheduler, name: "{name}", automatic: {"{@id}": default}, list: {cloudControl: "AWS::Scheduler::ScheduleGroup"}}
-aws_scheduler_schedule: {name: "{group_name}/{name}"}
+aws_scheduler_schedule:
+  name: "{group_name}/{name}"
+  needsRecords: {name: ""}
+  parent: group_name = aws_scheduler_schedule_group.id
+  list: {call: scheduler.ListSchedules, with: {GroupName: "{arg.group_name}"}, set: {name: "{Name}"}}
 aws_dlm_lifecycle_policy: {layer: 2, list: {call: dlm.GetLifecyclePolicies, id: "{PolicyId}"}}
 aws_xray_group: {layer: 1, service: xray, automatic: {"{@id!last}": Default}, list: {cloudControl: "AWS::XRay::Group"}}
 
@@ -899,3 +1044,5 @@ aws_lambda_layer_version: {recorded: true}
 aws_s3_directory_bucket: {recorded: true}
 aws_cloudwatch_dashboard: {recorded: true}
 aws_cloudfront_origin_access_identity: {recorded: true}
+aws_api_gateway_deployment: {recorded: true}
+aws_api_gateway_stage: {recorded: true}

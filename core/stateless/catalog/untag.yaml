@@ -3,6 +3,7 @@
 # The operation that removes tags in each service, unless a type has its own `untag`. Placeholders are the provider's
 # attributes. The list element that holds {@key} is repeated for each tag key.
 acm: {RemoveTagsFromCertificate: {CertificateArn: "{arn}", Tags: &pairs [{Key: "{@key}"}]}}
+apigateway: {UntagResource: {resourceArn: "{arn}", tagKeys: ["{@key}"]}}
 autoscaling: {DeleteTags: {Tags: [{ResourceType: auto-scaling-group, ResourceId: "{id}", Key: "{@key}"}]}}
 cloudfront: {UntagResource: {Resource: "{arn}", TagKeys: {Items: &keys ["{@key}"]}}}
 cloudwatch: {UntagResource: {ResourceARN: "{arn}", TagKeys: *keys}}
@@ -30,6 +31,7 @@ sns: {UntagResource: {ResourceArn: "{id}", TagKeys: *keys}}
 sqs: {UntagQueue: {QueueUrl: "{id}", TagKeys: *keys}}
 ssm: {RemoveTagsFromResource: {ResourceType: Parameter, ResourceId: "{id}", TagKeys: *keys}}
 stepfunctions: {UntagResource: {resourceArn: "{id}", tagKeys: *keys}}
+wafv2: {UntagResource: {ResourceARN: "{arn}", TagKeys: *keys}}
 
 # Services that are listed through Cloud Control
 amp: {UntagResource: {resourceArn: "{arn}", tagKeys: *keys}}

@@ -94,3 +94,26 @@ resource "aws_spot_instance_request" "r" {
   ami           = "ami-0aaa0001"
   instance_type = "t3.micro"
 }
+
+resource "aws_api_gateway_rest_api" "recorded" {
+  name = "recorded"
+  body = jsonencode({
+    openapi = "3.0.1"
+    info    = { title = "recorded", version = "1" }
+    paths = { "/orders" = { get = {
+      responses                       = { "200" = { description = "orders" } }
+      x-amazon-apigateway-integration = { type = "HTTP_PROXY", httpMethod = "GET", uri = "https://example.org" }
+    } } }
+  })
+}
+
+resource "aws_api_gateway_deployment" "recorded" {
+  rest_api_id = aws_api_gateway_rest_api.recorded.id
+  triggers    = { body = sha1(aws_api_gateway_rest_api.recorded.body) }
+}
+
+resource "aws_api_gateway_stage" "recorded" {
+  rest_api_id   = aws_api_gateway_rest_api.recorded.id
+  deployment_id = aws_api_gateway_deployment.recorded.id
+  stage_name    = "live"
+}
