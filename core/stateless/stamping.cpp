@@ -118,9 +118,10 @@ void mergeInto(const hcl::Syntax &file, const Block &block, const QByteArray &ar
     }
 }
 
+// lookup() would walk the markers of all resources for each instance.
 QByteArray markersOf(const hcl::Syntax &file, const Block &block)
 {
-    return "lookup(local." + QByteArray(markersLocal) + ", " + addressTemplate(file, block, block.labels.join(u'.').toUtf8()) + "\", {})";
+    return "try(local." + QByteArray(markersLocal) + '[' + addressTemplate(file, block, block.labels.join(u'.').toUtf8()) + "\"], {})";
 }
 
 // A label's value cannot hold an address, so that goes into an annotation.

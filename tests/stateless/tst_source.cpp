@@ -38,15 +38,15 @@ private Q_SLOTS:
         QTest::addColumn<QByteArray>("text");
         QTest::addColumn<QByteArray>("expected");
         QTest::newRow("no tags") << QByteArray("resource \"aws_vpc\" \"a\" {\n  cidr_block = \"10.0.0.0/16\"\n}\n")
-                                 << QByteArray("resource \"aws_vpc\" \"a\" {\n  tags = lookup(local.csis_stateless_markers, \"${var.csis_stateless_path}aws_vpc.a\", {})\n"
+                                 << QByteArray("resource \"aws_vpc\" \"a\" {\n  tags = try(local.csis_stateless_markers[\"${var.csis_stateless_path}aws_vpc.a\"], {})\n"
                                                "  cidr_block = \"10.0.0.0/16\"\n}\n");
         QTest::newRow("tags, for_each")
             << QByteArray("resource \"aws_vpc\" \"a\" {\n  for_each = var.all\n  tags = { Name = each.key } # ours\n}\n")
-            << QByteArray("resource \"aws_vpc\" \"a\" {\n  for_each = var.all\n  tags = merge(\n{ Name = each.key }\n, lookup(local.csis_stateless_markers, "
-                          "\"${var.csis_stateless_path}aws_vpc.a[\\\"${each.key}\\\"]\", {})) # ours\n}\n");
+            << QByteArray("resource \"aws_vpc\" \"a\" {\n  for_each = var.all\n  tags = merge(\n{ Name = each.key }\n, try(local.csis_stateless_markers["
+                          "\"${var.csis_stateless_path}aws_vpc.a[\\\"${each.key}\\\"]\"], {})) # ours\n}\n");
         QTest::newRow("one line") << QByteArray("resource \"aws_eip\" \"a\" { count = 2 }\n")
-                                  << QByteArray("resource \"aws_eip\" \"a\" {\n  tags = lookup(local.csis_stateless_markers, "
-                                                "\"${var.csis_stateless_path}aws_eip.a[${count.index}]\", {})\n count = 2 \n}\n");
+                                  << QByteArray("resource \"aws_eip\" \"a\" {\n  tags = try(local.csis_stateless_markers["
+                                                "\"${var.csis_stateless_path}aws_eip.a[${count.index}]\"], {})\n count = 2 \n}\n");
         QTest::newRow("what has no tags") << QByteArray("resource \"aws_s3_bucket_policy\" \"a\" {\n}\ndata \"aws_vpc\" \"a\" {\n}\n")
                                           << QByteArray("resource \"aws_s3_bucket_policy\" \"a\" {\n}\ndata \"aws_vpc\" \"a\" {\n}\n");
         QTest::newRow("a module") << QByteArray("module \"m\" {\n  source = \"./m\"\n  count  = 2\n}\n")
