@@ -103,7 +103,10 @@ QStringList unverifiableArguments(const TypeRow &row, const PlannedInstance &ins
     };
     QStringList names;
     for (auto one = row.needsRecords.begin(); one != row.needsRecords.end(); ++one) {
-        if (isPending(one.key()) || satisfies({{u"{%1}"_s.arg(one.key()), one.value()}}, instance.after))
+        const QJsonObject conditions =
+            QJsonValue(one.value()).toObject({{u"{%1}"_s.arg(one.key()), one.value()}});
+        const bool applies = !one.value().isObject() || written.contains(one.key());
+        if (applies && (isPending(one.key()) || satisfies(conditions, instance.after)))
             names.append(one.key());
     }
     return names;

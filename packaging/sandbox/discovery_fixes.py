@@ -6,6 +6,7 @@ import copy
 import functools
 import hashlib
 import importlib
+import itertools
 import json
 from collections.abc import Callable
 from typing import Any
@@ -341,6 +342,24 @@ def fix_stepfunctions() -> None:
 
 
 def fix_api_gateway() -> None:
+    def or_not_found(operation: Callable[..., Any]) -> Callable[..., Any]:
+        """moto fails internally if the method or integration in a request does not exist."""
+
+        def checked(*arguments: Any, **options: Any) -> Any:
+            try:
+                found = operation(*arguments, **options)
+            except (AttributeError, KeyError):
+                found = None
+            if found is None:
+                raise moto("apigateway.exceptions.MethodNotFoundException")()
+            return found
+
+        return checked
+
+    backend = moto("apigateway.models.APIGatewayBackend")
+    for verb, part in itertools.product(("get", "delete"), ("integration", "integration_response", "method_response")):
+        setattr(backend, f"{verb}_{part}", or_not_found(getattr(backend, f"{verb}_{part}")))
+
     @wraps("apigatewayv2.responses.ApiGatewayV2Response")
     def get_authorizers(_: Any, response: Any) -> Any:
         api = response.apigatewayv2_backend.get_api(response.path.split("/")[-2])

@@ -4,6 +4,7 @@
 #include "core/live/awsxml.h"
 #include "core/stateless/children.h"
 #include "core/stateless/inventory.h"
+#include "core/stateless/readback.h"
 #include "core/stateless/unowned.h"
 #include "core/stateless/untag.h"
 #include "tests/support/testmain.h"
@@ -274,6 +275,19 @@ private Q_SLOTS:
                 QVERIFY(lister.list(listing));
             QCOMPARE(aws.sent.size(), region == "us-east-1"_L1 ? 2 : 1);
         }
+    }
+
+    void icmpArgumentsAreOnlyVerifiableForIcmp()
+    {
+        const auto unverifiable = [](const QString &protocol, const QSet<QString> &written) {
+            PlannedInstance rule;
+            rule.after = {{u"protocol"_s, protocol}, {u"icmp_type"_s, 0}};
+            return unverifiableArguments(*rowOf(u"aws_network_acl_rule"_s), rule, written);
+        };
+        const QString argument = u"icmp_type"_s;
+        QVERIFY(unverifiable(u"icmp"_s, {argument}).isEmpty());
+        QVERIFY(unverifiable(u"-1"_s, {}).isEmpty());
+        QCOMPARE(unverifiable(u"-1"_s, {argument}), QStringList{argument});
     }
 
     void aUniqueNameIsFoundOnAnyPage()

@@ -134,6 +134,10 @@ aws_network_acl:
 aws_default_network_acl: {like: aws_network_acl, list: {call: ec2.DescribeNetworkAcls, id: "{NetworkAclId}", set: {default_network_acl_id: "{NetworkAclId}"}}}
 aws_network_acl_rule:
   name: "{network_acl_id}:{rule_number}:{egress}"
+  # AWS returns these only for ICMP.
+  needsRecords:
+    icmp_type: {"{icmp_type}": .+, "{protocol}": &notIcmp "(?i)(?!(icmp|1|ipv6-icmp|58)$).*"}
+    icmp_code: {"{icmp_code}": .+, "{protocol}": *notIcmp}
   parent: network_acl_id = aws_network_acl.id
   list:
     - {state: ingress, inline: ingress, set: {rule_number: "{rule_no}", egress: false}}
