@@ -285,10 +285,12 @@ class Differential(EstateTest):
         """Applies the edits that need no replacement. For the first state, that is a change from outside."""
 
         # A renamed resource is another one to the first state, and the emulator cannot list a VPC after an IPv6 edit.
-        # It also loses the tags of a user whose path changes.
+        # It also loses the tags of a user whose path changes, and stores updated numbers of API Gateway as strings.
+        spoiled = ("aws_iam_user", "aws_api_gateway_rest_api", "aws_api_gateway_usage_plan")
+
         def is_applied(address, path):
             skipped = [*planned[address][2], *CATALOG[type_of(address)].get("seeds", []), "identifier", "cluster_identifier"]
-            return path not in skipped and "ipv6" not in path and type_of(address) != "aws_iam_user"
+            return path not in skipped and "ipv6" not in path and type_of(address) not in spoiled
 
         edits = {address: {path: value for path, value in own.items() if is_applied(address, path)} for address, own in edits.items()}
         planned = self.make_valid(edits, self.state)
