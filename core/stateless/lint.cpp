@@ -301,7 +301,7 @@ private:
     {
         const QString message = tr("This value of `%1` cannot be verified in AWS; pass --records");
         for (auto one = row.needsRecords.begin(); one != row.needsRecords.end(); ++one) {
-            if (one.value().isObject()) // conditions on several arguments are left to the plan
+            if (!one.value().isString()) // conditions on several arguments are left to the plan
                 continue;
             const NodeId argument = argumentOf(*m_file, block.body, one.key().toUtf8());
             const hcl::Constant value = valueOf(argument).asText().value_or(hcl::Constant());
