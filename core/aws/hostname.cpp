@@ -20,9 +20,9 @@ QString hostnameFault(const QString &hostname)
     if (hostname.size() > 63)
         return u"is %1 characters, over the 63 a hostname label allows"_s.arg(hostname.size());
     QStringList strange;
-    for (const QChar c : hostname) {
+    for (const char32_t c : hostname.toUcs4()) {
         const bool legal = (c >= u'a' && c <= u'z') || (c >= u'A' && c <= u'Z') || (c >= u'0' && c <= u'9') || c == u'-';
-        const QString quoted = u"'%1'"_s.arg(c);
+        const QString quoted = u"'%1'"_s.arg(QString::fromUcs4(&c, 1));
         if (!legal && !strange.contains(quoted))
             strange.append(quoted);
     }

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
 // Overlays and --undeclare: changes of one invocation, the tree on disk stays as it is.
+#include "core/base/plainmessage.h"
 #include "core/config/loadstate.h"
 
 #include "core/base/names.h"
@@ -79,6 +80,8 @@ void readOverlay(LoadState &state, const QString &overlay)
                     u"Overlay %1: unknown top-level key(s) %2; allowed: %3"_s.arg(path, pythonList(unknown),
                                                                                   pythonList(overlayKeys() << u"config"_s)),
                     {overlay, firstUnknown->range()});
+        setPlainMessage(state.diagnostics.last(), Say::tr("An overlay cannot contain %1. It accepts %2.")
+                                                      .arg(plainList(unknown), plainList(overlayKeys() << u"config"_s)));
         sound = false;
     }
     if (sound)
@@ -100,6 +103,7 @@ void readUndeclare(LoadState &state, const QString &spec)
         }
     }
     state.error(u"undeclare.kind"_s, u"--undeclare '%1': unknown kind '%2'; allowed: %3"_s.arg(spec, word, pythonList(overlayKeys())), {});
+    setPlainMessage(state.diagnostics.last(), Say::tr("--undeclare does not know the kind '%1'. It accepts %2.").arg(word, plainList(overlayKeys())));
 }
 
 /// The entry that a name means: as it is written, in its safe form, or an alias.

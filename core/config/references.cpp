@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
 // Makes every reference canonical and reports the ones that name nothing.
+#include "core/base/plainmessage.h"
 #include "core/config/loadstate.h"
 
 #include "core/base/names.h"
@@ -154,6 +155,7 @@ QString Resolver::owner(const model::Item &item, const QString &value, const QSt
                       u"%1 item '%2' has no builder type and no default is registered for %3_model"_s.arg(singular, item.name,
                                                                                                            model::className(kind)),
                       {item.file, namePlace(item.node)});
+        setPlainMessage(m_state.diagnostics.last(), Say::tr("'%1' has no `type`, and `%2` has no default.").arg(item.name, kind));
         return {};
     }
     return reference(item, u"type"_s, kind, value,
@@ -383,8 +385,13 @@ void Resolver::attachments(model::Instance &instance)
             QStringList claimants = m_unknownStorages.value(safeName(mapping.storage));
             for (QString &claimant : claimants)
                 claimant = u"'%1'"_s.arg(claimant);
+            const qsizetype known = m_state.diagnostics.size();
             unresolved(instance, u"storages.name"_s, u"storages"_s, mapping.storage, at,
                        u"storage: instances [%1] attach unknown storage '%2'"_s.arg(claimants.join(u", "_s), safeName(mapping.storage)));
+            if (m_state.diagnostics.size() > known)
+                setPlainMessage(m_state.diagnostics.last(),
+                                Say::tr("Instance '%1' attaches storage '%2', which is not declared").arg(instance.name, mapping.storage)
+                                    + didYouMeanText(m_hints.value(u"storages\n"_s + mapping.storage).second));
         }
         const auto before = std::ranges::find(kept, mapping.storage, &model::StorageMapping::storage);
         if (before == kept.end()) {

@@ -5,6 +5,8 @@
 #include <QJsonArray>
 #include <QRegularExpression>
 
+#include "core/base/plainmessage.h"
+
 using namespace Qt::StringLiterals;
 
 namespace csis::events {
@@ -74,7 +76,7 @@ void upgrade(const QJsonObject &stored, Gate &gate)
 void upgrade(const QJsonObject &stored, RunFinished &finished)
 {
     if (!stored.contains("reason"_L1))
-        finished.reason = QString(finished.error).remove("LifecycleRunError: "_L1);
+        finished.reason = withoutRunErrorPrefix(finished.error);
 }
 
 } // namespace csis::events

@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
+#include "core/base/plainmessage.h"
 #include "core/rules/areas.h"
 #include "core/rules/findings.h"
 
@@ -52,6 +53,9 @@ void judgePool(const Subject &subject, Findings &findings)
         if (fault.isEmpty())
             continue;
         Diagnostic &found = findings.add(u"alias pool aliases.txt: line %1: '%2' %3"_s.arg(number).arg(name, fault));
+        if (!hostnameFault(name).isEmpty())
+            setPlainMessage(found, u"The alias '%1' is not a valid host name. Use at most 63 letters, digits and hyphens, and no "
+                                   "hyphen at either end."_s.arg(name));
         found.where = {u"meta-state/aliases.txt"_s,
                        {{line, 0, begin}, {line, int(QString::fromUtf8(bytes).size()), begin + bytes.size()}}};
     }

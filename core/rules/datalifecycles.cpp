@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
+#include "core/base/plainmessage.h"
 #include "core/rules/areas.h"
 #include "core/rules/facts.h"
 #include "core/rules/findings.h"
@@ -17,9 +18,11 @@ struct Judge {
     const model::Storage &storage;
     Findings &findings;
 
-    void add(const yaml::Node &at, const QString &what) const
+    void add(const yaml::Node &at, const QString &what, const QString &plain = {}) const
     {
-        findings.add(storage, at, u"storage '%1': %2"_s.arg(storage.name, what));
+        Diagnostic &found = findings.add(storage, at, u"storage '%1': %2"_s.arg(storage.name, what));
+        if (!plain.isEmpty())
+            setPlainMessage(found, u"Storage '%1': %2."_s.arg(storage.name, plain));
     }
     bool knownKeys(const QStringList &known, const QString &token) const
     {
@@ -31,7 +34,8 @@ struct Judge {
         unknown.sort();
         if (!unknown.isEmpty())
             add(storage.lifecycle.entry(unknown.first())->key,
-                u"unknown lifecycle keys %1 (%2: %3)"_s.arg(listText(unknown), token, known.join(u", "_s)));
+                u"unknown lifecycle keys %1 (%2: %3)"_s.arg(listText(unknown), token, known.join(u", "_s)),
+                u"`lifecycle` has no key %1. It accepts %2"_s.arg(plainList(unknown), plainList(known)));
         return unknown.isEmpty();
     }
     void oneOf(const QString &key, std::initializer_list<int> allowed) const
@@ -46,7 +50,8 @@ struct Judge {
         QStringList texts;
         for (const int one : allowed)
             texts.append(QString::number(one));
-        add(value, u"lifecycle.%1 must be one of [%2], got %3"_s.arg(key, texts.join(u", "_s), shown(value)));
+        add(value, u"lifecycle.%1 must be one of [%2], got %3"_s.arg(key, texts.join(u", "_s), shown(value)),
+            u"`lifecycle.%1` must be one of %2"_s.arg(key, texts.join(u", "_s)));
     }
     void positive(const QString &key) const
     {
@@ -110,7 +115,8 @@ void judgeLifecycles(const Subject &subject, Findings &findings)
                                              u"GLACIER_IR"_s,  u"GLACIER"_s,    u"DEEP_ARCHIVE"_s};
             if (classed && !classes.contains(storageClass.text()))
                 judge.add(storageClass, u"lifecycle.storage_class must be one of %1, got '%2'"_s
-                                            .arg(listText(classes), storageClass.text()));
+                                            .arg(listText(classes), storageClass.text()),
+                          u"`lifecycle.storage_class` must be one of %1"_s.arg(classes.join(u", "_s)));
             const bool transitions = !storage.lifecycle.find(u"transition_days").isMissing();
             if (classed && !transitions)
                 judge.add(storageClass, u"lifecycle.storage_class needs transition_days"_s);

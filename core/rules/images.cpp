@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
 #include "core/base/names.h"
+#include "core/base/plainmessage.h"
 #include "core/identity/identity.h"
 #include "core/rules/areas.h"
 #include "core/rules/facts.h"
@@ -93,6 +94,7 @@ void judgeOwners(const Subject &subject, Findings &findings)
                 instance.ref(), u"image"_s,
                 u"instance '%1' uses image '%2' which has no owning group; every instance image belongs to exactly one group (Q4)"_s
                     .arg(instance.name, image->name));
+            setPlainMessage(found, u"Instance '%1' uses image '%2', which has no group. Add `group` to the image."_s.arg(instance.name, image->name));
             found.related.append(findings.claimant(image->ref(), u"name"_s, u"add `group:` to this image"_s));
         }
     }
@@ -116,6 +118,8 @@ void judgeCapabilities(const Subject &subject, Findings &findings)
                     .arg(image.name, group->name, token, base->name, listText(able.identityTypes), able.source));
             found.related.append(findings.claimant(base->ref(), u"identity_types"_s, u"declared here"_s));
             found.arguments = {{u"base"_s, base->name}, {u"key"_s, u"identity_types"_s}, {u"type"_s, token}, {u"source"_s, able.source}};
+            setPlainMessage(found, u"Image '%1' belongs to a %2 group, but its base '%3' supports only these identity types: %4 (from %5)."_s.arg(
+                                       image.name, token, base->name, plainList(able.identityTypes), able.source));
         }
     }
     QHash<std::pair<const model::Image *, QString>, Capabilities> known; // by image and runtime
@@ -146,6 +150,8 @@ void judgeCapabilities(const Subject &subject, Findings &findings)
                          able.source));
             fault.related.append(findings.claimant(base->ref(), u"storage_types"_s, u"declared here"_s));
             fault.arguments = {{u"base"_s, base->name}, {u"key"_s, u"storage_types"_s}, {u"type"_s, traits->capability}, {u"source"_s, able.source}};
+            setPlainMessage(fault, u"Instance '%1' attaches %2 storage '%3', but its base '%4' supports only these storage types: %5 (from %6)."_s.arg(
+                                       instance.name, traits->capability, storage->name, base->name, plainList(able.storageTypes), able.source));
         }
     }
 }
@@ -176,18 +182,24 @@ void judgeBases(const Subject &subject, Findings &findings)
         if (!base)
             continue;
         for (const QString &token : base->storageTypes) {
-            if (!storageTypes.contains(token) && !storageElsewhere)
-                findings.add(base->ref(), u"storage_types"_s,
+            if (!storageTypes.contains(token) && !storageElsewhere) {
+                Diagnostic &found = findings.add(base->ref(), u"storage_types"_s,
                              u"base image '%1' declares storage type '%2' but no storage plugin of that type is configured "
-                             "(known: %3)"_s.arg(base->name, token, listText(storageTypes)))
-                    .arguments = {{u"type"_s, token}};
+                             "(known: %3)"_s.arg(base->name, token, listText(storageTypes)));
+                found.arguments = {{u"type"_s, token}};
+                setPlainMessage(found, u"OS builder '%1' lists the storage type '%2', but no builder provides it. Available: %3."_s.arg(
+                                           base->name, token, plainList(storageTypes)));
+            }
         }
         for (const QString &token : base->identityTypes) {
-            if (!identityTypes.contains(token) && !identityElsewhere)
-                findings.add(base->ref(), u"identity_types"_s,
+            if (!identityTypes.contains(token) && !identityElsewhere) {
+                Diagnostic &found = findings.add(base->ref(), u"identity_types"_s,
                              u"base image '%1' declares identity type '%2' but no identity plugin of that type is configured "
-                             "(known: %3)"_s.arg(base->name, token, listText(identityTypes)))
-                    .arguments = {{u"type"_s, token}};
+                             "(known: %3)"_s.arg(base->name, token, listText(identityTypes)));
+                found.arguments = {{u"type"_s, token}};
+                setPlainMessage(found, u"OS builder '%1' lists the identity type '%2', but no builder provides it. Available: %3."_s.arg(
+                                           base->name, token, plainList(identityTypes)));
+            }
         }
         if (base->adminUser.trimmed().isEmpty())
             findings.add(base->ref(), u"admin_user"_s,

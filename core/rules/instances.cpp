@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
 #include "core/base/names.h"
+#include "core/base/plainmessage.h"
 #include "core/identity/serverregistry.h"
 #include "core/model/registry.h"
 #include "core/rules/areas.h"
@@ -52,9 +53,10 @@ QString hostnameFault(const QString &hostname)
     if (hostname.size() > 63)
         return u"is %1 characters, over the 63 a hostname label allows"_s.arg(hostname.size());
     QStringList bad;
-    for (const QChar c : hostname) {
-        if (!isLabelCharacter(c) && !bad.contains(QString(c)))
-            bad.append(QString(c));
+    for (const char32_t code : hostname.toUcs4()) {
+        const QString character = QString::fromUcs4(&code, 1);
+        if (!isLabelCharacter(character.front()) && !bad.contains(character))
+            bad.append(character);
     }
     std::ranges::sort(bad);
     if (!bad.isEmpty())
@@ -73,10 +75,12 @@ void judgeHostnames(const Subject &subject, Findings &findings)
             continue;
         const QString hostname = canonicalHostname(subject, instance);
         if (const QString fault = hostnameFault(hostname); !fault.isEmpty())
-            findings.add(instance.ref(), u"name"_s,
-                         u"instance '%1': canonical hostname '%2' %3 (RFC 1123 label, at most 63 characters of letters, digits "
-                         "and hyphens; it becomes the OS hostname and the OPA canonical name)"_s
-                             .arg(instance.name, hostname, fault));
+            setPlainMessage(findings.add(instance.ref(), u"name"_s,
+                                         u"instance '%1': canonical hostname '%2' %3 (RFC 1123 label, at most 63 characters of letters, digits "
+                                         "and hyphens; it becomes the OS hostname and the OPA canonical name)"_s
+                                             .arg(instance.name, hostname, fault)),
+                            u"Instance '%1' would get the host name '%2', which is not valid. Use at most 63 letters, digits and hyphens, "
+                            "and no hyphen at either end."_s.arg(instance.name, hostname));
     }
 }
 

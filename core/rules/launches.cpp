@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // What a launched machine was given does not change under it.
 #include "core/aws/instanceviews.h"
+#include "core/base/plainmessage.h"
 #include "core/rules/areas.h"
 #include "core/rules/findings.h"
 
@@ -104,10 +105,12 @@ void judgeLaunched(const Subject &subject, Findings &findings)
             advice = changes(before, now, true).isEmpty() ? u". To keep the instance, set `config.live_updates: true`"_s
                                                           : u". To keep the instance, detach the storage, apply, and attach it again with live updates"_s;
         const QString run = recorded->launchedRun.isEmpty() ? recorded->run : recorded->launchedRun;
-        findings.add(instance.ref(), changed.first().key,
-                     u"instance '%1' was launched (run %2) and its launch parameters changed (%3); launch parameters are "
-                     "immutable after launch -- replace the instance (upgrade instance, or decommission and redeclare) (N26)"_s
-                         .arg(instance.name, run, parameters.join(u", "_s)) + advice);
+        setPlainMessage(findings.add(instance.ref(), changed.first().key,
+                                     u"instance '%1' was launched (run %2) and its launch parameters changed (%3); launch parameters are "
+                                     "immutable after launch -- replace the instance (upgrade instance, or decommission and redeclare) (N26)"_s
+                                         .arg(instance.name, run, parameters.join(u", "_s)) + advice),
+                        u"Instance '%1' is already launched, so these settings cannot change: %2. Undo the edit, or replace the instance"_s
+                                .arg(instance.name, parameters.join(u", "_s)) + advice + u'.');
     }
 }
 

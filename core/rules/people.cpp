@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
+#include "core/base/plainmessage.h"
 #include "core/rules/areas.h"
 #include "core/rules/findings.h"
 
@@ -136,9 +137,10 @@ void judgeAttributes(const Subject &subject, Findings &findings)
         for (const yaml::Entry &entry : group.attributes.entries())
             keys.append(entry.key.text());
         keys.sort();
-        findings.add(group.ref(), u"attributes"_s,
-                     u"group '%1': a posix group declares its id as `gid:`, not as attributes (declared %2)"_s
-                         .arg(group.name, listText(keys)));
+        setPlainMessage(findings.add(group.ref(), u"attributes"_s,
+                                     u"group '%1': a posix group declares its id as `gid:`, not as attributes (declared %2)"_s
+                                         .arg(group.name, listText(keys))),
+                        u"Group '%1' is a POSIX group, which has no attributes. Remove %2, and set its ID with `gid`."_s.arg(group.name, plainList(keys)));
     }
 }
 

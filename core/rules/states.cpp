@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Where roots keep their states and what they ask of the tool.
 #include "core/base/names.h"
+#include "core/base/plainmessage.h"
 #include "core/identity/identity.h"
 #include "core/packer/collector.h"
 #include "core/rules/areas.h"
@@ -208,14 +209,16 @@ void judgeMoves(const Subject &subject, Findings &findings)
         if (move.to.isEmpty() || move.standing.isEmpty())
             continue;
         const bool stateless = !terraform::estateAt(move.from).isEmpty() || !terraform::estateAt(move.to).isEmpty();
-        findings.add(move.builder, u"state_configuration"_s,
+        Diagnostic &found = findings.add(move.builder, u"state_configuration"_s,
                      u"workspace '%1' would move its state from %2 to %3 while %4 stand(s) in it: the new location is empty, so "
                      "the next plan would create everything again and strand the old state. To MOVE the state: `run "
                      "--no-dry-run ... --migrate-state %1` (backs the old state up, copies it, accepts only a clean plan at "
                      "the new location and records the move). If those resources are gone or being given up, correct the "
                      "records instead (the state query's import and forget paths); never rebind past this refusal."_s
-                         .arg(move.workspace, move.from, move.to, move.standing.join(u", "_s)))
-            .arguments = {{u"root"_s, move.workspace}, {u"from"_s, move.from}, {u"to"_s, move.to}, {u"stateless"_s, stateless ? u"true"_s : u"false"_s}};
+                         .arg(move.workspace, move.from, move.to, move.standing.join(u", "_s)));
+        found.arguments = {{u"root"_s, move.workspace}, {u"from"_s, move.from}, {u"to"_s, move.to}, {u"stateless"_s, stateless ? u"true"_s : u"false"_s}};
+        setPlainMessage(found, u"The state of '%1' is at %2 and contains %3. A plan at %4 would create everything again. To move the "
+                               "state, run `apply --migrate-state %1`."_s.arg(move.workspace, move.from, move.standing.join(u", "_s), move.to));
     }
 }
 

@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
+#include "core/base/plainmessage.h"
 #include "core/rules/areas.h"
 #include "core/rules/facts.h"
 #include "core/rules/findings.h"
@@ -54,6 +55,8 @@ void judgeAttachRule(const Subject &subject, Findings &findings)
                     instance, mapping.node,
                     u"instance '%1' (image '%2', group '%3') may not attach storage '%4': allowed groups are %5 (N2)"_s
                         .arg(instance.name, image->name, group, storage->name, listText(storage->groups)));
+                setPlainMessage(found, u"Instance '%1' cannot attach storage '%2', because its group '%3' is not allowed. Allowed: %4. "
+                                       "Add it to the storage's `groups`."_s.arg(instance.name, storage->name, group, plainList(storage->groups)));
                 found.related.append(findings.claimant(storage->ref(), u"groups"_s, u"the storage's groups"_s));
                 found.related.append(findings.claimant(image->ref(), u"group"_s, u"the image's group"_s));
             }
@@ -82,6 +85,9 @@ void judgeSingleAttach(const Subject &subject, Findings &findings)
             u"storage '%1' (%2) is single-attach but instances %3 all attach it (N16); multi-host storage builders on %4: %5"_s
                 .arg(storage.name, builder->name, listText(names), builder->runtime,
                      shared.isEmpty() ? u"none"_s : listText(shared)));
+        setPlainMessage(found, u"Storage '%1' can be attached to only one instance, but %2 attach it. Attach it to one of them, or use %3."_s.arg(
+                                   storage.name, plainList(names),
+                                   shared.isEmpty() ? u"an EFS or S3 storage"_s : u"a shared type: %1"_s.arg(plainList(shared))));
         for (const model::Instance *instance : known.users)
             found.related.append(findings.claimant(instance->ref(), u"storages"_s, u"instance '%1' attaches it"_s.arg(instance->name)));
     }
@@ -187,7 +193,7 @@ void judgeMountTargets(const Subject &subject, Findings &findings)
         bool privateSubnet = false;
         if (runtime->networking) {
             for (const model::AwsSubnet &subnet : runtime->networking->subnets)
-                privateSubnet = privateSubnet || !subnet.isPublic;
+                privateSubnet = privateSubnet || (!subnet.isPublic && subnet.subnetId != "default"_L1);
         }
         if (privateSubnet && !runtime->networking->additionalSecurityGroups.isEmpty())
             continue;

@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
+#include "core/base/plainmessage.h"
 #include "core/config/sandboxsources.h"
 #include "core/rules/areas.h"
 #include "core/rules/facts.h"
@@ -31,13 +32,15 @@ void judgeStates(const Subject &subject, Findings &findings)
             continue; // a new one, as it must be
         const QStringList attached = subject.facts->userNames(storage);
         const model::StorageBuilder *builder = subject.facts->of(storage).builder;
-        const auto add = [&](const QString &text) { findings.add(storage.ref(), u"state"_s, u"storage: "_s + text); };
+        const auto add = [&](const QString &text) -> Diagnostic & { return findings.add(storage.ref(), u"state"_s, u"storage: "_s + text); };
 
         if (!attached.isEmpty() && storage.state != "active"_L1)
-            add(u"instances %1 attach storage '%2' which is %3"_s.arg(listText(attached), storage.name, storage.state));
+            setPlainMessage(add(u"instances %1 attach storage '%2' which is %3"_s.arg(listText(attached), storage.name, storage.state)),
+                            u"Storage '%1' is %2, but it is attached to %3."_s.arg(storage.name, storage.state, plainList(attached)));
         if (storage.state == "archived"_L1 && builder && !builder->traits().archives) {
-            add(u"storage '%1' (%2) requests archived, which its builder does not realize (snapshot + restore); only "
-                "builders that support archiving may (stage 11.6)"_s.arg(storage.name, builder->name));
+            setPlainMessage(add(u"storage '%1' (%2) requests archived, which its builder does not realize (snapshot + restore); only "
+                                "builders that support archiving may (stage 11.6)"_s.arg(storage.name, builder->name)),
+                            u"Storage '%1' cannot be archived. Only EBS volumes can."_s.arg(storage.name));
             continue;
         }
         if (!applied) {
@@ -49,8 +52,9 @@ void judgeStates(const Subject &subject, Findings &findings)
             continue;
         }
         if (!attached.isEmpty() && storage.state != "active"_L1)
-            add(u"storage '%1' cannot move %2 -> %3 while attached by %4 (detach in one run, transition in the next; N21)"_s
-                    .arg(storage.name, applied ? current : u"new"_s, storage.state, listText(attached)));
+            setPlainMessage(add(u"storage '%1' cannot move %2 -> %3 while attached by %4 (detach in one run, transition in the next; N21)"_s
+                                    .arg(storage.name, applied ? current : u"new"_s, storage.state, listText(attached))),
+                            u"Detach storage '%1' from %2 and apply, before you set its state to %3."_s.arg(storage.name, plainList(attached), storage.state));
     }
 }
 

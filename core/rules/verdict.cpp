@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/rules/verdict.h"
 
+#include "core/base/plainmessage.h"
 #include "core/lifecycle/moves.h"
 #include "core/rules/finish.h"
 
@@ -102,7 +103,7 @@ Verdict Judge::judge(const config::SourceTree &tree, const config::LoadOptions &
         const auto first = std::ranges::find(verdict.diagnostics, Severity::Error, &Diagnostic::severity);
         verdict.stopped = first == verdict.diagnostics.cend()
                               ? QCoreApplication::translate("csis::rules", "The tree could not be read.")
-                              : QCoreApplication::translate("csis::rules", "Stopped by %1: %2").arg(first->id, first->message);
+                              : QCoreApplication::translate("csis::rules", "Stopped by %1: %2").arg(first->id, withPlainMessage(*first).message);
     }
     return verdict;
 }

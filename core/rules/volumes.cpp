@@ -4,6 +4,7 @@
 #include "core/aws/addresses.h"
 #include "core/aws/stockimage.h"
 #include "core/aws/volumesettings.h"
+#include "core/base/plainmessage.h"
 #include "core/meta/resources.h"
 #include "core/rules/areas.h"
 #include "core/rules/facts.h"
@@ -60,8 +61,11 @@ void checkTypeAndSize(Findings &findings, const model::Item &item, const QString
         u"%1 '%2'"_s.arg(item.kind == aws::storagesKind ? u"storage"_s : u"storage builder"_s, item.name);
     const auto limit = volumeLimits().constFind(volume.effectiveType());
     if (limit == volumeLimits().cend())
-        findings.add(item.ref(), typeKey,
-                     u"%1: volume_type must be one of %2"_s.arg(subject, listText(volumeLimits().keys())));
+        setPlainMessage(
+            findings.add(
+                item.ref(), typeKey,
+                u"%1: volume_type must be one of %2"_s.arg(subject, listText(volumeLimits().keys()))),
+            u"%1: volume_type must be one of %2"_s.arg(subject, volumeLimits().keys().join(u", "_s)));
     else if (volume.size < limit->leastSize || volume.size > limit->mostSize)
         findings.add(item.ref(), u"size"_s,
                      u"%1: %2 volumes must have %3 to %4 GiB, but `size` is %5"_s.arg(

@@ -3,6 +3,7 @@
 #include "core/schema/binder.h"
 
 #include "core/base/names.h"
+#include "core/base/plainmessage.h"
 #include "core/base/suggest.h"
 #include "core/schema/scalars.h"
 #include "core/schema/say.h"
@@ -280,6 +281,7 @@ QString Binder::choiceOf(const yaml::Node &node, const Field &field, const QStri
     if (const QStringList near = didYouMean(folded, field.choices); !near.isEmpty())
         fixes.append(replaceFix(Say::tr("Write '%1'").arg(near.first()), fileOf(node), node.range(), near.first()));
     report(u"schema.choice"_s, Severity::Error, message, node, std::move(fixes));
+    setPlainMessage(m_out.last(), Say::tr("%1: `%2` cannot be '%3'. Use one of %4.").arg(subject(), pathTo(field), folded, plainList(field.choices)));
     return folded;
 }
 

@@ -2,12 +2,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // The table of facts: each mistake alone and several together, with all that is said of them; and every cure that is
 // offered for them mends what it says and breaks nothing.
+#include "core/base/plainmessage.h"
 #include "core/rules/mending.h"
 #include "core/yaml/edits.h"
 #include "tests/rules/factsfile.h"
 #include "tests/rules/treefixture.h"
 #include "tests/support/testmain.h"
 
+#include <QRegularExpression>
 #include <QSet>
 #include <QTest>
 
@@ -180,8 +182,12 @@ private Q_SLOTS:
         QStringList expected = one.expected;
         expected.sort();
         QCOMPARE(listed(judged).join(u'\n'), expected.join(u'\n'));
-        for (const Diagnostic &finding : judged.diagnostics)
+        static const QRegularExpression jargon(uR"([\[({]'[^']*'[,\])}]|\b[NQ]\d+\)|[a-z](Error|Model)\b|_model\b|stage \d)"_s);
+        for (const Diagnostic &finding : judged.diagnostics) {
             QVERIFY2(rules::rule(finding.id), qPrintable(u"no page for "_s + finding.id));
+            const QString shown = withPlainMessage(finding).message;
+            QVERIFY2(!shown.contains(jargon), qPrintable(u"needs a plain message: "_s + shown));
+        }
     }
 
     void cures_data() { addCases(); }

@@ -3,6 +3,7 @@
 #include "widgets/statepage/statetables.h"
 
 #include "core/base/names.h"
+#include "core/base/plainmessage.h"
 #include "core/model/registry.h"
 #include "widgets/effect/effect.h"
 
@@ -294,7 +295,7 @@ StateTable runs(const meta::MetaState &state)
         const bool ok = entry[u"ok"_s].boolean();
         table.rows.append({{dateText(entry[u"run"_s].text()), joined(entry[u"requested"_s]), entry[u"dry_run"_s].boolean()
             ? StateWords::tr("dry run") : StateWords::tr("real"),
-                            ok ? StateWords::tr("ok") : StateWords::tr("failed"), entry[u"error"_s].text()},
+                            ok ? StateWords::tr("ok") : StateWords::tr("failed"), withoutRunErrorPrefix(entry[u"error"_s].text())},
                            ok ? look::Role::Ok : look::Role::Error, ok ? u"ok"_s : u"error"_s, {}, [at](const meta::MetaState &now) {
                                const yaml::Record::List &all = runList(now).list();
                                return at < all.size() ? section(StateWords::tr("As recorded"), recordText(all[at])) : QString();

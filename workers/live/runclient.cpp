@@ -8,6 +8,8 @@
 
 #include <csignal>
 
+#include "core/base/plainmessage.h"
+
 using namespace Qt::StringLiterals;
 
 namespace csis::live {
@@ -39,7 +41,9 @@ void RunClient::start(const QString &program, const QStringList &arguments, cons
     m_process->setProgram(program);
     m_process->setArguments(arguments);
     m_process->setWorkingDirectory(folder);
-    m_process->setProcessEnvironment(environment);
+    QProcessEnvironment forStudio = environment;
+    forStudio.insert(QLatin1StringView(plainMessagesVariable), QStringLiteral("1"));
+    m_process->setProcessEnvironment(forStudio);
     QProcess::UnixProcessParameters parameters;
     parameters.flags = QProcess::UnixProcessFlag::CreateNewSession;
     m_process->setUnixProcessParameters(parameters);

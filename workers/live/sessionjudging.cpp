@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
 // The judging side of a session: jobs, their outcomes, and what the computer is asked for them.
+#include "core/base/plainmessage.h"
 #include "workers/live/sessionjob.h"
 
 using namespace Qt::StringLiterals;
@@ -36,6 +37,8 @@ Session::Outcome Session::Job::judge()
     verdict->number = number;
     // The command line's fixed wording names cfg/executables.yml, whichever file declares the executable.
     for (qsizetype i = 0; i < verdict->diagnostics.size(); ++i) {
+        if (hasPlainMessage(verdict->diagnostics.at(i)))
+            verdict->diagnostics[i] = withPlainMessage(verdict->diagnostics.at(i));
         const QString file = verdict->diagnostics.at(i).where.file;
         if (verdict->diagnostics.at(i).id.startsWith("executable."_L1) && !file.isEmpty())
             verdict->diagnostics[i].message.replace("cfg/executables.yml"_L1, file);

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/runs/events.h"
 
+#include "core/base/plainmessage.h"
 #include "core/events/codec.h"
 
 #include <QCoreApplication>
@@ -52,6 +53,16 @@ void Events::send(events::Payload payload) const
         sink(event);
 }
 
+bool wantsPlainMessages()
+{
+    return (::isatty(STDOUT_FILENO) != 0 && ::isatty(STDERR_FILENO) != 0) || qEnvironmentVariableIsSet(plainMessagesVariable);
+}
+
+Diagnostic forConsole(const Diagnostic &diagnostic)
+{
+    return wantsPlainMessages() ? withPlainMessage(diagnostic) : diagnostic;
+}
+
 QString diagnosticLine(const Diagnostic &diagnostic)
 {
     QString line = u" - "_s;
@@ -62,7 +73,7 @@ QString diagnosticLine(const Diagnostic &diagnostic)
     }
     if (diagnostic.severity != Severity::Error)
         line += severityName(diagnostic.severity) + u": "_s;
-    return line + diagnostic.message;
+    return line + forConsole(diagnostic).message;
 }
 
 } // namespace csis::runs

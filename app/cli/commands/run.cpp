@@ -5,6 +5,7 @@
 #include "app/cli/runconsole.h"
 #include "app/cli/terminalview.h"
 #include "app/cli/usagecheck.h"
+#include "core/base/plainmessage.h"
 #include "core/config/runtimes.h"
 #include "workers/cloud/accounts.h"
 #include "workers/files/diskfiles.h"
@@ -224,7 +225,7 @@ int executeRun(const RunArguments &arguments, const GlobalOptions &global)
     if (!tree->configuration || (!tree->loads && tree->configuration->settings.id.isEmpty())) {
         for (const Diagnostic &one : std::as_const(tree->diagnostics))
             complain(runs::diagnosticLine(one));
-        complain(u"Error reading config file : "_s + (tree->diagnostics.isEmpty() ? request.root : tree->diagnostics.first().message));
+        complain(u"Error reading config file : "_s + (tree->diagnostics.isEmpty() ? request.root : runs::forConsole(tree->diagnostics.first()).message));
         return 1;
     }
     if (const QString text = unknownName(arguments, *tree->configuration); !text.isEmpty())
@@ -287,7 +288,8 @@ int executeRun(const RunArguments &arguments, const GlobalOptions &global)
         const QString line = u"Run %1 completed: %2"_s.arg(engine->runId(), parts.join(u", "_s));
         toOutput ? complain(line) : printLine(line);
     } else {
-        complain(u"Run %1 FAILED: %2"_s.arg(engine->runId(), engine->summary().error));
+        const QString &error = engine->summary().error;
+        complain(u"Run %1 FAILED: %2"_s.arg(engine->runId(), runs::wantsPlainMessages() ? withoutRunErrorPrefix(error) : error));
     }
     return code;
 }

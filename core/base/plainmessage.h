@@ -1,0 +1,28 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/base/diagnostic.h"
+
+namespace csis {
+
+// Scripts match the wording of some messages, so pipes and JSON keep it. Such a problem also carries a plain
+// sentence, which Studio and terminals show instead.
+
+/// Studio sets this for the commands whose output it shows.
+inline constexpr const char *plainMessagesVariable = "CSIS_PLAIN_MESSAGES";
+
+/// Adds the sentence for people. Call it after setting the problem's `arguments`.
+void setPlainMessage(Diagnostic &problem, const QString &sentence);
+bool hasPlainMessage(const Diagnostic &problem);
+/// The problem with its plain sentence, if it has one, as its message.
+Diagnostic withPlainMessage(Diagnostic problem);
+
+/// `'a', 'b'`, or "none".
+QString plainList(const QStringList &names);
+
+/// Run summaries and the run journal store an error with this prefix.
+inline constexpr QLatin1StringView runErrorPrefix("LifecycleRunError: ");
+QString withoutRunErrorPrefix(const QString &stored);
+
+} // namespace csis
