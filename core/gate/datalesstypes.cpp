@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/gate/datalesstypes.h"
 
+#include <QString>
+
 #include <algorithm>
 #include <array>
 
