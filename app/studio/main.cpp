@@ -27,7 +27,7 @@ int main(int argc, char **argv)
     parser.setApplicationDescription(QApplication::translate("main", "Edits a CSIS project, shows what it generates, and runs it."));
     parser.addHelpOption();
     parser.addVersionOption();
-    parser.addPositionalArgument(u"tree"_s, QApplication::translate("main", "Project directory to open"), u"[tree]"_s);
+    parser.addPositionalArgument(u"project"_s, QApplication::translate("main", "Project directory to open"), u"[project]"_s);
     const QCommandLineOption overlay(u"overlay"_s, QApplication::translate("main", "Overlay file to apply to the project (repeatable)"), u"file"_s);
     parser.addOption(overlay);
     parser.process(app);

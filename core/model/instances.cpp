@@ -12,7 +12,7 @@ const Kind &tofuInstanceBuilderKind()
 {
     static const Kind kind = [] {
         Describe<TofuInstanceBuilder> d({.key = u"instance_builders"_s, .singular = Say::tr("instance builder"), .type = u"tofu"_s,
-                                         .where = u"cfg"_s, .doc = Say::tr("A root that holds instances on an AWS runtime.")});
+                                         .where = u"cfg"_s, .doc = Say::tr("A root module for instances on an AWS runtime.")});
         describeBuilder(d, BuilderKeys::WithRuntimeAndState, {u"tofu"_s}, u"tofu"_s);
         describeRequiredPlugins(d);
         return d.done();
@@ -30,7 +30,7 @@ const Kind &storageMappingKind()
             .add(&StorageMapping::type, {.name = u"type"_s, .type = FieldType::Reference, .defaultText = u"default"_s,
                                          .refersTo = u"storage_builders"_s, .doc = Say::tr("Follows the storage's builder.")})
             .add(&StorageMapping::mountPoint, {.name = u"mount_point"_s, .defaultText = u"/mnt/storage"_s,
-                                               .doc = Say::tr("Absolute folder on the machine.")})
+                                               .doc = Say::tr("Absolute path on the instance.")})
             .add(&StorageMapping::minSize, {.name = u"min_size"_s, .type = FieldType::Integer, .defaultText = u"100"_s,
                                             .effect = Effect::None, .doc = Say::tr("Accepted; the roots do not read it."),
                                             .governedBy = Say::tr("a disk's size is its `size:` or its builder's")})
@@ -75,15 +75,15 @@ const Kind &instanceKind()
 {
     static const Kind kind = [] {
         Describe<Instance> d({.key = u"instances"_s, .singular = Say::tr("instance"), .where = u"instances"_s,
-                              .doc = Say::tr("A machine that is launched from an image.")});
+                              .doc = Say::tr("An EC2 instance that is launched from an image.")});
         describeItem(d);
         d.add(&Instance::image, {.name = u"image"_s, .type = FieldType::Reference, .required = true, .refersTo = u"images"_s,
                                  .doc = Say::tr("The image to launch. Its group owns the instance."),
                                  .whenMissing = u"Instance '%1' cannot be finalized without an image specified."_s})
             .add(&Instance::type, {.name = u"type"_s, .type = FieldType::Reference, .defaultText = u"default"_s,
-                                   .refersTo = u"instance_builders"_s, .doc = Say::tr("The instance builder: the root it lives in.")})
+                                   .refersTo = u"instance_builders"_s, .doc = Say::tr("The instance builder, whose root module creates it.")})
             .add(&Instance::runtime, {.name = u"runtime"_s, .type = FieldType::Reference, .defaultText = u"default"_s,
-                                      .refersTo = u"runtime_builders"_s, .doc = Say::tr("The runtime it stands on.")})
+                                      .refersTo = u"runtime_builders"_s, .doc = Say::tr("The runtime of its builder. Only the builder's `runtime` decides where it is launched.")})
             .add(&Instance::machineType, {.name = u"machine_type"_s,
                                           .doc = Say::tr("EC2 instance type; by default the runtime's.")})
             .add(&Instance::rootVolumeSize,

@@ -179,6 +179,23 @@ void checkBuilderKeys(Findings &findings, bool bakes, config::BuilderClass build
         warn(u"session_instance_profile", u"it requires `session_mechanism: ssm`");
 }
 
+// A root module has one provider, so the builder decides where its resources are.
+template<class Entry>
+void checkOwnRuntime(const config::Configuration &configuration, Findings &findings, const Entry &entry,
+                     config::BuilderClass builderClass)
+{
+    const yaml::Node written = entry.node.find(u"runtime");
+    if (written.isMissing() || meansDefault(written.text()))
+        return;
+    const model::Builder *builder = configuration.builder(builderClass, entry.type);
+    if (builder && !builder->runtime.isEmpty() && builder->runtime != entry.runtime &&
+        configuration.builder(config::BuilderClass::Runtime, entry.runtime))
+        findings.add(
+            entry, written,
+            u"'%1' is created on runtime '%2', which is that of its builder '%3'. To use '%4', set `type` to a builder with that runtime."_s
+                .arg(entry.name, builder->runtime, builder->name, entry.runtime));
+}
+
 void checkUnusedKeys(const Subject &subject, Findings &findings)
 {
     const config::Configuration &configuration = subject.configuration;
@@ -204,10 +221,12 @@ void checkUnusedKeys(const Subject &subject, Findings &findings)
                       u"it applies to stock images only; set `root_volume_size` on the instances");
     }
     for (const model::Storage &storage : configuration.storages) {
+        checkOwnRuntime(configuration, findings, storage, config::BuilderClass::Storage);
         if (const model::StorageTraits *traits = subject.facts->of(storage).traits)
             checkStorageKeys(subject, findings, storage, traits->capability);
     }
     for (const model::Instance &instance : configuration.instances) {
+        checkOwnRuntime(configuration, findings, instance, config::BuilderClass::Instance);
         for (const model::StorageMapping &mapping : instance.storages)
             warnIfSet(findings, instance, mapping.node, u"type", u"the storage's own builder is used");
         if (instance.ephemeral)
