@@ -6,6 +6,7 @@
 #include "core/aws/serviceroles.h"
 #include "core/base/jsonnumbers.h"
 #include "core/base/names.h"
+#include "core/config/singlefileloader.h"
 #include "core/terraform/backends.h"
 
 #include <QCoreApplication>
@@ -97,7 +98,8 @@ BootstrapInputs bootstrapNeeds(const config::Configuration &configuration, const
     BootstrapInputs needs;
     needs.name = u"csis-"_s + superSafeName(configuration.settings.id).replace(u'_', u'-');
     needs.subnet = view.subnet;
-    needs.clientGroup = view.additionalGroups.isEmpty();
+    // A single-file project has no EFS, and no place for the group's ID.
+    needs.clientGroup = view.additionalGroups.isEmpty() && !config::isSingleFile(configuration);
     needs.interfaceEndpoints = interfaceEndpointsOf(runtime);
     needs.serviceRoles = serviceRolesOf(configuration, runtime);
     addStateBuckets(needs, configuration, runtime);

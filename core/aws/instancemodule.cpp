@@ -135,7 +135,9 @@ private:
                 groups.append(group);
             argument("vpc_security_group_ids", hcl::Value::list(std::move(groups)), why);
         }
-        if (!view.subnet.isEmpty())
+        if (view.subnet == "default"_L1)
+            argument("subnet_id", hcl::Expression("data.aws_subnet.csis_instances.id"), why);
+        else if (!view.subnet.isEmpty())
             argument("subnet_id", view.subnet, why);
         if (m_instance.identity && !m_instance.identity->iamRole.isEmpty())
             argument("iam_instance_profile", m_instance.identity->iamRole, {{{u"groups"_s, m_instance.group}, u"iam_role"_s}});

@@ -56,11 +56,11 @@ RuntimeView viewOf(const model::AwsRuntime &runtime)
     view.vpc = isReservedWord(network.network) ? u"default"_s : network.network;
     if (const model::AwsSubnet *subnet = network.defaultSubnet())
         view.subnet = subnet->subnetId;
-    view.zone = network.defaultAvailabilityZone();
+    view.zone = view.subnet == "default"_L1 ? network.defaultSubnet()->availabilityZone : network.defaultAvailabilityZone();
     QSet<QString> zones;
     for (const model::AwsSubnet &subnet : network.subnets) {
         const QString zone = subnet.availabilityZone.isEmpty() ? subnet.subnetId : subnet.availabilityZone;
-        if (subnet.isPublic || zones.contains(zone))
+        if (subnet.isPublic || subnet.subnetId == "default"_L1 || zones.contains(zone))
             continue;
         zones.insert(zone);
         view.privateSubnets.append(subnet.subnetId);

@@ -21,7 +21,12 @@ void writeSecurityGroup(hcl::Body &file, terraform::Sources &sources, const Inst
     if (runtime.vpc == "default"_L1) {
         hcl::Body &subnet = file.block("data", {u"aws_subnet"_s, u"csis_instances"_s}, origins);
         subnet.attribute("provider", provider, alias);
-        subnet.attribute("id", runtime.subnet, origins);
+        if (runtime.subnet == "default"_L1) {
+            subnet.attribute("default_for_az", true, origins);
+            subnet.attribute("availability_zone", runtime.zone, origins);
+        } else {
+            subnet.attribute("id", runtime.subnet, origins);
+        }
         vpcId = hcl::Expression("data.aws_subnet.csis_instances.vpc_id");
     }
     hcl::Body &vpc = file.block("data", {u"aws_vpc"_s, u"csis_instances"_s}, origins);

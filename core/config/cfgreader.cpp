@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
 // Settings and builders: everything that stands in cfg/.
+#include "core/base/plainmessage.h"
 #include "core/config/loadstate.h"
 
 #include "core/base/names.h"
@@ -101,6 +102,7 @@ const model::BuilderModel &modelOf(LoadState &state, const QString &file, const 
     } else if (key == "storage_builders"_L1 && type == "tf-aws"_L1) {
         state.error(u"builder.type"_s,
                     u"TofuStorageBuilder must name its terraform module: "_s + Say::tr("tf-aws is only a base type. Use tf-aws-ebs, tf-aws-efs or tf-aws-s3."), where);
+        setPlainMessage(state.diagnostics.last(), Say::tr("tf-aws is only a base type. Use tf-aws-ebs, tf-aws-efs or tf-aws-s3."));
     } else if (key == "image_builders"_L1 && model::isElsewhereType(type)) {
         return *model::builderModel(key, u"packer-ebs"_s);
     } else if (key == "mod_builders"_L1 && model::isElsewhereType(type)) {
@@ -113,6 +115,7 @@ const model::BuilderModel &modelOf(LoadState &state, const QString &file, const 
         state.report(u"builder.type"_s, Severity::Error,
                      u"Unrecognized type/alias '%1' for %2_model"_s.arg(type, model::className(key)) + didYouMeanText(near), where, {},
                      std::move(fixes));
+        setPlainMessage(state.diagnostics.last(), Say::tr("`%1` has no type '%2'").arg(key, type) + didYouMeanText(near));
     }
     return model::elsewhereModel();
 }
@@ -127,6 +130,8 @@ void readBuilderList(LoadState &state, const QString &file, const QString &key, 
         const model::BuilderModel &builderModel = modelOf(state, file, key, entry);
         QList<Diagnostic> found;
         schema::Binder binder(file, found);
+        const model::OverlaidNodes origins = state.isSingleFile ? state.origins : nullptr;
+        binder.setForeign(origins.get());
         const std::shared_ptr<model::Builder> builder = builderModel.read(entry, binder);
         // The type's absence was said above, in the contract's words.
         found.removeIf([&](const Diagnostic &finding) { return builder->type.isEmpty() && finding.id == "schema.missing-key"_L1 && finding.arguments.value(u"key"_s) == "type"_L1; });
@@ -135,6 +140,7 @@ void readBuilderList(LoadState &state, const QString &file, const QString &key, 
         builder->name = entryName(entry);
         builder->file = file;
         builder->node = entry;
+        builder->overlaid = origins;
         state.builders[key].append(builder);
     }
 }
@@ -161,6 +167,8 @@ void checkDefaults(LoadState &state, const QString &key)
                      u"Default value for type '%1_model' is already set to '%2'. Cannot override with '%3'."_s
                          .arg(model::className(key), first->name, builder->name),
                      place(*builder), {{place(*first), Say::tr("the default so far")}});
+        setPlainMessage(state.diagnostics.last(), Say::tr("'%1' and '%2' are both the default of `%3`. Remove `is_default` from one.")
+                                                      .arg(first->name, builder->name, key));
     }
     if (!first)
         state.report(u"builder.no-default"_s, Severity::Error, u"No default builder found in %1 list."_s.arg(model::className(key)),
@@ -201,7 +209,9 @@ void readSettings(LoadState &state)
             }
         }
     }
-    const auto overlaid = std::make_shared<QHash<const void *, QString>>();
+    const auto overlaid = std::make_shared<QHash<const void *, QString>>(*state.origins);
+    if (state.isSingleFile)
+        settings.overlaid = overlaid;
     for (const auto &[file, overlay] : std::as_const(state.overlays)) {
         const yaml::Node config = overlay.find(u"config");
         if (!config.isMapping())

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
 // What must hold of a tree before anything else can be said of it.
+#include "core/base/plainmessage.h"
 #include "core/config/loadstate.h"
 
 #include "core/base/names.h"
@@ -60,6 +61,7 @@ template<class Items> void checkAliases(LoadState &state, const QString &key, It
                              u"Instance Alias Collision: '%1' is already in use for %2_model!"_s.arg(alias, model::className(key)),
                              at.isMissing() ? Location{item->file, namePlace(item->node)} : item->placeOf(at),
                              {{{other->file, namePlace(other->node)}, Say::tr("in use by '%1'").arg(other->name)}});
+                setPlainMessage(state.diagnostics.last(), Say::tr("The alias '%1' is already used by '%2'.").arg(alias, other->name));
                 continue;
             }
             taken.insert(name, item);
@@ -111,11 +113,23 @@ void checkNetworking(LoadState &state, const model::AwsRuntime &runtime)
         const yaml::Entry *entry = node.entry(name);
         return entry ? Location{runtime.file, entry->key.range()} : where;
     };
-    if (net.subnets.isEmpty())
+    if (net.subnets.isEmpty()) {
         state.error(u"runtime.no-subnets"_s, u"RuntimeNetworkingModel for network %1  has no subnets defined."_s.arg(net.network),
                     placeOf(u"subnets"));
-    else if (!net.defaultSubnet())
+        setPlainMessage(state.diagnostics.last(), Say::tr("Runtime '%1' has no subnets. Add one under `subnets`.").arg(runtime.name));
+    } else if (!net.defaultSubnet()) {
         state.error(u"runtime.no-default-subnet"_s, u"No default subnet defined for network %1."_s.arg(net.network), placeOf(u"subnets"));
+    }
+    for (const model::AwsSubnet &subnet : net.subnets) {
+        const QString zone = net.defaultAvailabilityZone();
+        if (subnet.subnetId == "default"_L1
+            && (&subnet != net.defaultSubnet() || !isReservedWord(net.network) || subnet.availabilityZone.isEmpty()
+                || (!zone.isEmpty() && zone != subnet.availabilityZone)))
+            state.error(u"runtime.default-subnet"_s,
+                        Say::tr("runtime '%1': `subnet_id: default` selects a zone's subnet in the default VPC. Specify a subnet ID, or use it with "
+                                "`network: default`, `is_default: true` and the default `availability_zone`.").arg(runtime.name),
+                        runtime.placeOf(node.find(u"network").isMissing() ? node : node.find(u"network")));
+    }
     if (net.additionalSecurityGroups.size() > 5)
         state.error(u"runtime.security-groups"_s,
                     Say::tr("runtime '%1' names %2 additional security groups; at most five are allowed")

@@ -35,6 +35,15 @@ void FileEditor::set(const QString &path, const QString &text)
     apply(yaml::setScalar(m_source, m_root, parseDottedPath(path), text, yaml::Writing::Text));
 }
 
+void FileEditor::addAfter(const QString &previous, const QString &key, const QString &text)
+{
+    apply(yaml::setKey(m_source, m_root, {}, key, text, yaml::Writing::Text));
+    const QList<yaml::Entry> entries = m_root.entries();
+    const auto above =
+        std::ranges::find(entries, previous, [](const yaml::Entry &one) { return one.key.text(); });
+    apply(yaml::move(m_source, m_root, {{key}}, above - entries.begin() + 1));
+}
+
 void FileEditor::remove(const QString &path)
 {
     yaml::Path mapping = parseDottedPath(path);

@@ -15,6 +15,8 @@ public:
 
     yaml::Node at(const QString &path) const;
     void set(const QString &path, const QString &text);
+    /// Adds a top-level key directly below the top-level key `previous`.
+    void addAfter(const QString &previous, const QString &key, const QString &text);
     void remove(const QString &path);
     /// Replaces the entries of a list, creating the key if needed. Each entry is block YAML.
     void setList(const QString &path, const QStringList &entries);

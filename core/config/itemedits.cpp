@@ -5,6 +5,7 @@
 #include "core/base/names.h"
 #include "core/config/say.h"
 #include "core/model/registry.h"
+#include "core/model/singlefile.h"
 #include "core/yaml/edits.h"
 
 #include <algorithm>
@@ -20,6 +21,8 @@ Result<QList<FileEdit>> renameItem(const Loaded &loaded, const model::ItemRef &r
     const yaml::Node own = item ? item->node.find(u"name") : yaml::Node();
     if (!own.isScalar())
         return failure(u"edit.missing"_s, Say::tr("%1 is not in the tree any more").arg(ref.name));
+    if (item->file == model::impliedFile)
+        return failure(u"edit.implied"_s, Say::tr("%1 is implied. Run `cs-image-system write-defaults` to edit it.").arg(ref.name));
     const QString canonical = safeName(name);
     if (canonical.isEmpty())
         return failure(u"edit.name-taken"_s, Say::tr("It needs a name"));
@@ -27,6 +30,13 @@ Result<QList<FileEdit>> renameItem(const Loaded &loaded, const model::ItemRef &r
         return failure(u"edit.name-taken"_s, Say::tr("The name %1 is taken").arg(name));
     QMap<QString, QList<TextEdit>> edits;
     edits[item->file].append({own.range(), yaml::writeScalar(name, own.style())});
+    // An implied ID follows the name, but the user's files keep the old one.
+    if (const yaml::Node uid = item->node.find(u"uid"); item->placeOf(uid).file == model::impliedFile) {
+        const bool isFlow = item->node.style() == yaml::Style::Flow;
+        const QString separator = isFlow ? u", "_s : QString(u'\n' + QString(item->node.entry(u"name")->key.range().begin.column, u' '));
+        const Position key = item->node.entry(u"name")->key.range().begin;
+        edits[item->file].append({{key, key}, u"uid: "_s + uid.text() + separator});
+    }
     for (const Mention &mention : mentions) {
         const yaml::Node root = loaded.documents.value(mention.where.file).root;
         const Position at = mention.where.range.begin;

@@ -1,9 +1,11 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
 // Users, groups, storages, images and instances: everything that stands in the item folders.
+#include "core/base/plainmessage.h"
 #include "core/config/loadstate.h"
 
 #include "core/base/names.h"
+#include "core/config/singlefileloader.h"
 #include "core/model/registry.h"
 #include "core/schema/binder.h"
 #include "core/config/say.h"
@@ -131,6 +133,8 @@ template<class T> void claimNames(LoadState &state, const QString &key, QList<T>
                      u"Duplicate key %1 found in image files."_s.arg(items.at(i).name)
                          + Say::tr(" (%1: names are compared in lower case, with spaces as underscores)").arg(key),
                      where, {{{first.file, namePlace(first.node)}, Say::tr("first declared here")}});
+        setPlainMessage(state.diagnostics.last(), Say::tr("`%1` has two entries named '%2'. Names are compared in lowercase, with spaces as underscores.")
+                                                      .arg(key, items.at(i).name));
         twice.prepend(i);
     }
     for (const qsizetype position : std::as_const(twice))
@@ -273,6 +277,8 @@ template<class T> void readFile(LoadState &state, const QString &key, CachedFile
 /// The entries of a list as they are written.
 QList<RawEntry> rawEntries(const LoadState &state, const QString &key, QList<Diagnostic> &out)
 {
+    if (state.isSingleFile)
+        return singleFileEntries(state, key);
     QList<RawEntry> entries;
     for (const CachedFile *file : state.itemFiles.value(model::itemFolder(key))) {
         const QList<yaml::Node> written = listOf(state, *file, key, out).items();
@@ -389,7 +395,7 @@ template<class T> void readList(LoadState &state, const QString &key, QList<T> &
     if (state.kept.contains(key))
         return;
     state.step(key, [&] {
-        if (state.overlays.isEmpty() && state.undeclared.isEmpty()) {
+        if (state.overlays.isEmpty() && state.undeclared.isEmpty() && !state.isSingleFile) {
             readByFile(state, key, items);
         } else {
             readOverlaid(state, key, items);

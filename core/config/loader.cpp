@@ -3,9 +3,13 @@
 #include "core/config/loader.h"
 
 #include "core/base/names.h"
+#include "core/config/impliedvalues.h"
 #include "core/config/loadstate.h"
+#include "core/config/singlefileloader.h"
+#include "core/config/syntaxerrors.h"
 #include "core/model/registry.h"
 #include "core/config/say.h"
+#include "core/model/singlefile.h"
 
 #include <QCryptographicHash>
 
@@ -39,14 +43,6 @@ bool isSame(const QByteArray &a, const QByteArray &b)
     return a.size() == b.size() && (a.constData() == b.constData() || a == b);
 }
 
-/// A fault of the text behind which something may not have been read.
-bool losesText(const Diagnostic &finding)
-{
-    static const QStringList faults{u"yaml.syntax"_s, u"yaml.tab"_s, u"yaml.unclosed-quote"_s, u"yaml.documents"_s, u"yaml.encoding"_s,
-                                    u"yaml.budget"_s};
-    return finding.severity == Severity::Error && faults.contains(finding.id);
-}
-
 void refresh(CachedFile &file, const QByteArray &bytes, const QString &root)
 {
     const Structure &structure = file.structure;
@@ -59,9 +55,6 @@ void refresh(CachedFile &file, const QByteArray &bytes, const QString &root)
     file.document = yaml::read({file.path, bytes});
     file.structure = checkStructure({bytes, file.document.root}, root, file.path, sound ? &before : nullptr);
     file.lostText = std::ranges::any_of(file.document.diagnostics, losesText);
-    // Where text was lost a value may be among it.
-    if (file.lostText)
-        file.structure.diagnostics.removeIf([](const Diagnostic &one) { return one.id == "names.reserved"_L1 && one.where.range.isEmpty(); });
     file.faces = {file.document.root, file.document.root, {}};
     file.plaintexts.clear();
     file.stray = strayKeys(file);
@@ -107,7 +100,7 @@ std::array<bool, 5> takeFiles(LoadState &state)
     for (auto it = state.tree.files.cbegin(); it != state.tree.files.cend(); ++it) {
         CachedFilePtr file = knownFile(it.key());
         const QString folder = file && !file->folder.isEmpty() ? file->folder : folderOf(it.key());
-        if (!folder.isEmpty() || overlays.contains(it.key()))
+        if (!folder.isEmpty() || overlays.contains(it.key()) || state.cfgFiles.contains(it.key()))
             take(it.key(), it.value(), folder, std::move(file));
         else if (file)
             newSet = true; // it was an overlay
@@ -135,7 +128,8 @@ void takeDigests(LoadState &state, const std::array<bool, 5> &changed)
     for (const CachedFilePtr &file : state.files) {
         const int part = file->part;
         if (part < 0) {
-            others.append({file->path, file->digest});
+            if (file->path != model::impliedFile)
+                others.append({file->path, file->digest});
             continue;
         }
         open[size_t(part)] |= !file->byTextAlone();
@@ -143,7 +137,7 @@ void takeDigests(LoadState &state, const std::array<bool, 5> &changed)
             renewed[file->folder].append({file->path, file->digest});
     }
     QMap<QString, QByteArray> folders;
-    const bool plain = state.options.overlays.isEmpty() && state.options.undeclare.isEmpty();
+    const bool plain = state.options.overlays.isEmpty() && state.options.undeclare.isEmpty() && !state.isSingleFile;
     for (const QString &folder : partFolders()) {
         const auto part = size_t(partOf(folder));
         if (const auto entries = renewed.constFind(folder); entries != renewed.cend())
@@ -258,6 +252,8 @@ void LoadState::leaveLists()
 
 Location LoadState::cfgPlace() const
 {
+    if (isSingleFile)
+        return {model::singleFile, {}};
     if (!configuration.settings.file.isEmpty())
         return {configuration.settings.file, {}};
     return {cfgFiles.isEmpty() ? u"cfg"_s : cfgFiles.first(), {}};
@@ -312,14 +308,21 @@ SourceRange namePlace(const yaml::Node &node)
     return node.entries().first().key.range();
 }
 
-Loaded Loader::load(const SourceTree &tree, const LoadOptions &options)
+Loaded Loader::load(const SourceTree &written, const LoadOptions &options)
 {
+    const bool single = isSingleFile(written, options.overlays);
+    SourceTree tree = written;
+    if (single)
+        tree.files.insert(model::impliedFile, impliedText(tree.files.value(model::singleFile)));
     LoadMemory &memory = m_cache->memory;
     if (m_cache->root != tree.root) {
         memory = {};
         m_cache->root = tree.root;
     }
     LoadState state(tree, options, memory);
+    state.isSingleFile = single;
+    if (single)
+        state.cfgFiles = {model::impliedFile, model::singleFile};
     const std::array<bool, 5> changed = takeFiles(state);
     takeDigests(state, changed);
     for (const CachedFilePtr &file : state.files) {
@@ -327,6 +330,8 @@ Loaded Loader::load(const SourceTree &tree, const LoadOptions &options)
             state.cfgFiles.append(file->path);
         else if (!file->folder.isEmpty())
             state.itemFiles[file->folder].append(file.get());
+        if (file->path == model::impliedFile)
+            continue; // a problem in its text is a copy of one in the single file
         state.diagnostics += file->document.diagnostics;
         state.diagnostics += file->structure.diagnostics;
         state.diagnostics += file->stray;
@@ -338,6 +343,8 @@ Loaded Loader::load(const SourceTree &tree, const LoadOptions &options)
         if (!options.overlays.contains(file.key()))
             state.error(file->id, file->message, {file.key(), {}});
     }
+    if (tree.files.contains(model::singleFile) && !options.overlays.contains(model::singleFile))
+        checkSingleFile(state);
     if (state.cfgFiles.isEmpty())
         state.error(u"tree.no-cfg"_s, u"Failed to read configuration from %1/cfg"_s.arg(tree.root), {u"cfg"_s, {}});
 
@@ -360,6 +367,7 @@ Loaded Loader::load(const SourceTree &tree, const LoadOptions &options)
         LoadState sealed(tree, options, memory, true);
         sealed.files = state.files;
         sealed.cfgFiles = state.cfgFiles;
+        sealed.isSingleFile = single;
         sealed.itemFiles = state.itemFiles;
         sealed.markerValues = state.markerValues;
         sealed.configuration.digest = state.configuration.digest;
@@ -374,6 +382,7 @@ Loaded Loader::load(const SourceTree &tree, const LoadOptions &options)
         state.diagnostics.removeIf([](const Diagnostic &one) { return one.id.startsWith("reference."_L1); });
     if (opened)
         opened->tidy(state.diagnostics);
+    dropConsequences(state.diagnostics);
 
     std::ranges::stable_sort(state.diagnostics, [](const Diagnostic &a, const Diagnostic &b) {
         return a.where.file != b.where.file ? a.where.file < b.where.file : a.where.range.begin.offset < b.where.range.begin.offset;

@@ -134,6 +134,9 @@ public:
     std::vector<CachedFilePtr> files; ///< of this load, sorted by path
     MarkerValues markerValues; ///< of all files
     QStringList cfgFiles;
+    bool isSingleFile = false;
+    /// Of a single-file project: the file of each setting that is not in the same one as its mapping.
+    std::shared_ptr<QHash<const void *, QString>> origins = std::make_shared<QHash<const void *, QString>>();
     QHash<QString, QList<CachedFile *>> itemFiles; ///< folder -> files
     Configuration configuration;
     QList<Diagnostic> diagnostics;

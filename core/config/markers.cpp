@@ -276,7 +276,7 @@ std::shared_ptr<const secrets::Opened> openMarkers(LoadState &state)
             continue; // its faces are the document itself
         any = true;
         FileOpening opening(state, path, *opened);
-        const schema::Kind *kind = file.folder.isEmpty() ? model::documentKind(u"overlays") : model::documentKindOf(path);
+        const schema::Kind *kind = file.folder.isEmpty() && !state.cfgFiles.contains(path) ? model::documentKind(u"overlays") : model::documentKindOf(path);
         Faces faces = facesOf(file.document.root, kind, std::ref(opening));
         if (!opened->unopened.isEmpty())
             opening.addUnopenedKeys(file.document.root, true);

@@ -5,6 +5,7 @@
 
 #include "core/base/names.h"
 #include "core/config/say.h"
+#include "core/config/singlefileloader.h"
 
 #include <QCryptographicHash>
 
@@ -83,7 +84,7 @@ TemplateWorld &LoadState::templates()
     // Where cfg/ was taken from the load before it holds no templates.
     for (const QString &path : std::as_const(cfgFiles)) {
         if (const yaml::Node &root = document(path); root.isMapping())
-            world.cfg.append({path, root});
+            world.cfg.append({path, isSingleFile ? singleFileSettings(*this, path) : root});
     }
     world.cfgIsRendered = true;
     return world;
@@ -142,7 +143,7 @@ void LoadState::renderCfg()
     }
     world.cfg = rendered;
     world.cfgIsRendered = true;
-    const bool isPlain = options.overlays.isEmpty() && options.undeclare.isEmpty();
+    const bool isPlain = options.overlays.isEmpty() && options.undeclare.isEmpty() && !isSingleFile;
     if (!hasTemplates || hasMarkers || !isPlain || sealed)
         return;
     const bool isSettled = std::ranges::none_of(world.cfg, [](const TemplateWorld::Text &text) {

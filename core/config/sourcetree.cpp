@@ -5,6 +5,8 @@
 #include "core/base/text.h"
 #include "core/config/modificationfiles.h"
 #include "core/config/say.h"
+#include "core/config/singlefileloader.h"
+#include "core/model/singlefile.h"
 
 #include <QCryptographicHash>
 
@@ -101,6 +103,12 @@ Result<SourceTree> readTree(const Files &files, const QString &root, const QStri
     readFolder(u"cfg"_s, false, true);
     for (const QString &folder : {u"groups"_s, u"storages"_s, u"images"_s, u"instances"_s})
         readFolder(folder, true, true);
+    if (files.isFile(base + model::singleFile)) {
+        const bool hasDirectories = !tree.files.isEmpty() || !tree.unreadable.isEmpty();
+        const Result<QByteArray> bytes = files.read(base + model::singleFile);
+        if (!hasDirectories || (bytes && declaresDefaults(*bytes)))
+            readInto(tree, files, base + model::singleFile, model::singleFile);
+    }
     readFolder(u"meta-state"_s, true, false);
     if (files.isFile(base + stateReportFile))
         readInto(tree, files, base + stateReportFile, stateReportFile);

@@ -3,6 +3,7 @@
 #include "core/config/structure.h"
 
 #include "core/base/names.h"
+#include "core/model/singlefile.h"
 #include "core/template/syntax.h"
 #include "core/config/say.h"
 #include "core/secrets/markers.h"
@@ -30,7 +31,7 @@ class Walk
 {
 public:
     Walk(const ReadText &text, const QString &root, const QString &file, const ReadText *sound)
-        : m_text(text), m_sound(sound), m_root(root), m_file(file), m_isCfg(file.startsWith("cfg/"_L1))
+        : m_text(text), m_sound(sound), m_root(root), m_file(file), m_isCfg(file.startsWith("cfg/"_L1) || file == model::singleFile)
     {
     }
 

@@ -3,6 +3,7 @@
 #include "core/live/starter.h"
 
 #include "core/config/fileeditor.h"
+#include "core/model/singlefile.h"
 
 #include <QRegularExpression>
 
@@ -51,6 +52,26 @@ void fillAccount(const StarterValues &values, config::FileEditor &file)
     }
 }
 
+// Writes only what the implied values do not cover.
+void fillSingleFile(const StarterValues &values, config::FileEditor &file)
+{
+    if (!values.project.isEmpty())
+        file.set(u"id"_s, projectId(values.project));
+    if (!values.region.isEmpty())
+        file.set(u"region"_s, values.region);
+    if (values.subnets.isEmpty())
+        return;
+    const Subnet &first = values.subnets.first();
+    if (!values.isDefaultVpc) {
+        file.addAfter(u"region"_s, u"subnet_id"_s, first.id);
+        file.addAfter(u"region"_s, u"network"_s, first.vpc);
+    } else if (first.zone != values.region + u'a') {
+        file.addAfter(u"region"_s, u"availability_zone"_s, first.zone);
+    }
+    file.addAfter(u"region"_s, u"account_id"_s, values.account);
+    file.addAfter(u"region"_s, u"profile"_s, values.profile);
+}
+
 } // namespace
 
 QString starterBucket(const StarterValues &values, const QString &suffix)
@@ -68,7 +89,9 @@ Result<QByteArray> fillStarter(const StarterValues &values, const QString &path,
     if (!path.endsWith(".yml"_L1) && !path.endsWith(".yaml"_L1))
         return bytes;
     config::FileEditor file(path, bytes);
-    if (!values.subnets.isEmpty())
+    if (path == model::singleFile)
+        fillSingleFile(values, file);
+    else if (!values.subnets.isEmpty())
         fillAccount(values, file);
     // The first user of a standard template is the admin of its first group.
     for (const QString &key : {u"users.0.name"_s, u"groups.0.admins.0"_s}) {

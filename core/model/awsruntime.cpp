@@ -70,7 +70,7 @@ const Kind &awsSubnetKind()
     static const Kind kind =
         Describe<AwsSubnet>({.key = u"subnets"_s, .singular = Say::tr("subnet"), .doc = Say::tr("A subnet of the network.")})
             .add(&AwsSubnet::name, {.name = u"name"_s, .effect = Effect::Documentation, .doc = Say::tr("Display name. Defaults to the subnet ID.")})
-            .add(&AwsSubnet::subnetId, {.name = u"subnet_id"_s, .required = true, .doc = Say::tr("ID of the subnet.")})
+            .add(&AwsSubnet::subnetId, {.name = u"subnet_id"_s, .required = true, .doc = Say::tr("ID of the subnet, or `default` for the default VPC's subnet in `availability_zone`.")})
             .add(&AwsSubnet::isDefault, {.name = u"is_default"_s, .type = FieldType::Boolean, .defaultText = u"false"_s,
                                          .doc = Say::tr("Instances and volumes are created in the first subnet that has this set.")})
             .add(&AwsSubnet::isPublic, {.name = u"public"_s, .type = FieldType::Boolean, .defaultText = u"false"_s,

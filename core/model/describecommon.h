@@ -75,7 +75,8 @@ void describeBuilder(Describe<T> &d, BuilderKeys keys, const QStringList &types,
     d.checked({.name = u"parameters"_s,
                .retired = u"%1: `parameters` was retired (stage 26). Inputs to a storage module call are `variables:` (typed per "
                           "provider; see the module's variables.tf); a wrapped executable's command line is the plugin's own -- "
-                          "delete `parameters` from image builders."_s});
+                          "delete `parameters` from image builders."_s,
+               .governedBy = Say::tr("a storage builder's module inputs go under `variables`")});
 }
 
 /// Providers that a root asks for.

@@ -113,7 +113,8 @@ const Kind &instanceKind()
             .checked({.name = u"groups"_s, .type = FieldType::TextList,
                       .retired = u"Instance '%1' declares 'groups'; V2 removed per-instance groups (and the ALL magic value): the "
                                  "owning group lives on the instance image (DESIGN \u00a73F2, rev 12). Set 'group:' on the image "
-                                 "instead."_s});
+                                 "instead."_s,
+                      .governedBy = Say::tr("an instance belongs to the `group` of its image")});
         describeRemovalPolicy(d);
         return d.done();
     }();

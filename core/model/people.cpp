@@ -127,11 +127,13 @@ const Kind &userKind()
                      binder.read(aliases, node, field);
                      for (QString &alias : aliases)
                          alias = u"'%1'"_s.arg(alias);
-                     if (!aliases.isEmpty())
-                         binder.report(u"user.aliases"_s, Severity::Error,
-                                       u"Aliases are not allowed for User items. Found aliases: {%1} in %2."_s
-                                           .arg(aliases.join(u", "_s), binder.itemName()),
-                                       node);
+                     if (aliases.isEmpty())
+                         return;
+                     binder.report(u"user.aliases"_s, Severity::Error,
+                                   u"Aliases are not allowed for User items. Found aliases: {%1} in %2."_s
+                                       .arg(aliases.join(u", "_s), binder.itemName()),
+                                   node);
+                     binder.reword(Say::tr("User '%1' cannot have aliases. Remove `aliases`.").arg(binder.itemName()));
                  })
             .add(&User::type, {.name = u"type"_s, .type = FieldType::Reference, .defaultText = u"default"_s,
                                .refersTo = u"user_builders"_s, .effect = Effect::Identity, .doc = Say::tr("The user builder.")})

@@ -9,6 +9,7 @@
 #include "core/model/instances.h"
 #include "core/model/people.h"
 #include "core/model/settings.h"
+#include "core/model/singlefile.h"
 #include "core/model/statelessbackend.h"
 #include "core/model/storages.h"
 
@@ -190,6 +191,8 @@ const QStringList &documentFolders()
 
 const Kind *documentKindOf(QStringView file)
 {
+    if (file == singleFile)
+        return &singleFileKind();
     const qsizetype slash = file.indexOf(u'/');
     return slash < 0 ? nullptr : documentKind(file.first(slash));
 }

@@ -125,7 +125,10 @@ private:
         source.attribute("ami_name", Expression('"' + prefix.toUtf8() + "-${var.run}\""));
         source.attribute("source_ami", Expression("var.source_ami"));
         source.attribute("instance_type", m_series.machineType(), runtimeKey(u"default_machine_type"_s));
-        if (const model::AwsSubnet *subnet = defaultSubnet())
+        if (const model::AwsSubnet *subnet = defaultSubnet(); subnet && subnet->subnetId == "default"_L1)
+            source.attribute("availability_zone", subnet->availabilityZone,
+                             runtimeKey(u"networking.subnets"_s));
+        else if (subnet)
             source.attribute("subnet_id", subnet->subnetId, runtimeKey(u"networking.subnets"_s));
         if (m_runtime.enaSupport)
             source.attribute("ena_support", *m_runtime.enaSupport, runtimeKey(u"ena_support"_s));

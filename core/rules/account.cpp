@@ -108,6 +108,13 @@ void judgeSubnets(const Subject &subject, Findings &findings)
         for (qsizetype i = 0; i < networking.subnets.size(); ++i) {
             const model::AwsSubnet &subnet = networking.subnets[i];
             const live::Subnet *found = nullptr;
+            if (subnet.subnetId == "default"_L1) {
+                const auto isInZone = [&](const live::Subnet &one) { return one.vpc == vpc && one.zone == subnet.availabilityZone; };
+                if (facts.subnets && std::ranges::none_of(*facts.subnets, isInZone))
+                    findings.add(runtime.ref(), u"networking.subnets[%1].availability_zone"_s.arg(i),
+                                 u"The default VPC has no subnet in %1. Set `availability_zone` to another zone."_s.arg(subnet.availabilityZone));
+                continue;
+            }
             const Presence there = live::presenceOf(facts.subnets, subnet.subnetId, &found);
             if (there == Presence::Absent || (found && found->vpc != vpc)) {
                 const QString name = subnet.name.isEmpty() ? subnet.subnetId : subnet.name;

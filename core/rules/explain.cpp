@@ -4,6 +4,7 @@
 
 #include "core/base/names.h"
 #include "core/model/registry.h"
+#include "core/model/singlefile.h"
 #include "core/secrets/markers.h"
 #include "core/template/syntax.h"
 #include "core/terraform/sources.h"
@@ -131,6 +132,8 @@ private:
         value.doc = field ? field->doc : QString();
         const bool overlaid = m_configuration.overlays.contains(value.where.file);
         value.source = overlaid ? Source::Overlay : Source::File;
+        if (value.where.file == model::impliedFile)
+            value.source = Source::Implied;
         const yaml::Node &raw = overlaid ? node : inFile;
         const QList<config::RenderedText> rendered = renderedWithin(value.where, key);
         if (secret || anyScalar(node, isEncrypted) || anyScalar(raw, isEncrypted)
@@ -249,6 +252,7 @@ QString sourceName(Source source)
     case Source::Template: return u"template"_s;
     case Source::Encrypted: return u"encrypted"_s;
     case Source::Default: return u"default"_s;
+    case Source::Implied: return u"implied"_s;
     }
     return {};
 }

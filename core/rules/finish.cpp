@@ -5,6 +5,10 @@
 #include <algorithm>
 #include <tuple>
 
+#include "core/config/syntaxerrors.h"
+#include "core/model/singlefile.h"
+#include "core/rules/singlefilerules.h"
+
 namespace csis::rules {
 
 QList<Silenced> finish(QList<Diagnostic> &found, const Subject &subject, const QMap<QString, QByteArray> &texts,
@@ -13,10 +17,13 @@ QList<Silenced> finish(QList<Diagnostic> &found, const Subject &subject, const Q
     const auto &opened = subject.configuration.opened;
     if (opened)
         opened->tidy(found);
+    if (documents.contains(model::impliedFile))
+        relocateImplied(found, documents.value(model::singleFile).root);
     const Looked looked{.programs = subject.executables != nullptr,
                         .account = subject.account != nullptr,
                         .opened = !opened || opened->unopened.isEmpty()};
     QList<Silenced> silenced = silence(found, texts, documents, looked);
+    config::dropConsequences(found);
     std::ranges::stable_sort(found, [](const Diagnostic &a, const Diagnostic &b) {
         return std::tie(a.where.file, a.where.range.begin.offset) < std::tie(b.where.file, b.where.range.begin.offset);
     });

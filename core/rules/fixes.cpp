@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/rules/fixes.h"
 
+#include "core/model/singlefile.h"
 #include "core/rules/mending.h"
 
 #include <algorithm>
@@ -45,7 +46,7 @@ QList<Fix> fixesIn(const Ground &ground, const Diagnostic &finding, Batch &batch
     mend(mending);
     for (const Fix &fix : std::as_const(mending.fixes)) {
         const bool known = std::ranges::any_of(fixes, [&](const Fix &other) { return other.edits == fix.edits; });
-        if (!known)
+        if (!known && !std::ranges::contains(fix.edits, model::impliedFile, &FileEdit::file))
             fixes.append(fix);
     }
     return fixes;

@@ -5,6 +5,7 @@
 #include "core/rules/areas.h"
 #include "core/rules/facts.h"
 #include "core/rules/findings.h"
+#include "core/rules/singlefilerules.h"
 
 #include <QHash>
 
@@ -54,7 +55,8 @@ const QList<Rule> &allRules()
         + instanceRules() + imageRules() + policyRules() + placementRules() + stateRules() + launchRules() + aliasRules()
         + releaseRules() + reportRules() + readingRules() + namingRules() + itemRules() + templateRules() + collectorRules() + silenceRules()
         + executableRules() + accountRules() + stockImageRules() + awsLimitRules() + volumeRules() + moduleCopyRules()
-        + operationRules() + machineTypeRules() + pendingUpdateRules() + unusedKeyRules() + unbuiltRules() + statelessRules();
+        + operationRules() + machineTypeRules() + pendingUpdateRules() + unusedKeyRules() + unbuiltRules() + statelessRules()
+        + singleFileRules();
     return rules;
 }
 

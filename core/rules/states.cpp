@@ -87,6 +87,7 @@ void report(const Subject &subject, Findings &findings, const terraform::Conflic
 {
     const Diagnostic placed = terraform::diagnosticOf(conflict, subject.configuration);
     Diagnostic &found = findings.add(conflict.message);
+    found.arguments = placed.arguments;
     found.where = placed.where;
     found.related = placed.related;
 }

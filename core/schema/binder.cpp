@@ -95,6 +95,8 @@ void Binder::bind(const Kind &kind, void *target, const yaml::Node &node)
         if (!field->retired.isEmpty()) {
             before = true;
             report(u"schema.retired"_s, Severity::Error, field->retired.arg(safeName(m_name)), entry.key);
+            if (!field->governedBy.isEmpty())
+                reword(Say::tr("%1: `%2` is no longer supported: %3.").arg(subject(), field->name, field->governedBy));
             continue;
         }
         if (entry.value.isNull())
@@ -281,7 +283,7 @@ QString Binder::choiceOf(const yaml::Node &node, const Field &field, const QStri
     if (const QStringList near = didYouMean(folded, field.choices); !near.isEmpty())
         fixes.append(replaceFix(Say::tr("Write '%1'").arg(near.first()), fileOf(node), node.range(), near.first()));
     report(u"schema.choice"_s, Severity::Error, message, node, std::move(fixes));
-    setPlainMessage(m_out.last(), Say::tr("%1: `%2` cannot be '%3'. Use one of %4.").arg(subject(), pathTo(field), folded, plainList(field.choices)));
+    reword(Say::tr("%1: `%2` cannot be '%3'. Use one of %4.").arg(subject(), pathTo(field), folded, plainList(field.choices)));
     return folded;
 }
 
@@ -452,6 +454,11 @@ void Binder::eachMapping(const yaml::Node &node, const Field &field, const std::
 void Binder::report(const QString &id, Severity severity, const QString &message, const yaml::Node &at, QList<Fix> fixes)
 {
     m_out.append({id, severity, message, {fileOf(at), at.range()}, {}, std::move(fixes)});
+}
+
+void Binder::reword(const QString &sentence)
+{
+    setPlainMessage(m_out.last(), sentence);
 }
 
 QString Binder::subject() const

@@ -6,6 +6,8 @@
 
 #include <algorithm>
 
+#include "core/base/plainmessage.h"
+
 using namespace Qt::StringLiterals;
 
 namespace csis::terraform {
@@ -21,6 +23,14 @@ Diagnostic diagnosticOf(const Conflict &conflict, const config::Configuration &c
             diagnostic.related.append({diagnostic.where, QCoreApplication::translate("csis::terraform", "has a part in it")});
         diagnostic.where = where;
     }
+    QStringList involved;
+    for (const Source &source : conflict.sources)
+        involved.append(source.item.name);
+    involved.removeDuplicates();
+    if (conflict.id == "provider.sources"_L1 || conflict.id == "packer.sources"_L1)
+        setPlainMessage(diagnostic, u"A plugin has different sources in %1. Use the same `source` in all of them."_s.arg(plainList(involved)));
+    else if (conflict.id == "state.two-defaults"_L1)
+        setPlainMessage(diagnostic, u"More than one state backend is the default: %1. Keep `is_default` on one."_s.arg(plainList(involved)));
     return diagnostic;
 }
 

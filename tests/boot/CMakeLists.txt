@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: CSIS Studio contributors
 # SPDX-License-Identifier: Apache-2.0
 find_package(Python3 3.11 REQUIRED COMPONENTS Interpreter)
-foreach(name validation keys signin images launch_script defaults daily first_account real_aws qemu bake_plan)
+foreach(name validation keys signin images launch_script defaults daily first_account real_aws qemu bake_plan messages)
   add_test(NAME boot_${name} COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_${name}.py)
   set_tests_properties(boot_${name} PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 300 ENVIRONMENT "CSIS_PROGRAM=$<TARGET_FILE:cs-image-system>")
 endforeach()
@@ -25,3 +25,9 @@ foreach(case Lifecycle Failures Simulated)
   set_tests_properties(boot_packer_${name} PROPERTIES SKIP_RETURN_CODE 77 LABELS heavy TIMEOUT 1800
     ENVIRONMENT "CSIS_PROGRAM=$<TARGET_FILE:cs-image-system>")
 endforeach()
+foreach(case Offline Deployed)
+  string(TOLOWER ${case} name)
+  add_test(NAME single_file_${name} COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_single_file.py ${case})
+  set_tests_properties(single_file_${name} PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 1200 ENVIRONMENT "CSIS_PROGRAM=$<TARGET_FILE:cs-image-system>")
+endforeach()
+set_tests_properties(single_file_deployed PROPERTIES LABELS long)

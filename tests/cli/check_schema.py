@@ -86,6 +86,8 @@ def main():
                     checked += 1
                     failures += [f"{file}: {'/'.join(map(str, error.absolute_path))}: {error.message[:200]}"
                                  for error in validator.iter_errors(value)]
+    single = yaml.safe_load((examples / "minimal/csis.yaml").read_text(encoding="utf-8"))
+    failures += [f"csis.yaml: {error.message[:200]}" for error in schema("csis.yaml").iter_errors(single)]
     if checked < 20:
         failures.append(f"only {checked} files found below {examples}")
     for folder, text, what in MISTAKES:

@@ -117,6 +117,7 @@ CASES = {
     "validate": [Case()],
     "verify assert": [Case("web", "no verification", 1)],
     "verify instance": [rejected("web")],
+    "write-defaults": [Case("", "not a single-file project", 1)],
 }
 
 

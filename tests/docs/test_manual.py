@@ -10,7 +10,7 @@ import tempfile
 import unittest
 
 import yaml
-from pages import SOURCE, TUTORIAL, all_pages, cli, code_blocks, prose, shell_lines
+from pages import SOURCE, all_pages, cli, code_blocks, prose, shell_lines
 
 # These pages show YAML that is not project configuration, so only its syntax is checked.
 OTHER_YAML = ("state-server*.md", "guides/ci.md", "dev/*.md")
@@ -124,9 +124,14 @@ class Manual(unittest.TestCase):
         text = (SOURCE / "docs/man/cs-image-system.1").read_text("utf-8").replace("\\-", "-")
         self.assertEqual(set(re.findall(r"^\.TP\n\\fB([a-z][a-z-]+)", text, re.MULTILINE)), commands())
 
-    def test_the_readme_commands_start_the_tutorial(self):
+    def test_the_readme_commands_start_the_guide(self):
         blocks = [block for block in code_blocks(SOURCE / "README.md", "sh") if "cs-image-system " in block]
-        self.assertEqual(blocks, code_blocks(TUTORIAL, "sh")[:1])
+        self.assertEqual(blocks, code_blocks(SOURCE / "docs/guides/single-file.md", "sh")[:1])
+
+    def test_the_readme_shows_the_minimal_example(self):
+        shown = yaml.safe_load(code_blocks(SOURCE / "README.md", "yaml")[0])
+        shown["users"][0]["public_keys"] = []
+        self.assertEqual(shown, yaml.safe_load((SOURCE / "examples/minimal/csis.yaml").read_text("utf-8")))
 
 
 if __name__ == "__main__":

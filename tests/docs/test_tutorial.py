@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: CSIS Studio contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Runs the sandbox tutorial, which starts with the README's commands, with OpenTofu and the emulator."""
+"""Runs the sandbox tutorial with OpenTofu and the emulator."""
 
 import os
 import pathlib

@@ -241,8 +241,10 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("tree");
         const QDir examples(test::sourceDir() + u"/examples"_s);
-        for (const QString &name : examples.entryList(QDir::Dirs | QDir::NoDotAndDotDot))
-            QTest::newRow(qPrintable(name)) << examples.filePath(name);
+        for (const QString &name : examples.entryList(QDir::Dirs | QDir::NoDotAndDotDot)) {
+            if (examples.exists(name + u"/cfg"_s)) // the builders of a single-file project cannot be edited
+                QTest::newRow(qPrintable(name)) << examples.filePath(name);
+        }
     }
     void everyFieldAndBack()
     {

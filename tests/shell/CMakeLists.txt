@@ -19,6 +19,7 @@ csis_test(shell_pages SOURCES tst_pages.cpp userinput.h sheets.h USES csis_tests
 add_dependencies(tst_shell_pages cs-image-system)
 csis_test(shell_costs SOURCES tst_costs.cpp userinput.h sheets.h USES csis_tests_studio)
 csis_test(shell_deployed SOURCES tst_deployed.cpp userinput.h sheets.h USES csis_tests_studio)
+csis_test(shell_single_file SOURCES tst_singlefile.cpp userinput.h sheets.h USES csis_tests_studio)
 csis_test(shell_images SOURCES tst_images.cpp userinput.h sheets.h USES csis_tests_studio)
 csis_test(shell_plan_on_save SOURCES tst_planonsave.cpp userinput.h sheets.h USES csis_tests_studio)
 # The README tour, with OpenTofu and the sandbox. It writes screenshots/page-*.png in the build directory.

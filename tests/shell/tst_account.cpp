@@ -111,7 +111,7 @@ private Q_SLOTS:
     void everyTemplateIsOffered()
     {
         test::Studio studio;
-        const QStringList names{u"quickstart"_s, u"complete"_s, u"standard-aws"_s, u"standard-aws-posix"_s};
+        const QStringList names{u"quickstart"_s, u"complete"_s, u"minimal"_s, u"standard-aws"_s, u"standard-aws-posix"_s};
         QCOMPARE(live::exampleNames(test::sourceDir() + u"/examples"_s), names);
         studio.controller().setExamples(test::sourceDir() + u"/examples"_s);
         studio.controller().show();

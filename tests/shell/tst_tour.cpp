@@ -524,7 +524,7 @@ private Q_SLOTS:
         QTRY_COMPARE_WITH_TIMEOUT(fresh.window().workspace()->root(), home.filePath(u"lab"_s), 30'000);
         QVERIFY(fresh.settle());
         QCOMPARE(fresh.session().verdict()->count(Severity::Error), 0);
-        QVERIFY(fresh.session().bytes(u"cfg/aws.yml"_s).contains("profile_name: lab"));
+        QVERIFY(fresh.session().bytes(u"csis.yaml"_s).contains("profile: lab"));
     }
 
     void resetTheSandboxAndDryRun()

@@ -5,7 +5,9 @@
 #include "core/base/result.h"
 #include "core/cost/costtext.h"
 #include "core/model/registry.h"
+#include "core/model/singlefile.h"
 #include "core/rules/verdict.h"
+#include "core/yaml/rewrite.h"
 #include "widgets/editor/editordocument.h"
 #include "widgets/editor/editorview.h"
 #include "widgets/forms/fieldeditor.h"
@@ -21,6 +23,17 @@
 using namespace Qt::StringLiterals;
 
 namespace csis::shell {
+namespace {
+
+yaml::Node impliedKeysOf(const model::Item &item)
+{
+    QList<yaml::Entry> entries = item.node.entries();
+    entries.removeIf(
+        [&](const yaml::Entry &entry) { return item.placeOf(entry).file != model::impliedFile; });
+    return yaml::withEntries(item.node, entries);
+}
+
+} // namespace
 
 FormBinding::FormBinding(Workspace *workspace, forms::ItemForm *form)
     : QObject(form), m_workspace(workspace), m_form(form)
@@ -78,7 +91,11 @@ void FormBinding::refreshForm()
             content.title = item->displayName;
             content.file = file;
             // The configuration holds decrypted values, but the form shows what is in the file.
-            content.item = verdict->loaded.configuration->opened ? yaml::at(document.root, path) : item->node;
+            const bool hasImplied = verdict->loaded.documents.contains(model::impliedFile);
+            content.item = verdict->loaded.configuration->opened || hasImplied ? yaml::at(document.root, path)
+                                                                               : item->node;
+            if (hasImplied && file == model::singleFile)
+                content.implied = impliedKeysOf(*item);
             content.path = path;
             content.readOnly = !shown->editorDocument()->readOnlyReason().isEmpty();
             for (const Diagnostic &finding : verdict->diagnostics) {

@@ -112,7 +112,7 @@ void FieldsPanel::build()
     QList<const Field *> second;
     QList<const Field *> rest;
     for (const Field &field : m_content.kind->fields) {
-        const bool set = isSet(m_content.item, field);
+        const bool set = isSet(m_content.item, field) || isSet(m_content.implied, field);
         if (!field.retired.isEmpty() && !set)
             continue;
         (field.required ? first : set ? second : rest).append(&field);
@@ -247,6 +247,13 @@ QString FieldsPanel::noteOf(const Row &row) const
                                                                      sentence.toHtmlEscaped()));
         }
     }
+    if (const yaml::Node implied = m_content.implied.find(row.field->name); !entry && !implied.isMissing()) {
+        QStringList values;
+        for (const yaml::Node &value : implied.isSequence() ? implied.items() : QList<yaml::Node>{implied})
+            values.append(value.text());
+        notes.append(u"<span style=\"color:%1\">%2</span>"_s.arg(Look::instance().colour(Role::Muted).name(),
+                                                                 tr("Implied: %1").arg(values.join(u", "_s)).toHtmlEscaped()));
+    }
     if (row.field->effect == schema::Effect::None)
         notes.append(u"<span style=\"color:%1\">%2</span>"_s.arg(Look::instance().colour(Role::Muted).name(),
                                                                  tr("Has no effect: nothing reads it.")));
@@ -260,6 +267,7 @@ void FieldsPanel::update(Row &row)
     if (row.panel) {
         FormContent inner = m_content;
         inner.kind = row.field->object();
+        inner.implied = {};
         inner.item = value.isMapping() ? value : yaml::Node();
         inner.path.append({row.field->name, -1});
         row.panel->show(inner, false);

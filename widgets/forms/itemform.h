@@ -29,6 +29,7 @@ struct FormContent {
     std::function<Suggestions(const schema::Field &field)> suggestions = {};
     QString cost = {};        ///< the item's estimate; empty if it has none
     QString costDetails = {}; ///< plain text
+    yaml::Node implied = {};  ///< a mapping with the values of keys that `item` lacks
 };
 
 /// The form of the selected item: required keys first, then those set, then the others with their defaults. It is a

@@ -5,6 +5,7 @@
 #include "core/base/linediff.h"
 #include "core/base/names.h"
 #include "core/model/registry.h"
+#include "core/model/singlefile.h"
 #include "core/yaml/textmap.h"
 
 #include <QCoreApplication>
@@ -27,8 +28,10 @@ const model::Item *itemOf(const config::Loaded &loaded, const model::ItemRef &re
     return loaded.configuration ? loaded.configuration->item(ref) : nullptr;
 }
 
-std::unexpected<Error> missing(const model::ItemRef &ref)
+std::unexpected<Error> missing(const config::Loaded &loaded, const model::ItemRef &ref)
 {
+    if (const model::Item *item = itemOf(loaded, ref); item && item->file == model::impliedFile)
+        return failure(u"edit.implied"_s, Words::tr("%1 is implied. Run `cs-image-system write-defaults` to edit it.").arg(ref.name));
     return failure(u"edit.missing"_s, Words::tr("%1 is no longer in the project").arg(ref.name));
 }
 
@@ -209,7 +212,7 @@ Result<QList<FileEdit>> deleteItem(const config::Loaded &loaded, const model::It
 {
     const model::Item *item = itemOf(loaded, ref);
     if (!item)
-        return missing(ref);
+        return missing(loaded, ref);
     std::map<QString, Draft> drafts;
     const auto draft = [&](const QString &file) -> Draft & { return drafts.try_emplace(file, file, text(file)).first->second; };
     // From the last place to the first: what stands before an edit keeps its place.
@@ -234,7 +237,7 @@ Result<QList<FileEdit>> deleteItem(const config::Loaded &loaded, const model::It
     const yaml::Node root = own.root();
     const yaml::Path path = entryPath(root, ref);
     if (path.isEmpty())
-        return missing(ref);
+        return missing(loaded, ref);
     if (const auto done = own.take(yaml::removeItem(own.source, root, path)); !done)
         return std::unexpected(done.error());
     QList<FileEdit> edits;
@@ -248,12 +251,12 @@ Result<QList<FileEdit>> setItemKey(const config::Loaded &loaded, const model::It
 {
     const model::Item *item = itemOf(loaded, ref);
     if (!item)
-        return missing(ref);
+        return missing(loaded, ref);
     Draft own(item->file, text(item->file));
     const yaml::Node root = own.root();
     const yaml::Path path = entryPath(root, ref);
     if (path.isEmpty())
-        return missing(ref);
+        return missing(loaded, ref);
     if (const auto done = own.take(yaml::setKey(own.source, root, path, key, value)); !done)
         return std::unexpected(done.error());
     return QList<FileEdit>{own.edit()};
@@ -263,7 +266,7 @@ static Result<QList<FileEdit>> appendToList(const config::Loaded &loaded, const 
 {
     const model::Item *item = itemOf(loaded, ref);
     if (!item)
-        return missing(ref);
+        return missing(loaded, ref);
     const yaml::Source source{item->file, text(item->file)};
     const yaml::Node root = yaml::read(source).root;
     const auto edits = yaml::appendItem(source, root, entryPath(root, ref) + yaml::Path{{key, -1}}, lines);
@@ -291,7 +294,7 @@ Result<QList<FileEdit>> detachStorage(const config::Loaded &loaded, const QStrin
         const model::ItemRef ref{u"instances"_s, name};
         const model::Item *item = itemOf(loaded, ref);
         if (!item)
-            return missing(ref);
+            return missing(loaded, ref);
         Draft &own = drafts.try_emplace(item->file, item->file, text(item->file)).first->second;
         const yaml::Node root = own.root();
         const yaml::Path mounts = entryPath(root, ref) + yaml::Path{{u"storages"_s, -1}};
@@ -316,7 +319,7 @@ Result<QList<FileEdit>> duplicateItem(const config::Loaded &loaded, const model:
 {
     const model::Item *item = itemOf(loaded, ref);
     if (!item)
-        return missing(ref);
+        return missing(loaded, ref);
     if (const QString canonical = safeName(name); canonical.isEmpty() || itemOf(loaded, {ref.kind, canonical}))
         return taken(name);
     const yaml::Source source{item->file, text(item->file)};
@@ -324,7 +327,7 @@ Result<QList<FileEdit>> duplicateItem(const config::Loaded &loaded, const model:
     const yaml::Path path = entryPath(document.root, ref);
     const yaml::Node entry = yaml::at(document.root, path);
     if (path.isEmpty() || entry.style() == yaml::Style::Flow)
-        return missing(ref);
+        return missing(loaded, ref);
     const Result<QList<TextEdit>> edits = yaml::appendItem(source, document.root, {path.first()}, linesOfEntry(source, entry, name).join(u'\n'));
     if (!edits)
         return std::unexpected(edits.error());
@@ -335,7 +338,7 @@ Result<QList<FileEdit>> moveItem(const config::Loaded &loaded, const model::Item
 {
     const model::Item *item = itemOf(loaded, ref);
     if (!item)
-        return missing(ref);
+        return missing(loaded, ref);
     const schema::Kind *kind = model::documentKindOf(file);
     if (!kind || !kind->field(ref.kind) || file == item->file)
         return failure(u"edit.unsupported"_s, Words::tr("Cannot move %2 to %1").arg(file, ref.name));
@@ -344,7 +347,7 @@ Result<QList<FileEdit>> moveItem(const config::Loaded &loaded, const model::Item
     const yaml::Path path = entryPath(root, ref);
     const yaml::Node entry = yaml::at(root, path);
     if (path.isEmpty() || entry.style() == yaml::Style::Flow)
-        return missing(ref);
+        return missing(loaded, ref);
     Draft to(file, text(file));
     const Result<QString> lines = yaml::itemLines(from.source, root, path);
     if (!lines)

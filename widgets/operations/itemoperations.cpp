@@ -4,6 +4,7 @@
 
 #include "core/base/names.h"
 #include "core/config/resourceedits.h"
+#include "core/config/singlefileloader.h"
 #include "core/model/registry.h"
 #include "core/rules/recordnames.h"
 #include "core/rules/verdict.h"
@@ -209,6 +210,12 @@ void ItemOperations::startAdd(const QString &kind)
         return;
     const QStringList files = filesFor(m_workspace->verdict()->loaded, m_workspace->files(), kind);
     const schema::Kind *described = model::listKind(kind, model::builderTypes(kind).value(0));
+    if (files.isEmpty() && config::isSingleFile(*m_workspace->configuration())) {
+        m_workspace->showMessage(look::MessageBar::Kind::Info,
+                                 tr("A single-file project has only users, storages and instances. To add "
+                                    "more, run “cs-image-system write-defaults”."));
+        return;
+    }
     if (!described || files.isEmpty()) {
         m_workspace->showMessage(look::MessageBar::Kind::Info,
                                  tr("The project has no file for a %1 yet.").arg(kindWord(kind)));

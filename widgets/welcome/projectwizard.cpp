@@ -36,6 +36,9 @@ ProjectWizard::ProjectWizard(QWidget *parent) : QDialog(parent)
     QFormLayout *project = addStep(tr("Step 2 of 2: Project"), m_found);
     addPathRow(project, tr("&Directory"), m_directory,
                [this] { return QFileDialog::getExistingDirectory(this); });
+    m_template->addItem(tr("One file: an instance and a volume, with local state"), u"minimal"_s);
+    m_template->addItem(tr("For a team: several files, with state in S3"), u"standard-aws"_s);
+    project->addRow(tr("&Template"), m_template);
     project->addRow(tr("&User"), m_user);
     addPathRow(project, tr("SSH &key"), m_key,
                [this] { return QFileDialog::getOpenFileName(this, {}, {}, tr("Public keys (*.pub)")); });
@@ -139,8 +142,11 @@ void ProjectWizard::advance()
                               m_vpc->text().trimmed());
         return;
     }
-    QStringList arguments{u"init-config"_s, directory(),      u"--profile"_s, m_account.profile,
-                          u"--region"_s,    m_account.region, u"--vpc"_s,     m_account.subnets.value(0).vpc};
+    QStringList arguments{
+        u"init-config"_s, directory(),       u"--from"_s,   m_template->currentData().toString(),
+        u"--profile"_s,   m_account.profile, u"--region"_s, m_account.region};
+    if (!m_account.isDefaultVpc)
+        arguments << u"--vpc"_s << m_account.subnets.value(0).vpc;
     if (!m_user->text().isEmpty())
         arguments << u"--user"_s << m_user->text().trimmed();
     if (!m_key->text().isEmpty())

@@ -50,6 +50,7 @@ private:
     QLineEdit *m_vpc = new QLineEdit;
     QLabel *m_found = new QLabel;
     QLineEdit *m_directory = new QLineEdit;
+    QComboBox *m_template = new QComboBox;
     QLineEdit *m_user = new QLineEdit;
     QLineEdit *m_key = new QLineEdit;
     look::MessageBar *m_error = new look::MessageBar;

@@ -3,6 +3,7 @@
 #include "widgets/workspace/editortabs.h"
 
 #include "core/base/text.h"
+#include "core/model/singlefile.h"
 #include "widgets/editor/editordocument.h"
 #include "widgets/editor/editorview.h"
 #include "widgets/editor/yamleditor.h"
@@ -81,7 +82,9 @@ void EditorTabs::load(editor::EditorDocument *document) const
 {
     const QByteArray bytes = m_source ? m_source(document->path()) : QByteArray();
     const QByteArray disk = m_diskSource ? m_diskSource(document->path()) : bytes;
-    document->setReadOnlyReason(readOnlyReason(bytes));
+    document->setReadOnlyReason(document->path() == model::impliedFile
+                                    ? tr("These values are implied by csis.yaml. To edit them, run “cs-image-system write-defaults”.")
+                                    : readOnlyReason(bytes));
     // Undo must never lead back to a truncated or lossy text.
     if (disk == bytes || !document->readOnlyReason().isEmpty() || !readOnlyReason(disk).isEmpty()) {
         document->load(bytes.size() > largestEditable ? bytes.first(excerptSize) : bytes);
@@ -102,6 +105,10 @@ void EditorTabs::explainReadOnly(const QString &file)
     const QString reason = document(file)->readOnlyReason();
     if (reason.isEmpty()) {
         shown->messageBar()->dismiss();
+        return;
+    }
+    if (file == model::impliedFile) {
+        shown->messageBar()->showMessage(look::MessageBar::Kind::Info, reason, {}, false);
         return;
     }
     QList<QAction *> actions;

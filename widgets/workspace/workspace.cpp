@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "widgets/workspace/workspace.h"
 
+#include "core/config/impliedvalues.h"
+#include "core/model/singlefile.h"
 #include "widgets/editor/editordocument.h"
 #include "widgets/editor/editorview.h"
 
@@ -66,10 +68,15 @@ QString Workspace::targetDirectory() const
 
 void Workspace::setSources(const FileReader &bytes, const FileReader &disk)
 {
-    m_bytes = bytes;
-    m_disk = disk;
-    m_tabs->setSource(bytes);
-    m_tabs->setDiskSource(disk);
+    const auto withImplied = [bytes](const FileReader &read) -> FileReader {
+        return [bytes, read](const QString &file) {
+            return file == model::impliedFile ? config::impliedText(bytes(model::singleFile)) : read(file);
+        };
+    };
+    m_bytes = withImplied(bytes);
+    m_disk = withImplied(disk);
+    m_tabs->setSource(m_bytes);
+    m_tabs->setDiskSource(m_disk);
 }
 
 void Workspace::setModified(const QString &file, bool modified)
@@ -119,6 +126,8 @@ void Workspace::commitEdits()
 bool Workspace::applyEdits(const QList<FileEdit> &edits, const QString &undoText, const FileReader &madeFor)
 {
     m_tabs->flush();
+    if (std::ranges::contains(edits, model::impliedFile, &FileEdit::file))
+        return false;
     // Edit positions are valid only in the text that they were computed from.
     const bool same = std::ranges::all_of(edits, [&](const FileEdit &edit) {
         return m_tabs->document(edit.file)->bytes() == madeFor(edit.file);
@@ -153,6 +162,9 @@ void Workspace::setVerdict(const rules::VerdictPtr &verdict, bool current, const
     m_verdict = verdict;
     m_views = views ? views : viewsOf(*verdict, m_files, m_views);
     m_current = current;
+    if (m_tabs->view(model::impliedFile) &&
+        m_tabs->document(model::impliedFile)->bytes() != bytes(model::impliedFile))
+        m_tabs->reload(model::impliedFile);
     m_refresher->markAll();
     Q_EMIT verdictChanged();
 }

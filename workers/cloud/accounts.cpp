@@ -5,6 +5,7 @@
 #include "core/base/text.h"
 #include "core/config/runtimes.h"
 #include "core/rules/rules.h"
+#include "workers/cloud/lookups.h"
 #include "workers/cloud/obstacles.h"
 #include "workers/cloud/say.h"
 #include "workers/files/atomic.h"
@@ -128,8 +129,11 @@ live::AccountFacts askAccount(const model::AwsRuntime &runtime, const QProcessEn
     facts.subnets = client.subnets(stop);
     facts.groups = client.securityGroups(stop);
     facts.zones = client.zones(stop);
-    if (!stop.stop_requested() && live::presenceOf(facts.subnets, needs.subnet) == live::Presence::There) {
-        facts.networkObstacles = networkObstacles(client, needs);
+    aws::BootstrapInputs located = needs;
+    if (!stop.stop_requested() && needs.subnet == "default"_L1)
+        located.subnet = defaultSubnetId(client, runtime).value_or(QString());
+    if (!stop.stop_requested() && live::presenceOf(facts.subnets, located.subnet) == live::Presence::There) {
+        facts.networkObstacles = networkObstacles(client, located);
         facts.roleObstacles = roleObstacles(client, needs);
     }
     return facts;

@@ -87,8 +87,11 @@ Result<live::StarterValues> discoverAccount(const QString &profile, const QStrin
         selectVpc(*client, vpc).and_then([&](const QString &id) { return selectSubnets(*client, id); });
     if (!subnets)
         return std::unexpected(subnets.error());
-    return live::StarterValues{
-        .profile = profile, .account = caller->account, .region = runtime.region, .subnets = *subnets};
+    return live::StarterValues{.profile = profile,
+                               .account = caller->account,
+                               .region = runtime.region,
+                               .subnets = *subnets,
+                               .isDefaultVpc = vpc.isEmpty()};
 }
 
 } // namespace csis::cloud

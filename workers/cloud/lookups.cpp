@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/cloud/lookups.h"
 
+#include "core/aws/place.h"
 #include "workers/cloud/say.h"
 
 #include <QJsonDocument>
@@ -98,6 +99,23 @@ SubnetRoutes routesOf(const QList<live::Element> &tables, const QString &subnet)
                 route["gatewayId"_L1].text.startsWith("igw-"_L1) ? Egress::InternetGateway : Egress::Nat;
     }
     return routes;
+}
+
+Result<QString> defaultSubnetId(const AwsClient &client, const model::AwsRuntime &runtime)
+{
+    const aws::RuntimeView view = aws::viewOf(runtime);
+    if (view.subnet != "default"_L1)
+        return view.subnet;
+    return describe(client, u"DescribeSubnets"_s, "subnetSet"_L1,
+                    ec2Filters({{u"default-for-az"_s, u"true"_s}, {u"availability-zone"_s, view.zone}}))
+        .and_then([&](const QList<live::Element> &found) -> Result<QString> {
+            if (!found.isEmpty())
+                return found.first()["subnetId"_L1].text;
+            return failure(u"subnet.not-found"_s,
+                           tr("The account has no default subnet in %1. Set `availability_zone` to another "
+                              "zone, or specify a `subnet_id`.")
+                               .arg(view.zone));
+        });
 }
 
 Result<QString> vpcOfSubnet(const AwsClient &client, const QString &subnet)

@@ -56,6 +56,9 @@ struct SubnetNetwork
     QList<VpcEndpoint> endpoints; ///< of the whole VPC; available or pending
 };
 
+/// The ID of the runtime's default subnet, looked up if it is declared as `default`. Errors:
+/// "subnet.not-found" and those of AwsClient.
+Result<QString> defaultSubnetId(const AwsClient &client, const model::AwsRuntime &runtime);
 Result<QString> vpcOfSubnet(const AwsClient &client, const QString &subnet);
 Result<SubnetNetwork> networkOfSubnet(const AwsClient &client, const QString &subnet);
 

@@ -3,6 +3,7 @@
 #include "workers/desk/survey.h"
 
 #include "core/config/runtimes.h"
+#include "core/config/singlefileloader.h"
 #include "workers/cloud/accounts.h"
 #include "workers/process/command.h"
 #include "workers/sandbox/sandbox.h"
@@ -71,6 +72,8 @@ std::optional<Fact> surveyModules(const QString &root, const config::Configurati
         return std::nullopt; // the tool gets them from elsewhere
     const QString path = QDir::cleanPath(QDir(root).absoluteFilePath(base));
     const qsizetype count = foldersIn(path).size();
+    if (count == 0 && config::isSingleFile(tree))
+        return std::nullopt; // the first run copies them
     return Fact{Thing::Modules, count > 0, count > 0 ? QString::number(count) : base, path, u"tree"_s, {}};
 }
 

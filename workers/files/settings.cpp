@@ -3,6 +3,7 @@
 #include "workers/files/settings.h"
 
 #include "core/config/loader.h"
+#include "core/model/singlefile.h"
 #include "workers/files/diskfiles.h"
 
 #include <QDir>
@@ -20,6 +21,8 @@ model::GlobalSettings settingsOf(const QString &root)
         if (auto bytes = disk.read(path))
             tree.files.insert(QDir(root).relativeFilePath(path), std::move(*bytes));
     }
+    if (auto bytes = disk.read(QDir(root).filePath(model::singleFile)); bytes && tree.files.isEmpty())
+        tree.files.insert(model::singleFile, std::move(*bytes));
     return config::Loader().load(tree).configuration->settings;
 }
 

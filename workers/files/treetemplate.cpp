@@ -3,6 +3,7 @@
 #include "workers/files/treetemplate.h"
 
 #include "core/config/modulebase.h"
+#include "core/model/singlefile.h"
 #include "workers/files/atomic.h"
 #include "workers/files/say.h"
 
@@ -48,7 +49,8 @@ std::unexpected<Error> notWritten(const QString &path, const QString &why)
     return failure(u"template.unwritable"_s, tr("%1 cannot be written: %2").arg(path, why));
 }
 
-/// Keeps what an existing file contains.
+} // namespace
+
 Result<void> extendGitignore(const QString &path)
 {
     QFile file(path);
@@ -65,8 +67,6 @@ Result<void> extendGitignore(const QString &path)
     }
     return replaceFile(path, text);
 }
-
-} // namespace
 
 Result<QString> dataFolder()
 {
@@ -86,7 +86,7 @@ QStringList templateNames(const QString &dataFolder)
 {
     QStringList names;
     for (const QFileInfo &folder : QDir(dataFolder + u"/examples"_s).entryInfoList(QDir::Dirs | QDir::NoDotAndDotDot, QDir::Name)) {
-        if (QFileInfo(folder.filePath() + u"/cfg"_s).isDir())
+        if (const QDir example(folder.filePath()); example.exists(u"cfg"_s) || example.exists(model::singleFile))
             names.append(folder.fileName());
     }
     if (names.removeOne(u"quickstart"_s))

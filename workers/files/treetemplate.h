@@ -17,6 +17,9 @@ Result<QString> dataFolder();
 /// The names of the trees that a new one can begin as.
 QStringList templateNames(const QString &dataFolder);
 
+/// Adds what runs write and what must stay out of git to a .gitignore, and keeps what it contains.
+Result<void> extendGitignore(const QString &path);
+
 /// Changes a template's file before it is written.
 using TemplateFilter = std::function<Result<QByteArray>(const QString &path, const QByteArray &bytes)>;
 

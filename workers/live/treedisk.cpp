@@ -5,6 +5,7 @@
 #include "core/base/text.h"
 #include "core/config/sandboxsources.h"
 #include "core/lifecycle/sandboxed.h"
+#include "core/model/singlefile.h"
 #include "workers/files/atomic.h"
 #include "workers/files/diskfiles.h"
 #include "workers/files/storedfiles.h"
@@ -174,6 +175,8 @@ StoredFiles TreeDisk::readStored() const
 void TreeDisk::watch()
 {
     QStringList wanted{m_root};
+    if (const QString single = pathOf(model::singleFile); QFileInfo::exists(single))
+        wanted.append(single);
     for (const QString &folder : watchedFolders) {
         const QString path = pathOf(folder);
         if (!QFileInfo(path).isDir())

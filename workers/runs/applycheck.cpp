@@ -8,6 +8,7 @@
 #include "core/gate/projectedstate.h"
 #include "core/gate/record.h"
 #include "core/gate/storedvalue.h"
+#include "core/model/singlefile.h"
 #include "workers/files/system.h"
 #include "workers/runs/backendclient.h"
 #include "workers/runs/planinputs.h"
@@ -28,11 +29,16 @@ using namespace Qt::StringLiterals;
 namespace csis::runs {
 namespace {
 
+bool isProject(const QDir &folder)
+{
+    return folder.exists(u"cfg/_config.yml"_s) || folder.exists(model::singleFile);
+}
+
 QString nearestRoot()
 {
     QDir folder(QDir::currentPath());
     do {
-        if (folder.exists(u"cfg/_config.yml"_s))
+        if (isProject(folder))
             return folder.absolutePath();
     } while (folder.cdUp());
     return {};
@@ -103,7 +109,7 @@ std::optional<QString> planNotJudged()
 ApplyCheckAnswer applyCheck(const ApplyCheckRequest &request)
 {
     const QString folder = request.configRoot.isEmpty() ? nearestRoot() : QDir(request.configRoot).absolutePath();
-    if (folder.isEmpty() || !QFile::exists(folder + u"/cfg/_config.yml"_s))
+    if (folder.isEmpty() || !isProject(folder))
         return {false, u"apply-check: no cfg/_config.yml found from the working directory up; refusing to apply"_s};
     QStringList overlays;
     for (const QString &overlay : request.overlays) {

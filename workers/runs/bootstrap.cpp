@@ -8,6 +8,7 @@
 #include "core/config/fileeditor.h"
 #include "workers/cloud/accounts.h"
 #include "workers/cloud/bootstrapsurvey.h"
+#include "workers/cloud/lookups.h"
 #include "workers/cloud/obstacles.h"
 #include "workers/cloud/toolsignin.h"
 #include "workers/files/atomic.h"
@@ -105,10 +106,13 @@ private:
     Result<aws::BootstrapInputs> needs() const
     {
         return verifyAccount(m_tree, m_runtime, {}, QProcessEnvironment::systemEnvironment())
-            .transform([this](const QString &account) {
-                aws::BootstrapInputs all = aws::bootstrapNeeds(*m_tree.configuration, m_runtime);
-                all.account = account;
-                return all;
+            .and_then([this](const QString &account) {
+                return cloud::defaultSubnetId(m_client, m_runtime).transform([&](const QString &subnet) {
+                    aws::BootstrapInputs all = aws::bootstrapNeeds(*m_tree.configuration, m_runtime);
+                    all.account = account;
+                    all.subnet = subnet;
+                    return all;
+                });
             });
     }
 
@@ -284,7 +288,7 @@ private:
 
     Result<void> declareClientGroup(const aws::BootstrapInputs &inputs) const
     {
-        if (!aws::viewOf(m_runtime).additionalGroups.isEmpty())
+        if (!aws::bootstrapNeeds(*m_tree.configuration, m_runtime).clientGroup)
             return {};
         const Result<QString> group = cloud::findClientGroup(m_client, inputs);
         if (!group)

@@ -3,6 +3,7 @@
 #include "workers/runs/engine.h"
 
 #include "core/base/names.h"
+#include "core/base/plainmessage.h"
 #include "core/base/text.h"
 #include "core/cost/costtext.h"
 #include "core/lifecycle/bakeplan.h"
@@ -24,6 +25,7 @@
 #include "workers/runs/runchecks.h"
 #include "workers/runs/sandboxrecords.h"
 #include "workers/runs/sharedbackend.h"
+#include "workers/runs/singlefileproject.h"
 #include "workers/runs/speculativeproject.h"
 #include "workers/runs/verification.h"
 #include "workers/tools/installer.h"
@@ -119,6 +121,12 @@ void Engine::stop()
 
 bool Engine::sequence()
 {
+    if (m_run.tree.loads && lacksImpliedModules(*m_run.tree.configuration)) {
+        if (const Result<void> copied = copyImpliedModules(*m_run.tree.configuration, m_run.request.keepsMetaState); !copied)
+            return fail(copied.error().message);
+        if (!m_run.request.isSpeculative())
+            m_run.note(tr("Copied the OpenTofu modules to tfmodules/. Commit them with the project."));
+    }
     // A project that does not load goes straight to validation, which says why.
     if (m_run.tree.loads && !connectTarget())
         return false;
@@ -197,7 +205,7 @@ bool Engine::validate()
         m_run.events.send(diagnostic);
         if (diagnostic.severity == Severity::Error) {
             m_run.summary.validationErrors.append(diagnostic.message);
-            m_run.console.say(u"validation: "_s + formatDiagnostic(diagnostic));
+            m_run.console.say(u"validation: "_s + formatDiagnostic(forConsole(diagnostic)));
         } else if (diagnostic.id == "modules.outdated"_L1 || diagnostic.id == "volume.creation-only"_L1
                    || diagnostic.id == "config.not-generated"_L1 || diagnostic.id == "builder.unknown-type"_L1) {
             m_run.note(diagnostic.message);
@@ -221,7 +229,7 @@ bool Engine::prepare()
     m_run.emission = lifecycle::emitTree(*m_run.emitted, m_run.tree.meta, options);
     for (const Diagnostic &diagnostic : std::as_const(m_run.emission.diagnostics)) {
         m_run.events.send(diagnostic);
-        m_run.console.say(formatDiagnostic(diagnostic));
+        m_run.console.say(formatDiagnostic(forConsole(diagnostic)));
     }
     for (const QString &note : std::as_const(m_run.emission.notes))
         m_run.console.detail(note);
@@ -432,7 +440,7 @@ bool Engine::applyAll()
 bool Engine::writeSummary(bool ok)
 {
     m_records.reset();
-    const auto takeError = [this] { m_run.summary.error = m_run.error.isEmpty() ? QString() : u"LifecycleRunError: "_s + m_run.error; };
+    const auto takeError = [this] { m_run.summary.error = m_run.error.isEmpty() ? QString() : QString(runErrorPrefix + m_run.error); };
     takeError();
     const Result<void> kept = writeJournal(ok);
     if (!kept) {

@@ -5,7 +5,9 @@
 #include "core/aws/addresses.h"
 #include "core/base/text.h"
 #include "core/config/resourceedits.h"
+#include "core/config/singlefileloader.h"
 #include "core/meta/resources.h"
+#include "core/model/singlefile.h"
 #include "workers/files/atomic.h"
 #include "workers/files/system.h"
 #include "workers/runs/say.h"
@@ -87,9 +89,11 @@ Result<void> appendStorageLike(const LoadedTree &tree, const QString &original, 
                                const operations::EntryKeys &keys)
 {
     const meta::ResourceRecord record = meta::Resources(tree.meta).find(aws::storagesKind, original);
-    const QString file = record.file.startsWith("storages/"_L1) && !record.file.contains(".."_L1)
-                             ? record.file
-                             : u"storages/storages.yaml"_s;
+    QString file = u"storages/storages.yaml"_s;
+    if (config::isSingleFile(*tree.configuration))
+        file = model::singleFile;
+    else if (record.file.startsWith("storages/"_L1) && !record.file.contains(".."_L1))
+        file = record.file;
     yaml::Source source{file, tree.texts.value(file)};
     if (yaml::read(source).root.find(u"storages").isMissing())
         source.bytes += source.bytes.isEmpty() ? "storages:\n" : "\nstorages:\n";

@@ -32,6 +32,8 @@ public:
         if (!vpc.isEmpty())
             add(u"vpcs"_s, vpc, {{u"id"_s, vpc}, {u"region"_s, runtime.region}});
         for (const model::AwsSubnet &subnet : networking.subnets) {
+            if (subnet.subnetId == "default"_L1)
+                continue; // the emulator has a default VPC
             QJsonObject entry{{u"id"_s, subnet.subnetId}, {u"vpc"_s, vpc}, {u"region"_s, runtime.region}, {u"public"_s, subnet.isPublic}};
             const QString zone = subnet.availabilityZone.isEmpty() ? networking.defaultAvailabilityZone() : subnet.availabilityZone;
             if (!zone.isEmpty())

@@ -102,7 +102,8 @@ Result<QByteArray> AwsSite::fetch(const ApiRequest &request, const std::stop_tok
 
 Result<QByteArray> responseBody(const ApiRequest &request, const Result<net::Response> &response)
 {
-    static const QRegularExpression absent(u"NotFound|NoSuch|NonExistent|DoesNotExist|InvalidResourceId"_s);
+    static const QRegularExpression absent(
+        u"NotFound|NoSuch|Non[Ee]xistent|DoesNotExist|InvalidResourceId"_s);
     if (!response)
         return std::unexpected(response.error());
     if (response->status < 300)

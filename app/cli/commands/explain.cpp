@@ -4,6 +4,7 @@
 #include "app/cli/console.h"
 #include "core/base/names.h"
 #include "core/model/registry.h"
+#include "core/model/singlefile.h"
 #include "core/rules/explain.h"
 #include "workers/files/system.h"
 #include "workers/runs/tree.h"
@@ -15,7 +16,7 @@ namespace {
 
 QString placeText(const Location &where)
 {
-    return where.file.isEmpty() ? QString() : u"%1:%2"_s.arg(where.file).arg(where.range.begin.line + 1);
+    return where.file.isEmpty() || where.file == model::impliedFile ? QString() : u"%1:%2"_s.arg(where.file).arg(where.range.begin.line + 1);
 }
 
 // The item and the key that a word means: the longest item name wins, since names may hold dots.
@@ -48,7 +49,7 @@ QJsonObject json(const rules::Explanation &one)
     QJsonArray values;
     for (const rules::ExplainedValue &value : one.values) {
         QJsonObject object{{u"key"_s, value.key}, {u"value"_s, value.value}, {u"source"_s, rules::sourceName(value.source)}, {u"doc"_s, value.doc}};
-        if (!value.where.file.isEmpty()) {
+        if (!placeText(value.where).isEmpty()) {
             object[u"file"_s] = value.where.file;
             object[u"line"_s] = value.where.range.begin.line + 1;
         }
@@ -84,7 +85,7 @@ QString linesText(const rules::EmittedPart &part)
 
 void printExplanation(const rules::Explanation &one)
 {
-    printLine(u"%1 (%2)"_s.arg(titleOf(one), placeText(one.declared)));
+    printLine(u"%1 (%2)"_s.arg(titleOf(one), one.declared.file == model::impliedFile ? tr("implied") : placeText(one.declared)));
     if (!one.doc.isEmpty())
         printLine(u"  "_s + one.doc);
     if (one.transient)

@@ -19,19 +19,19 @@ public:
     {
         return {"init-config", "Create a project from a template", CommandGroup::Main,
         DryRun::rejected(tr("To look at a template, create the project in a temporary directory.")), {Globals::Json},
-        "init-config demo\ninit-config lab --profile PROFILE --user NAME --ssh-key ~/.ssh/id_ed25519.pub"};
+        "init-config demo --from minimal\ninit-config lab --profile PROFILE --user NAME --ssh-key ~/.ssh/id_ed25519.pub"};
     }
 
     void declare(OptionSet &options) override
     {
         options.text("dest", m_destination, "The new project's directory", OptionSet::Presence::Required);
         options.text("--from", m_template,
-                     "The template: quickstart (default), standard-aws (default with --profile), "
+                     "The template: quickstart (default), minimal (a single file), standard-aws (default with --profile), "
                      "standard-aws-posix or complete");
         options.flag("--force", m_force, "Overwrite existing files");
         options.text("--profile", m_profile,
                      "Fill in the account, region, VPC and subnets of this AWS profile");
-        options.text("--region", m_region, "The region (default: the profile's)").needs("--profile");
+        options.text("--region", m_region, "The region (default: the profile's); needs --profile or --from minimal");
         options.text("--vpc", m_vpc, "The VPC (default: the region's default VPC)").needs("--profile");
         options.text("--user", m_user, "The login name of the first user");
         options.text("--ssh-key", m_keyFile, "The first user's SSH public key file");
@@ -46,10 +46,13 @@ public:
         const bool fills = !(m_profile + m_user + m_keyFile).isEmpty();
         if (m_template.isEmpty())
             m_template = fills ? u"standard-aws"_s : u"quickstart"_s;
-        if (fills && !m_template.startsWith("standard-"_L1))
-            return reject(
-                tr("--profile, --user and --ssh-key require the template standard-aws or standard-aws-posix"),
-                2);
+        const bool isMinimal = m_template == "minimal"_L1;
+        if (fills && !isMinimal && !m_template.startsWith("standard-"_L1))
+            return reject(tr("--profile, --user and --ssh-key require the template minimal, standard-aws or "
+                             "standard-aws-posix"),
+                          2);
+        if (!m_region.isEmpty() && m_profile.isEmpty() && !isMinimal)
+            return reject(tr("--region requires --profile or --from minimal"), 2);
         const QString destination = absolutePath(m_destination);
         const Result<live::StarterValues> values = readValues(destination);
         if (!values)
@@ -95,6 +98,8 @@ private:
                 cloud::discoverAccount(m_profile, m_region, m_vpc, QProcessEnvironment::systemEnvironment());
         if (values) {
             values->project = destination.section(u'/', -1);
+            if (m_profile.isEmpty())
+                values->region = m_region;
             values->user = m_user;
             values->publicKey = key.section(u' ', 0, 1); // the comment is usually an email address
         }

@@ -4,6 +4,7 @@
 #include "app/cli/console.h"
 #include "app/cli/usagecheck.h"
 #include "core/model/registry.h"
+#include "core/model/singlefile.h"
 #include "core/schema/jsonschema.h"
 #include "core/schema/manual.h"
 
@@ -25,6 +26,11 @@ schema::Kind anyDocument()
     return kind;
 }
 
+QStringList fileKinds()
+{
+    return model::documentFolders() + QStringList{model::singleFile};
+}
+
 QStringList typesOf(const QString &key)
 {
     return model::builderClassKeys().contains(key) ? model::builderTypes(key) : QStringList();
@@ -41,7 +47,7 @@ public:
 
     void declare(OptionSet &options) override
     {
-        options.text("kind", m_kind, "cfg, groups, storages, images, instances or overlays (default: all)").suggest(model::documentFolders());
+        options.text("kind", m_kind, "cfg, groups, storages, images, instances, overlays or csis.yaml (default: all directories)").suggest(fileKinds());
         options.text("--format", m_format, "json-schema or markdown", OptionSet::Presence::Optional, {u"json-schema"_s, u"markdown"_s});
     }
 
@@ -54,12 +60,13 @@ public:
 
     int execute(const GlobalOptions &) override
     {
-        if (!m_kind.isEmpty() && !model::documentFolders().contains(m_kind)) {
-            complain(u"Error: no such kind of file: '%1'. Choose from %2."_s.arg(m_kind, model::documentFolders().join(u", "_s)));
+        if (!m_kind.isEmpty() && !fileKinds().contains(m_kind)) {
+            complain(u"Error: no such kind of file: '%1'. Choose from %2."_s.arg(m_kind, fileKinds().join(u", "_s)));
             return 2;
         }
-        const schema::Kind document = m_kind.isEmpty() ? anyDocument() : *model::documentKind(m_kind);
-        const QString title = m_kind.isEmpty() ? tr("Configuration files") : tr("Files in %1/").arg(m_kind);
+        const bool isSingleFile = m_kind == model::singleFile;
+        const schema::Kind document = m_kind.isEmpty() ? anyDocument() : isSingleFile ? model::singleFileKind() : *model::documentKind(m_kind);
+        const QString title = m_kind.isEmpty() ? tr("Configuration files") : isSingleFile ? m_kind : tr("Files in %1/").arg(m_kind);
         if (m_format == "markdown"_L1)
             print(schema::manualPage(document, title, typesOf));
         else

@@ -7,6 +7,7 @@
 #include "workers/files/system.h"
 #include "workers/files/treetemplate.h"
 #include "workers/runs/runfolder.h"
+#include "workers/runs/singlefileproject.h"
 
 #include <QDir>
 
@@ -48,7 +49,7 @@ private:
             return *failed;
         const QString base = tree->configuration->settings.config.moduleSourceBase;
         const QString copy = QDir(options.root).absoluteFilePath(base);
-        if (!QDir(copy).exists())
+        if (!QDir(copy).exists() && !runs::lacksImpliedModules(*tree->configuration))
             return runs::refusal(
                 tr("module_source_base (%1) is not a local directory, so there is no copy to upgrade.")
                     .arg(base));

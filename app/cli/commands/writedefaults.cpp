@@ -1,0 +1,58 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "app/cli/commands/answers.h"
+#include "app/cli/console.h"
+#include "core/model/singlefile.h"
+#include "workers/files/system.h"
+#include "workers/runs/singlefileproject.h"
+
+using namespace Qt::StringLiterals;
+
+namespace csis::cli {
+namespace {
+
+/// Turns a single-file project into one with directories.
+class WriteDefaultsCommand : public Command
+{
+public:
+    CommandInfo info() const override
+    {
+        return {"write-defaults",
+                "Replace csis.yaml with separate files that declare every implied value",
+                CommandGroup::Resources,
+                DryRun::supported(tr("Prints the files instead of writing them.")),
+                {Globals::Project | Globals::Json},
+                "write-defaults"};
+    }
+
+    void declare(OptionSet & /*options*/) override {}
+
+    int execute(const GlobalOptions &global) override { return tell(global, write(global)); }
+
+private:
+    static runs::CommandAnswer write(const GlobalOptions &global)
+    {
+        const auto tree = runs::loadTree(treeOptions(global), files::SystemClock().now());
+        if (const auto failed = runs::loadFailure(tree))
+            return *failed;
+        const auto replacements = runs::filesWithDefaults(*tree);
+        if (!replacements)
+            return runs::refusal(replacements.error().message);
+        if (global.dryRun) {
+            QStringList texts;
+            for (const auto &[path, bytes] : replacements->asKeyValueRange())
+                texts.append(u"# %1\n%2"_s.arg(path, QString::fromUtf8(bytes)));
+            return {0, texts, {tr("Nothing was written.")}};
+        }
+        if (const Result<void> written = runs::replaceSingleFile(*tree, *replacements); !written)
+            return runs::refusal(written.error().message);
+        return {0,
+                replacements->keys(),
+                {tr("These files replace %1. They generate the same root modules.").arg(model::singleFile)}};
+    }
+};
+
+const RegisterCommand<WriteDefaultsCommand> registerWriteDefaults;
+
+} // namespace
+} // namespace csis::cli

@@ -1,0 +1,180 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "core/config/singlefileloader.h"
+
+#include "core/base/names.h"
+#include "core/config/loadstate.h"
+#include "core/config/say.h"
+#include "core/model/registry.h"
+#include "core/model/singlefile.h"
+#include "core/yaml/rewrite.h"
+
+using namespace Qt::StringLiterals;
+
+namespace csis::config {
+namespace {
+
+QString firstFileInDirectories(const SourceTree &tree)
+{
+    for (const QString &folder : partFolders()) {
+        const QString prefix = folder + u'/';
+        if (const auto file = tree.files.lowerBound(prefix);
+            file != tree.files.cend() && file.key().startsWith(prefix))
+            return file.key();
+    }
+    return {};
+}
+
+template<class Predicate> yaml::Node entriesWhere(const yaml::Node &mapping, Predicate keep)
+{
+    QList<yaml::Entry> entries = mapping.entries();
+    entries.removeIf([&](const yaml::Entry &entry) { return !keep(entry.key.text()); });
+    return yaml::withEntries(mapping, entries);
+}
+
+// Replaces the copies in the implied runtime with the user's own nodes, so that messages point to those.
+yaml::Node withWrittenKeys(const yaml::Node &implied, const yaml::Node &written,
+                           QHash<const void *, QString> &origins)
+{
+    if (implied.isSequence()) {
+        QList<yaml::Node> items = implied.items();
+        for (yaml::Node &item : items)
+            item = withWrittenKeys(item, written, origins);
+        return yaml::withItems(implied, items);
+    }
+    if (!implied.isMapping())
+        return implied;
+    QList<yaml::Entry> entries = implied.entries();
+    for (yaml::Entry &entry : entries) {
+        const QString key = entry.key.text() == "profile_name"_L1 ? u"profile"_s : entry.key.text();
+        const yaml::Entry *own = model::singleFileKeysKind().field(key) ? written.entry(key) : nullptr;
+        if (!own || own->value.text() != entry.value.text()) {
+            entry.value = withWrittenKeys(entry.value, written, origins);
+            continue;
+        }
+        entry = {yaml::withText(own->key, entry.key.text()), yaml::withText(own->value, entry.value.text())};
+        origins.insert(entry.key.identity(), model::singleFile);
+        origins.insert(entry.value.identity(), model::singleFile);
+    }
+    return yaml::withEntries(implied, entries);
+}
+
+void reportForeignKey(LoadState &state, const yaml::Node &key)
+{
+    const bool needsDirectories =
+        model::itemKeys().contains(key.text()) || model::documentKind(u"cfg")->field(key.text());
+    const Location where{model::singleFile, key.range()};
+    if (needsDirectories) {
+        state.error(u"project.implied"_s,
+                    Say::tr("A single-file project cannot declare `%1`. Remove it, run `cs-image-system "
+                            "write-defaults`, and declare it in the files that this creates.")
+                        .arg(key.text()),
+                    where);
+        return;
+    }
+    const QStringList near = didYouMean(key.text(), model::singleFileKind().fieldNames());
+    QList<Fix> fixes;
+    if (!near.isEmpty())
+        fixes.append(schema::replaceFix(Say::tr("Rename to '%1'").arg(near.first()), where.file, where.range,
+                                        near.first()));
+    state.report(u"schema.unknown-key"_s, Severity::Error,
+                 Say::tr("%1 has no key `%2`").arg(where.file, key.text()) + didYouMeanText(near), where, {},
+                 fixes);
+}
+
+} // namespace
+
+bool isSingleFile(const Configuration &configuration)
+{
+    const QList<BuilderPtr> runtimes = configuration.builders.value(BuilderClass::Runtime);
+    return !runtimes.isEmpty() && runtimes.first()->file == model::impliedFile;
+}
+
+bool isSingleFile(const SourceTree &tree, const QStringList &overlays)
+{
+    return tree.files.contains(model::singleFile) && !overlays.contains(model::singleFile) &&
+           firstFileInDirectories(tree).isEmpty();
+}
+
+bool declaresDefaults(const QByteArray &bytes)
+{
+    return !yaml::read({model::singleFile, bytes}).root.find(u"defaults").isMissing();
+}
+
+void checkSingleFile(LoadState &state)
+{
+    if (!state.isSingleFile) {
+        if (declaresDefaults(state.tree.files.value(model::singleFile)))
+            state.error(
+                u"project.two-layouts"_s,
+                Say::tr("%1 describes a whole project, but %2 exists too. Keep either the single file "
+                        "or the directories.")
+                    .arg(model::singleFile, firstFileInDirectories(state.tree)),
+                {model::singleFile, {}});
+        return;
+    }
+    const yaml::Node &written = state.file(model::singleFile).document.root;
+    const schema::Kind &own = model::singleFileKeysKind();
+    schema::Binder binder(model::singleFile, state.diagnostics);
+    binder.bind(own, nullptr, entriesWhere(written, [&](const QString &key) { return own.field(key); }));
+    for (const yaml::Entry &entry : written.entries()) {
+        const QString &key = entry.key.text();
+        if (!model::singleFileKind().field(key))
+            reportForeignKey(state, entry.key);
+        else if (model::singleFileLists().contains(key) && !entry.value.isNull() && !entry.value.isSequence())
+            state.error(u"items.shape"_s, Say::tr("`%1` must be a list of entries").arg(key),
+                        {model::singleFile, entry.value.range()});
+    }
+}
+
+yaml::Node singleFileSettings(LoadState &state, const QString &file)
+{
+    const yaml::Node &written = state.document(model::singleFile);
+    const yaml::Node &implied = state.document(model::impliedFile);
+    const bool hasConfig = written.find(u"config").isMapping();
+    if (file == model::impliedFile) {
+        const yaml::Node builders = entriesWhere(implied, [&](const QString &key) {
+            return !model::itemKeys().contains(key) && !(key == "config"_L1 && hasConfig);
+        });
+        return withWrittenKeys(builders, written, *state.origins);
+    }
+    QList<yaml::Entry> entries = written.entries();
+    entries.removeIf([](const yaml::Entry &entry) {
+        return !model::globalSettingsKind().field(entry.key.text()) ||
+               (entry.key.text() == "config"_L1 && entry.value.isNull());
+    });
+    for (yaml::Entry &entry : entries) {
+        if (entry.key.text() == "config"_L1 && hasConfig) {
+            bringFrom(model::impliedFile, implied.find(u"config"), *state.origins);
+            entry.value = yaml::overlaid(entry.value, implied.find(u"config"));
+        }
+    }
+    return yaml::withEntries(written, entries);
+}
+
+QList<RawEntry> singleFileEntries(const LoadState &state, const QString &list)
+{
+    const QList<yaml::Node> implied = state.document(model::impliedFile).find(list).items();
+    QList<RawEntry> entries;
+    if (!model::singleFileLists().contains(list)) {
+        for (const yaml::Node &node : implied)
+            entries.append({model::impliedFile, node});
+        return entries;
+    }
+    QHash<QString, yaml::Node> impliedByName;
+    for (const yaml::Node &node : implied)
+        impliedByName.insert(entryName(node), node);
+    const QList<yaml::Node> written = state.document(model::singleFile).find(list).items();
+    for (const yaml::Node &node : written) {
+        RawEntry &entry = entries.emplaceBack(model::singleFile, node);
+        const yaml::Node added = entriesWhere(impliedByName.value(entryName(node)),
+                                              [&](const QString &key) { return node.find(key).isMissing(); });
+        for (const yaml::Entry &key : added.entries())
+            entry.foreign.insert(key.value.identity(), model::impliedFile);
+        if (!entry.foreign.isEmpty())
+            entry.node = yaml::overlaid(node, added);
+    }
+    return entries;
+}
+
+} // namespace csis::config

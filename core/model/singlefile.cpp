@@ -1,0 +1,116 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "core/model/singlefile.h"
+
+#include "core/model/describecommon.h"
+#include "core/model/registry.h"
+#include "core/model/settings.h"
+
+#include <QRegularExpression>
+
+using namespace Qt::StringLiterals;
+
+namespace csis::model {
+namespace {
+
+// These values are copied into the implied runtime, so they cannot be templates or encrypted.
+schema::Check looksLike(const QString &pattern, const QString &example)
+{
+    return [expression = QRegularExpression(QRegularExpression::anchoredPattern(pattern)),
+            example](const QString &, const QString &value) {
+        return expression.match(value).hasMatch()
+                   ? QString()
+                   : Say::tr("'%1' is not valid here; write a plain value such as %2").arg(value, example);
+    };
+}
+
+QString checkDefaultsVersion(const QString &, const QString &value)
+{
+    if (value.toInt() >= 1 && value.toInt() <= newestDefaults)
+        return {};
+    return Say::tr("this version of CSIS Studio does not know `defaults: %1`; its newest is %2. "
+                   "If the number is correct, upgrade CSIS Studio.")
+        .arg(value)
+        .arg(newestDefaults);
+}
+
+// Every required key of an entry is implied, except its name.
+schema::Field withImpliedKeys(schema::Field list)
+{
+    const auto relaxed = std::make_shared<schema::Kind>(*list.object());
+    for (schema::Field &field : relaxed->fields)
+        field.required = field.name == "name"_L1;
+    list.object = [relaxed] { return relaxed.get(); };
+    list.variant = {};
+    return list;
+}
+
+} // namespace
+
+const schema::Kind &singleFileKeysKind()
+{
+    static const schema::Kind kind =
+        schema::Describe<SingleFileKeys>({.singular = singleFile, .where = singleFile})
+            .add(&SingleFileKeys::defaults,
+                 {.name = u"defaults"_s,
+                  .type = schema::FieldType::Integer,
+                  .required = true,
+                  .mayBeEncrypted = false,
+                  .doc = Say::tr("The version of the implied values. It keeps them the same in every later "
+                                 "release."),
+                  .check = checkDefaultsVersion})
+            .add(&SingleFileKeys::region, {.name = u"region"_s,
+                                           .required = true,
+                                           .mayBeEncrypted = false,
+                                           .doc = Say::tr("AWS region."),
+                                           .check = looksLike(u"[a-z]+(-[a-z]+)+-\\d+"_s, u"us-east-1"_s)})
+            .add(&SingleFileKeys::profile, {.name = u"profile"_s,
+                                            .mayBeEncrypted = false,
+                                            .doc = Say::tr("Profile of the AWS configuration."),
+                                            .check = looksLike(u"[^{}\\[\\]\\p{C}]+"_s, u"lab"_s)})
+            .add(&SingleFileKeys::accountId,
+                 {.name = u"account_id"_s,
+                  .mayBeEncrypted = false,
+                  .effect = schema::Effect::Gate,
+                  .doc = Say::tr("AWS account ID. Credentials for any other account are rejected."),
+                  .check = looksLike(u"\\d{12}"_s, u"\"123456789012\""_s)})
+            .add(&SingleFileKeys::availabilityZone,
+                 {.name = u"availability_zone"_s,
+                  .mayBeEncrypted = false,
+                  .doc = Say::tr("Zone of the instances and volumes. Defaults to the region's zone a, or to "
+                                 "the zone of `subnet_id`."),
+                  .check = looksLike(u"[a-z0-9-]+"_s, u"us-east-1b"_s)})
+            .add(
+                &SingleFileKeys::subnetId,
+                {.name = u"subnet_id"_s,
+                 .mayBeEncrypted = false,
+                 .doc = Say::tr("Subnet of the instances. Defaults to the zone's subnet in the default VPC."),
+                 .check = looksLike(u"subnet-[0-9a-z]+"_s, u"subnet-0a1b2c3d"_s)})
+            .add(&SingleFileKeys::network,
+                 {.name = u"network"_s,
+                  .mayBeEncrypted = false,
+                  .doc = Say::tr("The VPC of `subnet_id`, unless it is the default VPC."),
+                  .check = looksLike(u"vpc-[0-9a-z]+"_s, u"vpc-0a1b2c3d"_s)})
+            .done();
+    return kind;
+}
+
+const QStringList &singleFileLists()
+{
+    static const QStringList lists{u"users"_s, u"storages"_s, u"instances"_s};
+    return lists;
+}
+
+const schema::Kind &singleFileKind()
+{
+    static const schema::Kind kind = [] {
+        schema::Kind whole = singleFileKeysKind();
+        whole.fields += globalSettingsKind().fields;
+        for (const QString &list : singleFileLists())
+            whole.fields.append(withImpliedKeys(*documentKind(itemFolder(list))->field(list)));
+        return whole;
+    }();
+    return kind;
+}
+
+} // namespace csis::model

@@ -1,0 +1,35 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/schema/field.h"
+
+namespace csis::model {
+
+/// The only file of a single-file project.
+inline constexpr QLatin1StringView singleFile("csis.yaml");
+/// The name under which the values that `singleFile` implies are shown. No such file exists on disk.
+inline constexpr QLatin1StringView impliedFile("csis.implied.yaml");
+
+/// The newest set of implied values. A released set never changes; other values need a new number.
+inline constexpr int newestDefaults = 1;
+
+/// The keys that only a single-file project has. All but `defaults` describe its implied runtime.
+struct SingleFileKeys
+{
+    int defaults = 0;
+    QString region;
+    QString profile;
+    QString accountId;
+    QString network;
+    QString subnetId;
+    QString availabilityZone;
+};
+
+const schema::Kind &singleFileKeysKind();
+/// The lists that a single-file project can contain.
+const QStringList &singleFileLists();
+/// The whole file.
+const schema::Kind &singleFileKind();
+
+} // namespace csis::model

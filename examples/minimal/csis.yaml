@@ -1,0 +1,12 @@
+defaults: 1 # The rest is implied, including sudo for every user. See `cs-image-system explain`.
+id: minimal
+region: us-east-1
+users:
+  - name: owner
+    public_keys: []
+storages:
+  - name: data
+    size: 20
+instances:
+  - name: web
+    storages: [{name: data, mount_point: /data}]

@@ -1,0 +1,94 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+// A single-file project in Studio: its implied values are shown, and cannot be edited.
+#include "tests/shell/sheets.h"
+#include "tests/shell/userinput.h"
+#include "tests/support/testmain.h"
+#include "widgets/editor/editordocument.h"
+#include "widgets/look/look.h"
+#include "widgets/workspace/editortabs.h"
+
+#include <QApplication>
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+using namespace csis;
+using namespace csis::test;
+
+namespace {
+
+const QString single = u"csis.yaml"_s;
+const QString implied = u"csis.implied.yaml"_s;
+
+} // namespace
+
+class TestSingleFile : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void initTestCase() { look::Look::instance().install(*qApp); }
+
+    void theFormShowsImpliedValues()
+    {
+        Studio studio(u"minimal"_s);
+        QVERIFY(studio.open());
+        QCOMPARE(studio.session().verdict()->count(Severity::Error), 0);
+        choose(studio, {u"instances"_s, u"web"_s});
+        QTRY_VERIFY(visibleText(studio.window()).contains("Implied: linux"_L1));
+        choose(studio, {u"storages"_s, u"data"_s});
+        QTRY_VERIFY(visibleText(studio.window()).contains("Implied: team"_L1));
+        keepPictures(&studio.window(), u"single-file"_s);
+    }
+
+    void theImpliedTextIsReadOnlyAndFollowsTheFile()
+    {
+        Studio studio(u"minimal"_s);
+        QVERIFY(studio.open());
+        choose(studio, {u"storage_builders"_s, u"disks"_s});
+        QCOMPARE(studio.window().tabs()->currentFile(), implied);
+        const QString before = textOf(studio, implied);
+        QTest::keyClicks(studio.window().tabs()->currentView()->editor(), u"x"_s);
+        QCOMPARE(textOf(studio, implied), before);
+        QTRY_VERIFY(visibleText(studio.window()).contains("write-defaults"_L1));
+        keepPictures(&studio.window(), u"single-file-implied"_s);
+
+        studio.write(single, studio.read(single).replace("us-east-1", "eu-west-1"));
+        QTRY_VERIFY(textOf(studio, implied).contains("eu-west-1a"_L1));
+        QVERIFY(!QFile::exists(studio.path(implied)));
+    }
+
+    void aRenamedUserKeepsTheId()
+    {
+        Studio studio(u"minimal"_s);
+        QVERIFY(studio.open());
+        const auto uid = studio.session().verdict()->loaded.configuration->user(u"owner"_s)->uid;
+        choose(studio, {u"users"_s, u"owner"_s});
+        QTest::keyClick(studio.window().editPage()->outline()->tree(), Qt::Key_F2);
+        shell::EditSheet *sheet = sheetOf(studio);
+        QVERIFY(sheet);
+        retype(sheet->findChild<QLineEdit *>(), u"dana"_s);
+        apply(sheet);
+        QVERIFY(studio.settle());
+        const model::User *renamed = studio.session().verdict()->loaded.configuration->user(u"dana"_s);
+        QVERIFY(renamed);
+        QCOMPARE(renamed->uid, uid);
+        QCOMPARE(studio.session().verdict()->count(Severity::Error), 0);
+    }
+
+    void problemsArePlainSentences()
+    {
+        Studio studio(u"minimal"_s);
+        studio.write(single,
+                     studio.read(single) + "  - {name: db, storages: [{name: data, mount_point: /d}]}\n");
+        QVERIFY(studio.open());
+        const QList<Diagnostic> problems = studio.session().verdict()->diagnostics;
+        const auto found = std::ranges::find(problems, u"storage.single-attach"_s, &Diagnostic::id);
+        QVERIFY(found != problems.end());
+        QVERIFY2(found->message.startsWith("Storage 'data' can be attached to only one"_L1),
+                 qPrintable(found->message));
+    }
+};
+
+CSIS_WIDGET_TEST_MAIN(TestSingleFile)
+#include "tst_singlefile.moc"
