@@ -451,6 +451,13 @@
     </message>
 </context>
 <context>
+    <name>csis</name>
+    <message>
+        <source>none</source>
+        <translation>none</translation>
+    </message>
+</context>
+<context>
     <name>csis::aws</name>
     <message>
         <source>What an ephemeral machine shows is recorded before it goes.</source>
@@ -621,10 +628,6 @@
     <message>
         <source>There is no prerequisite script for Alpine.</source>
         <translation>Für Alpine gibt es kein Vorbereitungsskript.</translation>
-    </message>
-    <message>
-        <source>--profile, --user and --ssh-key require the template standard-aws or standard-aws-posix</source>
-        <translation>--profile, --user und --ssh-key erfordern die Vorlage standard-aws oder standard-aws-posix</translation>
     </message>
     <message>
         <source>Using account %1, region %2, %3. Next, run `cs-image-system bootstrap` in that directory.</source>
@@ -1402,6 +1405,54 @@
         <source>encryption.project: %1 is not a project with `encryption.recipients`. Correct the path, or add the keys there.</source>
         <translation>encryption.project: %1 ist kein Projekt mit `encryption.recipients`. Korrigieren Sie den Pfad oder tragen Sie die Schlüssel dort ein.</translation>
     </message>
+    <message>
+        <source>implied</source>
+        <translation>implizit</translation>
+    </message>
+    <message>
+        <source>--profile, --user and --ssh-key require the template minimal, standard-aws or standard-aws-posix</source>
+        <translation>--profile, --user und --ssh-key erfordern die Vorlage minimal, standard-aws oder standard-aws-posix</translation>
+    </message>
+    <message>
+        <source>--region requires --profile or --from minimal</source>
+        <translation>--region erfordert --profile oder --from minimal</translation>
+    </message>
+    <message>
+        <source>There is no record store. Set `records` in %1, or pass --records.</source>
+        <translation>Es gibt keine Datensatzablage. Setzen Sie `records` in %1, oder geben Sie --records an.</translation>
+    </message>
+    <message>
+        <source>Cannot evaluate the provider&apos;s region, profile or role. Give its variables values with --var.</source>
+        <translation>Region, Profil oder Rolle des Providers lassen sich nicht auswerten. Geben Sie seinen Variablen mit --var Werte.</translation>
+    </message>
+    <message>
+        <source>The store has no records.</source>
+        <translation>Die Ablage enthält keine Datensätze.</translation>
+    </message>
+    <message>
+        <source>Deleted the records of estate %1.</source>
+        <translation>Die Datensätze des Bestands %1 wurden gelöscht.</translation>
+    </message>
+    <message>
+        <source>The store has no records of estate %1.</source>
+        <translation>Die Ablage enthält keine Datensätze des Bestands %1.</translation>
+    </message>
+    <message>
+        <source>It only deletes a file without records. `stateless list-records` shows the files.</source>
+        <translation>Der Befehl löscht nur eine Datei ohne Datensätze. `stateless list-records` zeigt die Dateien.</translation>
+    </message>
+    <message>
+        <source>Prints the files instead of writing them.</source>
+        <translation>Gibt die Dateien aus, statt sie zu schreiben.</translation>
+    </message>
+    <message>
+        <source>Nothing was written.</source>
+        <translation>Es wurde nichts geschrieben.</translation>
+    </message>
+    <message>
+        <source>These files replace %1. They generate the same root modules.</source>
+        <translation>Diese Dateien ersetzen %1. Sie erzeugen dieselben Root-Module.</translation>
+    </message>
 </context>
 <context>
     <name>csis::cloud</name>
@@ -1705,6 +1756,10 @@
         <source>Okta&apos;s group &apos;%1&apos; has no unix_gid. Set it there, or give the group a `gid`.</source>
         <translation>Die Okta-Gruppe &apos;%1&apos; hat keine unix_gid. Setzen Sie sie dort oder geben Sie der Gruppe eine `gid`.</translation>
     </message>
+    <message>
+        <source>The account has no default subnet in %1. Set `availability_zone` to another zone, or specify a `subnet_id`.</source>
+        <translation>Das Konto hat in %1 kein Standardsubnetz. Setzen Sie `availability_zone` auf eine andere Zone, oder geben Sie eine `subnet_id` an.</translation>
+    </message>
 </context>
 <context>
     <name>csis::config</name>
@@ -1899,6 +1954,66 @@
     <message>
         <source>this value comes from the environment (%1) and may differ on another computer</source>
         <translation>dieser Wert stammt aus der Umgebung (%1) und kann auf einem anderen Computer abweichen</translation>
+    </message>
+    <message>
+        <source>`%1` has no type &apos;%2&apos;</source>
+        <translation>`%1` hat keinen Typ &apos;%2&apos;</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos; and &apos;%2&apos; are both the default of `%3`. Remove `is_default` from one.</source>
+        <translation>&apos;%1&apos; und &apos;%2&apos; sind beide der Standard von `%3`. Entfernen Sie `is_default` bei einem.</translation>
+    </message>
+    <message>
+        <source>The alias &apos;%1&apos; is already used by &apos;%2&apos;.</source>
+        <translation>Der Alias &apos;%1&apos; wird bereits von &apos;%2&apos; verwendet.</translation>
+    </message>
+    <message>
+        <source>Runtime &apos;%1&apos; has no subnets. Add one under `subnets`.</source>
+        <translation>Die Runtime &apos;%1&apos; hat keine Subnetze. Fügen Sie eines unter `subnets` hinzu.</translation>
+    </message>
+    <message>
+        <source>runtime &apos;%1&apos;: `subnet_id: default` selects a zone&apos;s subnet in the default VPC. Specify a subnet ID, or use it with `network: default`, `is_default: true` and the default `availability_zone`.</source>
+        <translation>Runtime &apos;%1&apos;: `subnet_id: default` wählt das Subnetz einer Zone in der Standard-VPC. Geben Sie eine Subnetz-ID an, oder verwenden Sie es mit `network: default`, `is_default: true` und der Standardzone als `availability_zone`.</translation>
+    </message>
+    <message>
+        <source>%1 is implied. Run `cs-image-system write-defaults` to edit it.</source>
+        <translation>%1 ist implizit. Führen Sie `cs-image-system write-defaults` aus, um es zu bearbeiten.</translation>
+    </message>
+    <message>
+        <source>`%1` has two entries named &apos;%2&apos;. Names are compared in lowercase, with spaces as underscores.</source>
+        <translation>`%1` hat zwei Einträge namens &apos;%2&apos;. Namen werden kleingeschrieben verglichen, mit Unterstrichen statt Leerzeichen.</translation>
+    </message>
+    <message>
+        <source>An overlay cannot contain %1. It accepts %2.</source>
+        <translation>Ein Overlay darf %1 nicht enthalten. Erlaubt sind %2.</translation>
+    </message>
+    <message>
+        <source>--undeclare does not know the kind &apos;%1&apos;. It accepts %2.</source>
+        <translation>--undeclare kennt die Art &apos;%1&apos; nicht. Erlaubt sind %2.</translation>
+    </message>
+    <message>
+        <source>%1 is written in braces. Put each top-level key on a line of its own.</source>
+        <translation>%1 ist in geschweiften Klammern geschrieben. Setzen Sie jeden Schlüssel der obersten Ebene in eine eigene Zeile.</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos; has no `type`, and `%2` has no default.</source>
+        <translation>&apos;%1&apos; hat keinen `type`, und `%2` hat keinen Standard.</translation>
+    </message>
+    <message>
+        <source>Instance &apos;%1&apos; attaches storage &apos;%2&apos;, which is not declared</source>
+        <translation>Die Instanz &apos;%1&apos; bindet den Speicher &apos;%2&apos; ein, der nicht deklariert ist</translation>
+    </message>
+    <message>
+        <source>A single-file project cannot declare `%1`. Remove it, run `cs-image-system write-defaults`, and declare it in the files that this creates.</source>
+        <translation>Ein Projekt aus einer Datei kann `%1` nicht deklarieren. Entfernen Sie es, führen Sie `cs-image-system write-defaults` aus, und deklarieren Sie es in den dabei erstellten Dateien.</translation>
+    </message>
+    <message>
+        <source>%1 has no key `%2`</source>
+        <translation>%1 hat keinen Schlüssel `%2`</translation>
+    </message>
+    <message>
+        <source>%1 describes a whole project, but %2 exists too. Keep either the single file or the directories.</source>
+        <translation>%1 beschreibt ein ganzes Projekt, aber %2 existiert ebenfalls. Behalten Sie entweder die einzelne Datei oder die Verzeichnisse.</translation>
     </message>
 </context>
 <context>
@@ -3283,6 +3398,10 @@
         <source>Show %1 in YAML</source>
         <translation>%1 in YAML anzeigen</translation>
     </message>
+    <message>
+        <source>Implied: %1</source>
+        <translation>Implizit: %1</translation>
+    </message>
 </context>
 <context>
     <name>csis::forms::ItemForm</name>
@@ -4390,10 +4509,6 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
         <translation>Instanz-Builder</translation>
     </message>
     <message>
-        <source>A root that holds instances on an AWS runtime.</source>
-        <translation>Eine Wurzel, die Instanzen auf einer AWS-Laufzeit enthält.</translation>
-    </message>
-    <message>
         <source>attachment</source>
         <translation>Anhang</translation>
     </message>
@@ -4408,10 +4523,6 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
     <message>
         <source>Follows the storage&apos;s builder.</source>
         <translation>Folgt dem Builder des Speichers.</translation>
-    </message>
-    <message>
-        <source>Absolute folder on the machine.</source>
-        <translation>Absoluter Ordner auf der Maschine.</translation>
     </message>
     <message>
         <source>Accepted; the roots do not read it.</source>
@@ -4438,20 +4549,8 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
         <translation>Instanz</translation>
     </message>
     <message>
-        <source>A machine that is launched from an image.</source>
-        <translation>Eine Maschine, die aus einem Image gestartet wird.</translation>
-    </message>
-    <message>
         <source>The image to launch. Its group owns the instance.</source>
         <translation>Das zu startende Image. Seiner Gruppe gehört die Instanz.</translation>
-    </message>
-    <message>
-        <source>The instance builder: the root it lives in.</source>
-        <translation>Der Instanz-Builder: die Wurzel, in der sie lebt.</translation>
-    </message>
-    <message>
-        <source>The runtime it stands on.</source>
-        <translation>Die Laufzeit, auf der sie steht.</translation>
     </message>
     <message>
         <source>EC2 instance type; by default the runtime&apos;s.</source>
@@ -4828,10 +4927,6 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
     <message>
         <source>Display name. Defaults to the subnet ID.</source>
         <translation>Anzeigename. Standard ist die Subnetz-ID.</translation>
-    </message>
-    <message>
-        <source>ID of the subnet.</source>
-        <translation>ID des Subnetzes.</translation>
     </message>
     <message>
         <source>Instances and volumes are created in the first subnet that has this set.</source>
@@ -5624,6 +5719,70 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
     <message>
         <source>Generates a root module that reads the GIDs of this builder&apos;s groups from Okta. Leave it off if the Python program manages the groups.</source>
         <translation>Erzeugt ein Root-Modul, das die GIDs der Gruppen dieses Builders aus Okta liest. Lassen Sie es aus, wenn das Python-Programm die Gruppen verwaltet.</translation>
+    </message>
+    <message>
+        <source>ID of the subnet, or `default` for the default VPC&apos;s subnet in `availability_zone`.</source>
+        <translation>ID des Subnetzes, oder `default` für das Subnetz der Standard-VPC in `availability_zone`.</translation>
+    </message>
+    <message>
+        <source>A root module for instances on an AWS runtime.</source>
+        <translation>Ein Root-Modul für Instanzen auf einer AWS-Runtime.</translation>
+    </message>
+    <message>
+        <source>Absolute path on the instance.</source>
+        <translation>Absoluter Pfad auf der Instanz.</translation>
+    </message>
+    <message>
+        <source>An EC2 instance that is launched from an image.</source>
+        <translation>Eine EC2-Instanz, die aus einem Image gestartet wird.</translation>
+    </message>
+    <message>
+        <source>The instance builder, whose root module creates it.</source>
+        <translation>Der Instanz-Builder, dessen Root-Modul sie erstellt.</translation>
+    </message>
+    <message>
+        <source>The runtime of its builder. Only the builder&apos;s `runtime` decides where it is launched.</source>
+        <translation>Die Runtime ihres Builders. Nur dessen `runtime` entscheidet, wo sie gestartet wird.</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos; is not valid here; write a plain value such as %2</source>
+        <translation>&apos;%1&apos; ist hier nicht gültig; schreiben Sie einen einfachen Wert wie %2</translation>
+    </message>
+    <message>
+        <source>this version of CSIS Studio does not know `defaults: %1`; its newest is %2. If the number is correct, upgrade CSIS Studio.</source>
+        <translation>diese Version von CSIS Studio kennt `defaults: %1` nicht; die neueste ist %2. Wenn die Zahl stimmt, aktualisieren Sie CSIS Studio.</translation>
+    </message>
+    <message>
+        <source>The version of the implied values. It keeps them the same in every later release.</source>
+        <translation>Die Version der impliziten Werte. Durch sie bleiben diese in jeder späteren Ausgabe gleich.</translation>
+    </message>
+    <message>
+        <source>Zone of the instances and volumes. Defaults to the region&apos;s zone a, or to the zone of `subnet_id`.</source>
+        <translation>Zone der Instanzen und Volumes. Standard ist die Zone a der Region oder die Zone von `subnet_id`.</translation>
+    </message>
+    <message>
+        <source>Subnet of the instances. Defaults to the zone&apos;s subnet in the default VPC.</source>
+        <translation>Subnetz der Instanzen. Standard ist das Subnetz der Zone in der Standard-VPC.</translation>
+    </message>
+    <message>
+        <source>The VPC of `subnet_id`, unless it is the default VPC.</source>
+        <translation>Die VPC von `subnet_id`, sofern es nicht die Standard-VPC ist.</translation>
+    </message>
+    <message>
+        <source>a storage builder&apos;s module inputs go under `variables`</source>
+        <translation>die Moduleingaben eines Speicher-Builders stehen unter `variables`</translation>
+    </message>
+    <message>
+        <source>an instance belongs to the `group` of its image</source>
+        <translation>eine Instanz gehört zur `group` ihres Images</translation>
+    </message>
+    <message>
+        <source>User &apos;%1&apos; cannot have aliases. Remove `aliases`.</source>
+        <translation>Der Benutzer &apos;%1&apos; kann keine Aliasse haben. Entfernen Sie `aliases`.</translation>
+    </message>
+    <message>
+        <source>Storage &apos;%1&apos;: the group ALL is no longer supported. List the groups, or set `public_read: true`.</source>
+        <translation>Speicher &apos;%1&apos;: Die Gruppe ALL wird nicht mehr unterstützt. Führen Sie die Gruppen auf, oder setzen Sie `public_read: true`.</translation>
     </message>
 </context>
 <context>
@@ -6959,6 +7118,10 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
     <message>
         <source>Change to &apos;%1&apos;</source>
         <translation>In „%1“ ändern</translation>
+    </message>
+    <message>
+        <source>implied; `write-defaults` makes it editable</source>
+        <translation>implizit; `write-defaults` macht es bearbeitbar</translation>
     </message>
 </context>
 <context>
@@ -9024,6 +9187,38 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
         <source>warning: instance %1 (%2) is not registered in Okta.</source>
         <translation>Warnung: Instanz %1 (%2) ist nicht in Okta registriert.</translation>
     </message>
+    <message>
+        <source>The separate files would not be valid: %1</source>
+        <translation>Die einzelnen Dateien wären nicht gültig: %1</translation>
+    </message>
+    <message>
+        <source>This is not a single-file project, so it has no implied values to write.</source>
+        <translation>Dies ist kein Projekt aus einer Datei, daher gibt es keine impliziten Werte zu schreiben.</translation>
+    </message>
+    <message>
+        <source>The separate files would change %1, so nothing was written. Check for templates and anchors that reach across the top-level keys.</source>
+        <translation>Die einzelnen Dateien würden %1 ändern, daher wurde nichts geschrieben. Suchen Sie nach Vorlagen und Ankern, die über Schlüssel der obersten Ebene hinweg reichen.</translation>
+    </message>
+    <message>
+        <source>%1 has just changed. Try again.</source>
+        <translation>%1 wurde soeben geändert. Versuchen Sie es erneut.</translation>
+    </message>
+    <message>
+        <source>Cannot remove %1. Check its directory&apos;s permissions.</source>
+        <translation>%1 kann nicht entfernt werden. Prüfen Sie die Berechtigungen des Verzeichnisses.</translation>
+    </message>
+    <message>
+        <source>tfmodules/ is missing, but this project has run before. Restore the directory, or use this version&apos;s modules with `cs-image-system upgrade-modules --write`.</source>
+        <translation>tfmodules/ fehlt, aber dieses Projekt wurde schon ausgeführt. Stellen Sie das Verzeichnis wieder her, oder verwenden Sie mit `cs-image-system upgrade-modules --write` die Module dieser Version.</translation>
+    </message>
+    <message>
+        <source>A dry run does not create tfmodules/. Create it with `cs-image-system upgrade-modules --write`.</source>
+        <translation>Ein Probelauf erstellt tfmodules/ nicht. Erstellen Sie es mit `cs-image-system upgrade-modules --write`.</translation>
+    </message>
+    <message>
+        <source>Cannot create %1. Check the permissions and the free space.</source>
+        <translation>%1 kann nicht erstellt werden. Prüfen Sie die Berechtigungen und den freien Speicherplatz.</translation>
+    </message>
 </context>
 <context>
     <name>csis::runs::Engine</name>
@@ -9118,6 +9313,10 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
     <message>
         <source>Everything was applied, but the generated files could not be updated: %1</source>
         <translation>Alles wurde angewendet, aber die generierten Dateien konnten nicht aktualisiert werden: %1</translation>
+    </message>
+    <message>
+        <source>Copied the OpenTofu modules to tfmodules/. Commit them with the project.</source>
+        <translation>Die OpenTofu-Module wurden nach tfmodules/ kopiert. Committen Sie sie mit dem Projekt.</translation>
     </message>
 </context>
 <context>
@@ -9439,6 +9638,14 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
     <message>
         <source>where</source>
         <translation>wo</translation>
+    </message>
+    <message>
+        <source>%1: `%2` cannot be &apos;%3&apos;. Use one of %4.</source>
+        <translation>%1: `%2` darf nicht &apos;%3&apos; sein. Verwenden Sie einen dieser Werte: %4.</translation>
+    </message>
+    <message>
+        <source>%1: `%2` is no longer supported: %3.</source>
+        <translation>%1: `%2` wird nicht mehr unterstützt: %3.</translation>
     </message>
 </context>
 <context>
@@ -10462,6 +10669,10 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
         <source>Convert from Latin-1</source>
         <translation>Aus Latin-1 konvertieren</translation>
     </message>
+    <message>
+        <source>These values are implied by csis.yaml. To edit them, run “cs-image-system write-defaults”.</source>
+        <translation>Diese Werte ergeben sich implizit aus csis.yaml. Um sie zu bearbeiten, führen Sie „cs-image-system write-defaults“ aus.</translation>
+    </message>
 </context>
 <context>
     <name>csis::shell::EffectView</name>
@@ -11019,6 +11230,10 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
         <source>%1 is required</source>
         <translation>%1 ist erforderlich</translation>
     </message>
+    <message>
+        <source>%1 is implied. Run `cs-image-system write-defaults` to edit it.</source>
+        <translation>%1 ist implizit. Führen Sie `cs-image-system write-defaults` aus, um es zu bearbeiten.</translation>
+    </message>
 </context>
 <context>
     <name>csis::shell::ItemOperations</name>
@@ -11226,6 +11441,10 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
     <message>
         <source>Move</source>
         <translation>Verschieben</translation>
+    </message>
+    <message>
+        <source>A single-file project has only users, storages and instances. To add more, run “cs-image-system write-defaults”.</source>
+        <translation>Ein Projekt aus einer Datei hat nur Benutzer, Speicher und Instanzen. Um mehr hinzuzufügen, führen Sie „cs-image-system write-defaults“ aus.</translation>
     </message>
 </context>
 <context>
@@ -11859,6 +12078,18 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
     <message>
         <source>Back</source>
         <translation>Zurück</translation>
+    </message>
+    <message>
+        <source>One file: an instance and a volume, with local state</source>
+        <translation>Eine Datei: eine Instanz und ein Volume, mit lokalem State</translation>
+    </message>
+    <message>
+        <source>For a team: several files, with state in S3</source>
+        <translation>Für ein Team: mehrere Dateien, mit State in S3</translation>
+    </message>
+    <message>
+        <source>&amp;Template</source>
+        <translation>Vor&amp;lage</translation>
     </message>
 </context>
 <context>
@@ -13174,10 +13405,6 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <translation>Je nach Wert braucht `%1` die Option --records</translation>
     </message>
     <message>
-        <source>The deployed code cannot be compared; set source_code_hash with filebase64sha256(), or pass --records</source>
-        <translation>Der bereitgestellte Code lässt sich nicht vergleichen; setzen Sie source_code_hash mit filebase64sha256() oder geben Sie --records an</translation>
-    </message>
-    <message>
         <source>This would ignore changes to the ownership tags; list single keys, such as tags[&quot;Owner&quot;]</source>
         <translation>Das würde Änderungen der Besitz-Tags ignorieren; nennen Sie einzelne Schlüssel, etwa tags[&quot;Owner&quot;]</translation>
     </message>
@@ -13698,10 +13925,6 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <translation>Die Tags des Bestands %1 zeigen, dass er eine Datensatzablage verwendet. Übergeben Sie --records, oder --allow-unrecorded, um ohne sie fortzufahren.</translation>
     </message>
     <message>
-        <source>Estate %1 has resources in AWS, but the record store has no %1/records.json. Check the location, or restore the file from a backup. If this is the estate&apos;s first store, apply once with --init-records.</source>
-        <translation>Bestand %1 hat Ressourcen in AWS, aber die Datensatzablage enthält kein %1/records.json. Prüfen Sie den Ort oder stellen Sie die Datei aus einer Sicherung wieder her. Wenn dies die erste Ablage des Bestands ist, wenden Sie einmal mit --init-records an.</translation>
-    </message>
-    <message>
         <source>%1/records.json is older than the estate&apos;s resources: it is an old copy, or an apply is running or was killed. Use the current store. If there is none, apply once with --accept-outdated-records.</source>
         <translation>%1/records.json ist älter als die Ressourcen des Bestands: Es ist eine alte Kopie, oder ein Anwenden läuft noch oder wurde abgebrochen. Verwenden Sie die aktuelle Ablage. Gibt es keine, wenden Sie einmal mit --accept-outdated-records an.</translation>
     </message>
@@ -13776,6 +13999,58 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
     <message>
         <source>Cannot keep the files that the apply wrote. Make these writable and apply again:</source>
         <translation>Die Dateien, die beim Anwenden geschrieben wurden, können nicht übernommen werden. Machen Sie diese beschreibbar und wenden Sie erneut an:</translation>
+    </message>
+    <message>
+        <source>%1 is forbidden by the %2 of bucket %3, which has AWS&apos;s default values and is not deleted without a record. Declare it with the values that you want.</source>
+        <translation>%1 wird durch %2 des Buckets %3 verboten. Diese Einstellung hat die Standardwerte von AWS und wird ohne Datensatz nicht gelöscht. Deklarieren Sie sie mit den gewünschten Werten.</translation>
+    </message>
+    <message>
+        <source>%1 is replaced and has no record, so `%2` does not apply to the old resource</source>
+        <translation>%1 wird ersetzt und hat keinen Datensatz, daher gilt `%2` nicht für die alte Ressource</translation>
+    </message>
+    <message>
+        <source>%1 was created with --cloud-control and has no record. Pass --cloud-control to discover it.</source>
+        <translation>%1 wurde mit --cloud-control erstellt und hat keinen Datensatz. Geben Sie --cloud-control an, um es zu finden.</translation>
+    </message>
+    <message>
+        <source>Beside AWS resources or a second cluster, only a record can show that a cluster&apos;s objects were removed together with their provider block. %1</source>
+        <translation>Neben AWS-Ressourcen oder einem zweiten Cluster kann nur ein Datensatz zeigen, dass die Objekte eines Clusters zusammen mit ihrem Provider-Block entfernt wurden. %1</translation>
+    </message>
+    <message>
+        <source>Plans for %1 were not compared with OpenTofu&apos;s; pass --records, or accept that with --cloud-control --allow-unrecorded</source>
+        <translation>Pläne für %1 wurden nicht mit denen von OpenTofu verglichen; geben Sie --records an, oder akzeptieren Sie das mit --cloud-control --allow-unrecorded</translation>
+    </message>
+    <message>
+        <source>%1: the deployed code is not the configured package. To upload it, set source_code_hash with filebase64sha256(). Otherwise: %2</source>
+        <translation>%1: Der bereitgestellte Code ist nicht das konfigurierte Paket. Um es hochzuladen, setzen Sie source_code_hash mit filebase64sha256(). Andernfalls: %2</translation>
+    </message>
+    <message>
+        <source>%1 is new and %2 is no longer declared. Only a record can show whether one was edited into the other. Add and remove them in separate applies. Otherwise: %3</source>
+        <translation>%1 ist neu, und %2 ist nicht mehr deklariert. Nur ein Datensatz kann zeigen, ob das eine aus dem anderen entstanden ist. Fügen Sie hinzu und entfernen Sie in getrennten Läufen. Andernfalls: %3</translation>
+    </message>
+    <message>
+        <source>Estate %1 has resources, but the record store has no %1/records.json. Check the location, or restore the file from a backup. If this is the estate&apos;s first store, apply once with --init-records.</source>
+        <translation>Der Bestand %1 hat Ressourcen, aber die Datensatzablage enthält kein %1/records.json. Prüfen Sie den Ort, oder stellen Sie die Datei aus einer Sicherung wieder her. Ist dies die erste Ablage des Bestands, wenden Sie einmal mit --init-records an.</translation>
+    </message>
+    <message>
+        <source>Discovery needs a provider &quot;kubernetes&quot; block in the root module, without for_each, until its objects are destroyed. Add one, or pass --records.</source>
+        <translation>Die Suche braucht einen Block provider &quot;kubernetes&quot; ohne for_each im Root-Modul, bis seine Objekte zerstört sind. Fügen Sie einen hinzu, oder geben Sie --records an.</translation>
+    </message>
+    <message>
+        <source>%1 still records resources, such as %2. Destroy or release them first.</source>
+        <translation>%1 verzeichnet noch Ressourcen, etwa %2. Zerstören Sie sie zuerst, oder geben Sie sie frei.</translation>
+    </message>
+    <message>
+        <source>Another run just changed %1, so it was not deleted. Try again when it has finished.</source>
+        <translation>Ein anderer Lauf hat %1 soeben geändert, daher wurde es nicht gelöscht. Versuchen Sie es erneut, wenn er beendet ist.</translation>
+    </message>
+    <message>
+        <source>Cannot delete %1: %2</source>
+        <translation>%1 kann nicht gelöscht werden: %2</translation>
+    </message>
+    <message>
+        <source>Cannot read directory %1. Check its permissions.</source>
+        <translation>Das Verzeichnis %1 kann nicht gelesen werden. Prüfen Sie seine Berechtigungen.</translation>
     </message>
 </context>
 <context>
