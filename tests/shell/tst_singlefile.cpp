@@ -5,6 +5,7 @@
 #include "tests/shell/userinput.h"
 #include "tests/support/testmain.h"
 #include "widgets/editor/editordocument.h"
+#include "widgets/forms/itemform.h"
 #include "widgets/look/look.h"
 #include "widgets/workspace/editortabs.h"
 
@@ -39,6 +40,14 @@ private Q_SLOTS:
         choose(studio, {u"storages"_s, u"data"_s});
         QTRY_VERIFY(visibleText(studio.window()).contains("Implied: team"_L1));
         keepPictures(&studio.window(), u"single-file"_s);
+
+        QList<QCheckBox *> boxes =
+            studio.window().findChild<forms::ItemForm *>()->findChildren<QCheckBox *>();
+        boxes.removeIf([](const QCheckBox *box) { return !box->isVisible(); });
+        QCOMPARE(boxes.size(), 1);
+        QVERIFY(boxes.first()->isChecked());
+        QTest::mouseClick(boxes.first(), Qt::LeftButton, {}, QPoint(8, boxes.first()->height() / 2));
+        QTRY_VERIFY(textOf(studio, single).contains("    size: 20\n    final_snapshot: false\n"_L1));
     }
 
     void theImpliedTextIsReadOnlyAndFollowsTheFile()

@@ -275,8 +275,10 @@ void FieldsPanel::update(Row &row)
     } else if (row.entries) {
         row.entries->show(m_content);
     } else {
-        row.editor->show(value, {m_content.path, m_content.title, m_content.readOnly, m_content.names,
-                                 m_content.suggestions ? m_content.suggestions(*row.field) : nullptr});
+        const yaml::Node implied = m_content.implied.find(row.field->name);
+        row.editor->show(!entry && implied.isScalar() ? implied : value,
+                         {m_content.path, m_content.title, m_content.readOnly, m_content.names,
+                          m_content.suggestions ? m_content.suggestions(*row.field) : nullptr});
     }
     row.reset->setVisible(entry != nullptr && !row.field->required && !m_content.readOnly);
     const QString note = row.panel && entry ? QString() : noteOf(row);
