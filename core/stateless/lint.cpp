@@ -209,6 +209,12 @@ private:
         }
     }
 
+    bool startsWithText(NodeId expression) const
+    {
+        const NodeId first = m_file->node(expression).kind == NodeKind::Template ? m_file->child(expression, 0) : hcl::noNode;
+        return first && m_file->node(first).kind == NodeKind::TemplateText && !m_file->textOf(first).trimmed().isEmpty();
+    }
+
     void readResource(const Block &block)
     {
         const QString type = block.labels.first();
@@ -218,8 +224,11 @@ private:
         QList<Written> written;
         collectWritten(block.body, {}, true, written);
         m_facts = {};
-        for (const Written &one : std::as_const(written))
+        for (const Written &one : std::as_const(written)) {
             m_facts.written.insert(one.path);
+            if (startsWithText(one.node))
+                m_facts.nonEmpty.insert(one.path);
+        }
         readType(block, row);
         for (const Block &one : blocksIn(*m_file, block.body)) {
             if ((one.type == "provisioner" || one.type == "connection") && !m_run.options.hasRecords)

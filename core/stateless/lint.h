@@ -21,6 +21,7 @@ struct BlockFacts
     QList<Diagnostic> ifPlanned;      ///< errors if a plan contains an instance of the block
     QList<Origin> parentOrigins = {}; ///< of the argument that names an untagged resource's parent
     QList<Origin> peerOrigins = {};
+    QSet<QString> nonEmpty = {}; ///< paths of the arguments that start with literal text, whatever follows
 };
 
 struct Inspection

@@ -50,8 +50,8 @@ Result<void> checkDiscoverable(const PlannedInstance &instance, const PlanView &
         return failure(u"stateless.resource-region"_s,
                        tr("%1 is in %2, but its provider is for %3. Use a provider alias for %2.")
                            .arg(address, region, searched));
-    const QStringList names =
-        unverifiableArguments(*row, instance, context.blocks.value(instance.address.declaration()).written);
+    const BlockFacts facts = context.blocks.value(instance.address.declaration());
+    const QStringList names = unverifiableArguments(*row, instance, facts.written, facts.nonEmpty);
     if (!context.hasRecords && !names.isEmpty())
         return failure(u"stateless.needs-records"_s,
                        tr("%1: this value of `%2` cannot be verified in AWS; pass --records")

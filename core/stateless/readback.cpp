@@ -96,13 +96,16 @@ QJsonObject protectiveArguments(const TypeRow &row, const PlannedInstance &insta
 }
 
 QStringList unverifiableArguments(const TypeRow &row, const PlannedInstance &instance,
-                                  const QSet<QString> &written)
+                                  const QSet<QString> &written, const QSet<QString> &nonEmpty)
 {
     const auto isPending = [&](const QString &name) {
         return written.contains(name) && !instance.after.contains(name);
     };
     QStringList names;
     for (auto one = row.needsRecords.begin(); one != row.needsRecords.end(); ++one) {
+        // A plan shows a name that the provider will generate like one that depends on a new resource.
+        if (one.value() == ""_L1 && nonEmpty.contains(one.key()))
+            continue;
         const QJsonObject conditions =
             QJsonValue(one.value()).toObject({{u"{%1}"_s.arg(one.key()), one.value()}});
         const bool applies = !one.value().isObject() || written.contains(one.key());

@@ -24,7 +24,7 @@ QJsonObject protectiveArguments(const TypeRow &row, const PlannedInstance &insta
 
 /// The arguments whose value a later run could not verify without a record store.
 QStringList unverifiableArguments(const TypeRow &row, const PlannedInstance &instance,
-                                  const QSet<QString> &written);
+                                  const QSet<QString> &written, const QSet<QString> &nonEmpty = {});
 
 /// True if a function's code differs from its package and no SHA-256 hash is configured. With a state, the
 /// code is uploaded only if the package's name or hash changed, which AWS cannot show.

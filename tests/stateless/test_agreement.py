@@ -154,6 +154,14 @@ class Estates(CaseTest):
         self.write(root + 'module "default" {\nsource = "./rule"\nid = aws_vpc.a.default_security_group_id\n}\n')
         self.assertEqual(re.findall(r"(\S+) has no tags", self.refusal()), ["module.default.aws_security_group_rule.a"])
 
+    def test_a_name_that_depends_on_a_new_resource(self):
+        root = PROVIDER + 'resource "aws_kms_key" "a" {}\nresource "aws_kms_alias" "a" {\ntarget_key_id = aws_kms_key.a.id\nname = %s\n}\n'
+        self.write(root % 'aws_kms_key.a.id == "" ? "alias/a" : null')
+        self.assertIn("this value of `name` cannot be verified", self.refusal())
+        self.write(root % '"alias/key-${aws_kms_key.a.id}"')
+        self.stateless("apply", "--yes")
+        self.assert_converged()
+
     def test_a_bucket_keeps_its_defaults_and_its_objects(self):
         bucket = PROVIDER + 'resource "aws_s3_bucket" "a" {\nbucket = "%s"\nforce_destroy = %s\n}\n'
         switches = ("block_public_acls", "block_public_policy", "ignore_public_acls", "restrict_public_buckets")
