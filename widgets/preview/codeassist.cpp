@@ -102,7 +102,7 @@ bool CodeAssist::follow(int line, int column)
 
 bool CodeAssist::eventFilter(QObject *watched, QEvent *event)
 {
-    const bool onText = watched == m_view->viewport();
+    const bool onText = watched != m_view; // the viewport still gets events while the view is destroyed
     const auto at = [](const QTextCursor &cursor) { return std::pair(cursor.blockNumber(), cursor.positionInBlock()); };
     if (onText && event->type() == QEvent::ToolTip) {
         const auto *help = static_cast<QHelpEvent *>(event);
