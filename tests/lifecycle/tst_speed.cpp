@@ -252,6 +252,8 @@ private Q_SLOTS:
         whole.print("diagnostics and emission after a key");
 #ifdef NDEBUG
         QVERIFY2(whole.p95() <= limit, qPrintable(u"p95 slower than %1 ms after a key"_s.arg(limit)));
+#else
+        Q_UNUSED(limit);
 #endif
     }
 };
