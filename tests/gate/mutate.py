@@ -336,7 +336,9 @@ def equivalents():
 MATTERS = {
     'applycheck.cpp': ['applycheck'],
     'attributes.cpp': ['attributes'],
-    'block.cpp': ['judge', 'guards'],
+    'block.cpp': ['review', 'judge', 'guards'],
+    'datalesstypes.cpp': ['review', 'guards'],
+    'drift.cpp': ['drift', 'sections'],
     'explain.cpp': ['judge', 'losses'],
     'fingerprint.cpp': ['fingerprint', 'attacks', 'oracle'],
     'guardcheck.cpp': ['guards', 'sections', 'losses', 'oracle'],
@@ -346,13 +348,17 @@ MATTERS = {
     'jsonview.cpp': ['plan', 'losses', 'attacks', 'fingerprint', 'planfile', 'guards', 'sections', 'oracle'],
     'judge.cpp': ['judge', 'guards', 'oracle'],
     'losstable.h': ['losses'],
-    'lossrules.cpp': ['losses', 'attacks', 'guards', 'sections'],
+    'lossrules.cpp': ['losses', 'traffic', 'attacks', 'guards', 'sections'],
     'losstests.cpp': ['losses', 'attacks'],
     'plan.cpp': ['plan', 'guards', 'sections', 'attacks', 'judge', 'fingerprint', 'losses', 'oracle'],
     'planfile.cpp': ['planfile'],
+    'plantargets.cpp': ['planfile'],
     'receipts.cpp': ['judge'],
     'record.cpp': ['guards'],
-    'sections.cpp': ['sections', 'guards', 'attacks', 'plan'],
+    'reviewedplans.cpp': ['review'],
+    'sections.cpp': ['sections', 'guards', 'attacks', 'plan', 'drift'],
+    'storedvalue.cpp': ['storedvalue'],
+    'traffic.cpp': ['traffic', 'losses'],
 }
 
 

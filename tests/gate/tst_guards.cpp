@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
 #include "core/gate/guards.h"
+#include "core/gate/projectedstate.h"
 #include "core/gate/record.h"
-#include "core/gate/storedvalue.h"
 #include "tests/gate/plans.h"
 #include "tests/support/testmain.h"
 
@@ -72,21 +72,74 @@ private Q_SLOTS:
         QVERIFY(judged(planOf(changeOf("module.xy.a.a", R"(["update"])")), guards, stateAt(7)).passed());
         QCOMPARE(judged(planOf(changes), guards, stateAt(7)).rule, u"behind"_s);
         QCOMPARE(judged(planOf(moves), guards, stateAt(7)).rule, u"behind"_s);
+        QCOMPARE(judged(planOf(changes), guards, stateAt(6)).blocks.size(), 1);
         guards.sanctions = {{u"module.x"_s, u"overwrite"_s, u"agreed"_s}};
         QVERIFY(judged(planOf(changes), guards, stateAt(7)).passed());
     }
 
-    void aStoredValueLeavesTheRestOfTheStateAsItIs()
+    void aStatelessPlanIsComparedWithStatelessRecords()
     {
-        const QByteArray other = R"({"mode":"managed","type":"a","name":"b","instances":[{"attributes":{"n":18446744073709551617}}]})";
-        QByteArray state = R"({"version":4,"serial":7,"lineage":"l","outputs":{"o":{"value":0.10000000000000000001}},"resources":[)" + other + "]}";
-        for (const char *text : {"first", "second \"${x}\"\n"})
-            state = *gate::withStoredValue(state, gate::sharedRecordsName, text, u"unused"_s);
-        const gate::StoredValue stored = *gate::readStoredValue(state, gate::sharedRecordsName);
-        QCOMPARE(stored.text, "second \"${x}\"\n");
-        QVERIFY(stored.revision == 2 && stored.serial == 9 && stored.lineage == u"l"_s);
-        QVERIFY(state.contains(other) && state.contains("0.10000000000000000001"));
-        QVERIFY(!gate::withStoredValue("<html>", gate::sharedRecordsName, "text", {}));
+        const QByteArray plan = planOf(standing, R"("resource_drift":[)" + test::updateOf("a", R"({"a":1})", R"({"a":2})") + "],");
+        const auto showsDrift = [](const gate::Verdict &verdict) { return verdict.notes.join(u' ').contains("Changed outside"_L1); };
+        QVERIFY(showsDrift(judged(plan, recorded(), stateAt(7))));
+        QVERIFY(judged(plan, recorded(), stateAt(7, gate::projectedLineage)).errors().value(0).contains("--migrate-state"_L1));
+        gate::Guards guards = recorded();
+        guards.lineage = gate::projectedLineage;
+        const gate::Verdict verdict = judged(plan, guards, stateAt(7, gate::projectedLineage));
+        QVERIFY(verdict.passed() && !showsDrift(verdict));
+    }
+
+    void aVanishedResourceWithoutDataIsCreatedAgain()
+    {
+        const auto role = [](const QByteArray &actions) { return changeOf("aws_iam_role.a", actions, {}, {}, "aws_iam_role"); };
+        const QByteArray plan = planOf(standing + ',' + role(R"(["create"])"), R"("resource_drift":[)" + role(R"(["delete"])") + "],");
+        gate::Guards guards = recorded(2);
+        QVERIFY(judged(plan, guards, stateAt(7)).notes.contains(u"Deleted outside and created again: aws_iam_role.a"_s));
+        guards.standing = {u"aws_iam_role.a"_s};
+        QVERIFY(!judged(plan, guards, stateAt(7)).passed());
+    }
+
+    void anEphemeralResourceIsOnlyRead()
+    {
+        const gate::Verdict verdict = judged(planOf(changeOf("ephemeral.a.a", R"(["open"])").replace("managed", "ephemeral")));
+        QVERIFY(verdict.passed());
+        QVERIFY(verdict.plan.changes.value(0).isData);
+    }
+
+    void unmountsAreReadBack()
+    {
+        gate::Guards guards;
+        guards.unmounts = {{u"web:data"_s, u"run-1"_s}};
+        QCOMPARE(*gate::readGuards(gate::encodeGuards(guards)), guards);
+        QVERIFY(!gate::readGuards(R"({"version":1,"unmounts":[]})"));
+    }
+
+    void anAllowanceNeedsItsAddressAndItsRule()
+    {
+        const QList<gate::GuardSanction> allowed{{u"module.a"_s, u"duplicate"_s, {}}};
+        QVERIFY(gate::isAllowed(allowed, u"module.a.b.c"_s, u"duplicate"_s));
+        QVERIFY(!gate::isAllowed(allowed, u"module.b.b.c"_s, u"duplicate"_s));
+        QVERIFY(!gate::isAllowed(allowed, u"module.a.b.c"_s, u"overwrite"_s));
+    }
+
+    void aRecordKeepsTheDigestOfItsInputs()
+    {
+        gate::GateRecord record;
+        record.inputs = u"digest"_s;
+        QCOMPARE(gate::recordFrom(gate::recordObject(record)).inputs, record.inputs);
+    }
+
+    void numbersBeyond64BitsAreCompared()
+    {
+        const auto shrinks = [](const QByteArray &before, const QByteArray &after) {
+            return !judged(planOf(test::updateOf("aws_db_instance", R"({"backup_retention_period":)" + before + '}',
+                                                 R"({"backup_retention_period":)" + after + '}'))).passed();
+        };
+        const QByteArray huge(400, '7');
+        QVERIFY(shrinks(QByteArray(31, '7'), QByteArray(30, '7')));
+        QVERIFY(shrinks(huge, "7"));
+        QVERIFY(shrinks("7", '-' + huge));
+        QVERIFY(!shrinks("7", huge));
     }
 
     // Every part of a plan with content that no rule judges, beside a plan that would pass.

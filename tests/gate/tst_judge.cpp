@@ -176,6 +176,9 @@ private Q_SLOTS:
         QVERIFY(!gate::receiptPath(u"web:"_s));
         QCOMPARE(gate::receiptPath(u"web"_s).error().message, u"--require-unmounted 'web': expected <instance>:<storage>"_s);
         QVERIFY(!gate::missingReceipt(u"web:data"_s, QByteArray(R"({"ok":true})")));
+        QVERIFY(!gate::missingReceipt(u"web:data"_s, QByteArray(R"({"ok":true,"launched_run":"2"})"), u"2"_s));
+        QVERIFY(gate::missingReceipt(u"web:data"_s, QByteArray(R"({"ok":true,"launched_run":"1"})"), u"2"_s));
+        QVERIFY(gate::missingReceipt(u"web:data"_s, QByteArray(R"({"ok":true})"), u"2"_s));
         const QString line = u"DETACH NOT UNMOUNTED: web:data has no successful unmount receipt (unmount storage ..., or "
                              "unmount storage --confirm)"_s;
         QCOMPARE(*gate::missingReceipt(u"web:data"_s, std::nullopt), line);

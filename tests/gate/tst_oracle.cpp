@@ -52,6 +52,14 @@ private Q_SLOTS:
         int sound = 0;
         for (int round = 0; round < 1500; ++round) {
             QJsonObject made = random.plan();
+            if (round % 15 == 0) { // an empty state
+                QJsonArray creates;
+                for (const QJsonValue change : made["resource_changes"_L1].toArray()) {
+                    if (change["change"_L1]["actions"_L1].toArray() == QJsonArray{u"create"_s})
+                        creates.append(change);
+                }
+                made[u"resource_changes"_s] = creates;
+            }
             if (round % 3 == 0) { // what is made anew may have vanished outside
                 QJsonArray drift = made["resource_drift"_L1].toArray();
                 for (const QJsonValue change : made["resource_changes"_L1].toArray()) {

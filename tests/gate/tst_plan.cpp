@@ -18,6 +18,7 @@ class TestPlan : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
+    void aListIsNoPlan() { QVERIFY(gate::readPlan("[]").error().message.contains("not a JSON object"_L1)); }
     void countsAndPaths()
     {
         const auto read = gate::readPlan(planOf(
@@ -247,6 +248,8 @@ private Q_SLOTS:
             const bool isRead = gate::readPlan(json, {true, true}).has_value();
             QVERIFY2(isRead == gate::readTerms(json).has_value(), qPrintable(QString::number(depth)));
             read += isRead;
+            const QByteArray first = R"({"resource_changes":[)" + json.sliced(json.indexOf(R"({"address")")).chopped(1) + R"(,"format_version":"1.2"})";
+            QCOMPARE(gate::readPlan(first, {true, true}).has_value(), isRead);
         }
         QVERIFY(read > 0 && read < 40);
     }

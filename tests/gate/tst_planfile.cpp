@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
 #include "core/gate/planfile.h"
+#include "core/gate/plantargets.h"
 #include "tests/support/testmain.h"
 
 #include <QTest>
@@ -193,6 +194,31 @@ private Q_SLOTS:
         QVERIFY(!read);
         QCOMPARE(read.error().id, u"gate.planfile"_s);
         QVERIFY2(read.error().message.contains(text), qPrintable(read.error().message));
+    }
+    void theRevisionOfTheSharedRecordsIsRead()
+    {
+        const QByteArray text = R"({"version":4,"serial":1,"lineage":"l","resources":[{"name":"empty","instances":[]},
+            {"name":"csis_meta_state","instances":[{"attributes":{"id":"3"}}]},{"name":"other","instances":[{"attributes":{"id":"4"}}]}]})";
+        QCOMPARE(gate::readPlanState(archive({{"tfstate", text}}))->revision, 3);
+    }
+    void targetsAreFoundAfterOtherFields()
+    {
+        const auto isTargeted = [](const QByteArray &fields) { return gate::isTargeted(archive({{"tfplan", fields}})); };
+        // The number 128 in field 1, and 130 bytes in field 3 that look like targets.
+        const QByteArray others = QByteArray::fromHex("0880011a8201") + QByteArray::fromHex("2a00").repeated(65);
+        QVERIFY(!isTargeted(others));
+        QVERIFY(isTargeted(others + QByteArray::fromHex("2a0161")));
+        QVERIFY(isTargeted(others + QByteArray::fromHex("320161")));
+        QVERIFY(isTargeted(QByteArray::fromHex("08ffffffffffffffffff012a0161")));
+        QVERIFY(!isTargeted(QByteArray::fromHex("2801")));
+        QVERIFY(!isTargeted(QByteArray::fromHex("1aff")));
+        QVERIFY(!gate::isTargeted("no archive"));
+    }
+    void encryptedPlansAreRecognized()
+    {
+        QVERIFY(gate::isEncryptedPlan(R"({"meta":{},"encrypted_data":"AA=="})"));
+        QVERIFY(!gate::isEncryptedPlan(R"({"format_version":"1.2"})"));
+        QVERIFY(!gate::isEncryptedPlan(archive({{"tfplan", R"("encrypted_data")", false}})));
     }
     void damagedArchivesEnd()
     {

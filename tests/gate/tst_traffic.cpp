@@ -50,6 +50,8 @@ private Q_SLOTS:
         row("opened", ssh, ssh + ',' + inlineRule("udp", 22, 22), "ingress=udp 22");
         row("fewer addresses", inlineRule("tcp", 22, 22, R"("10.0.0.0/8","1.1.1.1/32")"), ssh,
             "ingress-gone=tcp 22");
+        row("two more addresses", ssh, inlineRule("tcp", 22, 22, R"("10.0.0.0/8","1.1.1.1/32","2.2.2.2/32")"),
+            "ingress=tcp 22");
         row("no longer public", inlineRule("tcp", 22, 22, R"("0.0.0.0/0")"), ssh, "ingress-gone=tcp 22");
         row("now public", ssh, inlineRule("tcp", 22, 22, R"("0.0.0.0/0")"), "ingress=tcp 22");
         row("narrower range", inlineRule("tcp", 1, 65535), ssh, "ingress-gone=tcp 1-65535");
