@@ -42,7 +42,10 @@ Session::Session(QObject *parent) : QObject(parent), m_treeDisk(new TreeDisk)
     m_journalTimer.setSingleShot(true);
     m_journalTimer.setInterval(400);
     connect(&m_journalTimer, &QTimer::timeout, this, [this] {
-        QMetaObject::invokeMethod(m_treeDisk, &TreeDisk::keepJournal, Qt::QueuedConnection, m_buffers);
+        // A shared map would be changed in place once the other thread releases it, without a memory barrier.
+        QMap<QString, QByteArray> buffers = m_buffers;
+        buffers.detach();
+        QMetaObject::invokeMethod(m_treeDisk, &TreeDisk::keepJournal, Qt::QueuedConnection, buffers);
     });
 
     m_treeDisk->moveToThread(&m_thread);
