@@ -50,6 +50,11 @@ function(csis_set_test_environment directory)
   get_property(tests DIRECTORY ${directory} PROPERTY TESTS)
   set_property(TEST ${tests} DIRECTORY ${directory} APPEND PROPERTY ENVIRONMENT
     AWS_EC2_METADATA_DISABLED=true CHECKPOINT_DISABLE=1 GOGC=400 XDG_STATE_HOME=${CMAKE_BINARY_DIR}/state)
+  if(CSIS_SANITIZE)
+    set_property(TEST ${tests} DIRECTORY ${directory} APPEND PROPERTY ENVIRONMENT UBSAN_OPTIONS=halt_on_error=1:print_stacktrace=1
+      LSAN_OPTIONS=print_suppressions=0:suppressions=${CMAKE_SOURCE_DIR}/tests/support/library-leaks.txt
+      TSAN_OPTIONS=suppressions=${CMAKE_SOURCE_DIR}/tests/support/library-races.txt)
+  endif()
   # ./test offers three slots for each core. Tests that apply spend most of their time in the provider's fixed delays.
   foreach(test ${tests})
     get_property(labels TEST ${test} DIRECTORY ${directory} PROPERTY LABELS)

@@ -33,7 +33,7 @@ same "missing packages, in their order" $'gamma\nbeta' "$(PATH=$work/bin:$PATH m
 list=$source_dir/packaging/debian-packages.txt
 same "no package twice" "" "$(sed '/^\[host\]/,$d; s/#.*//; /^\[/d' "$list" | awk 'NF { print $1 }' | sort | uniq -d)"
 same "every package says why" "" "$(grep -E '^[a-z0-9]' "$list" | grep -vE '^[a-z0-9.+-]+ +# .{4,}')"
-for group in build tests sandbox run analysis heavy host; do
+for group in build tests sandbox run analysis tsan heavy host; do
     holds "group $group" test -n "$(read_groups "$list" "$group")"
 done
 finish

@@ -88,9 +88,10 @@ void perform(const std::string &verb, const std::string &value, int argc, char *
         grandchild(value);
     else if (verb == "sleep")
         rest(std::atof(value.c_str()));
-    else if (verb == "crash")
+    else if (verb == "crash") {
+        signal(SIGSEGV, SIG_DFL); // a sanitizer would catch it and exit
         raise(SIGSEGV);
-    else if (verb == "exit")
+    } else if (verb == "exit")
         std::exit(std::atoi(value.c_str()));
 }
 
