@@ -4,6 +4,7 @@
 #include "tests/config/templatetrees.h"
 #include "tests/support/testmain.h"
 
+#include <QElapsedTimer>
 #include <QTest>
 
 #include <algorithm>
@@ -217,9 +218,14 @@ private Q_SLOTS:
         QByteArray text = "id: demo\nconfig:\n  a0: 'ha'\n";
         for (int i = 1; i < 10; ++i)
             text += "  a" + QByteArray::number(i) + ": '" + QByteArray("{{ config.a" + QByteArray::number(i - 1) + " }}").repeated(30) + "'\n";
+        QElapsedTimer timer;
+        timer.start();
         const config::Loaded loaded = loadTemplates({{u"cfg/_config.yml"_s, text}});
         QVERIFY(!loaded.loads);
         QVERIFY2(std::ranges::any_of(loaded.diagnostics, [](const Diagnostic &one) { return one.id == "template.too-large"_L1; }), listed(loaded.diagnostics));
+#ifdef NDEBUG
+        QVERIFY2(timer.elapsed() < 20'000, "a small text takes no time");
+#endif
     }
 
     void namesHoldNone()
