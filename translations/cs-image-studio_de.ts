@@ -14052,6 +14052,18 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <source>Cannot read directory %1. Check its permissions.</source>
         <translation>Das Verzeichnis %1 kann nicht gelesen werden. Prüfen Sie seine Berechtigungen.</translation>
     </message>
+    <message>
+        <source>%1 has AWS&apos;s default values, and the plan does not show which new %2 it belongs to, so its removal would go unnoticed. Apply those resources first. Otherwise: %3</source>
+        <translation>%1 hat die Standardwerte von AWS, und der Plan zeigt nicht, zu welchem neuen %2 es gehört; sein Entfernen bliebe daher unbemerkt. Wenden Sie zuerst diese Ressourcen an. Andernfalls: %3</translation>
+    </message>
+    <message>
+        <source>Resources in more than one account or region need --records</source>
+        <translation>Ressourcen in mehr als einem Konto oder mehr als einer Region benötigen --records</translation>
+    </message>
+    <message>
+        <source>The estate has resources in several accounts or regions (%1). Only a record can show that some were removed together with their provider block. %2</source>
+        <translation>Der Bestand hat Ressourcen in mehreren Konten oder Regionen (%1). Nur ein Datensatz kann zeigen, dass einige zusammen mit ihrem Provider-Block entfernt wurden. %2</translation>
+    </message>
 </context>
 <context>
     <name>csis::stateless::AdoptionTab</name>

@@ -5,6 +5,7 @@
 #include "core/stateless/bucketdefaults.h"
 #include "core/stateless/children.h"
 #include "core/stateless/clusterkinds.h"
+#include "core/stateless/declaredsettings.h"
 #include "core/stateless/estatemembers.h"
 #include "core/stateless/planchecks.h"
 #include "core/stateless/readback.h"
@@ -480,8 +481,10 @@ bool Convergence::settle(const PlanView &view)
         }
     }
     if (!revise(view) && m_entries.size() == parents.size()) {
-        if (!m_hasRecords && !m_policy.allowsUnrecorded && !m_known)
+        if (mustRevealRemovals()) {
+            m_problems += findDeclaredSettings(view, m_blocks).errors;
             m_problems += checkBucketDefaults(view, [this](const QString &provider) -> Lister & { return lister(provider); });
+        }
         noteLimits(view);
         return false;
     }
@@ -552,7 +555,7 @@ void Convergence::seek(const PlannedInstance &instance, const PlanView &view)
         add({seed, Standing::Owned});
 }
 
-Result<void> Convergence::mark(const Address &address, const Tags &live, bool isChanged)
+Result<void> Convergence::mark(const Address &address, const Tags &live, bool isChanged, const QStringList &settings)
 {
     const TypeRow *row = rowOf(address.type);
     const bool isDiscovered = row && row->isTaggable();
@@ -573,19 +576,26 @@ Result<void> Convergence::mark(const Address &address, const Tags &live, bool is
         tags->insert(key, QString::number(m_revision));
     else if (live.contains(key))
         tags->insert(key, live.value(key));
+    const QString settingsKey = QString::fromLatin1(settingsTag);
+    if (const QString value = settingsTagValue(live.value(settingsKey), settings); !value.isEmpty())
+        tags->insert(settingsKey, value);
     m_markers.insert(address.text(), *tags);
     return {};
 }
 
 void Convergence::mark(const PlanView &view)
 {
+    const DeclaredSettings settings = mustRevealRemovals() ? findDeclaredSettings(view, m_blocks) : DeclaredSettings();
     for (const PlannedInstance &instance : view.instances) {
         const QString address = instance.address.text();
         if (!instance.isDeclared())
             continue;
         if (instance.isReplacedBy(u"tags"_s) && catalog().taggedByRecord.contains(instance.address.type))
             m_fixedTags.insert(address);
-        if (const Result<void> marked = mark(instance.address, liveMarkers(instance.before), instance.isNew() || m_revised.contains(address)); !marked)
+        Tags live = liveMarkers(instance.before);
+        if (instance.destroys()) // its successor starts with AWS's defaults
+            live.remove(QString::fromLatin1(settingsTag));
+        if (const Result<void> marked = mark(instance.address, live, instance.isNew() || m_revised.contains(address), settings.types.value(address)); !marked)
             m_problems.append(marked.error());
     }
 }

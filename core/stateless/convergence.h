@@ -98,9 +98,10 @@ private:
     void seek(const PlannedInstance &instance, const PlanView &view);
     void add(const Entry &entry);
     void mark(const PlanView &view);
-    Result<void> mark(const Address &address, const Tags &live, bool isChanged);
+    Result<void> mark(const Address &address, const Tags &live, bool isChanged, const QStringList &settings = {});
     bool revise(const PlanView &view);
     void checkTakeovers(const PlanView &view);
+    bool mustRevealRemovals() const { return !m_hasRecords && !m_policy.allowsUnrecorded && !m_known; }
     bool isRecordOnly(const Address &address) const { return m_policy.recordOnly.covers(address.type, address.text()); }
     void orderDestroys(const PlanView &view);
     void findTwins();

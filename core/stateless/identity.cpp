@@ -78,6 +78,7 @@ TypeRow readTypeRow(const QString &type, const QJsonValue &json)
     row.needsLookup = json["lookup"_L1].toBool();
     row.hasTagBlocks = json["tagBlocks"_L1].toBool();
     row.copiesTags = json["copiesTags"_L1].toBool();
+    row.likeDefault = json["likeDefault"_L1].toObject();
     row.isRenamedInPlace = json["renamedInPlace"_L1].toBool();
     row.isTested = json["tested"_L1].toBool();
     return row;

@@ -59,6 +59,7 @@ struct TypeRow {
     QJsonObject evidence;
     QJsonObject needsRecords;
     QJsonObject unrecorded; ///< paths of arguments that only a record remembers, each with its default
+    QJsonObject likeDefault; ///< conditions under which AWS shows no trace of its block
     QString generatedName;
     QString parentType;
     QString parentArgument;

@@ -34,6 +34,7 @@ struct LintRun {
     int moduleCalls = 0;
     ModuleFiles modules = {};
     QSet<QString> providers = {};          ///< the configurations that discovery uses
+    std::optional<ProviderPlace> firstPlace = {}; ///< of the root module's AWS provider blocks
     QList<Diagnostic> clusterObjects = {}; ///< errors if there are several of those
 };
 
@@ -171,6 +172,12 @@ private:
             report(u"module-provider"_s, block.node, tr("Discovery does not use a provider configured in a child module; pass one from the root module with `providers`"));
         else if (!place.isKnown)
             defer(u"provider-place"_s, block.node, tr("The provider's region, profile or role is not known yet; it may depend on variables, locals and functions, but not on resources or data sources"));
+        if (m_calls.isEmpty() && !m_run.options.hasRecords && !m_run.options.allowsUnrecorded) {
+            const ProviderPlace first = m_run.firstPlace.value_or(place);
+            m_run.firstPlace = first;
+            if (first.region != place.region || first.profile != place.profile || first.roles != place.roles)
+                defer(u"unrecorded-removal"_s, block.node, tr("Resources in more than one account or region need --records"));
+        }
         for (const Block &one : blocksIn(*m_file, block.body)) {
             if (one.type == "assume_role_with_web_identity" || one.labels.contains("assume_role_with_web_identity"_L1))
                 report(u"assume-role"_s, one.node, tr("Discovery cannot use assume_role_with_web_identity; configure the role in an AWS profile or the environment"));

@@ -19,6 +19,7 @@ inline constexpr char estateTag[] = "tofu-estate";   ///< whose the object is
 inline constexpr char addressTag[] = "tofu-address"; ///< which instance it is; goes on in tofu-address-2, -3 and -4
 inline constexpr char slotTag[] = "tofu-slot";       ///< its place in a set that `count` makes
 inline constexpr char revisionTag[] = "tofu-revision"; ///< the record store's revision after the last apply that changed it
+inline constexpr char settingsTag[] = "tofu-settings"; ///< the types of its declared settings that look like AWS's defaults
 
 /// True for a tag that is one of ours.
 bool isMarkerTag(const QString &key);

@@ -106,6 +106,31 @@ Result<void> checkRemembered(const PlannedInstance &instance, const PlanView &vi
     return {};
 }
 
+// Discovery searches only where a provider block points.
+Result<void> checkSinglePlace(const PlanView &view, const PlanCheckContext &context)
+{
+    if (context.hasRecords || context.policy.allowsUnrecorded)
+        return {};
+    QStringList places;
+    for (const auto &[declaration, block] : view.blocks.asKeyValueRange()) {
+        const CloudPlace place = context.places.value(block.provider);
+        const QString name = place.account + u'/' + place.region;
+        const auto isOfBlock = [&declaration](const PlannedInstance &one) {
+            return one.isDeclared() && one.address.type.startsWith("aws_"_L1) &&
+                   one.address.declaration() == declaration;
+        };
+        if (!places.contains(name) && std::ranges::any_of(view.instances, isOfBlock))
+            places.append(name);
+    }
+    if (places.size() < 2)
+        return {};
+    places.sort();
+    return failure(u"stateless.unrecorded-removal"_s,
+                   tr("The estate has resources in several accounts or regions (%1). Only a record can show "
+                      "that some were removed together with their provider block. %2")
+                       .arg(places.join(u", "_s), unrecordedAdvice()));
+}
+
 Result<void> checkOwnership(const PlannedInstance &instance, const PlanCheckContext &context)
 {
     const QString address = instance.address.text();
@@ -195,6 +220,8 @@ QList<Error> checkPlannedValues(const PlanView &view, const PlanCheckContext &co
             !checked)
             errors.append(checked.error());
     }
+    if (const Result<void> checked = checkSinglePlace(view, context); !checked)
+        errors.append(checked.error());
     for (const auto &[address, id] : unadopted.asKeyValueRange())
         errors.append({u"stateless.adopt"_s, tr("Cannot adopt %2 as %1. Give the address of a taggable "
                                                 "resource that the plan would otherwise create.")

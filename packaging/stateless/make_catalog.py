@@ -25,6 +25,8 @@ PLACEHOLDER = re.compile(r'\{([^}!?"]+)([^}"]*)\}')
 PROVIDER_ONLY = re.compile(r"(force|skip|wait_for|bypass)_.*|.*_on_delete|apply_immediately|auto_accept")
 # With these, a destroy keeps data. They are forgotten with their block, which is when they matter.
 KEEPS_DATA = ("skip_destroy", "retain_on_delete", "final_snapshot")
+# A change of one of these alone makes the provider send a request.
+TRIGGERS = ("apply_immediately", "force_new_deployment")
 TAG_MEMBERS = ("Tags", "tags", "TagList", "TagSet")
 ESTATE_FILTER = re.compile(r"tofu-estate|\{@estate\}")
 ITEM_KEYS = ("unique", "match", "automatic")  # keys of a type that apply to each of its listings
@@ -241,7 +243,9 @@ def unrecorded_arguments(name: str, source: Json, schema: Json, steering: list[s
     alias = name.replace("aws_alb", "aws_lb") if "aws_alb" in name else name.replace("aws_lb", "aws_alb")
     found = {path: one for kind in (source.get("like"), alias, name) for path, one in DIFFERENTIAL["differences"].get(kind, {}).items()}
     paths = {path for path in found if path in members and path.split(".")[0] not in steering}
-    paths |= {path for path, member in members.items() if member.get("sensitive") or member.get("write_only") or path in KEEPS_DATA}
+    paths |= {
+        path for path, member in members.items() if member.get("sensitive") or member.get("write_only") or path in KEEPS_DATA + TRIGGERS
+    }
     paths |= set(source.get("unrecorded", "").split())
     paths -= {path for path, pattern in source.get("needsRecords", {}).items() if pattern == ".+"}
     zeros = {"bool": False, "number": 0}
@@ -265,7 +269,7 @@ def compile_type(kind: str, source: Json, schema: Json) -> Json:
     row["settings"] = sorted({*source.get("settings", "").split(), *steering})
     # Where content comes from does not matter once the content itself was compared.
     steering |= {name for name, evidence in source.get("evidence", {}).items() if evidence in ("code", "body")}
-    row["steering"] = sorted(steering - set(KEEPS_DATA))
+    row["steering"] = sorted(steering - {*KEEPS_DATA, *TRIGGERS})
     row["unrecorded"] = {} if row["found"] == "record" else unrecorded_arguments(kind, source, schema, row["steering"])
     row["switches"] = [name for name in row["settings"] if attributes.get(name, {}).get("type") == "bool"]
     row["needsRecords"] = source.get("needsRecords", {}) | {name: ".+" for name in settable if name.endswith("_wo_version")}

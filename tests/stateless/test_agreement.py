@@ -12,6 +12,9 @@ from test_types import DATA, write_function
 
 RECIPIENT = "age17rxgruwuwh59qsn4ghlt8jkgau4eftkhtlsqgg7p2dfhtkjs4qfsjmfe5n"  # of complete.age-identity
 SETTINGS = "estate.csis.hcl"
+FAR = 'provider "aws" {\nalias = "far"\nregion = "eu-west-1"\n}\n'
+SWITCHES = ("block_public_acls", "block_public_policy", "ignore_public_acls", "restrict_public_buckets")
+BLOCK_ALL = "".join(f"{name} = true\n" for name in SWITCHES)
 
 
 def case(name):
@@ -50,6 +53,26 @@ class Check(RootTest):
             + 'resource "aws_default_vpc" "a" { force_destroy = true }\n'
         )
         self.assertEqual(self.rejected(), ["force_destroy", "stop_instance_before_detaching"])
+
+    def test_arguments_whose_change_alone_sends_a_request(self):
+        arguments = {
+            "aws_eip_association": "allow_reassociation",
+            "aws_rds_cluster_instance": "apply_immediately",
+            "aws_ecs_service": "force_new_deployment",
+            "aws_launch_template": "update_default_version",
+        }
+        root = (
+            PROVIDER + 'variable "on" {}\n' + "".join(f'resource "{kind}" "a" {{ {name} = var.on }}\n' for kind, name in arguments.items())
+        )
+        self.write(root)
+        self.assertEqual(self.rejected("--var=on=true"), list(arguments.values()))
+        self.stateless("check", "--var=on=false")
+        self.stateless("check", "--var=on=true", "--records=.")
+
+    def test_a_second_region_is_left_to_the_plan(self):
+        self.write(PROVIDER + FAR)
+        self.assertEqual([one["id"] for one in self.report("check")["undecided"]], ["stateless.unrecorded-removal"])
+        self.assertEqual(self.report("check", "--records=.")["undecided"], [])
 
     def test_a_provider_block_that_could_go_with_its_objects(self):
         cluster = 'provider "kubernetes" {}\nresource "kubernetes_namespace_v1" "a" {}\n'
@@ -164,10 +187,11 @@ class Estates(CaseTest):
 
     def test_a_bucket_keeps_its_defaults_and_its_objects(self):
         bucket = PROVIDER + 'resource "aws_s3_bucket" "a" {\nbucket = "%s"\nforce_destroy = %s\n}\n'
-        switches = ("block_public_acls", "block_public_policy", "ignore_public_acls", "restrict_public_buckets")
         block = 'resource "aws_s3_bucket_public_access_block" "a" {\nbucket = aws_s3_bucket.a.id\n%s}\n'
-        self.write(bucket % ("first", "false") + block % "".join(f"{name} = true\n" for name in switches))
-        self.stateless("apply", "--yes")
+        self.write(bucket % ("first", "false") + block % BLOCK_ALL)
+        self.stateless("apply", "--yes", "--allow-unrecorded")
+        # The bucket lacks the tag that names its settings, as it does after an apply by version 0.2.0.
+        self.assertEqual(self.changes("plan"), {"aws_s3_bucket.a": "update"})
         statement = {"Effect": "Allow", "Principal": "*", "Action": "s3:GetObject", "Resource": "arn:aws:s3:::first/*"}
         policy = f'policy = jsonencode({{ Version = "2012-10-17", Statement = [{json.dumps(statement)}] }})'
         self.write(bucket % ("first", "false") + f'resource "aws_s3_bucket_policy" "a" {{\nbucket = aws_s3_bucket.a.id\n{policy}\n}}\n')
@@ -179,6 +203,59 @@ class Estates(CaseTest):
         done = self.stateless("apply", "--yes", "--allow-destroy=aws_s3_bucket.a", "--allow-change=aws_s3_bucket.a=force-destroy", code=1)
         self.assertIn("`force_destroy` does not apply to the old resource", done.stdout + done.stderr)
         self.assertEqual(self.aws("client('s3').list_objects_v2(Bucket='first')['KeyCount']"), 1)
+
+    def test_a_removed_setting_that_looks_like_a_default(self):
+        parents = (
+            PROVIDER
+            + """
+            resource "aws_s3_bucket" "a" {
+              for_each = toset(["one", "two"])
+              bucket   = each.key
+            }
+            resource "aws_s3_bucket" "other" { bucket = "other" }
+            resource "aws_efs_file_system" "a" { availability_zone_name = "us-east-2a" }
+        """
+        )
+        block = 'resource "aws_s3_bucket_public_access_block" "a" {\nfor_each = toset(%s)\nbucket = aws_s3_bucket.a[each.key].id\n%s}\n'
+        others = """
+            resource "aws_s3_bucket_ownership_controls" "a" {
+              bucket = aws_s3_bucket.a["two"].bucket
+              rule { object_ownership = "BucketOwnerEnforced" }
+            }
+            resource "aws_efs_backup_policy" "a" {
+              file_system_id = aws_efs_file_system.a.id
+              backup_policy { status = "ENABLED" }
+            }
+        """
+        self.write(parents + block % ('["one"]', BLOCK_ALL))
+        self.assertIn("does not show which new aws_s3_bucket", self.refusal())
+        self.write(parents + block % ('["one", "two"]', BLOCK_ALL) + others)
+        self.stateless("apply", "--yes")
+        # AWS gives every new bucket these values, and the emulator does not.
+        default = dict.fromkeys((name.title().replace("_", "") for name in SWITCHES), True)
+        self.aws(f"client('s3').put_public_access_block(Bucket='other', PublicAccessBlockConfiguration={default})")
+        self.assert_converged()
+
+        self.write(parents + block % ('["one"]', BLOCK_ALL))
+        file_system = self.aws("client('efs').describe_file_systems()['FileSystems'][0]['FileSystemId']")
+        removed = [
+            'aws_s3_bucket_public_access_block.undeclared["two"]',
+            'aws_s3_bucket_ownership_controls.undeclared["two"]',
+            f'aws_efs_backup_policy.undeclared["{file_system}"]',
+        ]
+        allowed = [f"--allow-destroy={address}" for address in removed]
+        self.assertEqual(self.changes("apply", "--yes", *allowed), dict.fromkeys(removed, "destroy"))
+        self.assert_converged()
+
+    def test_a_provider_block_removed_with_its_resources(self):
+        near = PROVIDER + 'resource "aws_sns_topic" "near" { name = "near" }\n'
+        self.write(near + FAR + 'resource "aws_sns_topic" "far" {\nprovider = aws.far\nname = "far"\n}\n')
+        self.assertIn("several accounts or regions (123456789012/eu-west-1, 123456789012/us-east-2)", self.refusal())
+        self.stateless("apply", "--yes", self.records)
+        self.write(near)
+        self.assertIn("Provider configuration not present", self.refusal(self.records))
+        self.write('output "nothing" { value = 1 }\n')
+        self.assertIn("stateless mode requires one", self.refusal())
 
     def test_volume_tags_leave_ownership_tags(self):
         self.write(PROVIDER + case("volume-tags-strip-ownership"))

@@ -276,7 +276,7 @@ class Differential(EstateTest):
         # Tagged resources go in the same plan, unless an untagged one is found through them.
         parents = {CATALOG[type_of(address)].get("parent", {}).get("type") for address in untagged}
         kept = {address for address in self.base if CATALOG[type_of(address)].get("like", type_of(address)) in parents} - untagged
-        # A launch configuration cannot go before its group. Removing a setting that equals AWS's default is a known difference.
+        # A launch configuration cannot go before its group. test_agreement.py removes the settings that equal AWS's defaults.
         kept |= DEFAULTS | {address for address in untagged if type_of(address) == "aws_launch_configuration"}
         self.configure({}, without=set(self.base) - kept)
         self.compare("block removed", {}, self.stock_plan(self.state), self.stateless_plan())

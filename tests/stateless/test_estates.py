@@ -91,6 +91,7 @@ class Providers(EstateTest):
             module "linked" {{ source = "{module}" }}
             resource "aws_vpc" "old" {{ cidr_block = "10.7.0.0/16" }}
         """)
+        self.write("allow_unrecorded = true\n", "estate.csis.hcl")  # for the second region
         vpc = self.aws("client('ec2').create_vpc(CidrBlock='10.7.0.0/16')['Vpc']['VpcId']")
         applied = self.stateless("apply", "--yes", f"--adopt=aws_vpc.old={vpc}")
         self.assertIn(f"~ aws_vpc.old ({vpc})", applied.stdout)

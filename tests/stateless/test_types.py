@@ -17,7 +17,7 @@ DATA = SOURCE / "tests/data/stateless"
 CATALOG = json.loads((SOURCE / "core/stateless/catalog/catalog.json").read_text())["types"]
 PROVIDER = 'variable "revision" { default = 1 }\nprovider "aws" {\ndefault_tags { tags = { Revision = var.revision } }\n}\n'
 RESOURCE = re.compile(r'^resource "(\w+)" "(\w+)" \{(?:\}|.*?^\})\n', re.M | re.S)
-# These set what AWS sets by default, so their removal leaves nothing to undo.
+# These set what AWS sets by default. With --allow-unrecorded, no tag shows that they were declared.
 DEFAULTS = {f"aws_s3_bucket_{name}.a" for name in ("ownership_controls", "public_access_block", "server_side_encryption_configuration")}
 # Removal is documented as undetected for these, or the provider never deletes them.
 SURVIVORS = {

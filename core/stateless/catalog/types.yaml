@@ -31,7 +31,7 @@ aws_eip:
 aws_eip_association:
   name: "{allocation_id}"
   lookup: true
-  steering: allow_reassociation
+  settings: allow_reassociation
   parent: allocation_id = aws_eip.id
   peer: instance_id
   list:
@@ -237,7 +237,7 @@ aws_key_pair:
   untag: {DeleteTags: {Resources: ["{key_pair_id}"], Tags: [{Key: "{@key}"}]}}
 aws_launch_template:
   layer: 4
-  steering: update_default_version
+  settings: update_default_version
   list: {call: ec2.DescribeLaunchTemplates, id: "{LaunchTemplateId}"}
   match: {name: "{LaunchTemplateName}"}
   automatic: {"{Tags.Key}": .*eks:nodegroup-name.*}
@@ -501,15 +501,21 @@ aws_s3_bucket_notification:
 aws_s3_bucket_ownership_controls:
   name: "{bucket}"
   parent: *bucket
-  list: {call: s3.GetBucketOwnershipControls, with: *ofBucket, items: OwnershipControls.Rules, where: {"{ObjectOwnership}": ObjectWriter|BucketOwnerPreferred}}
+  likeDefault: {"{rule.object_ownership}": "(BucketOwnerEnforced)?"}
+  list:
+    - &controls {call: s3.GetBucketOwnershipControls, with: *ofBucket, items: OwnershipControls.Rules, where: {"{ObjectOwnership}": ObjectWriter|BucketOwnerPreferred}}
+    - {<<: *controls, where: {}, if: {"{parent.tags.tofu-settings}": .*aws_s3_bucket_ownership_controls.*}}
 aws_s3_bucket_public_access_block:
   name: "{bucket}"
   parent: *bucket
+  likeDefault: {"{block_public_acls?}{block_public_policy?}{ignore_public_acls?}{restrict_public_buckets?}": "(true)*"}
   list:
-    call: s3.GetPublicAccessBlock
-    with: *ofBucket
-    items: PublicAccessBlockConfiguration
-    where: {"{BlockPublicAcls?}{BlockPublicPolicy?}{IgnorePublicAcls?}{RestrictPublicBuckets?}": .*false.*}
+    - &accessBlock
+      call: s3.GetPublicAccessBlock
+      with: *ofBucket
+      items: PublicAccessBlockConfiguration
+      where: {"{BlockPublicAcls?}{BlockPublicPolicy?}{IgnorePublicAcls?}{RestrictPublicBuckets?}": .*false.*}
+    - {<<: *accessBlock, where: {}, if: {"{parent.tags.tofu-settings}": .*aws_s3_bucket_public_access_block.*}}
 aws_s3_bucket_server_side_encryption_configuration:
   name: "{bucket}"
   parent: *bucket
@@ -589,7 +595,10 @@ aws_efs_backup_policy:
   name: "{file_system_id}"
   parent: *fileSystem
   # One Zone file systems have backups by default.
-  list: {call: efs.DescribeBackupPolicy, if: {"{parent.availability_zone_name}": ""}, with: *ofFileSystem, items: BackupPolicy, where: {"{Status}": ENABL.*}}
+  likeDefault: {"{parent.availability_zone_name}": .+}
+  list:
+    - &backupPolicy {call: efs.DescribeBackupPolicy, if: {"{parent.availability_zone_name}": ""}, with: *ofFileSystem, items: BackupPolicy, where: {"{Status}": ENABL.*}}
+    - {<<: *backupPolicy, if: {"{parent.tags.tofu-settings}": .*aws_efs_backup_policy.*}}
 aws_efs_replication_configuration:
   name: "{source_file_system_id}"
   parent: source_file_system_id = aws_efs_file_system.id
