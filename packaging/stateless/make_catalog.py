@@ -25,7 +25,7 @@ PLACEHOLDER = re.compile(r'\{([^}!?"]+)([^}"]*)\}')
 PROVIDER_ONLY = re.compile(r"(force|skip|wait_for|bypass)_.*|.*_on_delete|apply_immediately|auto_accept")
 # With these, a destroy keeps data. They are forgotten with their block, which is when they matter.
 KEEPS_DATA = ("skip_destroy", "retain_on_delete", "final_snapshot")
-# A change of one of these alone makes the provider send a request.
+# A change of one of these alone applies pending modifications or starts a deployment.
 TRIGGERS = ("apply_immediately", "force_new_deployment")
 TAG_MEMBERS = ("Tags", "tags", "TagList", "TagSet")
 ESTATE_FILTER = re.compile(r"tofu-estate|\{@estate\}")
