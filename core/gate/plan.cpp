@@ -3,6 +3,7 @@
 #include "core/gate/plan.h"
 
 #include "core/base/largepages.h"
+#include "core/gate/drift.h"
 #include "core/gate/fingerprint.h"
 #include "core/gate/jsonparts.h"
 #include "core/gate/lossrules.h"
@@ -197,6 +198,8 @@ private:
         if (entry.mode == "managed" && action != PlanAction::Create && entry.deposed.empty())
             ++facts.standing;
         noteAccount(entry, facts);
+        if (entry.type == "aws_volume_attachment" && entry.before && entry.before->is_object())
+            noteAttachment(*entry.before, facts);
     }
 
     // A data source is only ever read, and nothing else is; what goes is for the whitelist to judge.
@@ -417,6 +420,7 @@ Result<Plan> readPlan(QByteArray json, ReadOptions options)
         return std::unexpected(*problem);
     if (plan.facts) {
         plan.facts->accounts.sort();
+        dropAttachmentDrift(*plan.facts);
         dropCompanions(plan);
     }
     if (options.fingerprint)

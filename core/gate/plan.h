@@ -5,7 +5,9 @@
 #include "core/base/result.h"
 
 #include <QByteArray>
+#include <QHash>
 #include <QList>
+#include <QSet>
 #include <QString>
 #include <QStringList>
 
@@ -82,6 +84,8 @@ struct GuardFacts {
     QStringList notEvaluated; ///< sentences: what the tables of sections and actions do not know
     QStringList vanished;     ///< addresses that the plan says are gone
     QStringList drifted;      ///< addresses that changed outside
+    QSet<QString> attachments; ///< the volume attachments in the state; see drift.h
+    QHash<QString, QSet<QString>> changedAttachments; ///< of the instances in `drifted` that have no other change
     QList<FailedCheck> failedChecks;
     QStringList accounts; ///< of the objects that stand, sorted
     int standing = 0;     ///< managed objects that the plan found in the state

@@ -99,10 +99,7 @@ void readDrift(const dom::array &entries, GuardFacts &facts)
         const bool deposed = !json::text(part).value_or(std::string_view()).empty();
         switch (actionOf(actions)) {
         case PlanAction::NoOp: break;
-        case PlanAction::Update:
-            if (!isExpectedDrift(*change))
-                facts.drifted.append(json::toText(*address));
-            break;
+        case PlanAction::Update: noteDrift(json::toText(*address), *change, facts); break;
         case PlanAction::Delete:
             if (!deposed)
                 facts.vanished.append(json::toText(*address));

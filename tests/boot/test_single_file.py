@@ -176,6 +176,7 @@ class Deployed(StrictAccount):
                 self.cli(*arguments)
         records = yaml.safe_load(self.read(".csis/sandbox/meta-state/resources.yaml"))
         self.assertRegex(records["instances"]["web"]["id"] + records["storages"]["data"]["id"], r"^i-\w+vol-\w+$")
+        self.assertNotIn("Changed outside", self.cli("plan", "--target", "sandbox").text)
         self.cli("write-defaults")
         self.assertEqual(self.changes("--target", "sandbox"), [])
         self.assertEqual(self.requests, [])

@@ -49,6 +49,44 @@ private Q_SLOTS:
         const gate::Plan plan = gate::readPlan(test::planOf({}, drift), {true, false}).value();
         QTEST(!plan.facts.value_or(gate::GuardFacts()).drifted.isEmpty(), "isReported");
     }
+
+    void anInstanceMayShowThePlansOwnAttachments_data()
+    {
+        QTest::addColumn<QByteArray>("before");
+        QTest::addColumn<QByteArray>("after");
+        QTest::addColumn<bool>("isReported");
+        const auto instance = [](const char *id, const QByteArray &devices, const char *state = "running") {
+            return "{'id':'"_ba + id + "','instance_state':'" + state + "','ebs_block_device':[" + devices +
+                   "]}";
+        };
+        const auto row = [](const char *name, QByteArray before, QByteArray after, bool isReported) {
+            QTest::newRow(name) << before.replace('\'', '"') << after.replace('\'', '"') << isReported;
+        };
+        const QByteArray ours = "{'volume_id':'vol-1','volume_size':1,'delete_on_termination':false}";
+        const QByteArray grown = "{'volume_id':'vol-1','volume_size':2,'delete_on_termination':false}";
+        const QByteArray other = "{'volume_id':'vol-2','delete_on_termination':false}";
+        const QByteArray ownDisk = "{'volume_id':'vol-3','delete_on_termination':true}";
+        row("attached", instance("i-1", ""), instance("i-1", ours), false);
+        row("grown", instance("i-1", ours), instance("i-1", grown), false);
+        row("detached by the last apply", instance("i-1", other), instance("i-1", ""), false);
+        row("attached by someone else", instance("i-1", ""), instance("i-1", ours + ',' + other), true);
+        row("moved to another instance", instance("i-2", ""), instance("i-2", ours), true);
+        row("its own disk is gone", instance("i-1", ownDisk), instance("i-1", ""), true);
+        row("attached and stopped", instance("i-1", ""), instance("i-1", ours, "stopped"), true);
+    }
+
+    void anInstanceMayShowThePlansOwnAttachments()
+    {
+        QFETCH(const QByteArray, before);
+        QFETCH(const QByteArray, after);
+        const QByteArray drift =
+            R"("resource_drift":[)" + test::updateOf("aws_instance", before, after) + "],";
+        const QByteArray attachment = test::changeOf("aws_volume_attachment.this", R"(["no-op"])",
+                                                     R"(,"before":{"instance_id":"i-1","volume_id":"vol-1"})",
+                                                     {}, "aws_volume_attachment");
+        const gate::Plan plan = gate::readPlan(test::planOf(attachment, drift), {true, false}).value();
+        QTEST(!plan.facts.value_or(gate::GuardFacts()).drifted.isEmpty(), "isReported");
+    }
 };
 
 CSIS_TEST_MAIN(TestDrift)
