@@ -20,6 +20,10 @@ HERE = Path(__file__).resolve().parent
 TOP = HERE.parents[1]
 RUFF_VERSION = "0.15.9"
 DATA_FOLDERS = {"golden", "data", "corpus", "fixtures"}
+ENTRY_POINTS = ["main", "testMain", "testRegistered"]
+# These folders use names that others use too, so tidy parses each of them alone.
+SEPARATE_UNITS = [Path("tests/fuzz/statepath"), Path("tests/stateserver")]
+NEEDS_GLOBAL_NAMESPACE = re.compile(r'^(extern "C"|void \*operator new|Q_DECLARE_METATYPE|namespace [a-zA-Z]|#if)', re.MULTILINE)
 LIBRARIES = ["Qt6Widgets", "Qt6Network", "Qt6Concurrent", "Qt6Svg", "Qt6Test", "libpq", "libzip"]
 
 
@@ -63,19 +67,35 @@ def precompiled_headers(batch: list[Path]) -> list[str]:
     return re.findall(r"<\w+>", lists["widgets" if batch[0].parts[0] == "widgets" else "core"])
 
 
+def joined_source(batch: list[Path]) -> str:
+    """Returns one unit that includes the files. As in CsisJoinTests.cmake, a test gets a namespace of its own if it can."""
+    headers = [f"#include {name}" for name in precompiled_headers(batch)]
+    enclosed: list[str] = []
+    others: list[str] = []
+    for number, file in enumerate(batch):
+        text = file.read_text()
+        lines = [f"#define {name} {name}{number}" for name in ENTRY_POINTS]
+        lines += [f'#include "{file}"', *(f"#undef {name}" for name in ENTRY_POINTS)]
+        if file.name.startswith("tst_") and not NEEDS_GLOBAL_NAMESPACE.search(text):
+            headers += [line for line in text.splitlines() if line.startswith("#include ") and '.moc"' not in line]
+            enclosed += [f"namespace test{number} {{", *lines, "}"]
+        else:
+            others += lines
+    return "\n".join([*dict.fromkeys(headers), *enclosed, *others]) + "\n"
+
+
 def tidy_batch(batch: list[Path], options: list[str]) -> str:
     """Returns the diagnostics. The files are parsed as one unit, because most of the time goes into Qt's headers."""
     with tempfile.TemporaryDirectory(prefix="csis-lint-") as folder:
         unit = Path(folder, "unit.cpp")
-        lines = [f"#include {name}" for name in precompiled_headers(batch)]
-        for number, file in enumerate(batch):
-            lines += [f"#define testMain testMain{number}", f"#define testRegistered testRegistered{number}"]
-            lines += [f'#include "{file}"', "#undef testMain", "#undef testRegistered"]
+        for file in batch:
             Path(folder, f"{file.stem}.moc").touch()
             Path(folder, f"moc_{file.stem}.cpp").touch()
-        unit.write_text("\n".join(lines) + "\n")
+        unit.write_text(joined_source(batch))
         done = subprocess.run(["clang-tidy-19", unit, *options, f"-I{folder}"], capture_output=True, text=True, check=False)
-    if "clang-diagnostic-error" in done.stdout and len(batch) > 1:  # two files may use the same private name
+    errors = [line for line in done.stdout.splitlines() if line.endswith("[clang-diagnostic-error]")]
+    if errors and len(batch) > 1:  # two files may use the same private name
+        print(f"lint: {len(batch)} files do not compile as one unit, which makes tidy slower:", *errors[:3], sep="\n  ", flush=True)
         middle = len(batch) // 2
         return tidy_batch(batch[:middle], options) + tidy_batch(batch[middle:], options)
     return "" if done.returncode == 0 else done.stdout or done.stderr or f"clang-tidy failed on {batch[0]}\n"
@@ -85,12 +105,12 @@ def check_tidy(files: list[Path], fix: bool) -> bool:
     files = with_suffix(files, ".cpp", ".h")
     batches: dict[Path, list[Path]] = defaultdict(list)
     for file in files:
-        batches[file.parent if file.parts[0] in ("app", "tests") else Path(file.parts[0])].append(file)
+        batches[file.parent if file.parent in SEPARATE_UNITS else Path(file.parts[0])].append(file)
     options = ["--quiet", "--config-file=.clang-tidy", "--line-filter=" + json.dumps([{"name": str(file)} for file in files])]
     options += [*(["--fix"] if fix else []), "--", *compiler_flags()]
     # Fixes run one at a time: two units may share a header.
     with ThreadPoolExecutor(1 if fix else len(os.sched_getaffinity(0))) as pool:
-        report = "".join(pool.map(lambda batch: tidy_batch(batch, options), batches.values()))
+        report = "".join(pool.map(lambda batch: tidy_batch(batch, options), sorted(batches.values(), key=len, reverse=True)))
     print(report, end="")
     return not report
 

@@ -14,7 +14,7 @@
 #include "workers/files/atomic.h"
 #include "workers/runs/planinputs.h"
 #include "workers/runs/verification.h"
-#include "workers/stateless/say.h"
+#include "workers/store/say.h"
 #include "workers/tools/providers.h"
 
 #include <QDir>

@@ -3,7 +3,7 @@
 #include "workers/stateless/cloudreader.h"
 
 #include "core/stateless/templates.h"
-#include "workers/stateless/say.h"
+#include "workers/store/say.h"
 
 #include <QCryptographicHash>
 #include <QDir>

@@ -4,7 +4,7 @@
 
 #include "core/yaml/reader.h"
 #include "workers/process/command.h"
-#include "workers/stateless/say.h"
+#include "workers/store/say.h"
 
 #include <QDir>
 #include <QJsonArray>

@@ -4,7 +4,7 @@
 
 #include "workers/stateless/clusterlogin.h"
 #include "workers/stateless/pendingapply.h"
-#include "workers/stateless/say.h"
+#include "workers/store/say.h"
 
 #include <QDir>
 #include <QUrl>

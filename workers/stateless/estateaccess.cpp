@@ -4,7 +4,7 @@
 
 #include "workers/process/aside.h"
 #include "workers/runs/speculativeproject.h"
-#include "workers/stateless/say.h"
+#include "workers/store/say.h"
 
 using namespace Qt::StringLiterals;
 

@@ -9,7 +9,7 @@
 #include "core/stateless/unowned.h"
 #include "workers/process/aside.h"
 #include "workers/stateless/plannedchange.h"
-#include "workers/stateless/say.h"
+#include "workers/store/say.h"
 
 #include <QJsonDocument>
 #include <QUuid>

@@ -4,7 +4,7 @@
 
 #include "workers/files/atomic.h"
 #include "workers/process/aside.h"
-#include "workers/stateless/say.h"
+#include "workers/store/say.h"
 
 #include <QDir>
 

@@ -11,7 +11,7 @@
 #include "workers/runs/planinputs.h"
 #include "workers/runs/rootrun.h"
 #include "workers/stateless/estaterecords.h"
-#include "workers/stateless/say.h"
+#include "workers/store/say.h"
 
 #include <QDir>
 #include <QTemporaryDir>

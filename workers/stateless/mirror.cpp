@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/stateless/mirror.h"
 
-#include "workers/stateless/say.h"
+#include "workers/store/say.h"
 
 #include <QDir>
 #include <QRegularExpression>

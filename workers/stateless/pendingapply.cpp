@@ -3,7 +3,7 @@
 #include "workers/stateless/pendingapply.h"
 
 #include "core/stateless/untag.h"
-#include "workers/stateless/say.h"
+#include "workers/store/say.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>

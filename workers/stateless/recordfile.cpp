@@ -7,14 +7,14 @@
 #include "workers/files/diskfiles.h"
 #include "workers/files/system.h"
 #include "workers/files/systemrandom.h"
-#include "workers/stateless/say.h"
+#include "workers/store/say.h"
 
 using namespace Qt::StringLiterals;
 
 namespace csis::stateless {
 namespace {
 
-constexpr int maxConflicts = 8;
+constexpr int maxSaveAttempts = 8;
 constexpr auto fileName = "/records.json"_L1;
 
 } // namespace
@@ -68,7 +68,7 @@ Result<StoredRecords> RecordFile::load() const
 
 Result<void> RecordFile::save(const Records &base, const Records &records, qint64 revision) const
 {
-    for (int attempt = 0; attempt < maxConflicts; ++attempt) {
+    for (int attempt = 0; attempt < maxSaveAttempts; ++attempt) {
         const Result<RecordStore::Value> value = m_store.get(key());
         const Result<bool> written =
             value.and_then([this](const RecordStore::Value &one) { return decode(one); })

@@ -3,7 +3,7 @@
 #include "workers/stateless/scratch.h"
 
 #include "core/base/text.h"
-#include "workers/stateless/say.h"
+#include "workers/store/say.h"
 
 #include <QDir>
 

@@ -5,7 +5,7 @@
 #include "core/stateless/identity.h"
 #include "core/terraform/backendstateless.h"
 #include "workers/store/recordstore.h"
-#include "workers/stateless/say.h"
+#include "workers/store/say.h"
 #include "workers/tools/providers.h"
 
 #include <QDir>

@@ -6,7 +6,7 @@
 
 namespace csis::stateless {
 
-/// The translation of one of this room's texts.
+/// Translates a message of the store or of stateless mode.
 inline QString say(const char *text)
 {
     return QCoreApplication::translate("csis::stateless", text);
