@@ -88,6 +88,24 @@ csis_fetch_providers() {
     fi
 }
 
+# csis_use_provider_launchers: replaces the pinned mirror by one whose packages are scripts that start the same providers.
+# OpenTofu hashes a package before each use, and for the AWS provider that is a quarter of the tests' CPU time.
+csis_use_provider_launchers() {
+    local name
+    [[ ${CSIS_PROVIDER_MIRROR:-} == "$CSIS_CACHE"/providers-*/plugins ]] || return 0
+    name=launchers-$(csis_hash <<<"$CSIS_PROVIDER_MIRROR")
+    csis_install_once "$name" "launchers for the providers" csis_write_provider_launchers "$CSIS_PROVIDER_MIRROR" || return 0
+    export CSIS_PROVIDER_MIRROR=$CSIS_CACHE/$name
+}
+
+# csis_write_provider_launchers FOLDER MIRROR
+csis_write_provider_launchers() {
+    local provider
+    for provider in "$2"/*/*/*/*/*/terraform-provider-*; do
+        printf '#!/bin/sh\nexec %s "$@"\n' "${provider@Q}" | install -D -m 755 /dev/stdin "$1/${provider#"$2"/}" || return
+    done
+}
+
 csis_ensure_test_tools() {
     local name
     if ! csis_has_micromamba; then

@@ -11,6 +11,7 @@ import base64
 import contextlib
 import datetime
 import fcntl
+import gc
 import html
 import io
 import json
@@ -403,6 +404,7 @@ def wait_for_end(sandbox, parent, say):
 
 def main():
     options = arguments()
+    gc.set_threshold(100_000)  # collections would take a fifth of the start, and moto's tables are never garbage
     if options.log:
         log = os.open(options.log, os.O_WRONLY | os.O_CREAT | os.O_APPEND, 0o600)
         os.dup2(log, 2)

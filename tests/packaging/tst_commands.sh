@@ -15,7 +15,7 @@ export CSIS_PROVIDER_MIRROR=$work
 unset CSIS_AGE_VECTORS DISPLAY WAYLAND_DISPLAY
 printf '#!/bin/sh\necho "cmake $*" >>"%s"\n' "$work/calls" >"$work/bin/cmake"
 # shellcheck disable=SC2016 # expanded by the stand-in
-printf '#!/bin/sh\necho "ctest $* CI=$CI vectors=$CSIS_AGE_VECTORS $QT_QPA_PLATFORM"\necho "<testsuite>$CTEST_RESULTS</testsuite>" >build/release/results.xml\nexit "${CTEST_STATUS:-0}"\n' >"$work/bin/ctest"
+printf '#!/bin/sh\necho "ctest $* CI=$CI vectors=$CSIS_AGE_VECTORS $QT_QPA_PLATFORM mirror=$CSIS_PROVIDER_MIRROR"\necho "<testsuite>$CTEST_RESULTS</testsuite>" >build/release/results.xml\nexit "${CTEST_STATUS:-0}"\n' >"$work/bin/ctest"
 # shellcheck disable=SC2016 # expanded by the stand-in
 printf '#!/bin/sh\nfor name; do echo "$name installed"; done\n' >"$work/bin/dpkg-query"
 cat >"$work/bin/micromamba" <<'FAKE'
@@ -40,6 +40,19 @@ holds "other arguments choose nothing" grep -q -- '-LE.*-V -j4' <<<"$out"
 lacks "one -j" grep -q -- '-j [0-9]' <<<"$out"
 CTEST_STATUS=8 bash ./test >/dev/null 2>&1
 same "failing tests fail the command" 8 $?
+CTEST_STATUS=8 .ci/run >/dev/null 2>&1
+same "and CI" 8 $?
+
+pinned=$work/cache/providers-1/plugins
+provider=registry.opentofu.org/hashicorp/aws/6.0.0/linux_amd64/terraform-provider-aws
+install -D /bin/echo "$pinned/$provider"
+mirror_of() { CSIS_PROVIDER_MIRROR=$1 bash ./test "${@:2}" 2>/dev/null | sed -n 's/.* mirror=//p'; }
+launchers=$(mirror_of "$pinned")
+lacks "the tests do not hash the pinned provider" cmp -s "$launchers/$provider" /bin/echo
+same "but they start it" 'a  b' "$("$launchers/$provider" 'a  b')"
+same "benchmarks get the packages" "$pinned" "$(mirror_of "$pinned" -L bench)"
+same "the user's mirror is kept" "$work" "$(mirror_of "$work")"
+
 out=$(.ci/run 2>/dev/null)
 holds "CI runs the long tests" grep -qF -- '-LE ^(heavy|soak|bench|screenshots)$' <<<"$out"
 holds "CI is set" grep -q 'CI=true' <<<"$out"
