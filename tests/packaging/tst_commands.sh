@@ -58,6 +58,10 @@ holds "CI runs the long tests" grep -qF -- '-LE ^(heavy|soak|bench|screenshots)$
 holds "CI is set" grep -q 'CI=true' <<<"$out"
 holds "data beside the checkout are named" grep -q "vectors=$work/shared/data/age-vectors" <<<"$out"
 same "ctest speaks last" "$out" "$(tail -n 1 <<<"$out")"
+lacks "a quick runner omits nothing" grep -q exclude-from-file <<<"$out"
+CSIS_SLOW_BUILD_MINUTES=0 .ci/run >"$work/out" 2>&1
+holds "a slow one omits the slowest tests" grep -q -- '-LE.*--exclude-from-file .*slowest-tests.txt' "$work/out"
+holds "and names them" grep -qx '  stateplaces_http' "$work/out"
 LINT_STATUS=1 .ci/run >/dev/null 2>&1
 same "a lint failure fails CI" 1 $?
 CTEST_RESULTS='<testcase name="t"><skipped/></testcase>' .ci/run >/dev/null 2>&1
