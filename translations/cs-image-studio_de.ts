@@ -14064,6 +14064,22 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <source>The estate has resources in several accounts or regions (%1). Only a record can show that some were removed together with their provider block. %2</source>
         <translation>Der Bestand hat Ressourcen in mehreren Konten oder Regionen (%1). Nur ein Datensatz kann zeigen, dass einige zusammen mit ihrem Provider-Block entfernt wurden. %2</translation>
     </message>
+    <message>
+        <source>The plan would create estate %1 in %2, but it exists in %3, for example as %4 %5. To move it, set the region back and destroy its resources first. For a second estate, choose another name, or apply once with --allow-unrecorded.</source>
+        <translation>Der Plan würde den Bestand %1 in %2 anlegen, aber es gibt ihn schon in %3, zum Beispiel als %4 %5. Um ihn zu verschieben, stellen Sie die Region zurück und löschen Sie zuerst seine Ressourcen. Wählen Sie für einen zweiten Bestand einen anderen Namen, oder wenden Sie den Plan einmal mit --allow-unrecorded an.</translation>
+    </message>
+    <message>
+        <source>Could not check whether estate %1 exists in another region: %2</source>
+        <translation>Es ließ sich nicht prüfen, ob es den Bestand %1 in einer anderen Region gibt: %2</translation>
+    </message>
+    <message>
+        <source>Could not check whether estate %1 exists in %2: %3</source>
+        <translation>Es ließ sich nicht prüfen, ob es den Bestand %1 in %2 gibt: %3</translation>
+    </message>
+    <message>
+        <source>Checking that estate %1 is not in another region</source>
+        <translation>Es wird geprüft, ob es den Bestand %1 in einer anderen Region gibt</translation>
+    </message>
 </context>
 <context>
     <name>csis::stateless::AdoptionTab</name>

@@ -88,7 +88,7 @@ Catalog readCatalog(const QByteArray &bytes)
 {
     const QJsonObject json = QJsonDocument::fromJson(bytes).object();
     Catalog read{json["provider"_L1].toString(), json["services"_L1].toObject(), readListing(json["index"_L1]),
-                 readListing(json["globalIndex"_L1]), readListing(json["ec2Index"_L1]), {}, {}, json["mapped"_L1].toObject()};
+                 readListing(json["globalIndex"_L1]), readListing(json["ec2Index"_L1]), readListing(json["regions"_L1]), {}, {}, json["mapped"_L1].toObject()};
     for (const QJsonValue &type : json["taggedByRecord"_L1].toArray())
         read.taggedByRecord.insert(type.toString());
     const QJsonObject types = json["types"_L1].toObject();

@@ -83,6 +83,7 @@ struct Catalog {
     Listing tagIndex;
     Listing globalTagIndex; ///< covers Route 53 and CloudFront
     Listing ec2TagIndex;
+    Listing regions; ///< those that the account has enabled
     QMap<QString, TypeRow> types;
     QSet<QString> taggedByRecord; ///< types that can have tags, but are not discovered by them
     QJsonObject mapped;           ///< untested types that only useMappedTypes() adds

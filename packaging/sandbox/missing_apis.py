@@ -125,12 +125,15 @@ class MissingApis:
         self._moto = moto
         self.lifecycle_policies = LifecyclePolicies()
         self._clients: dict[tuple[str, str], Any] = {}
+        self._used_regions = {"us-east-1"}  # its tag index includes the global services
 
     def __call__(self, environ: Json, start_response: Any) -> Any:
         scope = CREDENTIAL_SCOPE.search(environ.get("HTTP_AUTHORIZATION", ""))
         region = scope[1] if scope else "us-east-1"
         api, _, action = environ.get("HTTP_X_AMZ_TARGET", "").partition(".")
         path, application = environ["PATH_INFO"], self._moto
+        if action != "GetResources":
+            self._used_regions.add(region)
         if api == "CloudApiService":
             application = json_response(self._cloud_control(region, action, json.load(environ["wsgi.input"])))
         elif api.startswith("ResourceGroupsTaggingAPI") and action == "GetResources":
@@ -194,6 +197,8 @@ class MissingApis:
         return {"ResourceDescription": {"Identifier": name, "Properties": json.dumps({kind.identifier: name, kind.tags: tags[name]})}}
 
     def _tag_index(self, region: str, request: Json) -> Json:
+        if region not in self._used_regions:  # moto would take seconds to set it up
+            return {"ResourceTagMappingList": []}
         page: Json = self._client("resourcegroupstaggingapi", region).get_resources(**request)
         del page["ResponseMetadata"]
         if set(request) != {"TagFilters"}:  # only the first page of a search by tag is extended

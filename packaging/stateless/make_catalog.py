@@ -216,6 +216,7 @@ def compile_indexes() -> Json:
         "index": compile_listing(tagging, True),
         "globalIndex": compile_listing(tagging | {"if": {"{@partition}": "aws"}}, True),
         "ec2Index": compile_listing({"call": "ec2.DescribeTags", "with": {"Filters": filters}, "id": "{ResourceId}"}, False),
+        "regions": compile_listing({"call": "ec2.DescribeRegions", "id": "{RegionName}"}, False),
     }
     indexes["globalIndex"]["request"]["service"] = GLOBAL_TAGGING
     return indexes

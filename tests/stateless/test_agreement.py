@@ -144,6 +144,23 @@ class Estates(CaseTest):
         }
         self.assertEqual(self.changes("plan", self.records, "--var=edited=true", code=3), expected)
 
+    def test_a_new_region_does_not_duplicate_the_estate(self):
+        moved = PROVIDER.replace("us-east-2", "eu-west-1")
+        role = 'resource "aws_iam_policy" "a" {\nname = "a"\npolicy = jsonencode({Version = "2012-10-17", Statement = [%s]})\n}\n'
+        role %= '{Effect = "Allow", Action = "s3:GetObject", Resource = "*"}'
+        topic = 'resource "aws_sns_topic" "a" { name = "a" }\n'
+        self.write(PROVIDER + role + topic)
+        self.assertEqual(self.report("apply", "--yes")["notes"], [])
+        self.write(moved + role + topic)
+        error = self.refusal()
+        self.assertIn("in eu-west-1, but it exists in us-east-2, for example as aws_sns_topic", error)
+        self.assertEqual(self.changes("plan", "--allow-unrecorded"), {"aws_sns_topic.a": "create"})
+        # The way that the message recommends.
+        self.write(PROVIDER + role)
+        self.stateless("apply", "--yes", "--allow-destroy=aws_sns_topic.a")
+        self.write(moved + role + topic)
+        self.assertEqual(self.changes("apply", "--yes"), {"aws_sns_topic.a": "create"})
+
     def test_restored_databases_are_not_replaced(self):
         key = "KeySchema=[dict(AttributeName='id', KeyType='HASH')], AttributeDefinitions=[dict(AttributeName='id', AttributeType='S')]"
         self.aws(f"client('dynamodb').create_table(TableName='source', BillingMode='PAY_PER_REQUEST', {key})")

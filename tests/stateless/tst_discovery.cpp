@@ -4,6 +4,7 @@
 #include "core/live/awsxml.h"
 #include "core/stateless/children.h"
 #include "core/stateless/inventory.h"
+#include "core/stateless/otherregions.h"
 #include "core/stateless/readback.h"
 #include "core/stateless/unowned.h"
 #include "core/stateless/untag.h"
@@ -196,6 +197,45 @@ private Q_SLOTS:
         QVERIFY(aws.inventory({}).gaps.contains(zone));
         aws.responses.clear();
         QVERIFY(aws.inventory({}).gaps.contains(zone));
+    }
+
+    void otherRegionsAreSearchedAsFarAsTheyAnswer()
+    {
+        std::map<QString, SimulatedAws> regions;
+        const auto check = [&regions] {
+            return checkOtherRegions({u"r1"_s, u"123456789012"_s}, {u"lab"_s, {u"aws_vpc"_s}, {}, {}},
+                                     [&regions](const QString &name) { return regions[name].transport(); });
+        };
+        const auto outcome = [&check] {
+            const Result<QStringList> notes = check();
+            return notes ? notes->join(u'\n') : notes.error().id;
+        };
+        QVERIFY(outcome().contains("another region: AccessDenied"_L1));
+        regions[u"r1"_s].xml(
+            "DescribeRegions",
+            "<regionInfo><item><regionName>r1</regionName></item><item><regionName>r2</regionName></item>"
+            "<item><regionName>r3</regionName></item></regionInfo>");
+        QCOMPARE(outcome(), QString());
+        QCOMPARE(regions[u"r3"_s].sent.keys(), QStringList{u"GetResources"_s});
+
+        // The index has a VPC, which first cannot be listed and then turns out to be deleted.
+        regions[u"r3"_s].responses[u"GetResources"_s] =
+            R"({"ResourceTagMappingList":[{"ResourceARN":"arn:aws:ec2:r3:123456789012:vpc/vpc-1"}]})"_ba;
+        QVERIFY(outcome().contains("exists in r3: AccessDenied"_L1));
+        regions[u"r3"_s].xml("DescribeVpcs", "<vpcSet/>");
+        regions[u"r3"_s].xml("DescribeTags", "<tagSet/>");
+        QCOMPARE(outcome(), QString());
+        regions[u"r2"_s].fail(u"GetResources"_s, u"AccessDeniedException"_s);
+        QVERIFY(outcome().contains("exists in r2: placeholder"_L1));
+
+        regions[u"r3"_s].xml("DescribeVpcs",
+                             "<vpcSet><item><vpcId>vpc-1</vpcId><tagSet><item><key>tofu-estate</key>"
+                             "<value>lab</value></item></tagSet></item></vpcSet>");
+        QCOMPARE(outcome(), u"stateless.other-region"_s);
+        regions[u"r2"_s].responses[u"GetResources"_s] = failure(u"http.connect"_s, u"no route"_s);
+        QVERIFY(outcome().contains("exists in r2, r3: no route"_L1));
+        regions[u"r2"_s].responses[u"GetResources"_s] = failure(u"http.cancelled"_s, u"stopped"_s);
+        QCOMPARE(outcome(), u"http.cancelled"_s);
     }
 
     void rolesAreReadOneByOneOnlyIfTheSummaryIsDenied()

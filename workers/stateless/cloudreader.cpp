@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/stateless/cloudreader.h"
 
+#include "core/stateless/otherregions.h"
 #include "core/stateless/templates.h"
 #include "workers/store/say.h"
 
@@ -75,6 +76,20 @@ Result<Inventory> CloudReader::inventory(const DiscoveryScope &scope)
         searched.insert(place.account, place.region);
     }
     return found;
+}
+
+Result<QStringList> CloudReader::searchOtherRegions(const QString &alias, const DiscoveryScope &scope) const
+{
+    const auto home = m_sites.find(alias);
+    if (home == m_sites.end())
+        return failure(u"stateless.region"_s, say("The root module does not configure provider aws.%1").arg(alias));
+    return checkOtherRegions(home->second.place(), scope, [&](const QString &region) -> Transport {
+        return [this, site = home->second.inRegion(region)](const ApiRequest &request) -> Result<QByteArray> {
+            if (request.service == "provider"_L1) // it is configured for its own region
+                return failure(u"provider.list"_s, u"ListResource: "_s + request.path);
+            return site.fetch(request, m_stop);
+        };
+    });
 }
 
 CloudAccess CloudReader::access(const QString &rootFolder)

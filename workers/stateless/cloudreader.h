@@ -18,6 +18,8 @@ public:
     /// Lets listings use the provider of an initialized root module. Without one, those listings fail.
     void useProviderOf(const QString &rootFolder, const QProcessEnvironment &environment);
     Result<Inventory> inventory(const DiscoveryScope &scope);
+    /// checkOtherRegions() with the credentials of one provider configuration.
+    Result<QStringList> searchOtherRegions(const QString &alias, const DiscoveryScope &scope) const;
     /// Valid as long as this reader. Relative file names in the configuration start at `rootFolder`.
     CloudAccess access(const QString &rootFolder);
 

@@ -3,6 +3,7 @@
 #include "workers/stateless/estateplanner.h"
 
 #include "core/base/jsonnumbers.h"
+#include "core/stateless/otherregions.h"
 #include "core/stateless/planchecks.h"
 #include "core/stateless/statefile.h"
 #include "core/stateless/storecheck.h"
@@ -388,11 +389,22 @@ Result<void> EstatePlanner::converge()
         if (!deletesForeign)
             return std::unexpected(deletesForeign.error());
         if (!*deletesForeign)
-            return conclude(*convergence);
+            return checkRegionUnchanged().and_then([&] { return conclude(*convergence); });
     }
     return failure(u"stateless.identity"_s,
                    say("Discovery did not finish after %1 plans. Check for names that change in every plan.")
                        .arg(mostPlans));
+}
+
+// With a state, a new region replaces the resources. Without records it would duplicate them.
+Result<void> EstatePlanner::checkRegionUnchanged()
+{
+    const std::optional<QString> provider = providerOfFirstResource(m_view, m_inventory);
+    if (!provider || m_access.store() || m_request.known || m_request.policy.allowsUnrecorded)
+        return {};
+    m_reporter.say(say("Checking that estate %1 is not in another region").arg(m_request.estate));
+    return aside([&] { return m_access.reader().searchOtherRegions(*provider, m_scope); })
+        .transform([this](const QStringList &notes) { m_plan.estate.notes += notes; });
 }
 
 Result<void> EstatePlanner::conclude(const Convergence &convergence)

@@ -66,6 +66,7 @@ private:
     bool clustersChangeStoreCheck();
     Result<bool> learn(Convergence &convergence);
     Result<void> converge();
+    Result<void> checkRegionUnchanged();
     Result<void> conclude(const Convergence &convergence);
     Result<void> evaluate();
 

@@ -87,6 +87,8 @@ Result<net::Response> AwsSite::send(const ApiRequest &request, const QByteArrayL
 {
     live::AwsCall call{request.service, request.action,      request.method, request.path,
                        request.body,    request.contentType, request.target, request.headers + headers};
+    if (m_place.region != m_connection.region())
+        call.region = m_place.region;
     // Route 53 and CloudFront resources are in the tag index of one region.
     if (call.service == "globaltagging"_L1) {
         call.service = u"resourcegroupstaggingapi"_s;

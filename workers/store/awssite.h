@@ -20,6 +20,11 @@ public:
                                   int attempts, const std::stop_token &stop);
 
     const CloudPlace &place() const { return m_place; }
+    /// The same account and credentials in another region.
+    AwsSite inRegion(const QString &region) const
+    {
+        return {m_connection, {region, m_place.account, m_place.partition}};
+    }
     /// Returns the response whatever its status.
     Result<net::Response> send(const ApiRequest &request, const QByteArrayList &headers,
                                const std::stop_token &stop) const;
