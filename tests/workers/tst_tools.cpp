@@ -250,6 +250,28 @@ private Q_SLOTS:
         QVERIFY(!tools::prepareProviders(folder.filePath(u"nothing"_s), folder.filePath(u"out2"_s)));
     }
 
+    // The registries build their own packages, and a lock file accepts only those of its registry.
+    void aRegistryKeepsItsOwnPackages()
+    {
+        QTemporaryDir folder;
+        const QString tofu = u"registry.opentofu.org/hashicorp/aws/"_s;
+        const QString terraform = u"registry.terraform.io/hashicorp/aws/"_s;
+        const QString unpacked = u"6.0.0/linux_amd64/terraform-provider-aws"_s;
+        const QString packed = u"terraform-provider-aws_6.1.0_linux_amd64.zip"_s;
+        const QString other = u"5.0.0/linux_amd64/terraform-provider-aws"_s;
+        const QMap<QString, QString> sources{{tofu + unpacked, tofu + unpacked}, {terraform + unpacked, terraform + unpacked},
+                                             {tofu + packed, tofu + packed},     {terraform + packed, terraform + packed},
+                                             {tofu + other, terraform + other},  {terraform + other, terraform + other}};
+        const QDir mirror(folder.filePath(u"mirror"_s));
+        for (const QString &source : sources) {
+            QVERIFY(mirror.mkpath(QFileInfo(source).path()));
+            QVERIFY(QFile(mirror.filePath(source)).open(QIODevice::WriteOnly));
+        }
+        QVERIFY(tools::prepareProviders(mirror.path(), folder.filePath(u"out"_s)));
+        for (const auto &[served, source] : sources.asKeyValueRange())
+            QCOMPARE(QFileInfo(folder.filePath(u"out/mirror/"_s + served)).canonicalFilePath(), mirror.canonicalPath() + u'/' + source);
+    }
+
     void aLinkGivesTheToolItsOtherName()
     {
         QTemporaryDir folder;

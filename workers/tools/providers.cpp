@@ -39,21 +39,23 @@ bool link(const QString &from, const QString &to)
 }
 
 // The tools follow no link above the folder of one platform, so the folders down to the version are real ones.
-bool linkPackage(const QString &from, const QString &to)
+// A package that exists in `own`, the served registry's folder, wins: lock files accept only that registry's builds.
+bool linkPackage(const QString &from, const QString &own, const QString &to)
 {
+    const auto linkBest = [&](const QString &name) { return link((QFileInfo::exists(own + name) ? own : from) + name, to + name); };
     if (!QDir().mkpath(to))
         return false;
     for (const QFileInfo &entry : QDir(from).entryInfoList(QDir::AllEntries | QDir::NoDotAndDotDot, QDir::Name)) {
-        const QString target = to + u'/' + entry.fileName();
+        const QString name = u'/' + entry.fileName();
         if (!entry.isDir()) { // a packed provider
-            if (!link(entry.absoluteFilePath(), target))
+            if (!linkBest(name))
                 return false;
             continue;
         }
-        if (!QDir().mkpath(target))
+        if (!QDir().mkpath(to + name))
             return false;
         for (const QString &platform : folders(entry.absoluteFilePath())) {
-            if (!link(entry.absoluteFilePath() + u'/' + platform, target + u'/' + platform))
+            if (!linkBest(name + u'/' + platform))
                 return false;
         }
     }
@@ -90,7 +92,7 @@ Result<QString> prepareProviders(const QString &mirror, const QString &folder)
                 const QString source = QDir(mirror).absoluteFilePath(host + u'/' + space + u'/' + type);
                 for (const QString &served : hosts) {
                     const QString package = served + u'/' + space + u'/' + type;
-                    if (!linkPackage(source, links + u'/' + package))
+                    if (!linkPackage(source, QDir(mirror).absoluteFilePath(package), links + u'/' + package))
                         return unwritable(links + u'/' + package);
                     if (!packages.contains(package))
                         packages.append(package);
