@@ -298,6 +298,9 @@ Result<PlanTerms> decodeTerms(const QByteArray &bytes)
             term.values.insert(value.key(), value.value().toString().toLatin1());
         terms.insert(entry.key(), term);
     }
+    // An entry of another shape was read as empty, so it does not encode to the same JSON.
+    if (QJsonDocument::fromJson(encodeTerms(terms)) != document)
+        return std::unexpected(badTerms());
     return terms;
 }
 

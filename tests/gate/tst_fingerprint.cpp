@@ -183,6 +183,9 @@ private Q_SLOTS:
         QCOMPARE(gate::readTerms("[]").error().id, u"gate.unreadable"_s);
         QCOMPARE(gate::decodeTerms("x").error().id, u"gate.terms"_s);
         QCOMPARE(gate::decodeTerms("[]").error().id, u"gate.terms"_s);
+        for (const QByteArray entry : {"1", "{}", R"({"actions":["create"]})", R"({"actions":"create","values":{}})",
+                                       R"({"actions":[1],"values":{}})", R"({"actions":["create"],"values":{"a":1}})"})
+            QVERIFY2(!gate::decodeTerms(R"({"a":)" + entry + '}'), entry.constData());
         QVERIFY(gate::decodeTerms("{}")->isEmpty());
         QVERIFY(terms("{}").isEmpty());
         QVERIFY(terms(R"({"resource_changes":[1,{},{"address":"a"}]})").isEmpty());
