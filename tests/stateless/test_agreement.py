@@ -239,6 +239,13 @@ class Estates(CaseTest):
               bucket = aws_s3_bucket.a["two"].bucket
               rule { object_ownership = "BucketOwnerEnforced" }
             }
+            resource "aws_s3_bucket_server_side_encryption_configuration" "a" {
+              bucket = aws_s3_bucket.a["two"].bucket
+              rule {
+                bucket_key_enabled = true
+                apply_server_side_encryption_by_default { sse_algorithm = "AES256" }
+              }
+            }
             resource "aws_efs_backup_policy" "a" {
               file_system_id = aws_efs_file_system.a.id
               backup_policy { status = "ENABLED" }
@@ -251,6 +258,9 @@ class Estates(CaseTest):
         # AWS gives every new bucket these values, and the emulator does not.
         default = dict.fromkeys((name.title().replace("_", "") for name in SWITCHES), True)
         self.aws(f"client('s3').put_public_access_block(Bucket='other', PublicAccessBlockConfiguration={default})")
+        # No block declared this bucket key, so it stays.
+        encryption = {"Rules": [{"ApplyServerSideEncryptionByDefault": {"SSEAlgorithm": "AES256"}, "BucketKeyEnabled": True}]}
+        self.aws(f"client('s3').put_bucket_encryption(Bucket='other', ServerSideEncryptionConfiguration={encryption})")
         self.assert_converged()
 
         self.write(parents + block % ('["one"]', BLOCK_ALL))
@@ -258,6 +268,7 @@ class Estates(CaseTest):
         removed = [
             'aws_s3_bucket_public_access_block.undeclared["two"]',
             'aws_s3_bucket_ownership_controls.undeclared["two"]',
+            'aws_s3_bucket_server_side_encryption_configuration.undeclared["two"]',
             f'aws_efs_backup_policy.undeclared["{file_system}"]',
         ]
         allowed = [f"--allow-destroy={address}" for address in removed]

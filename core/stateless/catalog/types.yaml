@@ -519,10 +519,15 @@ aws_s3_bucket_public_access_block:
 aws_s3_bucket_server_side_encryption_configuration:
   name: "{bucket}"
   parent: *bucket
+  # The console also turns the bucket key on. Without it, AES256 is what a destroy leaves.
+  likeDefault: {"{rule.apply_server_side_encryption_by_default.sse_algorithm}": AES256, "{rule.bucket_key_enabled}": "true"}
   list:
-    state: server_side_encryption_configuration
-    inline: server_side_encryption_configuration
-    where: {"{rule.apply_server_side_encryption_by_default.sse_algorithm}": "aws:kms.*"}
+    - &encryption
+      state: server_side_encryption_configuration
+      inline: server_side_encryption_configuration
+      where: {"{rule.apply_server_side_encryption_by_default.sse_algorithm}": "aws:kms.*"}
+    - <<: *encryption
+      where: {"{rule.bucket_key_enabled}": "true", "{parent.tags.tofu-settings}": .*aws_s3_bucket_server_side_encryption_configuration.*}
 aws_s3_bucket_versioning:
   name: "{bucket}"
   parent: *bucket
