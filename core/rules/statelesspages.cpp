@@ -202,7 +202,7 @@ QList<Rule> statelessRules()
              "It may be someone else's, and a plan would overwrite it.",
              "Use another name, or pass `--adopt ADDRESS`. If it is in a state, run `stateless import-state`."),
         page("unrecorded-argument", "Only a record can show a change of an argument",
-             "It is sensitive or write-only, or the provider does not read it back.",
+             "It is sensitive or write-only, or the provider does not read it back and no tag can hold it.",
              "Pass `--records`, for an existing estate once with `--init-records`. `--allow-unrecorded` accepts plans that miss such changes. For Lambda code, set `source_code_hash` with `filebase64sha256()`."),
         page("unrecorded-removal", "Only a record can show that a block was removed",
              "The resource has no tags and the estate does not own its parent, it looks like a default of AWS, it may have been edited into a new one, or its account, region or cluster can only be found through one of several provider blocks.",

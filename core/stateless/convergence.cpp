@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/stateless/convergence.h"
 
+#include "core/stateless/argumentstag.h"
 #include "core/stateless/bucketdefaults.h"
 #include "core/stateless/children.h"
 #include "core/stateless/clusterkinds.h"
@@ -40,7 +41,7 @@ QJsonObject initialAttributes(const TypeRow &row, const LiveObject &object)
         attributes.insert(name, false);
     if (row.id == u"{%1}"_s.arg(row.seeds.value(0)))
         attributes.insert(row.seeds.first(), object.id);
-    return merged(attributes, object.attributes);
+    return merged(merged(attributes, object.attributes), argumentsInTag(row, object.tags));
 }
 
 // Some IDs, such as the name of an API's stage, are unique only together with the seeds that the listing gives.
@@ -65,6 +66,12 @@ bool changesOnlyOwnershipTags(const PlannedInstance &instance)
         return std::pair(attributes, tags);
     };
     return instance.isNoOp() || rest(instance.before) == rest(instance.after);
+}
+
+// A new tag value would replace the instances of this Auto Scaling group.
+bool refreshesInstancesForTags(const PlannedInstance &instance)
+{
+    return valuesAt(instance.after, u"instance_refresh.triggers"_s).contains(QJsonValue(u"tag"_s));
 }
 
 // A Kubernetes object has its revision in an annotation.
@@ -195,6 +202,7 @@ void Convergence::bind()
                       agreesWithListing(bound.object, attributesOf(record)) ? record : QJsonObject()}};
         }
         entry.isClaimed = bound.object.isClaimed;
+        entry.imported = entry.isClaimed ? argumentsInTag(*row, bound.object.tags) : QJsonObject();
         entry.standing = entry.isClaimed ? Standing::Named : row->finding == Finding::Name ? Standing::Listed : Standing::Marked;
         add(entry);
     }
@@ -308,11 +316,21 @@ void Convergence::reconsider(const QMap<QString, Entry> &earlier)
     }
 }
 
+// Once a resource has the tag, a run keeps it current, so that it does not hold an outdated `force_destroy`.
+bool Convergence::usesArgumentsTag(const PlannedInstance &instance) const
+{
+    return mustRevealRemovals() || (tagsIn(instance.before).contains(QLatin1StringView(argumentsTag)) && !refreshesInstancesForTags(instance));
+}
+
 // Gives the provider the arguments that it only reads back from the prior state.
 void Convergence::complete(Entry &entry, const PlannedInstance &instance)
 {
     const TypeRow *row = rowOf(entry.seed.address.type);
-    if (!row || instance.isNoOp() || !instance.isDeclared() || !entry.seed.record.isEmpty())
+    if (!row || !entry.seed.record.isEmpty())
+        return;
+    const QJsonObject tagged = merged(entry.imported, argumentsInTag(*row, tagsIn(instance.before)));
+    entry.seed.attributes = merged(entry.seed.attributes, tagged);
+    if (instance.isNoOp() || !instance.isDeclared())
         return;
     const QSet<QString> written = m_blocks.value(instance.address.declaration()).written;
     QJsonObject arguments = restorableArguments(*row, instance, written, [&] {
@@ -332,8 +350,11 @@ void Convergence::complete(Entry &entry, const PlannedInstance &instance)
             note(tr("%1: AWS does not report `%2`, so its configured value is recorded").arg(instance.address.text(), path));
         }
     }
+    if (usesArgumentsTag(instance))
+        arguments = merged(arguments, priorDefaults(*row, instance, written, entry.isClaimed));
     if (instance.destroys() && !m_known)
         arguments = merged(arguments, protectiveArguments(*row, instance));
+    arguments = merged(merged(arguments, tagged), earlierCodeLocation(*row, instance));
     for (auto one = arguments.begin(); one != arguments.end(); ++one) {
         // Nested blocks contain computed values, which could differ in each plan.
         if (!one.value().isArray() || !entry.restored.contains(one.key()))
@@ -352,12 +373,27 @@ void Convergence::deleteForeign(const QList<LiveObject> &resources, const PlanVi
     orderDestroys(view);
 }
 
+void Convergence::removeUndeclared(const Seed &child, bool mustStay)
+{
+    if (m_entries.contains(child.address.text()) || m_policy.isForeign(child.address.text()))
+        return;
+    if (mustStay)
+        keep(child);
+    else
+        add({child, Standing::Owned, false, true});
+}
+
 void Convergence::sweep(const TypeRow &row, const Entry &parent, const PlannedInstance &instance, const QSet<QString> &managed, const QSet<QString> &declaredTypes)
 {
     const QSet<QString> written = m_blocks.value(instance.address.declaration()).written;
     const QJsonObject arguments{{row.parentArgument, instance.before[row.parentAttribute]}};
     if (managed.contains(typed(row.type, childKeys(row, arguments).value(0))))
         return; // the parent can have only one, and it is declared
+    if (!instance.destroys() && declaresSettingThatStays(instance.before, row) && !declaresSettingThatStays(instance.after, row)) {
+        const QString id = arguments[row.parentArgument].toString();
+        removeUndeclared({{{}, row.type, QString::fromLatin1(undeclaredName), id}, id, parent.seed.provider, row.schemaVersion, arguments, {}},
+                         m_policy.undeclaredTagged != Policy::Undeclared::Delete || m_policy.untagsDeclared);
+    }
     // A launch configuration cannot be deleted before its group has stopped using it.
     const bool isInUse = row.layer < layerOf(instance.address) && !instance.destroys();
     for (const Listing &listing : row.listings) {
@@ -370,14 +406,10 @@ void Convergence::sweep(const TypeRow &row, const Entry &parent, const PlannedIn
             const QString key = childKeys(row, child.attributes).value(0, child.id);
             const bool isShared = !row.peerArgument.isEmpty() && !managed.contains(child.attributes[row.peerArgument].toString());
             const Address address{{}, row.type, QString::fromLatin1(undeclaredName), row.needsLookup ? child.id : key};
-            if (isShared || managed.contains(typed(row.type, key)) || (!listing.id.isEmpty() && managed.contains(child.id))
-                || m_entries.contains(address.text()) || m_policy.isForeign(address.text()))
+            if (isShared || managed.contains(typed(row.type, key)) || (!listing.id.isEmpty() && managed.contains(child.id)))
                 continue;
-            const Seed seed{address, child.id, parent.seed.provider, row.schemaVersion, child.attributes, {}};
-            if (m_known || isInUse || (m_policy.undeclaredTagged != Policy::Undeclared::Delete && !parent.isLeftover))
-                keep(seed);
-            else
-                add({seed, Standing::Owned, false, true});
+            removeUndeclared({address, child.id, parent.seed.provider, row.schemaVersion, child.attributes, {}},
+                             m_known || isInUse || (m_policy.undeclaredTagged != Policy::Undeclared::Delete && !parent.isLeftover));
         }
     }
 }
@@ -386,10 +418,10 @@ void Convergence::noteProtection(const TypeRow &row, const PlannedInstance &inst
 {
     const QSet<QString> written = m_blocks.value(instance.address.declaration()).written;
     QStringList names = protectiveArguments(row, instance).keys();
-    names.removeIf([&written](const QString &name) { return !written.contains(name); });
+    names.removeIf([&](const QString &name) { return !written.contains(name) || instance.before[name] == instance.after[name]; });
     const QString address = instance.previousAddress.isEmpty() ? instance.address.text() : instance.previousAddress;
     if (!names.isEmpty() && m_entries.value(address).seed.record.isEmpty())
-        note(tr("%1 is replaced and has no record, so `%2` does not apply to the old resource").arg(instance.address.text(), names.join(u"`, `"_s)));
+        note(tr("%1 is replaced, and its configured `%2` does not apply to the old resource").arg(instance.address.text(), names.join(u"`, `"_s)));
 }
 
 void Convergence::noteLimits(const PlanView &view)
@@ -404,7 +436,7 @@ void Convergence::noteLimits(const PlanView &view)
             continue;
         if (!row->isTested && row->finding != Finding::Record)
             note(tr("Discovery of %1 is untested. After applying, check that the next plan is empty.").arg(row->type));
-        if (!m_hasRecords && !m_known && !row->isTaggable() && !row->hasHarmlessRemoval && !members.revealRemovalOf(*row, instance))
+        if (!m_hasRecords && !m_known && !row->isTaggable() && !members.revealRemovalOf(*row, instance))
             unnoticed.append(instance.address.text());
     }
     if (!unnoticed.isEmpty())
@@ -442,7 +474,8 @@ bool Convergence::revise(const PlanView &view)
     if (!m_hasRecords || m_policy.untagsDeclared)
         return false;
     for (const PlannedInstance &instance : view.instances) {
-        if (instance.isDeclared() && !instance.isNoOp() && m_markers.contains(instance.address.text()) && !isRecordOnly(instance.address))
+        if (instance.isDeclared() && !instance.isNoOp() && m_markers.contains(instance.address.text()) && !isRecordOnly(instance.address)
+            && !refreshesInstancesForTags(instance))
             m_revised.insert(instance.address.text());
     }
     const QMap<QString, Tags> before = m_markers;
@@ -507,14 +540,16 @@ QString Convergence::existingId(const TypeRow &row, const PlannedInstance &insta
 }
 
 // Finds an untagged resource whose ID only AWS knows.
-void Convergence::lookUp(const TypeRow &row, const PlannedInstance &instance, Seed seed)
+void Convergence::lookUp(const TypeRow &row, const PlannedInstance &instance, Seed seed, bool wasDeclared)
 {
+    std::optional<ChildResource> current; // later listings describe it more exactly
     for (const Listing &listing : row.listings) {
         const auto children = listChildren(lister(seed.provider), row, listing, instance.after);
         if (!children)
             return problem(u"stateless.discovery"_s, tr("Cannot tell whether %1 exists: %2").arg(instance.address.text(), children.error().message));
         QMap<QString, QJsonObject> matches; // by ID
         for (const ChildResource &child : *children) {
+            current = child;
             if (childKeys(row, child.attributes) == childKeys(row, instance.after))
                 matches.insert(child.id, child.attributes);
         }
@@ -525,6 +560,12 @@ void Convergence::lookUp(const TypeRow &row, const PlannedInstance &instance, Se
         seed.id = matches.firstKey();
         seed.attributes = merged(seed.attributes, matches.first());
         return add({seed, Standing::Owned});
+    }
+    // A parent has only one setting of a type, so a block with another key is an edit of the one that was declared.
+    if (wasDeclared && current) {
+        seed.id = current->id;
+        seed.attributes = current->attributes;
+        add({seed, Standing::Owned});
     }
 }
 
@@ -550,7 +591,7 @@ void Convergence::seek(const PlannedInstance &instance, const PlanView &view)
     if (seed.id.isEmpty() || childKeys(*row, merged(instance.after, place.context())).isEmpty())
         return;
     if (row->needsLookup)
-        lookUp(*row, instance, seed);
+        lookUp(*row, instance, seed, parentThatDeclared(*row, instance.after, view) != nullptr);
     else
         add({seed, Standing::Owned});
 }
@@ -576,6 +617,8 @@ Result<void> Convergence::mark(const Address &address, const Tags &live, bool is
         tags->insert(key, QString::number(m_revision));
     else if (live.contains(key))
         tags->insert(key, live.value(key));
+    if (const QString argumentsKey = QString::fromLatin1(argumentsTag); live.contains(argumentsKey))
+        tags->insert(argumentsKey, live.value(argumentsKey));
     const QString settingsKey = QString::fromLatin1(settingsTag);
     if (const QString value = settingsTagValue(live.value(settingsKey), settings); !value.isEmpty())
         tags->insert(settingsKey, value);
@@ -595,6 +638,10 @@ void Convergence::mark(const PlanView &view)
         Tags live = liveMarkers(instance.before);
         if (instance.destroys()) // its successor starts with AWS's defaults
             live.remove(QString::fromLatin1(settingsTag));
+        else if (mustRevealRemovals())
+            forgetSettingsThatStay(live);
+        if (const TypeRow *row = rowOf(instance.address.type); row && usesArgumentsTag(instance))
+            setArgumentsTag(live, *row, plannedArguments(*row, instance, m_blocks.value(instance.address.declaration()).written));
         if (const Result<void> marked = mark(instance.address, live, instance.isNew() || m_revised.contains(address), settings.types.value(address)); !marked)
             m_problems.append(marked.error());
     }
@@ -623,6 +670,10 @@ void Convergence::orderDestroys(const PlanView &view)
             if (one->isLeftover && instance.address.type == one->seed.address.type && instance.isDeclared() && !instance.stands())
                 blocks.append(instance.address.declaration());
         }
+        // The parent's tag forgets such a setting only after the destroy has succeeded.
+        const PlannedInstance *parent = one->isLeftover ? parentThatDeclared(*rowOf(one->seed.address.type), one->seed.attributes, view) : nullptr;
+        if (parent)
+            blocks.append(parent->address.declaration());
         blocks.removeDuplicates();
     }
 }

@@ -76,6 +76,7 @@ private:
         bool isClaimed = false; ///< it may have no tags yet
         bool isLeftover = false; ///< added by settle()
         QSet<QString> restored = {}; ///< arguments already copied from the configuration
+        QJsonObject imported = {}; ///< the remembered arguments of an imported state
     };
 
     void bind();
@@ -85,7 +86,8 @@ private:
     void rename(LiveObject &object) const;
     void complete(Entry &entry, const PlannedInstance &instance);
     void followModuleMoves(const PlanView &view);
-    void lookUp(const TypeRow &row, const PlannedInstance &instance, Seed seed);
+    void lookUp(const TypeRow &row, const PlannedInstance &instance, Seed seed, bool wasDeclared);
+    void removeUndeclared(const Seed &child, bool mustStay);
     QString existingId(const TypeRow &row, const PlannedInstance &instance, const QString &provider) const;
     void sweep(const TypeRow &row, const Entry &parent, const PlannedInstance &instance, const QSet<QString> &managed, const QSet<QString> &declaredTypes);
     void keep(const Seed &seed);
@@ -102,6 +104,7 @@ private:
     bool revise(const PlanView &view);
     void checkTakeovers(const PlanView &view);
     bool mustRevealRemovals() const { return !m_hasRecords && !m_policy.allowsUnrecorded && !m_known; }
+    bool usesArgumentsTag(const PlannedInstance &instance) const;
     bool isRecordOnly(const Address &address) const { return m_policy.recordOnly.covers(address.type, address.text()); }
     void orderDestroys(const PlanView &view);
     void findTwins();

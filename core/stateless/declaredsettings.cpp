@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/stateless/declaredsettings.h"
 
-#include "core/stateless/identity.h"
 #include "core/stateless/readback.h"
 #include "core/stateless/say.h"
 #include "core/stateless/templates.h"
@@ -15,6 +14,8 @@ namespace csis::stateless {
 namespace {
 
 using Instances = QList<const PlannedInstance *>;
+
+constexpr auto whileDeclared = ":declared"_L1;
 
 // The IDs of new resources are not known yet, so the setting's references decide among them.
 Instances possibleParents(const TypeRow &row, const PlannedInstance &setting, Instances candidates,
@@ -64,13 +65,14 @@ void addSettingsOfType(const TypeRow &row, const PlanView &view, const QHash<QSt
         if (std::ranges::count(std::as_const(parentsOf), candidates) < candidates.size()) {
             found.errors.append(
                 {u"stateless.unrecorded-removal"_s,
-                 tr("%1 has AWS's default values, and the plan does not show which new %2 it belongs to, so "
+                 tr("%1 looks like an AWS default, and the plan does not show which new %2 it belongs to, so "
                     "its removal would go unnoticed. Apply those resources first. Otherwise: %3")
                      .arg(setting.address.text(), row.parentType, unrecordedAdvice())});
             continue;
         }
+        const bool stays = !row.staysInPlace.isEmpty() && satisfies(row.staysInPlace, setting.after);
         for (const PlannedInstance *parent : candidates)
-            found.types[parent->address.text()].append(row.type);
+            found.types[parent->address.text()].append(stays ? QString(row.type + whileDeclared) : row.type);
     }
 }
 
@@ -92,6 +94,37 @@ QString settingsTagValue(const QString &liveValue, const QStringList &declaredTy
     types.sort();
     types.removeDuplicates();
     return types.join(u' ');
+}
+
+void forgetSettingsThatStay(Tags &tags)
+{
+    const auto tag = tags.find(QString::fromLatin1(settingsTag));
+    if (tag == tags.end())
+        return;
+    QStringList types = tag->split(u' ');
+    types.removeIf([](const QString &type) { return type.endsWith(whileDeclared); });
+    *tag = types.join(u' ');
+}
+
+bool declaresSettingThatStays(const QJsonObject &parent, const TypeRow &row)
+{
+    return tagsIn(parent)
+        .value(QLatin1StringView(settingsTag))
+        .split(u' ')
+        .contains(row.type + whileDeclared);
+}
+
+const PlannedInstance *parentThatDeclared(const TypeRow &row, const QJsonObject &arguments,
+                                          const PlanView &view)
+{
+    if (row.staysInPlace.isEmpty())
+        return nullptr;
+    const auto found = std::ranges::find_if(view.instances, [&](const PlannedInstance &one) {
+        return one.address.type == row.parentType && !one.destroys() &&
+               one.before[row.parentAttribute] == arguments[row.parentArgument] &&
+               declaresSettingThatStays(one.before, row);
+    });
+    return found == view.instances.end() ? nullptr : &*found;
 }
 
 } // namespace csis::stateless

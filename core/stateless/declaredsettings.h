@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/stateless/identity.h"
 #include "core/stateless/lint.h"
 #include "core/stateless/planview.h"
 
@@ -21,5 +22,16 @@ DeclaredSettings findDeclaredSettings(const PlanView &view, const QHash<QString,
 /// The value of the tag, or an empty string for none. A type stays in it until the parent is replaced, so a
 /// failed or declined destroy is planned again.
 QString settingsTagValue(const QString &liveValue, const QStringList &declaredTypes);
+
+/// Removes the tag's entries for settings that stay in place. AWS shows those even after a destroy, which
+/// would be planned forever, so the tag has them as `TYPE:declared` and only while a block declares them.
+void forgetSettingsThatStay(Tags &tags);
+
+/// True if a parent's attributes have such an entry for the type.
+bool declaresSettingThatStays(const QJsonObject &parent, const TypeRow &row);
+
+/// The parent, if its tag shows that the last apply declared a setting of this type that stays in place.
+const PlannedInstance *parentThatDeclared(const TypeRow &row, const QJsonObject &arguments,
+                                          const PlanView &view);
 
 } // namespace csis::stateless

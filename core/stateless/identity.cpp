@@ -67,7 +67,8 @@ TypeRow readTypeRow(const QString &type, const QJsonValue &json)
     row.evidence = json["evidence"_L1].toObject();
     row.needsRecords = json["needsRecords"_L1].toObject();
     row.unrecorded = json["unrecorded"_L1].toObject();
-    row.hasHarmlessRemoval = json["harmlessRemoval"_L1].toBool();
+    row.remembered = json["remembered"_L1].toObject();
+    row.staysInPlace = json["staysInPlace"_L1].toObject();
     row.generatedName = json["generated"_L1].toString();
     row.parentType = json["parent"_L1]["type"_L1].toString();
     row.parentArgument = json["parent"_L1]["argument"_L1].toString();

@@ -59,7 +59,9 @@ struct TypeRow {
     QJsonObject evidence;
     QJsonObject needsRecords;
     QJsonObject unrecorded; ///< paths of arguments that only a record remembers, each with its default
+    QJsonObject remembered; ///< arguments that the `tofu-arguments` tag remembers, each with its default
     QJsonObject likeDefault; ///< conditions under which AWS shows no trace of its block
+    QJsonObject staysInPlace; ///< further conditions under which AWS still shows it after a destroy
     QString generatedName;
     QString parentType;
     QString parentArgument;
@@ -70,7 +72,6 @@ struct TypeRow {
     bool needsLookup = false;
     bool hasTagBlocks = false;
     bool copiesTags = false;
-    bool hasHarmlessRemoval = false; ///< a destroy changes nothing in AWS
     bool isRenamedInPlace = false;   ///< the provider can change its key without replacing it
     bool isTested = false;
 

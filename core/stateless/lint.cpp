@@ -275,7 +275,7 @@ private:
             reject(u"strict"_s, block.node, tr("Discovery of %1 is untested; omit --strict to use it").arg(type));
         else if (row && options.strict && !options.hasRecords && !row->isTaggable() && row->parentType.isEmpty())
             reject(u"strict"_s, block.node, tr("Removing %1 would go unnoticed; pass --records, or omit --strict").arg(type));
-        else if (row && !options.hasRecords && !options.allowsUnrecorded && !row->isTaggable() && row->parentType.isEmpty() && !row->hasHarmlessRemoval)
+        else if (row && !options.hasRecords && !options.allowsUnrecorded && !row->isTaggable() && row->parentType.isEmpty())
             reject(u"unrecorded-removal"_s, block.node, tr("Only a record can show that an %1 was removed. %2").arg(type, unrecordedAdvice()));
     }
 

@@ -20,6 +20,7 @@ inline constexpr char addressTag[] = "tofu-address"; ///< which instance it is; 
 inline constexpr char slotTag[] = "tofu-slot";       ///< its place in a set that `count` makes
 inline constexpr char revisionTag[] = "tofu-revision"; ///< the record store's revision after the last apply that changed it
 inline constexpr char settingsTag[] = "tofu-settings"; ///< the types of its declared settings that look like AWS's defaults
+inline constexpr char argumentsTag[] = "tofu-arguments"; ///< see argumentstag.h
 
 /// True for a tag that is one of ours.
 bool isMarkerTag(const QString &key);

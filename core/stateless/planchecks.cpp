@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/stateless/planchecks.h"
 
+#include "core/stateless/argumentstag.h"
 #include "core/stateless/clusterkinds.h"
 #include "core/stateless/convergence.h"
 #include "core/stateless/estatemembers.h"
@@ -81,13 +82,19 @@ Result<void> checkRemembered(const PlannedInstance &instance, const PlanView &vi
     if (!row || context.hasRecords || context.policy.allowsUnrecorded)
         return {};
     const QString address = instance.address.text();
-    const QStringList paths =
-        unrecordedArguments(*row, instance, context.blocks.value(instance.address.declaration()).written);
+    const QSet<QString> written = context.blocks.value(instance.address.declaration()).written;
+    if (const QStringList names = untaggableArguments(*row, instance, written); !names.isEmpty())
+        return failure(u"stateless.unrecorded-argument"_s,
+                       tr("%1: a tag cannot hold the value of `%2`. Use a short value without spaces or "
+                          "special characters that is known before the apply and is not sensitive. "
+                          "Otherwise: %3")
+                           .arg(address, names.join(u"`, `"_s), unrecordedAdvice()));
+    const QStringList paths = unrecordedArguments(*row, instance, written);
     if (!paths.isEmpty())
         return failure(u"stateless.unrecorded-argument"_s,
                        tr("%1: only a record can show a later change of `%2`. %3")
                            .arg(address, paths.join(u"`, `"_s), unrecordedAdvice()));
-    if (hasUnexplainedCode(*row, instance, context.blocks.value(instance.address.declaration()).written))
+    if (hasUnexplainedCode(*row, instance, written))
         return failure(u"stateless.unrecorded-argument"_s,
                        tr("%1: the deployed code is not the configured package. To upload it, set "
                           "source_code_hash with filebase64sha256(). Otherwise: %2")
@@ -97,8 +104,7 @@ Result<void> checkRemembered(const PlannedInstance &instance, const PlanView &vi
                        tr("%1 is new and %2 is no longer declared. Only a record can show whether one was "
                           "edited into the other. Add and remove them in separate applies. Otherwise: %3")
                            .arg(address, earlier->address.text(), unrecordedAdvice()));
-    if (row->finding == Finding::Parents && !row->hasHarmlessRemoval &&
-        !members.revealRemovalOf(*row, instance))
+    if (row->finding == Finding::Parents && !members.revealRemovalOf(*row, instance))
         return failure(u"stateless.unrecorded-removal"_s,
                        tr("%1 has no tags and refers to something outside the estate, so only a record can "
                           "show that it was edited or removed. %2")

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/stateless/readback.h"
 
+#include "core/stateless/argumentstag.h"
 #include "core/stateless/say.h"
 #include "core/stateless/templates.h"
 
@@ -117,7 +118,8 @@ QStringList unverifiableArguments(const TypeRow &row, const PlannedInstance &ins
 
 bool hasUnexplainedCode(const TypeRow &row, const PlannedInstance &instance, const QSet<QString> &written)
 {
-    if (!instance.stands() || instance.destroys() || hasPackageHash(instance))
+    if (!instance.stands() || instance.destroys() || hasPackageHash(instance) ||
+        !earlierCodeLocation(row, instance).isEmpty())
         return false;
     bool differs = false;
     for (auto one = row.evidence.begin(); one != row.evidence.end(); ++one) {

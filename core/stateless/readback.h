@@ -27,7 +27,7 @@ QStringList unverifiableArguments(const TypeRow &row, const PlannedInstance &ins
                                   const QSet<QString> &written, const QSet<QString> &nonEmpty = {});
 
 /// True if a function's code differs from its package and no SHA-256 hash is configured. With a state, the
-/// code is uploaded only if the package's name or hash changed, which AWS cannot show.
+/// code is uploaded only if the package's name or hash changed, which AWS shows only for a location in S3.
 bool hasUnexplainedCode(const TypeRow &row, const PlannedInstance &instance, const QSet<QString> &written);
 
 /// The paths of the arguments in TypeRow::unrecorded that a block sets to something other than their default.

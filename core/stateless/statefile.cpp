@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/stateless/statefile.h"
 
-#include "core/stateless/identity.h"
+#include "core/stateless/argumentstag.h"
 #include "core/stateless/records.h"
 
 using namespace Qt::StringLiterals;
@@ -20,10 +20,11 @@ Result<QList<LiveObject>> objectsInState(const QByteArray &json, const QString &
         const TypeRow *row = rowOf(seed.address.type);
         if (!row || !row->isTaggable() || seed.id.isEmpty())
             continue;
-        const Result<Tags> tags = markerTags(estate, seed.address);
+        Result<Tags> tags = markerTags(estate, seed.address);
         if (!tags)
             return std::unexpected(tags.error());
         const QJsonValue stored = seed.record["instance"_L1]["attributes"_L1];
+        setArgumentsTag(*tags, *row, stored.toObject());
         QJsonObject attributes;
         for (const QString &name : row->seeds + row->listings.value(0).attributes.keys())
             attributes.insert(name, stored[name]);

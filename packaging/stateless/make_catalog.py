@@ -27,6 +27,19 @@ PROVIDER_ONLY = re.compile(r"(force|skip|wait_for|bypass)_.*|.*_on_delete|apply_
 KEEPS_DATA = ("skip_destroy", "retain_on_delete", "final_snapshot")
 # A change of one of these alone applies pending modifications or starts a deployment.
 TRIGGERS = ("apply_immediately", "force_new_deployment")
+# The schema does not give defaults. Those of the other steering arguments are false, zero or empty.
+STEERING_DEFAULTS = {
+    "confirmation_timeout_in_minutes": 1,
+    "delete_automated_backups": True,
+    "put_rest_api_mode": "overwrite",
+    "recovery_window_in_days": 30,
+    "wait_for_capacity_timeout": "10m",
+    "wait_for_deployment": True,
+}
+CODE_LOCATION = {"s3_bucket", "s3_key", "s3_object_version"}
+# No destroy needs these blocks, so the tag only has to show that they changed.
+DIGESTED = {"instance_refresh"}
+ZEROS = {"bool": False, "number": 0, "string": ""}
 TAG_MEMBERS = ("Tags", "tags", "TagList", "TagSet")
 ESTATE_FILTER = re.compile(r"tofu-estate|\{@estate\}")
 ITEM_KEYS = ("unique", "match", "automatic")  # keys of a type that apply to each of its listings
@@ -238,19 +251,19 @@ def schema_members(block: Json, prefix: str = "") -> Json:
     return members
 
 
-def unrecorded_arguments(name: str, source: Json, schema: Json, steering: list[str]) -> Json:
+def unrecorded_arguments(name: str, source: Json, schema: Json, steering: set[str], exempt: set[str]) -> Json:
     """The arguments that only a record remembers, each with the value that is the same as leaving it out."""
     members = schema_members(schema["block"])
     alias = name.replace("aws_alb", "aws_lb") if "aws_alb" in name else name.replace("aws_lb", "aws_alb")
     found = {path: one for kind in (source.get("like"), alias, name) for path, one in DIFFERENTIAL["differences"].get(kind, {}).items()}
-    paths = {path for path in found if path in members and path.split(".")[0] not in steering}
+    paths = {path for path in {*found, *steering} if path in members and path.split(".")[0] not in exempt}
     paths |= {
         path for path, member in members.items() if member.get("sensitive") or member.get("write_only") or path in KEEPS_DATA + TRIGGERS
     }
     paths |= set(source.get("unrecorded", "").split())
     paths -= {path for path, pattern in source.get("needsRecords", {}).items() if pattern == ".+"}
-    zeros = {"bool": False, "number": 0}
-    return {path: found.get(path, {}).get("default", zeros.get(str(members[path].get("type")))) for path in sorted(paths)}
+    defaults = {path: STEERING_DEFAULTS.get(path, (ZEROS | {"string": None}).get(str(members[path].get("type")))) for path in paths}
+    return {path: found.get(path, {}).get("default", defaults[path]) for path in sorted(paths)}
 
 
 def compile_type(kind: str, source: Json, schema: Json) -> Json:
@@ -269,9 +282,13 @@ def compile_type(kind: str, source: Json, schema: Json) -> Json:
     steering = {*source.get("steering", "").split(), *filter(PROVIDER_ONLY.fullmatch, settable)}
     row["settings"] = sorted({*source.get("settings", "").split(), *steering})
     # Where content comes from does not matter once the content itself was compared.
-    steering |= {name for name, evidence in source.get("evidence", {}).items() if evidence in ("code", "body")}
-    row["steering"] = sorted(steering - {*KEEPS_DATA, *TRIGGERS})
-    row["unrecorded"] = {} if row["found"] == "record" else unrecorded_arguments(kind, source, schema, row["steering"])
+    content = {name for name, evidence in source.get("evidence", {}).items() if evidence in ("code", "body")}
+    candidates = sorted((steering | content & CODE_LOCATION) - {*KEEPS_DATA, *TRIGGERS, *source.get("unrecorded", "").split()})
+    zeros = {name: ZEROS.get(str(attributes.get(name, {}).get("type"))) for name in candidates if row["found"] in ("tags", "name")}
+    row["remembered"] = {name: STEERING_DEFAULTS.get(name, zero) for name, zero in zeros.items() if zero is not None}
+    row["remembered"] |= {name: [] for name in zeros if name in DIGESTED}
+    exempt = {*content, *row["remembered"]}
+    row["unrecorded"] = {} if row["found"] == "record" else unrecorded_arguments(kind, source, schema, steering, exempt)
     row["switches"] = [name for name in row["settings"] if attributes.get(name, {}).get("type") == "bool"]
     row["needsRecords"] = source.get("needsRecords", {}) | {name: ".+" for name in settable if name.endswith("_wo_version")}
     listings = source.get("list", [])
@@ -298,6 +315,7 @@ def compile_mapped(sources: Json, provider: Json) -> Json:
         schema = provider["resource_schemas"][name]
         arguments = [path for path in schema_members(schema["block"]) if "." not in path and path not in NOT_STORED]
         rows[name] = compile_type(name, source, schema) | {"unrecorded": dict.fromkeys(arguments)}
+        rows[name].pop("remembered", None)
     return rows
 
 
@@ -311,8 +329,6 @@ def describe_service(name: str) -> Json:
 
 def differential_counts(types: Json) -> list[str]:
     counts = DIFFERENTIAL["counts"]
-    found = [(types[name], path) for name, paths in DIFFERENTIAL["differences"].items() for path in paths]
-    steering = sum(path.split(".")[0] in row.get("steering", []) if path else "harmlessRemoval" in row for row, path in found)
     rows = {
         "Types compared": len(DIFFERENTIAL["tested"]),
         "Types that always need a record store, and are not compared": sum(
@@ -326,8 +342,8 @@ def differential_counts(types: Json) -> list[str]:
         "Of those, edited and applied, then reverted and changed from outside": counts["applied"],
         "Of those, checked for whether the provider reads them": counts["probed"],
         "Of those, not reached (mostly inside blocks that no fixture has)": counts["arguments"] - counts["reached"],
-        "Differences that are rejected without a record store": len(found) - steering,
-        "Accepted differences: arguments that only steer the provider, and destroys that change nothing in AWS": steering,
+        "Differences, all of which are rejected without a record store": sum(map(len, DIFFERENTIAL["differences"].values())),
+        "Arguments that the `tofu-arguments` tag remembers": sum(len(row.get("remembered", {})) for row in types.values()),
     }
     return ["| Measure | Count |", "| --- | ---: |", *(f"| {title} | {count} |" for title, count in rows.items())]
 
@@ -359,7 +375,7 @@ def reference_page(types: Json, version: str) -> str:
         "| --- | --- | --- | --- | --- |",
     ]
     for name, row in types.items():
-        needs = "always" if row["found"] in ("parent", "record") and not row.get("harmlessRemoval") else "no"
+        needs = "always" if row["found"] in ("parent", "record") else "no"
         if "parent" in row:
             needs = f"unless the estate owns the `{row['parent']['type']}`" + (f" and the `{row['peer']}`" if "peer" in row else "")
         arguments = ", ".join(f"`{one}`" for one in sorted({*row.get("needsRecords", {}), *row.get("unrecorded", {})}))

@@ -54,6 +54,15 @@ class Check(RootTest):
         )
         self.assertEqual(self.rejected(), ["force_destroy", "stop_instance_before_detaching"])
 
+    def test_steering_arguments_that_no_tag_remembers(self):
+        self.write(
+            PROVIDER
+            + 'resource "aws_volume_attachment" "a" { force_detach = true }\n'
+            + 'resource "aws_autoscaling_group" "a" {\nforce_delete = true\ninstance_refresh { triggers = ["tag"] }\n}\n'
+            + 'resource "aws_acm_certificate_validation" "a" {}\n'
+        )
+        self.assertEqual(self.rejected(), ["force_detach", "instance_refresh.triggers", "stateless.unrecorded-removal"])
+
     def test_arguments_whose_change_alone_sends_a_request(self):
         arguments = {
             "aws_eip_association": "allow_reassociation",
@@ -273,6 +282,36 @@ class Estates(CaseTest):
         ]
         allowed = [f"--allow-destroy={address}" for address in removed]
         self.assertEqual(self.changes("apply", "--yes", *allowed), dict.fromkeys(removed, "destroy"))
+        self.assert_converged()
+
+    def test_settings_that_aws_still_shows_after_a_destroy(self):
+        bucket = PROVIDER + 'resource "aws_s3_bucket" "a" { bucket = "one" }\n'
+        settings = """
+            resource "aws_s3_bucket_acl" "a" {
+              bucket = aws_s3_bucket.a.id
+              acl    = "%s"
+            }
+            resource "aws_s3_bucket_server_side_encryption_configuration" "a" {
+              bucket = aws_s3_bucket.a.id
+              rule {
+                apply_server_side_encryption_by_default { sse_algorithm = "AES256" }
+              }
+            }
+        """
+        self.write(bucket + settings % "private")
+        self.stateless("apply", "--yes")
+        self.write(bucket + settings % "log-delivery-write")
+        changes = self.changes("apply", "--yes", "--allow-change=aws_s3_bucket_acl.a=bucket-acl")
+        self.assertEqual(changes, {"aws_s3_bucket_acl.a": "update"})
+        self.assertIn("LogDelivery", str(self.aws("client('s3').get_bucket_acl(Bucket='one')['Grants']")))
+
+        self.write(bucket)
+        removed = [f'aws_s3_bucket_{name}.undeclared["one"]' for name in ("acl", "server_side_encryption_configuration")]
+        report = self.stateless("apply", "--yes", *(f"--allow-destroy={address}" for address in removed))
+        output = report.stdout + report.stderr
+        # If the destroy fails, the tag must still name the setting.
+        for address in removed:
+            self.assertLess(output.index(f"{address}: Destruction complete"), output.index("aws_s3_bucket.a: Modifying"))
         self.assert_converged()
 
     def test_a_provider_block_removed_with_its_resources(self):

@@ -31,6 +31,24 @@ REFRESH_SECONDS = 60
 UPDATE_SECONDS = 100  # the provider waits much longer for a value that the emulator ignores
 
 
+def arguments_tag(kind, values):
+    """The tag that an apply in stateless mode leaves, for a type with remembered arguments."""
+    defaults = CATALOG[kind].get("remembered", {})
+    given = {name: values.get(name) for name in sorted(defaults) if values.get(name) not in (None, "", defaults[name])}
+    given = {name: value for name, value in given.items() if not isinstance(value, list)}  # no round applies a block
+    entries = [f"{name}={value if isinstance(value, str) else json.dumps(value)}" for name, value in given.items()]
+    return {"tofu-arguments": " ".join(entries) or "defaults"} if defaults else {}
+
+
+def with_arguments_tag(kind, values):
+    tag = arguments_tag(kind, values)
+    if not tag:
+        return values
+    if CATALOG[kind].get("tagBlocks"):
+        return values | {"tag": [one | {"value": tag.get(one["key"], one["value"])} for one in values.get("tag") or []]}
+    return values | {"tags": (values.get("tags") or {}) | tag}
+
+
 class Differential(EstateTest):
     target = "sandbox"
     options: tuple[str, ...] = ()
@@ -72,6 +90,10 @@ class Differential(EstateTest):
             return match[0]
         index = "_${count.index}" if re.search(r"^  count ", match[0], re.M) else ""
         tags = {"tofu-estate": self.estate, "tofu-address": f"{match[1]}.{match[2]}{index}"}
+        written = dict(re.findall(r"^  (\w+) += (.+)$", match[0], re.M))
+        tags |= arguments_tag(match[1], {name: json.loads(written[name]) for name in row.get("remembered", {}) if name in written})
+        if f"aws_s3_bucket_acl.{match[2]}" in DEFAULTS and match[1] == "aws_s3_bucket":
+            tags["tofu-settings"] = "aws_s3_bucket_acl:declared"
         blocks = "".join(f'tag {{\nkey = "{key}"\nvalue = "{value}"\npropagate_at_launch = false\n}}\n' for key, value in tags.items())
         return match[0][:-2] + "\n" + (blocks if row.get("tagBlocks") else f"tags = {json.dumps(tags)}\n") + "}\n"
 
@@ -123,7 +145,8 @@ class Differential(EstateTest):
         lines = [(None, None, line) for line in ("", *PROVIDER.splitlines())]
         for address, values in self.base.items():
             if address not in without:
-                body = mutations.render(self.schema(address), mutations.edited(values, edits.get(address, {})))
+                tagged = with_arguments_tag(type_of(address), mutations.edited(values, edits.get(address, {})))
+                body = mutations.render(self.schema(address), tagged)
                 header = 'resource "{}" "{}" {{'.format(*address.split("."))
                 lines += [(address, path, line) for path, line in (("", header), *body, ("", "}"))]
         for folder in (self.stock, self.root):
@@ -254,9 +277,11 @@ class Differential(EstateTest):
                 explained.add(type_of(address))
                 continue
             for path in mutations.differences(expected, found, own):
+                # Only an apply can change these. Here it was made with another state, and its tag is more recent.
+                if name == "changed from outside" and path in CATALOG[type_of(address)].get("remembered", {}):
+                    continue
                 self.differences.setdefault((type_of(address), path), name)
-                if path.split(".")[0] not in CATALOG[type_of(address)].get("steering", []):
-                    self.say(f"  {address} {path}: {expected[0]} with a state, {found[0]} without")
+                self.say(f"  {address} {path}: {expected[0]} with a state, {found[0]} without")
         # The ownership policy destroys the rules and attachments that an inline argument no longer declares.
         if only is None and name != "removed":
             self.differences |= {(kind, "unexpected destroy"): name for kind in set(+swept) - explained}
@@ -365,15 +390,14 @@ class Differential(EstateTest):
         }
         proven = {(CATALOG[kind].get("like", kind), path) for kind, path in self.applied | written}
         unread = {(kind, path) for kind, path in self.unread if (CATALOG[kind].get("like", kind), path) not in proven}
+        unread = {(kind, path) for kind, path in unread if path not in CATALOG[kind].get("remembered", {})}
         return dict.fromkeys(unread, "not read") | self.differences
 
     def assert_all_rejected(self):
         def is_covered(kind, path):
             row = CATALOG[kind]
-            if path == "":
-                return "parent" not in row or row.get("harmlessRemoval")
-            listed = [*row.get("unrecorded", {}), *row.get("steering", [])]
-            return any(f"{path}.".startswith(f"{one}.") for one in listed)
+            needs_records = row["found"] in ("parent", "record") and "parent" not in row
+            return needs_records or any(f"{path}.".startswith(f"{one}.") for one in row.get("unrecorded", {}))
 
         self.assertEqual({key: reason for key, reason in self.findings().items() if not is_covered(*key)}, {})
 
@@ -384,6 +408,7 @@ class Sample(Differential):
         self.begin()
         edits = {address: self.shortenings_of(address) for address in self.base}
         edits["aws_lambda_function.sample"] = {"publish": True, "memory_size": 256}
+        edits["aws_iam_role.sample"] = {"force_detach_policies": True}
         self.configure(edits, without={"aws_iam_role_policy.sample"})
         self.compare("edited", edits, self.stock_plan(self.state), self.stateless_plan())
         self.assertEqual(set(self.differences), {("aws_lambda_function", "publish")})

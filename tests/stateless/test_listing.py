@@ -89,6 +89,11 @@ class Estates(EstateTest):
         self.assertEqual(set(self.changes("apply", "--yes", "--parallelism=20").values()), {"create"})
         self.assert_converged()
 
+        # OpenTofu uploads the same code again from another key.
+        self.aws("client('s3').upload_file('function.zip', 'packages', 'copy/function.zip')")
+        self.write(PROVIDER + API + FUNCTIONS.replace("v1/", "copy/"))
+        self.assertEqual(self.changes("plan"), {"aws_lambda_function.object": "update"})
+
         # With a state, OpenTofu would update the route and leave both functions alone.
         self.write_package("second")
         self.aws("client('s3').upload_file('function.zip', 'packages', 'v1/function.zip')")
@@ -96,6 +101,13 @@ class Estates(EstateTest):
         errors = self.stateless("plan", code=1).stderr
         self.assertIn("aws_lambda_function.file: the deployed code", errors)
         self.assertIn("aws_lambda_function.object: the deployed code", errors)
+
+        # A new key explains the new code, so it needs no hash.
+        self.aws("client('s3').upload_file('function.zip', 'packages', 'v2/function.zip')")
+        self.write_package("first")
+        self.write(PROVIDER + API + FUNCTIONS.replace("v1/", "v2/"))
+        self.assertEqual(self.changes("plan"), {"aws_lambda_function.object": "update"})
+        self.write_package("second")
 
         hashed = FUNCTIONS.replace("  handler", '  source_code_hash = filebase64sha256("function.zip")\n  handler')
         self.write(PROVIDER + API.replace("/orders", "/carts") + hashed)

@@ -19,6 +19,7 @@ PROVIDER = 'variable "revision" { default = 1 }\nprovider "aws" {\ndefault_tags 
 RESOURCE = re.compile(r'^resource "(\w+)" "(\w+)" \{(?:\}|.*?^\})\n', re.M | re.S)
 # These set what AWS sets by default. With --allow-unrecorded, no tag shows that they were declared.
 DEFAULTS = {f"aws_s3_bucket_{name}.a" for name in ("ownership_controls", "public_access_block", "server_side_encryption_configuration")}
+DEFAULTS.add("aws_s3_bucket_acl.b")
 # Removal is documented as undetected for these, or the provider never deletes them.
 SURVIVORS = {
     "aws_default_subnet.c",

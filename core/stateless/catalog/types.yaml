@@ -273,6 +273,7 @@ aws_autoscaling_group:
   name: "{name}"
   settings: initial_lifecycle_hook
   steering: min_elb_capacity ignore_failed_scaling_activities instance_refresh
+  unrecorded: instance_refresh.triggers # a change of tofu-arguments could start a refresh
   list: {call: autoscaling.DescribeAutoScalingGroups, id: "{AutoScalingGroupName}", where: {"{Status}": *alive}}
   automatic: {"{Tags.Key}": .*eks:nodegroup-name.*}
 aws_autoscaling_schedule:
@@ -476,7 +477,7 @@ aws_acm_certificate:
     id: "{CertificateArn}"
     then: {ListTagsForCertificate: {CertificateArn: "{@id}"}}
   match: {domain_name: "{DomainName}"}
-aws_acm_certificate_validation: {name: "{certificate_arn}", steering: validation_record_fqdns, harmlessRemoval: true}
+aws_acm_certificate_validation: {name: "{certificate_arn}", steering: validation_record_fqdns}
 
 # ---- S3
 aws_s3_bucket:
@@ -520,7 +521,8 @@ aws_s3_bucket_server_side_encryption_configuration:
   name: "{bucket}"
   parent: *bucket
   # The console also turns the bucket key on. Without it, AES256 is what a destroy leaves.
-  likeDefault: {"{rule.apply_server_side_encryption_by_default.sse_algorithm}": AES256, "{rule.bucket_key_enabled}": "true"}
+  likeDefault: {"{rule.apply_server_side_encryption_by_default.sse_algorithm}": AES256}
+  staysInPlace: {"{rule.bucket_key_enabled}": "(?!true).*"}
   list:
     - &encryption
       state: server_side_encryption_configuration
@@ -564,11 +566,14 @@ aws_s3_bucket_metric:
 aws_s3_bucket_acl:
   # The provider takes a canned ACL from the ID without checking it, so it is recognized by its grants.
   name: "{bucket}{acl?,}"
-  harmlessRemoval: true
+  parent: *bucket
+  likeDefault: {"{acl?}": .*}
+  staysInPlace: {"{acl?}": .*}
   lookup: true
   needsRecords: {acl: "(?!(private|public-read|log-delivery-write)$).+"}
   list:
-    - &acl {call: s3.GetBucketAcl, with: {Bucket: "{arg.bucket}"}, items: "", set: {bucket: "{arg.bucket}"}}
+    # Every bucket has an ACL, so these are only for the lookup, which has no parent.
+    - &acl {call: s3.GetBucketAcl, if: {"{parent.id}": ""}, with: {Bucket: "{arg.bucket}"}, items: "", set: {bucket: "{arg.bucket}"}}
     - {<<: *acl, where: {"{Grants.Permission}": FULL_CONTROL}, set: {bucket: "{arg.bucket}", acl: private}}
     - {<<: *acl, where: {"{Grants.Grantee.URI}": "[^,]*AllUsers", "{Grants.Permission}": "FULL_CONTROL,READ"}, set: {bucket: "{arg.bucket}", acl: public-read}}
     - {<<: *acl, where: {"{Grants.Grantee.URI}": "([^,]*LogDelivery,?)+"}, set: {bucket: "{arg.bucket}", acl: log-delivery-write}}
