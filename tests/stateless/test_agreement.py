@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Root modules that once got a wrong plan. Each now gets OpenTofu's plan, or is rejected before anything is created."""
 
+import io
 import json
 import re
 import shutil
@@ -389,20 +390,23 @@ class Stores(CaseTest):
             self.assertIn("plain-name", self.execute("age", "-d", "-i", self.environment["CSIS_CONFIG_IDENTITY"], self.file).stdout)
 
     def test_files_keep_their_modes_and_reach_the_root_module(self):
-        """Provisioners stand in for the archive and local providers, which the tests do not have."""
         self.write("pass\n", "index.py")
         (self.root / "index.py").chmod(0o644)
-        self.write(
-            PROVIDER
-            + """resource "terraform_data" "files" {
-                provisioner "local-exec" { command = "python3 -m zipfile -c code.zip index.py && mkdir out && echo pool >out/pool.txt" }
-            }"""
-        )
+        self.write(PROVIDER + case("zip-file-mode") + case("local-file-lost"))
         self.stateless("apply", "--yes", self.records)
-        with zipfile.ZipFile(self.root / "code.zip") as archive:
-            self.assertEqual(archive.getinfo("index.py").external_attr >> 16 & 0o777, 0o644)
+        self.assert_converged(self.records)
         files = sorted(str(path.relative_to(self.root)) for path in self.root.rglob("*") if path.is_file())
         self.assertEqual(files, ["code.zip", "index.py", "main.tf", "out/pool.txt"])
+        pool = self.aws("client('cognito-idp').list_user_pools(MaxResults=9)['UserPools'][0]['Id']")
+        self.assertEqual((self.root / "out/pool.txt").read_text(), pool)
+
+        uploaded = bytes.fromhex(self.aws("client('s3').get_object(Bucket='mode-code', Key='code.zip')['Body'].read().hex()"))
+        with zipfile.ZipFile(io.BytesIO(uploaded)) as archive:
+            self.assertEqual(archive.getinfo("index.py").external_attr >> 16 & 0o777, 0o644)
+        (self.root / "code.zip").unlink()
+        self.tofu_init()
+        self.execute("tofu", "plan", "-target=data.archive_file.code")
+        self.assertEqual((self.root / "code.zip").read_bytes(), uploaded)
 
 
 if __name__ == "__main__":
