@@ -154,7 +154,11 @@ QJsonObject plannedArguments(const TypeRow &row, const PlannedInstance &instance
 QJsonObject priorDefaults(const TypeRow &row, const PlannedInstance &instance, const QSet<QString> &written,
                           bool isImported)
 {
-    const QStringList tagged = tagsIn(instance.before).value(QLatin1StringView(argumentsTag)).split(u' ');
+    const QString tag = tagsIn(instance.before).value(QLatin1StringView(argumentsTag));
+    // The resource may be older than the tag, and a default could delete data that its block keeps.
+    if (instance.destroys() && tag.isEmpty())
+        return {};
+    const QStringList tagged = tag.split(u' ');
     const QMap<QString, QString> planned = entriesFor(row, plannedArguments(row, instance, written));
     QJsonObject values;
     for (const auto &[name, entry] : planned.asKeyValueRange()) {
@@ -163,9 +167,6 @@ QJsonObject priorDefaults(const TypeRow &row, const PlannedInstance &instance, c
             continue;
         values.insert(name, value == ""_L1 || value == QJsonValue(0) ? QJsonValue() : value);
     }
-    // A database from before the tag existed needs its configured name for the final snapshot.
-    if (instance.destroys() && !tagsIn(instance.before).contains(QLatin1StringView(argumentsTag)))
-        values.remove("final_snapshot_identifier"_L1);
     return withoutCodeLocation(row, values);
 }
 

@@ -25,7 +25,7 @@ QJsonObject plannedArguments(const TypeRow &row, const PlannedInstance &instance
                              const QSet<QString> &written);
 
 /// The defaults of the planned arguments: their prior values, unless the tag has others. A block counts as
-/// absent if its digest has changed, except in an import.
+/// absent if its digest has changed, except in an import. Empty for a destroy without the tag.
 QJsonObject priorDefaults(const TypeRow &row, const PlannedInstance &instance, const QSet<QString> &written,
                           bool isImported);
 

@@ -2,8 +2,11 @@
 # SPDX-License-Identifier: Apache-2.0
 """Arguments that AWS does not store, such as `force_destroy`, in the emulator (simulated)."""
 
+import json
+
 from estate import PROVIDER, main
 from test_agreement import CaseTest
+from test_differential import RECORDER
 
 BUCKET = 'resource "aws_s3_bucket" "a" {\nbucket = "results"\nforce_destroy = %s\n}\n'
 SECRET = 'resource "aws_secretsmanager_secret" "a" {\nname = "%s"\nrecovery_window_in_days = %d\n}\n'
@@ -31,6 +34,17 @@ resource "aws_autoscaling_group" "a" {
     strategy = "Rolling"
     %s
   }
+}
+"""
+DATABASE = """
+resource "aws_db_instance" "a" {
+  identifier                = "orders"
+  db_name                   = "second"
+  engine                    = "postgres"
+  instance_class            = "db.t3.micro"
+  allocated_storage         = 20
+  delete_automated_backups  = false
+  final_snapshot_identifier = "last"
 }
 """
 ARM = "--allow-change=aws_s3_bucket.a=force-destroy"
@@ -72,6 +86,20 @@ class Remembered(CaseTest):
         self.write(PROVIDER)
         self.assertIn("BucketNotEmpty", self.stateless("apply", "--yes", "--allow-destroy=aws_s3_bucket.a", code=1).stderr)
         self.assertEqual(self.aws("client('s3').list_objects_v2(Bucket='results')['KeyCount']"), 1)
+
+    def test_a_replaced_database_without_the_tag_keeps_its_backups(self):
+        tags = [{"Key": "tofu-estate", "Value": self.estate}, {"Key": "tofu-address", "Value": "aws_db_instance.a"}]
+        database = {"DBInstanceIdentifier": "orders", "DBName": "first", "Engine": "postgres", "DBInstanceClass": "db.t3.micro"}
+        self.aws(f"client('rds').create_db_instance(**{database}, AllocatedStorage=20, Tags={tags})")
+        self.write(PROVIDER + DATABASE)
+        recorder, plan = self.folder / "recorder", self.folder / "plan.json"
+        recorder.write_text(RECORDER % plan)
+        recorder.chmod(0o755)
+        self.assertEqual(self.changes("plan", f"--tofu={recorder}", code=3), {"aws_db_instance.a": "replace"})
+        # The provider destroys the old database with its prior values.
+        prior = json.loads(plan.read_text())["resource_changes"][0]["change"]["before"]
+        expected = {"delete_automated_backups": False, "skip_final_snapshot": False, "final_snapshot_identifier": "last"}
+        self.assertEqual({name: prior[name] for name in expected}, expected)
 
     def test_an_instance_refresh(self):
         update = {"aws_autoscaling_group.a": "update"}
