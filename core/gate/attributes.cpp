@@ -46,17 +46,6 @@ QString shown(const QJsonValue &value, const QString &path)
     return text;
 }
 
-// Marks (sensitive, unknown) are `true` for a whole value, or of its shape.
-bool isMarked(const QJsonValue &mark)
-{
-    if (mark.isBool())
-        return mark.toBool();
-    const auto any = [](const auto &values) { return std::any_of(values.begin(), values.end(), [](const QJsonValue &one) { return isMarked(one); }); };
-    if (mark.isArray())
-        return any(mark.toArray());
-    return mark.isObject() && any(mark.toObject());
-}
-
 struct Sides {
     QJsonValue before;
     QJsonValue after;
@@ -155,6 +144,16 @@ QString dotted(const QJsonArray &steps)
 }
 
 } // namespace
+
+bool isMarked(const QJsonValue &mark)
+{
+    if (mark.isBool())
+        return mark.toBool();
+    const auto any = [](const auto &values) { return std::any_of(values.begin(), values.end(), [](const QJsonValue &one) { return isMarked(one); }); };
+    if (mark.isArray())
+        return any(mark.toArray());
+    return mark.isObject() && any(mark.toObject());
+}
 
 QList<Attribute> attributesOf(const QJsonObject &entry)
 {

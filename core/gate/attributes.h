@@ -27,6 +27,9 @@ struct Attribute {
     friend bool operator==(const Attribute &, const Attribute &) = default;
 };
 
+/// Whether a plan's mask, such as `after_unknown` or `after_sensitive`, marks the value or any part of it.
+bool isMarked(const QJsonValue &mark);
+
 /// The attributes that differ in an entry of resource_changes, sorted by path.
 QList<Attribute> attributesOf(const QJsonObject &entry);
 

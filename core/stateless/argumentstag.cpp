@@ -2,18 +2,17 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/stateless/argumentstag.h"
 
+#include "core/gate/attributes.h"
+
 #include <QCryptographicHash>
 #include <QJsonDocument>
 #include <QRegularExpression>
-
-#include <algorithm>
 
 using namespace Qt::StringLiterals;
 
 namespace csis::stateless {
 namespace {
 
-constexpr qsizetype longestTagValue = 256;
 constexpr qsizetype digestLength = 16;
 
 // Leaves out zero values, because the provider plans an unset member as null at first, and as zero later.
@@ -77,18 +76,9 @@ QMap<QString, QString> entriesFor(const TypeRow &row, const QJsonObject &values)
     return entries;
 }
 
-bool containsTrue(const QJsonValue &mask)
-{
-    if (mask.isObject())
-        return std::ranges::any_of(mask.toObject().keys(),
-                                   [&mask](const QString &key) { return containsTrue(mask[key]); });
-    return mask.toBool() ||
-           std::ranges::any_of(mask.toArray(), [](const QJsonValue &one) { return containsTrue(one); });
-}
-
 bool isMasked(const PlannedInstance &instance, QLatin1StringView mask, const QString &name)
 {
-    return containsTrue(instance.entry["change"_L1][mask][name]);
+    return gate::isMarked(instance.entry["change"_L1][mask][name]);
 }
 
 QJsonObject readTag(const TypeRow &row, const Tags &tags)

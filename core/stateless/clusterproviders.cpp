@@ -3,6 +3,7 @@
 #include "core/stateless/clusterproviders.h"
 
 #include "core/base/jsonnumbers.h"
+#include "core/gate/attributes.h"
 #include "core/stateless/blocks.h"
 #include "core/stateless/planview.h"
 
@@ -63,7 +64,7 @@ ClusterProviders readClusterProviders(const QByteArray &planJson)
     const QJsonObject values = change["after"_L1].toObject();
     ClusterProviders providers;
     for (const QString &alias : values.keys())
-        providers.insert(alias, hasUnknownPart(change["after_unknown"_L1][alias])
+        providers.insert(alias, gate::isMarked(change["after_unknown"_L1][alias])
                                     ? std::nullopt
                                     : std::optional(values[alias].toObject()));
     return providers;

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/stateless/estatemembers.h"
 
+#include "core/gate/attributes.h"
+
 #include <QRegularExpression>
 
 #include <algorithm>
@@ -27,7 +29,7 @@ EstateMembers::EstateMembers(const PlanView &view, const QHash<QString, BlockFac
     for (const PlannedInstance &instance : view.instances) {
         const QJsonObject unknown = instance.entry["change"_L1]["after_unknown"_L1].toObject();
         for (const QString &name : unknown.keys()) {
-            if (hasUnknownPart(unknown[name]))
+            if (gate::isMarked(unknown[name]))
                 m_unknown.insert({instance.address.declaration(), name});
         }
         const TypeRow *row = rowOf(instance.address.type);

@@ -11,7 +11,6 @@ using namespace Qt::StringLiterals;
 namespace csis::stateless {
 namespace {
 
-constexpr qsizetype valueLength = 256; // characters of one tag's value
 constexpr int mostParts = 4;
 constexpr int hexDigits = 6;
 
@@ -161,10 +160,10 @@ Result<QString> escaped(const Address &address)
         }
     }
     const QString value = written(address, [](const QString &key) { return withoutPoints(withoutForeign(key)); });
-    if (value.toUcs4().size() > valueLength * mostParts) {
+    if (value.toUcs4().size() > longestTagValue * mostParts) {
         return failure(u"stateless.overlong-address"_s,
                        tr("%1: the address is longer than the %2 characters that fit in the tags; shorten names or keys")
-                           .arg(address.text()).arg(valueLength * mostParts));
+                           .arg(address.text()).arg(longestTagValue * mostParts));
     }
     return value;
 }
@@ -209,8 +208,8 @@ Result<Tags> markerTags(const QString &estate, const Address &address, std::opti
         return std::unexpected(value.error());
     Tags tags{{estateKey, estate}};
     const QList<uint> characters = value->toUcs4();
-    for (int part = 1; (part - 1) * valueLength < characters.size(); ++part) {
-        const QList<uint> piece = characters.mid((part - 1) * valueLength, valueLength);
+    for (int part = 1; (part - 1) * longestTagValue < characters.size(); ++part) {
+        const QList<uint> piece = characters.mid((part - 1) * longestTagValue, longestTagValue);
         tags.insert(partKey(part), QString::fromUcs4(reinterpret_cast<const char32_t *>(piece.constData()), piece.size()));
     }
     if (slot)

@@ -38,15 +38,6 @@ void readBlocks(const QJsonObject &module, const QString &path, QHash<QString, D
 
 } // namespace
 
-bool hasUnknownPart(const QJsonValue &mask)
-{
-    const QVariantList parts =
-        mask.isObject() ? mask.toObject().toVariantMap().values() : mask.toArray().toVariantList();
-    return mask.toBool() || std::ranges::any_of(parts, [](const QVariant &part) {
-               return hasUnknownPart(part.toJsonValue());
-           });
-}
-
 Tags tagsIn(const QJsonObject &attributes)
 {
     Tags tags;

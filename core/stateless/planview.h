@@ -33,9 +33,6 @@ struct PlannedInstance {
     bool isNoOp() const { return actions == QStringList{QStringLiteral("no-op")}; }
 };
 
-/// Whether a part of `after_unknown` marks any value as known only after the apply.
-bool hasUnknownPart(const QJsonValue &mask);
-
 /// The tags among the attributes of a resource.
 Tags tagsIn(const QJsonObject &attributes);
 
