@@ -56,9 +56,16 @@ QJsonValue parseLike(const QJsonValue &example, const QString &text)
     return isNumber ? QJsonValue(number) : QJsonValue();
 }
 
+// A destroy keeps the backups unless the tag says otherwise, so the tag holds this default too.
+bool isAlwaysTagged(const QString &name)
+{
+    return name == "delete_automated_backups"_L1;
+}
+
 bool isSet(const TypeRow &row, const QString &name, const QJsonValue &value)
 {
-    return !value.isNull() && !value.isUndefined() && value != ""_L1 && value != row.remembered[name];
+    return !value.isNull() && !value.isUndefined() && value != ""_L1 &&
+           (value != row.remembered[name] || isAlwaysTagged(name));
 }
 
 // The entries by argument, as far as they fit.
@@ -134,8 +141,8 @@ QJsonObject plannedArguments(const TypeRow &row, const PlannedInstance &instance
 {
     QJsonObject values;
     for (const QString &name : row.remembered.keys()) {
-        if (written.contains(name) && !isMasked(instance, "after_sensitive"_L1, name) &&
-            !isMasked(instance, "after_unknown"_L1, name))
+        if ((written.contains(name) || isAlwaysTagged(name)) &&
+            !isMasked(instance, "after_sensitive"_L1, name) && !isMasked(instance, "after_unknown"_L1, name))
             values.insert(name, instance.after[name]);
     }
     return values;

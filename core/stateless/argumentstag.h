@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
 // The `tofu-arguments` tag remembers the arguments in TypeRow::remembered, such as `force_destroy`, which
-// steer the provider and which AWS does not store. Its value is a list of NAME=VALUE, without the defaults.
-// The value of a block is a digest.
+// steer the provider and which AWS does not store. Its value is a list of NAME=VALUE, without the defaults
+// that delete nothing. The value of a block is a digest.
 #pragma once
 
 #include "core/stateless/identity.h"
@@ -17,7 +17,7 @@ QJsonObject argumentsInTag(const TypeRow &row, const Tags &tags);
 /// The parts of that location which the configuration has changed since the tag was written.
 QJsonObject earlierCodeLocation(const TypeRow &row, const PlannedInstance &instance);
 
-/// Sets the tag to `values`. It is added only for a value that is not the default, and is never removed.
+/// Sets the tag to `values`. It is added only if it has an entry, and is never removed.
 void setArgumentsTag(Tags &tags, const TypeRow &row, const QJsonObject &values);
 
 /// The planned values for the tag. `written` holds the arguments that the block sets.

@@ -43,7 +43,7 @@ resource "aws_db_instance" "a" {
   engine                    = "postgres"
   instance_class            = "db.t3.micro"
   allocated_storage         = 20
-  delete_automated_backups  = false
+  delete_automated_backups  = %s
   final_snapshot_identifier = "last"
 }
 """
@@ -87,19 +87,38 @@ class Remembered(CaseTest):
         self.assertIn("BucketNotEmpty", self.stateless("apply", "--yes", "--allow-destroy=aws_s3_bucket.a", code=1).stderr)
         self.assertEqual(self.aws("client('s3').list_objects_v2(Bucket='results')['KeyCount']"), 1)
 
-    def test_a_replaced_database_without_the_tag_keeps_its_backups(self):
+    def create_database(self, name):
         tags = [{"Key": "tofu-estate", "Value": self.estate}, {"Key": "tofu-address", "Value": "aws_db_instance.a"}]
-        database = {"DBInstanceIdentifier": "orders", "DBName": "first", "Engine": "postgres", "DBInstanceClass": "db.t3.micro"}
+        database = {"DBInstanceIdentifier": "orders", "DBName": name, "Engine": "postgres", "DBInstanceClass": "db.t3.micro"}
         self.aws(f"client('rds').create_db_instance(**{database}, AllocatedStorage=20, Tags={tags})")
-        self.write(PROVIDER + DATABASE)
+
+    def planned_change(self, action, code):
         recorder, plan = self.folder / "recorder", self.folder / "plan.json"
         recorder.write_text(RECORDER % plan)
         recorder.chmod(0o755)
-        self.assertEqual(self.changes("plan", f"--tofu={recorder}", code=3), {"aws_db_instance.a": "replace"})
+        self.assertEqual(self.changes("plan", f"--tofu={recorder}", code=code), {"aws_db_instance.a": action})
+        return json.loads(plan.read_text())["resource_changes"][0]["change"]
+
+    def test_a_replaced_database_without_the_tag_keeps_its_backups(self):
+        self.create_database("first")
+        self.write(PROVIDER + DATABASE % "false")
         # The provider destroys the old database with its prior values.
-        prior = json.loads(plan.read_text())["resource_changes"][0]["change"]["before"]
+        prior = self.planned_change("replace", code=3)["before"]
         expected = {"delete_automated_backups": False, "skip_final_snapshot": False, "final_snapshot_identifier": "last"}
         self.assertEqual({name: prior[name] for name in expected}, expected)
+
+    def test_a_removed_database_loses_its_backups_only_if_the_tag_says_so(self):
+        self.create_database("second")
+        self.write(PROVIDER)
+        self.assertIs(self.planned_change("destroy", code=3)["before"]["delete_automated_backups"], False)
+
+        # The provider waits minutes after an update of a database, so the planned tags are written directly.
+        self.write(PROVIDER + DATABASE.replace("delete_automated_backups  = %s", ""))
+        planned = self.planned_change("update", code=0)["after"]
+        tags = [{"Key": key, "Value": value} for key, value in planned["tags"].items()]
+        self.aws(f"client('rds').add_tags_to_resource(ResourceName={planned['arn']!r}, Tags={tags})")
+        self.write(PROVIDER)
+        self.assertIs(self.planned_change("destroy", code=3)["before"]["delete_automated_backups"], True)
 
     def test_an_instance_refresh(self):
         update = {"aws_autoscaling_group.a": "update"}

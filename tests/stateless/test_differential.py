@@ -35,6 +35,8 @@ def arguments_tag(kind, values):
     """The tag that an apply in stateless mode leaves, for a type with remembered arguments."""
     defaults = CATALOG[kind].get("remembered", {})
     given = {name: values.get(name) for name in sorted(defaults) if values.get(name) not in (None, "", defaults[name])}
+    if "delete_automated_backups" in defaults:
+        given = dict(sorted(({"delete_automated_backups": True} | given).items()))
     given = {name: value for name, value in given.items() if not isinstance(value, list)}  # no round applies a block
     entries = [f"{name}={value if isinstance(value, str) else json.dumps(value)}" for name, value in given.items()]
     return {"tofu-arguments": " ".join(entries) or "defaults"} if defaults else {}
