@@ -68,12 +68,6 @@ bool changesOnlyOwnershipTags(const PlannedInstance &instance)
     return instance.isNoOp() || rest(instance.before) == rest(instance.after);
 }
 
-// A new tag value would replace the instances of this Auto Scaling group.
-bool refreshesInstancesForTags(const PlannedInstance &instance)
-{
-    return valuesAt(instance.after, u"instance_refresh.triggers"_s).contains(QJsonValue(u"tag"_s));
-}
-
 // A Kubernetes object has its revision in an annotation.
 Tags liveMarkers(const QJsonObject &attributes)
 {

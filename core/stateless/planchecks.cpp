@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/stateless/planchecks.h"
 
+#include "core/gate/attributes.h"
 #include "core/stateless/argumentstag.h"
 #include "core/stateless/clusterkinds.h"
 #include "core/stateless/convergence.h"
@@ -167,6 +168,20 @@ Result<void> checkOwnership(const PlannedInstance &instance, const PlanCheckCont
     return {};
 }
 
+// With a state, a rename or an import leaves the instances of an Auto Scaling group running.
+Result<void> checkInstanceRefresh(const PlannedInstance &instance)
+{
+    if (!refreshesInstancesForTags(instance) || instance.actions != QStringList{u"update"_s} ||
+        tagsIn(instance.before) == tagsIn(instance.after) ||
+        ownTagBlocks(instance.before) != ownTagBlocks(instance.after) ||
+        gate::isMarked(instance.entry["change"_L1]["after_unknown"_L1]["tag"_L1]))
+        return {};
+    return failure(u"stateless.instance-refresh"_s,
+                   tr("%1: changing its ownership tags would replace its instances. Remove `tag` from "
+                      "`instance_refresh.triggers` until they are changed. For a rename, use a moved block.")
+                       .arg(instance.address.text()));
+}
+
 // A resource that is destroyed while the plan creates its like may have been renamed. Returns the old and the
 // new address, those of the module calls if a whole module was renamed.
 std::optional<std::pair<QString, QString>> likelyMove(const gate::Change &destroyed, const gate::Plan &plan)
@@ -203,6 +218,11 @@ void offerRemedies(gate::Block &block, const gate::Change &change, const gate::P
 
 } // namespace
 
+bool refreshesInstancesForTags(const PlannedInstance &instance)
+{
+    return valuesAt(instance.after, u"instance_refresh.triggers"_s).contains(QJsonValue(u"tag"_s));
+}
+
 QList<Error> checkPlannedValues(const PlanView &view, const PlanCheckContext &context)
 {
     QList<Error> errors;
@@ -222,7 +242,8 @@ QList<Error> checkPlannedValues(const PlanView &view, const PlanCheckContext &co
         if (const Result<void> checked =
                 checkDiscoverable(instance, view, context)
                     .and_then([&] { return checkOwnership(instance, context); })
-                    .and_then([&] { return checkRemembered(instance, view, members, context); });
+                    .and_then([&] { return checkRemembered(instance, view, members, context); })
+                    .and_then([&] { return checkInstanceRefresh(instance); });
             !checked)
             errors.append(checked.error());
     }

@@ -17,6 +17,9 @@ struct PlanCheckContext
     bool hasRecords = false;
 };
 
+/// Whether a new tag value would replace the instances of this Auto Scaling group.
+bool refreshesInstancesForTags(const PlannedInstance &instance);
+
 /// The errors in planned values that the configuration alone did not show.
 QList<Error> checkPlannedValues(const PlanView &view, const PlanCheckContext &context);
 

@@ -6,7 +6,6 @@
 #include "core/stateless/lister.h"
 #include "core/stateless/say.h"
 
-#include <QJsonArray>
 #include <QJsonDocument>
 
 using namespace Qt::StringLiterals;
@@ -45,6 +44,16 @@ Tags tagsIn(const QJsonObject &attributes)
     for (const QString &name : {u"tags_all"_s, u"tags"_s, u"tag"_s})
         tags.insert(tagsAt(attributes, name));
     return tags;
+}
+
+QJsonArray ownTagBlocks(const QJsonObject &attributes)
+{
+    QJsonArray blocks;
+    for (const QJsonValue &block : attributes["tag"_L1].toArray()) {
+        if (!isMarkerTag(block["key"_L1].toString()))
+            blocks.append(block);
+    }
+    return blocks;
 }
 
 bool PlannedInstance::isReplacedBy(const QString &argument) const

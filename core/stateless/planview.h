@@ -6,6 +6,7 @@
 #include "core/stateless/markers.h"
 
 #include <QHash>
+#include <QJsonArray>
 #include <QJsonObject>
 #include <QList>
 #include <QSet>
@@ -35,6 +36,9 @@ struct PlannedInstance {
 
 /// The tags among the attributes of a resource.
 Tags tagsIn(const QJsonObject &attributes);
+
+/// The `tag` blocks of an Auto Scaling group, without the ownership tags.
+QJsonArray ownTagBlocks(const QJsonObject &attributes);
 
 /// What the source declares for all instances of a block.
 struct DeclaredBlock {

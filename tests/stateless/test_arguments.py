@@ -137,6 +137,25 @@ class Remembered(CaseTest):
         self.assertEqual(self.aws(tags), before)
         self.assert_converged(self.records)
 
+    def test_a_rename_starts_no_instance_refresh(self):
+        def renamed(triggers):
+            return PROVIDER + GROUP.replace('group" "a"', 'group" "b"') % triggers
+
+        moved = "moved {\nfrom = aws_autoscaling_group.a\nto = aws_autoscaling_group.b\n}\n"
+        self.write(PROVIDER + GROUP % 'triggers = ["tag"]')
+        self.stateless("apply", "--yes", self.records)
+        self.write(renamed('triggers = ["tag"]'))
+        move = ("mv", "aws_autoscaling_group.a", "aws_autoscaling_group.b", "--yes", self.records)
+        self.assertIn("stateless.instance-refresh", self.stateless(*move, code=1).stderr)
+        self.write(renamed('triggers = ["tag"]') + moved)
+        self.assertIn("stateless.instance-refresh", self.refusal(self.records))
+
+        # The emulator has no instance refresh, so an apply that started one would fail.
+        for triggers in ("", 'triggers = ["tag"]'):
+            self.write(renamed(triggers) + moved)
+            self.assertEqual(self.changes("apply", "--yes", self.records), {"aws_autoscaling_group.b": "update"})
+        self.assert_converged(self.records)
+
     def test_values_that_a_tag_cannot_hold(self):
         values = {"unknown": "timestamp()", "secret": 'sensitive("hidden")', "spaced": '"a b=c"', "long": '"%s"' % ("a" * 250)}
         self.write(PROVIDER + "".join(FUNCTION % (name, name, value) for name, value in values.items()))

@@ -2,8 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/stateless/plannedchange.h"
 
-#include <QJsonArray>
-
 using namespace Qt::StringLiterals;
 
 namespace csis::stateless {
@@ -15,16 +13,6 @@ QString verbOf(const PlannedInstance &instance)
     if (instance.actions.contains("create"_L1))
         return destroys ? u"replace"_s : u"create"_s;
     return destroys ? u"destroy"_s : instance.actions.value(0);
-}
-
-QJsonArray ownTagBlocks(const QJsonObject &attributes)
-{
-    QJsonArray blocks;
-    for (const QJsonValue &block : attributes["tag"_L1].toArray()) {
-        if (!isMarkerTag(block["key"_L1].toString()))
-            blocks.append(block);
-    }
-    return blocks;
 }
 
 } // namespace
