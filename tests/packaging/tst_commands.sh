@@ -64,6 +64,9 @@ holds "a slow one omits the slowest tests" grep -q -- '-LE.*--exclude-from-file 
 holds "and names them" grep -qx '  stateplaces_http' "$work/out"
 LINT_STATUS=1 .ci/run >/dev/null 2>&1
 same "a lint failure fails CI" 1 $?
+echo 'import signal, sys; sys.exit(signal.getsignal(signal.SIGINT) == signal.SIG_IGN)' >packaging/lint/lint.py
+.ci/run >/dev/null 2>&1
+same "the lint checks do not ignore Ctrl-C" 0 $?
 CTEST_RESULTS='<testcase name="t"><skipped/></testcase>' .ci/run >/dev/null 2>&1
 same "an unexpected skip fails CI" 1 $?
 CI='' CTEST_RESULTS='<testcase name="t"><skipped/></testcase>' bash ./test >"$work/out" 2>&1
