@@ -12088,7 +12088,7 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <translation>Für ein Team: mehrere Dateien, mit State in S3</translation>
     </message>
     <message>
-        <source>&amp;Template</source>
+        <source>Temp&amp;late</source>
         <translation>Vor&amp;lage</translation>
     </message>
 </context>

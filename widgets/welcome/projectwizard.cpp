@@ -38,7 +38,7 @@ ProjectWizard::ProjectWizard(QWidget *parent) : QDialog(parent)
                [this] { return QFileDialog::getExistingDirectory(this); });
     m_template->addItem(tr("One file: an instance and a volume, with local state"), u"minimal"_s);
     m_template->addItem(tr("For a team: several files, with state in S3"), u"standard-aws"_s);
-    project->addRow(tr("&Template"), m_template);
+    project->addRow(tr("Temp&late"), m_template);
     project->addRow(tr("&User"), m_user);
     addPathRow(project, tr("SSH &key"), m_key,
                [this] { return QFileDialog::getOpenFileName(this, {}, {}, tr("Public keys (*.pub)")); });
