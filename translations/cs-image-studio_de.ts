@@ -14005,10 +14005,6 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <translation>%1 wird durch %2 des Buckets %3 verboten. Diese Einstellung hat die Standardwerte von AWS und wird ohne Datensatz nicht gelöscht. Deklarieren Sie sie mit den gewünschten Werten.</translation>
     </message>
     <message>
-        <source>%1 is replaced and has no record, so `%2` does not apply to the old resource</source>
-        <translation>%1 wird ersetzt und hat keinen Datensatz, daher gilt `%2` nicht für die alte Ressource</translation>
-    </message>
-    <message>
         <source>%1 was created with --cloud-control and has no record. Pass --cloud-control to discover it.</source>
         <translation>%1 wurde mit --cloud-control erstellt und hat keinen Datensatz. Geben Sie --cloud-control an, um es zu finden.</translation>
     </message>
@@ -14053,10 +14049,6 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <translation>Das Verzeichnis %1 kann nicht gelesen werden. Prüfen Sie seine Berechtigungen.</translation>
     </message>
     <message>
-        <source>%1 has AWS&apos;s default values, and the plan does not show which new %2 it belongs to, so its removal would go unnoticed. Apply those resources first. Otherwise: %3</source>
-        <translation>%1 hat die Standardwerte von AWS, und der Plan zeigt nicht, zu welchem neuen %2 es gehört; sein Entfernen bliebe daher unbemerkt. Wenden Sie zuerst diese Ressourcen an. Andernfalls: %3</translation>
-    </message>
-    <message>
         <source>Resources in more than one account or region need --records</source>
         <translation>Ressourcen in mehr als einem Konto oder mehr als einer Region benötigen --records</translation>
     </message>
@@ -14079,6 +14071,22 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
     <message>
         <source>Checking that estate %1 is not in another region</source>
         <translation>Es wird geprüft, ob es den Bestand %1 in einer anderen Region gibt</translation>
+    </message>
+    <message>
+        <source>%1 is replaced, and its configured `%2` does not apply to the old resource</source>
+        <translation>%1 wird ersetzt, und der konfigurierte Wert von `%2` gilt nicht für die alte Ressource</translation>
+    </message>
+    <message>
+        <source>%1 looks like an AWS default, and the plan does not show which new %2 it belongs to, so its removal would go unnoticed. Apply those resources first. Otherwise: %3</source>
+        <translation>%1 sieht wie eine Voreinstellung von AWS aus, und der Plan zeigt nicht, zu welchem neuen %2 es gehört; sein Entfernen bliebe daher unbemerkt. Wenden Sie zuerst diese Ressourcen an. Andernfalls: %3</translation>
+    </message>
+    <message>
+        <source>%1: a tag cannot hold the value of `%2`. Use a short value without spaces or special characters that is known before the apply and is not sensitive. Otherwise: %3</source>
+        <translation>%1: Ein Tag kann den Wert von `%2` nicht aufnehmen. Verwenden Sie einen kurzen Wert ohne Leer- und Sonderzeichen, der vor dem Anwenden bekannt und nicht vertraulich ist. Andernfalls: %3</translation>
+    </message>
+    <message>
+        <source>%1: changing its ownership tags would replace its instances. Remove `tag` from `instance_refresh.triggers` until they are changed. For a rename, use a moved block.</source>
+        <translation>%1: Eine Änderung der Besitz-Tags würde die Instanzen ersetzen. Entfernen Sie `tag` aus `instance_refresh.triggers`, bis die Tags geändert sind. Verwenden Sie zum Umbenennen einen moved-Block.</translation>
     </message>
 </context>
 <context>
