@@ -160,7 +160,8 @@ QJsonObject priorDefaults(const TypeRow &row, const PlannedInstance &instance, c
     QJsonObject values;
     for (const auto &[name, entry] : planned.asKeyValueRange()) {
         const QJsonValue value = row.remembered[name];
-        if (value.isArray() && (isImported || tagged.contains(entry)))
+        if ((value.isArray() && (isImported || tagged.contains(entry))) ||
+            (instance.destroys() && isAlwaysTagged(name)))
             continue;
         values.insert(name, value == ""_L1 || value == QJsonValue(0) ? QJsonValue() : value);
     }

@@ -5,7 +5,6 @@
 #include "core/base/jsonnumbers.h"
 #include "core/gate/attributes.h"
 #include "core/stateless/blocks.h"
-#include "core/stateless/planview.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>

@@ -99,12 +99,18 @@ class Remembered(CaseTest):
         self.assertEqual(self.changes("plan", f"--tofu={recorder}", code=code), {"aws_db_instance.a": action})
         return json.loads(plan.read_text())["resource_changes"][0]["change"]
 
-    def test_a_replaced_database_without_the_tag_keeps_its_backups(self):
+    def test_a_replaced_database_keeps_its_backups_if_the_tag_is_silent(self):
         self.create_database("first")
         self.write(PROVIDER + DATABASE % "false")
         # The provider destroys the old database with its prior values.
         prior = self.planned_change("replace", code=3)["before"]
         expected = {"delete_automated_backups": False, "skip_final_snapshot": False, "final_snapshot_identifier": "last"}
+        self.assertEqual({name: prior[name] for name in expected}, expected)
+
+        # With --allow-unrecorded, the tag leaves out a value that was sensitive or unknown.
+        tags = [{"Key": "tofu-arguments", "Value": "final_snapshot_identifier=last"}]
+        self.aws(f"client('rds').add_tags_to_resource(ResourceName={prior['arn']!r}, Tags={tags})")
+        prior = self.planned_change("replace", code=3)["before"]
         self.assertEqual({name: prior[name] for name in expected}, expected)
 
     def test_a_removed_database_loses_its_backups_only_if_the_tag_says_so(self):
@@ -155,6 +161,14 @@ class Remembered(CaseTest):
             self.write(renamed(triggers) + moved)
             self.assertEqual(self.changes("apply", "--yes", self.records), {"aws_autoscaling_group.b": "update"})
         self.assert_converged(self.records)
+
+    def test_an_adoption_starts_no_instance_refresh(self):
+        self.write(PROVIDER + GROUP % 'triggers = ["tag"]')
+        self.stateless("apply", "--yes", "--allow-unrecorded")
+        group = self.aws("client('autoscaling').describe_auto_scaling_groups()['AutoScalingGroups'][0]")
+        self.aws(f"client('autoscaling').delete_tags(Tags={group['Tags']})")
+        adopt = f"--adopt=aws_autoscaling_group.a={group['AutoScalingGroupName']}"
+        self.assertIn("stateless.instance-refresh", self.refusal("--allow-unrecorded", adopt))
 
     def test_values_that_a_tag_cannot_hold(self):
         values = {"unknown": "timestamp()", "secret": 'sensitive("hidden")', "spaced": '"a b=c"', "long": '"%s"' % ("a" * 250)}
