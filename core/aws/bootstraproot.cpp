@@ -4,7 +4,6 @@
 
 #include "core/aws/instanceroot.h"
 #include "core/aws/serviceroles.h"
-#include "core/base/jsonnumbers.h"
 #include "core/base/names.h"
 #include "core/config/singlefileloader.h"
 #include "core/terraform/backends.h"
@@ -107,18 +106,16 @@ BootstrapInputs bootstrapNeeds(const config::Configuration &configuration, const
     return needs;
 }
 
-void keepManaged(BootstrapInputs &missing, const BootstrapInputs &needs, const QByteArray &state)
+void keepManaged(BootstrapInputs &missing, const BootstrapInputs &needs, const TofuState &state)
 {
     const QMap<QString, QStringList *> lists{{u"state"_s, &missing.stateBuckets},
                                              {u"interface"_s, &missing.interfaceEndpoints},
                                              {u"s3"_s, &missing.s3RouteTables}};
-    const QJsonArray resources = readStateJson(state)["resources"_L1].toArray();
-    for (const QJsonValue &resource : resources) {
-        const QString name = resource["name"_L1].toString();
-        const QJsonArray instances =
-            resource["mode"_L1] == "managed"_L1 ? resource["instances"_L1].toArray() : QJsonArray();
-        for (const QJsonValue &instance : instances) {
-            const QString key = instance["index_key"_L1].toString();
+    for (const StateResource &resource : state.resources) {
+        const QString &name = resource.name;
+        for (const StateInstance &instance :
+             resource.isManaged ? resource.instances : QList<StateInstance>()) {
+            const QString key = instance.index.toString();
             if (QStringList *list = lists.value(name); list && !list->contains(key))
                 list->append(key);
             else if (name == "instance"_L1)

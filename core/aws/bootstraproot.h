@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/base/tofustate.h"
 #include "core/config/configuration.h"
 #include "core/gate/guards.h"
 #include "core/terraform/gated.h"
@@ -40,7 +41,7 @@ QStringList interfaceEndpointsOf(const model::AwsRuntime &runtime);
 BootstrapInputs bootstrapNeeds(const config::Configuration &configuration, const model::AwsRuntime &runtime);
 
 /// Adds what an earlier bootstrap created, according to its state file, so that the plan does not destroy it.
-void keepManaged(BootstrapInputs &missing, const BootstrapInputs &needs, const QByteArray &state);
+void keepManaged(BootstrapInputs &missing, const BootstrapInputs &needs, const TofuState &state);
 
 QByteArray bootstrapRoot(const BootstrapInputs &inputs, const model::AwsRuntime &runtime,
                          const QString &moduleSource);

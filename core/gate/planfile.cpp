@@ -60,15 +60,12 @@ Result<PlanState> readPlanState(QByteArrayView planFile)
         return damaged(u"its member tfstate has no lineage or no serial"_s);
     state.lineage = json::toText(*lineage);
     state.serial = number;
-    json::dom::array resources;
-    if (root["resources"].get_array().get(resources) != simdjson::SUCCESS)
+    if (!member->contains(QByteArrayView(sharedRecordsName)))
         return state;
-    for (const json::dom::element resource : resources) {
-        const auto instance = json::item(json::member(resource, "instances").value_or(resource), 0);
-        const auto attributes = instance ? json::member(*instance, "attributes") : std::nullopt;
-        if (attributes && json::text(json::member(resource, "name")) == sharedRecordsName.data())
-            state.revision = json::toText(json::text(json::member(*attributes, "id")).value_or("")).toLongLong();
-    }
+    const Result<StoredValue> records = readStoredValue(*member, sharedRecordsName);
+    if (!records)
+        return damaged(records.error().message);
+    state.revision = records->revision;
     return state;
 }
 

@@ -3,6 +3,7 @@
 #include "core/gate/storedvalue.h"
 
 #include "core/base/jsonnumbers.h"
+#include "core/base/tofustate.h"
 
 #include <QCoreApplication>
 #include <QJsonArray>
@@ -22,10 +23,10 @@ std::unexpected<Error> unreadableState()
                    QCoreApplication::translate("csis::gate", "the state is not a JSON state of format 4"));
 }
 
-bool isHolder(const QJsonObject &resource, QLatin1StringView name)
+bool isHolder(const StateResource &resource, QLatin1StringView name)
 {
-    return resource["mode"_L1] == "managed"_L1 && resource["type"_L1] == storedValueType &&
-           resource["name"_L1] == name && !resource.contains("module"_L1);
+    return resource.isManaged && resource.type == storedValueType && resource.name == name &&
+           resource.module.isEmpty();
 }
 
 QByteArray holderOf(QLatin1StringView name, qint64 revision, const QByteArray &text)
@@ -55,7 +56,7 @@ bool copyResources(simdjson::ondemand::value list, QLatin1StringView name, QByte
         if (element.raw_json().get(raw) != simdjson::SUCCESS)
             return false;
         const QByteArray resource(raw.data(), qsizetype(raw.size()));
-        if (!isHolder(readStateJson(resource).object(), name))
+        if (!isHolder(stateResource(readStateJson(resource).object()), name))
             resources.append(resource);
     }
     return true;
@@ -65,27 +66,20 @@ bool copyResources(simdjson::ondemand::value list, QLatin1StringView name, QByte
 
 Result<StoredValue> readStoredValue(const QByteArray &state, QLatin1StringView name)
 {
-    constexpr int stateFormat = 4;
-    if (state.trimmed().isEmpty())
-        return {};
-    const QJsonDocument document = readStateJson(state);
-    if (document["version"_L1] != stateFormat)
-        return unreadableState();
-    StoredValue stored;
-    stored.lineage = document["lineage"_L1].toString();
-    stored.serial = document["serial"_L1].toInteger();
-    const QJsonArray resources = document["resources"_L1].toArray();
-    for (const QJsonValue &resource : resources) {
-        if (!isHolder(resource.toObject(), name)) {
-            stored.hasOtherResources = true;
-            continue;
+    return readTofuState(state).transform([name](const TofuState &read) {
+        StoredValue stored{.lineage = read.lineage, .serial = read.serial};
+        for (const StateResource &resource : read.resources) {
+            if (!isHolder(resource, name)) {
+                stored.hasOtherResources = true;
+                continue;
+            }
+            // One that OpenTofu created has no input.
+            const QJsonObject attributes = resource.instances.value(0).attributes;
+            stored.text = attributes["input"_L1]["value"_L1].toString().toUtf8();
+            stored.revision = attributes["id"_L1].toString().toLongLong();
         }
-        // One that OpenTofu created has no input.
-        const QJsonValue attributes = resource["instances"_L1][0]["attributes"_L1];
-        stored.text = attributes["input"_L1]["value"_L1].toString().toUtf8();
-        stored.revision = attributes["id"_L1].toString().toLongLong();
-    }
-    return stored;
+        return stored;
+    });
 }
 
 Result<QByteArray> withStoredValue(const QByteArray &state, QLatin1StringView name, const QByteArray &text,

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/providers/usage.h"
 
-#include "core/base/jsonnumbers.h"
+#include "core/base/tofustate.h"
 #include "core/hcl/evaluate.h"
 #include "core/providers/blocks.h"
 #include "core/providers/say.h"
@@ -232,20 +232,15 @@ private:
 
     Result<void> readState(const QByteArray &json)
     {
-        if (json.trimmed().isEmpty())
-            return {};
-        const QJsonObject state = readStateJson(json).object();
-        if (state["version"_L1] != 4)
+        const Result<TofuState> state = readTofuState(json);
+        if (!state)
             return failure(u"reuse.state"_s, tr("the state has an unknown format"));
         const QByteArray expected =
             "provider[\"" + m_provider.address + "\"]" + (m_alias.isEmpty() ? "" : '.' + m_alias);
-        for (const QJsonValue &resource : state["resources"_L1].toArray()) {
-            // With for_each on a provider, each instance names its own configuration and the resource none.
-            const QJsonValue owner =
-                resource["provider"_L1].isString() ? resource : resource["instances"_L1][0];
-            const QByteArray provider = owner["provider"_L1].toString().toUtf8();
+        for (const StateResource &resource : state->resources) {
+            const QByteArray provider = resource.provider.toUtf8();
             if (provider == expected)
-                m_types.insert(resource["type"_L1].toString().toUtf8());
+                m_types.insert(resource.type.toUtf8());
             else if (!provider.contains('"') || isAwsSource(provider.split('"').at(1)))
                 return severalConfigurations(tr("the state"));
         }

@@ -3,6 +3,7 @@
 #include "core/stateless/records.h"
 
 #include "core/base/jsonnumbers.h"
+#include "core/base/tofustate.h"
 #include "core/stateless/say.h"
 
 #include <QJsonArray>
@@ -14,26 +15,22 @@ namespace csis::stateless {
 
 Result<Records> recordsInState(const QByteArray &state)
 {
-    const QJsonObject json = readExactJson(state).object();
-    if (json["version"_L1].toInteger() != 4 || !json["resources"_L1].isArray())
+    const Result<TofuState> read = readTofuState(state, JsonNumbers::Exact);
+    if (!read || !read->json["resources"_L1].isArray())
         return failure(u"stateless.state"_s,
                        tr("This is not an unencrypted version 4 state. Create one with `tofu state pull`."));
     Records records;
-    for (const QJsonValue &resource : json["resources"_L1].toArray()) {
-        for (const QJsonValue &value : resource["instances"_L1].toArray()) {
-            QJsonObject instance = value.toObject();
-            if (resource["mode"_L1] != "managed"_L1 || instance.contains("deposed"_L1))
+    for (const StateResource &resource : read->resources) {
+        for (const StateInstance &one : resource.instances) {
+            if (!resource.isManaged || !one.deposed.isEmpty())
                 continue;
-            Address address{resource["module"_L1].toString(),
-                            resource["type"_L1].toString(),
-                            resource["name"_L1].toString(),
-                            {}};
+            QJsonObject instance = one.json;
+            Address address{resource.module, resource.type, resource.name, {}};
             if (const QJsonValue key = instance.take("index_key"_L1); key.isDouble())
                 address.key = key.toInteger();
             else if (key.isString())
                 address.key = key.toString();
-            records.insert(address.text(),
-                           {{u"provider"_s, resource["provider"_L1]}, {u"instance"_s, instance}});
+            records.insert(address.text(), {{u"provider"_s, resource.provider}, {u"instance"_s, instance}});
         }
     }
     return records;

@@ -3,6 +3,7 @@
 #include "core/statestore/statediff.h"
 
 #include "core/base/jsonnumbers.h"
+#include "core/base/tofustate.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -44,18 +45,16 @@ bool suggestsSecret(const QString &name)
     return words.match(name).hasMatch();
 }
 
-QString instanceAddress(const QJsonObject &resource, const QJsonObject &instance)
+QString instanceAddress(const StateResource &resource, const StateInstance &instance)
 {
-    QString address = resource[u"type"].toString() + u'.' + resource[u"name"].toString();
-    if (resource[u"mode"].toString() == "data"_L1)
+    QString address = resource.type + u'.' + resource.name;
+    if (!resource.isManaged)
         address.prepend("data."_L1);
-    if (resource.contains(u"module"))
-        address.prepend(resource[u"module"].toString() + u'.');
-    if (instance.contains(u"index_key"))
-        address += u'[' + compactJson(instance[u"index_key"]) + u']';
-    if (instance.contains(u"deposed"))
-        address += u" (deposed %1)"_s.arg(instance[u"deposed"].toString());
-    return address;
+    if (!resource.module.isEmpty())
+        address.prepend(resource.module + u'.');
+    if (!instance.index.isUndefined())
+        address += u'[' + compactJson(instance.index) + u']';
+    return instance.deposed.isEmpty() ? address : address + u" (deposed %1)"_s.arg(instance.deposed);
 }
 
 DiffItem instanceItem(const QString &type, const QJsonObject &instance)
@@ -87,20 +86,18 @@ DiffItem instanceItem(const QString &type, const QJsonObject &instance)
 
 Result<DiffItems> readDiffItems(const QByteArray &text)
 {
-    const QJsonObject state = readExactJson(text).object();
-    if (state.isEmpty())
-        return failure(u"state.syntax"_s, u"cannot compare: one of the versions is not a valid state"_s);
-    if (state.contains(u"encrypted_data"))
+    const Result<TofuState> state = readTofuState(text, JsonNumbers::Exact);
+    if (!state && state.error().code == "encrypted"_L1)
         return failure(u"state.encrypted"_s,
                        u"cannot compare: the client encrypted this state, so the server cannot read it"_s);
+    if (!state || state->json.isEmpty())
+        return failure(u"state.syntax"_s, u"cannot compare: one of the versions is not a valid state"_s);
     DiffItems items;
-    for (const auto &entry : state[u"resources"].toArray()) {
-        const QJsonObject resource = entry.toObject();
-        for (const auto &instance : resource[u"instances"].toArray())
-            items.insert(instanceAddress(resource, instance.toObject()),
-                         instanceItem(resource[u"type"].toString(), instance.toObject()));
+    for (const StateResource &resource : state->resources) {
+        for (const StateInstance &instance : resource.instances)
+            items.insert(instanceAddress(resource, instance), instanceItem(resource.type, instance.json));
     }
-    const QJsonObject outputs = state[u"outputs"].toObject();
+    const QJsonObject &outputs = state->outputs;
     for (const QString &name : outputs.keys()) {
         DiffItem &item = items[u"output."_s + name];
         item.attributes.insert(u"value", outputs[name][u"value"]);

@@ -198,8 +198,9 @@ private Q_SLOTS:
     void theRevisionOfTheSharedRecordsIsRead()
     {
         const QByteArray text = R"({"version":4,"serial":1,"lineage":"l","resources":[{"name":"empty","instances":[]},
-            {"name":"csis_meta_state","instances":[{"attributes":{"id":"3"}}]},{"name":"other","instances":[{"attributes":{"id":"4"}}]}]})";
+            {"mode":"managed","type":"terraform_data","name":"csis_meta_state","instances":[{"attributes":{"id":"3"}}]},{"name":"other","instances":[{"attributes":{"id":"4"}}]}]})";
         QCOMPARE(gate::readPlanState(archive({{"tfstate", text}}))->revision, 3);
+        QVERIFY(!gate::readPlanState(archive({{"tfstate", QByteArray(text).replace("\"version\":4", "\"version\":5")}})));
     }
     void targetsAreFoundAfterOtherFields()
     {

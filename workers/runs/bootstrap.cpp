@@ -61,8 +61,9 @@ public:
     /// Returns the closing message.
     Result<QString> run()
     {
-        const Result<aws::BootstrapInputs> inputs =
-            process::aside([this] { return m_request.remove ? surveyRemoval() : survey(); });
+        const Result<aws::BootstrapInputs> inputs = readState().and_then([this] {
+            return process::aside([this] { return m_request.remove ? surveyRemoval() : survey(); });
+        });
         if (!inputs)
             return std::unexpected(inputs.error());
         m_session.events.send(events::TargetChecked{
@@ -116,10 +117,15 @@ private:
             });
     }
 
-    // An unreadable state fails the plan.
-    QByteArray state() const
+    Result<void> readState()
     {
-        return files::DiskFiles().read(m_folder + u"/terraform.tfstate"_s).value_or(QByteArray());
+        const QString file = m_folder + u"/terraform.tfstate"_s;
+        return (QFile::exists(file) ? files::DiskFiles().read(file) : QByteArray())
+            .and_then([](const QByteArray &json) { return readTofuState(json); })
+            .transform([this](const TofuState &state) { m_state = state; })
+            .transform_error([&](const Error &error) {
+                return Error{error.id, tr("%1: %2. Restore it from a backup.").arg(file, error.message)};
+            });
     }
 
     Result<aws::BootstrapInputs> survey() const
@@ -140,7 +146,7 @@ private:
         if (!messages.isEmpty())
             return failure(u"bootstrap.network"_s, messages.join(u'\n'));
         return cloud::findMissing(m_client, *all).transform([&](aws::BootstrapInputs missing) {
-            aws::keepManaged(missing, *all, state());
+            aws::keepManaged(missing, *all, m_state);
             reviewRoles(missing, *all);
             return missing;
         });
@@ -173,7 +179,7 @@ private:
     {
         return needs().and_then([this](const aws::BootstrapInputs &all) -> Result<aws::BootstrapInputs> {
             m_managed = {.name = all.name, .account = all.account, .subnet = all.subnet};
-            aws::keepManaged(m_managed, all, state());
+            aws::keepManaged(m_managed, all, m_state);
             if (m_managed.isEmpty())
                 return m_managed;
             m_removedGroup =
@@ -311,6 +317,7 @@ private:
     cloud::AwsClient m_client;
     QString m_folder;
     QProcessEnvironment m_environment;
+    TofuState m_state;
     aws::BootstrapInputs m_managed; ///< what a removal starts from
     QString m_removedGroup;
 };
