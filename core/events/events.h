@@ -189,7 +189,7 @@ struct Ask
     QString digest;
     Counts counts;
     QString fingerprint = {};
-    std::optional<QStringList> differences = {}; ///< from a plan that was approved earlier
+    std::optional<QStringList> differences = {}; ///< only in run folders of 0.3 and older
 };
 
 struct Answer
@@ -199,7 +199,7 @@ struct Answer
     QString id;
     QString root;
     Choice answer = Choice::No;
-    bool carried = false;
+    bool carried = false; ///< only in run folders of 0.3 and older
 };
 
 struct RecordWritten

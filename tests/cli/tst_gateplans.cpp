@@ -15,8 +15,8 @@ class GatePlansTest : public QObject, private GateFolder
     Q_OBJECT
 
 private Q_SLOTS:
-    // A yes that led to no apply holds for a plan made anew that means the same; else what is new is shown.
-    void anApprovalHolds()
+    // A yes counts for one run, even if that run applied nothing.
+    void everyRunAsks()
     {
         const QString tree = path(u"asked"_s);
         QCOMPARE(call({u"init-config"_s, tree}).exit, 0);
@@ -69,8 +69,7 @@ private Q_SLOTS:
         QCOMPARE(one(failed, "run-finished"_L1)["verdict"_L1].toString(), u"failed"_s);
 
         const QList<QJsonObject> again = run(true);
-        QVERIFY(one(again, "ask"_L1).isEmpty());
-        QCOMPARE(one(again, "answer"_L1)["carried"_L1].toBool(), true);
+        QCOMPARE(one(again, "ask"_L1)["fingerprint"_L1], one(failed, "ask"_L1)["fingerprint"_L1]);
         QVERIFY(!one(again, "gate"_L1).isEmpty()); // judged anew
         const QJsonValue kept = one(again, "gate"_L1)["record"_L1];
         QCOMPARE(kept["sha256"_L1].toString().size(), 64);
@@ -79,20 +78,13 @@ private Q_SLOTS:
 
         writeBytes(path(u"asked.json"_s), second);
         const QList<QJsonObject> other = run(true);
-        QCOMPARE(one(other, "ask"_L1)["new"_L1].toArray(),
-                 QJsonArray{u"module.storage_results.aws_ebs_volume.this: create, with other values: after.size"_s});
+        QVERIFY(one(other, "ask"_L1)["fingerprint"_L1] != one(failed, "ask"_L1)["fingerprint"_L1]);
         writeBytes(path(u"may-apply"_s), "");
         const QList<QJsonObject> applied = run(true);
-        QVERIFY(one(applied, "ask"_L1).isEmpty());
+        QVERIFY(!one(applied, "ask"_L1).isEmpty());
         QCOMPARE(one(applied, "run-finished"_L1)["verdict"_L1].toString(), u"ok"_s);
         // To make what stands a second time is refused before anybody is asked.
         QVERIFY(one(run(true), "ask"_L1).isEmpty());
-        // Once applied it is used up; a no is none.
-        writeBytes(path(u"asked.json"_s), head + change("module.storage_results.aws_ebs_volume.this", R"(["update"])",
-                                                        R"(,"before":{"tags":{"a":"1"}},"after":{"tags":{"a":"2"}})") + "]}");
-        const QJsonObject fresh = one(run(false), "ask"_L1);
-        QVERIFY(!fresh.isEmpty() && !fresh.contains("new"_L1));
-        QVERIFY(!one(run(false), "ask"_L1).isEmpty());
     }
     // The tool plans what the mirror holds in clear: another marker of the same value moves no fingerprint, another value does.
     void theFingerprintIsOfThePlaintext()

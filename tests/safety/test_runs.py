@@ -117,14 +117,30 @@ class Runs(ProjectTest):
         self.assertEqual(self.plan("--no-state-query", code=1).blocks(), ["name-reused"])
         self.remove("storages", "renamed")
 
-    def test_09_an_approval_of_format_1_still_counts(self):
+    def test_09_an_answer_that_format_1_remembered_does_not_spare_the_question(self):
         (self.root / "_private/storage/disks/storage-generation/applied").unlink()
         approval = pathlib.Path(__file__).parent.parent / "data/format1/approval.json"
+        (self.root / ".csis/approvals").mkdir(exist_ok=True)
         (self.root / ".csis/approvals/cloud.storage.disks.json").write_bytes(approval.read_bytes())
-        (answer,) = self.apply("--no-state-query", answer="").named("answer")
-        self.assertTrue(answer["carried"])
+        self.assertEqual(len(self.apply("--no-state-query", answer="", code=1).named("ask")), 1)
+        self.assertNotIn("apply", self.calls())
+        self.apply("--no-state-query")
 
-    def test_10_one_stop_never_forces_an_apply_to_exit(self):
+    def test_10_an_apply_asks_again_after_a_stop(self):
+        (self.root / "_private/storage/disks/storage-generation/applied").unlink()
+        command = self.command("apply", "--no-state-query")
+        pipes = dict.fromkeys(("stdin", "stdout", "stderr"), subprocess.PIPE)
+        with (
+            self.edited("simulated-tofu", "apply) ", "apply) echo waiting; exec sleep 600; "),
+            subprocess.Popen(command, env=self.environment, text=True, **pipes) as process,
+        ):
+            print("yes", file=process.stdin, flush=True)
+            next(line for line in process.stderr if line == "waiting\n")
+            process.send_signal(signal.SIGINT)
+            process.communicate()
+        self.assertEqual(len(self.apply("--no-state-query").named("ask")), 1)
+
+    def test_11_one_stop_never_forces_an_apply_to_exit(self):
         applied = self.root / "_private/storage/disks/storage-generation/applied"
         applied.unlink()
         (self.root / "slow").touch()

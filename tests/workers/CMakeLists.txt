@@ -12,7 +12,6 @@ csis_test(sandboxlife SOURCES tst_sandbox.cpp USES csis_workers_sandbox
 csis_test(runs SOURCES tst_runs.cpp USES csis_workers_runs)
 csis_test(runs_commit SOURCES tst_commit.cpp USES csis_workers_runs)
 csis_test(runs_concealer SOURCES tst_concealer.cpp USES csis_workers_runs)
-csis_test(runs_approvals SOURCES tst_approvals.cpp USES csis_workers_runs)
 csis_test(runs_records SOURCES tst_recordstore.cpp USES csis_workers_runs)
 csis_test(runs_engine SOURCES tst_engine.cpp USES csis_workers_runs ENVIRONMENT "CSIS_PROGRAM=$<TARGET_FILE:cs-image-system>")
 add_dependencies(tst_runs_engine cs-image-system)

@@ -218,18 +218,11 @@ private:
             terms += text.toUtf8() + build.status.fingerprint.toLatin1();
         }
         m_session.events.send(review);
-        if (m_request.ask) {
-            const events::Ask question{u"apply.bake"_s, review.root, sha256Hex(terms), *review.counts};
-            m_session.events.send(question);
-            m_session.declined =
-                !m_session.answers || !m_session.answers->approves(question.id, question.digest);
-            m_session.events.send(events::Answer{question.id, review.root,
-                                                 m_session.declined ? events::Answer::Choice::No
-                                                                    : events::Answer::Choice::Yes});
-            if (m_session.declined)
-                return failure(u"bake.declined"_s,
-                               tr("Not approved; nothing was baked. Use --yes to skip the prompt."));
-        }
+        m_session.declined =
+            m_request.ask && !m_session.ask({u"apply.bake"_s, review.root, sha256Hex(terms), *review.counts});
+        if (m_session.declined)
+            return failure(u"bake.declined"_s,
+                           tr("Not approved; nothing was baked. Use --yes to skip the prompt."));
         return checkUnedited(m_tree, m_request.tree.overlays, review.root);
     }
 

@@ -7,7 +7,6 @@
 #include "core/meta/applied.h"
 #include "core/operations/verification.h"
 #include "core/terraform/backendstateless.h"
-#include "workers/runs/approvals.h"
 #include "workers/runs/initstamp.h"
 #include "workers/runs/instanceupdater.h"
 #include "workers/runs/planinputs.h"
@@ -219,17 +218,6 @@ QString ProjectRoot::approvalKey() const
     return targetName(m_context.request.target) + u'.' + m_steps.parent.id;
 }
 
-std::optional<gate::PlanTerms> ProjectRoot::earlierApproval() const
-{
-    return Approvals(m_context.request.root, m_context.started).find(approvalKey());
-}
-
-void ProjectRoot::rememberApproval(const std::optional<gate::PlanTerms> &terms) const
-{
-    const Approvals approvals(m_context.request.root, m_context.started);
-    terms ? approvals.keep(approvalKey(), *terms) : approvals.forget(approvalKey());
-}
-
 Result<void> ProjectRoot::record()
 {
     using enum ApplyRecorder::Outcome;
@@ -240,10 +228,8 @@ Result<void> ProjectRoot::record()
         return {};
     const Result<void> recorded =
         m_recorder.record(m_outcome == Applied && status() != Status::Ok ? Incomplete : *m_outcome);
-    if (m_outcome != Partial) {
-        rememberApproval(std::nullopt);
+    if (m_outcome != Partial)
         dropReceipts();
-    }
     if (!recorded && m_outcome == Unchanged && recorded.error().id == "run.stale"_L1)
         return recorded;
     if (!recorded)

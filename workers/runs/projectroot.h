@@ -25,8 +25,6 @@ private:
     void readGateResult(const process::Outcome &outcome) override;
     QList<gate::Block> reviewPlan() override;
     Result<void> checkStillCurrent() override;
-    std::optional<gate::PlanTerms> earlierApproval() const override;
-    void rememberApproval(const std::optional<gate::PlanTerms> &terms) const override;
     Result<void> record() override;
 
     Result<void> guardStep(const PlannedStep &step);

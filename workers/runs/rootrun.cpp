@@ -272,22 +272,10 @@ std::optional<gate::PlanTerms> RootRun::approvalTerms() const
 
 bool RootRun::confirm() const
 {
-    using enum events::Answer::Choice;
     events::Ask question{u"apply."_s + name(), name(), m_digest, m_gate.counts.value_or(events::Counts())};
-    const std::optional<gate::PlanTerms> terms = approvalTerms();
     if (m_terms)
         question.fingerprint = gate::fingerprintOf(*m_terms);
-    if (const std::optional<gate::PlanTerms> earlier = earlierApproval(); terms && earlier == terms) {
-        m_session.events.send(events::Answer{question.id, name(), Yes, true});
-        m_session.console.say(tr("%1: you approved the same changes earlier").arg(name()));
-        return true;
-    } else if (terms && earlier) {
-        question.differences = gate::differences(*earlier, *terms);
-    }
-    m_session.events.send(question);
-    const bool yes = m_session.answers && m_session.answers->approves(question.id, m_digest);
-    m_session.events.send(events::Answer{question.id, name(), yes ? Yes : No});
-    rememberApproval(yes ? terms : std::nullopt);
+    const bool yes = m_session.ask(question);
     if (!yes)
         m_session.console.say(tr("%1 is not applied: the answer was no").arg(name()));
     return yes;

@@ -71,9 +71,6 @@ protected:
     virtual Status checkPlan() { return Status::Ok; }
     /// Called after the approval, because a question can stay open for hours.
     virtual Result<void> checkStillCurrent() = 0;
-    /// An earlier approval of the same changes spares the question.
-    virtual std::optional<gate::PlanTerms> earlierApproval() const { return std::nullopt; }
-    virtual void rememberApproval(const std::optional<gate::PlanTerms> &) const {}
     /// Called last, whatever the status.
     virtual Result<void> record() { return {}; }
 

@@ -67,6 +67,15 @@ bool RunSession::block(const events::Blocked &reason)
     return fail(reason.message);
 }
 
+bool RunSession::ask(const events::Ask &question) const
+{
+    using enum events::Answer::Choice;
+    events.send(question);
+    const bool yes = answers && answers->approves(question.id, question.digest);
+    events.send(events::Answer{question.id, question.root, yes ? Yes : No});
+    return yes;
+}
+
 void RunSession::note(const QString &text) const
 {
     console.say(text);

@@ -50,6 +50,8 @@ struct RunSession : Channels
     bool report(const QString &message);
     /// Reports that the run needs a decision from the user. Always returns false.
     bool block(const events::Blocked &reason);
+    /// Waits for the user's answer. No earlier answer counts, even for the same plan.
+    bool ask(const events::Ask &question) const;
     /// Prints a line that the review also shows.
     void note(const QString &text) const;
     QString conceal(const QString &text) const { return opened ? opened->conceal(text) : text; }

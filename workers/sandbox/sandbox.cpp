@@ -286,13 +286,8 @@ Result<void> Sandbox::reset(const std::stop_token &stop)
     const std::optional<Running> running = status();
     if (const auto emptied = running ? post(running->endpoint, u"/_csis/reset"_s, stop) : removeEntry(m_folder + u"/data"_s); !emptied)
         return emptied;
-    QStringList paths;
-    for (const auto name : {"meta-state"_L1, "state"_L1, "generated"_L1, "_private"_L1})
-        paths.append(m_folder + u'/' + name);
-    for (const QFileInfo &approval : QDir(QFileInfo(m_folder).path() + u"/approvals"_s).entryInfoList({u"sandbox.*"_s}, QDir::Files))
-        paths.append(approval.filePath());
-    for (const QString &path : std::as_const(paths)) {
-        if (const auto removed = removeEntry(path); !removed)
+    for (const auto name : {"meta-state"_L1, "state"_L1, "generated"_L1, "_private"_L1}) {
+        if (const auto removed = removeEntry(m_folder + u'/' + name); !removed)
             return removed;
     }
     return {};

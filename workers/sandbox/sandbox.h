@@ -43,7 +43,7 @@ public:
                         const std::stop_token &stop);
     /// Ends it, killing it after `timeoutMs`. True when one ran. Once `stop` is asked for it is told to end and not waited for.
     Result<bool> stop(int timeoutMs = 10000, const std::stop_token &stop = {});
-    /// Deletes the emulator's resources and the sandbox's records, states and approvals. Works on a stopped sandbox too.
+    /// Deletes the emulator's resources and the sandbox's records and states. Works on a stopped sandbox too.
     Result<void> reset(const std::stop_token &stop = {});
 
     /// Environment for tools against the sandbox: its endpoint, dummy credentials, an AWS configuration that has every
