@@ -2,17 +2,15 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/desk/committed.h"
 
-#include "workers/process/command.h"
+#include "workers/process/git.h"
 
 #include <QCoreApplication>
-#include <QDir>
 
 using namespace Qt::StringLiterals;
 
 namespace csis::desk {
 namespace {
 
-constexpr int timeout = 60'000;
 constexpr qsizetype largest = 4 * 1024 * 1024; // larger ones are no generated text
 
 QString say(const char *text)
@@ -20,30 +18,16 @@ QString say(const char *text)
     return QCoreApplication::translate("csis::desk", text);
 }
 
-Result<QByteArray> git(const QString &root, const QStringList &arguments, const QByteArray &input, const std::stop_token &stop)
-{
-    process::Command command;
-    command.program = u"git"_s;
-    command.arguments = QStringList{u"-C"_s, root, u"--no-optional-locks"_s} + arguments;
-    command.folder = QDir::rootPath();
-    command.environment = QProcessEnvironment::systemEnvironment();
-    const Result<process::Captured> printed = process::capture(command, timeout, stop, input);
-    if (!printed)
-        return std::unexpected(printed.error());
-    if (printed->exitCode != 0)
-        return failure(u"git.failed"_s, QString::fromUtf8(printed->err).section(u'\n', 0, 0));
-    return printed->out;
-}
-
 } // namespace
 
 Result<StoredFiles> committedFiles(const QString &root, const QStringList &folders, const std::stop_token &stop)
 {
-    const auto listed = git(root, QStringList{u"ls-tree"_s, u"-r"_s, u"-z"_s, u"HEAD"_s, u"--"_s} + folders, {}, stop);
+    const process::Git git{root, stop};
+    const auto listed = git.callOn({u"ls-tree"_s, u"-r"_s, u"-z"_s, u"HEAD"_s}, folders);
     if (!listed && listed.error().id == "process.not-found"_L1)
         return failure(u"git.missing"_s, say("git was not found on PATH, so there is no last commit to compare with"));
     if (!listed)
-        return failure(u"git.no-commit"_s, say("This tree has no commit to compare with: %1").arg(listed.error().message));
+        return failure(u"git.no-commit"_s, say("This tree has no commit to compare with: %1").arg(listed.error().message.section(u'\n', 0, 0)));
     // Each entry: "<mode> blob <id>\t<path>", ended by a zero byte.
     QList<std::pair<QByteArray, QString>> entries;
     QByteArray ids;
@@ -58,7 +42,7 @@ Result<StoredFiles> committedFiles(const QString &root, const QStringList &folde
     auto files = std::make_shared<QMap<QString, QByteArray>>();
     if (entries.isEmpty())
         return files;
-    const auto contents = git(root, {u"cat-file"_s, u"--batch"_s}, ids, stop);
+    const auto contents = git.call({u"cat-file"_s, u"--batch"_s}, ids);
     if (!contents)
         return std::unexpected(contents.error());
     // In the order asked for: "<id> blob <size>\n<bytes>\n".

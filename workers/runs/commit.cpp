@@ -4,7 +4,7 @@
 
 #include "core/lifecycle/publicrules.h"
 #include "workers/files/atomic.h"
-#include "workers/process/command.h"
+#include "workers/process/git.h"
 #include "workers/runs/say.h"
 
 #include <QDir>
@@ -17,68 +17,19 @@ namespace {
 
 // A hook of the repository may take its time.
 constexpr int gitTimeout = 600000;
-constexpr int ownerOnly = 0600;
 
 /// git in a tree, without what a surrounding git left in the environment.
-class Git
+process::Git gitIn(const QString &root, QProcessEnvironment environment)
 {
-public:
-    Git(const QString &root, QProcessEnvironment environment)
-    {
-        for (const char *name : {"GIT_DIR", "GIT_WORK_TREE", "GIT_INDEX_FILE", "GIT_PREFIX", "GIT_OBJECT_DIRECTORY"})
-            environment.remove(QString::fromLatin1(name));
-        environment.insert(u"LC_ALL"_s, u"C.UTF-8"_s);
-        environment.insert(u"GIT_TERMINAL_PROMPT"_s, u"0"_s);
-        m_command.program = u"git"_s;
-        m_command.folder = root;
-        m_command.environment = environment;
-    }
+    for (const char *name : {"GIT_DIR", "GIT_WORK_TREE", "GIT_INDEX_FILE", "GIT_PREFIX", "GIT_OBJECT_DIRECTORY"})
+        environment.remove(QString::fromLatin1(name));
+    return {root, {}, environment, gitTimeout};
+}
 
-    void useIndex(const QString &path)
-    {
-        if (path.isEmpty())
-            m_command.environment.remove(u"GIT_INDEX_FILE"_s);
-        else
-            m_command.environment.insert(u"GIT_INDEX_FILE"_s, path);
-    }
-
-    /// Any exit code is an answer.
-    Result<process::Captured> ask(const QStringList &arguments)
-    {
-        m_command.arguments = arguments;
-        return process::capture(m_command, gitTimeout);
-    }
-
-    /// A command on paths, which are names and no patterns.
-    Result<QByteArray> callOn(const QStringList &arguments, const QStringList &paths)
-    {
-        return call(QStringList{u"--literal-pathspecs"_s} + arguments + QStringList{u"--"_s} + paths);
-    }
-
-    Result<QByteArray> call(const QStringList &arguments)
-    {
-        const Result<process::Captured> done = ask(arguments);
-        if (!done)
-            return std::unexpected(done.error());
-        if (done->exitCode != 0) {
-            const QString said = QString::fromUtf8(done->err.isEmpty() ? done->out : done->err).trimmed();
-            return failure(u"commit.git"_s, tr("`%1` exited with code %2: %3").arg(m_command.line()).arg(done->exitCode).arg(said));
-        }
-        return done->out;
-    }
-
-    /// Why a commit has nowhere to go; empty when it has.
-    Result<QString> nowhere(const QString &root)
-    {
-        const Result<process::Captured> inside = ask({u"rev-parse"_s, u"--is-inside-work-tree"_s});
-        if (!inside)
-            return std::unexpected(inside.error());
-        return inside->exitCode != 0 || inside->out.trimmed() != "true" ? tr("%1 is not in a git repository; nothing is committed").arg(root) : QString();
-    }
-
-private:
-    process::Command m_command;
-};
+Result<bool> isInWorkTree(const process::Git &git)
+{
+    return git.ask({u"rev-parse"_s, u"--is-inside-work-tree"_s}).transform([](const process::Captured &done) { return done.out.trimmed() == "true"; });
+}
 
 Result<void> checkFile(const QString &root, const QString &path)
 {
@@ -94,12 +45,9 @@ Result<void> checkFile(const QString &root, const QString &path)
 
 Result<bool> canCommit(const QString &root, const QProcessEnvironment &environment)
 {
-    Git git(root, environment);
-    const Result<QString> nowhere = git.nowhere(root);
-    if (!nowhere)
-        return std::unexpected(nowhere.error());
-    if (!nowhere->isEmpty())
-        return false;
+    const process::Git git = gitIn(root, environment);
+    if (const Result<bool> inside = isInWorkTree(git); !inside.value_or(false))
+        return inside;
     if (const auto identity = git.call({u"var"_s, u"GIT_COMMITTER_IDENT"_s}); !identity)
         return failure(u"commit.identity"_s, tr("--commit: git has no author identity; set user.name and user.email (git config)"));
     return true;
@@ -108,14 +56,12 @@ Result<bool> canCommit(const QString &root, const QProcessEnvironment &environme
 Result<CommitAnswer> commitFolders(const CommitRequest &request)
 {
     CommitAnswer answer;
-    Git git(request.root, request.environment);
-    const Result<QString> nowhere = git.nowhere(request.root);
-    if (!nowhere)
-        return std::unexpected(nowhere.error());
-    if (!nowhere->isEmpty()) {
-        answer.notes.append(*nowhere);
-        return answer;
-    }
+    process::Git git = gitIn(request.root, request.environment);
+    const Result<bool> inside = isInWorkTree(git);
+    if (!inside)
+        return std::unexpected(inside.error());
+    if (!*inside)
+        return CommitAnswer{{}, {tr("%1 is not in a git repository; nothing is committed").arg(request.root)}};
     QStringList folders;
     for (const QString &folder : request.folders) {
         if (!QFile::exists(request.root + u'/' + folder))
@@ -134,7 +80,7 @@ Result<CommitAnswer> commitFolders(const CommitRequest &request)
     // An index of the commit's own, so that what people have staged stays as it is.
     const QString index = request.scratch + u"/commit.index"_s;
     QFile::remove(index);
-    git.useIndex(index);
+    git.environment.insert(u"GIT_INDEX_FILE"_s, index);
     const bool unborn = git.ask({u"rev-parse"_s, u"-q"_s, u"--verify"_s, u"HEAD"_s}).transform([](const process::Captured &head) { return head.exitCode != 0; }).value_or(true);
     if (!unborn) {
         if (const auto read = git.call({u"read-tree"_s, u"HEAD"_s}); !read)
@@ -169,7 +115,7 @@ Result<CommitAnswer> commitFolders(const CommitRequest &request)
             return std::unexpected(fine.error());
     }
     const QString message = request.scratch + u"/commit.message"_s;
-    if (const auto written = files::replaceFile(message, request.message.toUtf8(), {.root = {}, .mode = ownerOnly}); !written)
+    if (const auto written = files::replaceFile(message, request.message.toUtf8(), {.root = {}, .mode = 0600}); !written)
         return std::unexpected(written.error());
     if (const auto made = git.call({u"commit"_s, u"-q"_s, u"-F"_s, message}); !made)
         return std::unexpected(made.error());
@@ -178,7 +124,7 @@ Result<CommitAnswer> commitFolders(const CommitRequest &request)
         return std::unexpected(head.error());
     answer.commit = QString::fromLatin1(head->trimmed());
     // The people's index learns of these files alone.
-    git.useIndex({});
+    git.environment.remove(u"GIT_INDEX_FILE"_s);
     if (const auto told = git.callOn({u"reset"_s, u"-q"_s, u"HEAD"_s}, folders); !told)
         answer.notes.append(told.error().message);
     QFile::remove(index);

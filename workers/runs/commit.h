@@ -29,7 +29,7 @@ Result<bool> canCommit(const QString &root, const QProcessEnvironment &environme
 
 /// Commits exactly the files of the folders, whatever else is staged or changed; what belongs to this machine alone
 /// leaves the index. The repository's own hooks run. Errors: "commit.secret" (a file holds what must not be public;
-/// nothing is committed), "commit.git".
+/// nothing is committed), "git.failed".
 Result<CommitAnswer> commitFolders(const CommitRequest &request);
 
 /// The message of a run's commit.

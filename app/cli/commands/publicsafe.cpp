@@ -6,7 +6,7 @@
 #include "app/cli/console.h"
 #include "workers/files/diskfiles.h"
 #include "workers/files/settings.h"
-#include "workers/process/command.h"
+#include "workers/process/git.h"
 
 #include <QDir>
 
@@ -16,33 +16,22 @@ namespace csis::cli {
 namespace {
 
 constexpr int searchRefused = 2;
-constexpr int gitTimeoutMs = 60'000;
-
-Result<QByteArray> git(const QString &folder, const QStringList &arguments)
-{
-    const auto printed = process::capture({.program = u"git"_s, .arguments = arguments, .folder = folder}, gitTimeoutMs);
-    if (!printed)
-        return std::unexpected(printed.error());
-    if (printed->exitCode != 0)
-        return failure(u"public-safe.git"_s, QString::fromUtf8(printed->err).trimmed().section(u'\n', 0, 0));
-    return printed->out;
-}
 
 // The content as it would be committed, not as it stands in the folder.
 Result<files::PublicSearch> searchStaged(const QString &root, const secrets::PublicSafe &rules)
 {
-    if (!git(root, {u"rev-parse"_s, u"--git-dir"_s}))
+    if (!process::Git{root}.call({u"rev-parse"_s, u"--git-dir"_s}))
         return failure(u"public-safe.git"_s, tr("--staged needs a git repository, and %1 is not in one; use --tree to scan a directory").arg(root));
-    return git(root, {u"diff"_s, u"--cached"_s, u"--name-only"_s, u"--diff-filter=ACMRT"_s, u"--no-renames"_s, u"-z"_s})
+    return process::Git{root}.call({u"diff"_s, u"--cached"_s, u"--name-only"_s, u"--diff-filter=ACMRT"_s, u"--no-renames"_s, u"-z"_s})
         .and_then([&](const QByteArray &list) {
-            return files::searchFiles(process::namesIn(list), [&](const QString &name) { return git(root, {u"show"_s, u":"_s + name}); }, rules);
+            return files::searchFiles(process::namesIn(list), [&](const QString &name) { return process::Git{root}.call({u"show"_s, u":"_s + name}); }, rules);
         });
 }
 
 // What the repository holds; without one, every file.
 Result<files::PublicSearch> searchTracked(const QString &root, const secrets::PublicSafe &rules)
 {
-    const auto list = git(root, {u"ls-files"_s, u"-z"_s});
+    const auto list = process::Git{root}.call({u"ls-files"_s, u"-z"_s});
     if (!list)
         return files::searchFolder(root, rules);
     QStringList names;

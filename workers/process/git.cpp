@@ -1,0 +1,36 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "workers/process/git.h"
+
+#include <QCoreApplication>
+
+using namespace Qt::StringLiterals;
+
+namespace csis::process {
+
+Result<Captured> Git::ask(const QStringList &arguments, const QByteArray &input) const
+{
+    Command command{u"git"_s, arguments, folder, environment};
+    command.environment.insert(u"LC_ALL"_s, u"C.UTF-8"_s);
+    command.environment.insert(u"GIT_TERMINAL_PROMPT"_s, u"0"_s);
+    command.environment.insert(u"GIT_OPTIONAL_LOCKS"_s, u"0"_s);
+    return capture(command, timeoutMs, stop, input);
+}
+
+Result<QByteArray> Git::call(const QStringList &arguments, const QByteArray &input) const
+{
+    const Result<Captured> done = ask(arguments, input);
+    if (!done || done->exitCode == 0)
+        return done.transform([](const Captured &printed) { return printed.out; });
+    const QString cause = QString::fromUtf8(done->err.isEmpty() ? done->out : done->err).trimmed();
+    return failure(u"git.failed"_s,
+                   QCoreApplication::translate("csis::process", "`%1` exited with code %2: %3")
+                       .arg(Command{u"git"_s, arguments}.line(), QString::number(done->exitCode), cause));
+}
+
+Result<QByteArray> Git::callOn(const QStringList &arguments, const QStringList &paths) const
+{
+    return call(QStringList{u"--literal-pathspecs"_s} + arguments + QStringList{u"--"_s} + paths);
+}
+
+} // namespace csis::process
