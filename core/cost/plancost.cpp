@@ -24,17 +24,21 @@ struct PlannedSchedule
 /// By module address.
 using PlannedSchedules = QHash<QString, PlannedSchedule>;
 
-PlannedSchedules schedulesIn(const QJsonArray &changes, QLatin1StringView side)
+using gate::ResourceChange;
+/// `before` or `after`.
+using PlanSide = QJsonValue ResourceChange::*;
+
+PlannedSchedules schedulesIn(const gate::DetailedPlan &plan, PlanSide side)
 {
     PlannedSchedules schedules;
-    for (const QJsonValue entry : changes) {
-        if (entry["type"_L1] != "aws_scheduler_schedule"_L1)
+    for (const ResourceChange &entry : plan.resources) {
+        if (entry.type != "aws_scheduler_schedule"_L1)
             continue;
-        PlannedSchedule &schedule = schedules[entry["module_address"_L1].toString()];
-        const QString expression = entry["change"_L1][side]["schedule_expression"_L1].toString();
-        if (entry["index"_L1] == "start"_L1)
+        PlannedSchedule &schedule = schedules[entry.module];
+        const QString expression = (entry.*side)["schedule_expression"_L1].toString();
+        if (entry.index == "start"_L1)
             schedule.start = expression;
-        else if (entry["index"_L1] == "stop"_L1)
+        else if (entry.index == "stop"_L1)
             schedule.stop = expression;
     }
     return schedules;
@@ -56,17 +60,15 @@ std::optional<double> hoursOf(const PlannedSchedule &schedule)
     return scheduledHours(minute(start), minute(stop), days == "*"_L1 ? 7 : days.count(u',') + 1);
 }
 
-QList<CostLine> instanceLinesIn(const QJsonValue &entry, const QJsonValue &values,
+QList<CostLine> instanceLinesIn(const ResourceChange &entry, const QJsonValue &values,
                                 const PlannedSchedules &schedules)
 {
     // What a replacement takes from its AMI is not known yet, and is assumed to stay the same.
     const auto rootValue = [&](QLatin1StringView name) {
         const QJsonValue value = values["root_block_device"_L1][0][name];
-        return value.isUndefined() || value.isNull()
-                   ? entry["change"_L1]["before"_L1]["root_block_device"_L1][0][name]
-                   : value;
+        return value.isUndefined() || value.isNull() ? entry.before["root_block_device"_L1][0][name] : value;
     };
-    const QString module = entry["module_address"_L1].toString();
+    const QString module = entry.module;
     QList<CostLine> lines{
         {Meter::Instance, values["instance_type"_L1].toString(), hoursOf(schedules.value(module))},
         rootVolumeLine(rootValue("volume_size"_L1).toInt(), rootValue("volume_type"_L1).toString())};
@@ -78,14 +80,14 @@ QList<CostLine> instanceLinesIn(const QJsonValue &entry, const QJsonValue &value
     return lines;
 }
 
-QList<CostLine> linesIn(const QJsonValue &entry, QLatin1StringView side, const PlannedSchedules &schedules)
+QList<CostLine> linesIn(const ResourceChange &entry, PlanSide side, const PlannedSchedules &schedules)
 {
     static const QHash<QString, Meter> usageBased{{u"aws_efs_file_system"_s, Meter::FileSystem},
                                                   {u"aws_efs_backup_policy"_s, Meter::FileSystemBackup},
                                                   {u"aws_dlm_lifecycle_policy"_s, Meter::Snapshot},
                                                   {u"aws_s3_bucket"_s, Meter::Bucket}};
-    const QString type = entry["type"_L1].toString();
-    const QJsonValue values = entry["change"_L1][side];
+    const QString type = entry.type;
+    const QJsonValue values = entry.*side;
     if (!values.isObject())
         return {};
     if (type == "aws_instance"_L1)
@@ -106,13 +108,13 @@ QList<CostLine> linesIn(const QJsonValue &entry, QLatin1StringView side, const P
 }
 
 // Version 5 of the AWS provider has no `region` on resources. A generated root module has one region.
-QString regionOf(const QJsonValue &entry, const QJsonObject &plan)
+QString regionOf(const ResourceChange &entry, const gate::DetailedPlan &plan)
 {
-    for (const QLatin1StringView side : {"after"_L1, "before"_L1}) {
-        if (const QJsonValue region = entry["change"_L1][side]["region"_L1]; region.isString())
+    for (const QJsonValue &values : {entry.after, entry.before}) {
+        if (const QJsonValue region = values["region"_L1]; region.isString())
             return region.toString();
     }
-    const QJsonObject providers = plan["configuration"_L1]["provider_config"_L1].toObject();
+    const QJsonObject providers = plan.configuration["provider_config"_L1].toObject();
     for (const QJsonValue provider : providers) {
         const QJsonValue region = provider["expressions"_L1]["region"_L1]["constant_value"_L1];
         if (provider["name"_L1] == "aws"_L1 && region.isString())
@@ -159,24 +161,22 @@ Difference &Difference::operator+=(const Difference &other)
     return *this;
 }
 
-PlanCost planCost(const QJsonObject &plan, const PriceBook &prices)
+PlanCost planCost(const gate::DetailedPlan &plan, const PriceBook &prices)
 {
-    const QJsonArray changes = plan["resource_changes"_L1].toArray();
-    const PlannedSchedules schedulesBefore = schedulesIn(changes, "before"_L1);
-    const PlannedSchedules schedulesAfter = schedulesIn(changes, "after"_L1);
+    const PlannedSchedules schedulesBefore = schedulesIn(plan, &ResourceChange::before);
+    const PlannedSchedules schedulesAfter = schedulesIn(plan, &ResourceChange::after);
     PlanCost cost;
     QStringList regions;
-    for (const QJsonValue entry : changes) {
+    for (const ResourceChange &entry : plan.resources) {
         // A resource that is only forgotten stays in AWS, and is still billed.
-        if (entry["mode"_L1] == "data"_L1 || entry["change"_L1]["actions"_L1] == QJsonArray{u"forget"_s})
+        if (entry.isData || entry.action == gate::PlanAction::Forget)
             continue;
-        const QList<CostLine> before = linesIn(entry, "before"_L1, schedulesBefore);
-        const QList<CostLine> after = linesIn(entry, "after"_L1, schedulesAfter);
+        const QList<CostLine> before = linesIn(entry, &ResourceChange::before, schedulesBefore);
+        const QList<CostLine> after = linesIn(entry, &ResourceChange::after, schedulesAfter);
         if (before == after)
             continue;
         const QString region = regionOf(entry, plan);
-        cost.differences[entry["address"_L1].toString()] +=
-            differenceOf(before, after, prices.tableFor(region));
+        cost.differences[entry.address] += differenceOf(before, after, prices.tableFor(region));
         if (!regions.contains(region))
             regions.append(region);
     }

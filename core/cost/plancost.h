@@ -3,8 +3,8 @@
 #pragma once
 
 #include "core/cost/prices.h"
+#include "core/gate/detailedplan.h"
 
-#include <QJsonObject>
 #include <QStringList>
 
 namespace csis::cost {
@@ -29,8 +29,7 @@ struct PlanCost
     QStringList sources;                   ///< where the prices are from
 };
 
-/// Compares the values before and after each change in the output of `show -json`. It knows the resource
-/// types of the project's modules.
-PlanCost planCost(const QJsonObject &plan, const PriceBook &prices);
+/// Compares the values before and after each change of a resource type that the project's modules have.
+PlanCost planCost(const gate::DetailedPlan &plan, const PriceBook &prices);
 
 } // namespace csis::cost

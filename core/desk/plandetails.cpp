@@ -2,10 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/desk/plandetails.h"
 
-#include "core/base/jsonnumbers.h"
-
-#include <QCoreApplication>
-#include <QJsonDocument>
 #include <QJsonObject>
 #include <QJsonValue>
 #include <QSet>
@@ -27,7 +23,8 @@ bool isNormalisation(const gate::Attribute &attribute)
 
 // These attributes are usage figures, or mirror a setting that a separate resource manages. That resource
 // reports its own drift.
-bool isMirrored(const QJsonObject &entry, const gate::Attribute &attribute, const QSet<QString> &moduleTypes)
+bool isMirrored(const gate::ResourceChange &entry, const gate::Attribute &attribute,
+                const QSet<QString> &moduleTypes)
 {
     static const QHash<QString, QString> managedBy{
         {u"aws_efs_file_system.size_in_bytes"_s, u"aws_efs_file_system"_s},
@@ -39,7 +36,7 @@ bool isMirrored(const QJsonObject &entry, const gate::Attribute &attribute, cons
          u"aws_s3_bucket_server_side_encryption_configuration"_s},
         {u"aws_s3_bucket.versioning"_s, u"aws_s3_bucket_versioning"_s}};
     const QString name = attribute.path.section(u'.', 0, 0).section(u'[', 0, 0);
-    const auto type = managedBy.constFind(entry["type"_L1].toString() + u'.' + name);
+    const auto type = managedBy.constFind(entry.type + u'.' + name);
     return type != managedBy.cend() && moduleTypes.contains(*type);
 }
 
@@ -58,29 +55,25 @@ QList<gate::Attribute> withoutRepeatedTags(QList<gate::Attribute> attributes)
 
 PlanDetails parsePlanDetails(const QByteArray &json, const cost::PriceBook &prices)
 {
+    const Result<gate::DetailedPlan> plan = gate::readDetailedPlan(json, JsonNumbers::Exact);
+    if (!plan)
+        return {.error = plan.error().message};
     PlanDetails details;
-    const QJsonDocument plan = readExactJson(json);
-    if (!plan.isObject()) {
-        details.error = QCoreApplication::translate("csis::desk", "the plan file is not valid JSON");
-        return details;
-    }
     QHash<QString, QSet<QString>> typesByModule;
-    for (const QJsonValue entry : plan["resource_changes"_L1].toArray()) {
-        typesByModule[entry["module_address"_L1].toString()].insert(entry["type"_L1].toString());
-        if (entry["change"_L1]["actions"_L1][0] != "no-op"_L1 && !entry["deposed"_L1].isString())
-            details.changes.insert(entry["address"_L1].toString(),
-                                   withoutRepeatedTags(gate::attributesOf(entry.toObject())));
+    for (const gate::ResourceChange &entry : plan->resources) {
+        typesByModule[entry.module].insert(entry.type);
+        if (entry.action != gate::PlanAction::NoOp && !entry.isDeposed)
+            details.changes.insert(entry.address, withoutRepeatedTags(gate::attributesOf(entry)));
     }
-    for (const QJsonValue value : plan["resource_drift"_L1].toArray()) {
-        const QJsonObject entry = value.toObject();
-        const QSet<QString> types = typesByModule.value(entry["module_address"_L1].toString());
+    for (const gate::ResourceChange &entry : plan->drift) {
+        const QSet<QString> types = typesByModule.value(entry.module);
         QList<gate::Attribute> attributes = withoutRepeatedTags(gate::attributesOf(entry));
         attributes.removeIf([&](const gate::Attribute &one) {
             return isNormalisation(one) || isMirrored(entry, one, types);
         });
-        details.drift.insert(entry["address"_L1].toString(), attributes);
+        details.drift.insert(entry.address, attributes);
     }
-    details.cost = cost::planCost(plan.object(), prices);
+    details.cost = cost::planCost(*plan, prices);
     return details;
 }
 

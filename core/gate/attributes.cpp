@@ -135,14 +135,6 @@ private:
     QSet<QString> m_replacing;
 };
 
-QString dotted(const QJsonArray &steps)
-{
-    QString path;
-    for (const QJsonValue &step : steps)
-        path += step.isDouble() ? u"[%1]"_s.arg(step.toInteger()) : path.isEmpty() ? step.toString() : u'.' + step.toString();
-    return path;
-}
-
 } // namespace
 
 bool isMarked(const QJsonValue &mark)
@@ -155,15 +147,10 @@ bool isMarked(const QJsonValue &mark)
     return mark.isObject() && any(mark.toObject());
 }
 
-QList<Attribute> attributesOf(const QJsonObject &entry)
+QList<Attribute> attributesOf(const ResourceChange &change)
 {
-    const QJsonObject change = entry["change"_L1].toObject();
-    QSet<QString> replacing;
-    const QJsonArray paths = change["replace_paths"_L1].toArray();
-    for (const QJsonValue &path : paths)
-        replacing.insert(dotted(path.toArray()));
-    Walk walk(replacing);
-    walk.step({}, {change["before"_L1], change["after"_L1], change["after_unknown"_L1], change["before_sensitive"_L1], change["after_sensitive"_L1]});
+    Walk walk(QSet<QString>(change.replacePaths.begin(), change.replacePaths.end()));
+    walk.step({}, {change.before, change.after, change.afterUnknown, change.beforeSensitive, change.afterSensitive});
     std::ranges::stable_sort(walk.found, {}, &Attribute::path);
     return walk.found;
 }

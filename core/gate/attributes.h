@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/base/result.h"
+#include "core/gate/detailedplan.h"
 
 #include <QByteArray>
 #include <QJsonObject>
@@ -30,8 +30,8 @@ struct Attribute {
 /// Whether a plan's mask, such as `after_unknown` or `after_sensitive`, marks the value or any part of it.
 bool isMarked(const QJsonValue &mark);
 
-/// The attributes that differ in an entry of resource_changes, sorted by path.
-QList<Attribute> attributesOf(const QJsonObject &entry);
+/// The attributes that differ in a change, sorted by path.
+QList<Attribute> attributesOf(const ResourceChange &change);
 
 } // namespace csis::gate
 

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/gate/fingerprint.h"
 
-#include "core/gate/jsonparse.h"
 #include "core/gate/jsonview.h"
+#include "core/gate/plan.h"
 
 #include <QCryptographicHash>
 #include <QJsonArray>
@@ -146,21 +146,6 @@ template<class Value> QString newName(const QMap<QString, Value> &all, QHash<QSt
     return name;
 }
 
-PlanTerms termsOf(const dom::element &plan)
-{
-    PlanTerms terms;
-    QHash<QString, int> times;
-    const auto take = [&](const QString &object, const PlanTerm &term) { terms.insert(newName(terms, times, object), term); };
-    // The outputs come first, as where a plan is read part by part: an object of an output's name is the one that came again.
-    if (const auto outputs = json::member(plan, "output_changes"))
-        termsOfOutputs(*outputs, take);
-    if (const auto changes = json::member(plan, "resource_changes"); changes && changes->is_array()) {
-        for (const dom::element entry : json::listOf(*changes))
-            termOfChange(entry, take);
-    }
-    return terms;
-}
-
 QByteArray digestOf(const QString &object, const PlanTerm &term)
 {
     QCryptographicHash hash(QCryptographicHash::Sha256);
@@ -229,6 +214,8 @@ void FingerprintMaker::add(const QString &object, const PlanTerm &term)
 {
     const QString name = newName(m_digests, m_times, object);
     m_digests.insert(name, digestOf(name, term));
+    if (m_terms)
+        m_terms->insert(name, term);
 }
 
 QString FingerprintMaker::result() const
@@ -238,14 +225,8 @@ QString FingerprintMaker::result() const
 
 Result<PlanTerms> readTerms(QByteArray json)
 {
-    dom::parser parser;
-    dom::element root;
-    const qsizetype size = json.size();
-    json.reserve(size + qsizetype(simdjson::SIMDJSON_PADDING));
-    if (json::parsePadded(parser, {json.constData(), std::size_t(size)}, root) != simdjson::SUCCESS
-        || !root.is_object() || json::twin(parser))
-        return failure(u"gate.unreadable"_s, u"the plan is not a JSON object; re-create it with `show -json` of a saved plan"_s);
-    return termsOf(root);
+    PlanTerms terms;
+    return readPlan(std::move(json), {.fingerprint = true, .terms = &terms}).transform([&](const Plan &) { return terms; });
 }
 
 QStringList differences(const PlanTerms &before, const PlanTerms &now)

@@ -28,7 +28,7 @@ struct PlanTerm {
 /// outputs as "output.<name>". Order, times and what is unknown do not count.
 using PlanTerms = QMap<QString, PlanTerm>;
 
-/// Reads the terms of `show -json` output. Errors: "gate.unreadable".
+/// Reads the terms of `show -json` output. Errors: those of readPlan.
 Result<PlanTerms> readTerms(QByteArray json);
 
 /// 64 hexadecimal digits: equal exactly for plans whose terms are.
@@ -38,6 +38,7 @@ QString fingerprintOf(const PlanTerms &terms);
 class FingerprintMaker
 {
 public:
+    explicit FingerprintMaker(PlanTerms *terms) : m_terms(terms) {}
     void addChange(const simdjson::dom::element &entry);    ///< an entry of resource_changes
     void addOutputs(const simdjson::dom::element &outputs); ///< output_changes
     QString result() const;
@@ -45,6 +46,7 @@ public:
 private:
     void add(const QString &object, const PlanTerm &term);
 
+    PlanTerms *m_terms; ///< receives the terms, unless it is null
     QMap<QString, QByteArray> m_digests;
     QHash<QString, int> m_times; ///< how often objects came again
 };

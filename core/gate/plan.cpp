@@ -22,11 +22,6 @@ namespace {
 
 namespace dom = json::dom;
 
-Error unreadable(const QString &why)
-{
-    return {u"gate.unreadable"_s, u"the plan cannot be read: %1; re-create it with `show -json` of a saved plan"_s.arg(why)};
-}
-
 /// The members of one entry that the gate reads, each of the type it must have.
 struct Entry {
     dom::object object;
@@ -47,14 +42,14 @@ struct Entry {
 class Reader
 {
 public:
-    explicit Reader(Plan &plan) : m_plan(plan) {}
+    Reader(Plan &plan, const ReadOptions &options) : m_plan(plan), m_options(options) {}
 
     /// The words of what is wrong, empty when nothing is.
-    QString read(const dom::element &element)
+    QString read(const dom::element &element, std::string_view text)
     {
         Entry entry;
         const QString why = take(element, entry);
-        return why.isEmpty() ? add(entry) : why;
+        return why.isEmpty() ? add(entry, text) : why;
     }
 
 private:
@@ -108,7 +103,7 @@ private:
         return acts;
     }
 
-    QString add(const Entry &entry)
+    QString add(const Entry &entry, std::string_view text)
     {
         bool noop = true;
         bool creates = false;
@@ -126,11 +121,10 @@ private:
         const PlanAction action = actionOf(entry.actions);
         if (m_plan.facts)
             guard(entry, action);
-        if (noop) {
-            ++m_plan.noops;
-            if (entry.previousAddress.empty() && !isImport(entry))
-                return {};
-        }
+        m_plan.noops += noop;
+        const bool isListed = !noop || !entry.previousAddress.empty() || isImport(entry);
+        if (!isListed && !m_options.onChange)
+            return {};
         m_plan.replaces += creates && destroys;
         m_plan.creates += creates && !destroys;
         m_plan.destroys += destroys && !creates;
@@ -148,7 +142,11 @@ private:
         change.isImported = isImport(entry);
         if (!readPaths(entry, change))
             return u"replace_paths of %1 is not a list of paths"_s.arg(change.address);
-        if (m_plan.facts) {
+        if (m_options.onChange)
+            m_options.onChange(change, text);
+        if (!isListed) {
+            m_plan.changes.removeLast();
+        } else if (m_plan.facts) {
             change.losses = lossesOf(change, entry.change);
             if (action == PlanAction::Create)
                 change.owner = ownerOf(change, entry.change);
@@ -243,6 +241,7 @@ private:
     }
 
     Plan &m_plan;
+    const ReadOptions &m_options;
     QHash<QByteArray, QString> m_words;
     std::unordered_set<std::string> m_seen; ///< addresses with deposed keys, for guards
 };
@@ -259,7 +258,7 @@ constexpr std::string_view changesKey = "resource_changes";
 class PlanReader
 {
 public:
-    PlanReader(Plan &plan, ReadOptions options, json::PartParser &parser) : m_plan(plan), m_options(options), m_parser(parser), m_changes(plan) {}
+    PlanReader(Plan &plan, ReadOptions options, json::PartParser &parser) : m_plan(plan), m_options(options), m_parser(parser), m_changes(plan, m_options) {}
 
     /// The words of what makes it no JSON.
     QString read(const json::Parts &parts, const json::PartMember &member)
@@ -270,6 +269,8 @@ public:
         if (!value)
             return value.error();
         takeHead(member.key, *value);
+        if (m_options.onSection)
+            m_options.onSection(member.key, member.text);
         if (m_plan.facts)
             readSection(member.key, *value, *m_plan.facts);
         if (m_options.fingerprint && member.key == "output_changes")
@@ -280,9 +281,9 @@ public:
     std::optional<Error> problem() const
     {
         if (!m_headProblem.isEmpty())
-            return unreadable(m_headProblem);
+            return unreadablePlan(m_headProblem);
         if (m_plan.formatVersion.isEmpty())
-            return unreadable(u"it has no format_version, so it is not a plan"_s);
+            return unreadablePlan(u"it has no format_version, so it is not a plan"_s);
         if (!isKnownMajor(m_plan.formatVersion)) {
             return Error{u"gate.format"_s, u"PLAN NOT EVALUATED: format version %1 is not known to this gate; use a version of "
                                            "cs-image-system that knows it"_s.arg(m_plan.formatVersion)};
@@ -292,10 +293,10 @@ public:
                          u"PLAN NOT EVALUATED: the plan is marked as errored; fix the errors in the plan output and plan again"_s};
         }
         if (!m_changesProblem.isEmpty())
-            return unreadable(m_changesProblem);
+            return unreadablePlan(m_changesProblem);
         // The tool leaves resource_changes out for a root without resources; then the others prove that it is a plan.
         if (!m_hasChanges && !(m_hasConfiguration && m_hasPlannedValues))
-            return unreadable(u"it has no resource_changes, so it is not a plan"_s);
+            return unreadablePlan(u"it has no resource_changes, so it is not a plan"_s);
         return std::nullopt;
     }
 
@@ -313,7 +314,7 @@ private:
             if (!entry)
                 return entry.error();
             if (m_changesProblem.isEmpty())
-                m_changesProblem = m_changes.read(*entry);
+                m_changesProblem = m_changes.read(*entry, member.items[i]);
             if (m_options.fingerprint)
                 m_fingerprint.addChange(*entry);
         }
@@ -343,7 +344,7 @@ private:
     ReadOptions m_options;
     json::PartParser &m_parser;
     Reader m_changes;
-    FingerprintMaker m_fingerprint;
+    FingerprintMaker m_fingerprint{m_options.terms};
     QString m_headProblem;
     QString m_changesProblem;
     bool m_isErrored = false;
@@ -363,6 +364,11 @@ std::optional<std::string> twinAmong(const std::vector<json::PartMember> &member
 }
 
 } // namespace
+
+Error unreadablePlan(const QString &why)
+{
+    return {u"gate.unreadable"_s, u"the plan cannot be read: %1; re-create it with `show -json` of a saved plan"_s.arg(why)};
+}
 
 QString lossClassName(LossClass lossClass)
 {
@@ -391,17 +397,17 @@ bool isRefusal(const Error &error)
 Result<Plan> readPlan(QByteArray json, ReadOptions options)
 {
     if (json.startsWith("\xff\xfe") || json.startsWith("\xfe\xff") || json.left(2).contains('\0'))
-        return std::unexpected(unreadable(u"the file is UTF-16, as `>` writes it in Windows PowerShell, and must be UTF-8"_s));
+        return std::unexpected(unreadablePlan(u"the file is UTF-16, as `>` writes it in Windows PowerShell, and must be UTF-8"_s));
     if (json.startsWith("{\"@level\""))
-        return std::unexpected(unreadable(u"the file is the log of `plan -json`, not a plan"_s));
+        return std::unexpected(unreadablePlan(u"the file is the log of `plan -json`, not a plan"_s));
     const qsizetype size = json.size();
     json.reserve(size + qsizetype(simdjson::SIMDJSON_PADDING));
     json::PartParser parser;
     const auto parts = json::Parts::cut(json, size, changesKey);
     if (!parts)
-        return std::unexpected(unreadable(parts.error()));
+        return std::unexpected(unreadablePlan(parts.error()));
     if (const auto key = twinAmong(parts->members()))
-        return std::unexpected(unreadable(u"the key '%1' appears twice in one object"_s.arg(json::toText(*key))));
+        return std::unexpected(unreadablePlan(u"the key '%1' appears twice in one object"_s.arg(json::toText(*key))));
 
     Plan plan;
     if (options.guards)
@@ -413,7 +419,7 @@ Result<Plan> readPlan(QByteArray json, ReadOptions options)
             if ((member.key == changesKey) != isTurnOfChanges)
                 continue;
             if (const QString why = reader.read(*parts, member); !why.isEmpty())
-                return std::unexpected(unreadable(why));
+                return std::unexpected(unreadablePlan(why));
         }
     }
     if (const auto problem = reader.problem())

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/base/result.h"
+#include "core/gate/fingerprint.h"
 
 #include <QByteArray>
 #include <QHash>
@@ -11,6 +12,7 @@
 #include <QString>
 #include <QStringList>
 
+#include <functional>
 #include <optional>
 
 namespace csis::gate {
@@ -108,6 +110,9 @@ struct Plan {
 struct ReadOptions {
     bool guards = false;
     bool fingerprint = false;
+    PlanTerms *terms = nullptr; ///< receives what the fingerprint is made of
+    std::function<void(const Change &, QByteArrayView json)> onChange = {}; ///< also for no-ops
+    std::function<void(std::string_view key, QByteArrayView json)> onSection = {};
 };
 
 /// Reads the output of `show -json` of a saved plan. The bytes are given up: spare capacity at their end (64 bytes) and
@@ -115,6 +120,7 @@ struct ReadOptions {
 /// (a format major that is not known), "gate.errored" (the tool marks the plan as errored).
 Result<Plan> readPlan(QByteArray json, ReadOptions options = {});
 
+Error unreadablePlan(const QString &why);
 /// True for an error of readPlan that is a refusal of a readable plan.
 bool isRefusal(const Error &error);
 

@@ -7,7 +7,6 @@
 #include "core/lifecycle/intent.h"
 
 #include <QCoreApplication>
-#include <QJsonArray>
 
 using namespace Qt::StringLiterals;
 
@@ -19,14 +18,13 @@ class EffectResolver
     Q_DECLARE_TR_FUNCTIONS(csis::operations::EffectResolver)
 
 public:
-    EffectResolver(const QJsonObject &plan, const config::Configuration &configuration,
+    EffectResolver(const gate::DetailedPlan &plan, const config::Configuration &configuration,
                    const meta::MetaState &meta, const EffectLookups &lookups)
         : m_configuration(configuration), m_meta(meta), m_lookups(lookups)
     {
-        const QJsonArray changes = plan["resource_changes"_L1].toArray();
-        for (const QJsonValue &entry : changes) {
-            if (entry["deposed"_L1].toString().isEmpty())
-                m_changes.insert(entry["address"_L1].toString(), entry["change"_L1]);
+        for (const gate::ResourceChange &change : plan.resources) {
+            if (change.isCurrent())
+                m_changes.insert(change.address, change);
         }
     }
 
@@ -53,7 +51,7 @@ public:
             const QString id = deletedId(instanceChange());
             add(kind, id, tr("Stop instance %1 (%2) before its volumes are detached").arg(m_item, id));
         } else if (kind == "unmount"_L1) {
-            const QString id = instanceChange()["before"_L1]["id"_L1].toString();
+            const QString id = instanceChange().priorId();
             add(kind, id,
                 tr("Unmount %1 on instance %2 (%3), ending the processes that use it")
                     .arg(step.section(u':', 2), m_item, id));
@@ -72,19 +70,18 @@ private:
         return failure(u"side-effect.unsafe"_s, message);
     }
 
-    static QString deletedId(const QJsonValue &change)
+    static QString deletedId(const gate::ResourceChange &change)
     {
-        return change["actions"_L1].toArray().contains(u"delete"_s) ? change["before"_L1]["id"_L1].toString()
-                                                                    : QString();
+        return change.destroys() ? change.priorId() : QString();
     }
 
-    QJsonValue storageChange(const QString &type) const
+    gate::ResourceChange storageChange(const QString &type) const
     {
         return m_changes.value(aws::moduleAddress({aws::storagesKind, m_item}) + u'.' +
                                aws::dataAddress(type));
     }
 
-    QJsonValue instanceChange() const
+    gate::ResourceChange instanceChange() const
     {
         const QString module = aws::moduleAddress({aws::instancesKind, m_item});
         return m_changes.value(module + u".aws_instance.this"_s,
@@ -116,10 +113,10 @@ private:
 
     Result<void> checkImage() const
     {
-        const QJsonValue change = instanceChange();
+        const gate::ResourceChange change = instanceChange();
         if (deletedId(change).isEmpty())
             return {};
-        const QString ami = change["after"_L1]["ami"_L1].toString();
+        const QString ami = change.after["ami"_L1].toString();
         const Result<bool> canLaunch = m_lookups.canLaunch(ami);
         if (!canLaunch)
             return failure(canLaunch.error().id, tr("Cannot check AMI %1 before replacing instance '%2': %3")
@@ -157,7 +154,7 @@ private:
 
     Result<void> restore()
     {
-        const QString source = storageChange(u"ebs"_s)["after"_L1]["snapshot_id"_L1].toString();
+        const QString source = storageChange(u"ebs"_s).after["snapshot_id"_L1].toString();
         const Result<QString> archive = archiveId();
         if (!archive)
             return std::unexpected(archive.error());
@@ -189,7 +186,7 @@ private:
     const config::Configuration &m_configuration;
     const meta::MetaState &m_meta;
     const EffectLookups &m_lookups;
-    QHash<QString, QJsonValue> m_changes;
+    QHash<QString, gate::ResourceChange> m_changes;
     QList<SideEffect> m_effects;
     QString m_step;
     QString m_item;
@@ -204,7 +201,7 @@ QJsonObject SideEffect::json() const
             {u"id"_s, id},     {u"text"_s, text}, {u"destroysData"_s, destroysData}};
 }
 
-Result<QList<SideEffect>> resolveSideEffects(const QStringList &steps, const QJsonObject &plan,
+Result<QList<SideEffect>> resolveSideEffects(const QStringList &steps, const gate::DetailedPlan &plan,
                                              const config::Configuration &configuration,
                                              const meta::MetaState &meta, const EffectLookups &lookups)
 {

@@ -3,9 +3,8 @@
 #pragma once
 
 #include "core/config/configuration.h"
+#include "core/gate/detailedplan.h"
 #include "core/meta/records.h"
-
-#include <QJsonObject>
 
 #include <functional>
 
@@ -34,10 +33,10 @@ struct EffectLookups
     std::function<Result<bool>(const QString &ami)> canLaunch;
 };
 
-/// Binds each of `steps` to an ID from the plan (`show -json`) or from meta-state. A step is dropped when the
+/// Binds each of `steps` to an ID from the plan or from meta-state. A step is dropped when the
 /// plan does not call for it. Error "side-effect.unsafe" when applying the plan would lose something that the
 /// configuration wants to keep.
-Result<QList<SideEffect>> resolveSideEffects(const QStringList &steps, const QJsonObject &plan,
+Result<QList<SideEffect>> resolveSideEffects(const QStringList &steps, const gate::DetailedPlan &plan,
                                              const config::Configuration &configuration,
                                              const meta::MetaState &meta, const EffectLookups &lookups);
 

@@ -83,11 +83,6 @@ QMap<QString, QString> entriesFor(const TypeRow &row, const QJsonObject &values)
     return entries;
 }
 
-bool isMasked(const PlannedInstance &instance, QLatin1StringView mask, const QString &name)
-{
-    return gate::isMarked(instance.entry["change"_L1][mask][name]);
-}
-
 QJsonObject readTag(const TypeRow &row, const Tags &tags)
 {
     QJsonObject values;
@@ -142,7 +137,8 @@ QJsonObject plannedArguments(const TypeRow &row, const PlannedInstance &instance
     QJsonObject values;
     for (const QString &name : row.remembered.keys()) {
         if ((written.contains(name) || isAlwaysTagged(name)) &&
-            !isMasked(instance, "after_sensitive"_L1, name) && !isMasked(instance, "after_unknown"_L1, name))
+            !gate::isMarked(instance.entry.afterSensitive[name]) &&
+            !gate::isMarked(instance.entry.afterUnknown[name]))
             values.insert(name, instance.after[name]);
     }
     return values;
@@ -175,7 +171,7 @@ QStringList untaggableArguments(const TypeRow &row, const PlannedInstance &insta
     QStringList names = row.remembered.keys();
     names.removeIf([&](const QString &name) {
         return !written.contains(name) || entries.contains(name) ||
-               !(isMasked(instance, "after_unknown"_L1, name) || isSet(row, name, instance.after[name]));
+               !(gate::isMarked(instance.entry.afterUnknown[name]) || isSet(row, name, instance.after[name]));
     });
     return names;
 }

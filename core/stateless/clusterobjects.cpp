@@ -48,8 +48,7 @@ QString unreadableArgument(const PlannedInstance &instance, const QJsonObject &p
         return {};
     for (const QString &name : {u"binary_data"_s, u"binary_data_wo_revision"_s, u"data_wo_revision"_s}) {
         const QJsonValue value = instance.after[name];
-        if (value.isDouble() || !value.toObject().isEmpty() ||
-            instance.entry["change"_L1]["after_unknown"_L1][name].toBool())
+        if (value.isDouble() || !value.toObject().isEmpty() || instance.entry.afterUnknown[name].toBool())
             return name;
     }
     return {};
@@ -151,7 +150,7 @@ Result<void> ClusterObjects::checkDeclared(const PlannedInstance &instance, cons
     const QString address = instance.address.text();
     const auto hasMark = [&instance](QLatin1StringView map, const char *key, const QString &value) {
         return instance.after["metadata"_L1][0][map][QLatin1StringView(key)] == value ||
-               instance.entry["change"_L1]["after_unknown"_L1]["metadata"_L1][0][map].toBool();
+               instance.entry.afterUnknown["metadata"_L1][0][map].toBool();
     };
     if (!hasMark("labels"_L1, estateTag, m_estate) || !hasMark("annotations"_L1, addressTag, address))
         return failure(u"stateless.ignore-changes"_s, tr("%1 would not get its label and annotation. Write a "

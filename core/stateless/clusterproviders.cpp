@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/stateless/clusterproviders.h"
 
-#include "core/base/jsonnumbers.h"
 #include "core/gate/attributes.h"
 #include "core/stateless/blocks.h"
 
@@ -57,9 +56,9 @@ QByteArray clusterProvidersOutput(const QList<hcl::Syntax> &root)
            "})\n}\n";
 }
 
-ClusterProviders readClusterProviders(const QByteArray &planJson)
+ClusterProviders readClusterProviders(const gate::DetailedPlan &plan)
 {
-    const QJsonValue change = readStateJson(planJson)["output_changes"_L1][clusterOutput];
+    const QJsonValue change = plan.outputs[clusterOutput];
     const QJsonObject values = change["after"_L1].toObject();
     ClusterProviders providers;
     for (const QString &alias : values.keys())

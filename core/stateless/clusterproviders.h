@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/gate/detailedplan.h"
 #include "core/hcl/syntax.h"
 
 #include <QJsonObject>
@@ -18,6 +19,6 @@ using ClusterProviders = QMap<QString, std::optional<QJsonObject>>;
 QByteArray clusterProvidersOutput(const QList<hcl::Syntax> &root);
 
 /// Reads that output in the JSON of a plan.
-ClusterProviders readClusterProviders(const QByteArray &planJson);
+ClusterProviders readClusterProviders(const gate::DetailedPlan &plan);
 
 } // namespace csis::stateless

@@ -27,7 +27,7 @@ EstateMembers::EstateMembers(const PlanView &view, const QHash<QString, BlockFac
     for (const QString &declaration : view.deferredReads)
         m_unknown.insert({declaration, {}});
     for (const PlannedInstance &instance : view.instances) {
-        const QJsonObject unknown = instance.entry["change"_L1]["after_unknown"_L1].toObject();
+        const QJsonObject unknown = instance.entry.afterUnknown.toObject();
         for (const QString &name : unknown.keys()) {
             if (gate::isMarked(unknown[name]))
                 m_unknown.insert({instance.address.declaration(), name});

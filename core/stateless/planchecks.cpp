@@ -141,12 +141,11 @@ Result<void> checkSinglePlace(const PlanView &view, const PlanCheckContext &cont
 Result<void> checkOwnership(const PlannedInstance &instance, const PlanCheckContext &context)
 {
     const QString address = instance.address.text();
-    const QJsonValue change = instance.entry["change"_L1];
     const Marker marker = readMarker(tagsIn(instance.before), context.estate);
     const bool isTaggedOtherwise =
         marker.kind == Marker::Kind::OtherEstate ||
         (!marker.address.isEmpty() && !spellings(instance.address).contains(marker.address));
-    if (change["importing"_L1].isObject() && isTaggedOtherwise)
+    if (instance.entry.isImported && isTaggedOtherwise)
         return failure(
             u"stateless.other-estate"_s,
             tr("%1: the imported resource is already managed in estate %2. Release it there first.")
@@ -161,7 +160,7 @@ Result<void> checkOwnership(const PlannedInstance &instance, const PlanCheckCont
                                                  "tofu-estate. Remove that tag and pass --estate.")
                                                   .arg(address));
     if (context.policy.refusesSecrets && context.hasRecords &&
-        holdsSecret(change["after_sensitive"_L1], instance.after))
+        holdsSecret(instance.entry.afterSensitive, instance.after))
         return failure(u"stateless.strict-secrets"_s, tr("%1 has a sensitive value that the record store "
                                                          "would keep. Remove it, or set secrets = \"store\".")
                                                           .arg(address));
@@ -174,7 +173,7 @@ Result<void> checkInstanceRefresh(const PlannedInstance &instance)
     if (!refreshesInstancesForTags(instance) || instance.actions != QStringList{u"update"_s} ||
         tagsIn(instance.before) == tagsIn(instance.after) ||
         ownTagBlocks(instance.before) != ownTagBlocks(instance.after) ||
-        gate::isMarked(instance.entry["change"_L1]["after_unknown"_L1]["tag"_L1]))
+        gate::isMarked(instance.entry.afterUnknown["tag"_L1]))
         return {};
     return failure(u"stateless.instance-refresh"_s,
                    tr("%1: changing its ownership tags would replace its instances. Remove `tag` from "

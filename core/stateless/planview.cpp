@@ -2,11 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/stateless/planview.h"
 
-#include "core/base/jsonnumbers.h"
 #include "core/stateless/lister.h"
 #include "core/stateless/say.h"
-
-#include <QJsonDocument>
 
 using namespace Qt::StringLiterals;
 
@@ -58,8 +55,7 @@ QJsonArray ownTagBlocks(const QJsonObject &attributes)
 
 bool PlannedInstance::isReplacedBy(const QString &argument) const
 {
-    const QJsonArray paths = entry["change"_L1]["replace_paths"_L1].toArray();
-    return std::any_of(paths.begin(), paths.end(), [&argument](const QJsonValue &path) { return path[0] == argument; });
+    return std::ranges::any_of(entry.replacePaths, [&](const QString &path) { return path.section(u'.', 0, 0).section(u'[', 0, 0) == argument; });
 }
 
 void PlanView::add(PlannedInstance instance)
@@ -74,35 +70,21 @@ const PlannedInstance *PlanView::find(const QString &address) const
     return place == m_places.constEnd() ? nullptr : &instances[*place];
 }
 
-Result<PlanView> readPlanView(const QByteArray &json)
+Result<PlanView> readPlanView(const gate::DetailedPlan &plan)
 {
-    QJsonParseError error;
-    const QJsonDocument document = readStateJson(json, &error);
-    const QJsonValue configuration = document["configuration"_L1];
-    if (!document.isObject() || !configuration.isObject())
-        return failure(u"stateless.plan"_s, tr("the plan cannot be read: %1").arg(error.errorString()));
+    if (!plan.configuration.isObject())
+        return failure(u"stateless.plan"_s, tr("the plan cannot be read: %1").arg(tr("it has no configuration")));
     PlanView view;
-    readBlocks(configuration["root_module"_L1].toObject(), {}, view.blocks);
-    const QJsonObject variables = document["variables"_L1].toObject();
-    for (auto one = variables.begin(); one != variables.end(); ++one)
+    readBlocks(plan.configuration["root_module"_L1].toObject(), {}, view.blocks);
+    for (auto one = plan.variables.begin(); one != plan.variables.end(); ++one)
         view.variables.insert(one.key(), one->toObject()["value"_L1]);
-    for (const QJsonValue &value : document["resource_changes"_L1].toArray()) {
-        const QJsonObject entry = value.toObject();
-        if (entry["mode"_L1] == "data"_L1)
-            view.deferredReads.insert(Address{entry["module_address"_L1].toString(), u"data."_s + entry["type"_L1].toString(), entry["name"_L1].toString(), {}}.declaration());
-        if (entry["mode"_L1].toString() != "managed"_L1 || !entry["deposed"_L1].toString().isEmpty())
-            continue;
-        PlannedInstance one;
-        one.address = {entry["module_address"_L1].toString(), entry["type"_L1].toString(), entry["name"_L1].toString(), keyOf(entry["index"_L1])};
-        one.previousAddress = entry["previous_address"_L1].toString();
-        one.actionReason = entry["action_reason"_L1].toString();
-        const QJsonObject change = entry["change"_L1].toObject();
-        for (const QJsonValue &action : change["actions"_L1].toArray())
-            one.actions.append(action.toString());
-        one.before = change["before"_L1].toObject();
-        one.after = change["after"_L1].toObject();
-        one.entry = entry;
-        view.add(std::move(one));
+    for (const gate::ResourceChange &entry : plan.resources) {
+        if (entry.isData)
+            view.deferredReads.insert(Address{entry.module, u"data."_s + entry.type, entry.name, {}}.declaration());
+        if (entry.isCurrent()) {
+            view.add({{entry.module, entry.type, entry.name, keyOf(entry.index)}, entry.previousAddress, entry.actions, entry.actionReason,
+                      entry.before.toObject(), entry.after.toObject(), entry});
+        }
     }
     return view;
 }

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/base/result.h"
+#include "core/gate/detailedplan.h"
 #include "core/stateless/markers.h"
 
 #include <QHash>
@@ -22,7 +22,7 @@ struct PlannedInstance {
     QString actionReason;
     QJsonObject before; ///< empty when nothing stands there
     QJsonObject after;  ///< what is known of it; empty when it would go
-    QJsonObject entry;  ///< the whole, as the plan has it
+    gate::ResourceChange entry;
 
     bool stands() const { return !before.isEmpty(); }
     bool isDeclared() const { return !after.isEmpty() || actions.contains(QStringLiteral("create")); }
@@ -61,7 +61,7 @@ private:
     QHash<QString, qsizetype> m_places; ///< by the address before the plan
 };
 
-/// Reads the output of `show -json` of a plan. Errors: "stateless.plan".
-Result<PlanView> readPlanView(const QByteArray &json);
+/// Error "stateless.plan" if the plan has no configuration.
+Result<PlanView> readPlanView(const gate::DetailedPlan &plan);
 
 } // namespace csis::stateless

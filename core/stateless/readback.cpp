@@ -137,7 +137,7 @@ bool hasUnexplainedCode(const TypeRow &row, const PlannedInstance &instance, con
 QStringList unrecordedArguments(const TypeRow &row, const PlannedInstance &instance,
                                 const QSet<QString> &written)
 {
-    const QJsonValue unknown = instance.entry["change"_L1]["after_unknown"_L1];
+    const QJsonValue unknown = instance.entry.afterUnknown;
     QStringList paths = row.unrecorded.keys();
     paths.removeIf([&](const QString &path) {
         const auto isDefault = [&](const QJsonValue &value) { return value == row.unrecorded[path]; };

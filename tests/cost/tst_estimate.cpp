@@ -162,10 +162,10 @@ private Q_SLOTS:
     void plans()
     {
         QFETCH(const QByteArray, changes);
-        const QJsonDocument plan = QJsonDocument::fromJson(R"({"resource_changes": [)" + changes + "]}");
-        QVERIFY(plan.isObject());
-        QTEST(CostText::difference(cost::planCost(plan.object(), {}).differences.value(u"a"_s)),
-              "difference");
+        const auto plan =
+            gate::readDetailedPlan(R"({"format_version": "1.2", "resource_changes": [)" + changes + "]}");
+        QVERIFY(plan);
+        QTEST(CostText::difference(cost::planCost(*plan, {}).differences.value(u"a"_s)), "difference");
     }
 
     void twoHundredItems()

@@ -151,7 +151,7 @@ private Q_SLOTS:
 
     void aChangeIsShownByItsAttributes()
     {
-        const QByteArray plan = R"({"resource_changes":[
+        const QByteArray plan = R"({"format_version":"1.2","resource_changes":[
           {"address":"module.storage_a.aws_ebs_volume.this","change":{"actions":["delete","create"],
             "before":{"size":20,"encrypted":true,"tags":{"Name":"a","Team":"x"},"password":"old","policy":"{\"a\":1}","same":1},
             "after":{"size":30,"encrypted":false,"tags":{"Name":"b"},"password":"new","policy":"{\"a\":2}","same":1,"user_data":"IyEvYmluL3No"},

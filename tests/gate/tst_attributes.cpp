@@ -33,7 +33,7 @@ QString line(const Attribute &one)
 QStringList linesOf(const QByteArray &change)
 {
     QStringList lines;
-    for (const Attribute &one : gate::attributesOf(QJsonDocument::fromJson(changeOf("a.a", R"(["update"])", ',' + change)).object()))
+    for (const Attribute &one : gate::attributesOf(gate::readDetailedPlan(planOf(changeOf("a.a", R"(["update"])", ',' + change))).value().resources.first()))
         lines.append(line(one));
     return lines;
 }
@@ -106,7 +106,7 @@ private Q_SLOTS:
     }
     void whatIsNotThere()
     {
-        QVERIFY(gate::attributesOf(QJsonDocument::fromJson(changeOf("a.a", R"(["no-op"])")).object()).isEmpty());
+        QVERIFY(gate::attributesOf(gate::readDetailedPlan(planOf(changeOf("a.a", R"(["no-op"])"))).value().resources.first()).isEmpty());
     }
 };
 

@@ -187,8 +187,8 @@ private Q_SLOTS:
                                        R"({"actions":[1],"values":{}})", R"({"actions":["create"],"values":{"a":1}})"})
             QVERIFY2(!gate::decodeTerms(R"({"a":)" + entry + '}'), entry.constData());
         QVERIFY(gate::decodeTerms("{}")->isEmpty());
-        QVERIFY(terms("{}").isEmpty());
-        QVERIFY(terms(R"({"resource_changes":[1,{},{"address":"a"}]})").isEmpty());
+        QVERIFY(!gate::readTerms("{}"));
+        QVERIFY(!gate::readTerms(planOf(R"(1,{},{"address":"a"})")));
     }
 };
 

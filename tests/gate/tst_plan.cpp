@@ -187,7 +187,7 @@ private Q_SLOTS:
     {
         QFETCH(QByteArray, json);
         QFETCH(QString, id);
-        for (const gate::ReadOptions options : {gate::ReadOptions{}, gate::ReadOptions{true, true}}) {
+        for (const gate::ReadOptions &options : {gate::ReadOptions{}, gate::ReadOptions{true, true}}) {
             const auto read = gate::readPlan(json, options);
             QVERIFY(!read);
             QCOMPARE(read.error().id, id);

@@ -98,7 +98,7 @@ void keepRun(const Studio &studio, const QString &run, int planMilliseconds)
 {
     put(studio, u".csis/runs/"_s + run + u"/events.jsonl"_s, refusedRun(studio, run, planMilliseconds) + ended(run));
     put(studio, u".csis/runs/"_s + run + u"/storage.disks.plan.json"_s,
-        R"({"resource_changes":[{"address":"module.storage_results.aws_ebs_volume.this","change":{"actions":["delete","create"],
+        R"({"format_version":"1.2","resource_changes":[{"address":"module.storage_results.aws_ebs_volume.this","change":{"actions":["delete","create"],
         "before":{"encrypted":true,"key":"topsecret"},"after":{"encrypted":false,"key":"newsecret"},"after_unknown":{"id":true},
         "before_sensitive":{"key":true},"after_sensitive":{"key":true},"replace_paths":[["encrypted"]]}}]})");
 }

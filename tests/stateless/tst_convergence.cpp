@@ -40,8 +40,8 @@ PlanView planned(const QList<QJsonObject> &changes)
     QJsonArray list;
     for (const QJsonObject &one : changes)
         list.append(one);
-    const QJsonObject plan{{u"resource_changes"_s, list}, {u"configuration"_s, QJsonObject{{u"root_module"_s, QJsonObject()}}}};
-    return *readPlanView(QJsonDocument(plan).toJson());
+    const QJsonObject plan{{u"format_version"_s, u"1.2"_s}, {u"resource_changes"_s, list}, {u"configuration"_s, QJsonObject{{u"root_module"_s, QJsonObject()}}}};
+    return *readPlanView(gate::readDetailedPlan(QJsonDocument(plan).toJson()).value());
 }
 
 QStringList seedsOf(const Convergence &convergence)

@@ -29,6 +29,7 @@ QJsonObject created(const QString &module, const QString &type, const QString &n
         mask.insert(attribute, true);
     const QJsonObject change{{u"actions"_s, QJsonArray{u"create"_s}}, {u"after_unknown"_s, mask}};
     return {{u"mode"_s, u"managed"_s},
+            {u"address"_s, Address{module, type, name, {}}.text()},
             {u"module_address"_s, module},
             {u"type"_s, type},
             {u"name"_s, name},
@@ -44,10 +45,14 @@ PlanView firstPlan()
     }
     changes << QJsonObject{{u"mode"_s, u"data"_s},
                            {u"type"_s, u"aws_security_group"_s},
-                           {u"name"_s, u"late"_s}}
+                           {u"name"_s, u"late"_s},
+                           {u"address"_s, u"data.aws_security_group.late"_s},
+                           {u"change"_s, QJsonObject{{u"actions"_s, QJsonArray{u"read"_s}}}}}
             << created({}, u"aws_security_group_rule"_s, u"rule"_s, {u"security_group_id"_s});
-    const QJsonObject plan{{u"configuration"_s, QJsonObject()}, {u"resource_changes"_s, changes}};
-    return readPlanView(QJsonDocument(plan).toJson()).value_or(PlanView());
+    const QJsonObject plan{{u"format_version"_s, u"1.2"_s},
+                           {u"configuration"_s, QJsonObject()},
+                           {u"resource_changes"_s, changes}};
+    return readPlanView(gate::readDetailedPlan(QJsonDocument(plan).toJson()).value()).value_or(PlanView());
 }
 
 } // namespace

@@ -10,8 +10,6 @@
 #include "workers/runs/say.h"
 #include "workers/runs/target.h"
 
-#include <QJsonArray>
-
 using namespace Qt::StringLiterals;
 
 namespace csis::runs {
@@ -26,21 +24,20 @@ struct PlannedInstance
     QStringList attaches;
 };
 
-QHash<QString, PlannedInstance> plannedInstances(const QJsonObject &plan)
+QHash<QString, PlannedInstance> plannedInstances(const gate::DetailedPlan &plan)
 {
     QHash<QString, PlannedInstance> byModule;
-    const QJsonArray changes = plan["resource_changes"_L1].toArray();
-    for (const QJsonValue &entry : changes) {
-        const QJsonValue change = entry["change"_L1];
-        const QJsonArray actions = change["actions"_L1].toArray();
-        PlannedInstance &instance = byModule[entry["module_address"_L1].toString()];
-        if (entry["type"_L1] == "aws_instance"_L1 && !actions.contains(u"delete"_s)) {
-            instance.id = change["before"_L1]["id"_L1].toString();
-            instance.state = change["before"_L1]["instance_state"_L1].toString();
-        } else if (entry["type"_L1] == "aws_volume_attachment"_L1 && actions.contains(u"create"_s)) {
-            instance.attaches.append(entry["index"_L1].toString());
-        } else if (gate::isAccountList(entry["address"_L1].toString()) && actions.contains(u"update"_s)) {
-            instance.changesAccounts |= change["before"_L1]["value"_L1] != change["after"_L1]["value"_L1];
+    for (const gate::ResourceChange &change : plan.resources) {
+        if (!change.isCurrent())
+            continue;
+        PlannedInstance &instance = byModule[change.module];
+        if (change.type == "aws_instance"_L1 && !change.destroys()) {
+            instance.id = change.priorId();
+            instance.state = change.before["instance_state"_L1].toString();
+        } else if (change.type == "aws_volume_attachment"_L1 && change.creates()) {
+            instance.attaches.append(change.index.toString());
+        } else if (gate::isAccountList(change.address) && change.action == gate::PlanAction::Update) {
+            instance.changesAccounts |= change.before["value"_L1] != change.after["value"_L1];
         }
     }
     return byModule;
@@ -55,7 +52,7 @@ InstanceUpdater::InstanceUpdater(LoadedTree &tree, QString root, QProcessEnviron
 {
 }
 
-Result<QList<operations::SideEffect>> InstanceUpdater::list(const QJsonObject &plan) const
+Result<QList<operations::SideEffect>> InstanceUpdater::list(const gate::DetailedPlan &plan) const
 {
     const QHash<QString, PlannedInstance> planned = plannedInstances(plan);
     QMap<QString, QString> running;

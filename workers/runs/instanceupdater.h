@@ -21,7 +21,7 @@ public:
 
     /// One side effect for each running instance that the plan keeps and that has something to catch up on.
     /// Error "side-effect.unsafe" if the plan attaches a restored volume to a stopped instance.
-    Result<QList<operations::SideEffect>> list(const QJsonObject &plan) const;
+    Result<QList<operations::SideEffect>> list(const gate::DetailedPlan &plan) const;
 
     /// Tries every instance, given as IDs by name, and records what succeeded. An unreachable instance stays
     /// pending, and is an error only if it keeps access that should be revoked.

@@ -3,14 +3,11 @@
 #include "workers/runs/oktaregistrations.h"
 
 #include "core/aws/addresses.h"
-#include "core/base/jsonnumbers.h"
 #include "core/base/text.h"
 #include "workers/cloud/oktaclient.h"
 #include "workers/process/aside.h"
-#include "workers/runs/planinputs.h"
 #include "workers/runs/say.h"
 
-#include <QJsonDocument>
 #include <QJsonObject>
 
 using namespace Qt::StringLiterals;
@@ -19,7 +16,8 @@ namespace csis::runs {
 
 using identity::RegisteredServer;
 
-QList<gate::Block> OktaRegistrations::review(const QString &planJsonPath, QList<events::SideEffect> &effects)
+QList<gate::Block> OktaRegistrations::review(const gate::DetailedPlan &plan,
+                                             QList<events::SideEffect> &effects)
 {
     m_retirements.clear();
     QList<gate::Block> blocks;
@@ -29,13 +27,12 @@ QList<gate::Block> OktaRegistrations::review(const QString &planJsonPath, QList<
         const std::optional<identity::ServerRegistry> registry = identity::serverRegistryOf(*builder);
         if (!registry)
             continue;
-        const QJsonDocument plan = readStateJson(contentsOf(planJsonPath));
-        readPlan(plan["resource_changes"_L1].toArray());
+        findInstances(plan);
         if (m_created.isEmpty() && m_destroyed.isEmpty() &&
             (m_running.isEmpty() || m_context.request.isSpeculative()))
             break;
         if (!m_created.isEmpty() && identity::hasIdentityRoot(*builder) &&
-            plan["variables"_L1]["sft_enrollment_token"_L1]["value"_L1] == ""_L1)
+            plan.variables["sft_enrollment_token"_L1]["value"_L1] == ""_L1)
             m_context.note(tr("warning: TF_VAR_sft_enrollment_token is not set, so new instances of '%1' get "
                               "no enrollment token.")
                                .arg(builder->name));
@@ -52,7 +49,7 @@ QList<gate::Block> OktaRegistrations::review(const QString &planJsonPath, QList<
     return blocks;
 }
 
-void OktaRegistrations::readPlan(const QJsonArray &changes)
+void OktaRegistrations::findInstances(const gate::DetailedPlan &plan)
 {
     m_created.clear();
     m_destroyed.clear();
@@ -60,19 +57,17 @@ void OktaRegistrations::readPlan(const QJsonArray &changes)
     QHash<QString, QString> names;
     for (const QString &name : m_context.tree.meta.launchParams.keys())
         names.insert(aws::moduleAddress({aws::instancesKind, name}), name);
-    for (const auto &entry : changes) {
-        if (entry["type"_L1] != "aws_instance"_L1)
+    for (const gate::ResourceChange &change : plan.resources) {
+        if (change.type != "aws_instance"_L1 || change.isData)
             continue;
-        const QString module = entry["address"_L1].toString().section(u'.', 0, 1).section(u'[', 0, 0);
-        const QJsonArray actions = entry["change"_L1]["actions"_L1].toArray();
-        const QJsonValue before = entry["change"_L1]["before"_L1];
-        if (actions.contains(u"create"_s))
+        const QString module = moduleCallOf(change.address);
+        if (change.creates())
             m_created.append(module);
-        const Existing existing{names.value(module, module), before["id"_L1].toString(),
-                                before["private_ip"_L1].toString()};
-        if (actions.contains(u"delete"_s))
+        const Existing existing{names.value(module, module), change.priorId(),
+                                change.before["private_ip"_L1].toString()};
+        if (change.destroys())
             m_destroyed.append(existing);
-        else if (before["instance_state"_L1] == "running"_L1)
+        else if (change.isCurrent() && change.before["instance_state"_L1] == "running"_L1)
             m_running.insert(existing.name, existing);
     }
 }

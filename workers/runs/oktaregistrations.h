@@ -4,8 +4,6 @@
 
 #include "workers/runs/oktaaltnames.h"
 
-#include <QJsonArray>
-
 namespace csis::runs {
 
 /// Keeps the host names of one root module unique in Okta. It acts only for group builders that have
@@ -20,7 +18,7 @@ public:
 
     /// Blocks each host name that is taken or cannot be checked, and adds the registrations of the instances
     /// that the plan destroys, and the missing alternative names, to `effects`.
-    QList<gate::Block> review(const QString &planJsonPath, QList<events::SideEffect> &effects);
+    QList<gate::Block> review(const gate::DetailedPlan &plan, QList<events::SideEffect> &effects);
     /// Removes those registrations if the plan was applied. What remains gets a warning and fails nothing.
     void retire(bool isApplied);
     /// To be called when the apply is recorded.
@@ -40,7 +38,7 @@ private:
         QString instance;
     };
 
-    void readPlan(const QJsonArray &changes);
+    void findInstances(const gate::DetailedPlan &plan);
     QList<gate::Block> reviewRegistry(const model::Builder &builder, const identity::ServerRegistry &registry,
                                       QList<events::SideEffect> &effects);
     std::optional<events::SideEffect> reviewAltNames(const model::Instance &instance,

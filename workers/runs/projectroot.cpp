@@ -88,9 +88,10 @@ Result<void> ProjectRoot::guardStep(const PlannedStep &step)
             !held)
             return held;
         // An apply that was killed while the question was open may not have saved its state.
-        if (const QList<gate::Block> blocks = backend.view() && backend.view()->state
-                                                  ? duplicateBlocks(m_context, m_root, m_gate.changes)
-                                                  : QList<gate::Block>();
+        if (const QList<gate::Block> blocks =
+                backend.view() && backend.view()->state
+                    ? duplicateBlocks(m_context, m_root, checks().createdItems())
+                    : QList<gate::Block>();
             !blocks.isEmpty())
             return failure(u"run.stale"_s, gate::messagesOf(blocks).join(u'\n'));
     }
@@ -98,34 +99,37 @@ Result<void> ProjectRoot::guardStep(const PlannedStep &step)
     return isSideEffect ? backend.checkIdle() : Result<void>();
 }
 
+operations::PlanChecks ProjectRoot::checks() const
+{
+    return {m_gatedPlan, m_root, *m_context.emitted, m_context.tree.meta, m_context.request.allowedChanges};
+}
+
 QList<gate::Block> ProjectRoot::reviewPlan()
 {
-    const QList<gate::Block> claimed = m_registrations.review(planJsonPath(), m_gate.sideEffects);
+    const QList<gate::Block> claimed = m_registrations.review(m_gatedPlan, m_gate.sideEffects);
     m_gate.unchanged = m_gate.unchanged && m_gate.sideEffects.isEmpty();
     if (m_outcome) // the teardown of ephemeral instances
         return {};
     const bool isReadable = approvalTerms().has_value();
-    gate::PlanTerms terms = policyChanges(m_context, m_root);
+    gate::PlanTerms terms = checks().policyChanges();
     if (hasChanges())
         terms.insert(approvalTerms().value_or(gate::PlanTerms()));
     if (isReadable)
         m_context.plannedTerms.roots.insert(approvalKey(), terms);
-    if (const QStringList names = m_root.lifecycle == "storage"_L1
-                                      ? QStringList()
-                                      : unencryptedInstances(m_context, contentsOf(planJsonPath()));
-        !names.isEmpty())
+    if (const QStringList names = checks().unencryptedInstances(); !names.isEmpty())
         m_context.note(
             tr("These instances have an unencrypted root volume: %1. `replace NAME` launches a new instance "
                "with an encrypted one; the files on the old one are lost.")
                 .arg(names.join(u", "_s)));
     QList<gate::Block> blocks;
     if (hasChanges() && terraform::estateAt(m_root.location).isEmpty())
-        blocks = duplicateBlocks(m_context, m_root, m_gate.changes);
+        blocks = duplicateBlocks(m_context, m_root, checks().createdItems());
     else if (hasChanges() && !m_recorder.backend().isShared())
-        blocks = policyTagBlocks(m_context, m_root, contentsOf(planJsonPath()));
+        blocks = checks().policyTagBlocks();
     if (hasChanges())
-        blocks += startBlocks(m_context, contentsOf(planJsonPath())) +
-                  missingRoleBlocks(m_context, m_root, m_gate.changes);
+        blocks += checks().startBlocks() + missingRoleBlocks(m_context, m_root, m_gatedPlan.resources);
+    for (gate::Block &block : blocks)
+        block.message = m_context.conceal(block.message);
     if (const auto &approved = m_context.request.approved; approved && (hasChanges() || !terms.isEmpty())) {
         // A plan that cannot be read matches none.
         if (const auto block = (isReadable ? *approved : gate::ReviewedPlans()).check(approvalKey(), terms))

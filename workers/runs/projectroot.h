@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/operations/planchecks.h"
 #include "workers/runs/applyrecorder.h"
 #include "workers/runs/oktaregistrations.h"
 #include "workers/runs/terminationprotection.h"
@@ -27,6 +28,7 @@ private:
     Result<void> checkStillCurrent() override;
     Result<void> record() override;
 
+    operations::PlanChecks checks() const;
     Result<void> guardStep(const PlannedStep &step);
     void explainFailedPlan(int exitCode) const;
     void readSideEffects(const PlannedStep &step, const process::Outcome &outcome);

@@ -163,6 +163,8 @@ void RootRun::finishStep(const process::Outcome &outcome)
         m_terms.reset();
         readGateResult(outcome);
         m_gate.root = name();
+        if (m_status == Status::Ok && !m_gate.passed())
+            setStatus(Status::Failed);
     }
     if (const Result<void> done = afterStep(step, outcome); !done) {
         m_session.report(done.error().message);
@@ -236,8 +238,20 @@ void RootRun::readGateResult(const process::Outcome &outcome)
     // The exit code decides, whatever became of the report.
     if (outcome.ok() || m_gate.passed())
         m_gate.verdict = outcome.ok() ? gate::Outcome::Passed : gate::Outcome::NotEvaluated;
-    if (Result<gate::PlanTerms> terms = gate::readTerms(contentsOf(plan)); terms && outcome.ok())
-        m_terms = std::move(*terms);
+    if (!outcome.ok())
+        return;
+    Result<gate::DetailedPlan> read = gate::readDetailedPlan(contentsOf(planJsonPath()));
+    if (!read) {
+        m_gate.verdict = gate::Outcome::NotEvaluated;
+        m_gate.rule = u"unreadable"_s;
+        m_gate.blocks = {{m_gate.rule, m_session.conceal(tr("%1 is not applied: %2").arg(name(), read.error().message))}};
+        m_session.report(m_gate.blocks.first().message);
+        return;
+    }
+    m_gatedPlan = std::move(*read);
+    // An approval is stored, so it must not hold the digest of a decrypted value.
+    if (const auto terms = planJsonPath() == plan ? m_gatedPlan.terms : gate::readTerms(contentsOf(plan)))
+        m_terms = *terms;
     m_gate.unchanged = m_terms && m_terms->isEmpty();
 }
 

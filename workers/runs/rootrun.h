@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/gate/fingerprint.h"
+#include "core/gate/detailedplan.h"
 #include "workers/runs/runsession.h"
 
 namespace csis::runs {
@@ -63,7 +63,8 @@ protected:
     /// An error fails the root module. The step may be changed.
     virtual Result<void> beforeStep(PlannedStep &) { return {}; }
     virtual Result<void> afterStep(const PlannedStep &, const process::Outcome &) { return {}; }
-    /// Fills m_gate and m_terms after the gate step. By default, from the files that `gate-plan` wrote.
+    /// Fills m_gate and m_terms after the gate step. By default, from the files that `gate-plan` wrote, which
+    /// also give m_gatedPlan. The root module fails unless m_gate has passed then.
     virtual void readGateResult(const process::Outcome &outcome);
     /// Called when a plan has passed the gate and its side effects are listed. Any block rejects it.
     virtual QList<gate::Block> reviewPlan() { return {}; }
@@ -84,6 +85,7 @@ protected:
     RootSteps m_steps;
     events::Gate m_gate;
     std::optional<gate::PlanTerms> m_terms;
+    gate::DetailedPlan m_gatedPlan; ///< in plaintext
 
 private:
     std::optional<events::StepKind> nextKind() const;

@@ -4,7 +4,6 @@
 
 #include "core/aws/addresses.h"
 #include "core/aws/place.h"
-#include "core/base/jsonnumbers.h"
 #include "core/base/text.h"
 #include "core/gate/record.h"
 #include "core/lifecycle/intent.h"
@@ -63,19 +62,18 @@ private:
             m_request.planJson.isEmpty()
                 ? providers::ProviderReuse().output(show, showTimeoutMs, u"gate.show"_s)
                 : contentsOf(m_request.planJson);
-        if (!json)
-            return std::unexpected(json.error());
-        const QJsonObject plan = readStateJson(*json).object();
-        if (plan.isEmpty())
-            return failure(u"side-effect.plan"_s, tr("The plan cannot be read. Plan again."));
+        const auto plan = json.and_then([](const QByteArray &text) { return gate::readDetailedPlan(text); });
+        if (!plan)
+            return std::unexpected(plan.error());
         QStringList steps = m_request.items;
         const bool updatesInstances = steps.removeOne(updateInstancesAction + u':' + m_request.root);
         auto effects =
-            operations::resolveSideEffects(steps, plan, *m_tree.configuration, m_tree.meta,
+            operations::resolveSideEffects(steps, *plan, *m_tree.configuration, m_tree.meta,
                                            {[this](const QString &name) { return snapshotsNamed(name); },
                                             [this](const QString &ami) { return canLaunch(ami); }});
         if (effects && updatesInstances)
-            effects = updater().list(plan).transform([&](const auto &updates) { return *effects + updates; });
+            effects =
+                updater().list(*plan).transform([&](const auto &updates) { return *effects + updates; });
         if (!effects)
             return std::unexpected(effects.error());
         QJsonArray entries;

@@ -44,14 +44,14 @@ Result<void> ClusterSweep::start(const QList<hcl::Syntax> &root)
     return m_workspace.put(clustersFile, output);
 }
 
-Result<bool> ClusterSweep::learn(const PlanView &view, const QByteArray &planJson,
+Result<bool> ClusterSweep::learn(const PlanView &view, const gate::DetailedPlan &plan,
                                  const std::stop_token &stop)
 {
     if (!std::exchange(m_isEvaluating, false))
         return m_usesLabels && m_objects.learn(view);
     if (!QDir(m_workspace.folder()).remove(clustersFile))
         return failure(u"stateless.copy"_s, say("Cannot remove %1 from the working copy").arg(clustersFile));
-    m_providers = readClusterProviders(planJson);
+    m_providers = readClusterProviders(plan);
     for (const PlannedInstance &instance : view.instances) {
         if (const ClusterKind *kind = clusterKindOf(instance.address.type))
             m_declaredKinds.insert(kind->path);

@@ -25,7 +25,7 @@ public:
     /// Call before the first plan. Errors: "stateless.copy", "stateless.estate", "stateless.provider-place".
     Result<void> start(const QList<hcl::Syntax> &root);
     /// Call with a plan from which AWS discovery learned nothing. Returns true if another plan is needed.
-    Result<bool> learn(const PlanView &view, const QByteArray &planJson, const std::stop_token &stop);
+    Result<bool> learn(const PlanView &view, const gate::DetailedPlan &plan, const std::stop_token &stop);
     /// The objects that the next plan needs in addition to `known`.
     QList<Seed> seeds(const QList<Seed> &known) const;
     /// Makes the labels identify the objects that an outdated store lacks.

@@ -247,11 +247,13 @@ Result<void> EstatePlanner::planOnce(const Convergence &convergence)
                        say("The plan failed:\n%1").arg(errors.trimmed() + ended.outcome.message));
     }
     const Result<QByteArray> json = m_tool->plan(planFile);
-    const Result<PlanView> view = json.and_then(readPlanView);
+    const auto parsed = json.and_then([](const QByteArray &text) { return gate::readDetailedPlan(text); });
+    const Result<PlanView> view = parsed.and_then(readPlanView);
     if (!view)
         return std::unexpected(view.error());
     m_view = *view;
     m_json = *json;
+    m_parsed = *parsed;
     // What precedes the actions is the difference from the temporary state, and is not drift.
     m_plan.toolOutput = ended.said.section(u"will perform the following actions:"_s, -1)
                             .section(u"\nSaved the plan to:"_s, 0, 0);
@@ -347,7 +349,7 @@ Result<bool> EstatePlanner::learn(Convergence &convergence)
 {
     if (convergence.learn(m_view) || !convergence.problems().isEmpty())
         return true;
-    return m_clusters->learn(m_view, m_json, m_access.stopToken()).transform([&](bool isNew) {
+    return m_clusters->learn(m_view, m_parsed, m_access.stopToken()).transform([&](bool isNew) {
         return isNew || convergence.settle(m_view) || !convergence.problems().isEmpty();
     });
 }
@@ -448,17 +450,13 @@ Result<void> EstatePlanner::conclude(const Convergence &convergence)
 
 Result<void> EstatePlanner::evaluate()
 {
-    const Result<gate::PlanTerms> terms = gate::readTerms(m_json);
-    Result<gate::Plan> plan = gate::readPlan(std::exchange(m_json, {}), {true, true});
-    if (!terms || !plan)
-        return std::unexpected(terms ? plan.error() : terms.error());
-    m_plan.terms = *terms;
+    m_plan.terms = m_parsed.terms;
     QStringList released;
     for (const auto &[address, id] : std::as_const(m_plan.estate.released)) {
         m_plan.terms.insert(u"%1 (%2)"_s.arg(address, id), {{u"untag"_s}, {}});
         released.append(address);
     }
-    m_plan.verdict = gateEstate(std::move(*plan), m_request.whitelist, m_request.allowedChanges,
+    m_plan.verdict = gateEstate(m_parsed.summary, m_request.whitelist, m_request.allowedChanges,
                                 m_request.policy, m_foreign.candidates, released);
     return {};
 }

@@ -85,6 +85,7 @@ private:
     bool m_hasClusterEvidence = false; ///< the check of the store includes the Kubernetes objects
     PlanView m_view;
     QByteArray m_json;
+    gate::DetailedPlan m_parsed;
     EstatePlan m_plan;
 };
 

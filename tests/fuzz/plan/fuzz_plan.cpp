@@ -46,8 +46,9 @@ void tryPlan(const QByteArray &bytes)
     require(gate::differences(*terms, *terms).isEmpty(), "a plan does not differ from itself");
     const auto kept = gate::decodeTerms(gate::encodeTerms(*terms));
     require(kept && kept->size() == terms->size(), "terms are kept");
-    for (const QJsonValue entry : QJsonDocument::fromJson(bytes)[u"resource_changes"].toArray())
-        gate::attributesOf(entry.toObject());
+    const gate::DetailedPlan detailed = gate::readDetailedPlan(bytes).value_or(gate::DetailedPlan());
+    for (const gate::ResourceChange &change : detailed.resources)
+        gate::attributesOf(change);
 }
 
 } // namespace

@@ -1,0 +1,148 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "core/operations/planchecks.h"
+
+#include "core/aws/addresses.h"
+#include "core/aws/policytag.h"
+#include "core/base/text.h"
+#include "core/lifecycle/sharedrecords.h"
+#include "core/meta/resources.h"
+
+using namespace Qt::StringLiterals;
+
+namespace csis::operations {
+namespace {
+
+bool isMainResource(const QString &type)
+{
+    return type == "aws_ebs_volume"_L1 || type == "aws_efs_file_system"_L1 || type == "aws_s3_bucket"_L1 ||
+           type == "aws_instance"_L1;
+}
+
+QHash<QString, model::ItemRef> itemsByAddress(const QString &kind, const QStringList &names)
+{
+    QHash<QString, model::ItemRef> items;
+    for (const QString &name : names)
+        items.insert(aws::moduleAddress({kind, name}), {kind, name});
+    return items;
+}
+
+} // namespace
+
+QList<model::ItemRef> PlanChecks::createdItems() const
+{
+    const QString kind = lifecycle::itemKindOf(root);
+    const auto declared = itemsByAddress(kind, configuration.names(kind));
+    QList<model::ItemRef> created;
+    for (const gate::ResourceChange &change : plan.resources) {
+        const QString module = moduleCallOf(change.address);
+        if (change.action == gate::PlanAction::Create && isMainResource(change.type) &&
+            declared.contains(module) && !gate::isAllowed(allowed, change.address, gate::duplicateRule))
+            created.append(declared.value(module));
+    }
+    return created;
+}
+
+gate::Block PlanChecks::duplicateBlock(const Untracked &existing)
+{
+    const QString address = aws::moduleAddress(existing.item);
+    const QString fix = existing.item.kind == aws::storagesKind
+                            ? tr("Run `cs-image-system state import` to keep it, or delete it.")
+                            : tr("Terminate it.");
+    return gate::allowableBlock(
+        gate::duplicateRule,
+        tr("DUPLICATE: %1 already has the tags of %2 '%3' but is in no state, probably after an "
+           "interrupted apply. %4 If it belongs to something else, pass --allow-change %5=duplicate.")
+            .arg(existing.id, existing.item.kind.chopped(1), existing.item.name, fix, address),
+        address, gate::duplicateRule);
+}
+
+QList<gate::Block> PlanChecks::policyTagBlocks() const
+{
+    const QString kind = lifecycle::itemKindOf(root);
+    const meta::Resources resources(meta);
+    const auto recorded = itemsByAddress(kind, meta.storageState.keys() + meta.launchParams.keys());
+    const auto policiesIn = [](const QJsonValue &values) {
+        return values["tags"_L1][aws::policyTag].toString().split(u' ', Qt::SkipEmptyParts);
+    };
+    QList<gate::Block> blocks;
+    for (const gate::ResourceChange &change : plan.resources) {
+        const QString module = moduleCallOf(change.address);
+        const meta::ResourceRecord record = resources.find(kind, recorded.value(module).name);
+        QStringList known =
+            aws::policyTagValue(record.protect, record.retain, record.finalSnapshot).split(u' ');
+        if (!change.destroys())
+            known += policiesIn(change.after);
+        QStringList dropped = policiesIn(change.before);
+        dropped.removeIf([&](const QString &policy) { return known.contains(policy); });
+        if (dropped.isEmpty() || !isMainResource(change.type) ||
+            gate::isAllowed(allowed, module, gate::overwriteRule))
+            continue;
+        blocks.append(gate::allowableBlock(
+            u"behind"_s,
+            tr("CHECKOUT BEHIND: the tags of %1 have the policy %2, which this checkout has not seen and the "
+               "plan ignores. Pull the latest commit, or pass --allow-change %1=overwrite.")
+                .arg(module, dropped.join(u", "_s)),
+            module, gate::overwriteRule));
+    }
+    return blocks;
+}
+
+gate::PlanTerms PlanChecks::policyChanges() const
+{
+    const meta::Resources resources(meta);
+    gate::PlanTerms terms;
+    const auto compare = [&](const auto &item, bool finalSnapshot) {
+        if (item.type != root.name)
+            return;
+        const meta::ResourceRecord record = resources.find(item.kind, item.name);
+        const QString declared =
+            aws::policyTagValue(item.protect, item.onRemove == "retain"_L1, finalSnapshot);
+        if (!record.root.isEmpty() &&
+            declared != aws::policyTagValue(record.protect, record.retain, record.finalSnapshot))
+            terms.insert(u"policy of "_s + aws::moduleAddress(item.ref()),
+                         {{u"update"_s}, {{u"after.policy"_s, sha256Hex(declared.toUtf8()).toLatin1()}}});
+    };
+    if (lifecycle::itemKindOf(root) == aws::storagesKind) {
+        for (const model::Storage &storage : configuration.storages)
+            compare(storage, storage.finalSnapshot);
+    } else {
+        for (const model::Instance &instance : configuration.instances)
+            compare(instance, false);
+    }
+    return terms;
+}
+
+QList<gate::Block> PlanChecks::startBlocks() const
+{
+    const auto declared = itemsByAddress(aws::instancesKind, configuration.names(aws::instancesKind));
+    QList<gate::Block> blocks;
+    for (const gate::ResourceChange &change : plan.resources) {
+        const QJsonValue &before = change.before;
+        if (change.action == gate::PlanAction::Update &&
+            before["instance_state"_L1].toString().startsWith("stop"_L1) &&
+            before["instance_type"_L1] != change.after["instance_type"_L1])
+            blocks.append({u"stopped"_s,
+                           tr("Instance '%1' is stopped, and changing its type would start "
+                              "it. Run `start %1` and apply again, "
+                              "or set its `machine_type` to %2.")
+                               .arg(declared.value(moduleCallOf(change.address)).name,
+                                    before["instance_type"_L1].toString()),
+                           change.address});
+    }
+    return blocks;
+}
+
+QStringList PlanChecks::unencryptedInstances() const
+{
+    const auto declared = itemsByAddress(aws::instancesKind, configuration.names(aws::instancesKind));
+    QStringList names;
+    for (const gate::ResourceChange &change : plan.resources) {
+        const QString module = moduleCallOf(change.address);
+        if (declared.contains(module) && change.after["root_block_device"_L1][0]["encrypted"_L1] == false)
+            names.append(declared.value(module).name);
+    }
+    return names;
+}
+
+} // namespace csis::operations

@@ -1,0 +1,38 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/gate/detailedplan.h"
+#include "core/gate/guards.h"
+#include "core/lifecycle/emission.h"
+#include "core/operations/drift.h"
+
+namespace csis::operations {
+
+/// The checks of a root module's plan that need the project, which the gate does not have. Their results can
+/// contain decrypted values.
+struct PlanChecks
+{
+    const gate::DetailedPlan &plan;
+    const lifecycle::Root &root;
+    const config::Configuration &configuration;
+    const meta::MetaState &meta;
+    const QList<gate::GuardSanction> &allowed;
+
+    /// The items that the plan creates, and that must not exist in AWS already.
+    QList<model::ItemRef> createdItems() const;
+    static gate::Block duplicateBlock(const Untracked &existing);
+    /// Blocks a plan that drops a removal policy which a resource's tag has and meta-state lacks.
+    QList<gate::Block> policyTagBlocks() const;
+    /// Blocks each change of type that would start a stopped instance, as the provider does.
+    QList<gate::Block> startBlocks() const;
+    /// The changes of `protect`, `on_remove` and `final_snapshot` that an apply would record. No plan shows
+    /// them.
+    gate::PlanTerms policyChanges() const;
+    /// The instances that the plan leaves with an unencrypted root volume.
+    QStringList unencryptedInstances() const;
+
+    Q_DECLARE_TR_FUNCTIONS(csis::operations::PlanChecks)
+};
+
+} // namespace csis::operations
