@@ -223,22 +223,22 @@ void TerminalView::take(const events::RunFinished &finished)
         line(tr("Applied: %1").arg(m_applied.join(u", "_s)), Color::Bold);
     for (const QString &resource : std::as_const(m_resources))
         line(resource);
-    const events::RunStarted::Options &options = m_run.options;
+    const events::RunSettings &options = m_run.options;
     const QString target = m_run.target.kind == "sandbox"_L1 ? u" --target sandbox"_s : QString();
     const QString pending = m_changed.join(u", "_s);
     if (finished.cancelled == true)
         line(tr("Cancelled. Not applied: %1").arg(pending), Color::Yellow);
     else if (finished.exit != 0)
         showFailure(finished);
-    else if (options.dryRun || !(options.apply || options.untilGate))
+    else if (!options.plans())
         line(
             tr("The files are generated. Run `cs-image-system plan%1` to see what would change.").arg(target),
             Color::Bold);
-    else if (!pending.isEmpty() && m_isSpeculative)
+    else if (!pending.isEmpty() && options.isSpeculative())
         line(tr("Changes are planned for %1. Run `cs-image-system apply%2` to make them.")
                  .arg(pending, target),
              Color::Bold);
-    else if (!pending.isEmpty() && options.untilGate)
+    else if (!pending.isEmpty() && options.stopsAtGate())
         line(tr("Changes are planned for %1. Run `cs-image-system review` for the details, or `apply%2` to "
                 "make them.")
                  .arg(pending, target),
@@ -268,7 +268,7 @@ void TerminalView::showFailure(const events::RunFinished &finished)
             line(u"  "_s + cause);
         line(tr("Next: %1").arg(nextStepAfter(step.kind, m_output.value(m_failedStep))));
     }
-    if (m_isSpeculative)
+    if (m_run.options.isSpeculative())
         return;
     line(tr("Log: %1").arg(m_run.folder + u'/' +
                            (m_failedStep.isEmpty() ? u"events.jsonl"_s : m_failedStep + u".log"_s)));

@@ -15,8 +15,6 @@ class TerminalView
 public:
     TerminalView();
 
-    /// The run leaves no logs and no review to refer to.
-    void setSpeculative(bool isSpeculative) { m_isSpeculative = isSpeculative; }
     void message(const QString &text);
 
     // For events::deliver().
@@ -41,7 +39,6 @@ private:
 
     bool m_redraws;
     bool m_colors;
-    bool m_isSpeculative = false;
     events::RunStarted m_run;
     QHash<QString, events::Step> m_steps;
     QHash<QString, QString> m_output;                 ///< the end of each step's output

@@ -21,9 +21,7 @@ struct PastRunReader {
         run.kind = started.kind;
         run.lifecycles = started.lifecycles;
         run.target = started.target.kind;
-        run.dryRun = started.options.dryRun;
-        run.untilGate = started.options.untilGate;
-        run.apply = started.options.apply;
+        run.options = started.options;
         run.folder = started.folder;
         run.pid = started.pid;
     }
@@ -71,7 +69,7 @@ QHash<QString, double> expectedSteps(const QList<PastRun> &runs, bool dryRun, co
     QHash<QString, QList<double>> seen;
     qsizetype looked = 0;
     for (const PastRun &run : runs) {
-        if (run.dryRun != dryRun || run.target != target || run.going)
+        if (run.options.isDryRun() != dryRun || run.target != target || run.going)
             continue;
         if (++looked > mostLooked)
             break;

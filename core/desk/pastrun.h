@@ -35,9 +35,7 @@ struct PastRun {
     QDateTime started;
     QStringList lifecycles;
     QString target; ///< "sandbox" or "cloud"
-    bool dryRun = true;
-    bool untilGate = false;
-    bool apply = false;
+    events::RunSettings options{events::RunMode::Generate};
     qint64 pid = 0;
     QString verdict;     ///< of run-finished; empty when it was not told
     double seconds = -1; ///< how long it took

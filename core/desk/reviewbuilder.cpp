@@ -272,7 +272,7 @@ void ReviewBuilder::addCosts(Review &review) const
 
 QStringList ReviewBuilder::rootNotes() const
 {
-    if (m_started.options.dryRun)
+    if (m_started.options.isDryRun())
         return {};
     QStringList notes;
     QStringList applied;
@@ -325,10 +325,10 @@ Review::Status ReviewBuilder::statusOf(const Review &review) const
         return Cancelled;
     if (m_finished->exit != 0)
         return Failed;
-    if (m_started.options.dryRun)
+    if (m_started.options.isDryRun())
         return DryRunPassed;
     // A bake that was only planned lists what is due in its notes.
-    if (m_started.kind == events::RunKind::Bake && m_started.options.untilGate)
+    if (m_started.kind == events::RunKind::Bake && m_started.options.stopsAtGate())
         return Planned;
     // A stateless apply without changes only writes records and outputs.
     if (any(&RootReport::applied) && !(m_estate && review.items.isEmpty()))

@@ -62,6 +62,26 @@ void afterWrite(const gate::Attribute &attribute, QJsonObject &object)
         object.remove("after"_L1);
 }
 
+void afterWrite(const RunSettings &run, QJsonObject &object)
+{
+    object["dryRun"_L1] = run.isDryRun();
+    object["apply"_L1] = run.applies() || run.listsCommands();
+    object["untilGate"_L1] = run.stopsAtGate();
+    object["ask"_L1] = run.asks();
+}
+
+// These fields do not show whether a run was a preview or speculative.
+void afterRead(const QJsonObject &object, RunSettings &run)
+{
+    using enum RunMode;
+    const bool apply = object["apply"_L1].toBool();
+    if (object["dryRun"_L1].toBool())
+        run.mode = apply ? ListCommands : Generate;
+    else
+        run.mode = object["untilGate"_L1].toBool() ? Plan : apply ? Apply : Prepare;
+    run.approval = object["ask"_L1].toBool() ? Approval::Ask : Approval::Unattended;
+}
+
 void afterRead(const QJsonObject &object, gate::Loss &loss)
 {
     if (gate::lossClassName(loss.lossClass) != object["class"_L1]) // an unknown class counts as the worst

@@ -5,6 +5,7 @@
 #include "core/base/diagnostic.h"
 #include "core/events/estate.h"
 #include "core/events/gatereport.h"
+#include "core/events/runmode.h"
 #include "core/terraform/rootemission.h"
 
 #include <variant>
@@ -18,15 +19,6 @@ using terraform::StepKind;
 
 struct RunStarted
 {
-    struct Options
-    {
-        bool dryRun = false;
-        bool apply = false;
-        bool untilGate = false;
-        bool ask = false;
-        bool noTool = false;
-        bool commit = false;
-    };
     struct Target
     {
         QString kind; ///< "sandbox" or "cloud"
@@ -34,7 +26,7 @@ struct RunStarted
 
     RunKind kind = RunKind::Project;
     QStringList lifecycles;
-    Options options;
+    RunSettings options;
     Target target;
     QString tree;
     QString digest;

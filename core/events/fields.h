@@ -134,9 +134,7 @@ CSIS_FIELDS(Estate, always("estate", &T::estate), always("known", &T::known),
             always("released", &T::released), always("kept", &T::kept), always("notes", &T::notes),
             always("foreign", &T::foreign), always("listsForeign", &T::listsForeign));
 
-CSIS_FIELDS(RunStarted::Options, always("dryRun", &T::dryRun), always("apply", &T::apply),
-            always("untilGate", &T::untilGate), always("ask", &T::ask), always("noTool", &T::noTool),
-            always("commit", &T::commit));
+CSIS_FIELDS(RunSettings, always("noTool", &T::noTool), always("commit", &T::commit));
 CSIS_FIELDS(RunStarted::Target, always("kind", &T::kind));
 CSIS_FIELDS(RunStarted, always("kind", &T::kind), always("lifecycles", &T::lifecycles),
             always("options", &T::options), always("target", &T::target), always("tree", &T::tree),

@@ -20,6 +20,9 @@ QString lifecycleName(Lifecycle lifecycle);
 Result<Lifecycle> lifecycleByName(const QString &name);
 QList<Lifecycle> allLifecycles();
 
+enum class ApplyOutcome { NotAttempted, NoScript, StaleScriptSkipped, Skipped, DryRun, Failed, Executed };
+QString outcomeName(ApplyOutcome outcome); ///< as the summary and the journal have it
+
 struct RunOptions {
     QList<Lifecycle> lifecycles;
     QString runId;
@@ -120,7 +123,7 @@ struct Summary {
         QString error;
     };
     QList<Part> lifecycles;
-    QMap<QString, QString> apply; ///< lifecycle -> executed, dry-run, no-script, failed, not-attempted, stale-script-skipped
+    QMap<QString, ApplyOutcome> apply; ///< by lifecycle
     QString metaStateCommit;
     QString error;
     QStringList overlays;

@@ -18,6 +18,20 @@ QJsonValue jsonOrNull(const QString &text)
 
 } // namespace
 
+QString outcomeName(ApplyOutcome outcome)
+{
+    switch (outcome) {
+    case ApplyOutcome::NotAttempted: return u"not-attempted"_s;
+    case ApplyOutcome::NoScript: return u"no-script"_s;
+    case ApplyOutcome::StaleScriptSkipped: return u"stale-script-skipped"_s;
+    case ApplyOutcome::Skipped: return u"skipped"_s;
+    case ApplyOutcome::DryRun: return u"dry-run"_s;
+    case ApplyOutcome::Failed: return u"failed"_s;
+    case ApplyOutcome::Executed: return u"executed"_s;
+    }
+    std::unreachable();
+}
+
 QByteArray encodeSummary(const Summary &summary)
 {
     QJsonArray lifecycles;
@@ -30,7 +44,7 @@ QByteArray encodeSummary(const Summary &summary)
     }
     QJsonObject apply;
     for (auto it = summary.apply.begin(); it != summary.apply.end(); ++it)
-        apply.insert(it.key(), *it);
+        apply.insert(it.key(), outcomeName(*it));
     QJsonObject bakes;
     for (auto it = summary.bakePlan.begin(); it != summary.bakePlan.end(); ++it)
         bakes.insert(it.key(), *it);

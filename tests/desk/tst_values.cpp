@@ -23,7 +23,7 @@ private:
         desk::PastRun run;
         run.id = id;
         run.target = u"sandbox"_s;
-        run.dryRun = dryRun;
+        run.options.mode = dryRun ? events::RunMode::Generate : events::RunMode::Apply;
         run.verdict = u"ok"_s;
         run.steps = {{u"storage.disks.plan"_s, u"plan"_s, u"storage"_s, u"disks"_s, seconds, exit}};
         return run;
@@ -85,7 +85,7 @@ private Q_SLOTS:
         QVERIFY(run);
         QCOMPARE(run->id, u"r1"_s);
         QCOMPARE(run->pid, 77);
-        QVERIFY(run->apply && !run->dryRun);
+        QVERIFY(run->options.applies());
         QCOMPARE(run->verdict, QString()); // it did not say
         QCOMPARE(run->steps.size(), 2);
         QCOMPARE(run->steps.at(0).seconds, 1.5);

@@ -222,7 +222,7 @@ private Q_SLOTS:
         lifecycle::Summary summary;
         summary.runId = u"r"_s;
         summary.requested = {u"storage"_s};
-        summary.apply = {{u"storage"_s, u"dry-run"_s}};
+        summary.apply = {{u"storage"_s, lifecycle::ApplyOutcome::DryRun}};
         const QByteArray text = lifecycle::encodeSummary(summary);
         QVERIFY(text.startsWith("{\n  \"apply\": {\n    \"storage\": \"dry-run\"\n  },\n"));
         QVERIFY(text.contains("\n  \"dry_run\": true,\n  \"error\": null,\n"));

@@ -8,7 +8,7 @@ import pty
 import signal
 import subprocess
 
-from project import ProjectTest
+from project import ProjectTest, Run
 
 SIMULATED_TOFU = r"""#!/bin/bash
 here=$(dirname "$0")
@@ -162,3 +162,26 @@ class Runs(ProjectTest):
         self.assertIn("disks is not applied: the plan cannot be read", run.text)
         self.assertEqual(run.named("gate")[0]["verdict"], "not-evaluated")
         self.assertNotIn("apply", self.calls())
+
+    def test_13_every_way_to_start_a_run_keeps_its_options_and_effects(self):
+        for command, options, writes_journal, calls in (
+            ("generate --dry-run", "dryRun", False, ""),
+            ("apply --dry-run", "dryRun apply", False, ""),
+            ("generate --no-tool", "dryRun noTool", True, ""),
+            ("run --no-apply", "dryRun", True, ""),
+            ("run", "dryRun apply", True, ""),
+            ("generate --no-dry-run", "", True, ""),
+            ("run --no-dry-run --no-apply", "", True, ""),
+            ("plan --speculative", "untilGate", False, "plan"),
+            ("plan", "untilGate", True, "plan"),
+            ("run --no-dry-run --no-apply --until gate", "untilGate", True, "plan"),
+            ("apply", "apply ask", True, "plan apply"),
+            ("run --no-dry-run", "apply", True, "plan apply"),
+        ):
+            with self.subTest(command):
+                (self.root / "_private/storage/disks/storage-generation/applied").unlink(missing_ok=True)
+                journal = self.record("runs")
+                run = Run(self.cli(*command.split(), "storage", "--no-state-query", "--events", "-", answer="yes\n"))
+                self.assertCountEqual([name for name, is_set in run.events[0]["options"].items() if is_set], options.split())
+                self.assertEqual(self.record("runs") != journal, writes_journal)
+                self.assertCountEqual({"plan", "apply"} & set(self.calls()), calls.split())

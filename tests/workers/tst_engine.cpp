@@ -61,7 +61,7 @@ private:
         runs::RunRequest request;
         request.root = m_tree;
         request.lifecycles = {lifecycle};
-        request.dryRun = false;
+        request.mode = events::RunMode::Apply;
         request.recordsTimeoutMs = recordsTimeoutMs;
         runs::Engine *running = nullptr;
         QStringList applies;

@@ -43,7 +43,7 @@ QString modeWord(const desk::PastRun &run)
         return HistoryView::tr("bootstrap");
     if (run.kind == events::RunKind::Bake)
         return HistoryView::tr("bake");
-    return run.dryRun ? HistoryView::tr("dry run") : run.apply && !run.untilGate ? HistoryView::tr("apply") : HistoryView::tr("plan");
+    return run.options.isDryRun() ? HistoryView::tr("dry run") : run.options.applies() ? HistoryView::tr("apply") : HistoryView::tr("plan");
 }
 
 } // namespace
@@ -53,7 +53,7 @@ RunChoice choiceOf(const desk::PastRun &run)
     RunChoice choice;
     choice.kind = run.kind;
     choice.lifecycles = run.lifecycles;
-    choice.mode = run.dryRun ? Mode::Dry : run.apply && !run.untilGate ? Mode::Apply : Mode::Judge;
+    choice.mode = run.options.isDryRun() ? Mode::Dry : run.options.applies() ? Mode::Apply : Mode::Judge;
     choice.target = run.target == "cloud"_L1 ? Target::Cloud : Target::Sandbox;
     return choice;
 }

@@ -236,9 +236,7 @@ void RunsPage::showHistory()
                       .started = state.startedAt,
                       .lifecycles = started.lifecycles,
                       .target = started.target.kind,
-                      .dryRun = started.options.dryRun,
-                      .untilGate = started.options.untilGate,
-                      .apply = started.options.apply,
+                      .options = started.options,
                       .going = true});
     }
     m_runView->history()->setRuns(runs);

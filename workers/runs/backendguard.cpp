@@ -57,7 +57,7 @@ QString BackendGuard::leaseProblem()
     }
     const Result<void> usable = process::aside([this] {
         return m_backend->leaseStore(m_context.stopSource.get_token()).and_then([this](const auto &store) {
-            if (m_context.request.apply && !m_lease)
+            if (m_context.request.applies() && !m_lease)
                 return stateless::Lease(store, m_backend->keyPrefix()).acquire([] {});
             return store->get(m_backend->keyPrefix() + u"/lease.json"_s).transform([](const auto &) {});
         });

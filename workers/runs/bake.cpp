@@ -467,7 +467,7 @@ CommandAnswer bakeImages(const BakeRequest &request, RunSession &session)
         return refusal(u"bake: "_s + folder.error().message);
     session.start(std::move(*folder),
                   {.kind = events::RunKind::Bake,
-                   .options = {.apply = !request.planOnly, .untilGate = request.planOnly, .ask = request.ask},
+                   .options = events::RunSettings::planOrApply(request.planOnly, request.ask),
                    .target = {targetName(tree->target)},
                    .tree = request.tree.root,
                    .digest = tree->configuration->digest});

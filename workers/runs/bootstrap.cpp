@@ -349,7 +349,7 @@ CommandAnswer bootstrapAccount(const BootstrapRequest &request, RunSession &sess
         return refusal(u"bootstrap: "_s + folder.error().message);
     session.start(std::move(*folder),
                   {.kind = events::RunKind::Bootstrap,
-                   .options = {.apply = !request.planOnly, .untilGate = request.planOnly, .ask = request.ask},
+                   .options = events::RunSettings::planOrApply(request.planOnly, request.ask),
                    .target = {targetName(Target::Cloud)},
                    .tree = request.tree.root,
                    .digest = configuration.digest});

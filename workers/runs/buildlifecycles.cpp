@@ -14,6 +14,7 @@ using namespace Qt::StringLiterals;
 namespace csis::runs {
 namespace {
 
+using lifecycle::ApplyOutcome;
 using lifecycle::Lifecycle;
 
 /// What the `release` lifecycle does. When it is only planned, retention plans as if it had been applied.
@@ -54,7 +55,7 @@ public:
 protected:
     Result<Effects> listEffects() override
     {
-        const Result<operations::ReleasePlan> plan = dueReleases(m_context, runtimeScope());
+        const Result<operations::ReleasePlan> plan = dueReleases(m_context, m_context.request.runtimeScope());
         if (!plan)
             return std::unexpected(plan.error());
         m_releases = {*plan, {}};
@@ -105,7 +106,7 @@ private:
 
     Result<void> listTags(const QString &runtime)
     {
-        if (!runtimeScope().isEmpty() && runtime != runtimeScope())
+        if (!m_context.request.runtimeScope().isEmpty() && runtime != m_context.request.runtimeScope())
             return {};
         const auto images = process::aside([&] {
             return client(runtime).and_then(
@@ -161,7 +162,7 @@ protected:
         }
         m_disposer = std::make_unique<BuildDisposer>(tree, m_context.target.environment);
         const Result<operations::DisposalPlan> plan = process::aside([&] {
-            return m_disposer->plan({{}, runtimeScope(), false, true}, untagged,
+            return m_disposer->plan({{}, m_context.request.runtimeScope(), false, true}, untagged,
                                     m_context.stopSource.get_token());
         });
         if (!plan)
@@ -234,14 +235,13 @@ void explainInactive(RunContext &context, Lifecycle lifecycle)
         parts.append(releases ? tr("No image has the key `release`.")
                               : tr("No image has the key `retention`, and no runtime has `retention_keep`."));
     context.note(parts.join(u' '));
-    context.summary.apply.insert(lifecycle::lifecycleName(lifecycle), u"skipped"_s);
+    context.summary.apply.insert(lifecycle::lifecycleName(lifecycle), ApplyOutcome::Skipped);
 }
 
 // A dry run contacts nothing, so a real run may keep more builds than this lists.
 bool listWithoutAws(RunContext &context)
 {
-    const RunRequest &request = context.request;
-    const QString runtime = request.onlyRuntime.isEmpty() ? request.applyRuntime : request.onlyRuntime;
+    const QString runtime = context.request.runtimeScope();
     meta::MetaState records = context.tree.meta;
     QStringList lines;
     if (isActive(context, Lifecycle::Release)) {
@@ -253,7 +253,7 @@ bool listWithoutAws(RunContext &context)
         for (const operations::Release &one : plan->releases)
             lines.append(tr("would release %1 for %2")
                              .arg(buildLabel({one.build, one.image, one.runtime}), one.model));
-        context.summary.apply.insert(u"release"_s, u"dry-run"_s);
+        context.summary.apply.insert(u"release"_s, ApplyOutcome::DryRun);
     }
     if (isActive(context, Lifecycle::Retention)) {
         const operations::DisposalPlan plan =
@@ -262,7 +262,7 @@ bool listWithoutAws(RunContext &context)
         lines += plan.notes;
         for (const operations::Disposable &build : plan.builds)
             lines.append(tr("would dispose %1, unless it is in use in AWS").arg(buildLabel(build)));
-        context.summary.apply.insert(u"retention"_s, u"dry-run"_s);
+        context.summary.apply.insert(u"retention"_s, ApplyOutcome::DryRun);
     }
     for (const QString &line : std::as_const(lines))
         context.note(context.conceal(line));
@@ -272,8 +272,8 @@ bool listWithoutAws(RunContext &context)
 bool finish(RunContext &context, EffectsRun &run)
 {
     const bool ok = run.run() == RootRun::Status::Ok;
-    if (!context.request.untilGate)
-        context.summary.apply.insert(run.name(), ok ? u"executed"_s : u"failed"_s);
+    if (!context.request.stopsAtGate())
+        context.summary.apply.insert(run.name(), ok ? ApplyOutcome::Executed : ApplyOutcome::Failed);
     return ok || context.fail(tr("Apply failed for lifecycle %1").arg(run.name()));
 }
 
@@ -283,7 +283,7 @@ QList<events::Step> buildLifecycleSteps(const RunContext &context)
 {
     QList<events::Step> steps;
     for (const Lifecycle one : {Lifecycle::Release, Lifecycle::Retention}) {
-        if (context.plans() && isActive(context, one))
+        if (context.request.plans() && isActive(context, one))
             steps += EffectsRun::stepsOf(one).announced();
     }
     return steps;
@@ -291,18 +291,18 @@ QList<events::Step> buildLifecycleSteps(const RunContext &context)
 
 bool runBuildLifecycles(RunContext &context)
 {
-    if (!context.request.apply && !context.request.untilGate)
+    if (!context.request.plans() && !context.request.listsCommands())
         return true;
     explainInactive(context, Lifecycle::Release);
     explainInactive(context, Lifecycle::Retention);
-    if (context.request.dryRun)
+    if (context.request.isDryRun())
         return listWithoutAws(context);
     std::optional<Releases> planned;
     if (isActive(context, Lifecycle::Release)) {
         ReleaseRun run(context);
         if (!finish(context, run))
             return false;
-        if (context.request.untilGate)
+        if (context.request.stopsAtGate())
             planned = run.releases();
     }
     if (!isActive(context, Lifecycle::Retention))

@@ -37,7 +37,7 @@ RootSteps EffectsRun::stepsOf(lifecycle::Lifecycle lifecycle)
 EffectsRun::EffectsRun(RunContext &context, lifecycle::Lifecycle lifecycle)
     : RootRun(context, stepsOf(lifecycle)), m_context(context)
 {
-    if (context.request.untilGate)
+    if (context.request.stopsAtGate())
         m_steps.steps.removeLast();
 }
 
@@ -47,12 +47,6 @@ RootRun::Status EffectsRun::run()
     runRest();
     close();
     return status();
-}
-
-QString EffectsRun::runtimeScope() const
-{
-    const RunRequest &request = m_context.request;
-    return request.onlyRuntime.isEmpty() ? request.applyRuntime : request.onlyRuntime;
 }
 
 Result<EffectsRun::Effects> EffectsRun::currentEffects()

@@ -31,9 +31,6 @@ protected:
     /// Carries out what listEffects() last returned.
     virtual Result<void> applyEffects() = 0;
 
-    /// The runtime that the run is limited to, if any.
-    QString runtimeScope() const;
-
     RunContext &m_context;
 
 private:

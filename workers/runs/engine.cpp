@@ -43,6 +43,8 @@ using namespace Qt::StringLiterals;
 namespace csis::runs {
 namespace {
 
+using lifecycle::ApplyOutcome;
+
 QStringList names(const QList<lifecycle::Lifecycle> &lifecycles)
 {
     QStringList list;
@@ -67,7 +69,7 @@ qsizetype errorCount(const QList<Diagnostic> &diagnostics)
 void noteExceededBudget(const RunContext &run)
 {
     const config::Configuration &configuration = *run.tree.configuration;
-    if (!run.plans() || !configuration.settings.config.monthlyBudget)
+    if (!run.request.plans() || !configuration.settings.config.monthlyBudget)
         return;
     const cost::Estimate estimate = cost::estimate(configuration, run.tree.meta, cloud::cachedPrices());
     if (estimate.isOverBudget())
@@ -84,7 +86,7 @@ Engine::Engine(RunRequest request, LoadedTree tree, Clock::Instant started, cons
     m_run.opened = m_run.tree.configuration->opened;
     m_run.stopWork = [this] { m_run.stopSource.request_stop(); };
     m_run.summary.requested = names(m_run.request.lifecycles);
-    m_run.summary.dryRun = m_run.request.dryRun;
+    m_run.summary.dryRun = m_run.request.isDryRun();
     m_run.summary.overlays = m_run.request.overlays;
     m_run.summary.undeclared = m_run.request.undeclare;
     for (const QString &name : std::as_const(m_run.summary.requested))
@@ -100,7 +102,7 @@ int Engine::run()
         return 1;
     }
     m_run.start(std::move(*folder), {.lifecycles = m_run.summary.requested,
-                                     .options = {request.dryRun, request.apply, request.untilGate, request.ask, request.noTool, request.commit},
+                                     .options = request,
                                      .target = {targetName(request.target)},
                                      .tree = request.project(),
                                      .digest = m_run.tree.configuration->digest});
@@ -122,7 +124,7 @@ void Engine::stop()
 bool Engine::sequence()
 {
     if (m_run.tree.loads && lacksImpliedModules(*m_run.tree.configuration)) {
-        if (const Result<void> copied = copyImpliedModules(*m_run.tree.configuration, m_run.request.keepsMetaState); !copied)
+        if (const Result<void> copied = copyImpliedModules(*m_run.tree.configuration, m_run.request.keepsMetaState()); !copied)
             return fail(copied.error().message);
         if (!m_run.request.isSpeculative())
             m_run.note(tr("Copied the OpenTofu modules to tfmodules/. Commit them with the project."));
@@ -148,23 +150,23 @@ bool Engine::sequence()
 
 bool Engine::connectTarget()
 {
-    if (const Result<void> usable = tools::checkToolVariables(QProcessEnvironment::systemEnvironment()); !usable && m_run.plans())
+    if (const Result<void> usable = tools::checkToolVariables(QProcessEnvironment::systemEnvironment()); !usable && m_run.request.plans())
         return m_run.report(usable.error().message);
     if (!m_run.request.noTool) {
         if (const auto installed = tools::installOpenTofuIfNeeded(*m_run.tree.configuration); !installed)
             return fail(installed.error().message);
     }
-    Result<TargetEnvironment> target = prepareTarget(m_run.request.root, m_run.request.target, m_run.tree, m_run.plans());
+    Result<TargetEnvironment> target = prepareTarget(m_run.request.root, m_run.request.target, m_run.tree, m_run.request.plans());
     if (!target)
         return fail(target.error().message);
     m_run.target = *target;
     m_run.target.environment.insert(QString(runVariable), m_run.summary.runId);
     if (m_run.request.isSpeculative())
         m_run.target.environment.insert(speculativeVariable, u"1"_s);
-    m_run.console.say(m_run.request.dryRun ? m_run.target.description + u"; "_s + tr("dry run, not contacted") : m_run.target.description);
+    m_run.console.say(m_run.request.isDryRun() ? m_run.target.description + u"; "_s + tr("dry run, not contacted") : m_run.target.description);
     if (!findSandboxRecords(m_run.request.root).sandbox.isEmpty())
         m_run.console.say(tr("warning: meta-state has records that sandbox runs of an older version wrote. Move them with `cs-image-system sandbox move-records`."));
-    if (!m_run.plans())
+    if (!m_run.request.plans())
         return recordMoves(m_run);
     // This emission only names the root modules. The one that is written follows the recovery.
     m_run.emission = lifecycle::emitTree(*m_run.emitted, m_run.tree.meta, m_run.options());
@@ -180,11 +182,11 @@ bool Engine::connectTarget()
 void Engine::openBackends()
 {
     const RunRequest &request = m_run.request;
-    const QString runtime = request.onlyRuntime.isEmpty() ? request.applyRuntime : request.onlyRuntime;
+    const QString runtime = request.runtimeScope();
     m_run.backends = SharedBackend::ofProject(m_run.tree, {m_run.target.environment, runtime, request.lockTimeoutSeconds});
     if (!m_run.backends.isEmpty() && hasBackendErrors(m_run.tree, m_run.target.environment))
         m_run.backends.clear(); // validation ends the run
-    if (!m_run.backends.isEmpty() && request.apply && request.overlays.isEmpty() && request.undeclare.isEmpty())
+    if (!m_run.backends.isEmpty() && request.applies() && request.overlays.isEmpty() && request.undeclare.isEmpty())
         m_run.commit = committedConfiguration(m_run.tree);
 }
 
@@ -200,7 +202,7 @@ lifecycle::Summary::Part &Engine::part(const QString &lifecycleName)
 
 bool Engine::validate()
 {
-    const QList<Diagnostic> found = validateTree(m_run.tree, m_run.request.dryRun, tools::toolEnvironment(), m_run.request.migrateState).found;
+    const QList<Diagnostic> found = validateTree(m_run.tree, m_run.request.isDryRun(), tools::toolEnvironment(), m_run.request.migrateState).found;
     for (const Diagnostic &diagnostic : found) {
         m_run.events.send(diagnostic);
         if (diagnostic.severity == Severity::Error) {
@@ -269,13 +271,13 @@ bool Engine::generate()
     QElapsedTimer clock;
     clock.start();
     m_run.runner->begin(write);
-    if (m_run.request.keepsMetaState) {
+    if (m_run.request.keepsMetaState()) {
         for (const lifecycle::EmittedFile &file : std::exchange(m_run.emission.files, {})) {
             if (!file.path.startsWith("meta-state/"_L1))
                 m_run.emission.files.append(file);
         }
     }
-    if (m_run.request.untilGate)
+    if (m_run.request.stopsAtGate())
         keepUnchangedFiles();
     Result<QList<files::WrittenFile>> written = files::writeEmission(m_run.request.root, m_run.emission, targetPath(m_run.request.target, {}));
     m_records.reset();
@@ -295,7 +297,7 @@ bool Engine::generate()
             m_run.events.send(events::RecordWritten{file.path, file.oldDigest, file.digest});
     }
     for (auto bind = m_run.emission.firstBinds.cbegin(); bind != m_run.emission.firstBinds.cend(); ++bind) {
-        m_run.console.detail(m_run.request.dryRun ? tr("First bind: instance %1 would bind to build %2 (series head; dry run)").arg(bind.key(), *bind)
+        m_run.console.detail(m_run.request.isDryRun() ? tr("First bind: instance %1 would bind to build %2 (series head; dry run)").arg(bind.key(), *bind)
                                        : tr("First bind: instance %1 -> build %2 (series head)").arg(bind.key(), *bind));
     }
 
@@ -304,7 +306,7 @@ bool Engine::generate()
             m_run.console.say(sentence);
         return fail(missing.first());
     }
-    if ((m_run.request.noTool && m_run.request.dryRun) || m_run.plans())
+    if ((m_run.request.noTool && m_run.request.isDryRun()) || m_run.request.plans())
         return true;
     QHash<QString, QString> initialized; // the latest folder of each tool
     for (const PlannedRoot &planned : std::as_const(m_roots)) {
@@ -353,7 +355,7 @@ void Engine::keepUnchangedFiles()
 
 bool Engine::isEmptyPlan(bool ok) const
 {
-    return ok && m_run.request.untilGate && m_run.summary.waiting.isEmpty() && m_run.plannedTerms.roots.size() == m_roots.size()
+    return ok && m_run.request.stopsAtGate() && m_run.summary.waiting.isEmpty() && m_run.plannedTerms.roots.size() == m_roots.size()
         && std::ranges::all_of(m_run.plannedTerms.roots, &gate::PlanTerms::isEmpty);
 }
 
@@ -368,7 +370,7 @@ bool Engine::saveReview()
 // The files were generated from meta-state as it was before the apply, with the requests that are now carried out.
 bool Engine::regenerate()
 {
-    if (!m_run.plans() || !m_run.request.apply || stopped() || std::ranges::none_of(m_run.emission.roots, &lifecycle::Root::mayApply))
+    if (!m_run.request.applies() || stopped() || std::ranges::none_of(m_run.emission.roots, &lifecycle::Root::mayApply))
         return true;
     lifecycle::RunOptions options = m_run.options();
     options.migrateState.clear();
@@ -393,45 +395,45 @@ bool Engine::applyAll()
 {
     using enum RootRun::Status;
     RootScheduler scheduler(m_run, m_roots);
-    if (m_run.plans())
+    if (m_run.request.plans())
         scheduler.run();
     bool ok = true;
     for (const lifecycle::Lifecycle one : lifecycle::allLifecycles()) {
         const QString name = lifecycle::lifecycleName(one);
-        if (!m_run.request.apply && !m_run.request.untilGate) {
-            m_run.summary.apply.insert(name, u"not-attempted"_s);
+        if (!m_run.request.plans() && !m_run.request.listsCommands()) {
+            m_run.summary.apply.insert(name, ApplyOutcome::NotAttempted);
             continue;
         }
-        if (!ok && !m_run.request.untilGate && !scheduler.reached(u"instance-image"_s))
+        if (!ok && !m_run.request.stopsAtGate() && !scheduler.reached(u"instance-image"_s))
             break;
         const bool requested = m_run.request.lifecycles.contains(one);
         const QString script = requested ? part(name).runnerScript
                                          : QDir(m_run.request.root).filePath(m_run.emitted->settings.generationDirectory + u"/%1/run-%1.sh"_s.arg(name));
         if (script.isEmpty() || (!requested && !QFileInfo::exists(script))) {
-            m_run.summary.apply.insert(name, u"no-script"_s);
+            m_run.summary.apply.insert(name, ApplyOutcome::NoScript);
             continue;
         }
         if (!requested) {
-            m_run.summary.apply.insert(name, u"stale-script-skipped"_s);
+            m_run.summary.apply.insert(name, ApplyOutcome::StaleScriptSkipped);
             m_run.console.detail(tr("%1 is left over from an earlier run and is not executed").arg(script));
             continue;
         }
-        if (m_run.request.dryRun) {
+        if (m_run.request.isDryRun()) {
             for (const PlannedRoot &planned : std::as_const(m_roots)) {
                 if (planned.root->lifecycle != name)
                     continue;
                 for (const PlannedStep &step : planned.deferred.steps)
                     m_run.console.detail(u"[DRY RUN] %1/%2: would execute %3"_s.arg(name, planned.root->phase, step.process.line()));
             }
-            m_run.summary.apply.insert(name, u"dry-run"_s);
+            m_run.summary.apply.insert(name, ApplyOutcome::DryRun);
             continue;
         }
         const bool failed = scheduler.has(Failed, name) || scheduler.has(Refused, name) || scheduler.has(Declined, name);
-        const bool attempted = !m_run.request.untilGate && scheduler.reached(name);
-        m_run.summary.apply.insert(name, !attempted ? u"not-attempted"_s : failed || scheduler.has(Skipped, name) ? u"failed"_s : u"executed"_s);
+        const bool attempted = !m_run.request.stopsAtGate() && scheduler.reached(name);
+        m_run.summary.apply.insert(name, !attempted ? ApplyOutcome::NotAttempted : failed || scheduler.has(Skipped, name) ? ApplyOutcome::Failed : ApplyOutcome::Executed);
         ok = ok && !failed;
         if (failed && !stopped())
-            fail(m_run.request.untilGate ? tr("The gate was not passed in lifecycle %1").arg(name) : tr("Apply failed for lifecycle %1").arg(name));
+            fail(m_run.request.stopsAtGate() ? tr("The gate was not passed in lifecycle %1").arg(name) : tr("Apply failed for lifecycle %1").arg(name));
     }
     return ok;
 }
@@ -464,7 +466,7 @@ bool Engine::writeSummary(bool ok)
 
 Result<void> Engine::writeJournal(bool ok)
 {
-    if (m_run.request.keepsMetaState || m_isBehind || isEmptyPlan(ok))
+    if (m_run.request.keepsMetaState() || m_isBehind || isEmptyPlan(ok))
         return {};
     yaml::Record entry{yaml::Record::Map{}};
     entry.set(u"run"_s, m_run.summary.runId);
@@ -476,7 +478,7 @@ Result<void> Engine::writeJournal(bool ok)
     entry.set(u"ok"_s, ok);
     yaml::Record apply{yaml::Record::Map{}};
     for (auto one = m_run.summary.apply.cbegin(); one != m_run.summary.apply.cend(); ++one)
-        apply.set(one.key(), *one);
+        apply.set(one.key(), lifecycle::outcomeName(*one));
     entry.set(u"apply"_s, apply);
     entry.set(u"error"_s, m_run.summary.error.isEmpty() ? yaml::Record() : yaml::Record(m_run.summary.error));
     const Result<RecordStore> store = m_run.takeRecords();
@@ -511,8 +513,8 @@ bool Engine::commit()
     request.environment = QProcessEnvironment::systemEnvironment();
     QStringList body;
     for (auto one = m_run.summary.apply.cbegin(); one != m_run.summary.apply.cend(); ++one)
-        body.append(one.key() + u": "_s + *one);
-    request.message = commitMessage(m_run.summary.runId, m_run.summary.requested, m_run.request.dryRun, body);
+        body.append(one.key() + u": "_s + lifecycle::outcomeName(*one));
+    request.message = commitMessage(m_run.summary.runId, m_run.summary.requested, m_run.request.isDryRun(), body);
     const Result<CommitAnswer> answer = commitFolders(request);
     if (!answer)
         return fail(answer.error().message);

@@ -135,10 +135,10 @@ Result<const model::AwsRuntime *> selectImageRuntime(const config::Configuration
 Result<void> resolveStockImages(const RunRequest &request, LoadedTree &tree,
                                 const std::function<void(const QString &)> &report)
 {
-    if (request.dryRun || !request.lifecycles.contains(lifecycle::Lifecycle::InstanceImage))
+    if (request.isDryRun() || !request.lifecycles.contains(lifecycle::Lifecycle::InstanceImage))
         return {};
     const config::Configuration &configuration = *tree.configuration;
-    const QString scope = request.onlyRuntime.isEmpty() ? request.applyRuntime : request.onlyRuntime;
+    const QString scope = request.runtimeScope();
     ImageRecorder recorder(tree, request.root, request.target);
     for (const aws::InstanceOwner &owner : aws::instanceOwners(configuration)) {
         const model::AwsRuntime *runtime = aws::runtimeOf(configuration, *owner.builder);

@@ -17,7 +17,7 @@ namespace csis::runs {
 // What stands in the account is asked where the run will change it. A dry run asks nobody.
 void Engine::queryState()
 {
-    const bool contact = m_run.plans() && m_run.tree.loads;
+    const bool contact = m_run.request.plans() && m_run.tree.loads;
     const Result<operations::StateReport> report = runs::queryState(m_run.tree, m_run.summary.runId, m_run.target.environment, contact, m_run.request.allowedChanges);
     if (!report) {
         m_run.console.say(tr("state query: %1").arg(report.error().message));
@@ -37,13 +37,13 @@ void Engine::queryState()
 void Engine::drawAliases(lifecycle::RunOptions &options)
 {
     const QDateTime now = QDateTime::currentDateTimeUtc();
-    if (!m_run.request.dryRun) {
+    if (!m_run.request.isDryRun()) {
         options.givenUp = operations::givenUp(*m_run.tree.configuration, m_run.tree.meta, now);
         for (const QString &name : std::as_const(options.givenUp))
             m_run.console.say(u"Ephemeral instance %1: teardown_after elapsed since its failed verification; tearing down without re-verifying"_s.arg(name));
     }
     const operations::Draw draw =
-        operations::drawAliases(*m_run.tree.configuration, m_run.tree.meta, options, m_run.request.apply && !m_run.request.untilGate, now.toString(u"yyyy-MM-dd'T'HH:mm:ss'Z'"_s));
+        operations::drawAliases(*m_run.tree.configuration, m_run.tree.meta, options, m_run.request.applies(), now.toString(u"yyyy-MM-dd'T'HH:mm:ss'Z'"_s));
     for (const QString &note : draw.notes)
         m_run.console.say(note);
     if (draw.drawn.isEmpty())

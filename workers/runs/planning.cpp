@@ -40,7 +40,7 @@ void Engine::plan()
             planned.generation.append(deferred.describe(step, m_run.commandOf(root, step)));
         for (const lifecycle::Step &step : root.deferred)
             deferred.steps.append(deferred.describe(step, m_run.commandOf(root, step)));
-        if (m_run.plans())
+        if (m_run.request.plans())
             steps += deferred.announced();
         else if (startsToolAtGeneration())
             steps << deferred.parent << QList<events::Step>(planned.generation.begin(), planned.generation.end());
@@ -51,12 +51,12 @@ void Engine::plan()
 
 bool Engine::startsToolAtGeneration() const
 {
-    return !m_run.request.noTool && !m_run.plans(); // a plan validates, too
+    return !m_run.request.noTool && !m_run.request.plans(); // a plan validates, too
 }
 
 QStringList Engine::missingTools() const
 {
-    const bool defers = m_run.plans();
+    const bool defers = m_run.request.plans();
     if (!startsToolAtGeneration() && !defers)
         return {};
     QStringList sentences;

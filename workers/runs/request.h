@@ -2,24 +2,21 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/events/runmode.h"
 #include "core/gate/reviewedplans.h"
 #include "core/lifecycle/emit.h"
 #include "workers/runs/targetkind.h"
 
 namespace csis::runs {
 
+/// Whether an entry that replaced another is a rename.
+enum class Renames { Undecided, Confirmed, Denied };
+
 /// What a run was asked to do.
-struct RunRequest {
+struct RunRequest : events::RunSettings {
     QString root; ///< the tree, absolute
     QList<lifecycle::Lifecycle> lifecycles;
-    bool dryRun = true;
-    bool keepsMetaState = false; ///< an explicit --dry-run: renames are made in memory, and no record is written
-    bool apply = true;       ///< the apply step runs the deferred work; without it nothing is attempted
-    bool untilGate = false;  ///< everything up to each root's verdict, and nothing after
-    bool ask = false;        ///< a question before each root's apply
-    bool noTool = false;     ///< leave fmt, init and validate out at generation
     bool stateQuery = true;
-    bool commit = false;     ///< commit generated/ and meta-state/ once everything went well
     Target target = Target::Cloud;
     int recordsTimeoutMs = 60000; ///< how long another program may hold the records before this run fails
     int lockTimeoutSeconds = 120; ///< how long a plan or an apply waits for the state lock
@@ -30,8 +27,7 @@ struct RunRequest {
     QStringList overlays;    ///< absolute paths
     QStringList undeclare;
     QList<gate::GuardSanction> allowedChanges;
-    bool move = false;   ///< an entry that replaced another is a rename
-    bool noMove = false; ///< it is not
+    Renames renames = Renames::Undecided;
     int allowRemovals = 0;
     bool upgradeProviders = false;
     bool sync = false; ///< update meta-state from the backends even if the checkout has not seen their changes
@@ -39,7 +35,8 @@ struct RunRequest {
     std::optional<gate::ReviewedPlans> approved; ///< any other plan is blocked
     QString original; ///< set for a speculative plan: the project of which `root` is a temporary copy
 
-    bool isSpeculative() const { return !original.isEmpty(); }
+    /// The runtime that the run is limited to, if any.
+    QString runtimeScope() const { return onlyRuntime.isEmpty() ? applyRuntime : onlyRuntime; }
     /// The user's project directory.
     QString project() const { return isSpeculative() ? original : root; }
 };

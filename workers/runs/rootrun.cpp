@@ -133,7 +133,7 @@ std::optional<PlannedStep> RootRun::beginStep(StepKind kind)
     if (!folder)
         return abort(folder.error().message);
     step.process.folder = m_folder = *folder;
-    if (const QString reason = needsApproval(kind) && !m_session.mode.apply ? tr("dry run") : reasonToSkip(step);
+    if (const QString reason = needsApproval(kind) && !m_session.settings.applies() ? tr("dry run") : reasonToSkip(step);
         !reason.isEmpty()) {
         m_session.runner->skip(step, reason);
         m_hasSkippedApply |= kind == StepKind::Apply;
@@ -189,7 +189,7 @@ void RootRun::finishReview()
 
 void RootRun::close()
 {
-    if (m_next == m_steps.steps.size() && m_status == Status::Ok && !m_session.mode.untilGate)
+    if (m_next == m_steps.steps.size() && m_status == Status::Ok && !m_session.settings.stopsAtGate())
         m_session.events.send(events::Progress{m_steps.parent.id, m_next, m_next, {}});
     if (const Result<void> recorded = record(); !recorded) {
         m_session.report(recorded.error().message);
@@ -267,7 +267,7 @@ RootRun::Status RootRun::approve()
 {
     if (const Status checked = checkPlan(); checked != Status::Ok || !hasChanges())
         return checked;
-    if (m_session.mode.ask && !confirm())
+    if (m_session.settings.asks() && !confirm())
         return Status::Declined;
     const Result<void> current = checkStillCurrent();
     if (!current)

@@ -53,7 +53,7 @@ QList<QList<const PlannedRoot *>> RootScheduler::batches() const
         });
         if (planned.root->lifecycle == "identity"_L1)
             batches[0].append(&planned);
-        else if (m_context.request.untilGate)
+        else if (m_context.request.stopsAtGate())
             batches[readsStateless ? 2 : 1].append(&planned);
         else if (planned.root->lifecycle != "storage"_L1)
             batches[2].append(&planned);
@@ -67,7 +67,7 @@ QList<QList<const PlannedRoot *>> RootScheduler::batches() const
 void RootScheduler::run()
 {
     for (const QList<const PlannedRoot *> &batch : batches()) {
-        if (m_context.request.untilGate ? !m_context.stopped() : !hasFailed())
+        if (m_context.request.stopsAtGate() ? !m_context.stopped() : !hasFailed())
             runBatch(batch);
     }
 }
@@ -76,13 +76,13 @@ bool RootScheduler::mustWait(const PlannedRoot &planned)
 {
     const lifecycle::Root &root = *planned.root;
     QStringList producers;
-    if (m_context.request.untilGate)
+    if (m_context.request.stopsAtGate())
         producers = lifecycle::unappliedProducers(*m_context.emitted, m_context.tree.meta, root);
     for (const ProjectRoot &run : m_runs) {
         // Its state has other GIDs than Okta until it is applied.
         const bool hasNewGids = run.root().lifecycle == "identity"_L1 &&
                                 root.dependsOn.contains(run.root().name) && run.hasChanges() &&
-                                (m_context.request.untilGate || !run.root().mayApply);
+                                (m_context.request.stopsAtGate() || !run.root().mayApply);
         if (run.status() == RootRun::Status::Declined || hasNewGids)
             producers.append(run.root().name);
     }
@@ -107,7 +107,7 @@ bool RootScheduler::mustWait(const PlannedRoot &planned)
 
 void RootScheduler::runBatch(const QList<const PlannedRoot *> &batch)
 {
-    const bool applies = !m_context.request.untilGate;
+    const bool applies = !m_context.request.stopsAtGate();
     QList<RootRun *> runs;
     // One init at a time: they share the provider cache.
     for (const PlannedRoot *planned : batch) {

@@ -63,7 +63,7 @@ QList<lifecycle::Block> attachmentBlocks(const RunContext &context)
 
 bool recordMoves(RunContext &context)
 {
-    if (context.request.keepsMetaState)
+    if (context.request.keepsMetaState())
         return true;
     const Result<RecordStore> store = context.takeRecords();
     if (!store)
@@ -72,7 +72,7 @@ bool recordMoves(RunContext &context)
     Result<void> moved = context.reloadRecords().and_then([&] {
         return writeMoves(context, *store, lifecycle::declaredMoves(configuration, context.tree.meta));
     });
-    if (moved && context.request.move)
+    if (moved && context.request.renames == Renames::Confirmed)
         moved = writeMoves(
             context, *store,
             lifecycle::reviewIntent(configuration, context.tree.meta, context.options()).likelyMoves);
@@ -106,7 +106,7 @@ bool recoverApplies(RunContext &context)
 
 void notePendingUpdates(const RunContext &context)
 {
-    if (context.plans() && !context.stopped()) {
+    if (context.request.plans() && !context.stopped()) {
         for (const QString &sentence :
              describePendingUpdates(*context.emitted, context.tree.meta, context.target.environment))
             context.note(sentence);
@@ -128,7 +128,7 @@ bool checkIntent(RunContext &context)
     for (const lifecycle::Block &block :
          lifecycle::reviewIntent(*context.emitted, context.tree.meta, context.options()).blocks +
              attachmentBlocks(context)) {
-        if (!context.plans() || std::ranges::none_of(block.items, isInRun)) {
+        if (!context.request.plans() || std::ranges::none_of(block.items, isInRun)) {
             context.console.say(tr("warning: %1").arg(block.message));
             continue;
         }

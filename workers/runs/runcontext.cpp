@@ -47,7 +47,7 @@ lifecycle::RunOptions RunContext::options() const
     lifecycle::RunOptions options;
     options.lifecycles = request.lifecycles;
     options.runId = summary.runId;
-    options.dryRun = request.dryRun;
+    options.dryRun = request.isDryRun();
     options.commit = request.commit;
     options.only = request.only;
     options.onlyRuntime = request.onlyRuntime;
@@ -56,7 +56,7 @@ lifecycle::RunOptions RunContext::options() const
     options.undeclared = request.undeclare;
     options.migrateState = request.migrateState;
     options.allowedChanges = request.allowedChanges;
-    options.noMove = request.noMove;
+    options.noMove = request.renames == Renames::Denied;
     options.allowRemovals = request.allowRemovals;
     return options;
 }
@@ -144,9 +144,9 @@ Result<void> RunContext::reloadRecords()
             return failure(diagnostic.id, diagnostic.message);
     }
     tree.meta = records.state;
-    if (request.keepsMetaState) {
+    if (request.keepsMetaState()) {
         tree.meta = lifecycle::withDeclaredMoves(*emitted, tree.meta);
-        if (request.move)
+        if (request.renames == Renames::Confirmed)
             tree.meta = lifecycle::afterMoves(
                 tree.meta, lifecycle::reviewIntent(*emitted, tree.meta, options()).likelyMoves);
     }

@@ -36,9 +36,6 @@ struct RunContext : RunSession
     gate::ReviewedPlans plannedTerms;
     std::stop_source stopSource;
 
-    /// Whether the run plans, as opposed to only generating files.
-    bool plans() const { return !request.dryRun && (request.apply || request.untilGate); }
-
     lifecycle::RunOptions options() const;
     process::Command commandOf(const lifecycle::Root &root, const lifecycle::Step &step) const;
     /// Refreshes the decrypted working copy of a root module and returns its path.

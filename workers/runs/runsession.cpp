@@ -12,7 +12,7 @@ namespace csis::runs {
 void RunSession::start(RunFolder runFolder, events::RunStarted started)
 {
     clock.start();
-    mode = started.options;
+    settings = started.options;
     folder = std::make_unique<RunFolder>(std::move(runFolder));
     events.setRun(id);
     if (Result<EventSink> file = fileSink(folder->file(u"events.jsonl"_s)))

@@ -22,7 +22,7 @@ struct Channels
 struct RunSession : Channels
 {
     QString id;
-    events::RunStarted::Options mode;
+    events::RunSettings settings;
     std::shared_ptr<const secrets::Opened> opened; ///< the decrypted values, which no log or event may show
     std::unique_ptr<RunFolder> folder;
     std::unique_ptr<StepRunner> runner;

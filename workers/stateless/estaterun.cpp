@@ -248,7 +248,7 @@ EstateResult runEstate(const EstateJob &job, runs::RunSession &session)
     const bool applies = job.applies && !job.dryRun;
     const bool asks = applies && job.ask && job.approved.isEmpty();
     session.start(std::move(*folder), {.kind = events::RunKind::Stateless,
-                                       .options = {.apply = applies, .untilGate = !applies, .ask = asks},
+                                       .options = events::RunSettings::planOrApply(!applies, asks),
                                        .target = {job.request.isSandbox ? u"sandbox"_s : u"cloud"_s},
                                        .tree = job.request.root});
 

@@ -111,6 +111,16 @@ QString contradiction(const RunArguments &arguments)
     return {};
 }
 
+events::RunMode modeOf(const RunArguments &arguments, const GlobalOptions &global)
+{
+    using enum events::RunMode;
+    if (!arguments.until.isEmpty())
+        return arguments.speculative ? Speculate : Plan;
+    if (arguments.apply && arguments.kind != RunKind::Generate)
+        return global.dryRun ? PreviewCommands : arguments.dryRun ? ListCommands : Apply;
+    return global.dryRun ? PreviewFiles : arguments.dryRun ? Generate : Prepare;
+}
+
 // The root that a builder's name or alias means; empty when there is none.
 QString rootName(const config::Configuration &configuration, const QString &name)
 {
@@ -186,17 +196,13 @@ int executeRun(const RunArguments &arguments, const GlobalOptions &global)
     runs::RunRequest request;
     request.root = treeRoot(global);
     request.lifecycles = *lifecycles(arguments); // checked by RunCommand::validate
-    request.dryRun = arguments.dryRun;
-    request.keepsMetaState = global.dryRun;
-    request.apply = arguments.apply && arguments.kind != RunKind::Generate && arguments.until.isEmpty();
-    request.untilGate = !arguments.until.isEmpty();
-    request.ask = arguments.ask;
+    request.mode = modeOf(arguments, global);
+    request.approval = arguments.ask ? events::Approval::Ask : events::Approval::Unattended;
     request.noTool = arguments.noTool;
     request.stateQuery = arguments.stateQuery && arguments.kind != RunKind::Generate;
     request.target = global.target;
     request.commit = arguments.commit && request.target == runs::Target::Cloud;
-    request.move = arguments.move;
-    request.noMove = arguments.noMove;
+    request.renames = arguments.move ? runs::Renames::Confirmed : arguments.noMove ? runs::Renames::Denied : runs::Renames::Undecided;
     request.allowRemovals = arguments.allowRemovals;
     request.lockTimeoutSeconds = arguments.lockTimeoutSeconds;
     request.upgradeProviders = arguments.upgradeProviders;
@@ -237,12 +243,10 @@ int executeRun(const RunArguments &arguments, const GlobalOptions &global)
     request.onlyRuntime = canonicalRuntime(*tree->configuration, arguments.onlyRuntime);
     request.applyRuntime = canonicalRuntime(*tree->configuration, arguments.applyRuntime);
 
-    const bool contacts = !request.dryRun && request.target == runs::Target::Cloud && (request.apply || request.untilGate);
-    if (contacts && !sessionsLast(*tree->configuration))
+    if (request.plans() && request.target == runs::Target::Cloud && !sessionsLast(*tree->configuration))
         return 1;
 
     TerminalView view;
-    view.setSpeculative(arguments.speculative);
     RunConsole console;
     if (!console.open(arguments.events))
         return usage;
@@ -267,7 +271,7 @@ int executeRun(const RunArguments &arguments, const GlobalOptions &global)
         if (engine)
             engine->stop();
     });
-    if (arguments.speculative) {
+    if (request.isSpeculative()) {
         complain(tr("Speculative plan: it uses a temporary copy of the project, records nothing and cannot be applied."));
         tree = copy.emplace().open(request, *tree, started, stop.get_token());
         if (!tree || stop.stop_requested()) {
@@ -284,7 +288,7 @@ int executeRun(const RunArguments &arguments, const GlobalOptions &global)
     if (code == 0) {
         QStringList parts;
         for (const QString &name : engine->summary().requested)
-            parts.append(engine->summary().apply.value(name) == "skipped"_L1 ? tr("%1 (skipped)").arg(name) : name);
+            parts.append(engine->summary().apply.value(name) == lifecycle::ApplyOutcome::Skipped ? tr("%1 (skipped)").arg(name) : name);
         const QString line = u"Run %1 completed: %2"_s.arg(engine->runId(), parts.join(u", "_s));
         toOutput ? complain(line) : printLine(line);
     } else {
