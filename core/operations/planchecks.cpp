@@ -145,4 +145,46 @@ QStringList PlanChecks::unencryptedInstances() const
     return names;
 }
 
+QStringList mountedStoragesToDestroy(const lifecycle::Root &root, const meta::MetaState &meta)
+{
+    QStringList storages = root.sanctions.isEmpty() ? QStringList() : meta.storageState.keys();
+    storages.removeIf([&](const QString &name) {
+        return !root.sanctions.contains(aws::moduleAddress({aws::storagesKind, name})) ||
+               lifecycle::instancesMounting(meta, name).isEmpty();
+    });
+    return storages;
+}
+
+QList<lifecycle::Block> attachmentBlocks(const QList<lifecycle::Root> &roots,
+                                         const config::Configuration &configuration,
+                                         const meta::MetaState &meta)
+{
+    const bool appliesInstancesFirst = std::ranges::any_of(roots, [](const lifecycle::Root &root) {
+        return root.lifecycle == "instance-image"_L1 && root.mayApply;
+    });
+    QList<lifecycle::Block> blocks;
+    for (const lifecycle::Root &root : roots) {
+        for (const QString &storage : mountedStoragesToDestroy(root, meta)) {
+            const QString instances = lifecycle::instancesMounting(meta, storage).join(u", "_s);
+            const QStringList needed = lifecycle::unappliedMounts(configuration, meta, root.name);
+            QString message;
+            // The root module would have to be applied both before and after the instances.
+            if (!needed.isEmpty())
+                message = PlanChecks::tr(
+                              "Storage '%1' is still mounted on %2, but the instances can change only after "
+                              "builder "
+                              "'%3' has applied %4. Keep the entry of '%1' active for one apply, without "
+                              "mounting it, and then remove or archive it.")
+                              .arg(storage, instances, root.name, needed.join(u", "_s));
+            else if (!appliesInstancesFirst)
+                message = PlanChecks::tr("Storage '%1' is still mounted on %2. Apply instance-image first, "
+                                         "or in the same run.")
+                              .arg(storage, instances);
+            if (!message.isEmpty())
+                blocks.append({u"attached"_s, message, {{aws::storagesKind, storage}}, {}});
+        }
+    }
+    return blocks;
+}
+
 } // namespace csis::operations

@@ -4,7 +4,7 @@
 
 #include "core/gate/detailedplan.h"
 #include "core/gate/guards.h"
-#include "core/lifecycle/emission.h"
+#include "core/lifecycle/intent.h"
 #include "core/operations/drift.h"
 
 namespace csis::operations {
@@ -34,5 +34,13 @@ struct PlanChecks
 
     Q_DECLARE_TR_FUNCTIONS(csis::operations::PlanChecks)
 };
+
+/// The storages that a root module would destroy while meta-state has them mounted on an instance.
+QStringList mountedStoragesToDestroy(const lifecycle::Root &root, const meta::MetaState &meta);
+
+/// Blocks the destroy of a storage that these root modules do not unmount first.
+QList<lifecycle::Block> attachmentBlocks(const QList<lifecycle::Root> &roots,
+                                         const config::Configuration &configuration,
+                                         const meta::MetaState &meta);
 
 } // namespace csis::operations

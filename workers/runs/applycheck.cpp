@@ -15,7 +15,6 @@
 #include "workers/runs/sideeffects.h"
 #include "workers/runs/tree.h"
 #include "workers/runs/say.h"
-#include "workers/runs/verification.h"
 #include "workers/tools/variables.h"
 
 #include <QCoreApplication>

@@ -30,7 +30,9 @@ ApplyRecorder::ApplyRecorder(RunContext &context, const lifecycle::Root &root)
       m_folder(QDir(context.request.root)
                    .filePath(targetPath(context.request.target,
                                         u"_private/%1/%2/%3"_s.arg(root.lifecycle, root.name, root.phase)))),
-      m_backend(context, root), m_commit(context.commit)
+      m_backend(context, context.inputsOf(root), context.backends, context.request.lockTimeoutSeconds,
+                context.request.migrateState.contains(root.name)),
+      m_commit(context.commit)
 {
 }
 

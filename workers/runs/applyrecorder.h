@@ -4,6 +4,7 @@
 
 #include "core/lifecycle/recording.h"
 #include "workers/runs/backendguard.h"
+#include "workers/runs/runcontext.h"
 
 namespace csis::runs {
 

@@ -28,36 +28,39 @@ constexpr auto leaseIsHeld = "stateless.lease"_L1;
 
 } // namespace
 
-BackendGuard::BackendGuard(RunContext &context, const lifecycle::Root &root)
-    : m_context(context), m_root(root)
+BackendGuard::BackendGuard(RunSession &session, const RootInputs &inputs,
+                           const QList<std::shared_ptr<SharedBackend>> &backends, int lockTimeoutSeconds,
+                           bool isMigrating)
+    : m_session(session), m_inputs(inputs), m_lockTimeoutSeconds(lockTimeoutSeconds),
+      m_isMigrating(isMigrating)
 {
-    for (const auto &backend : std::as_const(context.backends)) {
-        if (backend->root().name == root.name && backend->root().lifecycle == root.lifecycle)
+    for (const auto &backend : backends) {
+        if (backend->root().name == m_root.name && backend->root().lifecycle == m_root.lifecycle)
             m_backend = backend;
     }
 }
 
 Error BackendGuard::concealed(const Error &error) const
 {
-    return {error.id, m_context.conceal(error.message)};
+    return {error.id, m_session.conceal(error.message)};
 }
 
 QString BackendGuard::tokenFile() const
 {
-    return u"%1/.csis/backends/%2/lease-token"_s.arg(m_context.request.root, superSafeName(m_root.name));
+    return u"%1/.csis/backends/%2/lease-token"_s.arg(m_inputs.tree.configuration->root,
+                                                     superSafeName(m_root.name));
 }
 
 QString BackendGuard::leaseProblem()
 {
     if (!m_backend) {
         const bool isStateless = !terraform::estateAt(m_root.location).isEmpty();
-        return isStateless && m_context.request.target == Target::Cloud
-                   ? tr("its backend has no `lease_store`")
-                   : QString();
+        return isStateless && m_inputs.tree.target == Target::Cloud ? tr("its backend has no `lease_store`")
+                                                                    : QString();
     }
     const Result<void> usable = process::aside([this] {
-        return m_backend->leaseStore(m_context.stopSource.get_token()).and_then([this](const auto &store) {
-            if (m_context.request.applies() && !m_lease)
+        return m_backend->leaseStore(m_session.stopSource.get_token()).and_then([this](const auto &store) {
+            if (m_session.settings.applies() && !m_lease)
                 return stateless::Lease(store, m_backend->keyPrefix()).acquire([] {});
             return store->get(m_backend->keyPrefix() + u"/lease.json"_s).transform([](const auto &) {});
         });
@@ -75,17 +78,17 @@ Result<void> BackendGuard::tryLease()
             !written)
             return written;
     }
-    const auto lost = [&context = m_context, root = m_root.name] {
+    const auto lost = [&session = m_session, root = m_root.name] {
         QMetaObject::invokeMethod(
-            context.runner.get(),
-            [&context, root] {
-                context.report(tr("The lease on %1 could not be renewed. Stopping.").arg(root));
-                if (!context.stopped()) // a second stop would terminate OpenTofu
-                    context.stop();
+            session.runner.get(),
+            [&session, root] {
+                session.report(tr("The lease on %1 could not be renewed. Stopping.").arg(root));
+                if (!session.stopped()) // a second stop would terminate OpenTofu
+                    session.stop();
             },
             Qt::QueuedConnection);
     };
-    return m_backend->leaseStore(m_context.stopSource.get_token()).and_then([&](const auto &store) {
+    return m_backend->leaseStore(m_session.stopSource.get_token()).and_then([&](const auto &store) {
         auto lease = std::make_unique<stateless::Lease>(store, m_backend->keyPrefix(),
                                                         stateless::Lease::defaultDuration,
                                                         QString::fromLatin1(contentsOf(tokenFile())));
@@ -97,7 +100,7 @@ Result<void> BackendGuard::acquire()
 {
     if (!m_backend || m_lease || m_hasNoLease)
         return {};
-    const QDeadlineTimer deadline(std::chrono::seconds(m_context.request.lockTimeoutSeconds));
+    const QDeadlineTimer deadline{std::chrono::seconds(m_lockTimeoutSeconds)};
     for (bool isFirst = true;; isFirst = false) {
         const Result<void> taken = process::aside([this] { return tryLease(); });
         if (taken)
@@ -105,17 +108,17 @@ Result<void> BackendGuard::acquire()
         const Error error = concealed(taken.error());
         if (error.id != leaseIsHeld && !m_isLeasePromised) {
             m_hasNoLease = true;
-            m_context.console.say(
+            m_session.console.say(
                 tr("warning: %1 is applied without a lease: %2").arg(m_root.name, error.message));
             return {};
         }
         if (error.id != leaseIsHeld || deadline.hasExpired())
             return failure(error.id, u"%1: %2"_s.arg(m_root.name, error.message));
         if (isFirst)
-            m_context.console.say(
+            m_session.console.say(
                 tr("%1: waiting for up to %2 s. %3")
-                    .arg(m_root.name, QString::number(m_context.request.lockTimeoutSeconds), error.message));
-        if (!process::aside([this] { return cloud::waitFor(2s, m_context.stopSource.get_token()); }))
+                    .arg(m_root.name, QString::number(m_lockTimeoutSeconds), error.message));
+        if (!process::aside([this] { return cloud::waitFor(2s, m_session.stopSource.get_token()); }))
             return failure(u"run.stopped"_s, tr("stopped"));
     }
 }
@@ -145,7 +148,7 @@ Result<void> BackendGuard::refresh()
 
 bool BackendGuard::isOvertaken() const
 {
-    return m_view && m_view->revision() > meta::appliedRoots(m_context.tree.meta).value(m_root.name).revision;
+    return m_view && m_view->revision() > meta::appliedRoots(m_inputs.tree.meta).value(m_root.name).revision;
 }
 
 Result<void> BackendGuard::checkUnchanged()
@@ -157,11 +160,10 @@ Result<void> BackendGuard::checkUnchanged()
         return read;
     // A migration gives the state a new serial. Any other run has a version unless its first read failed.
     const auto isBehind = [this] {
-        const auto position = lifecycle::positionOf(m_context.tree.meta, m_root, *m_view);
+        const auto position = lifecycle::positionOf(m_inputs.tree.meta, m_root, *m_view);
         return position == lifecycle::Position::Behind || position == lifecycle::Position::RolledBack;
     };
-    if (!isOvertaken() && (before ? before == m_backend->version()
-                                  : m_context.request.migrateState.contains(m_root.name) || !isBehind()))
+    if (!isOvertaken() && (before ? before == m_backend->version() : m_isMigrating || !isBehind()))
         return {};
     return failure(u"run.stale"_s,
                    tr("%1 is not applied: another run changed its backend after this one started. Run again "
@@ -174,7 +176,7 @@ Result<void> BackendGuard::checkIdle()
     if (!m_backend)
         return {};
     const Result<void> unlocked =
-        process::aside([this] { return m_backend->waitForLock(m_context.stopSource.get_token()); });
+        process::aside([this] { return m_backend->waitForLock(m_session.stopSource.get_token()); });
     if (!unlocked)
         return std::unexpected(concealed(
             {unlocked.error().id, tr("%1 is not applied: %2").arg(m_root.name, unlocked.error().message)}));
@@ -184,7 +186,7 @@ Result<void> BackendGuard::checkIdle()
 std::optional<lifecycle::SharedRecords>
 BackendGuard::pendingRecords(const std::optional<lifecycle::RootState> &state, const QString &commit) const
 {
-    const meta::AppliedRoot applied = meta::appliedRoots(m_context.tree.meta).value(m_root.name);
+    const meta::AppliedRoot applied = meta::appliedRoots(m_inputs.tree.meta).value(m_root.name);
     // Meta-state has not recorded a state that is missing, older or of another lineage.
     if (!m_view || applied.lineage.isEmpty() ||
         (m_view->state &&
@@ -194,17 +196,18 @@ BackendGuard::pendingRecords(const std::optional<lifecycle::RootState> &state, c
     if (!stored.state)
         stored.state = state;
     const lifecycle::Author author{
-        {m_context.id, recordTime()},
+        {m_session.id, recordTime()},
         u"%1 on %2"_s.arg(qEnvironmentVariable("USER", u"unknown"_s), QSysInfo::machineHostName()),
         commit};
     std::optional<lifecycle::SharedRecords> next =
-        lifecycle::nextRevision(*m_context.emitted, m_context.tree.meta, m_root, stored, author);
-    if (next || commit.isEmpty() || !stored.records || isInHistory(m_context.request.root, *stored.records))
+        lifecycle::nextRevision(m_inputs.emitted, m_inputs.tree.meta, m_root, stored, author);
+    if (next || commit.isEmpty() || !stored.records ||
+        isInHistory(m_inputs.tree.configuration->root, *stored.records))
         return next;
     // This commit matches what is deployed, so the checkouts that have it are not behind.
     next = stored.records;
     ++next->revision;
-    next->run = m_context.id;
+    next->run = m_session.id;
     next->commit = commit;
     return next;
 }

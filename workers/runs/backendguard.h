@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "workers/runs/runcontext.h"
+#include "workers/runs/rootinputs.h"
 #include "workers/runs/sharedbackend.h"
 #include "workers/store/lease.h"
 
@@ -14,7 +14,10 @@ namespace csis::runs {
 class BackendGuard
 {
 public:
-    BackendGuard(RunContext &context, const lifecycle::Root &root);
+    /// Stops `session` if the lease is lost.
+    BackendGuard(RunSession &session, const RootInputs &inputs,
+                 const QList<std::shared_ptr<SharedBackend>> &backends, int lockTimeoutSeconds,
+                 bool isMigrating);
 
     bool isShared() const { return m_backend != nullptr; }
 
@@ -49,8 +52,11 @@ private:
     QString tokenFile() const;
     Error concealed(const Error &error) const;
 
-    RunContext &m_context;
-    const lifecycle::Root &m_root;
+    RunSession &m_session;
+    RootInputs m_inputs;
+    const lifecycle::Root &m_root = m_inputs.root;
+    int m_lockTimeoutSeconds;
+    bool m_isMigrating;
     std::shared_ptr<SharedBackend> m_backend;
     std::optional<lifecycle::BackendView> m_view;
     std::unique_ptr<stateless::Lease> m_lease;

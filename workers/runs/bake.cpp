@@ -16,8 +16,8 @@
 #include "workers/runs/packertool.h"
 #include "workers/runs/recordchanges.h"
 #include "workers/runs/rootrun.h"
-#include "workers/runs/runcontext.h"
 #include "workers/runs/say.h"
+#include "workers/runs/target.h"
 #include "workers/runs/unfinishedbakes.h"
 
 #include <QDir>

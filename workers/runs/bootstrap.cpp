@@ -17,8 +17,9 @@
 #include "workers/files/treetemplate.h"
 #include "workers/process/aside.h"
 #include "workers/runs/accountcheck.h"
-#include "workers/runs/runcontext.h"
+#include "workers/runs/rootrun.h"
 #include "workers/runs/say.h"
+#include "workers/runs/target.h"
 #include "workers/tools/providers.h"
 #include "workers/tools/variables.h"
 

@@ -40,7 +40,7 @@ QString releaseText(const operations::Release &release)
 Result<void> report(const RunContext &context, const CommandAnswer &answer)
 {
     for (const QString &line : answer.out)
-        context.note(context.conceal(line));
+        context.note(line);
     return answer.exit == 0 ? Result<void>() : failure(u"run.side-effect"_s, answer.err.join(u'\n'));
 }
 
@@ -265,7 +265,7 @@ bool listWithoutAws(RunContext &context)
         context.summary.apply.insert(u"retention"_s, ApplyOutcome::DryRun);
     }
     for (const QString &line : std::as_const(lines))
-        context.note(context.conceal(line));
+        context.note(line);
     return true;
 }
 

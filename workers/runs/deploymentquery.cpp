@@ -9,6 +9,7 @@
 #include "workers/runs/say.h"
 #include "workers/runs/snapshots.h"
 #include "workers/runs/statequery.h"
+#include "workers/runs/target.h"
 
 using namespace Qt::StringLiterals;
 

@@ -27,7 +27,6 @@
 #include "workers/runs/sharedbackend.h"
 #include "workers/runs/singlefileproject.h"
 #include "workers/runs/speculativeproject.h"
-#include "workers/runs/verification.h"
 #include "workers/tools/installer.h"
 #include "workers/tools/providers.h"
 #include "workers/tools/variables.h"
@@ -84,7 +83,6 @@ Engine::Engine(RunRequest request, LoadedTree tree, Clock::Instant started, cons
     m_run.emitted = configurationForTarget(m_run.tree);
     m_run.id = m_run.summary.runId = csis::runId(m_run.started);
     m_run.opened = m_run.tree.configuration->opened;
-    m_run.stopWork = [this] { m_run.stopSource.request_stop(); };
     m_run.summary.requested = names(m_run.request.lifecycles);
     m_run.summary.dryRun = m_run.request.isDryRun();
     m_run.summary.overlays = m_run.request.overlays;
@@ -140,8 +138,10 @@ bool Engine::sequence()
     }
     if (!validate())
         return false;
-    if (const auto resolved = resolveStockImages(m_run.request, m_run.tree, m_run.console.say); !resolved)
-        return fail(resolved.error().message);
+    if (!m_run.request.isDryRun() && m_run.request.lifecycles.contains(lifecycle::Lifecycle::InstanceImage)) {
+        if (const auto resolved = resolveStockImages(m_run.tree, m_run.request.runtimeScope(), m_run.console.say); !resolved)
+            return fail(resolved.error().message);
+    }
     noteExceededBudget(m_run);
     const bool applied = prepare() && generate() && checkIntent(m_run) && applyAll() && runBuildLifecycles(m_run);
     notePendingUpdates(m_run);

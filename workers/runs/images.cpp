@@ -132,14 +132,11 @@ Result<const model::AwsRuntime *> selectImageRuntime(const config::Configuration
 
 } // namespace
 
-Result<void> resolveStockImages(const RunRequest &request, LoadedTree &tree,
+Result<void> resolveStockImages(LoadedTree &tree, const QString &scope,
                                 const std::function<void(const QString &)> &report)
 {
-    if (request.isDryRun() || !request.lifecycles.contains(lifecycle::Lifecycle::InstanceImage))
-        return {};
     const config::Configuration &configuration = *tree.configuration;
-    const QString scope = request.runtimeScope();
-    ImageRecorder recorder(tree, request.root, request.target);
+    ImageRecorder recorder(tree, configuration.root, tree.target);
     for (const aws::InstanceOwner &owner : aws::instanceOwners(configuration)) {
         const model::AwsRuntime *runtime = aws::runtimeOf(configuration, *owner.builder);
         if (!runtime || (!scope.isEmpty() && scope != runtime->name))

@@ -3,13 +3,12 @@
 #pragma once
 
 #include "workers/runs/recordchanges.h"
-#include "workers/runs/request.h"
 
 namespace csis::runs {
 
 /// Before a real run: records the AMI of each stock image that has none yet, whose lookup changed, or that an
-/// instance follows. Reports one line per newly recorded AMI.
-Result<void> resolveStockImages(const RunRequest &request, LoadedTree &tree,
+/// instance follows. `scope` limits this to one runtime. Reports one line per newly recorded AMI.
+Result<void> resolveStockImages(LoadedTree &tree, const QString &scope,
                                 const std::function<void(const QString &)> &report);
 
 /// `upgrade`: looks a stock image up again, then moves an instance's pin. Other images go straight to

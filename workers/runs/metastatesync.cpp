@@ -3,15 +3,14 @@
 #include "workers/runs/metastatesync.h"
 
 #include "core/base/names.h"
-#include "core/lifecycle/catchup.h"
 #include "core/meta/applied.h"
 #include "core/meta/reread.h"
 #include "workers/files/system.h"
-#include "workers/process/aside.h"
 #include "workers/runs/githistory.h"
 #include "workers/runs/projectcopy.h"
+#include "workers/runs/recordstore.h"
 #include "workers/runs/say.h"
-#include "workers/runs/sharedbackend.h"
+#include "workers/runs/target.h"
 #include "workers/tools/installer.h"
 
 #include <algorithm>
@@ -24,136 +23,6 @@ namespace {
 
 using lifecycle::Position;
 
-/// Works out the new meta-state for all backends of a project, without writing it.
-class MetaStateUpdate
-{
-    Q_DECLARE_TR_FUNCTIONS(csis::runs::MetaStateUpdate)
-
-public:
-    /// Reads the backends. `checkout` is the directory whose git history counts.
-    MetaStateUpdate(QList<std::shared_ptr<SharedBackend>> backends, QString checkout,
-                    const std::stop_token &stop)
-        : m_backends(std::move(backends)), m_checkout(std::move(checkout))
-    {
-        std::vector<std::future<Result<lifecycle::BackendView>>> reads;
-        reads.reserve(m_backends.size());
-        for (const auto &backend : std::as_const(m_backends))
-            reads.push_back(
-                std::async(std::launch::async, [&backend, &stop] { return backend->read(stop); }));
-        for (auto &read : reads)
-            m_views.append(read.get());
-    }
-
-    /// Unless `isRequested`, a root module that calls for a pull is listed in `blocks` instead.
-    void compute(const LoadedTree &tree, const QString &run, bool isRequested)
-    {
-        m_tree = tree;
-        m_occasion = {run, recordTime()};
-        m_isRequested = isRequested;
-        for (qsizetype i = 0; i < m_backends.size(); ++i) {
-            const lifecycle::Root &root = m_backends[i]->root();
-            const Result<void> updated =
-                m_views[i].and_then([&](const lifecycle::BackendView &view) { return update(root, view); });
-            // Validation explains a missing program.
-            if (!updated && (isRequested || updated.error().id != "process.not-found"_L1))
-                problems.append(tr("Cannot compare meta-state with the backend of '%1': %2")
-                                    .arg(root.name, updated.error().message));
-        }
-    }
-
-    /// applied.yaml says that the other files are up to date, so it is written last.
-    Result<void> write(const std::function<Result<void>(const lifecycle::RecordFiles &)> &writeFiles) const
-    {
-        lifecycle::RecordFiles others = m_files;
-        if (!others.remove(meta::file::applied))
-            return writeFiles(others);
-        return writeFiles(others).and_then(
-            [&] { return writeFiles({{meta::file::applied, m_files.value(meta::file::applied)}}); });
-    }
-
-    bool hasChanges() const { return !m_files.isEmpty(); }
-
-    QStringList reports; ///< one for each root module that is updated
-    QStringList missed;  ///< the changes that meta-state is behind by
-    QStringList blocks;
-    QStringList problems;
-    bool hasUnseen = false;
-
-private:
-    static QString listed(const QString &heading, const QStringList &lines)
-    {
-        constexpr qsizetype shown = 20;
-        QStringList all = QStringList{heading} + lines.mid(0, shown);
-        if (lines.size() > shown)
-            all.append(tr("and %1 more").arg(lines.size() - shown));
-        return all.join(u"\n  "_s);
-    }
-
-    Result<void> update(const lifecycle::Root &root, const lifecycle::BackendView &view)
-    {
-        const Position position = lifecycle::positionOf(m_tree.meta, root, view);
-        if (position == Position::Unrelated) {
-            if (!m_isRequested)
-                return {};
-            return failure(u"records.shared"_s,
-                           tr("its state is missing, older than the last apply, or of another lineage. Check "
-                              "the backend settings, and run `plan` for details."));
-        }
-        if (position == Position::RolledBack && !m_isRequested) {
-            blocks.append(
-                tr("The backend of '%1' has an older copy of meta-state than this checkout: it was "
-                   "restored from a backup or edited. If that was a mistake, restore the newer one.")
-                    .arg(root.name));
-            return {};
-        }
-        const bool isCurrent = position == Position::Current;
-        const bool hadUnseen = !meta::appliedRoots(m_tree.meta).value(root.name).unseen.isEmpty();
-        if (isCurrent && !hadUnseen && !(m_isRequested && view.records))
-            return {};
-        const bool inHistory = view.records && isInHistory(m_checkout, *view.records);
-        if (isCurrent && !m_isRequested && !inHistory)
-            return {};
-        const Result<lifecycle::CatchUp> caughtUp =
-            lifecycle::catchUp(*m_tree.configuration, m_tree.meta, root, view, inHistory, m_occasion);
-        if (!caughtUp)
-            return std::unexpected(caughtUp.error());
-        if (caughtUp->needsPull && !m_isRequested) {
-            blocks.append(
-                listed(tr("meta-state is behind the backend of '%1':").arg(root.name), caughtUp->changes));
-            return {};
-        }
-        hasUnseen = hasUnseen || caughtUp->hasUnseen;
-        if (!caughtUp->files.isEmpty() && (!isCurrent || m_isRequested))
-            reports.append(listed(tr("meta-state was behind the backend of '%1'.").arg(root.name),
-                                  caughtUp->changes + caughtUp->notes));
-        if (position == Position::RolledBack)
-            missed.append(
-                tr("The backend of '%1' has an older copy of meta-state than this checkout.").arg(root.name));
-        else if (!isCurrent && !caughtUp->files.isEmpty())
-            missed += caughtUp->changes.isEmpty()
-                          ? QStringList{tr("meta-state is behind the backend of '%1'.").arg(root.name)}
-                          : caughtUp->changes;
-        take(caughtUp->files);
-        return {};
-    }
-
-    void take(const lifecycle::RecordFiles &changed)
-    {
-        m_files.insert(changed);
-        const auto &opened = m_tree.configuration->opened;
-        m_tree.meta =
-            meta::withFiles(m_tree.meta, changed, opened ? opened->texts : QMap<QString, QString>()).state;
-    }
-
-    QList<std::shared_ptr<SharedBackend>> m_backends;
-    QString m_checkout;
-    QList<Result<lifecycle::BackendView>> m_views;
-    LoadedTree m_tree;
-    lifecycle::Occasion m_occasion;
-    bool m_isRequested = false;
-    lifecycle::RecordFiles m_files;
-};
-
 Result<void> writeAll(const RecordStore &store, const lifecycle::RecordFiles &files)
 {
     for (const auto &[name, bytes] : files.asKeyValueRange()) {
@@ -165,50 +34,114 @@ Result<void> writeAll(const RecordStore &store, const lifecycle::RecordFiles &fi
 
 } // namespace
 
+MetaStateUpdate::MetaStateUpdate(QList<std::shared_ptr<SharedBackend>> backends, QString checkout,
+                                 const std::stop_token &stop)
+    : m_backends(std::move(backends)), m_checkout(std::move(checkout))
+{
+    std::vector<std::future<Result<lifecycle::BackendView>>> reads;
+    reads.reserve(m_backends.size());
+    for (const auto &backend : std::as_const(m_backends))
+        reads.push_back(std::async(std::launch::async, [&backend, &stop] { return backend->read(stop); }));
+    for (auto &read : reads)
+        m_views.append(read.get());
+}
+
+void MetaStateUpdate::compute(const LoadedTree &tree, const QString &run, bool isRequested)
+{
+    m_tree = tree;
+    m_occasion = {run, recordTime()};
+    m_isRequested = isRequested;
+    for (qsizetype i = 0; i < m_backends.size(); ++i) {
+        const lifecycle::Root &root = m_backends[i]->root();
+        const Result<void> updated =
+            m_views[i].and_then([&](const lifecycle::BackendView &view) { return update(root, view); });
+        // Validation explains a missing program.
+        if (!updated && (isRequested || updated.error().id != "process.not-found"_L1))
+            problems.append(tr("Cannot compare meta-state with the backend of '%1': %2")
+                                .arg(root.name, updated.error().message));
+    }
+}
+
+Result<void>
+MetaStateUpdate::write(const std::function<Result<void>(const lifecycle::RecordFiles &)> &writeFiles) const
+{
+    lifecycle::RecordFiles others = m_files;
+    if (!others.remove(meta::file::applied))
+        return writeFiles(others);
+    return writeFiles(others).and_then(
+        [&] { return writeFiles({{meta::file::applied, m_files.value(meta::file::applied)}}); });
+}
+
+QString MetaStateUpdate::listed(const QString &heading, const QStringList &lines)
+{
+    constexpr qsizetype shown = 20;
+    QStringList all = QStringList{heading} + lines.mid(0, shown);
+    if (lines.size() > shown)
+        all.append(tr("and %1 more").arg(lines.size() - shown));
+    return all.join(u"\n  "_s);
+}
+
+Result<void> MetaStateUpdate::update(const lifecycle::Root &root, const lifecycle::BackendView &view)
+{
+    const Position position = lifecycle::positionOf(m_tree.meta, root, view);
+    if (position == Position::Unrelated) {
+        if (!m_isRequested)
+            return {};
+        return failure(u"records.shared"_s,
+                       tr("its state is missing, older than the last apply, or of another lineage. Check "
+                          "the backend settings, and run `plan` for details."));
+    }
+    if (position == Position::RolledBack && !m_isRequested) {
+        blocks.append(tr("The backend of '%1' has an older copy of meta-state than this checkout: it was "
+                         "restored from a backup or edited. If that was a mistake, restore the newer one.")
+                          .arg(root.name));
+        return {};
+    }
+    const bool isCurrent = position == Position::Current;
+    const bool hadUnseen = !meta::appliedRoots(m_tree.meta).value(root.name).unseen.isEmpty();
+    if (isCurrent && !hadUnseen && !(m_isRequested && view.records))
+        return {};
+    const bool inHistory = view.records && isInHistory(m_checkout, *view.records);
+    if (isCurrent && !m_isRequested && !inHistory)
+        return {};
+    const Result<lifecycle::CatchUp> caughtUp =
+        lifecycle::catchUp(*m_tree.configuration, m_tree.meta, root, view, inHistory, m_occasion);
+    if (!caughtUp)
+        return std::unexpected(caughtUp.error());
+    if (caughtUp->needsPull && !m_isRequested) {
+        blocks.append(
+            listed(tr("meta-state is behind the backend of '%1':").arg(root.name), caughtUp->changes));
+        return {};
+    }
+    hasUnseen = hasUnseen || caughtUp->hasUnseen;
+    if (!caughtUp->files.isEmpty() && (!isCurrent || m_isRequested))
+        reports.append(listed(tr("meta-state was behind the backend of '%1'.").arg(root.name),
+                              caughtUp->changes + caughtUp->notes));
+    if (position == Position::RolledBack)
+        missed.append(
+            tr("The backend of '%1' has an older copy of meta-state than this checkout.").arg(root.name));
+    else if (!isCurrent && !caughtUp->files.isEmpty())
+        missed += caughtUp->changes.isEmpty()
+                      ? QStringList{tr("meta-state is behind the backend of '%1'.").arg(root.name)}
+                      : caughtUp->changes;
+    take(caughtUp->files);
+    return {};
+}
+
+void MetaStateUpdate::take(const lifecycle::RecordFiles &changed)
+{
+    m_files.insert(changed);
+    const auto &opened = m_tree.configuration->opened;
+    m_tree.meta =
+        meta::withFiles(m_tree.meta, changed, opened ? opened->texts : QMap<QString, QString>()).state;
+}
+
 bool hasBackendErrors(const LoadedTree &tree, const QProcessEnvironment &environment)
 {
     return std::ranges::any_of(validateTree(tree, true, environment).found, [](const Diagnostic &problem) {
         return problem.severity == Severity::Error &&
                (problem.id.startsWith("backend."_L1) || problem.id == "state.collision"_L1);
     });
-}
-
-bool checkBackends(RunContext &context)
-{
-    QList<std::shared_ptr<SharedBackend>> backends = context.backends;
-    backends.removeIf(
-        [&](const auto &one) { return context.request.migrateState.contains(one->root().name); });
-    if (backends.isEmpty())
-        return true;
-    MetaStateUpdate update = process::aside(
-        [&] { return MetaStateUpdate(backends, context.request.project(), context.stopSource.get_token()); });
-    if (context.stopped())
-        return false;
-    const Result<RecordStore> store = context.takeRecords();
-    if (const Result<void> read =
-            store.and_then([&](const RecordStore &) { return context.reloadRecords(); });
-        !read)
-        return context.fail(read.error().message);
-    update.compute(context.tree, context.id, context.request.sync);
-    for (const QString &problem : std::as_const(update.problems))
-        context.console.say(tr("warning: %1").arg(context.conceal(problem)));
-    if (!update.blocks.isEmpty()) {
-        update.blocks.append(tr("Pull the latest commit. If that does not help, update meta-state with "
-                                "`cs-image-system state sync`, which changes no resource."));
-        return context.block({u"behind"_s,
-                              update.blocks.join(u'\n'),
-                              {{gate::Remedy::Kind::RunAgain, {u"--sync"_s}, tr("Update meta-state")}}});
-    }
-    const Result<void> written =
-        update.write([&](const lifecycle::RecordFiles &files) { return context.writeRecords(*store, files); })
-            .and_then([&] { return context.reloadRecords(); });
-    if (!written)
-        return context.report(written.error().message);
-    if (!update.reports.isEmpty())
-        context.note(update.reports.join(u'\n') + u'\n' +
-                     (context.request.isSpeculative() ? tr("A real plan would update meta-state.")
-                                                      : tr("meta-state is now up to date.")));
-    return true;
 }
 
 BackendComparison compareWithBackends(const LoadedTree &tree, const TreeOptions &options)

@@ -43,7 +43,7 @@ std::optional<events::SideEffect> OktaAltNames::review(const model::Instance &in
                                                        const QList<RegisteredServer> &servers,
                                                        const RegisteredServer *own)
 {
-    const auto declared = m_context.emission.launchParams.value(instance.name);
+    const auto declared = m_emission.launchParams.value(instance.name);
     // The teardown of ephemeral instances is reviewed before write().
     if (!declared || instance.ephemeral || m_pending.contains(instance.name))
         return std::nullopt;
@@ -54,17 +54,16 @@ std::optional<events::SideEffect> OktaAltNames::review(const model::Instance &in
     names = unclaimed(instance.name, names, servers, own ? own->id : QString());
     if (names.isEmpty())
         return std::nullopt;
-    if (const auto access =
-            accessTo(u"AltNames"_s, *m_context.emitted, instance.name, m_context.target.environment);
+    if (const auto access = accessTo(u"AltNames"_s, m_inputs.emitted, instance.name, m_inputs.environment);
         !access) {
-        m_context.note(m_context.conceal(tr("warning: %1").arg(access.error().message)));
+        m_inputs.session.note(tr("warning: %1").arg(access.error().message));
         return std::nullopt;
     }
     m_pending.insert(instance.name, {registry, names});
-    return events::SideEffect{u"alias:"_s + instance.name, u"alias"_s, instance.name,
-                              own ? own->id : instance.name,
-                              m_context.conceal(tr("Add %1 to the Okta names of instance %2 after the apply")
-                                                    .arg(names.join(u", "_s), instance.name))};
+    return events::SideEffect{
+        u"alias:"_s + instance.name, u"alias"_s, instance.name, own ? own->id : instance.name,
+        m_inputs.session.conceal(tr("Add %1 to the Okta names of instance %2 after the apply")
+                                     .arg(names.join(u", "_s), instance.name))};
 }
 
 QStringList OktaAltNames::unclaimed(const QString &instance, QStringList names,
@@ -75,9 +74,9 @@ QStringList OktaAltNames::unclaimed(const QString &instance, QStringList names,
             return server.id != ownId && server.answersTo(name);
         });
         if (other != servers.end())
-            m_context.note(m_context.conceal(
+            m_inputs.session.note(
                 tr("warning: instance %1 does not get the Okta name '%2', because server %3 has it.")
-                    .arg(instance, name, other->id)));
+                    .arg(instance, name, other->id));
         return other != servers.end();
     });
     return names;
@@ -88,31 +87,30 @@ void OktaAltNames::write()
     const QMap<QString, Pending> all = std::exchange(m_pending, {});
     for (const auto &[instance, pending] : all.asKeyValueRange()) {
         if (const Result<void> written = writeTo(instance, pending); !written)
-            m_context.note(m_context.conceal(
+            m_inputs.session.note(
                 tr("warning: instance %1 did NOT get its Okta names; the next apply tries again. Cause: %2")
-                    .arg(instance, written.error().message)));
+                    .arg(instance, written.error().message));
     }
 }
 
 Result<void> OktaAltNames::writeTo(const QString &instance, const Pending &pending) const
 {
-    const std::stop_token stop = m_context.stopSource.get_token();
+    const std::stop_token stop = m_inputs.session.stopSource.get_token();
     const Result<MachineAccess> access =
-        accessTo(u"AltNames"_s, *m_context.emitted, instance, m_context.target.environment);
+        accessTo(u"AltNames"_s, m_inputs.emitted, instance, m_inputs.environment);
     if (!access)
         return std::unexpected(access.error());
-    const Result<live::Machine> machine =
-        process::aside([&] { return access->machine(m_context.tree.meta); });
+    const Result<live::Machine> machine = process::aside([&] { return access->machine(m_inputs.tree.meta); });
     if (!machine)
         return std::unexpected(machine.error());
     // The registration of a replaced instance may have outlived it, and would share its names.
     const Result<QList<RegisteredServer>> servers = process::aside([&] {
-        return cloud::OktaClient::signIn(pending.registry, m_context.target.environment, stop)
+        return cloud::OktaClient::signIn(pending.registry, m_inputs.environment, stop)
             .and_then(&cloud::OktaClient::servers);
     });
     if (!servers)
         return std::unexpected(servers.error());
-    const QString hostname = m_context.tree.meta.launchParams.value(instance).hostname;
+    const QString hostname = m_inputs.tree.meta.launchParams.value(instance).hostname;
     const auto own = std::ranges::find_if(*servers, [&](const RegisteredServer &server) {
         return server.instanceId.isEmpty() ? server.isNamed(hostname) : server.instanceId == machine->id;
     });
@@ -120,7 +118,7 @@ Result<void> OktaAltNames::writeTo(const QString &instance, const Pending &pendi
         unclaimed(instance, pending.names, *servers, own == servers->end() ? QString() : own->id);
     if (names.isEmpty())
         return {};
-    m_context.console.say(tr("Instance %1: waiting until it has enrolled in Okta").arg(instance));
+    m_inputs.session.console.say(tr("Instance %1: waiting until it has enrolled in Okta").arg(instance));
     const Result<live::Invocation> answer =
         process::aside([&] { return sendNames(access->client, machine->id, names, stop); });
     if (!answer)
@@ -128,8 +126,7 @@ Result<void> OktaAltNames::writeTo(const QString &instance, const Pending &pendi
     if (!answer->isGood())
         return failure(u"okta.alt-names"_s,
                        answer->err.trimmed().isEmpty() ? answer->status : answer->err.trimmed());
-    m_context.note(
-        m_context.conceal(tr("Instance %1: added %2 to its AltNames").arg(instance, names.join(u", "_s))));
+    m_inputs.session.note(tr("Instance %1: added %2 to its AltNames").arg(instance, names.join(u", "_s)));
     return {};
 }
 

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "core/identity/serverregistry.h"
-#include "workers/runs/runcontext.h"
+#include "workers/runs/rootinputs.h"
 
 namespace csis::runs {
 
@@ -12,7 +12,10 @@ namespace csis::runs {
 class OktaAltNames
 {
 public:
-    explicit OktaAltNames(const RunContext &context) : m_context(context) {}
+    OktaAltNames(const RootInputs &inputs, const lifecycle::Emission &emission)
+        : m_inputs(inputs), m_emission(emission)
+    {
+    }
 
     /// The side effect that adds the missing names, if any. `own` is null for an instance that the plan
     /// creates, and otherwise one of `servers`.
@@ -35,7 +38,8 @@ private:
                           const QList<identity::RegisteredServer> &servers, const QString &ownId) const;
     Result<void> writeTo(const QString &instance, const Pending &pending) const;
 
-    const RunContext &m_context;
+    RootInputs m_inputs;
+    const lifecycle::Emission &m_emission;
     QMap<QString, Pending> m_pending; ///< by instance
 };
 

@@ -21,30 +21,32 @@ QList<gate::Block> OktaRegistrations::review(const gate::DetailedPlan &plan,
 {
     m_retirements.clear();
     QList<gate::Block> blocks;
-    if (m_root.lifecycle != "instance-image"_L1 || !m_root.mayApply)
+    if (m_inputs.root.lifecycle != "instance-image"_L1 || !m_inputs.root.mayApply)
         return blocks;
-    for (const auto &builder : m_context.tree.configuration->builders.value(config::BuilderClass::Group)) {
+    for (const auto &builder : m_inputs.tree.configuration->builders.value(config::BuilderClass::Group)) {
         const std::optional<identity::ServerRegistry> registry = identity::serverRegistryOf(*builder);
         if (!registry)
             continue;
         findInstances(plan);
         if (m_created.isEmpty() && m_destroyed.isEmpty() &&
-            (m_running.isEmpty() || m_context.request.isSpeculative()))
+            (m_running.isEmpty() || m_inputs.session.settings.isSpeculative()))
             break;
         if (!m_created.isEmpty() && identity::hasIdentityRoot(*builder) &&
             plan.variables["sft_enrollment_token"_L1]["value"_L1] == ""_L1)
-            m_context.note(tr("warning: TF_VAR_sft_enrollment_token is not set, so new instances of '%1' get "
-                              "no enrollment token.")
-                               .arg(builder->name));
-        if (m_context.request.target == Target::Sandbox)
-            m_context.note(tr("The sandbox does not contact the Okta registry of '%1'.").arg(builder->name));
+            m_inputs.session.note(
+                tr("warning: TF_VAR_sft_enrollment_token is not set, so new instances of '%1' get "
+                   "no enrollment token.")
+                    .arg(builder->name));
+        if (m_inputs.tree.target == Target::Sandbox)
+            m_inputs.session.note(
+                tr("The sandbox does not contact the Okta registry of '%1'.").arg(builder->name));
         else
             blocks += reviewRegistry(*builder, *registry, effects);
     }
     for (const Retirement &one : std::as_const(m_retirements)) {
         effects.append({u"retire:"_s + one.instance, u"retire"_s, one.instance, one.server.id,
-                        m_context.conceal(tr("Remove the Okta registration %1 (%2) after the apply")
-                                              .arg(one.server.name, one.server.id))});
+                        m_inputs.session.conceal(tr("Remove the Okta registration %1 (%2) after the apply")
+                                                     .arg(one.server.name, one.server.id))});
     }
     return blocks;
 }
@@ -55,7 +57,7 @@ void OktaRegistrations::findInstances(const gate::DetailedPlan &plan)
     m_destroyed.clear();
     m_running.clear();
     QHash<QString, QString> names;
-    for (const QString &name : m_context.tree.meta.launchParams.keys())
+    for (const QString &name : m_inputs.tree.meta.launchParams.keys())
         names.insert(aws::moduleAddress({aws::instancesKind, name}), name);
     for (const gate::ResourceChange &change : plan.resources) {
         if (change.type != "aws_instance"_L1 || change.isData)
@@ -77,19 +79,19 @@ QList<gate::Block> OktaRegistrations::reviewRegistry(const model::Builder &build
                                                      QList<events::SideEffect> &effects)
 {
     Result<QList<RegisteredServer>> servers = process::aside([&] {
-        return cloud::OktaClient::signIn(registry, m_context.target.environment,
-                                         m_context.stopSource.get_token())
+        return cloud::OktaClient::signIn(registry, m_inputs.environment,
+                                         m_inputs.session.stopSource.get_token())
             .and_then(&cloud::OktaClient::servers);
     });
     if (!servers && m_created.isEmpty() && !m_running.isEmpty())
-        m_context.note(m_context.conceal(
-            tr("The Okta names of the instances were not checked: %1").arg(servers.error().message)));
+        m_inputs.session.note(
+            tr("The Okta names of the instances were not checked: %1").arg(servers.error().message));
     for (const Existing &instance : std::as_const(m_destroyed)) {
-        const QString hostname = m_context.tree.meta.launchParams.value(instance.name).hostname;
+        const QString hostname = m_inputs.tree.meta.launchParams.value(instance.name).hostname;
         if (!servers) {
-            m_context.note(m_context.conceal(
+            m_inputs.session.note(
                 tr("warning: any Okta registration of %1 (%2) will remain; remove it by hand. Cause: %3")
-                    .arg(instance.name, instance.id, servers.error().message)));
+                    .arg(instance.name, instance.id, servers.error().message));
             continue;
         }
         servers->removeIf([&](const RegisteredServer &server) {
@@ -100,12 +102,12 @@ QList<gate::Block> OktaRegistrations::reviewRegistry(const model::Builder &build
             return isOwn;
         });
     }
-    const config::Configuration &configuration = *m_context.tree.configuration;
+    const config::Configuration &configuration = *m_inputs.tree.configuration;
     QList<gate::Block> blocks;
     for (const model::Instance &instance : configuration.instances) {
         const model::Image *image = configuration.image(instance.image);
         const model::Group *group = image ? configuration.group(image->group) : nullptr;
-        if (instance.type != m_root.name || !group || group->type != builder.name)
+        if (instance.type != m_inputs.root.name || !group || group->type != builder.name)
             continue;
         if (const std::optional<gate::Block> block = checkName(instance, group->name, servers))
             blocks.append(*block);
@@ -124,14 +126,14 @@ std::optional<events::SideEffect> OktaRegistrations::reviewAltNames(const model:
     const auto running = m_running.constFind(instance.name);
     if (running == m_running.cend())
         return std::nullopt;
-    const QString hostname = m_context.tree.meta.launchParams.value(instance.name).hostname;
+    const QString hostname = m_inputs.tree.meta.launchParams.value(instance.name).hostname;
     const auto own = std::ranges::find_if(servers, [&](const RegisteredServer &server) {
         return server.belongsTo(running->id, hostname, running->privateIp);
     });
     if (own != servers.end())
         return m_altNames.review(instance, registry, servers, &*own);
-    m_context.note(m_context.conceal(
-        tr("warning: instance %1 (%2) is not registered in Okta.").arg(instance.name, running->id)));
+    m_inputs.session.note(
+        tr("warning: instance %1 (%2) is not registered in Okta.").arg(instance.name, running->id));
     return std::nullopt;
 }
 
@@ -139,7 +141,7 @@ std::optional<gate::Block> OktaRegistrations::checkName(const model::Instance &i
                                                         const Result<QList<RegisteredServer>> &servers) const
 {
     const QString address = aws::moduleAddress(instance.ref());
-    const auto declared = m_context.emission.launchParams.value(instance.name);
+    const auto declared = m_emission.launchParams.value(instance.name);
     if (!declared)
         return std::nullopt;
     const QString &hostname = declared->hostname;
@@ -160,24 +162,24 @@ std::optional<gate::Block> OktaRegistrations::checkName(const model::Instance &i
                       .arg(instance.name, hostname, QString::number(ids.size()), ids.join(u", "_s));
     if (message.isEmpty())
         return std::nullopt;
-    return gate::Block{u"claimed-hostname"_s, m_context.conceal(message), address};
+    return gate::Block{u"claimed-hostname"_s, m_inputs.session.conceal(message), address};
 }
 
 void OktaRegistrations::retire(bool isApplied)
 {
     for (const Retirement &one : std::exchange(m_retirements, {})) {
         const auto remove = [&] {
-            return cloud::OktaClient::signIn(one.registry, m_context.target.environment)
+            return cloud::OktaClient::signIn(one.registry, m_inputs.environment)
                 .and_then([&](const cloud::OktaClient &client) { return client.remove(one.server); });
         };
         const Result<void> removed =
             isApplied ? process::aside(remove) : failure(u"run.apply"_s, tr("the apply did not finish"));
-        m_context.note(m_context.conceal(
+        m_inputs.session.note(
             removed
                 ? tr("Instance %1: removed its Okta registration as '%2'").arg(one.instance, one.server.name)
                 : tr("warning: instance %1: its Okta registration as '%2' was NOT retired (%3). If the "
                      "instance is gone, remove server %4 in Okta by hand.")
-                      .arg(one.instance, one.server.name, removed.error().message, one.server.id)));
+                      .arg(one.instance, one.server.name, removed.error().message, one.server.id));
     }
 }
 

@@ -11,8 +11,8 @@ namespace csis::runs {
 class OktaRegistrations
 {
 public:
-    OktaRegistrations(const RunContext &context, const lifecycle::Root &root)
-        : m_context(context), m_root(root), m_altNames(context)
+    OktaRegistrations(const RootInputs &inputs, const lifecycle::Emission &emission)
+        : m_inputs(inputs), m_emission(emission), m_altNames(inputs, emission)
     {
     }
 
@@ -47,8 +47,8 @@ private:
     std::optional<gate::Block> checkName(const model::Instance &instance, const QString &group,
                                          const Result<QList<identity::RegisteredServer>> &servers) const;
 
-    const RunContext &m_context;
-    const lifecycle::Root &m_root;
+    RootInputs m_inputs;
+    const lifecycle::Emission &m_emission;
     QStringList m_created; ///< module addresses
     QList<Existing> m_destroyed;
     QHash<QString, Existing> m_running; ///< those that the plan keeps, by name

@@ -15,21 +15,20 @@ using namespace Qt::StringLiterals;
 
 namespace csis::runs {
 
-QList<gate::Block> duplicateBlocks(const RunContext &context, const lifecycle::Root &root,
+QList<gate::Block> duplicateBlocks(const RootInputs &inputs, const QString &account,
                                    const QList<model::ItemRef> &created)
 {
     if (created.isEmpty())
         return {};
     const Result<QList<operations::Untracked>> untracked =
-        context.accounts.value(root.runtime).isEmpty()
-            ? failure(u"account.unknown"_s, tr("the AWS account is not confirmed"))
-            : process::aside([&] {
-                  return askUntracked(*context.tree.configuration, context.tree.meta, created,
-                                      context.target.environment);
-              });
+        account.isEmpty() ? failure(u"account.unknown"_s, tr("the AWS account is not confirmed"))
+                          : process::aside([&] {
+                                return askUntracked(*inputs.tree.configuration, inputs.tree.meta, created,
+                                                    inputs.environment);
+                            });
     if (!untracked) {
-        context.note(tr("%1 was not checked for resources that an interrupted apply left: %2")
-                         .arg(root.name, untracked.error().message));
+        inputs.session.note(tr("%1 was not checked for resources that an interrupted apply left: %2")
+                                .arg(inputs.root.name, untracked.error().message));
         return {};
     }
     QList<gate::Block> blocks;
@@ -38,31 +37,31 @@ QList<gate::Block> duplicateBlocks(const RunContext &context, const lifecycle::R
     return blocks;
 }
 
-QList<gate::Block> missingRoleBlocks(const RunContext &context, const lifecycle::Root &root,
-                                     const QList<gate::ResourceChange> &changes)
+QList<gate::Block> missingRoleBlocks(const RootInputs &inputs, const QList<gate::ResourceChange> &changes)
 {
     const auto created = std::ranges::find_if(changes, [](const gate::ResourceChange &change) {
         return change.creates() &&
                (change.type == "aws_dlm_lifecycle_policy"_L1 || change.type == "aws_scheduler_schedule"_L1);
     });
     const auto *runtime =
-        context.emitted->builderAs<model::AwsRuntime>(config::BuilderClass::Runtime, root.runtime);
-    if (created == changes.end() || !runtime || context.request.target == Target::Sandbox)
+        inputs.emitted.builderAs<model::AwsRuntime>(config::BuilderClass::Runtime, inputs.root.runtime);
+    if (created == changes.end() || !runtime || inputs.tree.target == Target::Sandbox)
         return {};
-    const QString role =
-        aws::serviceRoleName(context.emitted->settings, *runtime,
-                             root.lifecycle == "storage"_L1 ? aws::backupsPurpose : aws::schedulesPurpose);
+    const QString role = aws::serviceRoleName(inputs.emitted.settings, *runtime,
+                                              inputs.root.lifecycle == "storage"_L1 ? aws::backupsPurpose
+                                                                                    : aws::schedulesPurpose);
     const Result<bool> exists =
-        cloud::clientOf(*runtime, context.target.environment).and_then([&](const cloud::AwsClient &client) {
+        cloud::clientOf(*runtime, inputs.environment).and_then([&](const cloud::AwsClient &client) {
             return cloud::roleExists(client, role);
         });
     if (!exists)
-        context.note(tr("Whether the role %1 exists was not checked: %2").arg(role, exists.error().message));
+        inputs.session.note(
+            tr("Whether the role %1 exists was not checked: %2").arg(role, exists.error().message));
     if (exists.value_or(true))
         return {};
     return {{u"missing-role"_s,
-             context.conceal(tr("%1 needs the role %2. Run `bootstrap` to create it, and apply again.")
-                                 .arg(created->address, role)),
+             inputs.session.conceal(tr("%1 needs the role %2. Run `bootstrap` to create it, and apply again.")
+                                        .arg(created->address, role)),
              created->address}};
 }
 

@@ -26,8 +26,8 @@ using lifecycle::StepKind;
 
 ProjectRoot::ProjectRoot(RunContext &context, const PlannedRoot &planned, QString sibling)
     : RootRun(context, planned.deferred), m_context(context), m_root(*planned.root),
-      m_sibling(std::move(sibling)), m_recorder(context, m_root), m_termination(context, m_root),
-      m_registrations(context, m_root)
+      m_sibling(std::move(sibling)), m_recorder(context, m_root), m_termination(context.inputsOf(m_root)),
+      m_registrations(context.inputsOf(m_root), context.emission)
 {
 }
 
@@ -89,9 +89,7 @@ Result<void> ProjectRoot::guardStep(const PlannedStep &step)
             return held;
         // An apply that was killed while the question was open may not have saved its state.
         if (const QList<gate::Block> blocks =
-                backend.view() && backend.view()->state
-                    ? duplicateBlocks(m_context, m_root, checks().createdItems())
-                    : QList<gate::Block>();
+                backend.view() && backend.view()->state ? duplicates() : QList<gate::Block>();
             !blocks.isEmpty())
             return failure(u"run.stale"_s, gate::messagesOf(blocks).join(u'\n'));
     }
@@ -102,6 +100,12 @@ Result<void> ProjectRoot::guardStep(const PlannedStep &step)
 operations::PlanChecks ProjectRoot::checks() const
 {
     return {m_gatedPlan, m_root, *m_context.emitted, m_context.tree.meta, m_context.request.allowedChanges};
+}
+
+QList<gate::Block> ProjectRoot::duplicates() const
+{
+    return duplicateBlocks(m_context.inputsOf(m_root), m_context.accounts.value(m_root.runtime),
+                           checks().createdItems());
 }
 
 QList<gate::Block> ProjectRoot::reviewPlan()
@@ -123,11 +127,12 @@ QList<gate::Block> ProjectRoot::reviewPlan()
                 .arg(names.join(u", "_s)));
     QList<gate::Block> blocks;
     if (hasChanges() && terraform::estateAt(m_root.location).isEmpty())
-        blocks = duplicateBlocks(m_context, m_root, checks().createdItems());
+        blocks = duplicates();
     else if (hasChanges() && !m_recorder.backend().isShared())
         blocks = checks().policyTagBlocks();
     if (hasChanges())
-        blocks += checks().startBlocks() + missingRoleBlocks(m_context, m_root, m_gatedPlan.resources);
+        blocks +=
+            checks().startBlocks() + missingRoleBlocks(m_context.inputsOf(m_root), m_gatedPlan.resources);
     for (gate::Block &block : blocks)
         block.message = m_context.conceal(block.message);
     if (const auto &approved = m_context.request.approved; approved && (hasChanges() || !terms.isEmpty())) {

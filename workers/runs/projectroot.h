@@ -29,6 +29,7 @@ private:
     Result<void> record() override;
 
     operations::PlanChecks checks() const;
+    QList<gate::Block> duplicates() const;
     Result<void> guardStep(const PlannedStep &step);
     void explainFailedPlan(int exitCode) const;
     void readSideEffects(const PlannedStep &step, const process::Outcome &outcome);

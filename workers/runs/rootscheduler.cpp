@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/runs/rootscheduler.h"
 
-#include "core/aws/addresses.h"
 #include "core/lifecycle/intent.h"
 #include "core/terraform/backendstateless.h"
 #include "workers/runs/say.h"
@@ -12,16 +11,6 @@
 using namespace Qt::StringLiterals;
 
 namespace csis::runs {
-
-QStringList mountedStoragesToDestroy(const lifecycle::Root &root, const meta::MetaState &meta)
-{
-    QStringList storages = root.sanctions.isEmpty() ? QStringList() : meta.storageState.keys();
-    storages.removeIf([&](const QString &name) {
-        return !root.sanctions.contains(aws::moduleAddress({aws::storagesKind, name})) ||
-               lifecycle::instancesMounting(meta, name).isEmpty();
-    });
-    return storages;
-}
 
 RootScheduler::RootScheduler(RunContext &context, const QList<PlannedRoot> &roots)
     : m_context(context), m_roots(roots)
@@ -58,8 +47,9 @@ QList<QList<const PlannedRoot *>> RootScheduler::batches() const
         else if (planned.root->lifecycle != "storage"_L1)
             batches[2].append(&planned);
         else
-            batches[mountedStoragesToDestroy(*planned.root, m_context.tree.meta).isEmpty() ? 1 : 3].append(
-                &planned);
+            batches[operations::mountedStoragesToDestroy(*planned.root, m_context.tree.meta).isEmpty() ? 1
+                                                                                                       : 3]
+                .append(&planned);
     }
     return batches;
 }

@@ -35,7 +35,4 @@ private:
     QSet<QString> m_reached;
 };
 
-/// The storages that a root module would destroy while meta-state has them mounted on an instance.
-QStringList mountedStoragesToDestroy(const lifecycle::Root &root, const meta::MetaState &meta);
-
 } // namespace csis::runs

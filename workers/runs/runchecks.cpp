@@ -5,8 +5,11 @@
 #include "core/aws/addresses.h"
 #include "core/lifecycle/intent.h"
 #include "core/lifecycle/recording.h"
+#include "core/operations/planchecks.h"
+#include "workers/process/aside.h"
+#include "workers/runs/applyrecorder.h"
 #include "workers/runs/instanceupdater.h"
-#include "workers/runs/rootscheduler.h"
+#include "workers/runs/metastatesync.h"
 #include "workers/runs/say.h"
 
 #include <algorithm>
@@ -26,37 +29,6 @@ Result<void> writeMoves(RunContext &context, const RecordStore &store, const QLi
         context.console.say(
             tr("Renamed '%1' to '%2' in meta-state; the resource is kept.").arg(move.from, move.to));
     return moves.isEmpty() ? Result<void>() : context.reloadRecords();
-}
-
-QList<lifecycle::Block> attachmentBlocks(const RunContext &context)
-{
-    const QList<lifecycle::Root> &roots = context.emission.roots;
-    const meta::MetaState &meta = context.tree.meta;
-    const bool appliesInstancesFirst = std::ranges::any_of(roots, [](const lifecycle::Root &root) {
-        return root.lifecycle == "instance-image"_L1 && root.mayApply;
-    });
-    QList<lifecycle::Block> blocks;
-    for (const lifecycle::Root &root : roots) {
-        for (const QString &storage : mountedStoragesToDestroy(root, meta)) {
-            const QString instances = lifecycle::instancesMounting(meta, storage).join(u", "_s);
-            const QStringList needed = lifecycle::unappliedMounts(*context.emitted, meta, root.name);
-            QString message;
-            // The root module would have to be applied both before and after the instances.
-            if (!needed.isEmpty())
-                message =
-                    tr("Storage '%1' is still mounted on %2, but the instances can change only after builder "
-                       "'%3' has applied %4. Keep the entry of '%1' active for one apply, without "
-                       "mounting it, and then remove or archive it.")
-                        .arg(storage, instances, root.name, needed.join(u", "_s));
-            else if (!appliesInstancesFirst)
-                message =
-                    tr("Storage '%1' is still mounted on %2. Apply instance-image first, or in the same run.")
-                        .arg(storage, instances);
-            if (!message.isEmpty())
-                blocks.append({u"attached"_s, message, {{aws::storagesKind, storage}}, {}});
-        }
-    }
-    return blocks;
 }
 
 } // namespace
@@ -104,6 +76,44 @@ bool recoverApplies(RunContext &context)
     return true;
 }
 
+bool checkBackends(RunContext &context)
+{
+    QList<std::shared_ptr<SharedBackend>> backends = context.backends;
+    backends.removeIf(
+        [&](const auto &one) { return context.request.migrateState.contains(one->root().name); });
+    if (backends.isEmpty())
+        return true;
+    MetaStateUpdate update = process::aside(
+        [&] { return MetaStateUpdate(backends, context.request.project(), context.stopSource.get_token()); });
+    if (context.stopped())
+        return false;
+    const Result<RecordStore> store = context.takeRecords();
+    if (const Result<void> read =
+            store.and_then([&](const RecordStore &) { return context.reloadRecords(); });
+        !read)
+        return context.fail(read.error().message);
+    update.compute(context.tree, context.id, context.request.sync);
+    for (const QString &problem : std::as_const(update.problems))
+        context.console.say(tr("warning: %1").arg(context.conceal(problem)));
+    if (!update.blocks.isEmpty()) {
+        update.blocks.append(tr("Pull the latest commit. If that does not help, update meta-state with "
+                                "`cs-image-system state sync`, which changes no resource."));
+        return context.block({u"behind"_s,
+                              update.blocks.join(u'\n'),
+                              {{gate::Remedy::Kind::RunAgain, {u"--sync"_s}, tr("Update meta-state")}}});
+    }
+    const Result<void> written =
+        update.write([&](const lifecycle::RecordFiles &files) { return context.writeRecords(*store, files); })
+            .and_then([&] { return context.reloadRecords(); });
+    if (!written)
+        return context.report(written.error().message);
+    if (!update.reports.isEmpty())
+        context.note(update.reports.join(u'\n') + u'\n' +
+                     (context.request.isSpeculative() ? tr("A real plan would update meta-state.")
+                                                      : tr("meta-state is now up to date.")));
+    return true;
+}
+
 void notePendingUpdates(const RunContext &context)
 {
     if (context.request.plans() && !context.stopped()) {
@@ -127,7 +137,7 @@ bool checkIntent(RunContext &context)
     bool clear = true;
     for (const lifecycle::Block &block :
          lifecycle::reviewIntent(*context.emitted, context.tree.meta, context.options()).blocks +
-             attachmentBlocks(context)) {
+             operations::attachmentBlocks(context.emission.roots, *context.emitted, context.tree.meta)) {
         if (!context.request.plans() || std::ranges::none_of(block.items, isInRun)) {
             context.console.say(tr("warning: %1").arg(block.message));
             continue;

@@ -14,6 +14,9 @@ bool recordMoves(RunContext &context);
 bool checkAccounts(RunContext &context);
 /// Finishes recording the applies that earlier runs left unfinished.
 bool recoverApplies(RunContext &context);
+/// Compares meta-state with the backends before a run plans. A checkout whose history lacks a recorded apply
+/// stops the run, unless that was asked to update meta-state. Any other is updated.
+bool checkBackends(RunContext &context);
 /// Reports the destroys that need a decision from the user. They fail a run that plans, and are warnings
 /// otherwise.
 bool checkIntent(RunContext &context);

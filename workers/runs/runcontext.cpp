@@ -7,10 +7,8 @@
 #include "core/lifecycle/moves.h"
 #include "core/stateless/stamping.h"
 #include "core/terraform/backendstateless.h"
-#include "core/terraform/gated.h"
 #include "workers/cloud/accounts.h"
 #include "workers/cloud/toolsignin.h"
-#include "workers/files/diskfiles.h"
 #include "workers/files/materialize.h"
 #include "workers/process/aside.h"
 #include "workers/runs/accountcheck.h"
@@ -22,25 +20,6 @@
 using namespace Qt::StringLiterals;
 
 namespace csis::runs {
-
-Result<void> checkUnedited(const LoadedTree &tree, const QStringList &overlays, const QString &root)
-{
-    const QString project = tree.configuration->root;
-    const Result<config::SourceTree> now = config::readTree(files::DiskFiles(), project, overlays);
-    if (now && now->digest() == config::SourceTree{project, tree.texts, {}}.digest())
-        return {};
-    return failure(
-        u"run.stale"_s,
-        tr("%1 is not applied: the configuration changed after it was planned. Plan again.").arg(root));
-}
-
-process::Command stepCommand(const lifecycle::Step &step, const QString &folder,
-                             const QProcessEnvironment &environment)
-{
-    return {step.program == terraform::systemProgram() ? QCoreApplication::applicationFilePath()
-                                                       : step.program,
-            step.arguments, folder, environment};
-}
 
 lifecycle::RunOptions RunContext::options() const
 {
@@ -59,6 +38,11 @@ lifecycle::RunOptions RunContext::options() const
     options.noMove = request.renames == Renames::Denied;
     options.allowRemovals = request.allowRemovals;
     return options;
+}
+
+RootInputs RunContext::inputsOf(const lifecycle::Root &root) const
+{
+    return {*this, tree, *emitted, root, target.environment};
 }
 
 process::Command RunContext::commandOf(const lifecycle::Root &root, const lifecycle::Step &step) const

@@ -4,6 +4,7 @@
 
 #include "workers/runs/recordstore.h"
 #include "workers/runs/request.h"
+#include "workers/runs/rootinputs.h"
 #include "workers/runs/rootrun.h"
 #include "workers/runs/target.h"
 
@@ -34,9 +35,9 @@ struct RunContext : RunSession
     QList<std::shared_ptr<SharedBackend>> backends;
     QString commit; ///< that holds the configuration of this run; empty if there is none
     gate::ReviewedPlans plannedTerms;
-    std::stop_source stopSource;
 
     lifecycle::RunOptions options() const;
+    RootInputs inputsOf(const lifecycle::Root &root) const;
     process::Command commandOf(const lifecycle::Root &root, const lifecycle::Step &step) const;
     /// Refreshes the decrypted working copy of a root module and returns its path.
     Result<QString> workingCopy(const lifecycle::Root &root) const;
@@ -49,12 +50,5 @@ struct RunContext : RunSession
     /// Writes all files that can be written, and returns the first error.
     Result<void> writeRecords(const RecordStore &store, const QMap<QString, QByteArray> &files) const;
 };
-
-/// Fails if the project's files differ from those that `tree` was loaded from, and that `root` was planned
-/// from.
-Result<void> checkUnedited(const LoadedTree &tree, const QStringList &overlays, const QString &root);
-/// The command of a step. This program is called by its path, so that a run never uses another installation.
-process::Command stepCommand(const lifecycle::Step &step, const QString &folder,
-                             const QProcessEnvironment &environment);
 
 } // namespace csis::runs

@@ -2,7 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/runs/runsession.h"
 
-#include "workers/runs/targetkind.h"
+#include "core/terraform/gated.h"
+#include "workers/files/diskfiles.h"
+#include "workers/runs/say.h"
 #include <QCoreApplication>
 
 using namespace Qt::StringLiterals;
@@ -38,6 +40,7 @@ int RunSession::finish(int exitCode, const QString &summaryError, const QString 
 void RunSession::stop()
 {
     ++stopsAsked;
+    stopSource.request_stop();
     if (runner)
         runner->stop();
     if (answers)
@@ -78,8 +81,27 @@ bool RunSession::ask(const events::Ask &question) const
 
 void RunSession::note(const QString &text) const
 {
-    console.say(text);
+    console.say(conceal(text));
     events.send(events::Note{conceal(text)});
+}
+
+Result<void> checkUnedited(const LoadedTree &tree, const QStringList &overlays, const QString &root)
+{
+    const QString project = tree.configuration->root;
+    const Result<config::SourceTree> now = config::readTree(files::DiskFiles(), project, overlays);
+    if (now && now->digest() == config::SourceTree{project, tree.texts, {}}.digest())
+        return {};
+    return failure(
+        u"run.stale"_s,
+        tr("%1 is not applied: the configuration changed after it was planned. Plan again.").arg(root));
+}
+
+process::Command stepCommand(const lifecycle::Step &step, const QString &folder,
+                             const QProcessEnvironment &environment)
+{
+    return {step.program == terraform::systemProgram() ? QCoreApplication::applicationFilePath()
+                                                       : step.program,
+            step.arguments, folder, environment};
 }
 
 } // namespace csis::runs

@@ -4,6 +4,7 @@
 
 #include "workers/runs/answers.h"
 #include "workers/runs/steps.h"
+#include "workers/runs/tree.h"
 
 #include <QElapsedTimer>
 
@@ -26,7 +27,8 @@ struct RunSession : Channels
     std::shared_ptr<const secrets::Opened> opened; ///< the decrypted values, which no log or event may show
     std::unique_ptr<RunFolder> folder;
     std::unique_ptr<StepRunner> runner;
-    std::function<void()> stopWork; ///< interrupts what the run does outside `runner`
+    std::stop_source stopSource;    ///< interrupts what the run does outside `runner`
+    std::function<void()> stopWork; ///< called for every stop request, not only the first
 
     QString errorPrefix; ///< what report() prints first
     QString error;       ///< the first one
@@ -52,9 +54,16 @@ struct RunSession : Channels
     bool block(const events::Blocked &reason);
     /// Waits for the user's answer. No earlier answer counts, even for the same plan.
     bool ask(const events::Ask &question) const;
-    /// Prints a line that the review also shows.
+    /// Prints a line that the review also shows, without decrypted values.
     void note(const QString &text) const;
     QString conceal(const QString &text) const { return opened ? opened->conceal(text) : text; }
 };
+
+/// Fails if the project's files differ from those that `tree` was loaded from, and that `root` was planned
+/// from.
+Result<void> checkUnedited(const LoadedTree &tree, const QStringList &overlays, const QString &root);
+/// The command of a step. This program is called by its path, so that a run never uses another installation.
+process::Command stepCommand(const lifecycle::Step &step, const QString &folder,
+                             const QProcessEnvironment &environment);
 
 } // namespace csis::runs

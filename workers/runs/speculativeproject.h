@@ -12,9 +12,6 @@ namespace csis::runs {
 
 struct PlannedStep;
 
-/// Set for the steps of a speculative plan.
-inline constexpr QLatin1StringView speculativeVariable{"CSIS_SPECULATIVE"};
-
 /// The copy of a project in which `plan --speculative` runs. The run is an ordinary one, so its records,
 /// locks, logs and saved plans all end with this object.
 class SpeculativeProject

@@ -2,15 +2,14 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/gate/guards.h"
 #include "core/operations/drift.h"
 #include "workers/runs/machines.h"
-#include "workers/runs/request.h"
 
 namespace csis::runs {
 
 /// Asks the accounts of a tree for everything that its records tell of. What cannot be had is an error in its place.
 operations::Reality askReality(const config::Configuration &configuration, const meta::MetaState &meta, const QProcessEnvironment &environment);
-
 
 /// Asks for one storage; nothing if it does not exist.
 Result<std::optional<live::Resource>> askStorage(const config::Configuration &configuration, const operations::Wanted &wanted, const QProcessEnvironment &environment);

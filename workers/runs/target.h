@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "workers/runs/request.h"
 #include "workers/runs/tree.h"
 
 namespace csis::runs {

@@ -11,17 +11,18 @@ using namespace Qt::StringLiterals;
 
 namespace csis::runs {
 
-TerminationProtection::TerminationProtection(const RunContext &context, const lifecycle::Root &root)
-    : m_context(context), m_root(root), m_toLift(protectedIds(false))
+TerminationProtection::TerminationProtection(const RootInputs &inputs)
+    : m_inputs(inputs), m_toLift(protectedIds(false))
 {
 }
 
 QStringList TerminationProtection::protectedIds(bool declared) const
 {
-    const meta::Resources resources(m_context.tree.meta);
+    const meta::Resources resources(m_inputs.tree.meta);
     QStringList ids;
-    for (const model::Instance &instance : m_context.emitted->instances) {
-        if (m_root.lifecycle == "storage"_L1 || instance.type != m_root.name || instance.protect != declared)
+    for (const model::Instance &instance : m_inputs.emitted.instances) {
+        if (m_inputs.root.lifecycle == "storage"_L1 || instance.type != m_inputs.root.name ||
+            instance.protect != declared)
             continue;
         const meta::ResourceRecord record = resources.find(instance.kind, instance.name);
         if (record.protect && !record.id.isEmpty())
@@ -42,13 +43,13 @@ void TerminationProtection::enforce() const
 
 void TerminationProtection::set(const QStringList &instances, bool enabled) const
 {
-    const auto *runtime = m_context.tree.configuration->builderAs<model::AwsRuntime>(
-        config::BuilderClass::Runtime, m_root.runtime);
-    if (!runtime || m_context.request.target != Target::Cloud)
+    const auto *runtime = m_inputs.tree.configuration->builderAs<model::AwsRuntime>(
+        config::BuilderClass::Runtime, m_inputs.root.runtime);
+    if (!runtime || m_inputs.tree.target != Target::Cloud)
         return;
     for (const QString &instance : instances) {
         const Result<QByteArray> answer = process::aside([&] {
-            return cloud::clientOf(*runtime, m_context.target.environment)
+            return cloud::clientOf(*runtime, m_inputs.environment)
                 .and_then([&](const cloud::AwsClient &client) {
                     return client.ask(
                         {u"ec2"_s,
@@ -63,7 +64,7 @@ void TerminationProtection::set(const QStringList &instances, bool enabled) cons
                                     ? tr("warning: cannot switch on termination protection for %1: %2")
                                     : tr("warning: cannot switch off termination protection for %1: %2. "
                                          "Switch it off in the EC2 console before you remove the instance.");
-        m_context.console.say(warning.arg(instance, m_context.conceal(answer.error().message)));
+        m_inputs.session.console.say(warning.arg(instance, m_inputs.session.conceal(answer.error().message)));
     }
 }
 

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "workers/runs/runcontext.h"
+#include "workers/runs/rootinputs.h"
 
 namespace csis::runs {
 
@@ -12,7 +12,7 @@ class TerminationProtection
 {
 public:
     /// Call while meta-state still has the policies of the last apply.
-    TerminationProtection(const RunContext &context, const lifecycle::Root &root);
+    explicit TerminationProtection(const RootInputs &inputs);
 
     /// Switches it off for the instances whose entries no longer have `protect`.
     void lift();
@@ -23,8 +23,7 @@ private:
     QStringList protectedIds(bool declared) const;
     void set(const QStringList &instances, bool enabled) const;
 
-    const RunContext &m_context;
-    const lifecycle::Root &m_root;
+    RootInputs m_inputs;
     QStringList m_toLift;
 };
 

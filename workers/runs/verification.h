@@ -14,9 +14,6 @@ struct VerifyRequest {
     int timeout = 600;       ///< seconds for the launch script to come to its end
 };
 
-/// The variable with the id of the run that a verification belongs to; a run sets it for its steps.
-inline constexpr QLatin1StringView runVariable{"CSIS_RUN"};
-
 /// Asks a machine whether it started as it was meant to, and records the answer.
 CommandAnswer verifyInstance(const VerifyRequest &request, const QProcessEnvironment &environment);
 

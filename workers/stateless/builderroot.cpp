@@ -13,7 +13,7 @@
 #include "workers/cloud/toolsignin.h"
 #include "workers/files/atomic.h"
 #include "workers/runs/planinputs.h"
-#include "workers/runs/verification.h"
+#include "workers/runs/targetkind.h"
 #include "workers/store/say.h"
 #include "workers/tools/providers.h"
 

@@ -3,7 +3,7 @@
 #include "workers/stateless/estateaccess.h"
 
 #include "workers/process/aside.h"
-#include "workers/runs/speculativeproject.h"
+#include "workers/runs/targetkind.h"
 #include "workers/store/say.h"
 
 using namespace Qt::StringLiterals;
