@@ -11,7 +11,7 @@ function(csis_program name folder)
   endif()
 endfunction()
 
-csis_program(cs-image-system cli csis_workers_stateless csis_workers_runs csis_workers_live csis_workers_desk csis_workers_cloud CLI11::CLI11)
+csis_program(cs-image-system cli csis_workers_stateless csis_workers_pipeline csis_workers_live csis_workers_desk csis_workers_cloud CLI11::CLI11)
 # What ties window and workers together is a library, so that tests drive the whole window.
 file(GLOB studio_sources CONFIGURE_DEPENDS studio/*.cpp studio/*.h)
 list(FILTER studio_sources EXCLUDE REGEX "/main\\.cpp$")

@@ -7,7 +7,7 @@
 #include "tests/support/program.h"
 #include "workers/files/system.h"
 #include "workers/files/treetemplate.h"
-#include "workers/runs/engine.h"
+#include "workers/pipeline/engine.h"
 
 #include <QDirIterator>
 #include <QElapsedTimer>

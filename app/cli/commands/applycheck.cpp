@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
-#include "workers/runs/applycheck.h"
+#include "workers/pipeline/applycheck.h"
 
 #include "app/cli/command.h"
 #include "app/cli/console.h"

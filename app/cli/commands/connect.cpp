@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
-#include "workers/runs/connect.h"
+#include "workers/instances/connect.h"
 #include "app/cli/commands/answers.h"
 #include "app/cli/console.h"
 

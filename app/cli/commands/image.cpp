@@ -4,7 +4,7 @@
 #include "app/cli/console.h"
 #include "core/aws/firstboot.h"
 #include "workers/files/system.h"
-#include "workers/runs/images.h"
+#include "workers/instances/images.h"
 
 using namespace Qt::StringLiterals;
 

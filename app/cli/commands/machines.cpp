@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/cli/commands/answers.h"
 #include "app/cli/console.h"
-#include "workers/runs/unmount.h"
-#include "workers/runs/verification.h"
+#include "workers/instances/unmount.h"
+#include "workers/instances/verification.h"
 
 using namespace Qt::StringLiterals;
 

@@ -4,11 +4,11 @@
 #include "app/cli/console.h"
 #include "app/cli/usagecheck.h"
 #include "core/base/names.h"
-#include "workers/runs/builddisposer.h"
-#include "workers/runs/images.h"
-#include "workers/runs/metastatesync.h"
-#include "workers/runs/statequery.h"
-#include "workers/runs/storageimport.h"
+#include "workers/bake/builddisposer.h"
+#include "workers/instances/images.h"
+#include "workers/instances/statequery.h"
+#include "workers/instances/storageimport.h"
+#include "workers/team/metastatesync.h"
 
 using namespace Qt::StringLiterals;
 

@@ -3,7 +3,7 @@
 #include "app/cli/commands/answers.h"
 #include "app/cli/console.h"
 #include "core/base/names.h"
-#include "workers/runs/itemcommands.h"
+#include "workers/project/itemcommands.h"
 
 using namespace Qt::StringLiterals;
 

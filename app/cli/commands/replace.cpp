@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/cli/commands/answers.h"
 #include "app/cli/console.h"
-#include "workers/runs/images.h"
+#include "workers/instances/images.h"
 
 using namespace Qt::StringLiterals;
 

@@ -10,8 +10,8 @@
 #include "workers/cloud/accounts.h"
 #include "workers/files/diskfiles.h"
 #include "workers/files/system.h"
-#include "workers/runs/engine.h"
-#include "workers/runs/speculativeproject.h"
+#include "workers/pipeline/engine.h"
+#include "workers/pipeline/speculativeproject.h"
 
 #include <QDateTime>
 #include <QFileInfo>

@@ -5,7 +5,7 @@
 #include "app/cli/table.h"
 #include "core/base/names.h"
 #include "workers/files/system.h"
-#include "workers/runs/snapshots.h"
+#include "workers/instances/snapshots.h"
 
 #include <QJsonArray>
 

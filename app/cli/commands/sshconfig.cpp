@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
-#include "workers/runs/sshconfig.h"
+#include "workers/instances/sshconfig.h"
 #include "app/cli/commands/answers.h"
 #include "app/cli/console.h"
 

@@ -5,8 +5,8 @@
 #include "core/aws/place.h"
 #include "workers/files/materialize.h"
 #include "workers/files/system.h"
+#include "workers/pipeline/applycheck.h"
 #include "workers/process/signals.h"
-#include "workers/runs/applycheck.h"
 #include "workers/runs/target.h"
 #include "workers/stateless/builderroot.h"
 

@@ -4,8 +4,8 @@
 #include "app/cli/console.h"
 #include "app/cli/table.h"
 #include "workers/files/system.h"
-#include "workers/runs/deploymentquery.h"
-#include "workers/runs/power.h"
+#include "workers/instances/deploymentquery.h"
+#include "workers/instances/power.h"
 
 using namespace Qt::StringLiterals;
 

@@ -3,8 +3,8 @@
 #include "app/cli/commands/answers.h"
 #include "app/cli/console.h"
 #include "core/base/names.h"
-#include "workers/runs/itemcommands.h"
-#include "workers/runs/snapshots.h"
+#include "workers/instances/snapshots.h"
+#include "workers/project/itemcommands.h"
 
 using namespace Qt::StringLiterals;
 

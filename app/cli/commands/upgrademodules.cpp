@@ -6,8 +6,8 @@
 #include "workers/files/moduleupgrade.h"
 #include "workers/files/system.h"
 #include "workers/files/treetemplate.h"
+#include "workers/project/singlefileproject.h"
 #include "workers/runs/runfolder.h"
-#include "workers/runs/singlefileproject.h"
 
 #include <QDir>
 

@@ -4,7 +4,7 @@
 #include "app/cli/console.h"
 #include "core/model/singlefile.h"
 #include "workers/files/system.h"
-#include "workers/runs/singlefileproject.h"
+#include "workers/project/singlefileproject.h"
 
 using namespace Qt::StringLiterals;
 

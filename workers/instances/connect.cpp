@@ -1,0 +1,85 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "workers/instances/connect.h"
+
+#include "workers/cloud/toolsignin.h"
+#include "workers/files/system.h"
+#include "workers/instances/instancefinder.h"
+#include "workers/process/foreground.h"
+#include "workers/runs/say.h"
+
+#include <QDir>
+
+using namespace Qt::StringLiterals;
+
+namespace csis::runs {
+namespace {
+
+process::Command startSession(const model::AwsRuntime &runtime, const QString &id)
+{
+    process::Command command{u"aws"_s,
+                             {u"ssm"_s, u"start-session"_s, u"--target"_s, id, u"--region"_s, runtime.region},
+                             QDir::currentPath(),
+                             cloud::environmentFor(runtime, QProcessEnvironment::systemEnvironment())};
+    if (!runtime.credentials.profileName.isEmpty())
+        command.arguments << u"--profile"_s << runtime.credentials.profileName;
+    return command;
+}
+
+process::Command sessionCommand(const ConnectRequest &request, const model::AwsRuntime &runtime,
+                                const QString &id)
+{
+    process::Command command = startSession(runtime, id);
+    if (request.user.isEmpty())
+        return command;
+    command.program = u"ssh"_s;
+    command.arguments = {u"-o"_s, u"ProxyCommand="_s + sshProxyCommand(runtime, id), u"-l"_s, request.user};
+    if (!request.identityFile.isEmpty())
+        command.arguments << u"-i"_s << request.identityFile;
+    for (const PortForward &forward : request.forwards)
+        command.arguments << u"-L"_s << u"127.0.0.1:%1:localhost:%2"_s.arg(forward.local).arg(forward.remote);
+    // Otherwise a port that is in use would lead to another program, with only a warning.
+    if (!request.forwards.isEmpty())
+        command.arguments << u"-o"_s << u"ExitOnForwardFailure=yes"_s;
+    command.arguments << u"--"_s << id << request.command;
+    return command;
+}
+
+} // namespace
+
+QString sshProxyCommand(const model::AwsRuntime &runtime, const QString &id)
+{
+    process::Command command = startSession(runtime, id);
+    command.arguments << u"--document-name"_s << u"AWS-StartSSHSession"_s << u"--parameters"_s
+                      << u"portNumber=22"_s;
+    return command.line().replace(u'%', u"%%"_s);
+}
+
+CommandAnswer connectToInstance(const ConnectRequest &request)
+{
+    if (request.tree.target == Target::Sandbox)
+        return refusal(tr("%1: instances in the sandbox are simulated, so there is nothing to log in to")
+                           .arg(u"connect"_s));
+    const Result<LoadedTree> tree = loadTree(request.tree, files::SystemClock().now());
+    if (const auto failed = loadFailure(tree))
+        return *failed;
+    const auto found = InstanceFinder(u"connect"_s, *tree, SessionUse::Required).find(request.instance);
+    if (!found)
+        return refusal(found.error().message);
+    if (found->machine.state != "running"_L1)
+        return refusal(tr("connect: instance '%1' (%2) is %3, not running; run `cs-image-system start %1`")
+                           .arg(request.instance, found->machine.id, found->machine.state));
+    const process::Command command = sessionCommand(request, *found->access.runtime, found->machine.id);
+    if (request.printOnly)
+        return {0, {command.line()}, {}};
+    for (const QString &program : {u"aws"_s, u"session-manager-plugin"_s}) {
+        if (!process::resolveProgram(program, command.environment))
+            return refusal(
+                tr("connect: `%1` is not on PATH; install the AWS CLI and its Session Manager plugin")
+                    .arg(program));
+    }
+    const Result<int> code = process::runInForeground(command);
+    return code ? CommandAnswer{*code, {}, {}} : refusal(u"connect: "_s + code.error().message);
+}
+
+} // namespace csis::runs

@@ -1,0 +1,161 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "workers/instances/deploymentquery.h"
+
+#include "workers/files/system.h"
+#include "workers/instances/power.h"
+#include "workers/instances/snapshots.h"
+#include "workers/instances/statequery.h"
+#include "workers/runs/accountcheck.h"
+#include "workers/runs/say.h"
+#include "workers/runs/target.h"
+#include "workers/team/metastatesync.h"
+
+using namespace Qt::StringLiterals;
+
+namespace csis::runs {
+namespace {
+
+using operations::StorageStatus;
+using operations::Wanted;
+
+/// Adds the storages that meta-state has as applied to a status.
+class StorageQuery
+{
+public:
+    StorageQuery(const LoadedTree &tree, operations::DeploymentStatus &status)
+        : m_tree(tree), m_status(status)
+    {
+    }
+
+    void run()
+    {
+        QMap<QString, QList<Wanted>> byRuntime;
+        for (const Wanted &wanted : operations::questionsOf(*m_tree.configuration, m_tree.meta).storages) {
+            if (const QString state = m_tree.meta.storageState.value(wanted.name).state;
+                state.isEmpty() || state == "destroyed"_L1)
+                continue;
+            byRuntime[wanted.runtime].append(wanted);
+            m_rows.insert(wanted.name, {wanted.name, u"unknown"_s, wanted.id, {}, {}, false});
+        }
+        for (const auto &[runtime, storages] : byRuntime.asKeyValueRange()) {
+            if (const Result<void> asked = ask(runtime, storages); !asked)
+                report(asked.error().message);
+        }
+        addSnapshots();
+        m_status.storages = m_rows.values();
+    }
+
+private:
+    void report(const QString &problem) { m_status.problems.append(u"status: "_s + problem); }
+
+    Result<void> ask(const QString &runtimeName, const QList<Wanted> &storages)
+    {
+        const auto environment = environmentForTarget(m_tree, QProcessEnvironment::systemEnvironment());
+        if (!environment)
+            return std::unexpected(environment.error());
+        const auto &runtime =
+            *m_tree.configuration->builderAs<model::AwsRuntime>(config::BuilderClass::Runtime, runtimeName);
+        QStringList builders;
+        for (const Wanted &wanted : storages)
+            builders.append(wanted.owner);
+        // In another account, every storage would seem to be missing.
+        if (const auto account = verifyAccount(m_tree, runtime, builders, *environment); !account)
+            return std::unexpected(account.error());
+        const auto found = askStorages(*m_tree.configuration, storages, *environment);
+        for (qsizetype i = 0; i < storages.size(); ++i)
+            describe(storages[i], found[i], runtime.region);
+        return {};
+    }
+
+    void describe(const Wanted &wanted, const Result<std::optional<live::Resource>> &found,
+                  const QString &region)
+    {
+        StorageStatus &row = m_rows[wanted.name];
+        if (wanted.type == "ebs"_L1)
+            m_volumes.append(wanted.name);
+        if (!found) {
+            report(tr("Cannot read storage '%1': %2").arg(wanted.name, found.error().message));
+            return;
+        }
+        const std::optional<live::Resource> &resource = *found;
+        if (!resource) {
+            row.state = u"missing"_s;
+            report(
+                tr("Storage '%1' was applied but does not exist. If another checkout removed it, pull or run "
+                   "`cs-image-system state sync`.")
+                    .arg(wanted.name));
+            return;
+        }
+        row.state = wanted.archived ? u"archived"_s : resource->state;
+        row.id = resource->id;
+        if (wanted.type == "s3"_L1)
+            row.address = u"s3://"_s + row.id;
+        else if (wanted.type == "efs"_L1)
+            row.address = u"%1.efs.%2.amazonaws.com%3"_s.arg(
+                row.id, region, region.startsWith("cn-"_L1) ? u".cn"_s : QString());
+    }
+
+    void addSnapshots()
+    {
+        if (m_volumes.isEmpty())
+            return;
+        const Result<QList<StorageSnapshot>> found = listSnapshots(m_tree, {});
+        if (!found) {
+            report(tr("Cannot list the snapshots: %1").arg(found.error().message));
+            return;
+        }
+        for (const QString &name : std::as_const(m_volumes))
+            m_rows[name].snapshotsKnown = true;
+        for (const auto &[storage, snapshot] : *found) {
+            if (m_volumes.contains(storage))
+                m_rows[storage].snapshots.append(
+                    {snapshot.id, QDateTime::fromString(snapshot.settings.value(u"started"_s), Qt::ISODate),
+                     snapshot.state == "completed"_L1});
+        }
+    }
+
+    const LoadedTree &m_tree;
+    operations::DeploymentStatus &m_status;
+    QMap<QString, StorageStatus> m_rows;
+    QStringList m_volumes; ///< the EBS storages whose account could be asked
+};
+
+// A bucket's name can be an encrypted value.
+void concealSecrets(operations::DeploymentStatus &status, const secrets::Opened &opened)
+{
+    for (StorageStatus &storage : status.storages) {
+        storage.id = opened.conceal(storage.id);
+        storage.address = opened.conceal(storage.address);
+    }
+    for (QStringList *sentences : {&status.appliedElsewhere, &status.problems}) {
+        for (QString &sentence : *sentences)
+            sentence = opened.conceal(sentence);
+    }
+}
+
+} // namespace
+
+operations::DeploymentStatus queryDeployment(const TreeOptions &options)
+{
+    operations::DeploymentStatus status;
+    status.read = QDateTime::currentDateTimeUtc();
+    const Result<LoadedTree> tree = loadTree(options, files::SystemClock().now());
+    if (const auto failed = loadFailure(tree)) {
+        status.problems = QStringList{tr("The project does not load, so nothing was read.")} + failed->err;
+        return status;
+    }
+    const operations::StatusReport instances = instanceStatus(*tree, {});
+    status.instances = instances.instances;
+    status.problems = instances.problems;
+    StorageQuery(*tree, status).run();
+    const BackendComparison backends = compareWithBackends(*tree, options);
+    status.appliedElsewhere = backends.missed;
+    status.problems += backends.problems;
+    status.problems.removeDuplicates();
+    if (tree->configuration->opened)
+        concealSecrets(status, *tree->configuration->opened);
+    return status;
+}
+
+} // namespace csis::runs

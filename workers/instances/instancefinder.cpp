@@ -1,0 +1,76 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "workers/instances/instancefinder.h"
+
+#include "workers/runs/accountcheck.h"
+#include "workers/runs/say.h"
+#include "workers/runs/target.h"
+
+using namespace Qt::StringLiterals;
+
+namespace csis::runs {
+
+InstanceFinder::InstanceFinder(QString command, const LoadedTree &tree, SessionUse session)
+    : m_command(std::move(command)), m_tree(tree), m_session(session)
+{
+}
+
+Result<FoundInstance> InstanceFinder::find(const QString &name)
+{
+    const model::Instance *instance = m_tree.configuration->instance(declaredName(name));
+    if (!instance)
+        return std::unexpected(named({u"machine.unknown"_s, tr("instance '%1' is not declared").arg(name)}));
+    if (!m_tree.meta.launchParams.value(instance->name).launched)
+        return std::unexpected(
+            named({u"machine.not-launched"_s,
+                   tr("instance '%1' has not been launched; run `cs-image-system apply` first").arg(name)}));
+    if (!m_listingByBuilder.contains(instance->type))
+        m_listingByBuilder.emplace(instance->type, list(*instance));
+    return m_listingByBuilder.at(instance->type).and_then([&](const Listing &listing) {
+        const MachineAccess access{instance, listing.access.runtime, listing.access.client};
+        return cloud::machineAmong(listing.machines, instance->name, access.recordedId(m_tree.meta))
+            .transform([&](const live::Machine &machine) { return FoundInstance{access, machine}; })
+            .transform_error([this](const Error &error) {
+                return named(
+                    {error.id,
+                     error.message + u". "_s +
+                         tr("If another checkout replaced it, pull or run `cs-image-system state sync`.")});
+            });
+    });
+}
+
+QString InstanceFinder::declaredName(const QString &name) const
+{
+    if (name.isEmpty() || m_tree.configuration->instance(name))
+        return name;
+    for (const auto &[instance, launch] : m_tree.meta.launchParams.asKeyValueRange()) {
+        if (launch.alias == name || launch.hostname == name)
+            return instance;
+    }
+    return name;
+}
+
+Result<InstanceFinder::Listing> InstanceFinder::list(const model::Instance &instance) const
+{
+    const auto environment = environmentForTarget(m_tree, QProcessEnvironment::systemEnvironment());
+    if (!environment)
+        return std::unexpected(named(environment.error()));
+    const auto access = accessTo(m_command, *m_tree.configuration, instance.name, *environment, m_session);
+    if (!access)
+        return std::unexpected(access.error());
+    // In another account, every instance would seem to be missing.
+    if (const auto account =
+            verifyAccount(m_tree, *access->runtime, {instance.type}, access->client.callerIdentity());
+        !account && account.error().id == "account.wrong"_L1)
+        return std::unexpected(named(account.error()));
+    return access->client.machinesNamed({})
+        .transform([&](const QList<live::Machine> &machines) { return Listing{*access, machines}; })
+        .transform_error([this](const Error &error) { return named(error); });
+}
+
+Error InstanceFinder::named(const Error &error) const
+{
+    return {error.id, m_command + u": "_s + error.message, error.code};
+}
+
+} // namespace csis::runs

@@ -1,0 +1,214 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "workers/instances/instanceupdater.h"
+
+#include "core/aws/addresses.h"
+#include "core/gate/datalesstypes.h"
+#include "core/operations/liveupdate.h"
+
+#include "workers/runs/recordchanges.h"
+#include "workers/runs/say.h"
+#include "workers/runs/target.h"
+
+using namespace Qt::StringLiterals;
+
+namespace csis::runs {
+namespace {
+
+/// What a plan does to one instance.
+struct PlannedInstance
+{
+    QString id; ///< empty if the plan creates or deletes the instance
+    QString state;
+    bool changesAccounts = false;
+    QStringList attaches;
+};
+
+QHash<QString, PlannedInstance> plannedInstances(const gate::DetailedPlan &plan)
+{
+    QHash<QString, PlannedInstance> byModule;
+    for (const gate::ResourceChange &change : plan.resources) {
+        if (!change.isCurrent())
+            continue;
+        PlannedInstance &instance = byModule[change.module];
+        if (change.type == "aws_instance"_L1 && !change.destroys()) {
+            instance.id = change.priorId();
+            instance.state = change.before["instance_state"_L1].toString();
+        } else if (change.type == "aws_volume_attachment"_L1 && change.creates()) {
+            instance.attaches.append(change.index.toString());
+        } else if (gate::isAccountList(change.address) && change.action == gate::PlanAction::Update) {
+            instance.changesAccounts |= change.before["value"_L1] != change.after["value"_L1];
+        }
+    }
+    return byModule;
+}
+
+} // namespace
+
+InstanceUpdater::InstanceUpdater(LoadedTree &tree, QString root, QProcessEnvironment environment,
+                                 cloud::Progress progress)
+    : m_tree(tree), m_configuration(configurationForTarget(tree)), m_root(std::move(root)),
+      m_environment(std::move(environment)), m_progress(std::move(progress))
+{
+}
+
+Result<QList<operations::SideEffect>> InstanceUpdater::list(const gate::DetailedPlan &plan) const
+{
+    const QHash<QString, PlannedInstance> planned = plannedInstances(plan);
+    QMap<QString, QString> running;
+    for (const model::Instance &instance : m_configuration->instances) {
+        const PlannedInstance change = planned.value(aws::moduleAddress(instance.ref()));
+        if (instance.type != m_root || change.id.isEmpty())
+            continue;
+        if (!change.state.startsWith("stop"_L1)) {
+            running.insert(instance.name, change.id);
+            continue;
+        }
+        // It has the UUID of its original until it is first mounted.
+        for (const QString &name : change.attaches) {
+            if (const model::Storage *storage = m_configuration->storage(name);
+                storage && !storage->snapshotId.isEmpty())
+                return failure(u"side-effect.unsafe"_s, tr("Instance '%1' is stopped, and could mistake the "
+                                                           "restored storage '%2' for its original "
+                                                           "when it boots. Run `start %1`, and apply again.")
+                                                            .arg(instance.name, name));
+        }
+    }
+    const LaunchScripts scripts = readLaunchScripts(*m_configuration, m_tree.meta, running, m_environment);
+    if (!scripts.problems.isEmpty())
+        return failure(u"live.unknown"_s, scripts.problems.join(u'\n'));
+
+    lifecycle::InstanceUpdates updates(*m_configuration, m_tree.meta);
+    QList<operations::SideEffect> effects;
+    for (const auto &[name, id] : running.asKeyValueRange()) {
+        const std::optional<aws::InstanceView> view = updates.viewOf(*m_configuration->instance(name));
+        const std::optional<meta::InstanceContents> known = updates.known(name, id, scripts.byId);
+        if (!view || !view->isLive || !known)
+            continue;
+        QStringList changes = updates.compare(*view, *known).changes;
+        if (changes.isEmpty() && known->managesAccounts && planned.value(view->module()).changesAccounts)
+            changes.append(tr("check its accounts"));
+        if (!changes.isEmpty())
+            effects.append({updateInstancesAction + u':' + m_root, u"update"_s, name, id,
+                            tr("Update instance %1 (%2): %3").arg(name, id, changes.join(u"; "_s))});
+    }
+    return effects;
+}
+
+Result<void> InstanceUpdater::perform(const cloud::AwsClient &client, const QMap<QString, QString> &instances)
+{
+    QStringList problems;
+    for (const auto &[name, id] : instances.asKeyValueRange()) {
+        if (const Result<void> updated = update(client, name, id); !updated)
+            problems.append(
+                tr("Instance %1 (%2) is not up to date: %3").arg(name, id, updated.error().message));
+    }
+    if (problems.isEmpty())
+        return {};
+    return failure(u"live.failed"_s, problems.join(u'\n') + u'\n' +
+                                         tr("The plan was applied. Fix the cause, and apply again."));
+}
+
+Result<void> InstanceUpdater::update(const cloud::AwsClient &client, const QString &name, const QString &id)
+{
+    constexpr int timeoutSeconds = 300;
+    const Result<QString> launchScript = cloud::launchScriptOf(client, id);
+    if (!launchScript)
+        return std::unexpected(launchScript.error());
+    lifecycle::InstanceUpdates updates(*m_configuration, m_tree.meta);
+    const model::Instance *instance = m_configuration->instance(name);
+    const std::optional<aws::InstanceView> view = instance ? updates.viewOf(*instance) : std::nullopt;
+    const std::optional<meta::InstanceContents> known = updates.known(name, id, {{id, *launchScript}});
+    if (!view || !known)
+        return failure(u"live.undeclared"_s, tr("it is no longer declared"));
+
+    m_progress(tr("Updating instance %1 (%2)").arg(name, id));
+    const operations::LiveUpdate update(*m_configuration, m_tree.meta, *view, *known, *launchScript);
+    const Result<live::Invocation> answer =
+        cloud::runOnMachine(client, id, update.script(), timeoutSeconds, u"update "_s + name);
+    const bool isUnreachable =
+        answer ? answer->exit < 0 && answer->out.isEmpty()
+               : answer.error().id == "machine.unreachable"_L1 || answer.error().id == "machine.timeout"_L1;
+    if (isUnreachable) {
+        const QString cause =
+            answer ? tr("Systems Manager reports %1").arg(answer->status) : answer.error().message;
+        if (!updates.compare(*view, *known).revoked.isEmpty())
+            return failure(u"machine.unreachable"_s, cause);
+        m_progress(tr("Instance %1 stays pending: %2").arg(name, cause));
+        return {};
+    }
+    if (!answer)
+        return std::unexpected(answer.error());
+
+    const operations::LiveUpdate::Outcome outcome = update.outcome(answer->out);
+    if (Result<void> recorded = record(name, outcome.contents); !recorded)
+        return recorded;
+    if (outcome.hasFailed)
+        return failure(u"live.failed"_s,
+                       answer->err.trimmed().isEmpty() ? answer->status : answer->err.trimmed());
+    if (known->managesAccounts && view->fetchesAccounts() && !outcome.contents.fetchesAccounts)
+        m_progress(tr("warning: instance %1 cannot fetch its accounts at boot. Its role must be allowed to "
+                      "read the parameters under /csis/%2/. %3")
+                       .arg(name, view->profile, answer->err.trimmed()));
+    m_progress(
+        (m_tree.target == Target::Sandbox ? tr("Updated instance %1 (simulated)") : tr("Updated instance %1"))
+            .arg(name));
+    return {};
+}
+
+Result<void> InstanceUpdater::record(const QString &name, const meta::InstanceContents &contents)
+{
+    const CommandAnswer answer = changeRecords(
+        m_tree, m_configuration->root, {}, [&](const LoadedTree &tree, const lifecycle::Occasion &) {
+            meta::Resources resources(tree.meta);
+            meta::ResourceRecord entry = resources.find(aws::instancesKind, name);
+            entry.contents = contents;
+            resources.set(aws::instancesKind, name, entry);
+            return operations::RecordChange{{{meta::file::resources, resources.encode()}}, {}};
+        });
+    return answer.exit == 0 ? Result<void>() : failure(u"records.refused"_s, answer.err.join(u'\n'));
+}
+
+LaunchScripts readLaunchScripts(const config::Configuration &configuration, const meta::MetaState &meta,
+                                const QMap<QString, QString> &instances,
+                                const QProcessEnvironment &environment)
+{
+    lifecycle::InstanceUpdates updates(configuration, meta);
+    std::map<QString, Result<MachineAccess>> accessByBuilder;
+    LaunchScripts scripts;
+    for (const auto &[name, id] : instances.asKeyValueRange()) {
+        const model::Instance *instance = configuration.instance(name);
+        if (!instance || !updates.needsLaunchScript(*instance, id))
+            continue;
+        if (!accessByBuilder.contains(instance->type))
+            accessByBuilder.emplace(
+                instance->type, accessTo(u"sign-in"_s, configuration, name, environment, SessionUse::None));
+        Result<MachineAccess> &access = accessByBuilder.at(instance->type);
+        const Result<QString> script =
+            access.and_then([&](const MachineAccess &one) { return cloud::launchScriptOf(one.client, id); });
+        if (script) {
+            scripts.byId.insert(id, *script);
+        } else if (script.error().code != "InvalidInstanceID.NotFound"_L1) {
+            scripts.problems.append(
+                tr("The accounts of instance '%1' were not checked: %2").arg(name, script.error().message));
+            access = std::unexpected(script.error()); // the others would wait for the same failure
+        }
+    }
+    return scripts;
+}
+
+QStringList describePendingUpdates(const config::Configuration &configuration, const meta::MetaState &meta,
+                                   const QProcessEnvironment &environment)
+{
+    QMap<QString, QString> instances;
+    for (const QString &name : meta.launchParams.keys())
+        instances.insert(name, meta::instanceId(meta, name));
+    const LaunchScripts scripts = readLaunchScripts(configuration, meta, instances, environment);
+    QStringList sentences = scripts.problems;
+    for (const lifecycle::PendingUpdate &update :
+         lifecycle::InstanceUpdates(configuration, meta).pending(scripts.byId))
+        sentences.append(lifecycle::InstanceUpdates::describe(update));
+    return sentences;
+}
+
+} // namespace csis::runs

@@ -1,0 +1,139 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "workers/instances/power.h"
+
+#include "core/lifecycle/instanceupdates.h"
+#include "workers/files/system.h"
+#include "workers/instances/instancefinder.h"
+#include "workers/runs/say.h"
+
+using namespace Qt::StringLiterals;
+
+namespace csis::runs {
+namespace {
+
+// An instance whose entry was removed exists, and is billed, until the next apply.
+QStringList declaredAndLaunched(const LoadedTree &tree)
+{
+    QStringList names;
+    for (const model::Instance &instance : tree.configuration->instances)
+        names.append(instance.name);
+    for (const auto &[name, launch] : tree.meta.launchParams.asKeyValueRange()) {
+        if (launch.launched && !names.contains(name))
+            names.append(name);
+    }
+    return names;
+}
+
+Result<void> stop(const FoundInstance &found, const cloud::Progress &progress)
+{
+    return cloud::stopInstance(found.access.client, found.machine.id, progress)
+        .and_then([&](bool isStopped) -> Result<void> {
+            if (isStopped)
+                return {};
+            return failure(u"instance.terminated"_s,
+                           tr("instance %1 was terminated in the meantime").arg(found.machine.id));
+        });
+}
+
+QString labelOf(const FoundInstance &found)
+{
+    return u"'%1' (%2)"_s.arg(found.access.instance->name, found.machine.id);
+}
+
+QString stopQuestion(const QList<FoundInstance> &instances)
+{
+    QStringList labels;
+    for (const FoundInstance &found : instances)
+        labels.append(labelOf(found));
+    return (labels.size() == 1
+                ? tr("Stop instance %1? This ends every session and program on it, and erases "
+                     "instance store disks. EBS volumes are kept.")
+                : tr("Stop instances %1? This ends every session and program on them, and erases "
+                     "instance store disks. EBS volumes are kept."))
+        .arg(labels.join(u", "_s));
+}
+
+} // namespace
+
+operations::StatusReport instanceStatus(const LoadedTree &tree, const QStringList &names)
+{
+    InstanceFinder finder(u"status"_s, tree, SessionUse::None);
+    QMap<QString, QStringList> pending;
+    for (const lifecycle::PendingUpdate &update :
+         lifecycle::InstanceUpdates(*tree.configuration, tree.meta).pending())
+        pending.insert(update.instance, update.changes);
+    operations::StatusReport report;
+    for (const QString &name : names.isEmpty() ? declaredAndLaunched(tree) : names) {
+        const Result<FoundInstance> found = finder.find(name);
+        if (found) {
+            const QString &declared = found->access.instance->name;
+            report.instances.append({declared, found->machine.state, found->machine.id,
+                                     tree.meta.launchParams.value(declared).hostname, pending.value(declared),
+                                     found->machine.settings.value(u"address"_s)});
+        } else if (found.error().id == "machine.not-launched"_L1) {
+            report.instances.append({name, u"not-launched"_s, {}, {}, {}, {}});
+        } else {
+            report.instances.append({name,
+                                     found.error().id == "machine.absent"_L1 ? u"missing"_s : u"unknown"_s,
+                                     {},
+                                     {},
+                                     {},
+                                     {}});
+            report.problems.append(found.error().message);
+        }
+    }
+    report.problems.removeDuplicates();
+    return report;
+}
+
+CommandAnswer changePower(const PowerRequest &request)
+{
+    const bool stops = request.action == PowerRequest::Action::Stop;
+    const QString command = stops ? u"stop"_s : u"start"_s;
+    const Result<LoadedTree> tree = loadTree(request.tree, files::SystemClock().now());
+    if (const auto failed = loadFailure(tree))
+        return *failed;
+    const QString done = stops ? tr("Instance %1 is stopped. AWS still bills for its volumes.")
+                               : tr("Instance %1 is running.");
+    const QString planned = stops ? tr("Would stop instance %1.") : tr("Would start instance %1.");
+    InstanceFinder finder(command, *tree, SessionUse::None);
+    CommandAnswer answer;
+    QList<FoundInstance> changing;
+    QSet<QString> seen; // a name and an alias can mean the same instance
+    for (const QString &name : request.instances) {
+        const Result<FoundInstance> found = finder.find(name);
+        if (!found) {
+            answer.err.append(found.error().message);
+            continue;
+        }
+        if (seen.contains(found->machine.id))
+            continue;
+        seen.insert(found->machine.id);
+        if (found->machine.state == (stops ? "stopped"_L1 : "running"_L1))
+            answer.out.append(done.arg(labelOf(*found)));
+        else if (request.dryRun)
+            answer.out.append(planned.arg(labelOf(*found)));
+        else
+            changing.append(*found);
+    }
+    answer.err.removeDuplicates();
+    if (stops && !changing.isEmpty() && !request.approves(stopQuestion(changing))) {
+        answer.err.append(tr("Not approved; nothing was changed. Use --yes to skip the prompt."));
+        changing.clear();
+    }
+    for (const FoundInstance &found : std::as_const(changing)) {
+        const Result<void> changed =
+            stops ? stop(found, request.progress)
+                  : cloud::startInstance(found.access.client, found.machine.id, request.progress);
+        const QString prefix = request.instances.size() == 1 ? command : command + u' ' + labelOf(found);
+        if (changed)
+            answer.out.append(done.arg(labelOf(found)));
+        else
+            answer.err.append(prefix + u": "_s + changed.error().message);
+    }
+    answer.exit = answer.err.isEmpty() ? 0 : 1;
+    return answer;
+}
+
+} // namespace csis::runs

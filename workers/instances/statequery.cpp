@@ -1,0 +1,321 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "workers/instances/statequery.h"
+
+#include "core/aws/addresses.h"
+#include "core/config/runtimes.h"
+#include "core/config/sourcetree.h"
+#include "workers/cloud/accounts.h"
+#include "workers/files/atomic.h"
+#include "workers/files/system.h"
+#include "workers/instances/instanceupdater.h"
+#include "workers/instances/storageimport.h"
+#include "workers/runs/recordchanges.h"
+#include "workers/runs/say.h"
+#include "workers/runs/target.h"
+
+#include <QDateTime>
+#include <QDir>
+#include <QJsonDocument>
+#include <QUrl>
+
+#include <algorithm>
+#include <map>
+
+using namespace Qt::StringLiterals;
+
+namespace csis::runs {
+namespace {
+
+using operations::Wanted;
+
+/// One runtime's account. Of each kind everything is asked for at once: a tree may have thousands.
+class Account
+{
+public:
+    explicit Account(Result<cloud::AwsClient> client) : m_client(std::move(client)) {}
+
+    Result<QList<live::OwnImage>> images() const { return m_client ? m_client->ownImages() : std::unexpected(m_client.error()); }
+
+    Result<std::optional<live::Machine>> machine(const Wanted &wanted)
+    {
+        if (!m_client)
+            return std::unexpected(m_client.error());
+        if (!m_machines)
+            m_machines = m_client->machinesNamed({});
+        if (!*m_machines)
+            return std::unexpected(m_machines->error());
+        const Result<live::Machine> found = cloud::machineAmong(**m_machines, wanted.lookup, wanted.id);
+        if (found)
+            return std::optional(*found);
+        return found.error().id == "machine.absent"_L1 ? Result<std::optional<live::Machine>>(std::nullopt) : std::unexpected(found.error());
+    }
+
+    Result<std::optional<live::Resource>> storage(const Wanted &wanted)
+    {
+        if (!m_client)
+            return std::unexpected(m_client.error());
+        if (wanted.type == "s3"_L1)
+            return bucket(wanted.lookup);
+        if (wanted.type == "efs"_L1)
+            return fileSystem(wanted);
+        Listed &disks = wanted.archived ? m_snapshots : m_volumes;
+        if (!disks)
+            disks = wanted.archived ? m_client->snapshotsNamed({}) : m_client->volumesNamed({});
+        if (!*disks)
+            return std::unexpected(disks->error());
+        for (const live::Resource &one : **disks) {
+            if (wanted.id.isEmpty() ? one.tags.value(u"Name"_s) == wanted.lookup : one.id == wanted.id)
+                return one;
+        }
+        return std::nullopt;
+    }
+
+    Result<QList<live::Resource>> all(const QString &type)
+    {
+        if (!m_client)
+            return std::unexpected(m_client.error());
+        if (type != "instance"_L1) {
+            Listed &listed = type == "efs"_L1 ? m_fileSystems : m_volumes;
+            if (!listed)
+                listed = type == "efs"_L1 ? m_client->fileSystems() : m_client->volumesNamed({});
+            return *listed;
+        }
+        if (!m_machines)
+            m_machines = m_client->machinesNamed({});
+        return m_machines->transform([](const QList<live::Machine> &machines) {
+            QList<live::Resource> resources;
+            for (const live::Machine &machine : machines)
+                resources.append({machine.id, machine.state, 0, machine.tags, {}});
+            return resources;
+        });
+    }
+
+private:
+    using Listed = std::optional<Result<QList<live::Resource>>>; ///< nothing until it is asked for
+
+    Result<std::optional<live::Resource>> bucket(const QString &name) const
+    {
+        const Result<QByteArray> body = m_client->get(u"s3"_s, name + u"?tagging="_s);
+        live::Resource found{name, u"active"_s, 0, {}, {}};
+        if (!body) {
+            if (body.error().code == "NoSuchBucket"_L1 || body.error().code == "404"_L1)
+                return std::nullopt;
+            if (body.error().code != "NoSuchTagSet"_L1)
+                return std::unexpected(body.error());
+        } else if (const Result<live::AwsTags> tags = live::readBucketTags(*body)) {
+            found.tags = *tags;
+        }
+        const Result<QByteArray> lifecycle = m_client->get(u"s3"_s, name + u"?lifecycle="_s);
+        if (lifecycle || lifecycle.error().code == "NoSuchLifecycleConfiguration"_L1)
+            found.hasLifecycle = lifecycle.has_value();
+        const auto setting = [&](const QString &resource) {
+            return m_client->get(u"s3"_s, name + u'?' + resource + u'=').and_then([](const QByteArray &xml) { return live::parse(xml, {}); });
+        };
+        if (const auto block = setting(u"publicAccessBlock"_s); block || block.error().code == "NoSuchPublicAccessBlockConfiguration"_L1) {
+            constexpr qsizetype switches = 4;
+            const bool isBlocked = block && std::ranges::count_if(block->children, [](const live::Element &one) { return one.text.toLower() == "true"_L1; }) == switches;
+            found.settings.insert(u"public_access"_s, isBlocked ? u"blocked"_s : u"not blocked"_s);
+        }
+        if (const auto versioning = setting(u"versioning"_s))
+            found.settings.insert(u"versioning"_s, (*versioning)["Status"_L1].isMissing() ? u"off"_s : (*versioning)["Status"_L1].text);
+        return found;
+    }
+
+    Result<std::optional<live::Resource>> fileSystem(const Wanted &wanted)
+    {
+        if (!m_fileSystems)
+            m_fileSystems = m_client->fileSystems();
+        if (!*m_fileSystems)
+            return std::unexpected(m_fileSystems->error());
+        for (const live::Resource &one : **m_fileSystems) {
+            if (wanted.id.isEmpty() ? one.tags.value(u"Name"_s) != wanted.lookup : one.id != wanted.id)
+                continue;
+            live::Resource found = one;
+            const Result<QByteArray> body = m_client->get(u"efs"_s, u"2015-02-01/file-systems/%1/lifecycle-configuration"_s.arg(one.id));
+            if (const Result<bool> has = body ? live::readFileSystemLifecycle(*body) : std::unexpected(body.error()))
+                found.hasLifecycle = *has;
+            return found;
+        }
+        return std::nullopt;
+    }
+
+    Result<cloud::AwsClient> m_client;
+    Listed m_fileSystems;
+    Listed m_volumes;
+    Listed m_snapshots;
+    std::optional<Result<QList<live::Machine>>> m_machines;
+};
+
+/// The accounts of a project's runtimes, each signed in to when it is first needed.
+class Accounts
+{
+public:
+    Accounts(const config::Configuration &configuration, const QProcessEnvironment &environment) : m_configuration(configuration), m_environment(environment) {}
+
+    Account &operator()(const QString &name)
+    {
+        // Nobody waits long for an answer that a run can do without.
+        const cloud::RetryPolicy retries{.attempts = 2};
+        const auto known = m_accounts.find(name);
+        if (known != m_accounts.end())
+            return known->second;
+        const auto *runtime = m_configuration.builderAs<model::AwsRuntime>(config::BuilderClass::Runtime, name);
+        return m_accounts.emplace(name, Account(cloud::clientOf(*runtime, m_environment, retries))).first->second;
+    }
+
+    Result<QList<operations::Untracked>> untracked(const meta::MetaState &meta, const QList<model::ItemRef> &items)
+    {
+        return operations::findUntracked(m_configuration, meta, items, [this](const QString &runtime, const QString &type) { return (*this)(runtime).all(type); });
+    }
+
+private:
+    const config::Configuration &m_configuration;
+    const QProcessEnvironment &m_environment;
+    std::map<QString, Account> m_accounts;
+};
+
+bool sessionsLast(const config::Configuration &configuration, const QProcessEnvironment &environment, QStringList &lines)
+{
+    const qint64 now = QDateTime::currentSecsSinceEpoch();
+    const int minutes = configuration.settings.config.expectedRunMinutes;
+    bool last = true;
+    for (const live::SessionState &one : cloud::sessionsOf(config::awsRuntimes(configuration), environment, now)) {
+        lines.append(live::sessionLine(one, now, minutes));
+        last = last && !live::isUnusable(one) && !live::isShort(one, now, minutes);
+    }
+    return last;
+}
+
+} // namespace
+
+operations::Reality askReality(const config::Configuration &configuration, const meta::MetaState &meta, const QProcessEnvironment &environment)
+{
+    Accounts account(configuration, environment);
+    const operations::Questions questions = operations::questionsOf(configuration, meta);
+    operations::Reality reality;
+    for (const QString &runtime : questions.runtimes)
+        reality.images.insert(runtime, account(runtime).images());
+    for (const Wanted &wanted : questions.storages)
+        reality.storages.insert(wanted.name, account(wanted.runtime).storage(wanted));
+    for (const Wanted &wanted : questions.instances)
+        reality.instances.insert(wanted.name, account(wanted.runtime).machine(wanted));
+    QList<model::ItemRef> declared;
+    for (const QString kind : {aws::storagesKind, aws::instancesKind}) {
+        for (const QString &name : configuration.names(kind))
+            declared.append({kind, name});
+    }
+    reality.untracked = account.untracked(meta, declared);
+    return reality;
+}
+
+Result<std::optional<live::Resource>> askStorage(const config::Configuration &configuration, const Wanted &wanted, const QProcessEnvironment &environment)
+{
+    return Accounts(configuration, environment)(wanted.runtime).storage(wanted);
+}
+
+QList<Result<std::optional<live::Resource>>> askStorages(const config::Configuration &configuration, const QList<Wanted> &storages,
+                                                         const QProcessEnvironment &environment)
+{
+    Accounts account(configuration, environment);
+    QList<Result<std::optional<live::Resource>>> found;
+    for (const Wanted &wanted : storages)
+        found.append(account(wanted.runtime).storage(wanted));
+    return found;
+}
+
+Result<QList<operations::Untracked>> askUntracked(const config::Configuration &configuration, const meta::MetaState &meta,
+                                                  const QList<model::ItemRef> &items, const QProcessEnvironment &environment)
+{
+    return Accounts(configuration, environment).untracked(meta, items);
+}
+
+Result<operations::StateReport> queryState(LoadedTree &tree, const QString &run, const QProcessEnvironment &environment, bool contact,
+                                           const QList<gate::GuardSanction> &allowed)
+{
+    operations::Reality reality;
+    if (contact)
+        reality = askReality(*tree.configuration, tree.meta, environment);
+    reality.asked = contact;
+    operations::StateReport report = operations::compareState(*tree.configuration, tree.meta, reality, run);
+    for (operations::Drift &drift : report.drift) {
+        const QString module = aws::moduleAddress({drift.kind + u's', drift.name});
+        drift.hard = drift.hard && std::ranges::none_of(allowed, [&](const gate::GuardSanction &one) {
+            return one.rule == "recreate"_L1 && gate::sanctions(module, one.address);
+        });
+    }
+    // A dry run leaves no report where there is nothing to say.
+    if (!contact && tree.stateReport.isEmpty() && report.drift.isEmpty())
+        return report;
+    QByteArray bytes = contact ? report.encode() : operations::withRecordsOf(report, tree.stateReport);
+    if (tree.configuration->opened)
+        bytes = tree.configuration->opened->conceal(QString::fromUtf8(bytes)).toUtf8();
+    if (const auto written = files::replaceFile(QDir(tree.configuration->root).filePath(targetPath(tree.target, config::stateReportFile)), bytes); !written)
+        return std::unexpected(written.error());
+    tree.stateReport = bytes;
+    return report;
+}
+
+CommandAnswer stateQuery(const StateRequest &request, const QProcessEnvironment &caller, QJsonObject *json)
+{
+    const Clock::Instant started = files::SystemClock().now();
+    Result<LoadedTree> tree = loadTree(request.tree, started);
+    if (const auto failed = loadFailure(tree))
+        return *failed;
+    const Result<QProcessEnvironment> environment = environmentForTarget(*tree, caller);
+    if (!environment)
+        return {1, {}, {u"state: "_s + environment.error().message}};
+    CommandAnswer answer;
+    const bool lasting = sessionsLast(*tree->configuration, *environment, answer.err);
+    const Result<operations::StateReport> report = queryState(*tree, runId(started), *environment, true);
+    if (!report)
+        return {1, {}, {u"state: "_s + report.error().message}};
+    answer.out = report->lines();
+    answer.err += describePendingUpdates(*tree->configuration, tree->meta, *environment);
+    if (json)
+        *json = QJsonDocument::fromJson(report->encode()).object();
+    answer.exit = report->isHard() || (request.strict && (report->isStrictlyWrong() || !lasting)) ? 1 : 0;
+    return answer;
+}
+
+CommandAnswer stateImport(const StateRequest &request, const QProcessEnvironment &caller)
+{
+    const Clock::Instant started = files::SystemClock().now();
+    Result<LoadedTree> tree = loadTree(request.tree, started);
+    if (const auto failed = loadFailure(tree))
+        return *failed;
+    const Result<QProcessEnvironment> environment = environmentForTarget(*tree, caller);
+    if (!environment)
+        return refusal(u"state: "_s + environment.error().message);
+    operations::Reality reality = askReality(*tree->configuration, tree->meta, *environment);
+    CommandAnswer adapted = request.import.storages ? importForeignStorages(request.tree, *tree, reality) : CommandAnswer();
+    if (!adapted.out.isEmpty())
+        tree = loadTree(request.tree, started);
+    if (const auto failed = loadFailure(tree))
+        return *failed;
+    const QList<meta::BuildRecord> before = tree->meta.lineage;
+    const auto takeOver = [&](const LoadedTree &now, const lifecycle::Occasion &occasion) -> Result<operations::RecordChange> {
+        const auto isIn = [](const QList<meta::BuildRecord> &lineage, const QString &id) {
+            return std::ranges::find(lineage, id, &meta::BuildRecord::buildId) != lineage.end();
+        };
+        // What somebody disposed of since the account was asked is not foreign: it is gone.
+        for (Result<QList<live::OwnImage>> &images : reality.images) {
+            if (images)
+                images->removeIf([&](const live::OwnImage &image) { return isIn(before, image.id) && !isIn(now.meta.lineage, image.id); });
+        }
+        operations::RecordChange change = operations::importState(now.configuration->forEmission(), now.meta, reality, request.import, occasion.run);
+        const QString imported = change.lines.join(u", "_s);
+        change.lines = adapted.out;
+        if (!imported.isEmpty() || adapted.out.isEmpty())
+            change.lines.append(imported.isEmpty() ? u"nothing foreign to import"_s : u"imported: "_s + imported);
+        for (const QString &one : operations::compareState(*now.configuration, now.meta, reality, occasion.run).unavailable)
+            change.lines.append(u"  unavailable: "_s + one);
+        return change;
+    };
+    CommandAnswer answer = changeRecords(*tree, request.tree.root, {runId(started), recordTime()}, takeOver);
+    answer.err += adapted.err;
+    answer.exit = std::max(answer.exit, adapted.exit);
+    return answer;
+}
+
+} // namespace csis::runs

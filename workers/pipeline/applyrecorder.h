@@ -1,0 +1,58 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/lifecycle/recording.h"
+#include "workers/pipeline/runcontext.h"
+#include "workers/team/backendguard.h"
+
+namespace csis::runs {
+
+/// Brings meta-state, and the backend's copy of it, up to date with the state of one root module. A marker
+/// file exists from the start of an apply until its result is recorded, so that the next run can finish the
+/// job after a crash.
+class ApplyRecorder
+{
+public:
+    enum class Outcome {
+        Unchanged, ///< the plan was empty and was not applied
+        Applied,
+        Incomplete, ///< the apply succeeded and a later step failed
+        Partial,    ///< the apply failed or was killed
+    };
+
+    ApplyRecorder(RunContext &context, const lifecycle::Root &root);
+
+    BackendGuard &backend() { return m_backend; }
+    /// Keeps other applies out, in this checkout and in others, until close().
+    Result<void> acquire();
+    /// Call before the apply starts.
+    Result<void> begin();
+    Result<void> record(Outcome outcome);
+
+    /// Records the result of an apply that an earlier run did not finish, after saving a state that it could
+    /// not write.
+    Result<void> recover();
+    /// Lets other applies in. Removes the state that stateless mode built for this run, unless an apply has
+    /// yet to be recorded from it.
+    void close();
+
+private:
+    Result<void> lock();
+    Result<QByteArray> stateCommand(const QStringList &arguments) const;
+    std::optional<lifecycle::RootState> readState(Outcome outcome) const;
+    Result<void> recordLocally(const lifecycle::AppliedRun &applied);
+    Result<void> share(const std::optional<lifecycle::RootState> &state);
+    Result<void> recordPosition();
+    Result<void> writeReadModel(const RecordStore &store);
+    void announceResources(const lifecycle::RootState &state) const;
+
+    RunContext &m_context;
+    const lifecycle::Root &m_root;
+    QString m_folder; ///< the working copy
+    std::optional<process::FileLock> m_lock;
+    BackendGuard m_backend;
+    QString m_commit; ///< of the configuration that was applied
+};
+
+} // namespace csis::runs

@@ -1,0 +1,16 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "workers/pipeline/runcontext.h"
+
+namespace csis::runs {
+
+/// The steps that runBuildLifecycles() will take, for the event `plan-of-run`.
+QList<events::Step> buildLifecycleSteps(const RunContext &context);
+
+/// Runs the lifecycles `release` and `retention`, if they were requested. Without `bake_images` it only says
+/// that they are off. Returns false after failing the run.
+bool runBuildLifecycles(RunContext &context);
+
+} // namespace csis::runs

@@ -1,0 +1,130 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "workers/pipeline/effectsrun.h"
+
+#include "workers/runs/say.h"
+
+using namespace Qt::StringLiterals;
+
+namespace csis::runs {
+namespace {
+
+using events::StepKind;
+
+QByteArray planText(const QList<events::SideEffect> &effects)
+{
+    QString text = tr("Side effects: %1").arg(effects.size()) + u'\n';
+    for (const events::SideEffect &effect : effects)
+        text += effect.text + u'\n';
+    return text.toUtf8();
+}
+
+} // namespace
+
+RootSteps EffectsRun::stepsOf(lifecycle::Lifecycle lifecycle)
+{
+    const QString name = lifecycle::lifecycleName(lifecycle);
+    RootSteps steps(name, name);
+    steps.parent.title = name;
+    steps.planFile = name + u".plan.txt"_s;
+    for (const auto &[kind, title] : {std::pair(StepKind::Plan, tr("List the side effects")),
+                                      std::pair(StepKind::Gate, tr("Review the side effects")),
+                                      std::pair(StepKind::Apply, tr("Carry out the side effects"))})
+        steps.steps.append(steps.describe({kind, title, {}, {}}, {}));
+    return steps;
+}
+
+EffectsRun::EffectsRun(RunContext &context, lifecycle::Lifecycle lifecycle)
+    : RootRun(context, stepsOf(lifecycle)), m_context(context)
+{
+    if (context.request.stopsAtGate())
+        m_steps.steps.removeLast();
+}
+
+RootRun::Status EffectsRun::run()
+{
+    prepare();
+    runRest();
+    close();
+    return status();
+}
+
+Result<EffectsRun::Effects> EffectsRun::currentEffects()
+{
+    return m_context.reloadRecords()
+        .and_then([this] { return listEffects(); })
+        .transform([this](Effects all) {
+            for (events::SideEffect &effect : all.list) {
+                effect.step = effect.kind + u':' + effect.item;
+                effect.text = m_context.conceal(effect.text);
+            }
+            return all;
+        });
+}
+
+Result<void> EffectsRun::writePlan()
+{
+    return currentEffects().and_then([this](const Effects &effects) {
+        m_planned = effects.list;
+        for (const QString &note : effects.notes)
+            m_context.note(note);
+        for (const events::SideEffect &effect : effects.list)
+            m_context.console.detail(u"%1: %2"_s.arg(name(), effect.text));
+        return m_context.folder->write(m_steps.planFile, planText(m_planned));
+    });
+}
+
+Result<void> EffectsRun::beforeStep(PlannedStep &step)
+{
+    step.work = [this, kind = step.kind] {
+        const Result<void> done = kind == StepKind::Plan    ? writePlan()
+                                  : kind == StepKind::Apply ? applyEffects()
+                                                            : Result<void>();
+        return done.transform([] { return 0; }).transform_error([this](const Error &error) {
+            return Error{error.id, m_context.conceal(error.message)};
+        });
+    };
+    return {};
+}
+
+Result<void> EffectsRun::afterStep(const PlannedStep &, const process::Outcome &outcome)
+{
+    return outcome.ok() ? Result<void>() : failure(u"run.side-effect"_s, outcome.message);
+}
+
+void EffectsRun::readGateResult(const process::Outcome &)
+{
+    const int destroyed = int(std::ranges::count(m_planned, true, &events::SideEffect::destroysData));
+    m_terms.emplace();
+    m_gate.verdict = gate::Outcome::Passed;
+    m_gate.sideEffects = m_planned;
+    m_gate.unchanged = m_planned.isEmpty();
+    m_gate.counts = events::Counts{.update = int(m_planned.size()) - destroyed, .destroy = destroyed};
+}
+
+QList<gate::Block> EffectsRun::reviewPlan()
+{
+    if (!hasChanges())
+        return {};
+    const QString key = targetName(m_context.request.target) + u'.' + m_steps.parent.id;
+    const gate::PlanTerms terms = approvalTerms().value_or(gate::PlanTerms());
+    m_context.plannedTerms.roots.insert(key, terms);
+    const std::optional<gate::ReviewedPlans> &approved = m_context.request.approved;
+    const std::optional<gate::Block> block = approved ? approved->check(key, terms) : std::nullopt;
+    return block ? QList<gate::Block>{*block} : QList<gate::Block>();
+}
+
+Result<void> EffectsRun::checkStillCurrent()
+{
+    return checkUnedited(m_context.tree, m_context.request.overlays, name())
+        .and_then([this] { return currentEffects(); })
+        .and_then([this](const Effects &now) -> Result<void> {
+            if (planText(now.list) == planText(m_planned))
+                return {};
+            return failure(u"run.stale"_s,
+                           tr("%1 is not applied: the builds or their use changed after the plan. Run again.")
+                               .arg(name()));
+        });
+}
+
+} // namespace csis::runs

@@ -1,0 +1,282 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "workers/pipeline/projectroot.h"
+
+#include "core/events/codec.h"
+#include "core/gate/receipts.h"
+#include "core/meta/applied.h"
+#include "core/operations/verification.h"
+#include "core/terraform/backendstateless.h"
+#include "workers/instances/instanceupdater.h"
+#include "workers/pipeline/initstamp.h"
+#include "workers/pipeline/planreview.h"
+#include "workers/pipeline/sideeffects.h"
+#include "workers/pipeline/speculativeproject.h"
+#include "workers/runs/planinputs.h"
+#include "workers/runs/say.h"
+
+#include <QDir>
+#include <QJsonDocument>
+
+using namespace Qt::StringLiterals;
+
+namespace csis::runs {
+
+using lifecycle::StepKind;
+
+ProjectRoot::ProjectRoot(RunContext &context, const PlannedRoot &planned, QString sibling)
+    : RootRun(context, planned.deferred), m_context(context), m_root(*planned.root),
+      m_sibling(std::move(sibling)), m_recorder(context, m_root), m_termination(context.inputsOf(m_root)),
+      m_registrations(context.inputsOf(m_root), context.emission)
+{
+}
+
+Result<QString> ProjectRoot::workingCopy(const PlannedStep &step)
+{
+    if (step.kind == StepKind::Init)
+        shareLockFile(m_sibling, folder());
+    return m_context.workingCopy(m_root).transform_error(
+        [](const Error &error) { return Error{error.id, u"materialize: "_s + error.message}; });
+}
+
+QString ProjectRoot::reasonToSkip(const PlannedStep &step) const
+{
+    const RunRequest &request = m_context.request;
+    if (step.kind == StepKind::Init)
+        return !request.upgradeProviders && !request.migrateState.contains(name()) &&
+                       isInitialized(step.process, {request.root, request.project()})
+                   ? tr("already initialized")
+                   : QString();
+    if (step.kind == StepKind::Transition && step.process.arguments.contains(updateInstancesAction) &&
+        !std::ranges::contains(m_gate.sideEffects, u"update"_s, &events::SideEffect::kind))
+        return tr("no running instance needs an update");
+    // The first apply creates the state, which other root modules read.
+    return meta::appliedRoots(m_context.tree.meta).contains(name()) ? RootRun::reasonToSkip(step) : QString();
+}
+
+Result<void> ProjectRoot::beforeStep(PlannedStep &step)
+{
+    if (m_context.request.isSpeculative()) {
+        if (Result<void> isolated = isolateStep(step, m_root, m_context.request.root); !isolated)
+            return isolated;
+    }
+    if (step.kind == StepKind::ListEffects) {
+        step.process.arguments += {u"--plan-json"_s, planJsonPath()};
+        for (const QString &item : std::as_const(m_context.request.undeclare))
+            step.process.arguments += {u"--undeclare"_s, item};
+    }
+    if (Result<void> guarded = guardStep(step); !guarded || step.kind != StepKind::Apply)
+        return guarded;
+    m_termination.lift();
+    return m_recorder.begin();
+}
+
+Result<void> ProjectRoot::guardStep(const PlannedStep &step)
+{
+    BackendGuard &backend = m_recorder.backend();
+    // The teardown of ephemeral instances plans again.
+    if (step.kind == StepKind::Plan && std::exchange(m_isPlanApplied, false)) {
+        m_isChecked = false;
+        return backend.refresh();
+    }
+    const bool isSideEffect = step.kind == StepKind::Transition || step.kind == StepKind::Unmount;
+    if (m_isPlanApplied ||
+        (!isSideEffect && step.kind != StepKind::ApplyCheck && step.kind != StepKind::Apply))
+        return {};
+    if (!std::exchange(m_isChecked, true)) {
+        if (Result<void> held = m_recorder.acquire().and_then([&] { return backend.checkUnchanged(); });
+            !held)
+            return held;
+        // An apply that was killed while the question was open may not have saved its state.
+        if (const QList<gate::Block> blocks =
+                backend.view() && backend.view()->state ? duplicates() : QList<gate::Block>();
+            !blocks.isEmpty())
+            return failure(u"run.stale"_s, gate::messagesOf(blocks).join(u'\n'));
+    }
+    // OpenTofu, run by hand or by a runner script, knows nothing of the lease.
+    return isSideEffect ? backend.checkIdle() : Result<void>();
+}
+
+operations::PlanChecks ProjectRoot::checks() const
+{
+    return {m_gatedPlan, m_root, *m_context.emitted, m_context.tree.meta, m_context.request.allowedChanges};
+}
+
+QList<gate::Block> ProjectRoot::duplicates() const
+{
+    return duplicateBlocks(m_context.inputsOf(m_root), m_context.accounts.value(m_root.runtime),
+                           checks().createdItems());
+}
+
+QList<gate::Block> ProjectRoot::reviewPlan()
+{
+    const QList<gate::Block> claimed = m_registrations.review(m_gatedPlan, m_gate.sideEffects);
+    m_gate.unchanged = m_gate.unchanged && m_gate.sideEffects.isEmpty();
+    if (m_outcome) // the teardown of ephemeral instances
+        return {};
+    const bool isReadable = approvalTerms().has_value();
+    gate::PlanTerms terms = checks().policyChanges();
+    if (hasChanges())
+        terms.insert(approvalTerms().value_or(gate::PlanTerms()));
+    if (isReadable)
+        m_context.plannedTerms.roots.insert(approvalKey(), terms);
+    if (const QStringList names = checks().unencryptedInstances(); !names.isEmpty())
+        m_context.note(
+            tr("These instances have an unencrypted root volume: %1. `replace NAME` launches a new instance "
+               "with an encrypted one; the files on the old one are lost.")
+                .arg(names.join(u", "_s)));
+    QList<gate::Block> blocks;
+    if (hasChanges() && terraform::estateAt(m_root.location).isEmpty())
+        blocks = duplicates();
+    else if (hasChanges() && !m_recorder.backend().isShared())
+        blocks = checks().policyTagBlocks();
+    if (hasChanges())
+        blocks +=
+            checks().startBlocks() + missingRoleBlocks(m_context.inputsOf(m_root), m_gatedPlan.resources);
+    for (gate::Block &block : blocks)
+        block.message = m_context.conceal(block.message);
+    if (const auto &approved = m_context.request.approved; approved && (hasChanges() || !terms.isEmpty())) {
+        // A plan that cannot be read matches none.
+        if (const auto block = (isReadable ? *approved : gate::ReviewedPlans()).check(approvalKey(), terms))
+            blocks.append(*block);
+    }
+    if (const QString problem =
+            m_gate.sideEffects.isEmpty() ? QString() : m_recorder.backend().leaseProblem();
+        !problem.isEmpty())
+        m_context.note(
+            tr("No lease keeps other runs out while the side effects of %1 are carried out. The plan "
+               "is checked again immediately before each. Cause: %2")
+                .arg(name(), problem));
+    return blocks + claimed;
+}
+
+Result<void> ProjectRoot::afterStep(const PlannedStep &step, const process::Outcome &outcome)
+{
+    using enum ApplyRecorder::Outcome;
+    if (step.kind == StepKind::Init && outcome.ok())
+        markInitialized(step.process, {m_context.request.root, m_context.request.project()});
+    else if (step.kind == StepKind::Plan)
+        explainFailedPlan(outcome.exitCode);
+    else if (step.kind == StepKind::ListEffects)
+        readSideEffects(step, outcome);
+    else if (step.kind == StepKind::Apply && m_outcome != Applied)
+        m_outcome = outcome.ok() ? Applied : Partial;
+    if (step.kind == StepKind::Apply)
+        m_registrations.retire(outcome.ok());
+    m_isPlanApplied = m_isPlanApplied || step.kind == StepKind::Apply;
+    return {};
+}
+
+void ProjectRoot::explainFailedPlan(int exitCode) const
+{
+    if (exitCode == 2 && m_context.request.migrateState.contains(name()))
+        m_context.console.say(tr("%1: the plan at the new location shows changes, so the migration is not "
+                                 "recorded; the old state is untouched")
+                                  .arg(name()));
+    if (exitCode != 1)
+        return;
+    forgetInitialized(folder());
+    // OpenTofu reports only that a state is missing.
+    const QStringList producers =
+        lifecycle::unappliedProducers(*m_context.emitted, m_context.tree.meta, m_root);
+    if (!producers.isEmpty())
+        m_context.console.say(tr("%1 reads the state of %2, which no run has applied yet; apply that first")
+                                  .arg(name(), producers.join(u", "_s)));
+}
+
+void ProjectRoot::readGateResult(const process::Outcome &outcome)
+{
+    RootRun::readGateResult(outcome);
+    for (events::Change &change : m_gate.changes)
+        change.declaredBy = m_root.sanctions.value(change.sanctionedBy);
+    // Without a state, every output is new in every plan.
+    if (m_terms && !terraform::estateAt(m_root.location).isEmpty()) {
+        m_terms->removeIf([](const auto &term) { return term.key().startsWith("output."_L1); });
+        m_gate.unchanged = m_terms->isEmpty();
+    }
+}
+
+void ProjectRoot::readSideEffects(const PlannedStep &step, const process::Outcome &outcome)
+{
+    if (outcome.ok()) {
+        const Concealer concealer(m_context.opened);
+        const QByteArray listed = contentsOf(folder() + u'/' + sideEffectsFile);
+        m_gate.sideEffects = events::sideEffectsFrom(
+            QJsonDocument::fromJson(concealer.isNeeded() ? concealer.json(listed) : listed)["effects"_L1]);
+        m_gate.sideEffects.removeIf([](const events::SideEffect &one) { return one.kind == "check"_L1; });
+    } else {
+        // The log begins with the command line.
+        const QString log = QString::fromUtf8(contentsOf(m_context.folder->log(step.id)));
+        m_gate.verdict = status() == Status::Refused ? gate::Outcome::Refused : gate::Outcome::NotEvaluated;
+        m_gate.rule = u"side-effect"_s;
+        m_gate.blocks = {{m_gate.rule, log.trimmed().section(u'\n', 1)}};
+    }
+    m_gate.unchanged = m_gate.unchanged && outcome.ok() && m_gate.sideEffects.isEmpty();
+}
+
+// The apply check compares the generated files and the modules.
+Result<void> ProjectRoot::checkStillCurrent()
+{
+    return checkUnedited(m_context.tree, m_context.request.overlays, name()).and_then([this] {
+        return m_context.checkAccount(m_root.runtime, {name()});
+    });
+}
+
+QString ProjectRoot::approvalKey() const
+{
+    return targetName(m_context.request.target) + u'.' + m_steps.parent.id;
+}
+
+Result<void> ProjectRoot::record()
+{
+    using enum ApplyRecorder::Outcome;
+    const auto discard = qScopeGuard([this] { m_recorder.close(); });
+    if (!m_outcome && hasSkippedApply())
+        m_outcome = Unchanged;
+    if (!m_outcome)
+        return {};
+    const Result<void> recorded =
+        m_recorder.record(m_outcome == Applied && status() != Status::Ok ? Incomplete : *m_outcome);
+    if (m_outcome != Partial)
+        dropReceipts();
+    if (!recorded && m_outcome == Unchanged && recorded.error().id == "run.stale"_L1)
+        return recorded;
+    if (!recorded)
+        return failure(recorded.error().id,
+                       tr("%1 was applied but not recorded: %2").arg(name(), recorded.error().message));
+    if (m_outcome != Partial)
+        m_termination.lift();
+    m_termination.enforce();
+    if (m_outcome == Applied)
+        m_registrations.addAltNames();
+    return status() == Status::Ok ? checkEphemerals() : Result<void>();
+}
+
+// A receipt is valid for one detach only.
+void ProjectRoot::dropReceipts() const
+{
+    for (const QString &copy : {QDir(m_context.request.root).absoluteFilePath(m_root.folder), folder()}) {
+        const QString path = copy + u'/' + gate::receiptFolder;
+        if (QFileInfo(path).isSymLink() ? !QFile::remove(path) : !QDir(path).removeRecursively())
+            m_context.console.say(tr("Cannot remove the used unmount receipts in %1").arg(path));
+    }
+}
+
+// With `on_failure: teardown`, the instance is destroyed first and its failed verification fails the run
+// afterwards.
+Result<void> ProjectRoot::checkEphemerals() const
+{
+    QStringList failures;
+    for (const model::Instance &instance : m_context.emitted->instances) {
+        if (!instance.ephemeral || instance.type != name())
+            continue;
+        const yaml::Record last =
+            operations::lastVerification(m_context.tree.meta, instance.name, m_context.id);
+        if (!last.isNull() && !last[u"ok"_s].boolean())
+            failures.append(u"instance %1 failed verification: %2"_s.arg(instance.name,
+                                                                         operations::recordedFaults(last)));
+    }
+    return failures.isEmpty() ? Result<void>() : failure(u"verify.failed"_s, failures.join(u'\n'));
+}
+
+} // namespace csis::runs

@@ -1,0 +1,51 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/operations/planchecks.h"
+#include "workers/instances/oktaregistrations.h"
+#include "workers/instances/terminationprotection.h"
+#include "workers/pipeline/applyrecorder.h"
+
+namespace csis::runs {
+
+/// A generated root module in a run of its project. It adds side effects, the account check and meta-state.
+class ProjectRoot : public RootRun
+{
+public:
+    /// `sibling` is an initialized working copy whose providers can be reused.
+    ProjectRoot(RunContext &context, const PlannedRoot &planned, QString sibling);
+
+    const lifecycle::Root &root() const { return m_root; }
+
+private:
+    Result<QString> workingCopy(const PlannedStep &step) override;
+    QString reasonToSkip(const PlannedStep &step) const override;
+    Result<void> beforeStep(PlannedStep &step) override;
+    Result<void> afterStep(const PlannedStep &step, const process::Outcome &outcome) override;
+    void readGateResult(const process::Outcome &outcome) override;
+    QList<gate::Block> reviewPlan() override;
+    Result<void> checkStillCurrent() override;
+    Result<void> record() override;
+
+    operations::PlanChecks checks() const;
+    QList<gate::Block> duplicates() const;
+    Result<void> guardStep(const PlannedStep &step);
+    void explainFailedPlan(int exitCode) const;
+    void readSideEffects(const PlannedStep &step, const process::Outcome &outcome);
+    QString approvalKey() const;
+    void dropReceipts() const;
+    Result<void> checkEphemerals() const;
+
+    RunContext &m_context;
+    const lifecycle::Root &m_root;
+    QString m_sibling;
+    ApplyRecorder m_recorder;
+    std::optional<ApplyRecorder::Outcome> m_outcome;
+    TerminationProtection m_termination;
+    OktaRegistrations m_registrations;
+    bool m_isChecked = false;     ///< the current plan, under the lease
+    bool m_isPlanApplied = false; ///< so that the state is no longer the planned one
+};
+
+} // namespace csis::runs

@@ -1,0 +1,153 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "workers/pipeline/runchecks.h"
+
+#include "core/aws/addresses.h"
+#include "core/lifecycle/intent.h"
+#include "core/lifecycle/recording.h"
+#include "core/operations/planchecks.h"
+#include "workers/instances/instanceupdater.h"
+#include "workers/pipeline/applyrecorder.h"
+#include "workers/process/aside.h"
+#include "workers/runs/say.h"
+#include "workers/team/metastatesync.h"
+
+#include <algorithm>
+
+using namespace Qt::StringLiterals;
+
+namespace csis::runs {
+namespace {
+
+Result<void> writeMoves(RunContext &context, const RecordStore &store, const QList<lifecycle::Move> &moves)
+{
+    for (const auto &[name, bytes] : lifecycle::movedFiles(context.tree.meta, moves)) {
+        if (Result<void> written = context.writeRecords(store, {{name, bytes}}); !written)
+            return written;
+    }
+    for (const lifecycle::Move &move : moves)
+        context.console.say(
+            tr("Renamed '%1' to '%2' in meta-state; the resource is kept.").arg(move.from, move.to));
+    return moves.isEmpty() ? Result<void>() : context.reloadRecords();
+}
+
+} // namespace
+
+bool recordMoves(RunContext &context)
+{
+    if (context.request.keepsMetaState())
+        return true;
+    const Result<RecordStore> store = context.takeRecords();
+    if (!store)
+        return context.fail(store.error().message);
+    const config::Configuration &configuration = *context.emitted;
+    Result<void> moved = context.reloadRecords().and_then([&] {
+        return writeMoves(context, *store, lifecycle::declaredMoves(configuration, context.tree.meta));
+    });
+    if (moved && context.request.renames == Renames::Confirmed)
+        moved = writeMoves(
+            context, *store,
+            lifecycle::reviewIntent(configuration, context.tree.meta, context.options()).likelyMoves);
+    return moved || context.fail(moved.error().message);
+}
+
+bool checkAccounts(RunContext &context)
+{
+    QMap<QString, QStringList> rootsByRuntime;
+    for (const lifecycle::Root &root : std::as_const(context.emission.roots))
+        rootsByRuntime[root.runtime].append(root.name);
+    rootsByRuntime.remove({}); // identity root modules use no AWS account
+    events::TargetChecked target{targetName(context.request.target), context.target.description, {}};
+    for (const auto &[runtime, roots] : rootsByRuntime.asKeyValueRange()) {
+        if (const Result<void> checked = context.checkAccount(runtime, roots); !checked)
+            return context.report(checked.error().message);
+        target.accounts.append({context.conceal(context.accounts.value(runtime)), runtime});
+    }
+    context.events.send(target);
+    return true;
+}
+
+bool recoverApplies(RunContext &context)
+{
+    for (const lifecycle::Root &root : std::as_const(context.emission.roots)) {
+        if (const Result<void> recovered = ApplyRecorder(context, root).recover(); !recovered)
+            return context.report(recovered.error().message);
+    }
+    return true;
+}
+
+bool checkBackends(RunContext &context)
+{
+    QList<std::shared_ptr<SharedBackend>> backends = context.backends;
+    backends.removeIf(
+        [&](const auto &one) { return context.request.migrateState.contains(one->root().name); });
+    if (backends.isEmpty())
+        return true;
+    MetaStateUpdate update = process::aside(
+        [&] { return MetaStateUpdate(backends, context.request.project(), context.stopSource.get_token()); });
+    if (context.stopped())
+        return false;
+    const Result<RecordStore> store = context.takeRecords();
+    if (const Result<void> read =
+            store.and_then([&](const RecordStore &) { return context.reloadRecords(); });
+        !read)
+        return context.fail(read.error().message);
+    update.compute(context.tree, context.id, context.request.sync);
+    for (const QString &problem : std::as_const(update.problems))
+        context.console.say(tr("warning: %1").arg(context.conceal(problem)));
+    if (!update.blocks.isEmpty()) {
+        update.blocks.append(tr("Pull the latest commit. If that does not help, update meta-state with "
+                                "`cs-image-system state sync`, which changes no resource."));
+        return context.block({u"behind"_s,
+                              update.blocks.join(u'\n'),
+                              {{gate::Remedy::Kind::RunAgain, {u"--sync"_s}, tr("Update meta-state")}}});
+    }
+    const Result<void> written =
+        update.write([&](const lifecycle::RecordFiles &files) { return context.writeRecords(*store, files); })
+            .and_then([&] { return context.reloadRecords(); });
+    if (!written)
+        return context.report(written.error().message);
+    if (!update.reports.isEmpty())
+        context.note(update.reports.join(u'\n') + u'\n' +
+                     (context.request.isSpeculative() ? tr("A real plan would update meta-state.")
+                                                      : tr("meta-state is now up to date.")));
+    return true;
+}
+
+void notePendingUpdates(const RunContext &context)
+{
+    if (context.request.plans() && !context.stopped()) {
+        for (const QString &sentence :
+             describePendingUpdates(*context.emitted, context.tree.meta, context.target.environment))
+            context.note(sentence);
+        return;
+    }
+    for (const lifecycle::PendingUpdate &update :
+         lifecycle::InstanceUpdates(*context.emitted, context.tree.meta).pending())
+        context.note(lifecycle::InstanceUpdates::describe(update));
+}
+
+bool checkIntent(RunContext &context)
+{
+    const auto isInRun = [&](const model::ItemRef &item) {
+        return context.request.lifecycles.contains(item.kind == aws::storagesKind
+                                                       ? lifecycle::Lifecycle::Storage
+                                                       : lifecycle::Lifecycle::InstanceImage);
+    };
+    bool clear = true;
+    for (const lifecycle::Block &block :
+         lifecycle::reviewIntent(*context.emitted, context.tree.meta, context.options()).blocks +
+             operations::attachmentBlocks(context.emission.roots, *context.emitted, context.tree.meta)) {
+        if (!context.request.plans() || std::ranges::none_of(block.items, isInRun)) {
+            context.console.say(tr("warning: %1").arg(block.message));
+            continue;
+        }
+        events::Blocked blocked{block.reason, block.message};
+        for (const lifecycle::Remedy &remedy : block.remedies)
+            blocked.remedies.append({gate::Remedy::Kind::RunAgain, remedy.arguments, remedy.title});
+        clear = context.block(blocked);
+    }
+    return clear;
+}
+
+} // namespace csis::runs

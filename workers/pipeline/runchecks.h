@@ -1,0 +1,27 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "workers/pipeline/runcontext.h"
+
+namespace csis::runs {
+
+// What a run settles before it plans. Each function returns false after failing the run.
+
+/// Records the renames that the configuration declares or that --move confirms.
+bool recordMoves(RunContext &context);
+/// Checks the AWS account of each root module of the emission, and sends the event `target`.
+bool checkAccounts(RunContext &context);
+/// Finishes recording the applies that earlier runs left unfinished.
+bool recoverApplies(RunContext &context);
+/// Compares meta-state with the backends before a run plans. A checkout whose history lacks a recorded apply
+/// stops the run, unless that was asked to update meta-state. Any other is updated.
+bool checkBackends(RunContext &context);
+/// Reports the destroys that need a decision from the user. They fail a run that plans, and are warnings
+/// otherwise.
+bool checkIntent(RunContext &context);
+
+/// Adds a note for each instance that does not have the declared accounts and file systems.
+void notePendingUpdates(const RunContext &context);
+
+} // namespace csis::runs

@@ -1,0 +1,156 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "workers/pipeline/runcontext.h"
+
+#include "core/base/text.h"
+#include "core/lifecycle/intent.h"
+#include "core/lifecycle/moves.h"
+#include "core/stateless/stamping.h"
+#include "core/terraform/backendstateless.h"
+#include "workers/cloud/accounts.h"
+#include "workers/cloud/toolsignin.h"
+#include "workers/files/materialize.h"
+#include "workers/process/aside.h"
+#include "workers/runs/accountcheck.h"
+#include "workers/runs/say.h"
+
+#include <QDir>
+#include <QElapsedTimer>
+
+using namespace Qt::StringLiterals;
+
+namespace csis::runs {
+
+lifecycle::RunOptions RunContext::options() const
+{
+    lifecycle::RunOptions options;
+    options.lifecycles = request.lifecycles;
+    options.runId = summary.runId;
+    options.dryRun = request.isDryRun();
+    options.commit = request.commit;
+    options.only = request.only;
+    options.onlyRuntime = request.onlyRuntime;
+    options.applyRuntime = request.applyRuntime;
+    options.overlays = request.overlays;
+    options.undeclared = request.undeclare;
+    options.migrateState = request.migrateState;
+    options.allowedChanges = request.allowedChanges;
+    options.noMove = request.renames == Renames::Denied;
+    options.allowRemovals = request.allowRemovals;
+    return options;
+}
+
+RootInputs RunContext::inputsOf(const lifecycle::Root &root) const
+{
+    return {*this, tree, *emitted, root, target.environment};
+}
+
+process::Command RunContext::commandOf(const lifecycle::Root &root, const lifecycle::Step &step) const
+{
+    process::Command command =
+        stepCommand(step, QDir(request.root).absoluteFilePath(root.folder), target.environment);
+    if (step.kind == lifecycle::StepKind::Init && request.upgradeProviders)
+        command.arguments.append(u"-upgrade"_s);
+    // The last value of an option counts, so a timeout in the user's environment or executable wins.
+    if (step.kind == lifecycle::StepKind::Plan || step.kind == lifecycle::StepKind::Apply) {
+        const QString name =
+            step.kind == lifecycle::StepKind::Plan ? u"TF_CLI_ARGS_plan"_s : u"TF_CLI_ARGS_apply"_s;
+        command.environment.insert(name, u"-lock-timeout=%1s "_s.arg(request.lockTimeoutSeconds) +
+                                             command.environment.value(name));
+    }
+    if (const auto *runtime =
+            emitted->builderAs<model::AwsRuntime>(config::BuilderClass::Runtime, root.runtime))
+        command.environment = cloud::environmentFor(*runtime, command.environment);
+    if (const QString name = u"TF_ENCRYPTION"_s;
+        command.environment.contains(name) && !terraform::estateAt(root.location).isEmpty())
+        command.environment.insert(
+            name, QString::fromUtf8(stateless::withoutEncryption(command.environment.value(name).toUtf8())));
+    return command;
+}
+
+Result<QString> RunContext::workingCopy(const lifecycle::Root &root) const
+{
+    return files::materialize(QDir(request.root).absoluteFilePath(root.folder), request.root,
+                              emitted->settings.generationDirectory);
+}
+
+Result<void> RunContext::checkAccount(const QString &runtime, const QStringList &roots)
+{
+    const auto *declared = emitted->builderAs<model::AwsRuntime>(config::BuilderClass::Runtime, runtime);
+    if (!declared)
+        return {};
+    const Result<QString> account = verifyAccount(tree, *declared, roots, process::aside([&] {
+                                                      return cloud::askIdentity(*declared, target.environment,
+                                                                                {}, stopSource.get_token());
+                                                  }));
+    if (stopped())
+        return failure(u"run.stopped"_s, tr("stopped"));
+    const QString planned = accounts.value(runtime);
+    if (!account && (account.error().id == "account.wrong"_L1 || !planned.isEmpty()))
+        return std::unexpected(account.error());
+    if (account && !planned.isEmpty() && *account != planned)
+        return failure(
+            u"account.wrong"_s,
+            tr("The credentials of runtime '%1' switched to another AWS account after the plan. Plan again.")
+                .arg(runtime));
+    if (!account && !accounts.contains(runtime))
+        console.say(tr("warning: cannot confirm the AWS account of runtime '%1': %2")
+                        .arg(runtime, account.error().message));
+    accounts.insert(runtime, account.value_or(QString()));
+    return {};
+}
+
+// Only a stop that arrives during the wait ends it. After an earlier one, what was applied must still be
+// recorded.
+Result<RecordStore> RunContext::takeRecords() const
+{
+    constexpr int turn = 100;
+    const int stops = stopsAsked;
+    QElapsedTimer clock;
+    clock.start();
+    for (;;) {
+        const qint64 left = request.recordsTimeoutMs - clock.elapsed();
+        Result<RecordStore> store =
+            RecordStore::take(request.root, request.target, int(std::clamp<qint64>(left, 0, turn)));
+        if (store || store.error().id != "lock.timeout"_L1 || left <= turn)
+            return store;
+        QCoreApplication::processEvents();
+        if (stopsAsked > stops)
+            return store;
+    }
+}
+
+Result<void> RunContext::reloadRecords()
+{
+    const meta::Read records = readRecords(request.root, tree.configuration, request.target);
+    for (const Diagnostic &diagnostic : records.diagnostics) {
+        if (diagnostic.severity == Severity::Error)
+            return failure(diagnostic.id, diagnostic.message);
+    }
+    tree.meta = records.state;
+    if (request.keepsMetaState()) {
+        tree.meta = lifecycle::withDeclaredMoves(*emitted, tree.meta);
+        if (request.renames == Renames::Confirmed)
+            tree.meta = lifecycle::afterMoves(
+                tree.meta, lifecycle::reviewIntent(*emitted, tree.meta, options()).likelyMoves);
+    }
+    return {};
+}
+
+Result<void> RunContext::writeRecords(const RecordStore &store, const QMap<QString, QByteArray> &files) const
+{
+    Result<void> all;
+    for (const auto &[name, bytes] : files.asKeyValueRange()) {
+        const RecordStore::Written written = store.write(name, bytes);
+        if (!written.refused.isEmpty() && all)
+            all = failure(u"records.refused"_s, written.refused);
+        if (written.changed && !request.isSpeculative()) {
+            events.send(events::RecordWritten{
+                targetPath(request.target, written.file),
+                written.before.isEmpty() ? QString() : sha256Hex(written.before), sha256Hex(bytes)});
+        }
+    }
+    return all;
+}
+
+} // namespace csis::runs

@@ -1,0 +1,54 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "workers/pipeline/request.h"
+#include "workers/runs/recordstore.h"
+#include "workers/runs/rootinputs.h"
+#include "workers/runs/rootrun.h"
+#include "workers/runs/target.h"
+
+namespace csis::runs {
+
+class SharedBackend;
+
+/// The steps of one generated root module.
+struct PlannedRoot
+{
+    const lifecycle::Root *root = nullptr;
+    QList<PlannedStep> generation;
+    RootSteps deferred;
+};
+
+/// What the parts of a project's run share.
+struct RunContext : RunSession
+{
+    RunRequest request;
+    LoadedTree tree;
+    Clock::Instant started;
+
+    config::ConfigurationPtr emitted; ///< the configuration as it applies to the target
+    TargetEnvironment target;
+    lifecycle::Emission emission;
+    lifecycle::Summary summary;
+    QMap<QString, QString> accounts; ///< as STS reported them, by runtime
+    QList<std::shared_ptr<SharedBackend>> backends;
+    QString commit; ///< that holds the configuration of this run; empty if there is none
+    gate::ReviewedPlans plannedTerms;
+
+    lifecycle::RunOptions options() const;
+    RootInputs inputsOf(const lifecycle::Root &root) const;
+    process::Command commandOf(const lifecycle::Root &root, const lifecycle::Step &step) const;
+    /// Refreshes the decrypted working copy of a root module and returns its path.
+    Result<QString> workingCopy(const lifecycle::Root &root) const;
+    /// Fails when a runtime's credentials belong to the wrong account.
+    Result<void> checkAccount(const QString &runtime, const QStringList &roots);
+
+    Result<RecordStore> takeRecords() const;
+    /// Reads meta-state into `tree`. Fails when any of it cannot be read.
+    Result<void> reloadRecords();
+    /// Writes all files that can be written, and returns the first error.
+    Result<void> writeRecords(const RecordStore &store, const QMap<QString, QByteArray> &files) const;
+};
+
+} // namespace csis::runs

@@ -1,0 +1,274 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "workers/pipeline/sideeffects.h"
+
+#include "core/aws/addresses.h"
+#include "core/aws/place.h"
+#include "core/base/text.h"
+#include "core/gate/record.h"
+#include "core/lifecycle/intent.h"
+#include "core/meta/resources.h"
+#include "core/operations/sideeffects.h"
+#include "workers/cloud/accounts.h"
+#include "workers/cloud/lookups.h"
+#include "workers/files/atomic.h"
+#include "workers/files/system.h"
+#include "workers/instances/instanceupdater.h"
+#include "workers/instances/snapshots.h"
+#include "workers/pipeline/applycheck.h"
+#include "workers/process/command.h"
+#include "workers/providers/reuse.h"
+#include "workers/runs/accountcheck.h"
+#include "workers/runs/planinputs.h"
+#include "workers/runs/recordchanges.h"
+#include "workers/runs/say.h"
+#include "workers/runs/target.h"
+
+#include <QDir>
+#include <QJsonArray>
+#include <QJsonDocument>
+
+using namespace Qt::StringLiterals;
+
+namespace csis::runs {
+namespace {
+
+class SideEffectRunner
+{
+public:
+    SideEffectRunner(const SideEffectRequest &request, LoadedTree &tree, const model::AwsRuntime &runtime,
+                     QProcessEnvironment environment, cloud::Progress progress)
+        : m_request(request), m_tree(tree), m_runtime(runtime), m_environment(std::move(environment)),
+          m_progress(std::move(progress)), m_planDigest(sha256Hex(contentsOf(u"tfplan"_s))),
+          m_item(request.items.value(0))
+    {
+    }
+
+    Result<void> run()
+    {
+        if (const auto reason = gate::notJudged(contentsOf(u"tfplan.gate.json"_s), m_planDigest))
+            return failure(u"side-effect.ungated"_s, *reason);
+        return m_request.action == "list"_L1 ? list() : perform();
+    }
+
+private:
+    Result<void> list() const
+    {
+        constexpr int showTimeoutMs = 600000;
+        QFile::remove(sideEffectsFile);
+        const process::Command show{
+            m_request.tool, {u"show"_s, u"-json"_s, u"tfplan"_s}, QDir::currentPath()};
+        const Result<QByteArray> json =
+            m_request.planJson.isEmpty()
+                ? providers::ProviderReuse().output(show, showTimeoutMs, u"gate.show"_s)
+                : contentsOf(m_request.planJson);
+        const auto plan = json.and_then([](const QByteArray &text) { return gate::readDetailedPlan(text); });
+        if (!plan)
+            return std::unexpected(plan.error());
+        QStringList steps = m_request.items;
+        const bool updatesInstances = steps.removeOne(updateInstancesAction + u':' + m_request.root);
+        auto effects =
+            operations::resolveSideEffects(steps, *plan, *m_tree.configuration, m_tree.meta,
+                                           {[this](const QString &name) { return snapshotsNamed(name); },
+                                            [this](const QString &ami) { return canLaunch(ami); }});
+        if (effects && updatesInstances)
+            effects =
+                updater().list(*plan).transform([&](const auto &updates) { return *effects + updates; });
+        if (!effects)
+            return std::unexpected(effects.error());
+        QJsonArray entries;
+        for (const operations::SideEffect &effect : *effects) {
+            entries.append(effect.json());
+            m_progress(tr("Side effect: %1").arg(effect.text));
+        }
+        const QJsonObject file{{u"sha256"_s, m_planDigest}, {u"effects"_s, entries}};
+        return files::replaceFile(QDir::current().filePath(sideEffectsFile), QJsonDocument(file).toJson(),
+                                  {.mode = 0600});
+    }
+
+    InstanceUpdater updater() const { return {m_tree, m_request.root, m_environment, m_progress}; }
+
+    Result<QStringList> snapshotsNamed(const QString &name) const
+    {
+        const auto found =
+            cloud::clientOf(m_runtime, m_environment).and_then([&](const cloud::AwsClient &client) {
+                return client.snapshotsNamed(name);
+            });
+        if (!found)
+            return std::unexpected(found.error());
+        QStringList ids;
+        for (const live::Resource &snapshot : *found)
+            ids.append(snapshot.id);
+        if (ids.size() > 1)
+            m_progress(
+                tr("Several snapshots are named %1 (%2). A restore uses the newest, and none is deleted.")
+                    .arg(name, ids.join(u", "_s)));
+        return ids;
+    }
+
+    Result<bool> canLaunch(const QString &ami) const
+    {
+        if (ami.isEmpty()) {
+            m_progress(tr(
+                "warning: the AMI of a replacement is known only during the apply, so it was not checked"));
+            return true;
+        }
+        const Result<cloud::Ami> found =
+            cloud::clientOf(m_runtime, m_environment).and_then([&](const cloud::AwsClient &client) {
+                return cloud::findAmi(client, {.amiId = ami});
+            });
+        if (found || found.error().id == "image.not-found"_L1 ||
+            found.error().code.startsWith("InvalidAMIID."_L1))
+            return found.has_value();
+        return std::unexpected(found.error());
+    }
+
+    Result<void> perform()
+    {
+        const QJsonDocument listed = QJsonDocument::fromJson(contentsOf(sideEffectsFile));
+        if (listed["sha256"_L1].toString() != m_planDigest)
+            return failure(
+                u"side-effect.unlisted"_s,
+                tr("No side effects were listed for this plan. Start the runner script from the beginning."));
+        QList<QJsonValue> effects;
+        for (const QJsonValue &effect : listed["effects"_L1].toArray()) {
+            if (effect["step"_L1].toString() == m_request.action + u':' + m_item)
+                effects.append(effect);
+        }
+        if (effects.isEmpty()) {
+            m_progress(tr("This plan does not need '%1' for %2.").arg(m_request.action, m_item));
+            return {};
+        }
+        const bool updatesInstances = m_request.action == updateInstancesAction;
+        const ApplyCheckAnswer check = applyCheck({m_request.lifecycle,
+                                                   m_request.tree.root,
+                                                   m_request.root,
+                                                   {m_runtime.name},
+                                                   m_request.tree.overlays,
+                                                   m_request.applyRuntime,
+                                                   updatesInstances || m_request.action == "restore"_L1});
+        if (!check.allowed)
+            return failure(u"side-effect.ungated"_s, check.text);
+        const Result<QString> account = verifyAccount(m_tree, m_runtime, {m_request.root}, m_environment);
+        const Result<cloud::AwsClient> client =
+            account.and_then([this](const QString &) { return cloud::clientOf(m_runtime, m_environment); });
+        if (!client)
+            return std::unexpected(client.error());
+        if (updatesInstances) {
+            QMap<QString, QString> instances;
+            for (const QJsonValue &effect : std::as_const(effects))
+                instances.insert(effect["item"_L1].toString(), effect["id"_L1].toString());
+            return updater().perform(*client, instances);
+        }
+        const QJsonValue &effect = effects.first();
+        m_progress(effect["text"_L1].toString());
+        return act(*client, effect["kind"_L1].toString(), effect["id"_L1].toString(), *account);
+    }
+
+    Result<void> act(const cloud::AwsClient &client, const QString &kind, const QString &id,
+                     const QString &account)
+    {
+        if (kind == "check"_L1)
+            return checkDetached(client, id);
+        if (kind == "stop"_L1)
+            return cloud::stopInstance(client, id, m_progress).transform([](bool) {});
+        if (kind == "empty"_L1)
+            return cloud::emptyBucket(client, id, account, m_progress);
+        if (kind == "snapshot"_L1)
+            return takeSnapshot(client, id);
+        const Result<void> isSafe =
+            m_request.action == "restore"_L1 ? cloud::requireRestored(client, id) : Result<void>();
+        return isSafe.and_then([&] { return cloud::deleteSnapshot(client, id); }).and_then([this] {
+            return recordSnapshot({});
+        });
+    }
+
+    // EC2 knows whether a volume is attached. For a file system, only meta-state knows the clients.
+    Result<void> checkDetached(const cloud::AwsClient &client, const QString &id) const
+    {
+        if (id.startsWith("vol-"_L1))
+            return cloud::requireDetached(client, id);
+        const QStringList instances = lifecycle::instancesMounting(m_tree.meta, m_item);
+        if (instances.isEmpty())
+            return {};
+        return failure(u"volume.attached"_s,
+                       tr("Storage '%1' is still mounted on %2. Apply instance-image first.")
+                           .arg(m_item, instances.join(u", "_s)));
+    }
+
+    // The volume may have been written to since an earlier attempt, so that snapshot is never reused. The new
+    // one is incremental.
+    Result<void> takeSnapshot(const cloud::AwsClient &client, const QString &volume)
+    {
+        const meta::SnapshotRecord earlier =
+            meta::Resources(m_tree.meta).find(aws::storagesKind, m_item).snapshot;
+        const bool isFinal = m_request.action == "final-snapshot"_L1;
+        const QString name = u"csis-%1-%2-%3-%4"_s.arg(hclLabel(m_item), isFinal ? u"final"_s : u"archive"_s,
+                                                       volume, runId(files::SystemClock().now()));
+        const Result<QString> id =
+            cloud::startSnapshot(client, volume, snapshotTags(*m_tree.configuration, m_item, name));
+        if (!id)
+            return std::unexpected(id.error());
+        m_progress(tr("Started snapshot %1").arg(*id));
+        return recordSnapshot({*id, name, volume, false, isFinal})
+            .and_then([&] { return cloud::awaitSnapshot(client, *id, m_progress); })
+            .and_then([&] { return recordSnapshot({*id, name, volume, true, isFinal}); })
+            .and_then([&] {
+                return earlier.volume == volume ? cloud::deleteSnapshot(client, earlier.id) : Result<void>();
+            });
+    }
+
+    Result<void> recordSnapshot(const meta::SnapshotRecord &snapshot)
+    {
+        const CommandAnswer answer = changeRecords(
+            m_tree, m_request.tree.root, {}, [&](const LoadedTree &tree, const lifecycle::Occasion &) {
+                meta::Resources resources(tree.meta);
+                meta::ResourceRecord record = resources.find(aws::storagesKind, m_item);
+                record.snapshot = snapshot;
+                if (!snapshot.volume.isEmpty())
+                    record.id = snapshot.volume;
+                resources.set(aws::storagesKind, m_item, record);
+                return operations::RecordChange{{{meta::file::resources, resources.encode()}}, {}};
+            });
+        return answer.exit == 0 ? Result<void>() : failure(u"records.refused"_s, answer.err.join(u'\n'));
+    }
+
+    const SideEffectRequest &m_request;
+    LoadedTree &m_tree;
+    const model::AwsRuntime &m_runtime;
+    QProcessEnvironment m_environment;
+    cloud::Progress m_progress;
+    QString m_planDigest;
+    QString m_item;
+};
+
+} // namespace
+
+Result<void> runSideEffect(const SideEffectRequest &request, const cloud::Progress &progress)
+{
+    Result<LoadedTree> tree = loadTree(request.tree, files::SystemClock().now());
+    if (const auto failed = loadFailure(tree))
+        return failure(u"side-effect.project"_s, failed->err.join(u'\n'));
+    const config::ConfigurationPtr configuration = configurationForTarget(*tree);
+    const model::Builder *builder = configuration->builder(
+        request.lifecycle == "storage"_L1 ? config::BuilderClass::Storage : config::BuilderClass::Instance,
+        request.root);
+    const model::AwsRuntime *runtime = builder ? aws::runtimeOf(*configuration, *builder) : nullptr;
+    if (!runtime)
+        return failure(u"side-effect.root"_s,
+                       tr("The project has no AWS builder named '%1'. Generate the runner script again.")
+                           .arg(request.root));
+    const Result<QProcessEnvironment> environment =
+        environmentForTarget(*tree, QProcessEnvironment::systemEnvironment());
+    if (!environment)
+        return std::unexpected(environment.error());
+    const auto conceal = [&](const QString &text) {
+        return configuration->opened ? configuration->opened->conceal(text) : text;
+    };
+    return SideEffectRunner(request, *tree, *runtime, *environment,
+                            [&](const QString &line) { progress(conceal(line)); })
+        .run()
+        .transform_error([&](const Error &error) { return Error{error.id, conceal(error.message)}; });
+}
+
+} // namespace csis::runs

@@ -1,0 +1,367 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "workers/project/bootstrap.h"
+
+#include "core/aws/place.h"
+#include "core/base/names.h"
+#include "core/base/text.h"
+#include "core/config/fileeditor.h"
+#include "workers/cloud/accounts.h"
+#include "workers/cloud/bootstrapsurvey.h"
+#include "workers/cloud/lookups.h"
+#include "workers/cloud/obstacles.h"
+#include "workers/cloud/toolsignin.h"
+#include "workers/files/atomic.h"
+#include "workers/files/diskfiles.h"
+#include "workers/files/system.h"
+#include "workers/files/treetemplate.h"
+#include "workers/process/aside.h"
+#include "workers/runs/accountcheck.h"
+#include "workers/runs/rootrun.h"
+#include "workers/runs/say.h"
+#include "workers/runs/target.h"
+#include "workers/tools/providers.h"
+#include "workers/tools/variables.h"
+
+#include <QDir>
+#include <QLockFile>
+
+using namespace Qt::StringLiterals;
+
+namespace csis::runs {
+namespace {
+
+/// The root module of `bootstrap`.
+class BootstrapRoot : public RootRun
+{
+public:
+    BootstrapRoot(RunSession &session, RootSteps steps, std::function<Result<void>()> check)
+        : RootRun(session, std::move(steps)), m_check(std::move(check))
+    {
+    }
+
+private:
+    Result<QString> workingCopy(const PlannedStep &step) override { return step.process.folder; }
+    Result<void> checkStillCurrent() override { return m_check(); }
+
+    std::function<Result<void>()> m_check;
+};
+
+/// One run of `bootstrap` for a runtime.
+class Bootstrap
+{
+public:
+    Bootstrap(const BootstrapRequest &request, RunSession &session, const LoadedTree &tree,
+              const model::AwsRuntime &runtime, cloud::AwsClient client)
+        : m_request(request), m_session(session), m_tree(tree), m_runtime(runtime),
+          m_client(std::move(client)), m_folder(request.tree.root + u"/_bootstrap/"_s + runtime.name),
+          m_environment(cloud::environmentFor(runtime, tools::toolEnvironment()))
+    {
+    }
+
+    /// Returns the closing message.
+    Result<QString> run()
+    {
+        const Result<aws::BootstrapInputs> inputs = readState().and_then([this] {
+            return process::aside([this] { return m_request.remove ? surveyRemoval() : survey(); });
+        });
+        if (!inputs)
+            return std::unexpected(inputs.error());
+        m_session.events.send(events::TargetChecked{
+            targetName(Target::Cloud),
+            {},
+            {{m_session.conceal(inputs->account), m_runtime.name, m_session.conceal(m_runtime.region)}}});
+        for (const QString &note : inputs->notes)
+            m_session.note(note);
+        QDir().mkpath(m_folder);
+        QLockFile lock(m_folder + u"/bootstrap.lock"_s);
+        lock.setStaleLockTime(0);
+        if (!lock.tryLock())
+            return failure(
+                u"bootstrap.locked"_s,
+                tr("Cannot lock %1. Another bootstrap is running, or the directory is not writable.")
+                    .arg(m_folder));
+        const Result<bool> changes =
+            (m_request.remove ? m_managed : *inputs).isEmpty()
+                ? false
+                : generate(*inputs).and_then([&] { return runRoot(inputs->account); });
+        if (!changes)
+            return std::unexpected(changes.error());
+        if (m_request.remove)
+            return finishRemoval(*inputs, *changes);
+        const QString unchecked = inputs->unchecked.isEmpty()
+                                      ? QString()
+                                      : u' ' + tr("Not checked: %1.").arg(inputs->unchecked.join(u"; "_s));
+        const QString nothingMissing = unchecked.isEmpty()
+                                           ? tr("Nothing is missing.")
+                                           : tr("Nothing is missing, as far as it was checked.");
+        if (m_request.planOnly)
+            return QString((*changes ? tr("Nothing was applied.") : nothingMissing) + unchecked);
+        return declareClientGroup(*inputs).transform([&]() -> QString {
+            if (*changes && unchecked.isEmpty())
+                return tr("The account is ready. Next: cs-image-system apply");
+            return (*changes ? tr("The plan was applied.") : nothingMissing) + unchecked;
+        });
+    }
+
+private:
+    Result<aws::BootstrapInputs> needs() const
+    {
+        return verifyAccount(m_tree, m_runtime, {}, QProcessEnvironment::systemEnvironment())
+            .and_then([this](const QString &account) {
+                return cloud::defaultSubnetId(m_client, m_runtime).transform([&](const QString &subnet) {
+                    aws::BootstrapInputs all = aws::bootstrapNeeds(*m_tree.configuration, m_runtime);
+                    all.account = account;
+                    all.subnet = subnet;
+                    return all;
+                });
+            });
+    }
+
+    Result<void> readState()
+    {
+        const QString file = m_folder + u"/terraform.tfstate"_s;
+        return (QFile::exists(file) ? files::DiskFiles().read(file) : QByteArray())
+            .and_then([](const QByteArray &json) { return readTofuState(json); })
+            .transform([this](const TofuState &state) { m_state = state; })
+            .transform_error([&](const Error &error) {
+                return Error{error.id, tr("%1: %2. Restore it from a backup.").arg(file, error.message)};
+            });
+    }
+
+    Result<aws::BootstrapInputs> survey() const
+    {
+        Result<aws::BootstrapInputs> all = needs();
+        if (!all)
+            return all;
+        if (m_request.noEndpoints && !std::exchange(all->interfaceEndpoints, {}).isEmpty())
+            all->unchecked.append(tr("whether instances can reach SSM (--no-endpoints)"));
+        const auto obstacles = cloud::networkObstacles(m_client, *all);
+        if (!obstacles)
+            return std::unexpected(obstacles.error());
+        QStringList messages;
+        for (const live::Obstacle &obstacle : *obstacles)
+            messages.append(obstacle.message());
+        if (std::ranges::contains(*obstacles, live::Obstacle::Kind::PrivateDns, &live::Obstacle::kind))
+            messages.append(tr("If your own DNS points to the endpoints, use --no-endpoints."));
+        if (!messages.isEmpty())
+            return failure(u"bootstrap.network"_s, messages.join(u'\n'));
+        return cloud::findMissing(m_client, *all).transform([&](aws::BootstrapInputs missing) {
+            aws::keepManaged(missing, *all, m_state);
+            reviewRoles(missing, *all);
+            return missing;
+        });
+    }
+
+    void reviewRoles(aws::BootstrapInputs &planned, const aws::BootstrapInputs &all) const
+    {
+        for (const QString &name : all.instanceProfiles.keys()) {
+            if (!planned.instanceProfiles.contains(name))
+                planned.unchecked.append(
+                    tr("whether the existing instance profile %1 allows SSM and the project's buckets")
+                        .arg(name));
+        }
+        const auto broad = cloud::roleObstacles(m_client, all);
+        if (!broad)
+            planned.unchecked.append(tr("whether the instance roles can read all of Parameter Store (%1)")
+                                         .arg(broad.error().message));
+        for (const live::Obstacle &role : broad.value_or(QList<live::Obstacle>())) {
+            const bool isReplaced = planned.instanceProfiles.contains(role.resource) &&
+                                    role.detail.endsWith("/AmazonSSMManagedInstanceCore"_L1);
+            planned.notes.append(
+                isReplaced ? tr("Role %1 can read all of Parameter Store. This plan limits it to /csis/%1/, "
+                                "so move the parameters that its instances need there first.")
+                                 .arg(role.resource)
+                           : role.message());
+        }
+    }
+
+    Result<aws::BootstrapInputs> surveyRemoval()
+    {
+        return needs().and_then([this](const aws::BootstrapInputs &all) -> Result<aws::BootstrapInputs> {
+            m_managed = {.name = all.name, .account = all.account, .subnet = all.subnet};
+            aws::keepManaged(m_managed, all, m_state);
+            if (m_managed.isEmpty())
+                return m_managed;
+            m_removedGroup =
+                m_managed.clientGroup ? cloud::findClientGroup(m_client, all).value_or(QString()) : QString();
+            return cloud::findKept(m_client, m_managed);
+        });
+    }
+
+    Result<QString> finishRemoval(const aws::BootstrapInputs &kept, bool changes) const
+    {
+        if (m_managed.isEmpty())
+            return tr("Nothing was removed: %1 has no state with resources. Only the checkout that ran "
+                      "bootstrap has one.")
+                .arg(m_folder);
+        if (m_request.planOnly)
+            return tr("Nothing was applied.");
+        QStringList groups = aws::viewOf(m_runtime).additionalGroups;
+        if (changes && groups.removeAll(m_removedGroup) > 0) {
+            if (const Result<void> saved = saveClientGroups(groups); !saved)
+                return failure(saved.error().id,
+                               tr("Remove %1 from addl_security_groups in %2 yourself: %3")
+                                   .arg(m_removedGroup, m_runtime.file, saved.error().message));
+        }
+        if (kept.stateBuckets.isEmpty())
+            return tr("Everything that bootstrap created was removed.");
+        return tr("The state bucket %1 is kept because it is not empty. Everything else was removed. To "
+                  "remove it too, "
+                  "empty it, including old versions, and run this command again.")
+            .arg(kept.stateBuckets.join(u", "_s));
+    }
+
+    Result<void> generate(const aws::BootstrapInputs &inputs)
+    {
+        // The files can contain decrypted values. The module is the shipped one, because older projects have
+        // no copy of it.
+        QFile::setPermissions(m_folder, QFile::ReadOwner | QFile::WriteOwner | QFile::ExeOwner);
+        return files::replaceFile(m_folder + u"/.gitignore"_s, "*\n")
+            .and_then(files::dataFolder)
+            .and_then([&](const QString &data) {
+                return files::replaceFile(
+                    m_folder + u"/main.tf"_s,
+                    aws::bootstrapRoot(inputs, m_runtime,
+                                       QDir(data).absoluteFilePath(u"tfmodules/aws_bootstrap"_s)));
+            })
+            .and_then([&] {
+                return files::replaceFile(
+                    m_folder + u'/' + terraform::guardsFile(),
+                    gate::encodeGuards(aws::bootstrapGuards(inputs, m_request.allowedChanges)));
+            })
+            .and_then([this] { return cloud::withCliProfiles(m_environment); })
+            .and_then([this](const QProcessEnvironment &environment) {
+                m_environment = environment;
+                return prepareTools(m_folder + u"/.tools"_s, *m_tree.configuration, false, m_environment);
+            });
+    }
+
+    /// Returns whether the plan changes anything.
+    Result<bool> runRoot(const QString &account) const
+    {
+        RootSteps steps(u"bootstrap"_s, m_runtime.name);
+        for (const terraform::SourcedStep &one :
+             aws::bootstrapSteps(*m_tree.configuration, m_runtime, !m_request.planOnly, m_request.remove))
+            steps.steps.append(steps.describe(one.step, stepCommand(one.step, m_folder, m_environment)));
+        BootstrapRoot root(m_session, steps, [&] {
+            return checkUnedited(m_tree, m_request.tree.overlays, m_runtime.name).and_then([&] {
+                return checkAccount(account);
+            });
+        });
+        const RootRun::Status status = root.runAlone();
+        if (status == RootRun::Status::Ok)
+            return root.hasChanges();
+        return failure(u"bootstrap.run"_s,
+                       status == RootRun::Status::Refused
+                           ? tr("The gate blocked the plan; nothing was applied. The root module is in %1.")
+                                 .arg(m_folder)
+                       : m_session.stopped() ? tr("Stopped. Run bootstrap again to continue.")
+                       : status == RootRun::Status::Declined
+                           ? tr("Not approved; nothing was applied. Use --yes to skip the prompt.")
+                           : tr("A step failed. Fix the error above and run bootstrap again."));
+    }
+
+    // The credentials are read again, as the apply will read them.
+    Result<void> checkAccount(const QString &planned) const
+    {
+        return cloud::askIdentity(m_runtime, QProcessEnvironment::systemEnvironment())
+            .and_then([&](const live::CallerIdentity &caller) -> Result<void> {
+                if (caller.account == planned)
+                    return {};
+                return failure(u"account.wrong"_s, tr("The credentials of runtime '%1' switched to another "
+                                                      "AWS account after the plan. Plan again.")
+                                                       .arg(m_runtime.name));
+            });
+    }
+
+    Result<void> saveClientGroups(const QStringList &groups) const
+    {
+        const QByteArray before = m_tree.texts.value(m_runtime.file);
+        config::FileEditor file(m_runtime.file, before);
+        const QList<yaml::Node> entries = file.at(u"runtime_builders"_s).items();
+        const auto entry = std::ranges::find(
+            entries, m_runtime.displayName, [](const yaml::Node &node) { return node.find(u"name").text(); });
+        const QString key =
+            u"runtime_builders.%1.networking.addl_security_groups"_s.arg(entry - entries.begin());
+        groups.isEmpty() ? file.remove(key) : file.setList(key, groups);
+        return file.result()
+            .and_then([&](const QByteArray &bytes) {
+                return files::saveDocument(QDir(m_request.tree.root).filePath(m_runtime.file), bytes,
+                                           sha256Hex(before));
+            })
+            .transform([](const QString &) {});
+    }
+
+    Result<void> declareClientGroup(const aws::BootstrapInputs &inputs) const
+    {
+        if (!aws::bootstrapNeeds(*m_tree.configuration, m_runtime).clientGroup)
+            return {};
+        const Result<QString> group = cloud::findClientGroup(m_client, inputs);
+        if (!group)
+            return std::unexpected(group.error());
+        if (group->isEmpty())
+            return failure(u"bootstrap.group"_s,
+                           tr("The new security group is not visible yet. Run bootstrap again."));
+        const Result<void> saved = saveClientGroups({*group});
+        if (!saved)
+            return failure(saved.error().id, tr("Add %1 to addl_security_groups in %2 yourself: %3")
+                                                 .arg(*group, m_runtime.file, saved.error().message));
+        m_session.note(tr("Added %1 to addl_security_groups in %2.").arg(*group, m_runtime.file));
+        return {};
+    }
+
+    const BootstrapRequest &m_request;
+    RunSession &m_session;
+    const LoadedTree &m_tree;
+    const model::AwsRuntime &m_runtime;
+    cloud::AwsClient m_client;
+    QString m_folder;
+    QProcessEnvironment m_environment;
+    TofuState m_state;
+    aws::BootstrapInputs m_managed; ///< what a removal starts from
+    QString m_removedGroup;
+};
+
+} // namespace
+
+CommandAnswer bootstrapAccount(const BootstrapRequest &request, RunSession &session)
+{
+    if (request.tree.target == Target::Sandbox)
+        return refusal(
+            tr("bootstrap: the sandbox already provides what the project needs; use --target cloud"));
+    if (const Result<void> usable = tools::checkToolVariables(QProcessEnvironment::systemEnvironment());
+        !usable)
+        return refusal(u"bootstrap: "_s + usable.error().message);
+    const Clock::Instant now = files::SystemClock().now();
+    const Result<LoadedTree> tree = loadTree(request.tree, now);
+    if (const auto failed = loadFailure(tree))
+        return *failed;
+    const config::Configuration &configuration = *tree->configuration;
+    const auto *runtime = dynamic_cast<const model::AwsRuntime *>(
+        request.runtime.isEmpty() ? configuration.defaultBuilder(config::BuilderClass::Runtime)
+                                  : configuration.builder(config::BuilderClass::Runtime, request.runtime));
+    if (!runtime || !runtime->networking)
+        return refusal(tr("bootstrap: select an AWS runtime that has `networking` with --runtime"));
+    session.id = runId(now);
+    session.opened = configuration.opened;
+    Result<RunFolder> folder = RunFolder::make(request.tree.root, session.id);
+    if (!folder)
+        return refusal(u"bootstrap: "_s + folder.error().message);
+    session.start(std::move(*folder),
+                  {.kind = events::RunKind::Bootstrap,
+                   .options = events::RunSettings::planOrApply(request.planOnly, request.ask),
+                   .target = {targetName(Target::Cloud)},
+                   .tree = request.tree.root,
+                   .digest = configuration.digest});
+    const Result<QString> result = cloud::clientOf(*runtime, QProcessEnvironment::systemEnvironment())
+                                       .and_then([&](const cloud::AwsClient &client) {
+                                           return Bootstrap(request, session, *tree, *runtime, client).run();
+                                       });
+    if (result)
+        return {session.finish(0), {*result}, {}};
+    session.fail(result.error().message);
+    return {session.finish(session.blocked ? 3 : 1), {}, {u"bootstrap: "_s + result.error().message}};
+}
+
+} // namespace csis::runs

@@ -1,0 +1,342 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "workers/project/selftest.h"
+
+#include "core/gate/reviewedplans.h"
+#include "core/lifecycle/intent.h"
+#include "core/operations/verification.h"
+#include "workers/cloud/accounts.h"
+#include "workers/cloud/discovery.h"
+#include "workers/cloud/leftovers.h"
+#include "workers/cloud/resourceactions.h"
+#include "workers/files/atomic.h"
+#include "workers/files/system.h"
+#include "workers/files/treetemplate.h"
+#include "workers/process/aside.h"
+#include "workers/runs/planinputs.h"
+#include "workers/runs/say.h"
+#include "workers/tools/installer.h"
+#include "workers/tools/providers.h"
+#include "workers/tools/tool.h"
+#include "workers/tools/variables.h"
+
+#include <QDir>
+#include <QElapsedTimer>
+#include <QRandomGenerator>
+#include <QRegularExpression>
+
+using namespace Qt::StringLiterals;
+
+namespace csis::runs {
+namespace {
+
+constexpr auto selfTestProgressFile = "/self-test.json"_L1;
+constexpr auto lastSelfTestStep = "leftovers"_L1;
+
+model::AwsRuntime signInOf(const live::StarterValues &values)
+{
+    model::AwsRuntime runtime;
+    runtime.credentials.profileName = values.profile;
+    runtime.region = values.region;
+    return runtime;
+}
+
+} // namespace
+
+SelfTest::SelfTest(Options options, Printer print)
+    : m_options(std::move(options)), m_print(std::move(print)),
+      m_lock(m_options.folder + u"/self-test.lock"_s)
+{
+    m_lock.setStaleLockTime(0);
+    m_process.setPatience(process::unlimitedPatience, process::unlimitedPatience);
+    QObject::connect(&m_process, &process::Process::output, &m_process,
+                     [this](process::Stream stream, const QString &text) {
+                         // Standard output has only summaries for scripts.
+                         if (stream == process::Stream::Out)
+                             return;
+                         m_print(text);
+                         m_output += text;
+                     });
+}
+
+Result<void> SelfTest::prepare()
+{
+    const QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
+    if (Result<void> usable = tools::checkToolVariables(environment); !usable)
+        return usable;
+    if (!QDir(m_options.folder).isEmpty(QDir::AllEntries | QDir::NoDotAndDotDot | QDir::Hidden)) {
+        const auto saved =
+            operations::SelfTestProgress::decode(contentsOf(m_options.folder + selfTestProgressFile));
+        if (!saved || saved->completed.contains(lastSelfTestStep))
+            return failure(
+                u"self-test.folder"_s,
+                tr("%1 is not empty and holds no unfinished self-test. Choose another directory with --dir.")
+                    .arg(m_options.folder));
+        m_progress = *saved;
+    } else if (m_options.profile.isEmpty()) {
+        return failure(u"self-test.profile"_s, tr("Name the AWS profile with --profile."));
+    } else {
+        const auto values =
+            cloud::discoverAccount(m_options.profile, m_options.region, m_options.vpc, environment);
+        if (!values)
+            return std::unexpected(values.error());
+        m_progress.values = *values;
+        m_progress.values.subnets.resize(1);
+        m_progress.values.project =
+            operations::SelfTestProject::namePrefix +
+            QString::number(QRandomGenerator::system()->generate(), 16).rightJustified(8, u'0');
+    }
+    m_project = {m_progress.values, m_options.instanceType};
+    const QProcessEnvironment settings = cloud::withProfileSettings(signInOf(m_progress.values), environment);
+    const QString host = QUrl(cloud::configuredEndpoint(u"ec2"_s, settings)).host();
+    m_isEmulated = !host.isEmpty() && !host.contains(".amazonaws."_L1) && !host.endsWith(".aws"_L1);
+    return {};
+}
+
+Result<void> SelfTest::createProject()
+{
+    const auto tofu = tools::findTool(u"tofu"_s, tools::toolEnvironment());
+    m_progress.facts = {
+        u"cs-image-system " CSIS_VERSION
+        " on %1, %2"_s.arg(QSysInfo::prettyProductName(), QSysInfo::currentCpuArchitecture()),
+        u"OpenTofu "_s + (tofu ? tofu->version : u"was installed by the test"_s),
+        u"%1 in %2, started %3"_s.arg(m_options.instanceType, m_progress.values.region, recordTime())};
+    if (m_isEmulated)
+        m_progress.facts.append(
+            u"A custom endpoint answered instead of AWS, so the results are simulated."_s);
+    return files::dataFolder()
+        .and_then([this](const QString &data) {
+            return files::copyTemplate(data, operations::SelfTestProject::templateName, m_options.folder,
+                                       false,
+                                       std::bind_front(&operations::SelfTestProject::file, &m_project));
+        })
+        .transform([](const QStringList &) {});
+}
+
+CommandAnswer SelfTest::run()
+{
+    if (!QDir().mkpath(m_options.folder) || !m_lock.tryLock())
+        return refusal(
+            tr("self-test: cannot lock %1. Another self-test is running, or the directory is not writable.")
+                .arg(m_options.folder));
+    if (!resumes()) {
+        if (const Result<void> created = createProject(); !created)
+            return refusal(u"self-test: "_s + created.error().message);
+        test();
+    }
+    return finish(cleanUp());
+}
+
+void SelfTest::stop()
+{
+    m_isStopped = true;
+    if (m_process.isRunning())
+        m_process.stop();
+}
+
+bool SelfTest::test()
+{
+    const auto runs = [this](const QStringList &arguments) {
+        return [=, this] { return command(arguments); };
+    };
+    return step(u"bootstrap"_s, u"Prepare the account"_s, runs({u"bootstrap"_s, u"--yes"_s})) &&
+           step(u"validate"_s, u"Validate against the account"_s,
+                runs({u"validate"_s, u"--account"_s, u"--refresh"_s})) &&
+           step(u"apply"_s, u"Create the storages and the instance"_s, runs({u"apply"_s, u"--yes"_s})) &&
+           step(u"verify"_s, u"Verify the instance"_s, [this] { return verify(); }) &&
+           step(u"plan"_s, u"Plan again, without changes"_s, [this] { return planAgain(); });
+}
+
+// The state bucket goes last: without it, nothing that is left could be removed by another attempt.
+bool SelfTest::cleanUp()
+{
+    const auto emptyStateBucket = [this] {
+        return process::aside([this] {
+            return client().and_then([this](const cloud::AwsClient &aws) {
+                return cloud::emptyBucket(aws, m_project.stateBucket(), m_progress.values.account,
+                                          [](const QString &) {});
+            });
+        });
+    };
+    const bool isDeployed = m_progress.started.contains("apply"_L1);
+    return (!isDeployed || (step(u"instances"_s, u"Remove the instance"_s,
+                                 [this] { return removeAll(u"instances"_s, u"instance-image"_s); }) &&
+                            step(u"storages"_s, u"Remove the storages"_s,
+                                 [this] { return removeAll(u"storages"_s, u"storage"_s); }))) &&
+           step(u"state"_s, u"Empty the state bucket"_s, emptyStateBucket) &&
+           step(u"unbootstrap"_s, u"Remove what bootstrap created"_s,
+                [this] { return command({u"bootstrap"_s, u"--remove"_s, u"--yes"_s}); }) &&
+           step(lastSelfTestStep, u"Check that nothing is left"_s, [this] { return checkNothingIsLeft(); });
+}
+
+bool SelfTest::step(const QString &id, const QString &title, const Work &work)
+{
+    constexpr int reportedLines = 60;
+    if (m_progress.completed.contains(id))
+        return true;
+    if (m_isStopped)
+        return false;
+    m_print(u"\n== %1\n"_s.arg(title));
+    m_output.clear();
+    m_progress.started.append(id);
+    // This entry stays if the program is killed.
+    const qsizetype index = m_progress.results.size();
+    m_progress.results.append({.title = title, .simulated = m_isEmulated, .detail = u"interrupted"_s});
+    QElapsedTimer clock;
+    clock.start();
+    const Result<void> done = save().and_then(work);
+    operations::SelfTestResult &result = m_progress.results[index];
+    result.ok = done.has_value();
+    result.seconds = int(clock.elapsed() / 1000);
+    result.detail = done ? QString() : done.error().message;
+    if (done) {
+        m_progress.completed.append(id);
+    } else {
+        static const QRegularExpression colors(u"\x1b\\[[0-9;]*m"_s);
+        const QStringList lines = m_output.remove(colors).split(u'\n');
+        result.output = lines.last(std::min<qsizetype>(lines.size(), reportedLines)).join(u'\n');
+        m_print(done.error().message + u'\n');
+    }
+    return save() && done;
+}
+
+Result<void> SelfTest::command(const QStringList &arguments)
+{
+    std::optional<process::Outcome> outcome;
+    QEventLoop loop;
+    QObject::connect(&m_process, &process::Process::finished, &loop, [&](const process::Outcome &ended) {
+        outcome = ended;
+        loop.quit();
+    });
+    m_process.start({QCoreApplication::applicationFilePath(),
+                     QStringList{u"--root-dir"_s, m_options.folder, u"--target"_s, u"cloud"_s} + arguments,
+                     m_options.folder});
+    if (!outcome)
+        loop.exec();
+    if (outcome->ok())
+        return {};
+    return failure(u"self-test.command"_s,
+                   m_isStopped
+                       ? tr("interrupted")
+                       : tr("`%1` exited with code %2 %3")
+                             .arg(arguments.join(u' '), QString::number(outcome->exitCode), outcome->message)
+                             .trimmed());
+}
+
+Result<void> SelfTest::verify()
+{
+    const QString &instance = m_progress.values.project;
+    Result<void> verified = command(
+        {u"verify"_s, u"instance"_s, instance, u"--timeout"_s, QString::number(m_options.verifySeconds)});
+    const yaml::Record last =
+        operations::lastVerification(readRecords(m_options.folder, nullptr, Target::Cloud).state, instance);
+    for (const yaml::Record &check : last[u"checks"_s].list()) {
+        m_progress.results.append({u"Check: "_s + check[u"name"_s].text(), check[u"ok"_s].boolean(),
+                                   last[u"simulated"_s].boolean(), 0, check[u"detail"_s].text()});
+        const operations::SelfTestResult &added = m_progress.results.last();
+        m_print(
+            u"%1: %2%3\n"_s.arg(added.title, added.detail, added.simulated ? tr(" (simulated)") : QString()));
+    }
+    // `verify` skips a stopped instance.
+    if (verified && last.isNull())
+        return failure(u"self-test.unverified"_s, tr("the instance is not running, so nothing was checked"));
+    return verified;
+}
+
+Result<void> SelfTest::planAgain()
+{
+    const QString file = m_options.folder + u"/.csis/second-plan.json"_s;
+    return command({u"plan"_s, u"--out"_s, file})
+        .and_then([&] { return gate::ReviewedPlans::decode(contentsOf(file)); })
+        .and_then([](const gate::ReviewedPlans &plans) -> Result<void> {
+            QStringList changed;
+            for (const gate::PlanTerms &terms : plans.roots)
+                changed += terms.keys();
+            if (changed.isEmpty())
+                return {};
+            return failure(u"self-test.changes"_s,
+                           tr("the second plan changes %1").arg(changed.join(u", "_s)));
+        });
+}
+
+Result<void> SelfTest::removeAll(const QString &kind, const QString &lifecycle)
+{
+    return files::replaceFile(u"%1/%2/%2.yaml"_s.arg(m_options.folder, kind), kind.toUtf8() + ": []\n")
+        .and_then([this] {
+            return loadTree({m_options.folder, {}, {}, Target::Cloud}, files::SystemClock().now());
+        })
+        .and_then([&](const LoadedTree &tree) {
+            lifecycle::RunOptions options;
+            options.lifecycles = {*lifecycle::lifecycleByName(lifecycle)};
+            const qsizetype removals =
+                tree.loads
+                    ? lifecycle::reviewIntent(*tree.configuration, tree.meta, options).blockedItems().size()
+                    : 0;
+            return command(
+                {u"apply"_s, lifecycle, u"--yes"_s, u"--allow-removals"_s, QString::number(removals)});
+        });
+}
+
+Result<cloud::AwsClient> SelfTest::client() const
+{
+    Result<cloud::AwsClient> aws =
+        cloud::clientOf(signInOf(m_progress.values), QProcessEnvironment::systemEnvironment());
+    const auto caller = aws.and_then([](const cloud::AwsClient &one) { return one.callerIdentity(); });
+    if (!caller)
+        return std::unexpected(caller.error());
+    if (caller->account != m_progress.values.account)
+        return failure(u"account.wrong"_s,
+                       tr("The profile now signs in to another account than the test used."));
+    return aws;
+}
+
+Result<void> SelfTest::checkNothingIsLeft() const
+{
+    return process::aside([this] {
+               return client().and_then([this](const cloud::AwsClient &aws) {
+                   return cloud::findLeftovers(aws, m_progress.values.project,
+                                               {m_project.dataBucket(), m_project.stateBucket()},
+                                               m_project.role());
+               });
+           })
+        .and_then([](const QStringList &left) -> Result<void> {
+            if (left.isEmpty())
+                return {};
+            return failure(u"self-test.leftovers"_s,
+                           tr("These are in no state, so delete them yourself: %1").arg(left.join(u", "_s)));
+        });
+}
+
+Result<void> SelfTest::save() const
+{
+    return files::replaceFile(m_options.folder + selfTestProgressFile, m_progress.encode(), {.mode = 0600});
+}
+
+CommandAnswer SelfTest::finish(bool isClean)
+{
+    const bool passed = m_progress.completed.contains("plan"_L1);
+    const bool simulated = std::ranges::any_of(m_progress.results, &operations::SelfTestResult::simulated);
+    const QString summary =
+        (!passed     ? tr("The self-test FAILED.")
+         : simulated ? tr("The self-test passed, but it was simulated and says nothing about AWS.")
+                     : tr("The self-test passed.")) +
+        u' ' +
+        (isClean ? tr("Everything that it created was removed.")
+                 : tr("The cleanup is NOT complete, and AWS bills for what is left. Run the same command "
+                      "again to resume it."));
+    QMap<QString, QString> privateTexts{{m_options.folder, u"DIRECTORY"_s},
+                                        {QDir::homePath(), u"HOME"_s},
+                                        {m_progress.values.profile, u"PROFILE"_s},
+                                        {qEnvironmentVariable("USER"), u"USER"_s},
+                                        {QSysInfo::machineHostName(), u"HOST"_s}};
+    for (const char *variable :
+         {"AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY", "AWS_SESSION_TOKEN", "HTTPS_PROXY", "https_proxy"})
+        privateTexts.insert(qEnvironmentVariable(variable), QLatin1StringView(variable));
+    const QString path = m_options.folder + u"/report.md"_s;
+    const Result<void> written = files::replaceFile(path, m_progress.report(summary, privateTexts).toUtf8());
+    if (!written)
+        return {1, {summary}, {written.error().message}};
+    return {passed && isClean ? 0 : 1, {summary, tr("Report: %1").arg(path)}, {}};
+}
+
+} // namespace csis::runs

@@ -1,0 +1,123 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "workers/team/backendclient.h"
+
+#include "core/gate/storedvalue.h"
+#include "workers/files/atomic.h"
+#include "workers/runs/planinputs.h"
+#include "workers/runs/say.h"
+
+#include <QFile>
+#include <QUuid>
+
+using namespace Qt::StringLiterals;
+
+namespace csis::runs {
+
+BackendClient::BackendClient(process::Command tool, QStringList appended)
+    : m_tool(std::move(tool)), m_appended(std::move(appended))
+{
+}
+
+Result<QByteArray> BackendClient::run(const QStringList &arguments, int extraSeconds,
+                                      const std::stop_token &stop, const QByteArray &input) const
+{
+    constexpr int timeoutSeconds = 300;
+    process::Command command = m_tool;
+    command.arguments += arguments + m_appended;
+    if (!input.isEmpty())
+        command.arguments.append(u"-"_s);
+    const Result<process::Captured> done =
+        process::capture(command, (timeoutSeconds + extraSeconds) * 1000, stop, input);
+    if (!done)
+        return std::unexpected(done.error());
+    if (done->exitCode != 0)
+        return failure(u"state.command"_s, QString::fromUtf8(done->err).trimmed());
+    return done->out;
+}
+
+Result<void> BackendClient::initialize(const QString &backendFile, const QByteArray &stamp,
+                                       const std::stop_token &stop) const
+{
+    const QString stampFile = m_tool.folder + u"/.terraform/csis-init"_s;
+    if (contentsOf(stampFile) == stamp)
+        return {};
+    QFile::remove(stampFile);
+    return run({u"init"_s, u"-no-color"_s, u"-input=false"_s, u"-reconfigure"_s,
+                u"-backend-config="_s + backendFile},
+               0, stop)
+        .and_then([&](const QByteArray &) { return files::replaceFile(stampFile, stamp); });
+}
+
+Result<QByteArray> BackendClient::pull(const std::stop_token &stop) const
+{
+    return run({u"state"_s, u"pull"_s, u"-no-color"_s}, 0, stop);
+}
+
+Result<void> BackendClient::push(const QByteArray &state, int lockTimeoutSeconds) const
+{
+    return run({u"state"_s, u"push"_s, u"-no-color"_s, u"-lock-timeout=%1s"_s.arg(lockTimeoutSeconds)},
+               lockTimeoutSeconds, {}, state)
+        .transform([](const QByteArray &) {});
+}
+
+// No command only takes the lock. This one does nothing else for an address that does not exist.
+Result<void> BackendClient::waitForLock(int timeoutSeconds, const std::stop_token &stop) const
+{
+    BackendClient client = *this;
+    client.m_appended.append(u"terraform_data.csis_lock_check"_s);
+    return client
+        .run({u"untaint"_s, u"-no-color"_s, u"-allow-missing"_s, u"-lock-timeout=%1s"_s.arg(timeoutSeconds)},
+             timeoutSeconds, stop)
+        .transform([](const QByteArray &) {});
+}
+
+StateStore::StateStore(BackendClient client, QLatin1StringView resource, Sharing sharing,
+                       int lockTimeoutSeconds)
+    : m_client(std::move(client)), m_resource(resource), m_sharing(sharing),
+      m_lockTimeoutSeconds(lockTimeoutSeconds)
+{
+}
+
+Result<stateless::RecordStore::Value> StateStore::read(const std::stop_token &stop)
+{
+    const Result<QByteArray> state = m_client.pull(stop);
+    const Result<gate::StoredValue> stored =
+        state.and_then([this](const QByteArray &json) { return gate::readStoredValue(json, m_resource); });
+    if (!stored)
+        return std::unexpected(stored.error());
+    if (m_sharing == Sharing::Alone && stored->hasOtherResources)
+        return failure(u"state.command"_s, tr("its location holds a state with other resources"));
+    const std::scoped_lock lock(m_mutex);
+    m_state = *state;
+    const bool isEmpty = stored->text.isEmpty() && !stored->hasOtherResources;
+    m_version = isEmpty ? QString() : u"%1:%2"_s.arg(stored->lineage).arg(stored->serial);
+    return Value{stored->text, m_version};
+}
+
+QByteArray StateStore::state() const
+{
+    const std::scoped_lock lock(m_mutex);
+    return m_state;
+}
+
+Result<bool> StateStore::putIf(const QString &, const QByteArray &bytes, const QString &version)
+{
+    std::unique_lock lock(m_mutex);
+    if (version != m_version)
+        return false;
+    const Result<QByteArray> next =
+        gate::withStoredValue(m_state, m_resource, bytes, QUuid::createUuid().toString(QUuid::WithoutBraces));
+    lock.unlock();
+    const Result<void> pushed =
+        next.and_then([this](const QByteArray &state) { return m_client.push(state, m_lockTimeoutSeconds); });
+    if (pushed)
+        return true;
+    // The exit code is the same for a conflict, a denied write and a lost response.
+    const Result<Value> now = read({});
+    if (now && now->version != version)
+        return now->bytes == bytes;
+    return std::unexpected(pushed.error());
+}
+
+} // namespace csis::runs

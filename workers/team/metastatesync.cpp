@@ -1,0 +1,222 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "workers/team/metastatesync.h"
+
+#include "core/base/names.h"
+#include "core/meta/applied.h"
+#include "core/meta/reread.h"
+#include "workers/files/system.h"
+#include "workers/project/projectcopy.h"
+#include "workers/runs/recordstore.h"
+#include "workers/runs/say.h"
+#include "workers/runs/target.h"
+#include "workers/team/githistory.h"
+#include "workers/tools/installer.h"
+
+#include <algorithm>
+#include <future>
+
+using namespace Qt::StringLiterals;
+
+namespace csis::runs {
+namespace {
+
+using lifecycle::Position;
+
+Result<void> writeAll(const RecordStore &store, const lifecycle::RecordFiles &files)
+{
+    for (const auto &[name, bytes] : files.asKeyValueRange()) {
+        if (const RecordStore::Written written = store.write(name, bytes); !written.refused.isEmpty())
+            return failure(u"records.refused"_s, written.refused);
+    }
+    return {};
+}
+
+} // namespace
+
+MetaStateUpdate::MetaStateUpdate(QList<std::shared_ptr<SharedBackend>> backends, QString checkout,
+                                 const std::stop_token &stop)
+    : m_backends(std::move(backends)), m_checkout(std::move(checkout))
+{
+    std::vector<std::future<Result<lifecycle::BackendView>>> reads;
+    reads.reserve(m_backends.size());
+    for (const auto &backend : std::as_const(m_backends))
+        reads.push_back(std::async(std::launch::async, [&backend, &stop] { return backend->read(stop); }));
+    for (auto &read : reads)
+        m_views.append(read.get());
+}
+
+void MetaStateUpdate::compute(const LoadedTree &tree, const QString &run, bool isRequested)
+{
+    m_tree = tree;
+    m_occasion = {run, recordTime()};
+    m_isRequested = isRequested;
+    for (qsizetype i = 0; i < m_backends.size(); ++i) {
+        const lifecycle::Root &root = m_backends[i]->root();
+        const Result<void> updated =
+            m_views[i].and_then([&](const lifecycle::BackendView &view) { return update(root, view); });
+        // Validation explains a missing program.
+        if (!updated && (isRequested || updated.error().id != "process.not-found"_L1))
+            problems.append(tr("Cannot compare meta-state with the backend of '%1': %2")
+                                .arg(root.name, updated.error().message));
+    }
+}
+
+Result<void>
+MetaStateUpdate::write(const std::function<Result<void>(const lifecycle::RecordFiles &)> &writeFiles) const
+{
+    lifecycle::RecordFiles others = m_files;
+    if (!others.remove(meta::file::applied))
+        return writeFiles(others);
+    return writeFiles(others).and_then(
+        [&] { return writeFiles({{meta::file::applied, m_files.value(meta::file::applied)}}); });
+}
+
+QString MetaStateUpdate::listed(const QString &heading, const QStringList &lines)
+{
+    constexpr qsizetype shown = 20;
+    QStringList all = QStringList{heading} + lines.mid(0, shown);
+    if (lines.size() > shown)
+        all.append(tr("and %1 more").arg(lines.size() - shown));
+    return all.join(u"\n  "_s);
+}
+
+Result<void> MetaStateUpdate::update(const lifecycle::Root &root, const lifecycle::BackendView &view)
+{
+    const Position position = lifecycle::positionOf(m_tree.meta, root, view);
+    if (position == Position::Unrelated) {
+        if (!m_isRequested)
+            return {};
+        return failure(u"records.shared"_s,
+                       tr("its state is missing, older than the last apply, or of another lineage. Check "
+                          "the backend settings, and run `plan` for details."));
+    }
+    if (position == Position::RolledBack && !m_isRequested) {
+        blocks.append(tr("The backend of '%1' has an older copy of meta-state than this checkout: it was "
+                         "restored from a backup or edited. If that was a mistake, restore the newer one.")
+                          .arg(root.name));
+        return {};
+    }
+    const bool isCurrent = position == Position::Current;
+    const bool hadUnseen = !meta::appliedRoots(m_tree.meta).value(root.name).unseen.isEmpty();
+    if (isCurrent && !hadUnseen && !(m_isRequested && view.records))
+        return {};
+    const bool inHistory = view.records && isInHistory(m_checkout, *view.records);
+    if (isCurrent && !m_isRequested && !inHistory)
+        return {};
+    const Result<lifecycle::CatchUp> caughtUp =
+        lifecycle::catchUp(*m_tree.configuration, m_tree.meta, root, view, inHistory, m_occasion);
+    if (!caughtUp)
+        return std::unexpected(caughtUp.error());
+    if (caughtUp->needsPull && !m_isRequested) {
+        blocks.append(
+            listed(tr("meta-state is behind the backend of '%1':").arg(root.name), caughtUp->changes));
+        return {};
+    }
+    hasUnseen = hasUnseen || caughtUp->hasUnseen;
+    if (!caughtUp->files.isEmpty() && (!isCurrent || m_isRequested))
+        reports.append(listed(tr("meta-state was behind the backend of '%1'.").arg(root.name),
+                              caughtUp->changes + caughtUp->notes));
+    if (position == Position::RolledBack)
+        missed.append(
+            tr("The backend of '%1' has an older copy of meta-state than this checkout.").arg(root.name));
+    else if (!isCurrent && !caughtUp->files.isEmpty())
+        missed += caughtUp->changes.isEmpty()
+                      ? QStringList{tr("meta-state is behind the backend of '%1'.").arg(root.name)}
+                      : caughtUp->changes;
+    take(caughtUp->files);
+    return {};
+}
+
+void MetaStateUpdate::take(const lifecycle::RecordFiles &changed)
+{
+    m_files.insert(changed);
+    const auto &opened = m_tree.configuration->opened;
+    m_tree.meta =
+        meta::withFiles(m_tree.meta, changed, opened ? opened->texts : QMap<QString, QString>()).state;
+}
+
+bool hasBackendErrors(const LoadedTree &tree, const QProcessEnvironment &environment)
+{
+    return std::ranges::any_of(validateTree(tree, true, environment).found, [](const Diagnostic &problem) {
+        return problem.severity == Severity::Error &&
+               (problem.id.startsWith("backend."_L1) || problem.id == "state.collision"_L1);
+    });
+}
+
+BackendComparison compareWithBackends(const LoadedTree &tree, const TreeOptions &options)
+{
+    if (SharedBackend::ofProject(tree, {}).isEmpty())
+        return {};
+    const auto failed = [](const QString &cause) {
+        return BackendComparison{{}, {tr("Cannot compare meta-state with the backends: %1").arg(cause)}};
+    };
+    // Reading a backend needs an initialized working directory, which a run may be using.
+    const Result<ProjectCopy> copy = ProjectCopy::create(*tree.configuration);
+    if (!copy)
+        return failed(copy.error().message);
+    const Clock::Instant now = files::SystemClock().now();
+    const Result<LoadedTree> copied =
+        loadTree({copy->root(), options.overlays, options.undeclare, options.target}, now);
+    if (const auto unloadable = loadFailure(copied))
+        return failed(unloadable->err.join(u' '));
+    const Result<TargetEnvironment> target = prepareTarget(copy->root(), options.target, *copied, false);
+    if (!target)
+        return failed(target.error().message);
+    if (hasBackendErrors(*copied, target->environment))
+        return failed(tr("The backend settings have errors. Run `validate` to see them."));
+    MetaStateUpdate update(SharedBackend::ofProject(*copied, {target->environment, {}, 0}), options.root, {});
+    update.compute(*copied, runId(now), true);
+    return {update.missed, update.problems};
+}
+
+CommandAnswer syncMetaState(const TreeOptions &options, bool dryRun)
+{
+    constexpr int lockTimeoutSeconds = 0; // reading takes no lock
+    const Clock::Instant started = files::SystemClock().now();
+    Result<LoadedTree> tree = loadTree(options, started);
+    if (const auto failed = loadFailure(tree))
+        return *failed;
+    if (options.target == Target::Sandbox)
+        return {0, {tr("The sandbox shares its states with no other checkout.")}, {}};
+    const Result<TargetEnvironment> target =
+        tools::installOpenTofuIfNeeded(*tree->configuration).and_then([&](auto...) {
+            return prepareTarget(options.root, options.target, *tree, false);
+        });
+    if (!target)
+        return refusal(target.error().message);
+    if (hasBackendErrors(*tree, target->environment))
+        return refusal(tr("The backend settings have errors. Run `validate` to see them."));
+    const auto backends = SharedBackend::ofProject(*tree, {target->environment, {}, lockTimeoutSeconds});
+    if (backends.isEmpty())
+        return refusal(tr("No builder has a backend that stores meta-state. A stateless backend needs a "
+                          "`lease_store` for that."));
+    MetaStateUpdate update(backends, options.root, {});
+
+    const Result<RecordStore> store = RecordStore::take(options.root, options.target);
+    if (!store)
+        return refusal(store.error().message);
+    const meta::Read records = store->read(tree->configuration);
+    if (hasErrors(records.diagnostics))
+        return refusal(records.diagnostics.first().message);
+    tree->meta = records.state;
+    update.compute(*tree, runId(started), true);
+    if (const Result<void> written =
+            dryRun ? Result<void>() : update.write(std::bind_front(writeAll, std::cref(*store)));
+        !written)
+        return refusal(written.error().message);
+
+    CommandAnswer answer{update.problems.isEmpty() ? 0 : 1, update.reports, {}};
+    for (const QString &problem : std::as_const(update.problems))
+        answer.err.append(tree->configuration->opened ? tree->configuration->opened->conceal(problem)
+                                                      : problem);
+    if (update.hasChanges())
+        answer.out.append(dryRun ? tr("Dry run: meta-state was not changed.") : tr("Updated meta-state."));
+    else if (answer.err.isEmpty())
+        answer.out.append(tr("meta-state is up to date."));
+    if (update.hasUnseen)
+        answer.out.append(tr("Your configuration may lack these changes. A run that would undo them stops."));
+    return answer;
+}
+
+} // namespace csis::runs

@@ -1,0 +1,61 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/lifecycle/catchup.h"
+#include "workers/runs/machines.h"
+#include "workers/team/sharedbackend.h"
+
+namespace csis::runs {
+
+/// Works out the new meta-state for all backends of a project, without writing it.
+class MetaStateUpdate
+{
+    Q_DECLARE_TR_FUNCTIONS(csis::runs::MetaStateUpdate)
+
+public:
+    /// Reads the backends. `checkout` is the directory whose git history counts.
+    MetaStateUpdate(QList<std::shared_ptr<SharedBackend>> backends, QString checkout,
+                    const std::stop_token &stop);
+    /// Unless `isRequested`, a root module that calls for a pull is listed in `blocks` instead.
+    void compute(const LoadedTree &tree, const QString &run, bool isRequested);
+    /// applied.yaml says that the other files are up to date, so it is written last.
+    Result<void> write(const std::function<Result<void>(const lifecycle::RecordFiles &)> &writeFiles) const;
+    bool hasChanges() const { return !m_files.isEmpty(); }
+
+    QStringList reports; ///< one for each root module that is updated
+    QStringList missed;  ///< the changes that meta-state is behind by
+    QStringList blocks;
+    QStringList problems;
+    bool hasUnseen = false;
+
+private:
+    static QString listed(const QString &heading, const QStringList &lines);
+    Result<void> update(const lifecycle::Root &root, const lifecycle::BackendView &view);
+    void take(const lifecycle::RecordFiles &changed);
+    QList<std::shared_ptr<SharedBackend>> m_backends;
+    QString m_checkout;
+    QList<Result<lifecycle::BackendView>> m_views;
+    LoadedTree m_tree;
+    lifecycle::Occasion m_occasion;
+    bool m_isRequested = false;
+    lifecycle::RecordFiles m_files;
+};
+
+/// `state sync`: updates meta-state from the backends. With `dryRun` it only says what has changed.
+CommandAnswer syncMetaState(const TreeOptions &options, bool dryRun);
+
+struct BackendComparison
+{
+    QStringList missed;   ///< what was applied since meta-state was last updated, one sentence each
+    QStringList problems; ///< why a backend could not be compared
+};
+
+/// What `state sync` would find. Takes no lock and writes nothing in the project. The sentences can contain
+/// decrypted values.
+BackendComparison compareWithBackends(const LoadedTree &tree, const TreeOptions &options);
+
+/// Whether validation finds the backend settings wrong or unsafe. They must not be used then.
+bool hasBackendErrors(const LoadedTree &tree, const QProcessEnvironment &environment);
+
+} // namespace csis::runs
