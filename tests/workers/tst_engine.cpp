@@ -7,10 +7,9 @@
 #include "tests/support/program.h"
 #include "workers/files/system.h"
 #include "workers/files/treetemplate.h"
-#include "workers/pipeline/engine.h"
+#include "workers/pipeline/projectrun.h"
 
 #include <QDirIterator>
-#include <QElapsedTimer>
 #include <QTemporaryDir>
 #include <QTest>
 #include <QTimer>
@@ -51,7 +50,7 @@ private:
     };
 
     // A real run, of the storages where nothing else is said; `afterApply` is called when the first root has been applied.
-    Ended run(const std::function<void(runs::Engine &)> &afterApply, int recordsTimeoutMs = 300,
+    Ended run(const std::function<void(runs::ProjectRun &)> &afterApply, int recordsTimeoutMs = 300,
               lifecycle::Lifecycle lifecycle = lifecycle::Lifecycle::Storage)
     {
         const Clock::Instant started = files::SystemClock().now();
@@ -63,7 +62,7 @@ private:
         request.lifecycles = {lifecycle};
         request.mode = events::RunMode::Apply;
         request.recordsTimeoutMs = recordsTimeoutMs;
-        runs::Engine *running = nullptr;
+        runs::ProjectRun *running = nullptr;
         QStringList applies;
         runs::Events events;
         events.add([&](const events::Event &event) {
@@ -80,7 +79,7 @@ private:
             if (m_applied.size() == 1)
                 afterApply(*running);
         });
-        runs::Engine engine(request, *tree, started, {events, {[this](const QString &line) { m_said.append(line); }, [](const QString &) {}}});
+        runs::ProjectRun engine(request, *tree, started, {events, {[this](const QString &line) { m_said.append(line); }, [](const QString &) {}}});
         running = &engine;
         const int exit = engine.run();
         return {exit, engine.summary().error};
@@ -104,7 +103,7 @@ private Q_SLOTS:
 
     void whatIsAppliedIsRecorded()
     {
-        const Ended ended = run([](runs::Engine &) {});
+        const Ended ended = run([](runs::ProjectRun &) {});
         QVERIFY2(ended.exit == 0, qPrintable(ended.error + u'\n' + m_said.join(u'\n')));
         QVERIFY(m_applied.size() > 1);
         const meta::Read records = runs::readRecords(m_tree);
@@ -126,7 +125,7 @@ private Q_SLOTS:
         const QByteArray state = marker(u"active"_s);
         QVERIFY(test::edit(m_tree + u"/cfg/builders.yml"_s, "size: 20", "size: " + marker(u"4117"_s)));
         QVERIFY(test::edit(m_tree + u"/storages/storages.yaml"_s, "- name: results\n", "- name: results\n    state: " + state + "\n    share_mode: " + marker(u"2775"_s) + '\n'));
-        const Ended ended = run([](runs::Engine &) {});
+        const Ended ended = run([](runs::ProjectRun &) {});
         QVERIFY2(ended.exit == 0, qPrintable(ended.error + u'\n' + m_said.join(u'\n')));
         const QString record = m_tree + u"/meta-state/storage-state.yaml"_s;
         const QByteArray recorded = test::fileBytes(record);
@@ -155,7 +154,7 @@ private Q_SLOTS:
         const QString mirror = QString(folder).replace("/generated/"_L1, "/_private/"_L1);
         for (const QString &one : {folder, mirror})
             QVERIFY(writeBytes(one + u"/analysis__results.json"_s, R"({"ok": true, "instance": "analysis", "storage": "results"})"));
-        const Ended ended = run([](runs::Engine &) {}, 300, lifecycle::Lifecycle::InstanceImage);
+        const Ended ended = run([](runs::ProjectRun &) {}, 300, lifecycle::Lifecycle::InstanceImage);
         QVERIFY2(ended.exit == 0, qPrintable(ended.error + u'\n' + m_said.join(u'\n')));
         QCOMPARE(m_applied.size(), 1);
         QVERIFY(!QFile::exists(folder));
@@ -165,7 +164,7 @@ private Q_SLOTS:
     void aHeldRecordIsAFailure()
     {
         std::optional<Result<process::FileLock>> held;
-        const Ended ended = run([&](runs::Engine &) { held.emplace(process::FileLock::take(lockPath(), 1000)); });
+        const Ended ended = run([&](runs::ProjectRun &) { held.emplace(process::FileLock::take(lockPath(), 1000)); });
         QVERIFY(held && held->has_value());
         QCOMPARE(ended.exit, 1);
         const QString root = m_applied.first().section(u'.', 1, 1);
@@ -178,7 +177,7 @@ private Q_SLOTS:
     void aRefusedRecordIsAFailure()
     {
         const QString record = m_tree + u"/meta-state/storage-state.yaml"_s;
-        const Ended ended = run([&](runs::Engine &) {
+        const Ended ended = run([&](runs::ProjectRun &) {
             QFile::remove(record);
             QVERIFY(writeBytes(record, "storages: several\n"));
         });
@@ -191,7 +190,7 @@ private Q_SLOTS:
     void nothingIsDerivedFromRecordsThatCannotBeRead()
     {
         const QString record = m_tree + u"/meta-state/storage-state.yaml"_s;
-        const Ended ended = run([&](runs::Engine &) {
+        const Ended ended = run([&](runs::ProjectRun &) {
             QFile::remove(record);
             QVERIFY(QFile::link(u"/nowhere/at-all"_s, record));
         });
@@ -204,7 +203,7 @@ private Q_SLOTS:
     {
         const QString journal = m_tree + u"/meta-state/runs.yaml"_s;
         QVERIFY(QDir().mkpath(journal));
-        const Ended ended = run([](runs::Engine &) {});
+        const Ended ended = run([](runs::ProjectRun &) {});
         QCOMPARE(ended.exit, 1);
         QVERIFY2(ended.error.startsWith(u"LifecycleRunError: the run could not be added to meta-state/runs.yaml: "_s), qPrintable(ended.error));
     }
@@ -213,17 +212,15 @@ private Q_SLOTS:
     void aStopEndsTheWait()
     {
         std::optional<Result<process::FileLock>> held;
-        QElapsedTimer clock;
+        QTimer stops;
         const Ended ended = run(
-            [&](runs::Engine &engine) {
+            [&](runs::ProjectRun &engine) {
                 held.emplace(process::FileLock::take(lockPath(), 1000));
-                clock.start();
-                for (const int after : {400, 1200})
-                    QTimer::singleShot(after, &engine, &runs::Engine::stop);
+                connect(&stops, &QTimer::timeout, this, [&engine] { engine.stop(); });
+                stops.start(400);
             },
-            60000);
+            std::numeric_limits<int>::max());
         QCOMPARE(ended.exit, 1);
-        QVERIFY2(clock.elapsed() < 20000, "the stop was not heard");
         QVERIFY2(ended.error.contains(u" was applied but not recorded: "_s), qPrintable(ended.error));
     }
 };

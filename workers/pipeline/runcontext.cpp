@@ -40,6 +40,13 @@ lifecycle::RunOptions RunContext::options() const
     return options;
 }
 
+lifecycle::Summary::Part &RunContext::part(const QString &lifecycle)
+{
+    const auto found = std::ranges::find(summary.lifecycles, lifecycle, &lifecycle::Summary::Part::lifecycle);
+    return found != summary.lifecycles.end() ? *found
+                                             : summary.lifecycles.emplaceBack(lifecycle, u"not-run"_s);
+}
+
 RootInputs RunContext::inputsOf(const lifecycle::Root &root) const
 {
     return {*this, tree, *emitted, root, target.environment};
@@ -47,8 +54,7 @@ RootInputs RunContext::inputsOf(const lifecycle::Root &root) const
 
 process::Command RunContext::commandOf(const lifecycle::Root &root, const lifecycle::Step &step) const
 {
-    process::Command command =
-        stepCommand(step, QDir(request.root).absoluteFilePath(root.folder), target.environment);
+    process::Command command = stepCommand(step, path(root.folder), target.environment);
     if (step.kind == lifecycle::StepKind::Init && request.upgradeProviders)
         command.arguments.append(u"-upgrade"_s);
     // The last value of an option counts, so a timeout in the user's environment or executable wins.
@@ -70,8 +76,7 @@ process::Command RunContext::commandOf(const lifecycle::Root &root, const lifecy
 
 Result<QString> RunContext::workingCopy(const lifecycle::Root &root) const
 {
-    return files::materialize(QDir(request.root).absoluteFilePath(root.folder), request.root,
-                              emitted->settings.generationDirectory);
+    return files::materialize(path(root.folder), request.root, emitted->settings.generationDirectory);
 }
 
 Result<void> RunContext::checkAccount(const QString &runtime, const QStringList &roots)

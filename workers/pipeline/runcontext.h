@@ -8,6 +8,8 @@
 #include "workers/runs/rootrun.h"
 #include "workers/runs/target.h"
 
+#include <QDir>
+
 namespace csis::runs {
 
 class SharedBackend;
@@ -36,6 +38,9 @@ struct RunContext : RunSession
     QString commit; ///< that holds the configuration of this run; empty if there is none
     gate::ReviewedPlans plannedTerms;
 
+    QString path(const QString &file) const { return QDir(request.root).absoluteFilePath(file); }
+    /// The entry of a lifecycle in the summary, which is added if it is missing.
+    lifecycle::Summary::Part &part(const QString &lifecycle);
     lifecycle::RunOptions options() const;
     RootInputs inputsOf(const lifecycle::Root &root) const;
     process::Command commandOf(const lifecycle::Root &root, const lifecycle::Step &step) const;

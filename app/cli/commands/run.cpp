@@ -10,7 +10,7 @@
 #include "workers/cloud/accounts.h"
 #include "workers/files/diskfiles.h"
 #include "workers/files/system.h"
-#include "workers/pipeline/engine.h"
+#include "workers/pipeline/projectrun.h"
 #include "workers/pipeline/speculativeproject.h"
 
 #include <QDateTime>
@@ -265,7 +265,7 @@ int executeRun(const RunArguments &arguments, const GlobalOptions &global)
     }
     std::stop_source stop;
     std::optional<runs::SpeculativeProject> copy;
-    std::optional<runs::Engine> engine;
+    std::optional<runs::ProjectRun> engine;
     console.onStop([&] {
         stop.request_stop();
         if (engine)
@@ -284,16 +284,16 @@ int executeRun(const RunArguments &arguments, const GlobalOptions &global)
     if (forPerson)
         return code;
     if (!toOutput)
-        print(QString::fromUtf8(engine->summaryText()));
+        print(QString::fromUtf8(lifecycle::encodeSummary(engine->summary())));
     if (code == 0) {
         QStringList parts;
         for (const QString &name : engine->summary().requested)
             parts.append(engine->summary().apply.value(name) == lifecycle::ApplyOutcome::Skipped ? tr("%1 (skipped)").arg(name) : name);
-        const QString line = u"Run %1 completed: %2"_s.arg(engine->runId(), parts.join(u", "_s));
+        const QString line = u"Run %1 completed: %2"_s.arg(engine->summary().runId, parts.join(u", "_s));
         toOutput ? complain(line) : printLine(line);
     } else {
         const QString &error = engine->summary().error;
-        complain(u"Run %1 FAILED: %2"_s.arg(engine->runId(), runs::wantsPlainMessages() ? withoutRunErrorPrefix(error) : error));
+        complain(u"Run %1 FAILED: %2"_s.arg(engine->summary().runId, runs::wantsPlainMessages() ? withoutRunErrorPrefix(error) : error));
     }
     return code;
 }

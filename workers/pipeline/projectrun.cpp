@@ -1,0 +1,283 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "workers/pipeline/projectrun.h"
+
+#include "core/base/names.h"
+#include "core/base/text.h"
+#include "core/cost/costtext.h"
+#include "workers/cloud/pricelist.h"
+#include "workers/files/atomic.h"
+#include "workers/instances/images.h"
+#include "workers/instances/statequery.h"
+#include "workers/pipeline/buildlifecycles.h"
+#include "workers/pipeline/rootscheduler.h"
+#include "workers/pipeline/runchecks.h"
+#include "workers/pipeline/runreport.h"
+#include "workers/project/singlefileproject.h"
+#include "workers/runs/commit.h"
+#include "workers/runs/sandboxrecords.h"
+#include "workers/runs/say.h"
+#include "workers/team/githistory.h"
+#include "workers/team/metastatesync.h"
+#include "workers/tools/installer.h"
+#include "workers/tools/providers.h"
+#include "workers/tools/variables.h"
+
+#include <QTimer>
+
+using namespace Qt::StringLiterals;
+
+namespace csis::runs {
+namespace {
+
+void noteExceededBudget(const RunContext &run)
+{
+    const config::Configuration &configuration = *run.tree.configuration;
+    if (!run.request.plans() || !configuration.settings.config.monthlyBudget)
+        return;
+    const cost::Estimate estimate = cost::estimate(configuration, run.tree.meta, cloud::cachedPrices());
+    if (estimate.isOverBudget())
+        run.note(cost::CostText::budgetWarning(estimate));
+}
+
+} // namespace
+
+ProjectRun::ProjectRun(RunRequest request, LoadedTree tree, Clock::Instant started, const Channels &channels)
+    : m_run{{channels}, std::move(request), std::move(tree), started}
+{
+    m_run.emitted = configurationForTarget(m_run.tree);
+    m_run.id = m_run.summary.runId = csis::runId(m_run.started);
+    m_run.opened = m_run.tree.configuration->opened;
+    m_run.summary.dryRun = m_request.isDryRun();
+    m_run.summary.overlays = m_request.overlays;
+    m_run.summary.undeclared = m_request.undeclare;
+    for (const lifecycle::Lifecycle one : m_request.lifecycles)
+        m_run.summary.requested.append(m_run.part(lifecycle::lifecycleName(one)).lifecycle);
+}
+
+int ProjectRun::run()
+{
+    Result<RunFolder> folder = RunFolder::make(m_request.root, m_run.id);
+    if (!folder) {
+        m_run.summary.error = folder.error().message;
+        m_run.console.say(folder.error().message);
+        return 1;
+    }
+    m_run.start(std::move(*folder), {.lifecycles = m_run.summary.requested,
+                                     .options = m_request,
+                                     .target = {targetName(m_request.target)},
+                                     .tree = m_request.project(),
+                                     .digest = m_run.tree.configuration->digest});
+    bool ok = sequence() && !m_run.stopped();
+    if (m_run.stopped())
+        m_run.fail(tr("stopped"));
+    m_generation.close();
+    ok = report(ok);
+    if (ok && m_request.commit) // the commit holds the journal, and the summary then names the commit
+        ok = report(commitRun(m_run));
+    return m_run.finish(ok ? 0 : 1, m_run.summary.error, m_run.folder->file(u"summary.json"_s));
+}
+
+void ProjectRun::stop()
+{
+    m_run.stop();
+    // A speculative plan has no lock to release and no state to save, so it does not wait for its commands.
+    if (m_request.isSpeculative())
+        QTimer::singleShot(std::chrono::seconds(1), &m_timerContext, [this] { stop(); });
+}
+
+bool ProjectRun::sequence()
+{
+    if (m_run.tree.loads && lacksImpliedModules(*m_run.tree.configuration)) {
+        if (const Result<void> copied =
+                copyImpliedModules(*m_run.tree.configuration, m_request.keepsMetaState());
+            !copied)
+            return m_run.fail(copied.error().message);
+        if (!m_request.isSpeculative())
+            m_run.note(tr("Copied the OpenTofu modules to tfmodules/. Commit them with the project."));
+    }
+    // A project that does not load goes straight to validation, which says why.
+    if (m_run.tree.loads && !connectTarget())
+        return false;
+    if (m_request.stateQuery)
+        queryState();
+    if (m_request.commit) {
+        if (const auto possible = canCommit(m_request.root, QProcessEnvironment::systemEnvironment());
+            !possible)
+            return m_run.fail(possible.error().message);
+    }
+    if (!validate())
+        return false;
+    if (!m_request.isDryRun() && m_request.lifecycles.contains(lifecycle::Lifecycle::InstanceImage)) {
+        if (const auto resolved = resolveStockImages(m_run.tree, m_request.runtimeScope(), m_run.console.say);
+            !resolved)
+            return m_run.fail(resolved.error().message);
+    }
+    noteExceededBudget(m_run);
+    const bool applied = m_generation.prepare() && m_generation.write() && checkIntent(m_run) && runRoots() &&
+                         runBuildLifecycles(m_run);
+    notePendingUpdates(m_run);
+    return applied && saveReview() && m_generation.regenerate();
+}
+
+bool ProjectRun::connectTarget()
+{
+    if (const Result<void> usable = tools::checkToolVariables(QProcessEnvironment::systemEnvironment());
+        !usable && m_request.plans())
+        return m_run.report(usable.error().message);
+    if (!m_request.noTool) {
+        if (const auto installed = tools::installOpenTofuIfNeeded(*m_run.tree.configuration); !installed)
+            return m_run.fail(installed.error().message);
+    }
+    Result<TargetEnvironment> target =
+        prepareTarget(m_request.root, m_request.target, m_run.tree, m_request.plans());
+    if (!target)
+        return m_run.fail(target.error().message);
+    m_run.target = *target;
+    m_run.target.environment.insert(QString(runVariable), m_run.id);
+    if (m_request.isSpeculative())
+        m_run.target.environment.insert(speculativeVariable, u"1"_s);
+    m_run.console.say(m_request.isDryRun() ? m_run.target.description + u"; "_s + tr("dry run, not contacted")
+                                           : m_run.target.description);
+    if (!findSandboxRecords(m_request.root).sandbox.isEmpty())
+        m_run.console.say(tr("warning: meta-state has records that sandbox runs of an older version wrote. "
+                             "Move them with `cs-image-system sandbox move-records`."));
+    if (!m_request.plans())
+        return recordMoves(m_run);
+    // This emission only names the root modules. The one that is written follows the recovery.
+    m_run.emission = lifecycle::emitTree(*m_run.emitted, m_run.tree.meta, m_run.options());
+    if (!checkAccounts(m_run))
+        return false;
+    openBackends();
+    if (!recoverApplies(m_run))
+        return false;
+    m_isBehind = !checkBackends(m_run) && m_run.blocked;
+    return m_run.error.isEmpty() && !m_run.stopped() && recordMoves(m_run);
+}
+
+void ProjectRun::openBackends()
+{
+    const QString runtime = m_request.runtimeScope();
+    m_run.backends = SharedBackend::ofProject(
+        m_run.tree, {m_run.target.environment, runtime, m_request.lockTimeoutSeconds});
+    if (!m_run.backends.isEmpty() && hasBackendErrors(m_run.tree, m_run.target.environment))
+        m_run.backends.clear(); // validation ends the run
+    if (!m_run.backends.isEmpty() && m_request.applies() && m_request.overlays.isEmpty() &&
+        m_request.undeclare.isEmpty())
+        m_run.commit = committedConfiguration(m_run.tree);
+}
+
+// Only a run that plans contacts the account.
+void ProjectRun::queryState()
+{
+    const bool contact = m_request.plans() && m_run.tree.loads;
+    const Result<operations::StateReport> report =
+        runs::queryState(m_run.tree, m_run.id, m_run.target.environment, contact, m_request.allowedChanges);
+    if (!report) {
+        m_run.console.say(tr("state query: %1").arg(report.error().message));
+        return;
+    }
+    const QJsonObject counts = report->counts();
+    for (auto one = counts.begin(); one != counts.end(); ++one)
+        m_run.summary.state.insert(one.key(), one->toInt());
+    if (!contact)
+        m_run.console.detail(tr("state query: checking meta-state only; the account is not contacted"));
+    if (contact || !report->drift.isEmpty()) {
+        for (const QString &line : report->lines())
+            report->drift.isEmpty() && report->unavailable.isEmpty() ? m_run.console.detail(line)
+                                                                     : m_run.console.say(line);
+    }
+}
+
+bool ProjectRun::validate()
+{
+    const QList<Diagnostic> found =
+        validateTree(m_run.tree, m_request.isDryRun(), tools::toolEnvironment(), m_request.migrateState)
+            .found;
+    for (const Diagnostic &diagnostic : found) {
+        m_run.events.send(diagnostic);
+        if (diagnostic.severity == Severity::Error) {
+            m_run.summary.validationErrors.append(diagnostic.message);
+            m_run.console.say(u"validation: "_s + formatDiagnostic(forConsole(diagnostic)));
+        } else if (diagnostic.id == "modules.outdated"_L1 || diagnostic.id == "volume.creation-only"_L1 ||
+                   diagnostic.id == "config.not-generated"_L1 || diagnostic.id == "builder.unknown-type"_L1) {
+            m_run.note(diagnostic.message);
+        }
+    }
+    const qsizetype errors = m_run.summary.validationErrors.size();
+    return errors == 0 || m_run.fail(tr("Validation failed with %1 error(s)").arg(errors));
+}
+
+bool ProjectRun::saveReview()
+{
+    if (m_request.reviewFile.isEmpty() || m_run.stopped())
+        return true;
+    const Result<void> written = files::replaceFile(m_request.reviewFile, m_run.plannedTerms.encode());
+    return written || m_run.report(written.error().message);
+}
+
+bool ProjectRun::runRoots()
+{
+    using enum lifecycle::ApplyOutcome;
+    using Status = RootRun::Status;
+    RootScheduler scheduler(m_run, m_generation.roots());
+    if (m_request.plans())
+        scheduler.run();
+    bool ok = true;
+    for (const lifecycle::Lifecycle one : lifecycle::allLifecycles()) {
+        if (!ok && m_request.applies() && !scheduler.reached(u"instance-image"_s))
+            break;
+        const QString name = lifecycle::lifecycleName(one);
+        lifecycle::ApplyOutcome &outcome = m_run.summary.apply[name] = NotAttempted;
+        if (!m_request.plans() && !m_request.listsCommands())
+            continue;
+        if (!m_request.lifecycles.contains(one)) {
+            const QString script =
+                m_run.path(m_run.emitted->settings.generationDirectory + u"/%1/run-%1.sh"_s.arg(name));
+            outcome = QFile::exists(script) ? StaleScriptSkipped : NoScript;
+            if (outcome == StaleScriptSkipped)
+                m_run.console.detail(
+                    tr("%1 is left over from an earlier run and is not executed").arg(script));
+        } else if (m_run.part(name).runnerScript.isEmpty()) {
+            outcome = NoScript;
+        } else if (m_request.listsCommands()) {
+            outcome = DryRun;
+            listCommands(name);
+        } else {
+            const auto has = [&](Status status) { return scheduler.has(status, name); };
+            const bool failed = has(Status::Failed) || has(Status::Refused) || has(Status::Declined);
+            if (m_request.applies() && scheduler.reached(name))
+                outcome = failed || has(Status::Skipped) ? Failed : Executed;
+            ok = ok && !failed;
+            if (failed && !m_run.stopped())
+                m_run.fail(m_request.applies() ? tr("Apply failed for lifecycle %1").arg(name)
+                                               : tr("The gate was not passed in lifecycle %1").arg(name));
+        }
+    }
+    return ok;
+}
+
+void ProjectRun::listCommands(const QString &lifecycle) const
+{
+    for (const PlannedRoot &planned : m_generation.roots()) {
+        for (const PlannedStep &step : planned.deferred.steps) {
+            if (step.lifecycle == lifecycle)
+                m_run.console.detail(
+                    u"[DRY RUN] %1/%2: would execute %3"_s.arg(lifecycle, step.phase, step.process.line()));
+        }
+    }
+}
+
+bool ProjectRun::report(bool ok)
+{
+    const auto &plans = m_run.plannedTerms.roots;
+    const bool isEmptyPlan = ok && m_request.stopsAtGate() && m_run.summary.waiting.isEmpty() &&
+                             plans.size() == m_generation.roots().size() &&
+                             std::ranges::all_of(plans, &gate::PlanTerms::isEmpty);
+    if (!m_request.keepsMetaState() && !m_isBehind && !isEmptyPlan)
+        ok = writeJournal(m_run, ok) && ok;
+    writeSummary(m_run, ok);
+    return ok;
+}
+
+} // namespace csis::runs

@@ -1,0 +1,39 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "workers/pipeline/generation.h"
+
+namespace csis::runs {
+
+/// One run of a loaded project, from validation to the summary. It blocks, in event loops of its own.
+class ProjectRun
+{
+public:
+    ProjectRun(RunRequest request, LoadedTree tree, Clock::Instant started, const Channels &channels);
+
+    /// Returns the exit code, which is 1 if the run failed, was blocked or was stopped.
+    int run();
+    /// Interrupts the run. Further calls terminate and then kill its commands.
+    void stop();
+    const lifecycle::Summary &summary() const { return m_run.summary; }
+
+private:
+    bool sequence();
+    bool connectTarget();
+    void openBackends();
+    void queryState();
+    bool validate();
+    bool runRoots();
+    void listCommands(const QString &lifecycle) const;
+    bool saveReview();
+    bool report(bool ok);
+
+    RunContext m_run;
+    const RunRequest &m_request = m_run.request;
+    Generation m_generation{m_run};
+    QObject m_timerContext;
+    bool m_isBehind = false; ///< then no tracked file is changed, so that the user can pull
+};
+
+} // namespace csis::runs
