@@ -65,7 +65,7 @@ public:
         return parts;
     }
 
-    QString effectBeforeDeletion() const override { return u"check-detached"_s; }
+    terraform::EffectKind effectBeforeDeletion() const override { return terraform::EffectKind::CheckDetached; }
 
     bool declaresPart(const StorageView &storage, const QString &part) const override
     {

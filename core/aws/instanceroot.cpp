@@ -115,7 +115,7 @@ template<class Mount> void stopFirst(terraform::GatedRoot &gated, const QString 
 {
     const model::ItemRef item{instancesKind, instance};
     if (std::ranges::contains(mounts, u"ebs"_s, &Mount::type))
-        gated.effects.append({u"stop"_s, instance, {{item, u"name"_s}, {item, u"storages"_s}, {item, u"ephemeral"_s}}});
+        gated.effects.append({terraform::EffectKind::Stop, instance, {{item, u"name"_s}, {item, u"storages"_s}, {item, u"ephemeral"_s}}});
 }
 
 void addMoves(terraform::StateChanges &changes, const QString &instance, const meta::ResourceRecord &record)
@@ -158,7 +158,7 @@ void detach(terraform::GatedRoot &gated, terraform::RootResult &result, const Sc
     const QString workdir = scope.configuration.root + u'/' + place.folder;
     for (const meta::LaunchMount &mount : instance.detached) {
         const QString reason = u"instance %1 no longer mounts %2"_s.arg(instance.name, mount.storage);
-        gated.effects.append({u"unmount"_s, instance.name + u':' + mount.storage, why});
+        gated.effects.append({terraform::EffectKind::Unmount, instance.name + u':' + mount.storage, why});
         gated.beforeApply.append(
             {terraform::systemStep(StepKind::Unmount, u"unmount %1 on %2"_s.arg(mount.storage, instance.name),
                                    scope.configuration.root, scope.overlays,
@@ -183,7 +183,7 @@ void replace(terraform::GatedRoot &gated, terraform::RootResult &result, const S
     gated.replacements.append({instance.module() + u".aws_instance.this"_s, reason, why});
     // A failed attempt may have terminated the old instance already.
     result.allowed.append({instance.module(), u"recreate"_s, reason});
-    gated.effects.append({u"check-image"_s, instance.name, why});
+    gated.effects.append({terraform::EffectKind::CheckImage, instance.name, why});
     stopFirst(gated, instance.name, scope.meta.launchParams.value(instance.name).mounts);
     // An attachment binds a volume to the machine's id, so it is replaced with the machine.
     gated.sanctions.append({instance.module() + u".aws_volume_attachment.this"_s, reason, why});
@@ -349,7 +349,7 @@ std::optional<InstanceRoot> instanceRoot(const Scope &scope, const InstanceOwner
         stopFirst(gated, name, scope.meta.launchParams.value(name).mounts);
     }
     if (std::ranges::any_of(root.instances, [](const MadeInstancePtr &made) { return made->view.isLive && made->view.launched; }))
-        gated.effects.append({u"update-instances"_s, gated.root, liveSources(root.instances.first()->view)});
+        gated.effects.append({terraform::EffectKind::UpdateInstances, gated.root, liveSources(root.instances.first()->view)});
     changes.addTo(result, root.view.place.path(u"-state-changes.tf"_s));
     const bool isBlocked = std::ranges::any_of(root.decommissioned, [&](const QString &name) { return blocked.contains({instancesKind, name}); });
     if (root.instances.isEmpty() && !root.hasRetained && !isBlocked) {

@@ -47,7 +47,7 @@ public:
                  mountSources(instance, mount)}};
     }
 
-    QString effectBeforeDeletion() const override { return u"empty"_s; }
+    terraform::EffectKind effectBeforeDeletion() const override { return terraform::EffectKind::Empty; }
 
     bool declaresPart(const StorageView &storage, const QString &part) const override
     {

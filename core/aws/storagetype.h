@@ -4,6 +4,7 @@
 
 #include "core/aws/instanceviews.h"
 #include "core/aws/storageviews.h"
+#include "core/terraform/effectkind.h"
 
 namespace csis::aws {
 
@@ -70,7 +71,7 @@ public:
     virtual QList<ScriptPart> mountCommands(const InstanceView &instance, const MountView &mount) const = 0;
 
     /// The side effect that must precede the storage's deletion.
-    virtual QString effectBeforeDeletion() const = 0;
+    virtual terraform::EffectKind effectBeforeDeletion() const = 0;
     /// Whether the configuration still asks for a recorded resource of the module. Those that it may drop
     /// hold no data.
     virtual bool declaresPart(const StorageView &storage, const QString &part) const = 0;

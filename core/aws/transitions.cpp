@@ -38,7 +38,7 @@ Transition transitionOf(const StorageRootView &root, const StorageView &storage)
     if ((from != "active"_L1 && from != "archived"_L1) || (!storage.declared && storage.recorded.retain))
         return transition;
     const terraform::SourceList sources{storage.key(u"state"_s), storage.key(u"name"_s)};
-    const auto effect = [&](const QString &kind) {
+    const auto effect = [&](terraform::EffectKind kind) {
         transition.effects.append({kind, storage.name, sources});
     };
     const meta::SnapshotRecord &snapshot = storage.recorded.snapshot;
@@ -49,12 +49,12 @@ Transition transitionOf(const StorageRootView &root, const StorageView &storage)
         const bool deleteIsPending =
             !snapshot.id.isEmpty() && snapshot.volume != storage.recorded.id && !snapshot.keep;
         if (isArchived || deleteIsPending)
-            effect(u"restore"_s);
+            effect(terraform::EffectKind::Restore);
         return transition;
     }
     if (isArchived) {
         if (storage.state == "destroyed"_L1 && !storage.finalSnapshot && !snapshot.keep)
-            effect(u"delete-snapshot"_s);
+            effect(terraform::EffectKind::DeleteSnapshot);
         return transition;
     }
     transition.sanctions.append({moduleAddress(storage.ref()),
@@ -64,7 +64,7 @@ Transition transitionOf(const StorageRootView &root, const StorageView &storage)
                                  sources});
     effect(type.effectBeforeDeletion());
     if (root.archives && (storage.state == "archived"_L1 || storage.finalSnapshot))
-        effect(storage.state == "archived"_L1 ? u"snapshot"_s : u"final-snapshot"_s);
+        effect(storage.state == "archived"_L1 ? terraform::EffectKind::Snapshot : terraform::EffectKind::FinalSnapshot);
     return transition;
 }
 

@@ -28,36 +28,41 @@ public:
         }
     }
 
-    Result<void> resolve(const QString &step)
+    Result<void> resolve(const terraform::SideEffect &step)
     {
-        const QString kind = step.section(u':', 0, 0);
-        m_step = step;
-        m_item = step.section(u':', 1, 1);
+        using enum terraform::EffectKind;
+        m_step = step.step();
+        m_item = step.item.section(u':', 0, 0);
         m_record = meta::Resources(m_meta).find(aws::storagesKind, m_item);
-        if (kind == "snapshot"_L1 || kind == "final-snapshot"_L1)
-            return snapshot(kind == "snapshot"_L1);
-        if (kind == "empty"_L1)
+        QString id;
+        switch (step.kind) {
+        case Snapshot:
+        case FinalSnapshot:
+            return snapshot(step.kind == Snapshot);
+        case Empty:
             return emptyBucket();
-        if (kind == "restore"_L1)
+        case Restore:
             return restore();
-        if (kind == "delete-snapshot"_L1)
+        case DeleteSnapshot:
             return deleteArchive();
-        if (kind == "check-image"_L1)
+        case CheckImage:
             return checkImage();
-        if (kind == "check-detached"_L1) {
-            const QString id = deletedId(storageChange(u"ebs"_s)) + deletedId(storageChange(u"efs"_s));
+        case CheckDetached:
+            id = deletedId(storageChange(u"ebs"_s)) + deletedId(storageChange(u"efs"_s));
             add(u"check"_s, id, tr("Check that no instance uses %1").arg(id));
-        } else if (kind == "stop"_L1) {
-            const QString id = deletedId(instanceChange());
-            add(kind, id, tr("Stop instance %1 (%2) before its volumes are detached").arg(m_item, id));
-        } else if (kind == "unmount"_L1) {
-            const QString id = instanceChange().priorId();
-            add(kind, id,
+            break;
+        case Stop:
+            id = deletedId(instanceChange());
+            add(u"stop"_s, id, tr("Stop instance %1 (%2) before its volumes are detached").arg(m_item, id));
+            break;
+        case Unmount:
+            id = instanceChange().priorId();
+            add(u"unmount"_s, id,
                 tr("Unmount %1 on instance %2 (%3), ending the processes that use it")
-                    .arg(step.section(u':', 2), m_item, id));
-        } else {
-            return failure(u"side-effect.unknown"_s,
-                           tr("Unknown side effect '%1'. Generate the runner script again.").arg(step));
+                    .arg(step.item.section(u':', 1), m_item, id));
+            break;
+        case UpdateInstances: // the caller lists these, because that needs the instances
+            break;
         }
         return {};
     }
@@ -201,12 +206,13 @@ QJsonObject SideEffect::json() const
             {u"id"_s, id},     {u"text"_s, text}, {u"destroysData"_s, destroysData}};
 }
 
-Result<QList<SideEffect>> resolveSideEffects(const QStringList &steps, const gate::DetailedPlan &plan,
+Result<QList<SideEffect>> resolveSideEffects(const QList<terraform::SideEffect> &steps,
+                                             const gate::DetailedPlan &plan,
                                              const config::Configuration &configuration,
                                              const meta::MetaState &meta, const EffectLookups &lookups)
 {
     EffectResolver resolver(plan, configuration, meta, lookups);
-    for (const QString &step : steps) {
+    for (const terraform::SideEffect &step : steps) {
         if (const Result<void> resolved = resolver.resolve(step); !resolved)
             return std::unexpected(resolved.error());
     }

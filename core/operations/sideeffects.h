@@ -5,6 +5,7 @@
 #include "core/config/configuration.h"
 #include "core/gate/detailedplan.h"
 #include "core/meta/records.h"
+#include "core/terraform/gated.h"
 
 #include <functional>
 
@@ -36,7 +37,8 @@ struct EffectLookups
 /// Binds each of `steps` to an ID from the plan or from meta-state. A step is dropped when the
 /// plan does not call for it. Error "side-effect.unsafe" when applying the plan would lose something that the
 /// configuration wants to keep.
-Result<QList<SideEffect>> resolveSideEffects(const QStringList &steps, const gate::DetailedPlan &plan,
+Result<QList<SideEffect>> resolveSideEffects(const QList<terraform::SideEffect> &steps,
+                                             const gate::DetailedPlan &plan,
                                              const config::Configuration &configuration,
                                              const meta::MetaState &meta, const EffectLookups &lookups);
 

@@ -105,7 +105,7 @@ SourcedStep listEffects(const GatedRoot &root)
     QStringList arguments{u"side-effect"_s, u"list"_s};
     SourceList sources = root.toolSources;
     for (const SideEffect &effect : root.effects) {
-        arguments << effect.kind + u':' + effect.item;
+        arguments << effect.step();
         sources += effect.sources;
     }
     arguments << u"--lifecycle"_s << root.applyKey << u"--root"_s << root.root << u"--tofu"_s << root.tool;
@@ -114,16 +114,16 @@ SourcedStep listEffects(const GatedRoot &root)
             sources};
 }
 
-void appendEffects(const GatedRoot &root, const QStringList &kinds, QList<SourcedStep> &steps)
+void appendEffects(const GatedRoot &root, const QList<EffectKind> &kinds, QList<SourcedStep> &steps)
 {
-    for (const QString &kind : kinds) {
+    for (const EffectKind kind : kinds) {
         for (const SideEffect &effect : root.effects) {
             if (effect.kind != kind)
                 continue;
-            QStringList arguments{u"side-effect"_s, kind, effect.item, u"--lifecycle"_s, root.applyKey, u"--root"_s, root.root};
+            QStringList arguments{u"side-effect"_s, effectName(kind), effect.item, u"--lifecycle"_s, root.applyKey, u"--root"_s, root.root};
             if (!root.applyRuntime.isEmpty())
                 arguments << u"--apply-runtime"_s << root.applyRuntime;
-            steps.append({systemStep(StepKind::Transition, kind + u' ' + effect.item, root.treeRoot, root.overlays, arguments,
+            steps.append({systemStep(StepKind::Transition, effectName(kind) + u' ' + effect.item, root.treeRoot, root.overlays, arguments,
                                      say("Acts on the resource ID that was listed with the plan.")),
                           effect.sources + root.applySources});
             steps.last().step.item = effect.item;
@@ -225,12 +225,13 @@ QList<SourcedStep> gatedSequence(const GatedRoot &root)
     }
     if (!root.unmounted.isEmpty())
         steps.append(receiptCheck(root));
+    using enum EffectKind;
     // Checks come first and deletions last, so that a failure leaves as much as possible.
-    appendEffects(root, {u"check-detached"_s, u"stop"_s, u"snapshot"_s, u"final-snapshot"_s, u"empty"_s, u"delete-snapshot"_s}, steps);
+    appendEffects(root, {CheckDetached, Stop, Snapshot, FinalSnapshot, Empty, DeleteSnapshot}, steps);
     steps.append({toolStep(root, StepKind::Apply, u"apply"_s, {u"apply"_s, u"-input=false"_s, u"tfplan"_s},
                            say("Applies exactly the plan that passed the gate.")),
                   root.applySources + root.toolSources});
-    appendEffects(root, {u"restore"_s, u"update-instances"_s}, steps);
+    appendEffects(root, {Restore, UpdateInstances}, steps);
     for (SourcedStep step : root.afterApply) {
         step.sources += root.applySources;
         steps.append(step);

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/model/settings.h"
+#include "core/terraform/effectkind.h"
 #include "core/terraform/sources.h"
 
 namespace csis::terraform {
@@ -40,9 +41,11 @@ struct ToolCall {
 
 /// Work outside the plan that an item needs. `side-effect list` resolves it to an ID once the plan has passed the gate.
 struct SideEffect {
-    QString kind; ///< a subcommand of `side-effect`, "unmount", or "check-image", which `list` carries out
+    EffectKind kind;
     QString item; ///< a name; for an unmount, `instance:storage`
     SourceList sources;
+
+    QString step() const { return effectName(kind) + u':' + item; }
 };
 
 /// Everything that shapes the commands of one root.

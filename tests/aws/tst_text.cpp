@@ -120,7 +120,7 @@ private Q_SLOTS:
         QTEST(!made.sanctions.isEmpty(), "sanctioned");
         QStringList effects;
         for (const auto &effect : made.effects)
-            effects.append(effect.kind);
+            effects.append(effectName(effect.kind));
         QTEST(effects.join(u' '), "effects");
     }
 

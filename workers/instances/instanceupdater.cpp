@@ -89,7 +89,8 @@ Result<QList<operations::SideEffect>> InstanceUpdater::list(const gate::Detailed
         if (changes.isEmpty() && known->managesAccounts && planned.value(view->module()).changesAccounts)
             changes.append(tr("check its accounts"));
         if (!changes.isEmpty())
-            effects.append({updateInstancesAction + u':' + m_root, u"update"_s, name, id,
+            effects.append({effectName(terraform::EffectKind::UpdateInstances) + u':' + m_root, u"update"_s,
+                            name, id,
                             tr("Update instance %1 (%2): %3").arg(name, id, changes.join(u"; "_s))});
     }
     return effects;

@@ -9,9 +9,6 @@
 
 namespace csis::runs {
 
-/// The action of `side-effect` that updates the running instances of a root module.
-inline constexpr QLatin1StringView updateInstancesAction{"update-instances"};
-
 /// Lists and performs the live updates of one root module.
 class InstanceUpdater
 {

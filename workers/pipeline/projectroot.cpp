@@ -7,7 +7,7 @@
 #include "core/meta/applied.h"
 #include "core/operations/verification.h"
 #include "core/terraform/backendstateless.h"
-#include "workers/instances/instanceupdater.h"
+#include "core/terraform/effectkind.h"
 #include "workers/pipeline/initstamp.h"
 #include "workers/pipeline/planreview.h"
 #include "workers/pipeline/sideeffects.h"
@@ -47,7 +47,8 @@ QString ProjectRoot::reasonToSkip(const PlannedStep &step) const
                        isInitialized(step.process, {request.root, request.project()})
                    ? tr("already initialized")
                    : QString();
-    if (step.kind == StepKind::Transition && step.process.arguments.contains(updateInstancesAction) &&
+    if (step.kind == StepKind::Transition &&
+        step.process.arguments.contains(effectName(terraform::EffectKind::UpdateInstances)) &&
         !std::ranges::contains(m_gate.sideEffects, u"update"_s, &events::SideEffect::kind))
         return tr("no running instance needs an update");
     // The first apply creates the state, which other root modules read.

@@ -33,6 +33,8 @@ using namespace Qt::StringLiterals;
 namespace csis::runs {
 namespace {
 
+using terraform::EffectKind;
+
 class SideEffectRunner
 {
 public:
@@ -48,11 +50,26 @@ public:
     {
         if (const auto reason = gate::notJudged(contentsOf(u"tfplan.gate.json"_s), m_planDigest))
             return failure(u"side-effect.ungated"_s, *reason);
-        return m_request.action == "list"_L1 ? list() : perform();
+        const bool lists = m_request.action == "list"_L1;
+        QList<terraform::SideEffect> steps;
+        for (const QString &step : lists ? m_request.items : QStringList{m_request.action + u':' + m_item}) {
+            const auto &names = terraform::effectNames;
+            const auto name = std::find(names.begin(), names.end(), step.section(u':', 0, 0));
+            if (name == names.end())
+                return unknown(step);
+            steps.append({EffectKind(name - names.begin()), step.section(u':', 1)});
+        }
+        return lists ? list(steps) : perform(steps.first());
     }
 
 private:
-    Result<void> list() const
+    static std::unexpected<Error> unknown(const QString &step)
+    {
+        return failure(u"side-effect.unknown"_s,
+                       tr("Unknown side effect '%1'. Generate the runner script again.").arg(step));
+    }
+
+    Result<void> list(const QList<terraform::SideEffect> &steps) const
     {
         constexpr int showTimeoutMs = 600000;
         QFile::remove(sideEffectsFile);
@@ -65,13 +82,12 @@ private:
         const auto plan = json.and_then([](const QByteArray &text) { return gate::readDetailedPlan(text); });
         if (!plan)
             return std::unexpected(plan.error());
-        QStringList steps = m_request.items;
-        const bool updatesInstances = steps.removeOne(updateInstancesAction + u':' + m_request.root);
         auto effects =
             operations::resolveSideEffects(steps, *plan, *m_tree.configuration, m_tree.meta,
                                            {[this](const QString &name) { return snapshotsNamed(name); },
                                             [this](const QString &ami) { return canLaunch(ami); }});
-        if (effects && updatesInstances)
+        if (effects &&
+            std::ranges::contains(steps, EffectKind::UpdateInstances, &terraform::SideEffect::kind))
             effects =
                 updater().list(*plan).transform([&](const auto &updates) { return *effects + updates; });
         if (!effects)
@@ -123,7 +139,7 @@ private:
         return std::unexpected(found.error());
     }
 
-    Result<void> perform()
+    Result<void> perform(const terraform::SideEffect &step)
     {
         const QJsonDocument listed = QJsonDocument::fromJson(contentsOf(sideEffectsFile));
         if (listed["sha256"_L1].toString() != m_planDigest)
@@ -132,21 +148,21 @@ private:
                 tr("No side effects were listed for this plan. Start the runner script from the beginning."));
         QList<QJsonValue> effects;
         for (const QJsonValue &effect : listed["effects"_L1].toArray()) {
-            if (effect["step"_L1].toString() == m_request.action + u':' + m_item)
+            if (effect["step"_L1].toString() == step.step())
                 effects.append(effect);
         }
         if (effects.isEmpty()) {
             m_progress(tr("This plan does not need '%1' for %2.").arg(m_request.action, m_item));
             return {};
         }
-        const bool updatesInstances = m_request.action == updateInstancesAction;
+        const bool updatesInstances = step.kind == EffectKind::UpdateInstances;
         const ApplyCheckAnswer check = applyCheck({m_request.lifecycle,
                                                    m_request.tree.root,
                                                    m_request.root,
                                                    {m_runtime.name},
                                                    m_request.tree.overlays,
                                                    m_request.applyRuntime,
-                                                   updatesInstances || m_request.action == "restore"_L1});
+                                                   updatesInstances || step.kind == EffectKind::Restore});
         if (!check.allowed)
             return failure(u"side-effect.ungated"_s, check.text);
         const Result<QString> account = verifyAccount(m_tree, m_runtime, {m_request.root}, m_environment);
@@ -162,25 +178,35 @@ private:
         }
         const QJsonValue &effect = effects.first();
         m_progress(effect["text"_L1].toString());
-        return act(*client, effect["kind"_L1].toString(), effect["id"_L1].toString(), *account);
+        return act(*client, step.kind, effect["id"_L1].toString(), *account);
     }
 
-    Result<void> act(const cloud::AwsClient &client, const QString &kind, const QString &id,
+    Result<void> act(const cloud::AwsClient &client, EffectKind kind, const QString &id,
                      const QString &account)
     {
-        if (kind == "check"_L1)
+        using enum EffectKind;
+        switch (kind) {
+        case CheckDetached:
             return checkDetached(client, id);
-        if (kind == "stop"_L1)
+        case Stop:
             return cloud::stopInstance(client, id, m_progress).transform([](bool) {});
-        if (kind == "empty"_L1)
+        case Empty:
             return cloud::emptyBucket(client, id, account, m_progress);
-        if (kind == "snapshot"_L1)
-            return takeSnapshot(client, id);
-        const Result<void> isSafe =
-            m_request.action == "restore"_L1 ? cloud::requireRestored(client, id) : Result<void>();
-        return isSafe.and_then([&] { return cloud::deleteSnapshot(client, id); }).and_then([this] {
-            return recordSnapshot({});
-        });
+        case Snapshot:
+        case FinalSnapshot:
+            return takeSnapshot(client, id, kind == FinalSnapshot);
+        case Restore:
+            return cloud::requireRestored(client, id).and_then([&] {
+                return act(client, DeleteSnapshot, id, account);
+            });
+        case DeleteSnapshot:
+            return cloud::deleteSnapshot(client, id).and_then([this] { return recordSnapshot({}); });
+        case UpdateInstances:
+        case Unmount:
+        case CheckImage:
+            break;
+        }
+        return unknown(m_request.action);
     }
 
     // EC2 knows whether a volume is attached. For a file system, only meta-state knows the clients.
@@ -198,11 +224,10 @@ private:
 
     // The volume may have been written to since an earlier attempt, so that snapshot is never reused. The new
     // one is incremental.
-    Result<void> takeSnapshot(const cloud::AwsClient &client, const QString &volume)
+    Result<void> takeSnapshot(const cloud::AwsClient &client, const QString &volume, bool isFinal)
     {
         const meta::SnapshotRecord earlier =
             meta::Resources(m_tree.meta).find(aws::storagesKind, m_item).snapshot;
-        const bool isFinal = m_request.action == "final-snapshot"_L1;
         const QString name = u"csis-%1-%2-%3-%4"_s.arg(hclLabel(m_item), isFinal ? u"final"_s : u"archive"_s,
                                                        volume, runId(files::SystemClock().now()));
         const Result<QString> id =

@@ -1,0 +1,36 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <QString>
+
+#include <array>
+
+namespace csis::terraform {
+
+/// The kinds of work outside a plan. `side-effect list` carries out CheckImage, and Unmount has a command of
+/// its own. The others are subcommands of `side-effect`.
+enum class EffectKind {
+    CheckDetached,
+    Stop,
+    Snapshot,
+    FinalSnapshot,
+    Empty,
+    DeleteSnapshot,
+    Restore,
+    UpdateInstances,
+    Unmount,
+    CheckImage
+};
+
+/// As runner scripts spell them, in the order of the enumerators.
+inline constexpr std::array<QStringView, 10> effectNames{
+    u"check-detached",  u"stop",    u"snapshot",         u"final-snapshot", u"empty",
+    u"delete-snapshot", u"restore", u"update-instances", u"unmount",        u"check-image"};
+
+inline QString effectName(EffectKind kind)
+{
+    return effectNames.at(std::size_t(kind)).toString();
+}
+
+} // namespace csis::terraform
