@@ -26,8 +26,10 @@ QMap<QString, QByteArray> moduleVariables(const config::Configuration &configura
     const QDir modules(QDir(configuration.root).absoluteFilePath(configuration.settings.config.moduleSourceBase));
     QMap<QString, QByteArray> variables;
     for (const QString &module : {u"aws_instance"_s, u"aws_storage_ebs"_s, u"aws_storage_efs"_s, u"aws_storage_s3"_s}) {
-        if (const Result<QByteArray> text = files::DiskFiles().read(modules.filePath(module + u"/variables.tf"_s)))
-            variables.insert(module, *text);
+        for (const QFileInfo &file : QDir(modules.filePath(module)).entryInfoList({u"*.tf"_s}, QDir::Files)) {
+            if (file.dir().exists(u"variables.tf"_s))
+                variables[module] += files::DiskFiles().read(file.filePath()).value_or(QByteArray()) + '\n';
+        }
     }
     return variables;
 }
