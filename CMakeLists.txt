@@ -18,6 +18,12 @@ csis_room_headers(widgets USES Qt6::Widgets HEADERS <QAction> <QApplication> <QB
   <QJsonObject> <QKeyEvent> <QLabel> <QLineEdit> <QList> <QMap> <QMenu> <QPainter> <QPlainTextEdit> <QPushButton> <QSet>
   <QString> <QStringList> <QTextBlock> <QTimer> <QToolButton> <QTreeView> <algorithm> <expected> <functional> <map> <memory>
   <optional> <span> <string> <variant> <vector>)
+set(CSIS_TEST_HEADERS <QByteArray> <QCoreApplication> <QDateTime> <QDir> <QElapsedTimer> <QFile> <QFileInfo> <QHash> <QJsonArray>
+  <QJsonDocument> <QJsonObject> <QList> <QMap> <QProcess> <QRegularExpression> <QString> <QTemporaryDir> <QTest> <algorithm>
+  <expected> <functional> <memory> <optional> <vector>)
+# Never built: packaging/lint gives clang-tidy the flags of this target.
+csis_room_headers(lint USES Qt6::Widgets Qt6::Network Qt6::Concurrent Qt6::Svg Qt6::Test KF6::SyntaxHighlighting PkgConfig::libpq
+  PkgConfig::libzip HEADERS ${CSIS_TEST_HEADERS})
 add_subdirectory(core)
 add_subdirectory(workers)
 add_subdirectory(widgets)

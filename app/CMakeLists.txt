@@ -7,6 +7,7 @@ function(csis_program name folder)
   if(sources)
     add_executable(${name} ${sources})
     target_link_libraries(${name} PRIVATE csis_flags ${ARGN})
+    csis_use_headers(${name} core)
     install(TARGETS ${name} RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR} COMPONENT ${name})
   endif()
 endfunction()
@@ -28,6 +29,11 @@ csis_program(csis-state-server stateserver csis_workers_stateserver CLI11::CLI11
 
 add_library(csis_app_serverpanel STATIC serverpanel/stateservercontroller.cpp serverpanel/stateservercontroller.h)
 target_link_libraries(csis_app_serverpanel PUBLIC csis_widgets_stateserver csis_workers_stateclient)
+
+set_target_properties(csis_app_studio csis_app_serverpanel PROPERTIES AUTOMOC ON)
+foreach(target csis_app_studio csis_app_serverpanel cs-image-studio)
+  csis_use_headers(${target} widgets)
+endforeach()
 
 # A program that runs from the build folder finds the examples here; an installed one looks below share/.
 file(GENERATE OUTPUT ${CMAKE_CURRENT_BINARY_DIR}/csis-data-dir CONTENT "${CMAKE_SOURCE_DIR}\n")

@@ -1,47 +1,23 @@
 # SPDX-FileCopyrightText: CSIS Studio contributors
 # SPDX-License-Identifier: Apache-2.0
-# csis_test(<name> SOURCES <file>... [USES <target>...] [LABELS <label>...] [TIMEOUT <s>] [ENVIRONMENT <k=v>...])
-# A test program that exits 77 says it was not run because something optional is absent.
+# CsisTest.cmake describes csis_test().
 set(CMAKE_UNITY_BUILD OFF) # see CsisJoinTests.cmake
-set(CMAKE_AUTOMOC OFF)     # see csis_test_moc()
-set(CMAKE_AUTORCC OFF)
-include(CsisTestPrograms)
-add_subdirectory(support)
+find_package(Python3 3.11 REQUIRED COMPONENTS Interpreter)
+include(CsisTest)
+add_subdirectory(support EXCLUDE_FROM_ALL)
 
-function(csis_test name)
-  cmake_parse_arguments(T "" "TIMEOUT" "SOURCES;USES;LABELS;ENVIRONMENT;ROWS" ${ARGN})
-  set(flavor core)
-  if(T_USES MATCHES "[Ww]idgets|csis_app_|csis_tests_studio|Gui")
-    set(flavor widgets)
-  endif()
-  if("bench" IN_LIST T_LABELS OR name MATCHES "_(property|oracle)$")
-    string(APPEND flavor _optimized)
-  endif()
-  csis_test_program(command ${name} ${flavor} "${T_SOURCES}" "${T_USES}")
-  # ROWS: "function:row", each a test of its own that may run beside the others
-  set(tests ${name})
-  if(T_ROWS)
-    set(tests)
-    foreach(row ${T_ROWS})
-      string(REGEX REPLACE ".*:" "${name}_" one ${row})
-      add_test(NAME ${one} COMMAND ${command} ${row})
-      list(APPEND tests ${one})
-    endforeach()
-  else()
-    add_test(NAME ${name} COMMAND ${command})
-  endif()
-  if(NOT T_TIMEOUT)
-    set(T_TIMEOUT 120)
-  endif()
-  set_tests_properties(${tests} PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT ${T_TIMEOUT} LABELS "${T_LABELS}"
-    ENVIRONMENT "QT_QPA_PLATFORM=offscreen;CSIS_SOURCE_DIR=${CMAKE_SOURCE_DIR};CSIS_BUILD_DIR=${CMAKE_BINARY_DIR};${T_ENVIRONMENT}")
-endfunction()
+# The variable in which a test finds a program that it NEEDS.
+set(CSIS_VARIABLE_cs-image-system CSIS_PROGRAM)
+set(CSIS_VARIABLE_csis-state-server CSIS_STATE_SERVER)
+set(CSIS_VARIABLE_csis_flushwatch CSIS_FLUSHWATCH)
+set(CSIS_VARIABLE_providers_owner CSIS_PROVIDERS_OWNER)
+set(CSIS_VARIABLE_testprocess CSIS_TESTPROCESS)
 
 file(GLOB folders CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} ${CMAKE_CURRENT_SOURCE_DIR}/*/CMakeLists.txt)
 foreach(listfile ${folders})
   get_filename_component(folder ${listfile} DIRECTORY)
   if(NOT folder STREQUAL "support")
-    add_subdirectory(${folder})
+    add_subdirectory(${folder} EXCLUDE_FROM_ALL)
   endif()
 endforeach()
 

@@ -7,30 +7,32 @@
 function(csis_room_headers name)
   cmake_parse_arguments(H "" "" "USES;HEADERS" ${ARGN})
   file(CONFIGURE OUTPUT ${CMAKE_BINARY_DIR}/headers/${name}.cpp CONTENT "")
+  file(CONFIGURE OUTPUT ${CMAKE_BINARY_DIR}/headers/${name}.txt CONTENT "${H_HEADERS}") # for packaging/lint
   add_library(csis_headers_${name} STATIC EXCLUDE_FROM_ALL ${CMAKE_BINARY_DIR}/headers/${name}.cpp)
-  set_target_properties(csis_headers_${name} PROPERTIES AUTOMOC OFF UNITY_BUILD OFF)
+  set_target_properties(csis_headers_${name} PROPERTIES UNITY_BUILD OFF)
   target_link_libraries(csis_headers_${name} PRIVATE csis_flags ${H_USES})
   target_precompile_headers(csis_headers_${name} PRIVATE ${H_HEADERS})
 endfunction()
 
-# csis_room(<floor> <room> [USES <target>...])  ->  target csis_<floor>_<room>, sources are the folder's own files.
+# csis_use_headers(<target> <name>): compiles the target with the precompiled header csis_headers_<name>.
+function(csis_use_headers target name)
+  target_compile_options(${target} PRIVATE -fPIC) # as the header was; a program would get -fPIE
+  target_precompile_headers(${target} REUSE_FROM csis_headers_${name})
+endfunction()
+
+# csis_room(<floor> <room> [MOC] [USES <target>...])  ->  target csis_<floor>_<room>, sources are the folder's own files.
+# MOC is for a library with a Q_OBJECT class, and is implied in widgets.
 function(csis_room floor room)
-  cmake_parse_arguments(R "" "" "USES" ${ARGN})
+  cmake_parse_arguments(R "MOC" "" "USES" ${ARGN})
   set(target csis_${floor}_${room})
-  file(GLOB sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/${room}/*.cpp ${CMAKE_CURRENT_SOURCE_DIR}/${room}/*.h
-       ${CMAKE_CURRENT_SOURCE_DIR}/${room}/*.qrc)
-  set(units ${sources})
-  list(FILTER units INCLUDE REGEX "\\.cpp$")
-  if(units)
-    add_library(${target} STATIC ${sources})
-    target_link_libraries(${target} PUBLIC csis_flags ${R_USES})
-    if(floor STREQUAL "widgets")
-      target_precompile_headers(${target} REUSE_FROM csis_headers_widgets)
-    else()
-      target_precompile_headers(${target} REUSE_FROM csis_headers_core)
-    endif()
+  file(GLOB sources CONFIGURE_DEPENDS ${room}/*.cpp ${room}/*.h ${room}/*.qrc)
+  add_library(${target} STATIC ${sources})
+  target_link_libraries(${target} PUBLIC csis_flags ${R_USES})
+  if(floor STREQUAL "widgets")
+    set(R_MOC ON)
+    csis_use_headers(${target} widgets)
   else()
-    add_library(${target} INTERFACE)
-    target_link_libraries(${target} INTERFACE csis_flags ${R_USES})
+    csis_use_headers(${target} core)
   endif()
+  set_target_properties(${target} PROPERTIES AUTOMOC ${R_MOC} AUTORCC ON)
 endfunction()

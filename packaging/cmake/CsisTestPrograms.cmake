@@ -2,10 +2,21 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # How csis_test() turns sources into programs. A flavor is "core" or "widgets", with "_optimized" appended for
-# benchmarks and property tests. The other flavors are compiled with -O0, which is much quicker.
+# OPTIMIZED tests. The other flavors are compiled with -O0.
 
 # Qt defines the directory of each test as a macro, which would rule out a shared precompiled header.
 set_target_properties(Qt6::Test PROPERTIES INTERFACE_COMPILE_DEFINITIONS QT_TESTLIB_LIB)
+
+function(csis_test_flavor_name result widgets optimized)
+  set(flavor core)
+  if(widgets)
+    set(flavor widgets)
+  endif()
+  if(optimized)
+    string(APPEND flavor _optimized)
+  endif()
+  set(${result} ${flavor} PARENT_SCOPE)
+endfunction()
 
 function(csis_test_flags target flavor)
   target_link_libraries(${target} PRIVATE csis_flags Qt6::Test Qt6::Network)
@@ -51,41 +62,22 @@ function(csis_test_helper program flavor source)
   target_link_libraries(${program} PRIVATE ${helper})
 endfunction()
 
-# A test needs a program of its own if it has its own main(), declares something that must be in the global
-# namespace, or if its CMakeLists.txt uses the target tst_<name> for more than add_dependencies().
-function(csis_test_can_share result name main)
-  set(${result} OFF PARENT_SCOPE)
-  file(STRINGS ${main} standard_main REGEX "^CSIS_(WIDGET_)?TEST_MAIN")
-  file(STRINGS ${main} overrides REGEX "^extern \"C\"|^void \\*operator new|^Q_DECLARE_METATYPE|^namespace [a-zA-Z]|^#(define|if)")
-  if(NOT CSIS_GROUP_TESTS OR NOT standard_main OR overrides)
-    return()
-  endif()
-  file(READ ${CMAKE_CURRENT_SOURCE_DIR}/CMakeLists.txt text)
-  string(REGEX REPLACE "add_dependencies\\([^)]*\\)|tst_[^ \n)]*\\.[a-z]+" "" text "${text}")
-  string(REGEX MATCHALL "tst_[a-z_0-9]*" mentions "${text}")
-  foreach(mention ${mentions})
-    if("tst_${name}" MATCHES "^${mention}")
-      return()
-    endif()
-  endforeach()
-  set(${result} ON PARENT_SCOPE)
-endfunction()
-
-# Defines the target tst_<name> and sets <command> to the command line that runs the test. The first source is the
-# test; the others are helpers. With CSIS_GROUP_TESTS, the tests of one directory and flavor are compiled together.
-function(csis_test_program command name flavor sources libraries)
+# Sets <command> to the command line that runs the test. The first source is the test; the others are helpers.
+# With CSIS_GROUP_TESTS, the tests of one directory and flavor are compiled together unless they are standalone.
+function(csis_test_program command name flavor standalone sources libraries)
   list(POP_FRONT sources main)
   cmake_path(ABSOLUTE_PATH main NORMALIZE)
-  csis_test_can_share(shared ${name} ${main})
-  set(program tst_${name})
+  set(shared ${CSIS_GROUP_TESTS})
+  if(standalone)
+    set(shared OFF)
+  endif()
+  set(program test_${name})
   set(arguments)
   if(shared)
     cmake_path(GET CMAKE_CURRENT_SOURCE_DIR FILENAME folder)
     cmake_path(GET main FILENAME file)
     set(program tests_${folder}_${flavor})
     set(arguments ${file} tst_${name})
-    add_custom_target(tst_${name})
-    add_dependencies(tst_${name} ${program})
   endif()
   if(NOT TARGET ${program})
     add_executable(${program})

@@ -5,12 +5,13 @@ csis_test(config_mentions SOURCES tst_mentions.cpp trees.h trees.cpp USES csis_c
 csis_test(config_encrypted SOURCES tst_encrypted.cpp loading.h trees.h trees.cpp USES csis_core_config)
 csis_test(config_encrypted_numbers SOURCES tst_encryptednumbers.cpp loading.h trees.h trees.cpp USES csis_core_config)
 csis_test(config_reference SOURCES tst_reference.cpp trees.h trees.cpp USES csis_core_config)
-csis_test(config_speed SOURCES tst_speed.cpp trees.h trees.cpp USES csis_core_config csis_tests_synthetic LABELS bench)
+csis_test(config_speed STANDALONE OPTIMIZED SOURCES tst_speed.cpp trees.h trees.cpp USES csis_core_config csis_tests_synthetic
+  LABELS bench)
 csis_test(config_templates SOURCES tst_templates.cpp templatetrees.h templatetrees.cpp trees.h trees.cpp USES csis_core_config)
-csis_test(config_template_faults SOURCES tst_template_faults.cpp templatetrees.h templatetrees.cpp trees.h trees.cpp USES csis_core_config)
-csis_test(config_template_stages SOURCES tst_template_stages.cpp templatetrees.h templatetrees.cpp trees.h trees.cpp USES csis_core_config)
+csis_test(config_template_faults STANDALONE SOURCES tst_template_faults.cpp templatetrees.h templatetrees.cpp trees.h trees.cpp
+  USES csis_core_config)
+csis_test(config_template_stages SOURCES tst_template_stages.cpp templatetrees.h templatetrees.cpp trees.h trees.cpp
+  USES csis_core_config)
 csis_test(config_template_help SOURCES tst_template_help.cpp templatetrees.h templatetrees.cpp trees.h trees.cpp USES csis_core_config)
 csis_test(config_templates_jinja SOURCES tst_templates_jinja.cpp USES csis_core_template)
-find_package(Python3 REQUIRED COMPONENTS Interpreter)
-add_test(NAME config_templates_jinja_record COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/jinja/record.py --check)
-set_tests_properties(config_templates_jinja_record PROPERTIES SKIP_RETURN_CODE 77)
+csis_test(config_templates_jinja_record PYTHON jinja/record.py --check)

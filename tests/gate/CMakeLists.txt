@@ -14,13 +14,12 @@ csis_test(gate_review SOURCES tst_review.cpp plans.h USES csis_core_gate)
 csis_test(gate_drift SOURCES tst_drift.cpp plans.h USES csis_core_gate)
 csis_test(gate_storedvalue SOURCES tst_storedvalue.cpp USES csis_core_gate)
 csis_test(gate_widenumbers SOURCES tst_widenumbers.cpp USES csis_core_gate csis_core_desk csis_core_stateless)
-csis_test(gate_oracle SOURCES tst_oracle.cpp oracle.h oracle.cpp randomplans.h randomplans.cpp USES csis_core_gate)
+csis_test(gate_oracle OPTIMIZED SOURCES tst_oracle.cpp oracle.h oracle.cpp randomplans.h randomplans.cpp USES csis_core_gate)
 csis_test(gate_attacks SOURCES tst_attacks.cpp plans.h USES csis_core_gate)
-csis_test(gate_speed SOURCES tst_speed.cpp USES csis_core_gate csis_workers_files LABELS bench)
+csis_test(gate_speed STANDALONE OPTIMIZED SOURCES tst_speed.cpp USES csis_core_gate csis_workers_files LABELS bench)
 
 # Every small change of the room must make a test fail, and each oracle (of the gate and its fingerprints, of edits and
 # their paths) must see ten faults. The changed sources are built once, with every change behind a switch.
-find_package(Python3 3.11 REQUIRED COMPONENTS Interpreter)
 function(csis_changed_room name room verb)
   file(GLOB files CONFIGURE_DEPENDS RELATIVE ${CMAKE_SOURCE_DIR} ${CMAKE_SOURCE_DIR}/core/${room}/*.cpp ${CMAKE_SOURCE_DIR}/core/${room}/*.h)
   set(folder ${CMAKE_CURRENT_BINARY_DIR}/${name})
@@ -57,14 +56,10 @@ csis_changed_test(fault_oracle gate_faults tst_oracle.cpp oracle.cpp randomplans
 set(edits ${CMAKE_SOURCE_DIR}/tests/yaml)
 csis_changed_test(fault_edits edit_faults ${edits}/tst_editproperty.cpp ${edits}/editsteps.cpp ${edits}/editwords.cpp ${edits}/editfaults.cpp ${edits}/randomyaml.cpp ${edits}/plainvalue.cpp)
 target_link_libraries(mutant_planfile PRIVATE ZLIB::ZLIB)
-add_custom_target(changed_gate DEPENDS ${mutant_tests} mutant_oracle fault_oracle fault_edits)
-add_test(NAME gate_changed_build COMMAND ${CMAKE_COMMAND} --build ${CMAKE_BINARY_DIR} --target changed_gate)
-add_test(NAME gate_mutants COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/mutate.py run
-  ${CMAKE_CURRENT_BINARY_DIR}/gate_mutants ${mutant_programs} $<TARGET_FILE:mutant_oracle>)
-add_test(NAME gate_faults COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/mutate.py run-faults
-  ${CMAKE_CURRENT_BINARY_DIR}/gate_faults $<TARGET_FILE:fault_oracle>)
-add_test(NAME edit_faults COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/mutate.py run-faults
-  ${CMAKE_CURRENT_BINARY_DIR}/edit_faults $<TARGET_FILE:fault_edits>)
-set_tests_properties(gate_changed_build PROPERTIES LABELS soak TIMEOUT 7200 FIXTURES_SETUP gate_changed)
-set_tests_properties(gate_mutants gate_faults edit_faults PROPERTIES LABELS soak TIMEOUT 14400 FIXTURES_REQUIRED gate_changed
-  ENVIRONMENT "QT_QPA_PLATFORM=offscreen;CSIS_EDITS=100000;QTEST_FUNCTION_TIMEOUT=3600000;CSIS_SOURCE_DIR=${CMAKE_SOURCE_DIR};CSIS_BUILD_DIR=${CMAKE_BINARY_DIR}")
+set(soak LABELS soak TIMEOUT 14400 ENVIRONMENT CSIS_EDITS=100000 QTEST_FUNCTION_TIMEOUT=3600000)
+csis_test(gate_mutants PYTHON mutate.py run ${CMAKE_CURRENT_BINARY_DIR}/gate_mutants ${mutant_programs} $<TARGET_FILE:mutant_oracle>
+  NEEDS ${mutant_tests} mutant_oracle ${soak})
+csis_test(gate_faults PYTHON mutate.py run-faults ${CMAKE_CURRENT_BINARY_DIR}/gate_faults $<TARGET_FILE:fault_oracle>
+  NEEDS fault_oracle ${soak})
+csis_test(edit_faults PYTHON mutate.py run-faults ${CMAKE_CURRENT_BINARY_DIR}/edit_faults $<TARGET_FILE:fault_edits>
+  NEEDS fault_edits ${soak})

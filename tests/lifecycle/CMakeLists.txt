@@ -1,7 +1,6 @@
 # SPDX-FileCopyrightText: CSIS Studio contributors
 # SPDX-License-Identifier: Apache-2.0
-add_library(csis_test_trees STATIC treesupport.cpp treesupport.h meaning.cpp meaning.h)
-target_link_libraries(csis_test_trees PUBLIC csis_core_lifecycle csis_flags)
+csis_test_library(csis_test_trees SOURCES treesupport.cpp meaning.cpp USES csis_core_lifecycle)
 
 csis_test(lifecycle_reference SOURCES tst_reference.cpp USES csis_test_trees)
 csis_test(lifecycle_golden SOURCES tst_golden.cpp USES csis_test_trees)
@@ -12,10 +11,10 @@ csis_test(lifecycle_sealing SOURCES tst_sealing.cpp USES csis_test_trees csis_co
 csis_test(lifecycle_statemove SOURCES tst_statemove.cpp USES csis_test_trees)
 csis_test(lifecycle_scripts SOURCES tst_scripts.cpp USES csis_test_trees)
 csis_test(lifecycle_guards SOURCES tst_guards.cpp USES csis_test_trees)
-csis_test(lifecycle_speed SOURCES tst_speed.cpp USES csis_test_trees csis_core_rules csis_tests_synthetic LABELS bench)
+csis_test(lifecycle_speed STANDALONE OPTIMIZED SOURCES tst_speed.cpp treesupport.cpp meaning.cpp USES csis_core_rules csis_tests_synthetic
+  LABELS bench)
 
 # The golden files are the emission, so the real tool judges them: one test a root.
-find_package(Python3 3.11 REQUIRED COMPONENTS Interpreter)
 file(GLOB roots CONFIGURE_DEPENDS RELATIVE ${CMAKE_SOURCE_DIR}/tests/golden ${CMAKE_SOURCE_DIR}/tests/golden/*/generated/*/*/*-generation)
 list(FILTER roots EXCLUDE REGEX "/image-generation$") # another tool's
 foreach(root ${roots})
@@ -23,7 +22,5 @@ foreach(root ${roots})
   list(POP_FRONT steps example)
   list(GET steps 2 builder)
   list(JOIN steps "/" below)
-  add_test(NAME emitted.${example}.${builder}
-    COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/check_root.py ${CMAKE_SOURCE_DIR} ${example} ${below})
-  set_tests_properties(emitted.${example}.${builder} PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 300)
+  csis_test(emitted.${example}.${builder} PYTHON check_root.py ${CMAKE_SOURCE_DIR} ${example} ${below} TIMEOUT 300)
 endforeach()

@@ -1,3 +1,3 @@
 # SPDX-FileCopyrightText: CSIS Studio contributors
 # SPDX-License-Identifier: Apache-2.0
-csis_test(look SOURCES tst_look.cpp USES csis_widgets_look)
+csis_test(look WIDGETS SOURCES tst_look.cpp USES csis_widgets_look)

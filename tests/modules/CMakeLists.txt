@@ -2,11 +2,9 @@
 # SPDX-License-Identifier: Apache-2.0
 # The life of each module with the real tool against the sandbox. Needs CSIS_PROVIDER_MIRROR and CSIS_SANDBOX_PYTHON
 # in the environment of ctest; without them a test says which is absent and is skipped.
-find_package(Python3 3.11 REQUIRED COMPONENTS Interpreter)
 
 foreach(case style aws_instance aws_storage_ebs aws_storage_efs aws_storage_s3)
-  add_test(NAME modules.${case} COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_${case}.py)
-  set_tests_properties(modules.${case} PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 900 LABELS modules)
+  csis_test(modules.${case} PYTHON test_${case}.py LABELS modules TIMEOUT 900)
 endforeach()
 # The provider alone waits minutes in these: begin with them.
 set_tests_properties(modules.aws_storage_s3 PROPERTIES COST 200)

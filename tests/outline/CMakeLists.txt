@@ -1,3 +1,3 @@
 # SPDX-FileCopyrightText: CSIS Studio contributors
 # SPDX-License-Identifier: Apache-2.0
-csis_test(outline SOURCES tst_outline.cpp USES csis_widgets_outline)
+csis_test(outline WIDGETS SOURCES tst_outline.cpp USES csis_widgets_outline)

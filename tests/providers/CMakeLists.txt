@@ -6,11 +6,10 @@ csis_test(providers_package SOURCES tst_package.cpp USES csis_workers_providers)
 
 add_executable(providers_owner owner.cpp)
 target_link_libraries(providers_owner PRIVATE csis_workers_providers)
+csis_test_flavor(providers_owner core)
 
 set(libraries csis_workers_providers csis_workers_tools)
 csis_test(providers_plans SOURCES tst_plans.cpp fixture.cpp USES ${libraries} LABELS e2e TIMEOUT 600)
-csis_test(providers_failures SOURCES tst_failures.cpp fixture.cpp USES ${libraries} LABELS e2e TIMEOUT 600
-  ENVIRONMENT "CSIS_PROVIDERS_OWNER=$<TARGET_FILE:providers_owner>")
-add_dependencies(tst_providers_failures providers_owner)
+csis_test(providers_failures SOURCES tst_failures.cpp fixture.cpp USES ${libraries} NEEDS providers_owner LABELS e2e TIMEOUT 600)
 csis_test(providers_terraform SOURCES tst_terraform.cpp fixture.cpp USES ${libraries} LABELS long TIMEOUT 600
   ROWS plansAreEqual:current plansAreEqual:oldest)

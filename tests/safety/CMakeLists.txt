@@ -1,13 +1,11 @@
 # SPDX-FileCopyrightText: CSIS Studio contributors
 # SPDX-License-Identifier: Apache-2.0
 csis_test(safety_intent SOURCES tst_intentproperty.cpp USES csis_test_trees TIMEOUT 300)
-csis_test(team_property SOURCES tst_teamproperty.cpp simulatedroot.h USES csis_test_trees csis_core_operations TIMEOUT 3000
+csis_test(team_property OPTIMIZED SOURCES tst_teamproperty.cpp simulatedroot.h USES csis_test_trees csis_core_operations TIMEOUT 3000
   ENVIRONMENT QTEST_FUNCTION_TIMEOUT=3000000)
 
 function(csis_story name class label)
-  add_test(NAME ${name} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/story.sh ${class})
-  set_tests_properties(${name} PROPERTIES LABELS ${label} SKIP_RETURN_CODE 77 TIMEOUT 1500
-    ENVIRONMENT "CSIS_PROGRAM=$<TARGET_FILE:cs-image-system>")
+  csis_test(${name} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/story.sh ${class} NEEDS cs-image-system LABELS ${label} TIMEOUT 1500 ${ARGN})
 endfunction()
 
 csis_story(safety_gate test_gate.Gate e2e)
@@ -22,10 +20,10 @@ csis_story(team_names test_team.Names long)
 csis_story(team_reviews test_team.Reviews long)
 csis_story(team_volumes test_clones.Volumes long)
 csis_story(team_side_effects test_clones.SideEffects long)
-csis_story(team_instances test_clones.Instances long)
+csis_story(team_instances test_clones.Instances long NEEDS csis-state-server)
 csis_story(team_by_tag test_clones.ByTag long)
 csis_story(team_property_s3 test_team_property.S3 soak)
-csis_story(team_property_state_server test_team_property.StateServer soak)
+csis_story(team_property_state_server test_team_property.StateServer soak NEEDS csis-state-server)
 csis_story(safety_upgrade test_upgrade.Upgrade long)
 csis_story(safety_upgrade_format2 test_upgrade.UpgradeFromFormat2 long)
 csis_story(safety_sandbox_records test_upgrade.SandboxRecords e2e)

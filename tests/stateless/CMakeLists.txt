@@ -9,11 +9,8 @@ csis_test(stateless_filestore SOURCES tst_filestore.cpp USES csis_workers_store)
 csis_test(stateless_mirror SOURCES tst_mirror.cpp USES csis_workers_stateless)
 csis_test(stateless_discovery SOURCES tst_discovery.cpp USES csis_workers_stateless)
 
-find_package(Python3 3.11 REQUIRED COMPONENTS Interpreter)
 function(stateless_script name label script)
-  add_test(NAME stateless_${name} COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/${script} ${ARGN})
-  set_tests_properties(stateless_${name} PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 2400 LABELS "${label}"
-    ENVIRONMENT "CSIS_PROGRAM=$<TARGET_FILE:cs-image-system>")
+  csis_test(stateless_${name} PYTHON ${script} ${ARGN} NEEDS cs-image-system LABELS ${label} TIMEOUT 2400)
 endfunction()
 stateless_script(check "" test_check.py)
 stateless_script(sample e2e test_estates.py Sample SandboxRecords)

@@ -4,7 +4,6 @@ add_library(csis_test_support STATIC testmain.cpp testmain.h program.h wholerun.
 target_link_libraries(csis_test_support PUBLIC csis_flags csis_core_base Qt6::Test)
 
 add_library(csis_test_group STATIC EXCLUDE_FROM_ALL testgroup.cpp testgroup.h)
-target_link_libraries(csis_test_group PRIVATE csis_flags)
 target_compile_definitions(csis_test_group INTERFACE CSIS_TEST_GROUP)
 
 # The headers that most tests include are compiled once for each flavor.
@@ -12,11 +11,13 @@ foreach(flavor core widgets core_optimized widgets_optimized)
   set(target csis_test_headers_${flavor})
   add_executable(${target} EXCLUDE_FROM_ALL headers.cpp)
   csis_test_flags(${target} ${flavor})
-  target_precompile_headers(${target} PRIVATE <QByteArray> <QCoreApplication> <QDateTime> <QDir> <QElapsedTimer> <QFile>
-    <QFileInfo> <QHash> <QJsonArray> <QJsonDocument> <QJsonObject> <QList> <QMap> <QProcess> <QRegularExpression> <QString>
-    <QTemporaryDir> <QTest> <algorithm> <expected> <functional> <memory> <optional> <vector>)
+  target_precompile_headers(${target} PRIVATE ${CSIS_TEST_HEADERS})
   if(flavor MATCHES "widgets")
     target_precompile_headers(${target} PRIVATE <QAction> <QApplication> <QComboBox> <QLabel> <QLineEdit> <QMainWindow>
       <QPlainTextEdit> <QPushButton> <QSignalSpy> <QTreeView>)
   endif()
+endforeach()
+foreach(target csis_test_support csis_test_group)
+  csis_test_flags(${target} core)
+  target_precompile_headers(${target} REUSE_FROM csis_test_headers_core)
 endforeach()

@@ -3,15 +3,12 @@
 add_executable(testprocess testprocess.cpp)
 target_link_libraries(testprocess PRIVATE csis_flags)
 
-csis_test(process SOURCES tst_process.cpp USES csis_workers_process ENVIRONMENT "CSIS_TESTPROCESS=$<TARGET_FILE:testprocess>")
-add_dependencies(tst_process testprocess)
+csis_test(process STANDALONE SOURCES tst_process.cpp USES csis_workers_process NEEDS testprocess)
 
 csis_test(tools SOURCES tst_tools.cpp USES csis_workers_tools csis_core_rules)
-csis_test(sandboxlife SOURCES tst_sandbox.cpp USES csis_workers_sandbox
-  ENVIRONMENT "CSIS_SANDBOX_LAUNCHER=${CMAKE_SOURCE_DIR}/packaging/sandbox/launcher.py")
+csis_test(sandboxlife SOURCES tst_sandbox.cpp USES csis_workers_sandbox)
 csis_test(runs SOURCES tst_runs.cpp USES csis_workers_runs)
 csis_test(runs_commit SOURCES tst_commit.cpp USES csis_workers_runs)
 csis_test(runs_concealer SOURCES tst_concealer.cpp USES csis_workers_runs)
-csis_test(runs_records SOURCES tst_recordstore.cpp USES csis_workers_runs)
-csis_test(runs_engine SOURCES tst_engine.cpp USES csis_workers_pipeline ENVIRONMENT "CSIS_PROGRAM=$<TARGET_FILE:cs-image-system>")
-add_dependencies(tst_runs_engine cs-image-system)
+csis_test(runs_records STANDALONE SOURCES tst_recordstore.cpp USES csis_workers_runs)
+csis_test(runs_engine STANDALONE SOURCES tst_engine.cpp USES csis_workers_pipeline NEEDS cs-image-system)

@@ -3,6 +3,8 @@
 csis_test(yaml_reader SOURCES tst_reader.cpp USES csis_core_yaml)
 csis_test(yaml_record SOURCES tst_record.cpp USES csis_core_yaml)
 csis_test(yaml_edits SOURCES tst_edits.cpp USES csis_core_yaml)
-csis_test(yaml_edit_property SOURCES tst_editproperty.cpp editsteps.h editsteps.cpp editwords.h editwords.cpp editfaults.cpp textlines.h randomyaml.h randomyaml.cpp plainvalue.h plainvalue.cpp
-  USES csis_core_yaml TIMEOUT 900 ENVIRONMENT "QTEST_FUNCTION_TIMEOUT=900000")
+csis_test_library(csis_test_edits OPTIMIZED SOURCES editsteps.cpp editwords.cpp editfaults.cpp randomyaml.cpp plainvalue.cpp
+  USES csis_core_yaml)
+csis_test(yaml_edit_property STANDALONE OPTIMIZED SOURCES tst_editproperty.cpp USES csis_test_edits TIMEOUT 900
+  ENVIRONMENT QTEST_FUNCTION_TIMEOUT=900000)
 csis_test(yaml_findings SOURCES tst_findings.cpp USES csis_core_yaml)
