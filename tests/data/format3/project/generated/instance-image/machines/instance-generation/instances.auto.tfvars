@@ -1,0 +1,1 @@
+web_ami_id = "ami-72cab188b518fb17e"

@@ -1,0 +1,50 @@
+# SPDX-FileCopyrightText: CSIS Studio contributors
+# SPDX-License-Identifier: Apache-2.0
+"""A single-file project that version 0.3.0 planned and applied against the emulator: tests/data/format3."""
+
+import json
+import pathlib
+import shutil
+
+from project import ProjectTest
+
+DATA = pathlib.Path(__file__).parent.parent / "data/format3"
+
+
+def root_modules(project):
+    patterns = ("generated/**/*.tf", "generated/**/*.tftpl", "generated/**/guards.json")
+    return {path.relative_to(project): path.read_text() for pattern in patterns for path in project.glob(pattern)}
+
+
+class Format3(ProjectTest):
+    target = "cloud"
+
+    @classmethod
+    def create(cls):
+        shutil.copytree(DATA / "project", cls.root)
+        shutil.copytree(DATA / "runs", cls.root / ".csis/runs")
+
+    def test_01_its_run_has_the_same_review(self):
+        self.assertEqual(self.cli("review").stdout, (DATA / "review.md").read_text())
+
+    def test_02_its_states_match_the_recorded_digests(self):
+        self.assertEqual(self.cli("state", "sync").stdout, "meta-state is up to date.\n")
+
+    def test_03_the_root_modules_stay_the_same(self):
+        shutil.rmtree(self.root / "generated")
+        self.cli("generate", "storage", "instance-image", "--no-tool")
+        self.assertEqual(root_modules(self.root), root_modules(DATA / "project"))
+
+    def test_04_the_backends_restore_meta_state(self):
+        recorded = self.record("resources")
+        self.assertTrue(recorded["storages"]["data"]["protect"])
+        shutil.rmtree(self.root / "meta-state")
+        self.cli("state", "sync")
+        self.assertEqual(self.record("resources"), recorded)
+
+    def test_05_its_approval_covers_the_same_first_plan(self):
+        for folder in ("meta-state", "state"):
+            shutil.rmtree(self.root / folder)
+        approval = self.root / "approval.json"
+        self.plan("--out", str(approval))
+        self.assertEqual(json.loads(approval.read_text()), json.loads((DATA / "approval.json").read_text()))
