@@ -9,12 +9,9 @@ CSIS_TOP=$(cd -- "$(dirname -- "${BASH_SOURCE[0]}")/../.." && pwd -P)
 
 # Everything that is made once per machine lies in one folder: root, sandbox environment, ccache.
 CSIS_ROOT=${CSIS_STUDIO_ROOT:-${XDG_CACHE_HOME:-${HOME:-/nonexistent}/.cache}/csis-studio/debian13}
-case $CSIS_ROOT in
-/*) ;;
-*) CSIS_ROOT=$PWD/$CSIS_ROOT ;;
-esac
-CSIS_ROOT=${CSIS_ROOT%/}
-CSIS_CACHE=$(dirname -- "$CSIS_ROOT")
+# Resolved, because bubblewrap cannot mount on a symbolic link.
+CSIS_CACHE=$(realpath -m -- "$(dirname -- "$CSIS_ROOT")")
+CSIS_ROOT=$CSIS_CACHE/$(basename -- "$CSIS_ROOT")
 
 # Messages go to standard error, so that a command's own output stays clean.
 csis_say() { printf 'csis: %s\n' "$*" >&2; }

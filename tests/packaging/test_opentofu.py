@@ -17,7 +17,7 @@ from pathlib import Path
 
 PACKAGING = Path(__file__).resolve().parents[2] / "packaging"
 VERSION = re.search(r"CSIS_OPENTOFU_VERSION=(.*)", (PACKAGING / "lib/opentofu.sh").read_text())[1]
-UTILITIES = "bash awk curl cut dirname flock gzip ln mkdir mv rm sed sha256sum sort tail tar uname"
+UTILITIES = "bash awk basename curl cut dirname flock gzip ln mkdir mv realpath rm sed sha256sum sort tail tar uname"
 
 
 def script(path, body):

@@ -57,6 +57,10 @@ same "and made the root once" 1 "$(calls)"
 holds "whole" test -d "$CSIS_STUDIO_ROOT/etc"
 same "what the killed one left is gone" "" "$(leftovers)"
 
+ln -s cache "$work/link"
+same "a linked cache is resolved" "$(realpath "$CSIS_STUDIO_ROOT")" \
+    "$(CSIS_STUDIO_ROOT=$work/link/debian13/ bash -c 'source "$0/packaging/lib/common.sh"; echo "$CSIS_ROOT"' "$source_dir")"
+
 # --- unchanged
 ensure
 same "an unchanged recipe makes nothing" 1 "$(calls)"
