@@ -24,7 +24,9 @@ ENTRY_POINTS = ["main", "testMain", "testRegistered"]
 # These folders use names that others use too, so tidy parses each of them alone.
 SEPARATE_UNITS = [Path("tests/fuzz/statepath"), Path("tests/stateserver")]
 NEEDS_GLOBAL_NAMESPACE = re.compile(r'^(extern "C"|void \*operator new|Q_DECLARE_METATYPE|namespace [a-zA-Z]|#if)', re.MULTILINE)
-LIBRARIES = ["Qt6Widgets", "Qt6Network", "Qt6Concurrent", "Qt6Svg", "Qt6Test", "libpq", "libzip"]
+BUILD = TOP / "build/lint"
+FREE_TR = re.compile(r"^(?:\[\[\w+\]\] |static |inline |const |constexpr )*(?:QString|auto) tr\b", re.MULTILINE)
+EXISTING_FREE_TR = {Path("core/packer/say.h"), Path("core/providers/say.h")}
 
 
 def succeeds(*command: str | Path) -> bool:
@@ -52,19 +54,18 @@ def check_format(files: list[Path], fix: bool) -> bool:
 
 
 def compiler_flags() -> list[str]:
-    found = shlex.split(subprocess.check_output(["pkg-config", "--cflags", *LIBRARIES], text=True))
-    found = [re.sub("^-I", "-isystem", flag) for flag in found if flag.startswith("-I")]
-    warnings = ["-Wall", "-Wextra", "-Wno-missing-field-initializers"]
-    defines = ["-DQT_NO_KEYWORDS", "-DQT_GUI_LIB", "-DQT_WIDGETS_LIB", "-DCSIS_TEST_GROUP", '-DCSIS_VERSION="0"']
-    return ["-std=c++23", "-fPIC", f"-I{TOP}", "-isystem/usr/include/KF6/KSyntaxHighlighting", *found, *warnings, *defines]
+    """Configures the project, and returns the flags of its target csis_headers_lint that suit Clang."""
+    subprocess.run(["cmake", "--fresh", "--preset=dev", f"-B{BUILD}", "-DCSIS_TESTS=OFF"], check=True, stdout=subprocess.DEVNULL)
+    units = json.loads((BUILD / "compile_commands.json").read_text())
+    command = next(unit["command"] for unit in units if unit["file"].endswith("/headers/lint.cpp"))
+    flags = shlex.split(command.replace("-isystem ", "-isystem"))
+    return [flag for flag in flags if re.match("-(D|I|isystem|std=|fPIC|W(?!error))", flag)] + ["-DCSIS_TEST_GROUP"]
 
 
 def precompiled_headers(batch: list[Path]) -> list[str]:
     """Returns the headers that the build includes ahead of these files."""
-    if batch[0].parts[0] == "tests":
-        return re.findall(r"<\w+>", (TOP / "tests/support/CMakeLists.txt").read_text().partition("if(flavor")[0])
-    lists = dict(re.findall(r"csis_room_headers\((\w+) ([^)]*)", (TOP / "CMakeLists.txt").read_text()))
-    return re.findall(r"<\w+>", lists["widgets" if batch[0].parts[0] == "widgets" else "core"])
+    name = {"tests": "lint", "widgets": "widgets"}.get(batch[0].parts[0], "core")
+    return (BUILD / f"headers/{name}.txt").read_text().strip().split(";")
 
 
 def joined_source(batch: list[Path]) -> str:
@@ -102,7 +103,8 @@ def tidy_batch(batch: list[Path], options: list[str]) -> str:
 
 
 def check_tidy(files: list[Path], fix: bool) -> bool:
-    files = with_suffix(files, ".cpp", ".h")
+    if not (files := with_suffix(files, ".cpp", ".h")):
+        return True
     batches: dict[Path, list[Path]] = defaultdict(list)
     for file in files:
         batches[file.parent if file.parent in SEPARATE_UNITS else Path(file.parts[0])].append(file)
@@ -145,6 +147,14 @@ def check_shell(files: list[Path], _fix: bool) -> bool:
     return (not programs or succeeds("shellcheck", "-x", *programs)) and passed
 
 
+def check_free_tr(files: list[Path], _fix: bool) -> bool:
+    """lupdate cannot tell the context of a free tr() function."""
+    found = [file for file in with_suffix(files, ".cpp", ".h") if file not in EXISTING_FREE_TR and FREE_TR.search(file.read_text())]
+    for file in found:
+        print(f"{file}: do not add a free tr() function. Use Q_DECLARE_TR_FUNCTIONS or QCoreApplication::translate().")
+    return not found
+
+
 def check_exemptions(_files: list[Path], fix: bool) -> bool:
     """A new file at the path of a deleted exempt file would escape the checks."""
     stale = {name for name in exempt_files() if not Path(name).exists()}
@@ -159,6 +169,7 @@ def check_exemptions(_files: list[Path], fix: bool) -> bool:
 
 CHECKS: dict[str, Callable[[list[Path], bool], bool]] = {
     "exemptions": check_exemptions,
+    "tr": check_free_tr,
     "format": check_format,
     "ruff": check_ruff,
     "mypy": check_types,
