@@ -20,7 +20,9 @@ csis_ensure_toolchain() {
     case $purpose in '' | package) return 0 ;; esac
     if [ "$purpose" = test ] || ! csis_tool_runs tofu "$project"; then
         if ! csis_has_micromamba && ! command -v curl >/dev/null; then csis_apt_install curl ca-certificates; fi
-        if [ "$purpose" = test ] && csis_ensure_tested_opentofu; then
+        if [ "$purpose" = test ] && [ -n "${CSIS_TEST_SHIPPED_OPENTOFU:-}" ]; then
+            csis_ensure_opentofu || csis_die "cannot install OpenTofu $CSIS_OPENTOFU_VERSION, which CSIS_TEST_SHIPPED_OPENTOFU requires"
+        elif [ "$purpose" = test ] && csis_ensure_tested_opentofu; then
             :
         elif ! csis_ensure_opentofu && ! csis_fall_back_to_tested_opentofu; then
             csis_tool_runs tofu "$project" || csis_tool_runs terraform "$project" ||
