@@ -5,6 +5,7 @@
 # Configures and builds a preset in the environment.
 
 # csis_build PRESET [TARGET...]: leaves the programs in build/PRESET. CMake itself notices changed CMakeLists.txt files.
+# The target build.ninja only brings the configuration up to date.
 csis_build() {
     local preset=$1 folder=$CSIS_TOP/build/$1
     shift
@@ -15,9 +16,9 @@ csis_build() {
     if [ -e "$folder/csis-system" ] && [ "$(<"$folder/csis-system")" != "$system" ]; then rm -rf -- "$folder"; fi
     mkdir -p -- "$folder" && echo "$system" >"$folder/csis-system"
     if [ ! -e "$folder/build.ninja" ] || [ CMakePresets.json -nt "$folder/build.ninja" ]; then
-        csis_in cmake --preset "$preset" >&2 || csis_die "configuring failed; see above"
+        csis_logged csis_in cmake --preset "$preset" || csis_die "configuring failed; see above"
     fi
-    csis_in cmake --build "$folder" ${1:+--target} "$@" >&2 || csis_die "building failed; see above"
+    csis_logged csis_in cmake --build "$folder" ${1:+--target} "$@" || csis_die "building failed; see above"
 }
 
 # csis_has_display: does a display server answer?

@@ -49,9 +49,9 @@ csis_apt_install() {
     fi
     csis_say "running: ${sudo[*]:+${sudo[*]} }apt-get install --yes --no-install-recommends $*"
     local install=("${sudo[@]}" "${quiet[@]}" "${apt[@]}" --yes -q install --no-install-recommends "$@")
-    "${install[@]}" </dev/null >&2 && return
+    csis_logged "${install[@]}" </dev/null && return
     # The lists may be missing or old. A source that does not answer is no reason to stop: the install decides.
     csis_say "refreshing apt's lists and trying again"
-    "${sudo[@]}" "${quiet[@]}" "${apt[@]}" -q update </dev/null >&2 || true
-    "${install[@]}" </dev/null >&2 || csis_die "apt-get could not install: $*"
+    csis_logged "${sudo[@]}" "${quiet[@]}" "${apt[@]}" -q update </dev/null || true
+    csis_logged "${install[@]}" </dev/null || csis_die "apt-get could not install: $*"
 }

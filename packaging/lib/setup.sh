@@ -6,6 +6,7 @@
 
 CSIS_LIB=$(dirname -- "${BASH_SOURCE[0]}")
 source "$CSIS_LIB/common.sh"
+source "$CSIS_LIB/log.sh"
 source "$CSIS_LIB/packages.sh"
 source "$CSIS_LIB/platform.sh"
 source "$CSIS_LIB/root.sh"
@@ -17,11 +18,18 @@ source "$CSIS_LIB/sandbox.sh"
 source "$CSIS_LIB/opentofu.sh"
 source "$CSIS_LIB/toolchain.sh"
 source "$CSIS_LIB/build.sh"
+source "$CSIS_LIB/testdata.sh"
 
 # csis_setup [--with GROUP] [FOLDER…]: after this csis_in runs commands in the environment, with these folders seen.
 # CSIS_PURPOSE (studio, headless, package or test) selects the tools to install: see toolchain.sh.
 csis_setup() {
-    local groups=("${CSIS_DEFAULT_GROUPS[@]}") platform
+    csis_setup_tools "$@"
+    csis_ensure_sandbox
+}
+
+# csis_setup_tools: csis_setup without the AWS emulator.
+csis_setup_tools() {
+    local groups=("${CSIS_DEFAULT_GROUPS[@]}") platform download=
     if [ "${1:-}" = --with ]; then
         groups+=("$2")
         # a root of its own, so that the everyday one stays small
@@ -40,7 +48,13 @@ csis_setup() {
     root)
         csis_need_host_packages
         csis_choose_entry
+        # Creating the root uses one core, so download the tools meanwhile. The call below reports any failure.
+        if [ ! -d "$CSIS_ROOT" ] && csis_has_micromamba; then
+            csis_ensure_toolchain "${CSIS_PURPOSE:-}" "${1:-$PWD}" &
+            download=$!
+        fi
         csis_ensure_root "${groups[@]}" || exit 1
+        [ -z "$download" ] || wait "$download" || true
         ;;
     other)
         csis_explain_other
@@ -51,7 +65,6 @@ csis_setup() {
     if [ "$platform" = root ]; then
         csis_plan_mounts "$@"
     fi
-    [ "${CSIS_PURPOSE:-}" = package ] || csis_ensure_sandbox
 }
 
 csis_ensure_native() {

@@ -47,9 +47,12 @@ class Skips(unittest.TestCase):
         self.assert_unexpected(self.report(PARTLY_SKIPPED, "--strict"), "some_test: unittest gave no reason")
 
     def test_expected_skip_is_listed_and_passes(self):
-        done = self.report("print('SKIP   : Case::all() CSIS_AGE_VECTORS is not set')", "--strict")
+        done = self.report("print('SKIP   : Case::all() root reads everything')", "--strict", name="cli_some")
         self.assertEqual(done.returncode, 0)
-        self.assertIn("some_test all(): CSIS_AGE_VECTORS is not set", done.stdout)
+        self.assertIn("cli_some all(): root reads everything", done.stdout)
+
+    def test_missing_data_is_unexpected(self):
+        self.assert_unexpected(self.report("print('SKIP   : Case::all() CSIS_AGE_VECTORS is not set')", "--strict"), "some_test all()")
 
     def test_only_strict_fails(self):
         done = self.report("exit(77)")

@@ -2,93 +2,139 @@
 # SPDX-FileCopyrightText: CSIS Studio contributors
 # SPDX-License-Identifier: Apache-2.0
 #
-# What ./test and ./run hand on, with stand-ins for cmake and ctest.
+# ./test, ./run and the CI scripts, with the real CMake and csis_test() on a small project that needs no compiler.
 # shellcheck source=harness.sh
 source "$(dirname -- "${BASH_SOURCE[0]}")/harness.sh"
-mkdir -p "$work/checkout/packaging" "$work/checkout/examples/quickstart" "$work/bin" "$work/shared/data/age-vectors"
-cp -r "$source_dir/run" "$source_dir/test" "$source_dir/.ci" "$work/checkout/"
-cp -r "$source_dir"/packaging/{lib,main-job,compare_plans.py,debian-packages.txt} "$work/checkout/packaging/"
-mkdir -p "$work/checkout/build/release"
-(cd "$source_dir" && cp --parents tests/support/skips.py tests/expected-skips.txt tests/boot/make-guest.sh "$work/checkout/")
-export CSIS_STUDIO_MODE=native CSIS_SANDBOX_PYTHON=/bin/true CSIS_STUDIO_ROOT=$work/cache/debian13
-export CSIS_PROVIDER_MIRROR=$work
-unset CSIS_AGE_VECTORS DISPLAY WAYLAND_DISPLAY
-printf '#!/bin/sh\necho "cmake $*" >>"%s"\n' "$work/calls" >"$work/bin/cmake"
-# shellcheck disable=SC2016 # expanded by the stand-in
-printf '#!/bin/sh\necho "ctest $* CI=$CI vectors=$CSIS_AGE_VECTORS $QT_QPA_PLATFORM mirror=$CSIS_PROVIDER_MIRROR"\necho "<testsuite>$CTEST_RESULTS</testsuite>" >build/release/results.xml\nexit "${CTEST_STATUS:-0}"\n' >"$work/bin/ctest"
+mkdir -p "$work"/checkout/{packaging/lint,examples/quickstart} "$work/bin" \
+    "$work"/shared/data/{age-vectors,hcl-specsuite,reference-errors,reference-trees}/case
+(cd "$source_dir" && cp -r --parents run test .ci CMakePresets.json packaging/{lib,cmake,main-job,compare_plans.py,debian-packages.txt} \
+    tests/{support/skips.py,expected-skips.txt,boot/make-guest.sh} "$work/checkout/")
+export CSIS_STUDIO_MODE=native CSIS_SANDBOX_PYTHON=/bin/true CSIS_STUDIO_ROOT=$work/cache/debian13 TMPDIR=$work WORK=$work
+export CSIS_PROVIDER_MIRROR=$work CSIS_QEMU_GUEST=$work CSIS_PACKER_TOOLS=$work CSIS_KUBERNETES_TOOLS=$work
+unset CSIS_{AGE_VECTORS,HCL_SPECSUITE,REFERENCE_ERRORS,REFERENCE_TREES,PRESET,TEST_SHIPPED_OPENTOFU} CI DISPLAY WAYLAND_DISPLAY
+cd "$work/checkout" || exit 1
+
 # shellcheck disable=SC2016 # expanded by the stand-in
 printf '#!/bin/sh\nfor name; do echo "$name installed"; done\n' >"$work/bin/dpkg-query"
 cat >"$work/bin/micromamba" <<'FAKE'
 #!/bin/sh
+[ -z "$OFFLINE" ] || exit 1
 while [ "$1" != --prefix ]; do shift; done
-mkdir -p "$2/bin" && cp /bin/true "$2/bin/tofu"
+mkdir -p "$2/bin" && printf '#!/bin/sh\necho %s\n' "$3" >"$2/bin/tofu" && chmod +x "$2/bin/tofu"
 FAKE
-mkdir "$work/checkout/packaging/lint"
-echo 'import os, sys; sys.exit(int(os.environ.get("LINT_STATUS", 0)))' >"$work/checkout/packaging/lint/lint.py"
+cat >"$work/bin/fake-compiler" <<'FAKE'
+#!/bin/sh
+echo "${PWD##*/}/$1" >>"$WORK/built"
+[ -z "$BROKEN" ] || echo 'error: the cause'
+seq -f 'compiler note %g' 100
+[ -z "$BROKEN" ] && install -D "$WORK/bin/fake-program" "app/$1"
+FAKE
+cat >"$work/bin/fake-test" <<'FAKE'
+#!/bin/sh
+echo "${PWD##*/}/$1" >>"$WORK/ran"
+printf '%s\n' "mirror=$CSIS_PROVIDER_MIRROR" "vectors=$CSIS_AGE_VECTORS" "platform=$QT_QPA_PLATFORM" "$(tofu)" >"$WORK/$1.seen"
+case $1 in "$FAILING") exit 1 ;; "$SKIPPED") exit 77 ;; esac
+FAKE
+cat >"$work/bin/fake-program" <<'FAKE'
+#!/usr/bin/env bash
+[ "$3" != run ] || echo '{"event": "plan", "root": "disks", "counts": {}}' >"${!#}"
+FAKE
+cat >CMakeLists.txt <<'PROJECT'
+cmake_minimum_required(VERSION 3.31)
+project(sample NONE)
+enable_testing()
+add_library(Qt6::Test INTERFACE IMPORTED)
+set(CMAKE_MODULE_PATH ${CMAKE_SOURCE_DIR}/packaging/cmake)
+include(CsisTest)
+add_custom_target(cs-image-system COMMAND fake-compiler cs-image-system)
+foreach(name unit slow e2e long heavy soak bench screenshots)
+  add_custom_target(${name} COMMAND fake-compiler ${name})
+  csis_test(${name} COMMAND fake-test ${name} NEEDS ${name} LABELS ${name})
+endforeach()
+set_tests_properties(e2e PROPERTIES FIXTURES_SETUP pictures)
+set_tests_properties(screenshots PROPERTIES FIXTURES_REQUIRED pictures)
+PROJECT
+echo 'import os, signal, sys; sys.exit("LINT_FAILS" in os.environ or signal.getsignal(signal.SIGINT) == signal.SIG_IGN)' >packaging/lint/lint.py
 chmod +x "$work/bin"/*
 export PATH=$work/bin:$PATH
-cd "$work/checkout" || exit 1
 
-out=$(CI='' ./test 2>/dev/null)
-holds "the slow labels are left out" grep -qF -- '-LE ^(long|heavy|soak|bench|screenshots)$' <<<"$out"
-holds "no window opens" grep -q offscreen <<<"$out"
-same "configured and built once" 2 "$(wc -l <"$work/calls")"
-out=$(./test -L bench 2>/dev/null)
-lacks "a label chosen by hand is not left out" grep -q -- '-LE' <<<"$out"
-out=$(./test -V -j4 2>/dev/null)
-holds "other arguments choose nothing" grep -q -- '-LE.*-V -j4' <<<"$out"
-lacks "one -j" grep -q -- '-j [0-9]' <<<"$out"
-CTEST_STATUS=8 bash ./test >/dev/null 2>&1
-same "failing tests fail the command" 8 $?
-CTEST_STATUS=8 .ci/run >/dev/null 2>&1
-same "and CI" 8 $?
+# expect STATUS TESTS COMMAND...: the command must build and run exactly these tests, given as PRESET/NAME.
+expect() {
+    : >"$work/built"
+    : >"$work/ran"
+    "${@:3}" >"$work/out" 2>&1
+    same "exit code of ${*:3}" "$1" $?
+    same "run by ${*:3}" "$2" "$(sort "$work/ran" | xargs)"
+    same "built by ${*:3}" "${BUILT:-$2}" "$(sort "$work/built" | xargs)"
+}
+# shellcheck disable=SC2317 # called through holds and lacks
+printed() { grep -qE -- "$1" "$work/out"; }
+seen() { sed -n "s/^$2=//p" "$work/$1.seen"; }
+
+expect 0 'check/e2e check/slow check/unit' ./test -V -j4
+same "no window opens" offscreen "$(seen unit platform)"
+same "the user's mirror is kept" "$work" "$(seen unit mirror)"
+expect 0 check/unit ./test --quick
+expect 0 check/soak ./test -R soak
+expect 0 check/slow ./test -I 2,2 -Q
+expect 0 'check/e2e check/screenshots' ./test -L screenshots
+expect 0 'check/long check/unit' ./test -LE 'slow|e2e' --long
+expect 0 check/heavy ./test --heavy
+expect 0 '' ./test -N -R bench
+holds "-N lists the tests" printed '#7: bench'
+expect 1 '' ./test -R nothing
+expect 1 '' ./test --rerun-failed
+FAILING=unit expect 8 'check/unit release/bench' ./test -R 'unit|ben'
+expect 0 check/unit ./test --rerun-failed
+BROKEN=1 BUILT=check/unit expect 1 '' ./test -R unit
+SKIPPED=unit expect 0 check/unit ./test --quick
+holds "a skip is listed" printed 'UNEXPECTED unit'
+echo 'csis_test(added COMMAND fake-test soak NEEDS soak LABELS screenshots soak)' >>CMakeLists.txt
+expect 0 check/soak ./test -R added
+sed -i '$d' CMakeLists.txt
+BUILT=$(echo check/{e2e,heavy,long,screenshots,slow,unit}) expect 0 '' cmake --build build/check
 
 pinned=$work/cache/providers-1/plugins
 provider=registry.opentofu.org/hashicorp/aws/6.0.0/linux_amd64/terraform-provider-aws
 install -D /bin/echo "$pinned/$provider"
-mirror_of() { CSIS_PROVIDER_MIRROR=$1 bash ./test "${@:2}" 2>/dev/null | sed -n 's/.* mirror=//p'; }
-launchers=$(mirror_of "$pinned")
-lacks "the tests do not hash the pinned provider" cmp -s "$launchers/$provider" /bin/echo
-same "but they start it" 'a  b' "$("$launchers/$provider" 'a  b')"
-same "benchmarks get the packages" "$pinned" "$(mirror_of "$pinned" -L bench)"
-same "the user's mirror is kept" "$work" "$(mirror_of "$work")"
+CSIS_PROVIDER_MIRROR=$pinned expect 0 'check/unit release/bench' ./test -I 1,7,6
+lacks "the tests do not hash the pinned provider" cmp -s "$(seen unit mirror)/$provider" /bin/echo
+same "but they start it" 'a  b' "$("$(seen unit mirror)/$provider" 'a  b')"
+same "benchmarks get the packages" "$pinned" "$(seen bench mirror)"
 
-out=$(.ci/run 2>/dev/null)
-holds "CI runs the long tests" grep -qF -- '-LE ^(heavy|soak|bench|screenshots)$' <<<"$out"
-holds "CI is set" grep -q 'CI=true' <<<"$out"
-holds "data beside the checkout are named" grep -q "vectors=$work/shared/data/age-vectors" <<<"$out"
-same "ctest speaks last" "$out" "$(tail -n 1 <<<"$out")"
-lacks "a quick runner omits nothing" grep -q exclude-from-file <<<"$out"
-CSIS_SLOW_BUILD_MINUTES=0 .ci/run >"$work/out" 2>&1
-holds "a slow one omits the slowest tests" grep -q -- '-LE.*--exclude-from-file .*slowest-tests.txt' "$work/out"
-holds "and names them" grep -qx '  stateplaces_http' "$work/out"
-LINT_STATUS=1 .ci/run >/dev/null 2>&1
-same "a lint failure fails CI" 1 $?
-echo 'import signal, sys; sys.exit(signal.getsignal(signal.SIGINT) == signal.SIG_IGN)' >packaging/lint/lint.py
-.ci/run >/dev/null 2>&1
-same "the lint checks do not ignore Ctrl-C" 0 $?
-CTEST_RESULTS='<testcase name="t"><skipped/></testcase>' .ci/run >/dev/null 2>&1
-same "an unexpected skip fails CI" 1 $?
-CI='' CTEST_RESULTS='<testcase name="t"><skipped/></testcase>' bash ./test >"$work/out" 2>&1
-same "but not a developer's run" 0 $?
-holds "which lists it" grep -q 'UNEXPECTED t' "$work/out"
-out=$(CSIS_QEMU_GUEST=$work CSIS_PACKER_TOOLS=$work CSIS_KUBERNETES_TOOLS=$work ./test --heavy 2>/dev/null)
-holds "heavy tests run alone" grep -qF -- '-L ^heavy$' <<<"$out"
+ci='check/e2e check/long check/slow check/unit'
+expect 0 "$ci" .ci/run
+same "the data beside the checkout is used" "$work/shared/data/age-vectors" "$(seen unit vectors)"
+FAILING=long expect 8 "$ci" .ci/run
+SKIPPED=long expect 1 "$ci" .ci/run
+LINT_FAILS=1 expect 1 "$ci" .ci/run
+mkdir "$work/empty"
+CSIS_AGE_VECTORS=$work/empty CSIS_HCL_SPECSUITE=$work/none expect 1 '' .ci/run
+same "missing and empty data are named" 2 "$(grep -cE '(age-vectors|hcl-specsuite) is missing' "$work/out")"
 
-./run nowhere >"$work/out" 2>&1
-same "a tree that is not there" 1 $?
-holds "is named" grep -q nowhere "$work/out"
-./run --fast >"$work/out" 2>&1
-same "an unknown option" 2 $?
+OFFLINE=1 expect 1 release/soak .ci/full shipped soak
+holds "a stage that cannot run fails" printed 'shipped +FAILED'
+holds "the next one still runs" printed 'soak +passed'
+holds "and the others are not reported as passed" printed 'asan +not selected'
+SKIPPED=bench expect 1 release/bench .ci/full bench
+expect 0 "$(echo dev-asan/{e2e,long,slow,unit} release/{bench,e2e,heavy,long,slow,soak,unit})" .ci/full
+expect 0 release/unit .ci/full shipped -- -R unit
+holds "the shipped OpenTofu is tested" grep -qx "CSIS_OPENTOFU_VERSION=$(seen unit opentofu)" packaging/lib/opentofu.sh
+expect 2 '' .ci/full nothing
 
-mkdir -p build/release/app
-cat >build/release/app/cs-image-system <<'FAKE'
-#!/usr/bin/env bash
-[ "$3" != run ] || echo '{"event": "plan", "root": "disks", "counts": {}}' >"${!#}"
-FAKE
-chmod +x build/release/app/cs-image-system
-out=$(TMPDIR=$work ./run 2>/dev/null)
-same "without a display the main job runs" 0 $?
-holds "on the default tree" grep -q "copy of $work/checkout/examples/quickstart" <<<"$out"
-same "only the program is built" "cmake --build $PWD/build/release --target cs-image-system" "$(tail -n 1 "$work/calls")"
+expect 1 '' ./run nowhere
+holds "a missing project is named" printed nowhere
+expect 2 '' ./run --fast
+BUILT=check/cs-image-system expect 0 '' ./run
+holds "without a display, the quickstart is applied" printed "copy of $PWD/examples/quickstart"
+lacks "the build is not printed" printed 'compiler note'
+holds "but logged" grep -q 'compiler note 100' "$(sed -n 's/^Log: //p' "$work/out")"
+BROKEN=1 BUILT=check/cs-image-system expect 1 '' ./run --headless
+holds "a failed build shows its cause" printed 'error: the cause'
+lacks "and does not run the old program" printed 'copy of'
+
+echo '[3/7] Building' >"$work/log"
+CSIS_LOG=$work/log expect 0 '' timeout 100 bash -c \
+    "source packaging/lib/setup.sh; csis_start_progress 1; until [ -s '$work/out' ]; do sleep 0.1; done; csis_stop_progress"
+holds "a long build reports its progress" printed 'build step 3 of 7'
 finish

@@ -15,10 +15,15 @@ call=$*
 echo "${call% --events *}" >>"$CALLS"
 plan() { printf '{"event": "plan", "root": "%s", "counts": {"create": %d, "unchanged": 1}}\n' "$@"; }
 case $call in
-*--apply*) plan disks 2 >"${!#}" ;;
+*--apply*)
+    plan disks 2 >"${!#}"
+    printf '{"event": "resource-progress", "root": "disks", "address": "volume.data", "action": "create", "state": "%s"}\n' \
+        running done >>"${!#}"
+    ;;
 *--until*) plan "${SECOND_ROOT:-disks}" "${SECOND_CHANGES:-0}" >"${!#}" ;;
 esac
-case " $FAILING " in *" $1 "*) exit 3 ;; esac
+seq -f "detail %g of $1" 500
+case " $FAILING " in *" $1 "*) echo "the cause in $1" >&2 && exit 3 ;; esac
 FAKE
 chmod +x "$work/program"
 export CALLS=$work/calls
@@ -34,7 +39,7 @@ job() {
 }
 bare=$work/bare
 mkdir -p "$bare"
-for name in bash realpath dirname basename mktemp tar grep sed sort find mkdir paste cat python3; do
+for name in bash realpath dirname basename mktemp tar grep sed sort find mkdir paste cat python3 wc tail cut seq; do
     ln -s "$(command -v "$name")" "$bare/$name"
 done
 
@@ -45,6 +50,10 @@ run='run storage instance-image --no-dry-run --target sandbox'
 same "the steps" \
     "validate|$run --apply|$run --until gate|sandbox stop" "$steps"
 holds "the copy is printed" grep -qE "Copy: +$work/tmp/csis-run\." <<<"$output"
+same "what was applied is listed once" 1 "$(grep -c 'created volume.data' <<<"$output")"
+holds "and so is the empty plan" grep -q 'second plan: no changes' <<<"$output"
+lacks "the details are not printed" grep -q detail <<<"$output"
+same "but logged" 2000 "$(grep -c ^detail "$(sed -n 's/^Log: //p' <<<"$output")")"
 same "the tree is untouched" "$before" "$(find "$work/tree" -printf '%p %T@\n')"
 
 job '' "$bare"
@@ -63,6 +72,8 @@ same "is not generated" 'validate' "$steps"
 
 job run "$work/tool:$bare"
 same "a refused plan" 1 "$status"
+holds "shows its cause" grep -q 'the cause in run' <<<"$output"
+holds "within two screens" test "$(wc -l <<<"$output")" -lt 50
 holds "the sandbox is stopped all the same" grep -q 'sandbox stop' <<<"$steps"
 
 job sandbox "$work/tool:$bare"
