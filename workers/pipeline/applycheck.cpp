@@ -9,6 +9,7 @@
 #include "core/gate/record.h"
 #include "core/gate/storedvalue.h"
 #include "core/model/singlefile.h"
+#include "workers/files/largefile.h"
 #include "workers/files/system.h"
 #include "workers/pipeline/sideeffects.h"
 #include "workers/runs/planinputs.h"
@@ -54,12 +55,6 @@ const model::ApplyFlag *flagOf(const model::ConfigMap &config, const QString &li
     return lifecycle == "release"_L1 ? &config.applyRelease : nullptr;
 }
 
-std::optional<QByteArray> fileBytes(const QString &path)
-{
-    QFile file(path);
-    return file.open(QIODevice::ReadOnly) ? std::optional(file.readAll()) : std::nullopt;
-}
-
 // A run checks this itself, under its lease. A runner script has no other check before its side effects.
 std::optional<QString> planIsStale()
 {
@@ -95,8 +90,8 @@ std::optional<QString> planNotJudged()
     const QString path = u"tfplan"_s;
     if (!QFileInfo::exists(path))
         return std::nullopt;
-    const std::optional<QByteArray> plan = fileBytes(path);
-    const std::optional<QByteArray> record = fileBytes(path + u".gate.json"_s);
+    const std::optional<QByteArray> plan = files::readLargeFile(path);
+    const std::optional<QByteArray> record = files::readLargeFile(path + u".gate.json"_s);
     if (auto reason = gate::notJudged(record, plan ? sha256Hex(*plan) : QString()))
         return reason;
     const QString inputs = gate::recordFrom(QJsonDocument::fromJson(*record).object()).inputs;

@@ -9,6 +9,7 @@
 #include "core/terraform/backendstateless.h"
 #include "workers/files/atomic.h"
 #include "workers/files/diskfiles.h"
+#include "workers/files/largefile.h"
 #include "workers/files/system.h"
 #include "workers/process/command.h"
 #include "workers/runs/recordstore.h"
@@ -94,12 +95,6 @@ private:
     process::Command m_command;
 };
 
-std::optional<QByteArray> contents(const QString &path)
-{
-    QFile file(path);
-    return file.open(QIODevice::ReadOnly) ? std::optional(file.readAll()) : std::nullopt;
-}
-
 QString progressFile(const MigrationRequest &request)
 {
     return request.folder + u'/' + request.workspace + u".state-migration.json"_s;
@@ -109,7 +104,7 @@ QString progressFile(const MigrationRequest &request)
 lifecycle::KnownState knownState(const MigrationRequest &request, const LoadedTree &tree)
 {
     lifecycle::KnownState known{meta::appliedRoots(tree.meta).value(request.workspace).lineage, {}};
-    if (const std::optional<QByteArray> begun = contents(progressFile(request))) {
+    if (const std::optional<QByteArray> begun = files::readLargeFile(progressFile(request))) {
         if (const Result<StateMove> move = StateMove::decode(*begun); move && !move->content.isEmpty())
             known = {move->lineage, move->content};
     }
@@ -148,7 +143,7 @@ QString place(const yaml::Record &record)
 MigrationAnswer beginMigration(const MigrationRequest &request, const LoadedTree &tree)
 {
     const QString who = verb + u" begin: "_s;
-    const std::optional<QByteArray> settings = contents(request.folder + u'/' + request.backendConfig);
+    const std::optional<QByteArray> settings = files::readLargeFile(request.folder + u'/' + request.backendConfig);
     if (request.backendConfig.isEmpty() || !settings)
         return ended(2, who + tr("the backend file '%1' of workspace '%2' is not in %3").arg(request.backendConfig, request.workspace, request.folder));
     StateMove move;
@@ -219,7 +214,7 @@ MigrationAnswer beginMigration(const MigrationRequest &request, const LoadedTree
 MigrationAnswer finishMigration(const MigrationRequest &request)
 {
     const QString who = verb + u" finish: "_s;
-    const std::optional<QByteArray> begun = contents(progressFile(request));
+    const std::optional<QByteArray> begun = files::readLargeFile(progressFile(request));
     if (!begun)
         return ended(2, who + tr("no migration of workspace '%1' is in progress (%2 is missing); run `state-migration begin` first").arg(request.workspace, progressFile(request)));
     const Result<StateMove> move = StateMove::decode(*begun);

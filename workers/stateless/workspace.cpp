@@ -4,6 +4,7 @@
 
 #include "core/stateless/identity.h"
 #include "core/terraform/backendstateless.h"
+#include "workers/runs/planinputs.h"
 #include "workers/store/recordstore.h"
 #include "workers/store/say.h"
 #include "workers/tools/providers.h"
@@ -58,12 +59,6 @@ Result<void> chooseProviders(const QString &scratch, QProcessEnvironment &enviro
     return {};
 }
 
-QByteArray fileText(const QString &path)
-{
-    QFile file(path);
-    return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
-}
-
 QString lastLines(const QString &text)
 {
     return text.trimmed().section(u'\n', -20);
@@ -73,7 +68,7 @@ QString lastLines(const QString &text)
 QMap<QString, QString> installedModules(const QString &root)
 {
     QMap<QString, QString> folders;
-    const QJsonDocument manifest = QJsonDocument::fromJson(fileText(root + u"/.terraform/modules/modules.json"_s));
+    const QJsonDocument manifest = QJsonDocument::fromJson(runs::contentsOf(root + u"/.terraform/modules/modules.json"_s));
     for (const QJsonValue &entry : manifest["Modules"_L1].toArray())
         folders.insert(entry["Key"_L1].toString(), QDir::cleanPath(QDir(root).absoluteFilePath(entry["Dir"_L1].toString())));
     return folders;
@@ -115,9 +110,9 @@ Result<Survey> survey(const QString &root, const QMap<QString, QString> &variabl
     }
     QByteArray given = (variables.values() + environment.toStringList().filter(QRegularExpression(u"^TF_VAR_"_s))).join(u'"').toUtf8() + '"';
     for (const QFileInfo &file : QDir(root).entryInfoList({u"*.tfvars"_s, u"*.tfvars.json"_s}, QDir::Files))
-        given += fileText(file.filePath());
+        given += runs::contentsOf(file.filePath());
     for (const QString &file : valueFiles)
-        given += fileText(file);
+        given += runs::contentsOf(file);
     Result<SourceTree> source = readSourceTree(root, given);
     if (!source)
         return std::unexpected(source.error());
@@ -135,7 +130,7 @@ Result<Survey> survey(const QString &root, const QMap<QString, QString> &variabl
         values.append(survey.source.root + u'/' + name);
     QList<hcl::Syntax> parsed;
     for (const QString &file : values + valueFiles)
-        parsed.append(file.endsWith(".json"_L1) ? nativeValues(QJsonDocument::fromJson(fileText(file)).object()) : hcl::parse(file, fileText(file)));
+        parsed.append(file.endsWith(".json"_L1) ? nativeValues(QJsonDocument::fromJson(runs::contentsOf(file)).object()) : hcl::parse(file, runs::contentsOf(file)));
     QMap<QString, QString> inherited;
     for (const QString &name : environment.keys()) {
         if (name.startsWith("TF_VAR_"_L1))
@@ -172,7 +167,7 @@ Result<EstateSettings> loadSettings(const QString &root)
         return {};
     if (!file.isFile() || !file.isReadable() || file.size() > maxSize)
         return failure(u"stateless.file"_s, say("%1 must be a readable file of at most 1 MiB").arg(file.filePath()));
-    Result<EstateSettings> settings = readSettings(hcl::parse(file.filePath(), fileText(file.filePath())));
+    Result<EstateSettings> settings = readSettings(hcl::parse(file.filePath(), runs::contentsOf(file.filePath())));
     if (settings) {
         settings->records = RecordStore::locate(settings->records, root);
         settings->keyProject = RecordStore::locate(settings->keyProject, root);
@@ -215,7 +210,7 @@ Result<Workspace> Workspace::make(const Survey &survey, const QString &estate, c
         return failure(u"stateless.tool"_s, say("%1 init failed: %2").arg(tool, lastLines(ended.said + ended.outcome.message)));
     if (const auto read = made.readModules(survey); !read)
         return std::unexpected(read.error());
-    const QString lockFile = QString::fromUtf8(fileText(made.m_folder + u"/.terraform.lock.hcl"_s));
+    const QString lockFile = QString::fromUtf8(runs::contentsOf(made.m_folder + u"/.terraform.lock.hcl"_s));
     const auto locked = [&lockFile](const QString &name) {
         return QRegularExpression(u"^provider \"(\\S+/hashicorp/%1)\" \\{\\s*version\\s*= \"(\\S+)\""_s.arg(name), QRegularExpression::MultilineOption).match(lockFile);
     };
@@ -283,7 +278,7 @@ Result<ProviderPlace> Workspace::evaluate(const ProviderPlace &place, const QStr
 
 QByteArray Workspace::state() const
 {
-    return fileText(m_folder + u'/' + stateFile);
+    return runs::contentsOf(m_folder + u'/' + stateFile);
 }
 
 Result<void> Workspace::write(const QList<Seed> &seeds, const QMap<QString, Tags> &markers) const
