@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 csis_test(gate_judge SOURCES tst_judge.cpp plans.h USES csis_core_gate)
 csis_test(gate_plan SOURCES tst_plan.cpp plans.h USES csis_core_gate simdjson::simdjson)
+csis_test(gate_detailedplan SOURCES tst_detailedplan.cpp plans.h USES csis_core_gate)
 csis_test(gate_losses SOURCES tst_losses.cpp plans.h USES csis_core_gate)
 csis_test(gate_traffic SOURCES tst_traffic.cpp plans.h USES csis_core_gate)
 csis_test(gate_guards SOURCES tst_guards.cpp plans.h USES csis_core_gate)
@@ -46,7 +47,7 @@ csis_changed_room(gate_faults gate write-faults csis_core_config simdjson::simdj
 csis_changed_room(edit_faults yaml write-faults csis_core_base PkgConfig::libyaml yaml-cpp::yaml-cpp)
 set(mutant_tests)
 set(mutant_programs)
-foreach(test judge plan guards sections planfile fingerprint losses traffic attacks attributes applycheck review drift storedvalue)
+foreach(test judge plan detailedplan guards sections planfile fingerprint losses traffic attacks attributes applycheck review drift storedvalue)
   csis_changed_test(mutant_${test} gate_mutants tst_${test}.cpp)
   list(APPEND mutant_tests mutant_${test})
   list(APPEND mutant_programs $<TARGET_FILE:mutant_${test}>)

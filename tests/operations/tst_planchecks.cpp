@@ -36,16 +36,6 @@ class PlanChecksTest : public QObject
 private Q_SLOTS:
     void init() { m_allowed.clear(); }
 
-    void aDamagedPlanIsNeverAnEmptyOne()
-    {
-        const QByteArray whole = test::planOf(change("[\"delete\"]", "{}", "null"));
-        QCOMPARE(gate::readDetailedPlan(whole).value().resources.size(), 1);
-        for (qsizetype size = 0; size < whole.size(); ++size)
-            QVERIFY(!gate::readDetailedPlan(whole.first(size)));
-        QVERIFY(!gate::readDetailedPlan("{}"));
-        QVERIFY(!gate::readDetailedPlan(test::planOf("{\"address\":\"a.b\"}")));
-    }
-
     void aDamagedStateIsNeverAnEmptyOne()
     {
         for (const char *state : {"{", "[]", "{}", R"({"version":3})", R"({"version":4,"resources":{}})",
