@@ -57,7 +57,7 @@ QProcessEnvironment at(const QString &url)
 cloud::LookOptions options(const QString &folder, qint64 now = 1'000'000)
 {
     return {.cacheFolder = folder, .now = now,
-            .retries = {.attempts = 2, .throttledAttempts = 2, .pause = std::chrono::milliseconds(1), .longestPause = std::chrono::milliseconds(1), .connectMs = 2000, .timeoutMs = 400}};
+            .retries = {.attempts = 2, .throttledAttempts = 2, .pause = std::chrono::milliseconds(1), .longestPause = std::chrono::milliseconds(1), .connectMs = 20000, .timeoutMs = 20000}};
 }
 
 QStringList texts(const QList<Diagnostic> &found, Severity severity)

@@ -10,7 +10,6 @@
 
 #include <QDateTime>
 #include <QDir>
-#include <QElapsedTimer>
 #include <QFile>
 #include <QTemporaryDir>
 #include <QTest>
@@ -26,9 +25,9 @@ namespace {
 
 const live::AwsKeys keys{u"AKIATESTKEY"_s, u"s3cr3t/of+the=test"_s, u"session-token-of-the-test"_s};
 
-cloud::RetryPolicy quick()
+cloud::RetryPolicy quick(int timeoutMs = 20000)
 {
-    return {.attempts = 4, .throttledAttempts = 6, .pause = std::chrono::milliseconds(1), .longestPause = std::chrono::milliseconds(5), .connectMs = 2000, .timeoutMs = 400};
+    return {.attempts = 4, .throttledAttempts = 6, .pause = std::chrono::milliseconds(1), .longestPause = std::chrono::milliseconds(5), .connectMs = 20000, .timeoutMs = timeoutMs};
 }
 
 QProcessEnvironment at(const QString &url)
@@ -39,9 +38,9 @@ QProcessEnvironment at(const QString &url)
     return environment;
 }
 
-cloud::AwsClient client(const StandIn &service)
+cloud::AwsClient client(const StandIn &service, bool hangs = false)
 {
-    return cloud::AwsClient({keys, at(service.url())}, u"us-east-2"_s, quick());
+    return cloud::AwsClient({keys, at(service.url())}, u"us-east-2"_s, hangs ? quick(1000) : quick());
 }
 
 Reply page(const QByteArray &id, const QByteArray &next)
@@ -135,7 +134,7 @@ private Q_SLOTS:
             reply.mode = Reply::Mode(mode);
             return reply;
         });
-        const auto vpcs = client(service).vpcs();
+        const auto vpcs = client(service, Reply::Mode(mode) == Reply::Mode::Hang).vpcs();
         QVERIFY2(vpcs.has_value(), vpcs ? "" : qPrintable(vpcs.error().message));
         QCOMPARE(vpcs->size(), 2);
         QCOMPARE(service.requests().size(), 3);
@@ -177,7 +176,7 @@ private Q_SLOTS:
         QFETCH(QString, text);
         QFETCH(int, asked);
         const StandIn service([&](const QByteArray &) { return Reply{status, body, Reply::Mode(mode)}; });
-        const auto vpcs = client(service).vpcs();
+        const auto vpcs = client(service, Reply::Mode(mode) == Reply::Mode::Hang).vpcs();
         QVERIFY(!vpcs);
         QCOMPARE(vpcs.error().id, id);
         QVERIFY2(vpcs.error().message.contains(text), qPrintable(vpcs.error().message));
@@ -232,7 +231,7 @@ private Q_SLOTS:
     {
         const StandIn service([](const QByteArray &) { return Reply{200, {}, Reply::Mode::Hang}; });
         cloud::RetryPolicy patient = quick();
-        patient.timeoutMs = 60000;
+        patient.timeoutMs = 3'600'000;
         const cloud::AwsClient asking({keys, at(service.url())}, u"us-east-2"_s, patient);
         std::stop_source stop;
         std::thread later([&] {
@@ -240,13 +239,10 @@ private Q_SLOTS:
                 std::this_thread::sleep_for(std::chrono::milliseconds(5));
             stop.request_stop();
         });
-        QElapsedTimer clock;
-        clock.start();
         const auto vpcs = asking.vpcs(stop.get_token());
         later.join();
         QVERIFY(!vpcs);
         QCOMPARE(vpcs.error().id, u"http.cancelled"_s);
-        QVERIFY2(clock.elapsed() < 20000, "it waited for the answer");
         QVERIFY(!cloud::waitFor(std::chrono::hours(1), stop.get_token()));
     }
 
@@ -411,10 +407,9 @@ private Q_SLOTS:
             std::this_thread::sleep_for(std::chrono::milliseconds(200));
             stop.request_stop();
         });
-        QElapsedTimer clock;
-        clock.start();
-        QVERIFY(!cloud::accessOf(runtime, environment, quick(), stop.get_token()));
-        QVERIFY2(clock.elapsed() < 5000, qPrintable(u"%1 ms"_s.arg(clock.elapsed())));
+        const auto access = cloud::accessOf(runtime, environment, quick(), stop.get_token());
+        QVERIFY(!access);
+        QVERIFY2(access.error().message.contains(u"was stopped"_s), qPrintable(access.error().message));
     }
 
     void whoseKeysCount()

@@ -9,7 +9,7 @@ csis_test(config_speed STANDALONE OPTIMIZED SOURCES tst_speed.cpp trees.h trees.
   LABELS bench)
 csis_test(config_templates SOURCES tst_templates.cpp templatetrees.h templatetrees.cpp trees.h trees.cpp USES csis_core_config)
 csis_test(config_template_faults STANDALONE SOURCES tst_template_faults.cpp templatetrees.h templatetrees.cpp trees.h trees.cpp
-  USES csis_core_config)
+  USES csis_core_config BENCH growth)
 csis_test(config_template_stages SOURCES tst_template_stages.cpp templatetrees.h templatetrees.cpp trees.h trees.cpp
   USES csis_core_config)
 csis_test(config_template_help SOURCES tst_template_help.cpp templatetrees.h templatetrees.cpp trees.h trees.cpp USES csis_core_config)

@@ -223,9 +223,7 @@ private Q_SLOTS:
         const config::Loaded loaded = loadTemplates({{u"cfg/_config.yml"_s, text}});
         QVERIFY(!loaded.loads);
         QVERIFY2(std::ranges::any_of(loaded.diagnostics, [](const Diagnostic &one) { return one.id == "template.too-large"_L1; }), listed(loaded.diagnostics));
-#ifdef NDEBUG
-        QVERIFY2(timer.elapsed() < 20'000, "a small text takes no time");
-#endif
+        CSIS_BENCH_LIMIT(timer.elapsed(), 20'000);
     }
 
     void namesHoldNone()

@@ -117,7 +117,7 @@ private Q_SLOTS:
     {
         QTemporaryDir folder;
         const QString marker = folder.filePath(u"begun"_s);
-        put(folder.filePath(u"bin/tofu"_s), "#!/bin/sh\ntouch '" + marker.toUtf8() + "'\nexec sleep 600\n", true);
+        put(folder.filePath(u"bin/tofu"_s), "#!/bin/sh\nln -s /proc/$$ '" + marker.toUtf8() + "'\nexec sleep 600\n", true);
         desk::Preferences preferences;
         preferences.toolPath = folder.filePath(u"bin/tofu"_s);
         QElapsedTimer clock;
@@ -127,7 +127,8 @@ private Q_SLOTS:
             QTRY_VERIFY_WITH_TIMEOUT(QFile::exists(marker), 20'000);
             clock.start();
         }
-        QVERIFY2(clock.elapsed() < 5000, qPrintable(u"%1 ms"_s.arg(clock.elapsed())));
+        CSIS_BENCH_LIMIT(clock.elapsed(), 5000);
+        QVERIFY2(!QFile::exists(marker), "the process is still running");
     }
 
     void aRunThatGoesOnIsFollowedAndStopped()

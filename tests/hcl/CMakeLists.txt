@@ -3,7 +3,8 @@
 csis_test(hcl_write SOURCES tst_write.cpp USES csis_core_hcl)
 csis_test(hcl_format SOURCES tst_format.cpp USES csis_core_hcl)
 csis_test(hcl_speed STANDALONE OPTIMIZED SOURCES tst_speed.cpp USES csis_core_hcl LABELS bench)
-csis_test(hcl_parse SOURCES tst_parse.cpp USES csis_core_hcl)
+csis_test(hcl_parse SOURCES tst_parse.cpp USES csis_core_hcl
+  BENCH hostileTextsTakeNoLonger)
 csis_test(hcl_evaluate SOURCES tst_evaluate.cpp USES csis_core_hcl)
 csis_test(hcl_functions SOURCES tst_functions.cpp USES csis_core_hcl)
 csis_test(hcl_specsuite SOURCES tst_specsuite.cpp USES csis_core_hcl)

@@ -151,7 +151,7 @@ private Q_SLOTS:
         QVERIFY(!syntax.diagnostics().isEmpty());
         QVERIFY(syntax.diagnostics().size() <= 100);
         QCOMPARE(syntax.print(), text);
-        QVERIFY2(timer.elapsed() < 5000, "the time grows with the square of the size");
+        CSIS_BENCH_LIMIT(timer.elapsed(), 5000);
     }
 
     // The files of the project itself, whole and cut off at every byte.

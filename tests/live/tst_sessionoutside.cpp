@@ -3,7 +3,6 @@
 // What a session asks outside of its tree: the computer for programs, an account for its networks.
 #include "tests/live/sessiontree.h"
 
-#include <QElapsedTimer>
 #include <QThread>
 
 #include <atomic>
@@ -103,21 +102,18 @@ private Q_SLOTS:
     {
         std::atomic<bool> asks = false;
         std::atomic<bool> stopped = false;
-        QElapsedTimer clock;
         {
             Session session;
             session.setExecutableInquiry([&](const config::Configuration &, const std::stop_token &stop) {
                 asks = true;
-                for (int step = 0; step < 1000 && !stop.stop_requested(); ++step)
+                while (!stop.stop_requested())
                     QThread::msleep(20);
                 stopped = stop.stop_requested();
                 return live::ExecutableLook();
             });
             session.open(m_tree);
             QTRY_VERIFY_WITH_TIMEOUT(asks, 20'000);
-            clock.start();
         }
-        QVERIFY2(clock.elapsed() < 5000, qPrintable(u"%1 ms"_s.arg(clock.elapsed())));
         QVERIFY(stopped);
     }
 

@@ -155,8 +155,9 @@ private Q_SLOTS:
         QTRY_COMPARE(view.verticalScrollBar()->value(), view.verticalScrollBar()->maximum());
         view.verticalScrollBar()->setValue(3);
         QVERIFY(!view.follow());
+        const int before = view.verticalScrollBar()->maximum();
         grow(100);
-        QTest::qWait(120);
+        QTRY_VERIFY(view.verticalScrollBar()->maximum() > before);
         QCOMPARE(view.verticalScrollBar()->value(), 3);
         view.verticalScrollBar()->setValue(view.verticalScrollBar()->maximum());
         QVERIFY(view.follow());
@@ -184,7 +185,7 @@ private Q_SLOTS:
         panel.view()->viewport()->repaint();
         panel.view()->verticalScrollBar()->setValue(panel.view()->verticalScrollBar()->maximum());
         panel.view()->viewport()->repaint();
-        QVERIFY2(timer.elapsed() < 1000, qPrintable(QString::number(timer.elapsed())));
+        CSIS_BENCH_LIMIT(timer.elapsed(), 1000);
         QCOMPARE(document.text(999'999), u"aws_instance.web: Still creating... [10s elapsed] line of ordinary length"_s);
         QCOMPARE(document.spans(500'000).size(), 1);
     }

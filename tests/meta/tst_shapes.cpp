@@ -461,7 +461,7 @@ private Q_SLOTS:
             QCOMPARE(read.diagnostics[i].where.range.begin.line, int(i) + 1); // lineage, in the order of the list
             QVERIFY(read.diagnostics[many + i].where.range.begin.line > 0);
         }
-        QVERIFY2(took < 5000, qPrintable(u"%1 ms"_s.arg(took)));
+        CSIS_BENCH_LIMIT(took, 5000);
     }
 };
 

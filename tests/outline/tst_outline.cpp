@@ -128,9 +128,9 @@ private Q_SLOTS:
         view.resize(260, 420);
         view.show();
         view.activateWindow();
-        view.focusFilter();
         QSignalSpy jump(&view, &OutlineView::jump);
         auto *filter = view.findChild<QLineEdit *>();
+        filter->setFocus();
         QTRY_VERIFY(filter->hasFocus());
         QTest::keyClicks(filter, u"SIT"_s);
         QCOMPARE(view.tree()->model()->rowCount(), 1);
@@ -216,9 +216,8 @@ private Q_SLOTS:
             shown.diagnostics = {finding(Severity::Error, 1 + 2 * i)};
             view.setContent(shown);
         }
-        const double each = double(clock.nsecsElapsed()) / 1e7;
-        qInfo("outline of 2,000 items: %.2f ms a content", each);
-        QVERIFY(each < 100);
+        CSIS_BENCH_LIMIT(double(clock.elapsed()) / 10, 100);
+        QVERIFY(view.model()->find({u"storages"_s, names.last()}).isValid());
     }
     void pictures_data()
     {

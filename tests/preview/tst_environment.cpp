@@ -64,7 +64,7 @@ private Q_SLOTS:
         QElapsedTimer timer;
         timer.start();
         QCOMPARE(environmentMarks(file, uses).lines.size(), 20'000);
-        QVERIFY2(timer.elapsed() < 2000, "grows with the square of the items");
+        CSIS_BENCH_LIMIT(timer.elapsed(), 2000);
     }
 
     void words()

@@ -306,7 +306,7 @@ private Q_SLOTS:
             QTest::qSleep(20);
         });
         refresher.add(u"last"_s, &front, [&] { done.append(u"last"_s); });
-        refresher.setIdleDelay(200);
+        refresher.setIdleDelay(3'600'000);
         QSignalSpy shown(&refresher, &shell::Refresher::shown);
         refresher.markAll();
         QVERIFY(done.isEmpty()); // nothing at once
@@ -316,18 +316,21 @@ private Q_SLOTS:
         QCOMPARE(done, (QStringList{u"marks"_s, u"slow"_s, u"last"_s}));
         QVERIFY(refresher.isShownDone());
         QVERIFY(!refresher.isDone());
+        refresher.setIdleDelay(0);
         QTRY_COMPARE(done.last(), u"hidden"_s);
+        refresher.setIdleDelay(3'600'000);
         QVERIFY(refresher.isDone());
         done.clear();
         refresher.mark(u"hidden"_s);
-        QTest::qWait(20);
+        QTRY_COMPARE(shown.size(), 2);
         QVERIFY(done.isEmpty());
         inSight = &behind;
         Q_EMIT behind.visibilityChanged(true);
-        QTRY_COMPARE_WITH_TIMEOUT(done.size(), 1, 150);
+        QTRY_COMPARE(done.size(), 1);
         refresher.markAll();
         refresher.clear();
-        QTest::qWait(250);
+        QVERIFY(refresher.isDone());
+        QCoreApplication::processEvents();
         QCOMPARE(done.size(), 1);
     }
 };

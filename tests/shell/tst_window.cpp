@@ -428,7 +428,7 @@ private Q_SLOTS:
         QVERIFY(studio.open());
         studio.window().tabs()->openFile(u"cfg/aws.yml"_s);
         const auto kept = [&] { return live::WindowState(Studio::settings() + "/window.ini"_L1).layout(studio.session().root()); };
-        QTRY_VERIFY_WITH_TIMEOUT(!kept().isEmpty(), 5000);
+        QTRY_VERIFY(!kept().isEmpty());
         Studio next;
         QVERIFY(next.open());
         next.window().restoreLayout(kept());

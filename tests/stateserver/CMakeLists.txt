@@ -1,8 +1,11 @@
 # SPDX-FileCopyrightText: CSIS Studio contributors
 # SPDX-License-Identifier: Apache-2.0
 # The state server as it runs: its program, real sockets, a real disk.
+set(bench_transport BENCH slowClients manyIdleConnections guessedPasswords)
+set(bench_tls BENCH stalledHandshakes)
 foreach(one protocol transport durability tls backup)
-  csis_test(stateserver_${one} SOURCES tst_${one}.cpp USES csis_core_statestore Qt6::Network NEEDS csis-state-server TIMEOUT 300)
+  csis_test(stateserver_${one} SOURCES tst_${one}.cpp USES csis_core_statestore Qt6::Network NEEDS csis-state-server TIMEOUT 300
+    ${bench_${one}})
 endforeach()
 csis_test(stateserver_disk STANDALONE SOURCES tst_disk.cpp USES csis_workers_stateserver)
 # A simulated disk: a sample of its faults by default, and all of them as a soak test.

@@ -349,7 +349,7 @@ private Q_SLOTS:
         busy.flush();
         QTest::qWait(300);
         m_stand->signal(SIGTERM);
-        QVERIFY(idle.waitForDisconnected(5000));
+        QVERIFY(idle.waitForDisconnected());
         QTcpSocket late;
         QVERIFY(!m_stand->connectTo(late));
         busy.write(bytes.last(10));

@@ -149,7 +149,7 @@ private Q_SLOTS:
         QVERIFY(m_stand.connectTo(socket));
         socket.write(request("HEAD", "/health", {}) + request("GET", "/state/team/x", {}));
         QByteArray answers;
-        while (answers.count("HTTP/1.1 ") < 2 && socket.waitForReadyRead(5000))
+        while (answers.count("HTTP/1.1 ") < 2 && socket.waitForReadyRead())
             answers += socket.readAll();
         QVERIFY2(answers.startsWith("HTTP/1.1 200 ") && answers.contains("\r\n\r\nHTTP/1.1 401 "), answers.constData());
     }

@@ -93,8 +93,8 @@ private Q_SLOTS:
         QElapsedTimer clock;
         clock.start();
         QCOMPARE(get(trusting(u"server"_s)).status, 404);
-        QVERIFY2(clock.elapsed() < 2000, qPrintable(QString::number(clock.elapsed())));
-        QVERIFY(stalled.front()->waitForDisconnected(15000));
+        CSIS_BENCH_LIMIT(clock.elapsed(), 2000);
+        QVERIFY(stalled.front()->waitForDisconnected());
     }
 
     // A new certificate is taken on a signal; connections go on.
@@ -173,9 +173,11 @@ private Q_SLOTS:
         // With TLS others are not even let into a handshake, where they would take the place of those who may.
         m_stand.configure({}, "  - {port: 0, certificate: server.pem, key: server.key, sources: [10.0.0.0/8]}\n");
         QVERIFY(m_stand.start());
+        const qsizetype rejected = m_stand.log().count("not in listen.sources");
         QTcpSocket other;
         QVERIFY(m_stand.connectTo(other));
-        QVERIFY(other.state() != QAbstractSocket::ConnectedState || other.waitForDisconnected(2000)); // a handshake may take 5 s
+        QVERIFY(other.state() != QAbstractSocket::ConnectedState || other.waitForDisconnected());
+        QTRY_VERIFY(m_stand.log().count("not in listen.sources") > rejected); // a handshake that times out is not logged
     }
 };
 

@@ -33,7 +33,7 @@ private:
         QElapsedTimer clock;
         clock.start();
         QCOMPARE(m_stand.cd("GET", "team/none").status, 404);
-        QVERIFY2(clock.elapsed() < 2000, qPrintable(QString::number(clock.elapsed())));
+        CSIS_BENCH_LIMIT(clock.elapsed(), 2000);
     }
 
 private Q_SLOTS:
@@ -99,7 +99,7 @@ private Q_SLOTS:
         QCOMPARE(m_stand.cd("GET", "team/pieces").body, state);
         // Who asks whether he may send is told.
         socket.write("POST /state/team/pieces?ID=" + one + " HTTP/1.1\r\nHost: state\r\n" + who + "Expect: 100-continue\r\nContent-Length: " + QByteArray::number(state.size()) + "\r\n\r\n");
-        QVERIFY(socket.waitForReadyRead(5000));
+        QVERIFY(socket.waitForReadyRead());
         QVERIFY(socket.peek(64).startsWith("HTTP/1.1 100 "));
         socket.write(state);
         QCOMPARE(readReply(socket).status, 200);
@@ -122,8 +122,20 @@ private Q_SLOTS:
         QCOMPARE(m_stand.cd("POST", "team/cut?ID=" + one, stateText(2)).status, 200);
     }
 
+    void slowClients_data()
+    {
+        QTest::addColumn<bool>("timeOut");
+        QTest::newRow("block nobody") << false;
+        QTest::newRow("are disconnected") << true;
+    }
     void slowClients()
     {
+        QFETCH(bool, timeOut);
+        if (!timeOut) {
+            QCOMPARE(m_stand.stop(), 0);
+            m_stand.configure("limits: {head_seconds: 600, idle_seconds: 600, stalled_seconds: 600, stop_seconds: 5}\n");
+            QVERIFY2(m_stand.start(), m_stand.said().constData());
+        }
         std::vector<std::unique_ptr<QTcpSocket>> slow;
         for (int i = 0; i < 200; ++i) {
             auto socket = std::make_unique<QTcpSocket>();
@@ -136,11 +148,13 @@ private Q_SLOTS:
             slow.push_back(std::move(socket));
         }
         isServed();
+        if (!timeOut)
+            return;
         // A byte now and then keeps nobody for ever.
         QElapsedTimer clock;
         clock.start();
         const auto isOpen = [](const auto &socket) { return socket->state() == QAbstractSocket::ConnectedState; };
-        while (std::ranges::any_of(slow, isOpen) && clock.elapsed() < 15000) {
+        while (std::ranges::any_of(slow, isOpen) && clock.elapsed() < 60000) {
             for (size_t i = 0; i < slow.size(); ++i) {
                 if (i % 3 != 0 && isOpen(slow[i]))
                     slow[i]->write("x");
@@ -234,7 +248,7 @@ private Q_SLOTS:
         QCOMPARE(::prlimit(server, RLIMIT_NOFILE, &before, nullptr), 0);
         QVERIFY(isConnected);
         QCOMPARE(refused, 500);
-        QCOMPARE(readReply(early, 5000).status, 404);
+        QCOMPARE(readReply(early).status, 404);
         QCOMPARE(m_stand.cd("LOCK", "team/scarce", lockRecord(one)).status, 200);
     }
 

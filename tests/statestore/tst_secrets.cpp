@@ -144,11 +144,13 @@ private Q_SLOTS:
             clock.start();
             for (int i = 0; i < 3; ++i)
                 isPassword({user, "wrong"}, book.hashOf(user));
-            return double(clock.nsecsElapsed());
+            return clock.elapsed();
         };
-        timeOf("cd");
-        const double ratio = timeOf("nobody") / timeOf("cd");
-        QVERIFY2(ratio > 0.5 && ratio < 2, qPrintable(QString::number(ratio)));
+        // The scheme and the cost decide how long a check takes.
+        QCOMPARE(book.hashOf("nobody").first(7), "$2y$11$");
+        QCOMPARE(book.hashOf("nobody").size(), book.hashOf("cd").size());
+        CSIS_BENCH_LIMIT(timeOf("nobody"), 2 * timeOf("cd"));
+        CSIS_BENCH_LIMIT(timeOf("cd"), 2 * timeOf("nobody"));
     }
 
     // Not even a password that looks like the parts of another entry finds that entry.

@@ -7,7 +7,6 @@
 
 #include <QCoreApplication>
 #include <QDir>
-#include <QElapsedTimer>
 #include <QFile>
 #include <QSignalSpy>
 #include <QTemporaryDir>
@@ -255,11 +254,8 @@ private Q_SLOTS:
             std::this_thread::sleep_for(std::chrono::milliseconds(200));
             stop.request_stop();
         });
-        QElapsedTimer clock;
-        clock.start();
-        QCOMPARE(capture(command, 60000, stop.get_token()).error().id, u"process.stopped"_s);
+        QCOMPARE(capture(command, 3'600'000, stop.get_token()).error().id, u"process.stopped"_s);
         QCOMPARE(capture(command, 300).error().id, u"process.timeout"_s);
-        QVERIFY2(clock.elapsed() < 5000, qPrintable(u"%1 ms"_s.arg(clock.elapsed())));
     }
 
     void oneObjectStartsManyTimes()

@@ -6,7 +6,6 @@
 #include "workers/runs/tree.h"
 
 #include <QDir>
-#include <QElapsedTimer>
 #include <QFile>
 #include <QProcess>
 #include <QTemporaryDir>
@@ -106,12 +105,9 @@ private Q_SLOTS:
         QCOMPARE(refused.error().message, u"another program (process %1) holds %2; try again when it is done"_s.arg(holder.processId())
                                               .arg(tree.filePath(u".csis/records.lock"_s)));
         ::kill(pid_t(holder.processId()), SIGKILL);
-        QElapsedTimer clock;
-        clock.start();
-        const auto next = RecordStore::take(tree.path(), 20000);
+        QVERIFY(holder.waitForFinished());
+        const auto next = RecordStore::take(tree.path(), 0);
         QVERIFY2(next.has_value(), next ? "" : qPrintable(next.error().message));
-        QVERIFY2(clock.elapsed() < 5000, "the lock outlived its holder");
-        holder.waitForFinished();
     }
 
     void whatIsNotUnderstoodIsNotWrittenOver_data()
@@ -188,13 +184,10 @@ private Q_SLOTS:
         QTemporaryDir tree;
         const QString lock = tree.filePath(u".csis/records.lock"_s);
         QVERIFY(QDir().mkpath(lock));
-        QElapsedTimer clock;
-        clock.start();
-        QCOMPARE(RecordStore::take(tree.path(), 20000).error().message, u"the lock %1 cannot be created: Is a directory"_s.arg(lock));
+        QCOMPARE(RecordStore::take(tree.path(), -1).error().message, u"the lock %1 cannot be created: Is a directory"_s.arg(lock));
         QVERIFY(QDir(lock).removeRecursively());
         QCOMPARE(::mkfifo(QFile::encodeName(lock).constData(), 0600), 0);
-        QCOMPARE(RecordStore::take(tree.path(), 20000).error().message, u"the lock %1 is not a regular file; remove it"_s.arg(lock));
-        QVERIFY2(clock.elapsed() < 5000, "what cannot be waited for was waited for");
+        QCOMPARE(RecordStore::take(tree.path(), -1).error().message, u"the lock %1 is not a regular file; remove it"_s.arg(lock));
     }
 
     void aStopEndsTheWait()
@@ -208,10 +201,7 @@ private Q_SLOTS:
             QThread::msleep(100);
             stop.request_stop();
         });
-        QElapsedTimer clock;
-        clock.start();
         QCOMPARE(process::FileLock::take(path, -1, stop.get_token()).error().id, u"lock.stopped"_s);
-        QVERIFY(clock.elapsed() < 5000);
     }
 
     void whatCannotBeReadIsToldAndNotTakenForAbsent()

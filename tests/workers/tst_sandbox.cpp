@@ -66,7 +66,7 @@ bool answers(const QUrl &endpoint)
 {
     QTcpSocket socket;
     socket.connectToHost(endpoint.host(), static_cast<quint16>(endpoint.port()));
-    return socket.waitForConnected(2000);
+    return socket.waitForConnected(20000);
 }
 
 } // namespace

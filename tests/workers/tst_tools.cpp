@@ -9,7 +9,6 @@
 #include <QCoreApplication>
 #include <QDateTime>
 #include <QDir>
-#include <QElapsedTimer>
 #include <QTemporaryDir>
 #include <QTest>
 
@@ -177,10 +176,9 @@ private Q_SLOTS:
             std::this_thread::sleep_for(std::chrono::milliseconds(200));
             stop.request_stop();
         });
-        QElapsedTimer clock;
-        clock.start();
-        tools::askExecutables(configuration, onlyPath(folder.path()), folder.filePath(u"versions.json"_s), stop.get_token());
-        QVERIFY2(clock.elapsed() < 5000, qPrintable(u"%1 ms"_s.arg(clock.elapsed())));
+        const auto answers = tools::askExecutables(configuration, onlyPath(folder.path()), folder.filePath(u"versions.json"_s), stop.get_token());
+        const QString trouble = answers.value(u"tofu"_s).trouble;
+        QVERIFY2(trouble.contains(u"was stopped"_s), qPrintable(trouble));
     }
 
     // A program that is no script is asked once for each state of its file.

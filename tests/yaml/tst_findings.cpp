@@ -186,7 +186,7 @@ private Q_SLOTS:
         const qint64 few = milliseconds(4000);
         const qint64 many = milliseconds(16'000);
         QVERIFY2(few >= 0 && many >= 0, "each repetition is told");
-        QVERIFY2(many < std::max<qint64>(few, 20) * 10, qPrintable(u"%1 ms, then %2 ms"_s.arg(few).arg(many)));
+        CSIS_BENCH_LIMIT(many, std::max<qint64>(few, 20) * 10);
     }
 
     // A block of text ends where its own indentation ends, whatever stands in front of its key on the line.

@@ -339,7 +339,7 @@ private Q_SLOTS:
         const auto document = parse(bytes);
         QVERIFY2(ids(document).contains(u"yaml.budget"_s), qPrintable(ids(document).join(u',')));
         QVERIFY(!document.root.isMissing());
-        QVERIFY2(timer.elapsed() < 5000, qPrintable(QString::number(timer.elapsed())));
+        CSIS_BENCH_LIMIT(timer.elapsed(), 5000);
     }
 
     void tooLarge()
