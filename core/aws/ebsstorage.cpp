@@ -15,33 +15,6 @@ class EbsStorage : public StorageType
 public:
     QString dataAddress() const override { return u"aws_ebs_volume.this"_s; }
 
-    void writeArguments(StorageArguments &call) const override
-    {
-        const StorageView &storage = call.storage;
-        const VolumeSettings &volume = storage.volume;
-        call.addIfSet("volume_type", volume.type,
-                      {call.builder(u"variables.volume_type"_s), call.own(u"volume_type"_s)});
-        call.addIfSet("encrypted", storage.encrypted,
-                      {call.builder(u"variables.encrypted"_s), call.own(u"encrypted"_s)});
-        call.add("name", storage.name, {call.own(u"name"_s)});
-        call.add("size", volume.size, {call.builder(u"size"_s), call.own(u"size"_s)});
-        call.addIfSet("iops", volume.iops, {call.own(u"iops"_s)});
-        call.addIfSet("throughput", volume.throughput, {call.own(u"throughput"_s)});
-        if (storage.current == u"archived"_s)
-            call.add("snapshot_name", archiveName(storage), {call.own(u"state"_s)});
-        else
-            call.addIfSet("snapshot_id", storage.snapshotId, {call.own(u"snapshot_id"_s)});
-        writeZone(call);
-        if (storage.backup)
-            call.add("backup",
-                     hcl::Value::map({{u"every_hours"_s, storage.backup->everyHours},
-                                      {u"keep_days"_s, storage.backup->keepDays},
-                                      {u"role"_s, call.root.backupRole}},
-                                     hcl::Layout::Lines),
-                     call.runtime(u"region"_s) +
-                         SourceList{{terraform::settingsRef(), u"id"_s}, call.own(u"backup"_s)});
-    }
-
     QStringList mountFunctions() const override { return {u"mounting"_s, u"mount-ebs"_s}; }
 
     QList<MountVariable> mountVariables(const InstanceView &, const MountView &) const override
@@ -65,28 +38,9 @@ public:
         return parts;
     }
 
-    terraform::EffectKind effectBeforeDeletion() const override { return terraform::EffectKind::CheckDetached; }
-
     bool declaresPart(const StorageView &storage, const QString &part) const override
     {
         return storage.backup || !part.startsWith("aws_dlm_lifecycle_policy."_L1);
-    }
-
-    QString importId(const StorageRootView &, const StorageView &storage, const QString &part) const override
-    {
-        return storage.recorded.parts.value(part);
-    }
-
-    QMap<QString, QString> settings(const StorageView &storage) const override
-    {
-        const VolumeSettings &volume = storage.volume;
-        QMap<QString, QString> values{{u"size"_s, QString::number(volume.size)},
-                                      {u"volume_type"_s, volume.effectiveType()}};
-        if (volume.iops)
-            values.insert(u"iops"_s, QString::number(*volume.iops));
-        if (volume.throughput)
-            values.insert(u"throughput"_s, QString::number(*volume.throughput));
-        return values;
     }
 
     model::Tags moduleTags(const StorageRootView &root, const StorageView &storage) const override
@@ -98,18 +52,6 @@ public:
     }
 
     QString uncompared() const override { return u"the attachments and backup policies of volumes"_s; }
-
-private:
-    static void writeZone(StorageArguments &call)
-    {
-        const RuntimeView &runtime = call.root.runtime;
-        const SourceList why = call.runtime(u"networking"_s) + SourceList{call.own(u"availability_zone"_s)};
-        const QString zone = call.storage.zone.isEmpty() ? runtime.zone : call.storage.zone;
-        if (zone.isEmpty())
-            call.addIfSet("subnet_id", runtime.subnet, why);
-        else
-            call.add("availability_zone", zone, why);
-    }
 };
 
 } // namespace

@@ -182,6 +182,7 @@ qsizetype InstanceViews::accountScriptSize(const QString &image)
 InstanceView InstanceViews::of(const model::Instance &instance)
 {
     InstanceView view;
+    static_cast<model::InstanceOptions &>(view) = instance;
     view.name = instance.name;
     view.label = hclLabel(instance.name);
     const Launched &image = launched(instance.image);
@@ -201,14 +202,13 @@ InstanceView InstanceViews::of(const model::Instance &instance)
     setBuild(view, m_scope, instance, foundByName && !image.headIsBaked ? QString() : image.head);
     view.machineType = instance.machineType.isEmpty() ? m_runtime.defaultMachineType : instance.machineType;
     view.mounts = mountsOf(instance, view.group);
-    view.ephemeral = instance.ephemeral;
     view.runtime = m_runtime.ref();
     view.isLive = m_scope.configuration.settings.config.liveUpdates && !m_runtime.sessionMechanism.isEmpty() && !view.ephemeral;
     view.profile = view.identity ? view.identity->iamRole : QString();
     if (view.profile.isEmpty() && !m_runtime.sessionMechanism.isEmpty())
         view.profile = m_runtime.sessionInstanceProfile;
-    if (!view.ephemeral)
-        view.schedule = instance.schedule;
+    if (view.ephemeral)
+        view.schedule.reset();
     view.teardown = (instance.onFailure.isEmpty() ? m_runtime.onFailure : instance.onFailure) == "teardown"_L1;
     view.userdata = instance.userdata.trimmed();
     if (const auto &opened = m_scope.configuration.opened) {
@@ -220,7 +220,6 @@ InstanceView InstanceViews::of(const model::Instance &instance)
     }
     view.tags = tagsOf(m_scope.configuration, instance);
     setRecord(view, m_scope);
-    view.rootVolumeSize = instance.rootVolumeSize;
     // The image's size applies at launch only, so that editing an image never resizes a volume.
     if (!view.rootVolumeSize && (!view.launched || view.replaced))
         view.rootVolumeSize = image.rootVolumeSize;
@@ -230,6 +229,14 @@ InstanceView InstanceViews::of(const model::Instance &instance)
 InstanceView viewOf(const Scope &scope, const model::Instance &instance, const model::AwsRuntime &runtime)
 {
     return InstanceViews(scope, runtime).of(instance);
+}
+
+model::Tags declaredTags(const InstanceRootView &root, const InstanceView &instance)
+{
+    model::Tags tags = instance.tags;
+    if (!root.configTag.isEmpty())
+        tags.insert(u"csis_config"_s, root.configTag);
+    return tags;
 }
 
 meta::LaunchParameters launchParameters(const InstanceRootView &root, const InstanceView &instance,

@@ -36,7 +36,7 @@ struct MountView {
 };
 
 /// Everything of one instance that its text depends on.
-struct InstanceView {
+struct InstanceView : model::InstanceOptions {
     QString name;
     QString label;
     QString image;
@@ -44,8 +44,6 @@ struct InstanceView {
     QString imageBuilder;
     QString ami;          ///< a build to launch; empty: the variable and the pattern
     QString build;        ///< "unbound" without a build
-    QString machineType;
-    std::optional<int> rootVolumeSize;
     QString group;        ///< empty when the image has none
     std::optional<identity::GroupIdentity> identity;
     QString identityType;
@@ -53,9 +51,7 @@ struct InstanceView {
     QList<MountView> mounts;
     QString hostname;
     QString aliasName;    ///< a drawn pool name, recorded
-    bool ephemeral = false;
     bool teardown = false; ///< what a failed verification of an ephemeral does
-    QString userdata;
     /// Plaintext of the markers in the user data, by marker: its fingerprint does not change when it is encrypted anew.
     QMap<QString, QString> opened;
     model::Tags tags;
@@ -63,7 +59,6 @@ struct InstanceView {
     QString profile;       ///< its instance profile
     model::ItemRef runtime;
     bool isLive = false;   ///< an apply updates it through SSM
-    std::optional<model::Schedule> schedule;
     // The record of the machine that stands, and what this run does to it.
     bool launched = false;
     QString launchedRun;
@@ -74,6 +69,8 @@ struct InstanceView {
 
     /// Whether it reads its accounts from Parameter Store at boot.
     bool fetchesAccounts() const;
+    /// A run that contacts AWS records the AMI first. Until then the root module looks it up itself.
+    const StockImage *unresolvedStock() const { return firstBoot && ami.isEmpty() && !launched ? &firstBoot->image : nullptr; }
     model::ItemRef ref() const { return {QStringLiteral("instances"), name}; }
     terraform::Source key(const QString &name) const { return {ref(), name}; }
     QString module() const { return QStringLiteral("module.instance_") + label; }
@@ -123,6 +120,9 @@ private:
 
 /// The same for a single instance.
 InstanceView viewOf(const Scope &scope, const model::Instance &instance, const model::AwsRuntime &runtime);
+
+/// The tags of the instance and the project.
+model::Tags declaredTags(const InstanceRootView &root, const InstanceView &instance);
 
 /// The launch parameters as declared now.
 meta::LaunchParameters launchParameters(const InstanceRootView &root, const InstanceView &instance,

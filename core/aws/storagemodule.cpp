@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/aws/storagemodule.h"
 
-#include "core/aws/storagetype.h"
+#include "core/aws/settingstable.h"
 
 #include <algorithm>
 
@@ -49,10 +49,7 @@ terraform::EmittedFile storageFile(const StorageRootView &root, const StorageVie
                      hcl::Value::map({{u"aws"_s, hcl::Expression("aws." + root.alias.toUtf8()), true}},
                                      hcl::Layout::OneLine),
                      sources.of(terraform::SourceList{{root.builder, u"name"_s}}));
-    StorageArguments call(module, sources, root, storage);
-    StorageType::of(root.capability).writeArguments(call);
-    if (const model::Tags tags = declaredTags(root, storage); !tags.isEmpty())
-        call.add("tags", tagsValue(tags), terraform::SourceList{call.builder(u"variables.tags"_s)} + configTagSources() + terraform::SourceList{call.own(u"tags"_s)});
+    writeArguments(storageSettings(root.kind), {root, storage}, module, sources);
     hcl::Body &output = file.block("output", {u"storage_"_s + storage.label}, {self, type, state});
     output.attribute("value", hcl::Expression("module.storage_" + storage.label.toUtf8()));
     output.attribute("description", u"Outputs of storage %1 for remote-state consumers"_s.arg(storage.name));

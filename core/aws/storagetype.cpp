@@ -8,24 +8,6 @@ using namespace Qt::StringLiterals;
 
 namespace csis::aws {
 
-terraform::SourceList StorageArguments::runtime(const QString &key) const
-{
-    return {builder(u"runtime"_s), root.runtime.key(u"is_default"_s), root.runtime.key(key)};
-}
-
-void StorageArguments::add(const QByteArray &name, const hcl::Value &value,
-                           const terraform::SourceList &sources)
-{
-    m_body.attribute(name, value, m_sources.of(sources));
-}
-
-void StorageArguments::addIfSet(const QByteArray &name, const QString &value,
-                                const terraform::SourceList &sources)
-{
-    if (!value.isEmpty())
-        add(name, value, sources);
-}
-
 const StorageType &StorageType::of(const QString &capability)
 {
     if (capability == "ebs"_L1)

@@ -8,37 +8,6 @@
 
 namespace csis::aws {
 
-/// Appends the arguments of a storage's module call, each with the keys that it comes from.
-class StorageArguments
-{
-public:
-    StorageArguments(hcl::Body &body, terraform::Sources &sources, const StorageRootView &root,
-                     const StorageView &storage)
-        : root(root), storage(storage), m_body(body), m_sources(sources)
-    {
-    }
-
-    terraform::Source own(const QString &key) const { return storage.key(key); }
-    terraform::Source builder(const QString &key) const { return {root.builder, key}; }
-    terraform::SourceList runtime(const QString &key) const;
-
-    void add(const QByteArray &name, const hcl::Value &value, const terraform::SourceList &sources);
-    void addIfSet(const QByteArray &name, const QString &value, const terraform::SourceList &sources);
-    template<typename T>
-    void addIfSet(const QByteArray &name, const std::optional<T> &value, const terraform::SourceList &sources)
-    {
-        if (value)
-            add(name, *value, sources);
-    }
-
-    const StorageRootView &root;
-    const StorageView &storage;
-
-private:
-    hcl::Body &m_body;
-    terraform::Sources &m_sources;
-};
-
 /// An ID that the commands of a mount read from a shell variable.
 struct MountVariable
 {
@@ -47,7 +16,7 @@ struct MountVariable
     QString part;      ///< the resource of the storage's module that has this ID
 };
 
-/// What differs between EBS, EFS and S3: the module call, mounting, removal and drift.
+/// What differs between EBS, EFS and S3 besides their settings: mounting, removal and drift.
 class StorageType
 {
 public:
@@ -60,8 +29,6 @@ public:
 
     /// The address, within the module, of the resource that holds the data.
     virtual QString dataAddress() const = 0;
-    /// All arguments except `source`, `providers` and `tags`.
-    virtual void writeArguments(StorageArguments &call) const = 0;
 
     /// The files in core/aws/launch whose functions mountCommands() calls.
     virtual QStringList mountFunctions() const = 0;
@@ -71,16 +38,19 @@ public:
     virtual QList<ScriptPart> mountCommands(const InstanceView &instance, const MountView &mount) const = 0;
 
     /// The side effect that must precede the storage's deletion.
-    virtual terraform::EffectKind effectBeforeDeletion() const = 0;
+    virtual terraform::EffectKind effectBeforeDeletion() const
+    {
+        return terraform::EffectKind::CheckDetached;
+    }
     /// Whether the configuration still asks for a recorded resource of the module. Those that it may drop
     /// hold no data.
     virtual bool declaresPart(const StorageView &storage, const QString &part) const = 0;
     /// The ID by which a recorded resource is imported; empty if it is created again instead.
-    virtual QString importId(const StorageRootView &root, const StorageView &storage,
-                             const QString &part) const = 0;
+    virtual QString importId(const StorageRootView &, const StorageView &storage, const QString &part) const
+    {
+        return storage.recorded.parts.value(part);
+    }
 
-    /// What the drift check compares, named as in `live::Resource::settings`.
-    virtual QMap<QString, QString> settings(const StorageView &storage) const = 0;
     /// The tags that the module adds to the declared ones.
     virtual model::Tags moduleTags(const StorageRootView &root, const StorageView &storage) const = 0;
     /// What the module manages and the drift check does not compare.

@@ -14,18 +14,14 @@ namespace csis::aws {
 StorageRootView viewOf(const Scope &scope, const model::AwsStorageBuilder &builder, const model::AwsRuntime &runtime)
 {
     const model::GlobalSettings &settings = scope.configuration.settings;
-    const model::StorageTraits traits = builder.traits();
     StorageRootView view;
+    static_cast<model::StorageTraits &>(view) = builder.traits();
     view.place = placeOf(scope.configuration, u"storage"_s, builder.name, u"storage-generation"_s);
     view.runtime = viewOf(runtime);
     view.builder = builder.ref();
     view.plugin = builder.type;
-    view.capability = traits.capability;
-    view.singleAttach = traits.singleAttach;
-    view.posix = traits.posix;
-    view.archives = traits.archives;
     view.moduleSource = terraform::moduleSource(settings.config.moduleSourceBase,
-                                                u"aws_storage_"_s + traits.capability, view.place.folder);
+                                                u"aws_storage_"_s + view.capability, view.place.folder);
     view.alias = superSafeName(builder.name);
     view.tags = builder.variableTags;
     if (const QString tag = configTag(settings); !tag.isEmpty())
@@ -44,16 +40,14 @@ StorageRootView viewOf(const Scope &scope, const model::AwsStorageBuilder &build
 StorageView viewOf(const Scope &scope, const model::Storage &storage, const QStringList &attachments)
 {
     StorageView view;
+    static_cast<model::StorageOptions &>(view) = storage;
     view.name = storage.name;
     view.label = hclLabel(storage.name);
-    view.state = storage.state;
     view.allowedGroups = storage.groups;
     for (const QString &group : storage.groups) {
         if (const auto identity = identity::identityOf(scope.configuration, group))
             view.groups.append(*identity);
     }
-    view.publicRead = storage.publicRead;
-    view.shareMode = storage.shareMode;
     view.zone = storage.availabilityZone;
     view.bucket = storage.bucketName;
     for (const yaml::Entry &entry : storage.lifecycle.entries())
@@ -64,12 +58,10 @@ StorageView viewOf(const Scope &scope, const model::Storage &storage, const QStr
     if (const auto *ebs = dynamic_cast<const model::EbsBuilder *>(builder))
         view.volume = volumeSettingsOf(*ebs, storage);
     view.encrypted = isEncrypted(builder, storage);
-    view.snapshotId = storage.snapshotId;
-    if (storage.backup && storage.backup->enabled && view.fileSystemId.isEmpty())
-        view.backup = storage.backup;
+    if (view.backup && (!view.backup->enabled || !view.fileSystemId.isEmpty()))
+        view.backup.reset();
     view.tags = tagsOf(scope.configuration, storage);
     view.attachments = attachments;
-    view.finalSnapshot = storage.finalSnapshot;
     if (const auto record = scope.meta.storageState.constFind(storage.name);
         record != scope.meta.storageState.constEnd()) {
         view.current = record->state;

@@ -10,15 +10,11 @@
 namespace csis::aws {
 
 /// Everything of a storage builder, its runtime and the settings that the text of one of its storages depends on.
-struct StorageRootView {
+struct StorageRootView : model::StorageTraits {
     Place place;
     RuntimeView runtime;
     model::ItemRef builder;
     QString plugin;      ///< the builder's type
-    QString capability;  ///< "ebs", "efs", "s3"
-    bool singleAttach = false;
-    bool posix = false;
-    bool archives = false;
     QString moduleSource;
     QString alias;       ///< of the provider
     model::Tags tags;    ///< of the builder's variables, with the configuration's tag
@@ -32,20 +28,16 @@ struct StorageRootView {
 };
 
 /// Everything of one storage that its text depends on.
-struct StorageView {
+struct StorageView : model::StorageOptions {
     QString name;
     QString label;
-    QString state; ///< requested; "destroyed" for one that left the declaration
-    bool declared = true;
+    bool declared = true; ///< if not, `state` is "destroyed"
     std::optional<QString> current; ///< recorded
     int generation = 1;
     meta::ResourceRecord recorded;
     QString archive; ///< Name tag of the snapshot of an archived volume, as recorded
-    bool finalSnapshot = false;
     QList<identity::GroupIdentity> groups; ///< in declaration order; groups without identity are left out
     QStringList allowedGroups;
-    bool publicRead = false;
-    QString shareMode;
     QString zone;
     QString bucket; ///< own or recorded name, empty when none
     QMap<QString, QString> lifecycle;
@@ -53,11 +45,10 @@ struct StorageView {
     EfsOptions efs;
     VolumeSettings volume;
     std::optional<bool> encrypted;
-    QString snapshotId;
-    std::optional<model::Backup> backup; ///< set if it is enabled
     model::Tags tags;
     QStringList attachments; ///< instances that mount it
 
+    QString originalName() const { return recorded.createdAs.isEmpty() ? name : recorded.createdAs; }
     model::ItemRef ref() const { return {QStringLiteral("storages"), name}; }
     terraform::Source key(const QString &name) const { return {ref(), name}; }
     friend bool operator==(const StorageView &, const StorageView &) = default;

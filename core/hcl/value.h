@@ -66,6 +66,7 @@ public:
     static Value call(QByteArray function, QList<Value> arguments);
 
     Kind kind() const { return m_kind; }
+    bool isNull() const { return m_kind == Kind::Null; }
     Layout layout() const { return m_layout; }
     bool boolean() const { return m_number != 0; }
     qint64 number() const { return m_number; }

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/lifecycle/appliedsettings.h"
 
-#include "core/aws/serviceroles.h"
+#include "core/aws/settingstable.h"
 #include "core/aws/storagetype.h"
 
 #include <algorithm>
@@ -18,6 +18,24 @@ QMap<QString, QString> withoutSecrets(const config::Configuration &configuration
     for (QString &value : values) {
         if (!isPublicValue(configuration, value))
             value.clear();
+    }
+    return values;
+}
+
+template<typename Call>
+QMap<QString, QString> trackedValues(const QList<aws::Setting<Call>> &rows, const Call &call)
+{
+    QMap<QString, QString> values;
+    for (const aws::Setting<Call> &row : rows) {
+        const hcl::Value value = row.tracking == aws::Tracking::None ? hcl::Value() : row.value(call);
+        if (value.kind() == hcl::Value::Kind::Number)
+            values.insert(row.key, QString::number(value.number()));
+        else if (value.kind() == hcl::Value::Kind::Boolean)
+            values.insert(row.key, value.boolean() ? u"true"_s : u"false"_s);
+        else if (!value.isNull())
+            values.insert(row.key, QString::fromUtf8(value.bytes()));
+        else if (!row.moduleDefault.isEmpty())
+            values.insert(row.key, row.moduleDefault);
     }
     return values;
 }
@@ -43,30 +61,27 @@ void recordSettings(meta::ResourceRecord &record, const aws::Scope &scope, const
     if (!runtime || storage.state != "active"_L1 || !view.fileSystemId.isEmpty())
         return;
     const aws::StorageRootView root = aws::viewOf(scope, *builder, *runtime);
-    const aws::StorageType &type = aws::StorageType::of(root.capability);
-    model::Tags tags = type.moduleTags(root, view);
+    model::Tags tags = aws::StorageType::of(root.capability).moduleTags(root, view);
     tags.insert(aws::declaredTags(root, view));
-    record.settings = withoutSecrets(configuration, type.settings(view));
+    record.settings =
+        withoutSecrets(configuration, trackedValues(aws::storageSettings(root.kind), {root, view}));
     record.tags = withoutSecrets(configuration, tags);
 }
 
-void recordSettings(meta::ResourceRecord &record, const aws::Scope &scope, const aws::InstanceView &instance,
+void recordSettings(meta::ResourceRecord &record, const aws::Scope &scope, aws::InstanceView instance,
                     int rootVolumeSize)
 {
     const config::Configuration &configuration = scope.configuration;
+    const auto &builder = *configuration.builderAs<model::TofuInstanceBuilder>(
+        config::BuilderClass::Instance, configuration.instance(instance.name)->type);
+    const aws::InstanceRootView root = aws::viewOf(scope, builder, *aws::runtimeOf(configuration, builder));
     model::Tags tags{{u"Name"_s, instance.name}};
-    tags.insert(instance.tags);
-    if (const QString project = aws::configTag(configuration.settings); !project.isEmpty())
-        tags.insert(u"csis_config"_s, project);
-    const auto *runtime =
-        configuration.builderAs<model::AwsRuntime>(config::BuilderClass::Runtime, instance.runtime.name);
-    if (instance.schedule && runtime)
-        tags.insert(u"csis_schedule"_s,
-                    aws::serviceRoleName(configuration.settings, *runtime, aws::schedulesPurpose));
-    QMap<QString, QString> settings{{u"machine_type"_s, instance.machineType}};
-    if (const int size = std::max(rootVolumeSize, instance.rootVolumeSize.value_or(0)); size > 0)
-        settings.insert(u"root_volume_size"_s, QString::number(size));
-    record.settings = withoutSecrets(configuration, settings);
+    tags.insert(aws::declaredTags(root, instance));
+    if (instance.schedule)
+        tags.insert(u"csis_schedule"_s, root.scheduleRole);
+    if (rootVolumeSize > instance.rootVolumeSize.value_or(0))
+        instance.rootVolumeSize = rootVolumeSize;
+    record.settings = withoutSecrets(configuration, trackedValues(aws::instanceSettings(), {root, instance}));
     record.tags = withoutSecrets(configuration, tags);
 }
 

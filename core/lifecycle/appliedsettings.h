@@ -14,8 +14,8 @@ bool isPublicValue(const config::Configuration &configuration, const QString &va
 
 void recordSettings(meta::ResourceRecord &record, const aws::Scope &scope, const model::Storage &storage);
 
-/// `rootVolumeSize` is what the state has.
-void recordSettings(meta::ResourceRecord &record, const aws::Scope &scope, const aws::InstanceView &instance,
+/// `instance` must be a view of `scope`. `rootVolumeSize` is what the state has.
+void recordSettings(meta::ResourceRecord &record, const aws::Scope &scope, aws::InstanceView instance,
                     int rootVolumeSize);
 
 } // namespace csis::lifecycle

@@ -23,20 +23,26 @@ struct StorageMapping {
     yaml::Node node;
 };
 
-struct Instance : Item, RemovalPolicy {
+/// The keys that `aws::InstanceView` copies as a whole, so that the table of settings can read them.
+struct InstanceOptions {
+    QString machineType; ///< empty: the runtime's default
+    std::optional<int> rootVolumeSize;
+    bool ephemeral = false;
+    QString userdata;
+    std::optional<Schedule> schedule;
+
+    bool operator==(const InstanceOptions &) const = default;
+};
+
+struct Instance : Item, RemovalPolicy, InstanceOptions {
     QString image;   ///< canonical
     QString type;    ///< canonical instance builder
     QString runtime; ///< canonical
-    QString machineType; ///< empty: the runtime's default
-    std::optional<int> rootVolumeSize;
     QList<StorageMapping> storages; ///< one a storage; a later mapping of the same storage has replaced the earlier
     QString availabilityZone;
-    bool ephemeral = false;
     QString onFailure;
     QString teardownAfter;
     QString imagePolicy = QStringLiteral("pinned");
-    QString userdata;
-    std::optional<Schedule> schedule;
 };
 
 const schema::Kind &tofuInstanceBuilderKind();

@@ -10,13 +10,18 @@
 
 namespace csis::model {
 
+enum class StorageKind { Ebs, Efs, S3 };
+
 /// What a kind of storage can do; read by rules, roots and read-models.
 struct StorageTraits {
+    StorageKind kind = StorageKind::Ebs;
     QString capability;        ///< the token a base image declares in storage_types: "ebs", "efs", "s3"
     bool singleAttach = false; ///< one instance at a time
     bool zonal = false;        ///< lives in one availability zone
     bool posix = false;        ///< groups own folders
     bool archives = false;     ///< can be archived and restored
+
+    bool operator==(const StorageTraits &) const = default;
 };
 
 /// A builder of storages.
@@ -31,7 +36,7 @@ struct AwsStorageBuilder : StorageBuilder {
 };
 
 struct EbsBuilder : AwsStorageBuilder {
-    StorageTraits traits() const override { return {QStringLiteral("ebs"), true, true, true, true}; }
+    StorageTraits traits() const override { return {StorageKind::Ebs, QStringLiteral("ebs"), true, true, true, true}; }
 
     int size = 100; ///< GB
     QString volumeType;
@@ -39,27 +44,35 @@ struct EbsBuilder : AwsStorageBuilder {
 };
 
 struct EfsBuilder : AwsStorageBuilder {
-    StorageTraits traits() const override { return {QStringLiteral("efs"), false, false, true, false}; }
+    StorageTraits traits() const override { return {StorageKind::Efs, QStringLiteral("efs"), false, false, true, false}; }
 
     QString performanceMode;
     std::optional<bool> encrypted;
 };
 
 struct S3Builder : AwsStorageBuilder {
-    StorageTraits traits() const override { return {QStringLiteral("s3"), false, false, false, false}; }
+    StorageTraits traits() const override { return {StorageKind::S3, QStringLiteral("s3"), false, false, false, false}; }
 
     QString bucketName;
     std::optional<bool> forceDestroy;
 };
 
-struct Storage : Item, RemovalPolicy {
+/// The keys that `aws::StorageView` copies as a whole, so that the table of settings can read them.
+struct StorageOptions {
     bool finalSnapshot = false;
-    QString type;    ///< canonical storage builder
-    QString runtime; ///< canonical; the builder's runtime governs
-    QStringList groups;
     bool publicRead = false;
     QString shareMode = QStringLiteral("2770");
     QString state = QStringLiteral("active");
+    QString snapshotId;
+    std::optional<Backup> backup;
+
+    bool operator==(const StorageOptions &) const = default;
+};
+
+struct Storage : Item, RemovalPolicy, StorageOptions {
+    QString type;    ///< canonical storage builder
+    QString runtime; ///< canonical; the builder's runtime governs
+    QStringList groups;
     QString availabilityZone;
     QString bucketName;
     yaml::Node lifecycle;
@@ -68,8 +81,6 @@ struct Storage : Item, RemovalPolicy {
     std::optional<bool> encrypted;
     std::optional<int> iops;
     std::optional<int> throughput;
-    QString snapshotId;
-    std::optional<Backup> backup;
     QString fileSystemId; ///< `config.file_system_id`: adopts an existing EFS
 };
 

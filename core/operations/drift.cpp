@@ -219,7 +219,7 @@ private:
         const model::AwsRuntime *runtime = builder ? aws::runtimeOf(m_configuration, *builder) : nullptr;
         if (!runtime)
             return;
-        const SettingsDrift found = compareWithApplied(meta::Resources(m_meta).find(item.kind, item.name), *runtime, settings, tags);
+        const SettingsDrift found = compareWithApplied(meta::Resources(m_meta).find(item.kind, item.name), *builder, *runtime, settings, tags);
         for (const QString &difference : found.differences)
             add(item.kind.chopped(1), item.name, changed, difference);
         if (!found.skipped.isEmpty())

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/operations/settingsdrift.h"
 
-#include "core/aws/place.h"
+#include "core/aws/settingstable.h"
 
 using namespace Qt::StringLiterals;
 
@@ -13,8 +13,9 @@ bool isUnmanagedTag(const model::AwsRuntime &runtime, const QString &key)
     return key.startsWith("aws:"_L1) || key.startsWith("tofu-"_L1) || aws::ignoresTag(runtime, key);
 }
 
-SettingsDrift compareWithApplied(const meta::ResourceRecord &record, const model::AwsRuntime &runtime,
-                                 const QMap<QString, QString> &settings, const live::AwsTags &tags)
+SettingsDrift compareWithApplied(const meta::ResourceRecord &record, const model::Builder &builder,
+                                 const model::AwsRuntime &runtime, const QMap<QString, QString> &settings,
+                                 const live::AwsTags &tags)
 {
     if (record.settings.isEmpty() && record.tags.isEmpty())
         return {{}, {u"the settings and tags"_s}};
@@ -25,8 +26,13 @@ SettingsDrift compareWithApplied(const meta::ResourceRecord &record, const model
         else if (actual != applied)
             drift.differences.append(u"%1 is '%2' in AWS, but '%3' was applied"_s.arg(what, actual, applied));
     };
+    const auto *storage = dynamic_cast<const model::StorageBuilder *>(&builder);
     for (const auto &[key, applied] : record.settings.asKeyValueRange()) {
-        if (key != "root_volume_size"_L1) // the report names root volumes as not compared
+        const auto isOnlyRecorded = [&](const auto &row) {
+            return row.key == key && row.tracking == aws::Tracking::Recorded;
+        };
+        if (storage ? std::ranges::none_of(aws::storageSettings(storage->traits().kind), isOnlyRecorded)
+                    : std::ranges::none_of(aws::instanceSettings(), isOnlyRecorded))
             compare(key, settings.contains(key) ? applied : QString(), settings.value(key));
     }
     for (const auto &[key, applied] : record.tags.asKeyValueRange()) {

@@ -16,8 +16,9 @@ struct SettingsDrift
 
 /// Compares a resource's settings and tags in AWS with those of the last apply. An edit that is not applied
 /// yet is no drift.
-SettingsDrift compareWithApplied(const meta::ResourceRecord &record, const model::AwsRuntime &runtime,
-                                 const QMap<QString, QString> &settings, const live::AwsTags &tags);
+SettingsDrift compareWithApplied(const meta::ResourceRecord &record, const model::Builder &builder,
+                                 const model::AwsRuntime &runtime, const QMap<QString, QString> &settings,
+                                 const live::AwsTags &tags);
 
 /// Whether the product has to leave a tag alone: AWS's own, an ownership tag, or one in `ignore_tags`.
 bool isUnmanagedTag(const model::AwsRuntime &runtime, const QString &key);

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copies of the modules that are older than the keys which the project uses.
 #include "core/aws/instanceroot.h"
+#include "core/aws/settingstable.h"
 #include "core/rules/areas.h"
-#include "core/rules/facts.h"
 #include "core/rules/findings.h"
 
 using namespace Qt::StringLiterals;
@@ -11,70 +11,73 @@ using namespace Qt::StringLiterals;
 namespace csis::rules {
 namespace {
 
-bool lacksVariable(const Subject &subject, const QString &module, const QByteArray &variable)
+/// The rows whose variable the project's copy of a module lacks. With current modules there are none, and
+/// no item is looked at.
+template<typename Row>
+QList<Row> unsupportedRows(const Subject &subject, const QString &module, QList<Row> rows)
 {
     const auto text = subject.moduleVariables.constFind(module);
-    return text != subject.moduleVariables.cend() && !text->contains('"' + variable + '"');
+    if (text == subject.moduleVariables.cend())
+        return {};
+    const QByteArray words = text->simplified().replace('"', ' ').replace('{', ' ').simplified();
+    rows.removeIf([&](const Row &row) {
+        return row.variable.isEmpty() || words.contains("variable " + row.variable + ' ');
+    });
+    return rows;
 }
 
-void reportKey(Findings &findings, const model::Item &item, const QString &key)
+template<typename Call>
+void reportEmitted(Findings &findings, QStringView noun, const QList<aws::Setting<Call>> &rows,
+                   const Call &call)
 {
-    findings.add(item.ref(), key,
-                 u"%1 '%2': the project's modules do not support `%3`; run `upgrade-modules --write`"_s.arg(
-                     item.kind.chopped(1), item.name, key));
-}
-
-void checkInstanceModule(const Subject &subject, Findings &findings)
-{
-    const auto lacks = [&](const QByteArray &variable) {
-        return lacksVariable(subject, u"aws_instance"_s, variable);
-    };
-    const bool lacksRootSize = lacks("root_volume_size");
-    const bool lacksSchedule = lacks("schedule");
-    if (subject.configuration.instances.isEmpty() || !(lacksRootSize || lacksSchedule))
-        return;
-    if (lacksRootSize)
-        findings
-            .add(
-                terraform::settingsRef(), u"module_source_base"_s,
-                u"the project's modules are from an earlier version and create unencrypted root volumes; run "
-                "`upgrade-modules --write`, which replaces nothing, and then `validate --account` to check the instance roles"_s)
-            .severity = Severity::Warning;
-    if (subject.configuration.settings.config.liveUpdates && lacks("accounts"))
-        findings.add(terraform::settingsRef(), u"live_updates"_s,
-                     u"the project's modules do not support `live_updates`; run `upgrade-modules --write`"_s);
-    const aws::Scope scope{.configuration = subject.configuration, .meta = subject.meta};
-    for (const aws::InstanceOwner &owner : aws::instanceOwners(subject.configuration)) {
-        const model::AwsRuntime *runtime = aws::runtimeOf(subject.configuration, *owner.builder);
-        if (!runtime)
-            continue;
-        aws::InstanceViews views(scope, *runtime);
-        for (const model::Instance *instance : owner.instances) {
-            if (lacksSchedule && instance->schedule)
-                reportKey(findings, *instance, u"schedule"_s);
-            if (lacksRootSize && views.of(*instance).rootVolumeSize)
-                findings.add(
-                    instance->ref(), u"root_volume_size"_s,
-                    u"instance '%1': the project's modules cannot size a root volume; run `upgrade-modules --write`"_s
-                        .arg(instance->name));
-        }
+    QStringList keys;
+    for (const aws::Setting<Call> &row : rows) {
+        if (!keys.contains(row.key) && !row.value(call).isNull())
+            keys.append(row.key);
     }
+    for (const QString &key : std::as_const(keys))
+        findings.add(
+            call.item.ref(), key,
+            u"%1 '%2': the project's modules do not support `%3`; run `upgrade-modules --write`"_s.arg(
+                noun, call.item.name, key));
 }
 
 void checkModuleCopies(const Subject &subject, Findings &findings)
 {
-    checkInstanceModule(subject, findings);
-    for (const model::Storage &storage : subject.configuration.storages) {
-        const model::StorageTraits *traits = subject.facts->of(storage).traits;
-        const auto check = [&](bool isSet, const QByteArray &key) {
-            if (isSet && lacksVariable(subject, u"aws_storage_"_s + traits->capability, key))
-                reportKey(findings, storage, QString::fromLatin1(key));
-        };
-        if (!traits || subject.moduleVariables.isEmpty())
+    if (subject.moduleVariables.isEmpty())
+        return;
+    const aws::Scope scope{.configuration = subject.configuration, .meta = subject.meta};
+    for (const aws::StorageOwner &owner : aws::storageOwners(subject.configuration)) {
+        const model::AwsRuntime *runtime = aws::runtimeOf(subject.configuration, *owner.builder);
+        const model::StorageTraits traits = owner.builder->traits();
+        const auto rows = unsupportedRows(subject, u"aws_storage_"_s + traits.capability,
+                                          aws::storageSettings(traits.kind));
+        if (!runtime || rows.isEmpty())
             continue;
-        check(storage.backup && storage.backup->enabled, "backup");
-        check(traits->archives && storage.throughput, "throughput");
-        check(traits->archives && !storage.snapshotId.isEmpty(), "snapshot_id");
+        const aws::StorageRootView root = aws::viewOf(scope, *owner.builder, *runtime);
+        for (const model::Storage *storage : owner.storages) {
+            if (const aws::StorageView view = aws::viewOf(scope, *storage, {}); aws::isLive(root, view))
+                reportEmitted(findings, u"storage", rows, {root, view});
+        }
+    }
+    const auto rows = unsupportedRows(subject, u"aws_instance"_s, aws::instanceSettings());
+    if (rows.isEmpty() || subject.configuration.instances.isEmpty())
+        return;
+    const QString unencrypted =
+        u"the project's modules are from an earlier version and create unencrypted root volumes; run "
+        "`upgrade-modules --write`, which replaces nothing, and then `validate --account` to check the instance roles"_s;
+    // Encryption has no variable. The module got it together with this one.
+    if (std::ranges::contains(rows, "root_volume_size"_ba, &aws::Setting<aws::InstanceCall>::variable))
+        findings.add(terraform::settingsRef(), u"module_source_base"_s, unencrypted).severity =
+            Severity::Warning;
+    for (const aws::InstanceOwner &owner : aws::instanceOwners(subject.configuration)) {
+        const model::AwsRuntime *runtime = aws::runtimeOf(subject.configuration, *owner.builder);
+        if (!runtime)
+            continue;
+        const aws::InstanceRootView root = aws::viewOf(scope, *owner.builder, *runtime);
+        aws::InstanceViews views(scope, *runtime);
+        for (const model::Instance *instance : owner.instances)
+            reportEmitted(findings, u"instance", rows, {root, views.of(*instance)});
     }
 }
 

@@ -24,6 +24,7 @@ StorageRootView root(const QString &capability)
     view.runtime.ref = {u"runtime_builders"_s, u"aws"_s};
     view.runtime.profile = u"demo"_s;
     view.capability = capability;
+    view.kind = capability == "ebs"_L1 ? model::StorageKind::Ebs : capability == "efs"_L1 ? model::StorageKind::Efs : model::StorageKind::S3;
     view.moduleSource = u"m"_s;
     view.alias = u"r"_s;
     view.archives = capability == "ebs"_L1;

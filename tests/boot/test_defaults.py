@@ -37,7 +37,7 @@ class RootVolumes(ProjectTest):
         self.edit("cfg/_config.yml", "  live_updates: true\n", "")
         self.assertIn("create unencrypted root volumes", self.cli("validate").text)
         self.edit(INSTANCES, "  - name: analysis\n", "  - name: analysis\n    root_volume_size: 30\n")
-        self.assertIn("cannot size a root volume", self.cli("validate", code=1).text)
+        self.assertIn("do not support `root_volume_size`", self.cli("validate", code=1).text)
         self.cli("upgrade-modules", "--write")
         self.assertNotIn("root volume", self.cli("validate").text)
 
