@@ -2,12 +2,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/lifecycle/appliedstate.h"
 
-#include "core/base/jsonnumbers.h"
 #include "core/base/text.h"
+#include "core/base/tofustate.h"
 #include "core/gate/storedvalue.h"
 #include "core/hcl/body.h"
 
-#include <QCoreApplication>
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
@@ -19,22 +18,9 @@ using namespace Qt::StringLiterals;
 namespace csis::lifecycle {
 namespace {
 
-struct Applied {
-    Q_DECLARE_TR_FUNCTIONS(AppliedState)
-};
-
-constexpr int knownVersion = 4;
-
-// The call in the root module: `module.a[0].module.b` is within `module.a`.
-QString moduleCall(const QString &address)
+QString addressInModule(const StateResource &resource, const QJsonValue &key)
 {
-    return address.section(u'.', 0, 1).section(u'[', 0, 0);
-}
-
-QString addressInModule(const QJsonObject &resource, const QJsonValue &instance)
-{
-    const QString address = resource["type"_L1].toString() + u'.' + resource["name"_L1].toString();
-    const QJsonValue key = instance["index_key"_L1];
+    const QString address = resource.type + u'.' + resource.name;
     if (key.isString())
         return address + u'[' + QString::fromUtf8(hcl::quoted(key.toString())) + u']';
     return key.isDouble() ? address + u"[%1]"_s.arg(key.toInt()) : address;
@@ -48,26 +34,25 @@ QString importId(const QString &type, const QJsonValue &attributes)
 }
 
 // A refresh turns attributes that are not set into empty ones.
-QByteArray attributesOf(const QJsonObject &resource, const QJsonValue &instance)
+QByteArray attributesOf(const StateResource &resource, const StateInstance &instance)
 {
     static const QJsonArray unset{QJsonValue(), QString(), QJsonArray(), QJsonObject()};
-    QJsonObject attributes = instance["attributes"_L1].toObject();
+    QJsonObject attributes = instance.attributes;
     for (const QString &key : attributes.keys()) {
         if (unset.contains(attributes.value(key)))
             attributes.remove(key);
     }
-    return addressInModule(resource, instance).toUtf8() + QJsonDocument(attributes).toJson(QJsonDocument::Compact);
+    return addressInModule(resource, instance.index).toUtf8() + QJsonDocument(attributes).toJson(QJsonDocument::Compact);
 }
 
-QMap<QString, QString> digestsOf(const QJsonArray &resources)
+QMap<QString, QString> digestsOf(const QList<StateResource> &resources)
 {
     QMap<QString, QByteArrayList> parts;
-    for (const QJsonValue &value : resources) {
-        const QJsonObject resource = value.toObject();
-        if (resource["mode"_L1] != "managed"_L1 || resource["name"_L1] == gate::sharedRecordsName)
+    for (const StateResource &resource : resources) {
+        if (!resource.isManaged || resource.name == gate::sharedRecordsName)
             continue;
-        const QString module = moduleCall(resource["module"_L1].toString());
-        for (const QJsonValue &instance : resource["instances"_L1].toArray())
+        const QString module = moduleCallOf(resource.module);
+        for (const StateInstance &instance : resource.instances)
             parts[module.isEmpty() ? addressInModule(resource, {}) : module].append(attributesOf(resource, instance));
     }
     QMap<QString, QString> digests;
@@ -82,50 +67,35 @@ QMap<QString, QString> digestsOf(const QJsonArray &resources)
 
 Result<RootState> readRootState(const QByteArray &json)
 {
+    const Result<TofuState> read = readTofuState(json);
+    if (!read)
+        return std::unexpected(read.error());
     RootState state;
-    if (json.trimmed().isEmpty())
-        return state;
-    QJsonParseError error;
-    const QJsonDocument document = readStateJson(json, &error);
-    const QJsonObject top = document.object();
-    if (!document.isObject()) {
-        return failure(u"state.unreadable"_s,
-                       Applied::tr("the state cannot be read as JSON (at byte %1: %2)").arg(error.offset).arg(error.errorString()));
-    }
-    if (top["version"_L1].toInt() != knownVersion)
-        return failure(u"state.unreadable"_s, Applied::tr("the state has format %1; only format %2 is supported").arg(top["version"_L1].toInt()).arg(knownVersion));
-    state.lineage = top["lineage"_L1].toString();
-    state.serial = top["serial"_L1].toInteger();
-    const QJsonArray resources = top["resources"_L1].toArray();
-    const QJsonObject outputs = top["outputs"_L1].toObject();
-    state.empty = resources.isEmpty() && outputs.isEmpty();
-    state.digests = digestsOf(resources);
+    state.lineage = read->lineage;
+    state.serial = read->serial;
+    state.empty = read->resources.isEmpty() && read->outputs.isEmpty();
+    state.digests = digestsOf(read->resources);
     if (!state.empty)
-        state.content = sha256Hex(QJsonDocument(QJsonArray{resources, outputs}).toJson(QJsonDocument::Compact));
-    for (const QJsonValue &value : resources) {
-        const QJsonObject resource = value.toObject();
-        if (resource["mode"_L1].toString() != "managed"_L1)
+        state.content = sha256Hex(QJsonDocument(QJsonArray{read->json["resources"_L1].toArray(), read->outputs}).toJson(QJsonDocument::Compact));
+    for (const StateResource &resource : read->resources) {
+        if (!resource.isManaged)
             continue;
-        const QJsonArray instances = resource["instances"_L1].toArray();
-        for (const QJsonValue &one : instances)
-            state.addresses += one["deposed"_L1].toString().isEmpty() ? 1 : 0;
-        const QString parent = resource["module"_L1].toString();
         QMap<QString, QString> parts;
-        for (const QJsonValue &one : instances) {
-            const QString address = addressInModule(resource, one);
-            if (one["status"_L1].toString() == "tainted"_L1)
-                state.tainted.append(parent.isEmpty() ? address : parent + u'.' + address);
-            else if (one["deposed"_L1].toString().isEmpty())
-                parts.insert(address, importId(resource["type"_L1].toString(), one["attributes"_L1]));
+        for (const StateInstance &one : resource.instances) {
+            state.addresses += one.deposed.isEmpty() ? 1 : 0;
+            const QString address = addressInModule(resource, one.index);
+            if (one.isTainted)
+                state.tainted.append(resource.module.isEmpty() ? address : resource.module + u'.' + address);
+            else if (one.deposed.isEmpty())
+                parts.insert(address, importId(resource.type, one.attributes));
         }
-        const QString module = moduleCall(resource["module"_L1].toString());
-        if (instances.isEmpty() || module.isEmpty())
+        if (resource.instances.isEmpty() || resource.module.isEmpty())
             continue;
-        StateMachine &machine = state.modules[module];
+        StateMachine &machine = state.modules[moduleCallOf(resource.module)];
         machine.parts.insert(parts);
-        if (resource["type"_L1].toString() != "aws_instance"_L1 || !machine.id.isEmpty())
+        if (resource.type != "aws_instance"_L1 || !machine.id.isEmpty())
             continue;
-        const QJsonObject attributes = instances.first()["attributes"_L1].toObject();
+        const QJsonObject &attributes = resource.instances.first().attributes;
         machine = {attributes["id"_L1].toString(), attributes["ami"_L1].toString(), attributes["private_dns"_L1].toString(),
                    attributes["private_ip"_L1].toString(), machine.parts, attributes["root_block_device"_L1][0]["volume_size"_L1].toInt()};
     }
