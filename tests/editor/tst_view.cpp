@@ -160,16 +160,9 @@ private Q_SLOTS:
         QTest::keyClicks(f.editor, u"# one"_s);
         QCOMPARE(f.editor->diagnosticsAt(18, 6).size(), 0);
         QCOMPARE(f.editor->diagnosticsAt(19, 6).value(0).message, u"unknown key"_s);
-        f.caret(0, 0);
-        QVERIFY(f.editor->goToProblem(true));
-        QCOMPARE(f.editor->caretLine(), 8);
-        QCOMPARE(f.editor->caretColumn(), 12);
-        QVERIFY(f.editor->goToProblem(true));
-        QCOMPARE(f.editor->caretLine(), 19);
-        QVERIFY(f.editor->goToProblem(true));
-        QCOMPARE(f.editor->caretLine(), 8);
+        QCOMPARE(f.editor->diagnosticsAt(8, 12).value(0).message, u"too small"_s);
         f.editor->setDiagnostics({});
-        QVERIFY(!f.editor->goToProblem(false));
+        QCOMPARE(f.editor->diagnosticsAt(8, 12).size(), 0);
     }
     void fixesAreOffered()
     {

@@ -40,11 +40,6 @@ private Q_SLOTS:
         f.editor->goTo(7, 0);
         QVERIFY(visible(7));
         QVERIFY(!f.editor->isFolded(2));
-        f.editor->foldAll(true);
-        QVERIFY(!visible(2));
-        QVERIFY(!visible(18));
-        f.editor->foldAll(false);
-        QVERIFY(visible(18));
         // Inner folds stay folded when the outer one opens.
         f.editor->setFolded(6, true);
         f.editor->setFolded(2, true);

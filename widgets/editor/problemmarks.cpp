@@ -71,16 +71,4 @@ QList<const ProblemMarks::Mark *> ProblemMarks::within(int begin, int end) const
     return found;
 }
 
-const ProblemMarks::Mark *ProblemMarks::next(int position, bool forward) const
-{
-    if (m_marks.isEmpty())
-        return nullptr;
-    if (forward) {
-        const auto found = std::ranges::upper_bound(m_marks, position, {}, &Mark::begin);
-        return found == m_marks.end() ? &m_marks.first() : &*found;
-    }
-    const auto found = std::ranges::lower_bound(m_marks, position, {}, &Mark::begin);
-    return found == m_marks.begin() ? &m_marks.last() : &*std::prev(found);
-}
-
 } // namespace csis::editor

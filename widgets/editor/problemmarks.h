@@ -33,8 +33,6 @@ public:
     const QList<Mark> &marks() const { return m_marks; }
     /// Those that touch [begin, end], worst first.
     QList<const Mark *> within(int begin, int end) const;
-    /// The next mark after (before) a position, wrapping around; null when there is none.
-    const Mark *next(int position, bool forward) const;
 
 private:
     QList<Mark> m_marks;

@@ -192,16 +192,6 @@ void YamlEditor::select(const SourceRange &range)
     setTextCursor(cursor);
 }
 
-bool YamlEditor::goToProblem(bool forward)
-{
-    const ProblemMarks::Mark *mark = m_problems->next(textCursor().position(), forward);
-    if (!mark)
-        return false;
-    const QTextBlock block = document()->findBlock(mark->begin());
-    goTo(block.blockNumber(), mark->begin() - block.position());
-    return true;
-}
-
 void YamlEditor::setFolded(int line, bool folded)
 {
     const QTextBlock block = document()->findBlockByNumber(line);
@@ -220,13 +210,6 @@ void YamlEditor::setFolded(int line, bool folded)
 bool YamlEditor::isFolded(int line) const
 {
     return folding::isFolded(document()->findBlockByNumber(line));
-}
-
-void YamlEditor::foldAll(bool folded)
-{
-    for (QTextBlock block = document()->begin(); block.isValid(); block = block.next())
-        if (folded ? folding::indentOf(block) == 0 && folding::canFold(block) : folding::isFolded(block))
-            setFolded(block.blockNumber(), folded);
 }
 
 void YamlEditor::showFixes()

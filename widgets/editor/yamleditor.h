@@ -79,15 +79,12 @@ public:
     int caretColumn() const;
     void goTo(int line, int column = 0);
     void select(const SourceRange &range);
-    /// Moves to the next or previous finding; false when there is none.
-    bool goToProblem(bool forward);
 
     void toggleComment();
     void moveLines(bool up);
     void duplicateLines();
     void setFolded(int line, bool folded);
     bool isFolded(int line) const;
-    void foldAll(bool folded);
     void foldHere() { setFolded(caretLine(), true); }
     void unfoldHere() { setFolded(caretLine(), false); }
     void zoomInStep() { setZoom(m_zoom + 1); }

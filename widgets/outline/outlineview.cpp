@@ -222,12 +222,6 @@ void OutlineView::follow(const QString &file, int line)
         m_tree->setCurrentIndex(index);
 }
 
-void OutlineView::focusFilter()
-{
-    m_filter->setFocus(Qt::ShortcutFocusReason);
-    m_filter->selectAll();
-}
-
 bool OutlineView::eventFilter(QObject *watched, QEvent *event)
 {
     if (event->type() != QEvent::KeyPress)

@@ -28,7 +28,6 @@ public:
     void setContent(const OutlineContent &content);
     /// Selects the row of the item around the caret without asking to jump.
     void follow(const QString &file, int line);
-    void focusFilter();
     /// The item of the chosen row (empty when there is none), and the kind of the group it is in.
     model::ItemRef currentItem() const { return current().item; }
     QString currentKind() const;
