@@ -327,7 +327,7 @@ private Q_SLOTS:
         root.sensitiveRef(u"team_secret"_s, marker);
         root.sensitiveRef(u"address"_s, u"first.last@"_s + marker); // a derived text keeps its marker inside
         QVERIFY(root.conflicts().isEmpty());
-        QFile golden(test::sourceDir() + u"/tests/terraform/golden/sensitive/main.tf"_s); // what the tool says of it: terraform_sensitive_tool
+        QFile golden(test::sourceDir() + u"/tests/terraform/golden/sensitive/main.tf"_s);
         QVERIFY(golden.open(QIODevice::ReadOnly));
         QCOMPARE(written(root), golden.readAll());
         root.sensitiveRef(u"team_secret"_s, other);
