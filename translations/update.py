@@ -106,20 +106,37 @@ def carry_over(old: Path, new: Path) -> str:
     return f"{old.name}: {len(messages)} strings, {missing} to translate, {len(known.keys() - map(key, messages))} no longer in the sources"
 
 
+def differences(catalog: Path, extracted: Path) -> list[str]:
+    """Lists the strings that only one of the files has. The English catalog holds only plurals."""
+
+    def strings(path: Path) -> set[str]:
+        return {
+            f"{context.findtext('name')}: {message.findtext('source')!r} {message.findtext('comment', '')}"
+            for context in ElementTree.parse(path).iter("context")
+            for message in context.iter("message")
+            if message.get("numerus") or not catalog.stem.endswith("_en")
+        }
+
+    have, need = strings(catalog), strings(extracted)
+    return [f"{catalog.name} {'lacks' if text in need else 'no longer needs'} {text}" for text in sorted(have ^ need)]
+
+
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--lupdate", type=Path, default=Path("/usr/lib/qt6/bin/lupdate"))
     parser.add_argument("--source", type=Path, default=Path(__file__).resolve().parents[1])
+    parser.add_argument("--check", action="store_true", help="change nothing, and fail if a .ts file is outdated")
     options = parser.parse_args()
     sources = Sources(options.source)
     with tempfile.TemporaryDirectory(prefix="csis-lupdate-") as folder:
         for path in sources.texts:
             Path(folder, path).parent.mkdir(parents=True, exist_ok=True)
             Path(folder, path).write_text(sources.with_contexts(path), encoding="utf-8")
-        for catalog in sorted(options.source.glob("translations/*.ts")):
+        catalogs = sorted(options.source.glob("translations/*.ts"))
+        for catalog in catalogs:
             updated = Path(shutil.copy(catalog, folder))
             flags = ["-silent", "-no-obsolete", "-locations", "none", "-disable-heuristic", "similartext", "-I", "."]
-            if catalog.stem.endswith("_en"):
+            if catalog.stem.endswith("_en") and not options.check:
                 flags.append("-pluralonly")
             command = [options.lupdate, *flags, *sources.texts, "-ts", updated]
             done = subprocess.run(command, cwd=folder, capture_output=True, text=True, check=False)
@@ -128,6 +145,11 @@ def main() -> int:
             if problems or done.returncode:
                 print(*problems, f"{catalog.name} was not changed.", sep="\n", file=sys.stderr)
                 return 1
+            if options.check:  # one extraction serves all catalogs
+                outdated = [line for other in catalogs for line in differences(other, updated)]
+                if outdated:
+                    print(*outdated, "Build the target lupdate, and translate the new strings.", sep="\n", file=sys.stderr)
+                return 1 if outdated else 0
             print(carry_over(catalog, updated))
             subprocess.run(
                 [options.lupdate.with_name("lconvert"), "-sort-contexts", "-locations", "none", updated, "-o", catalog], check=True

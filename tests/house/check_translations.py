@@ -7,6 +7,7 @@ The target `translations` writes what is new into the files; whoever runs it com
 """
 import pathlib
 import re
+import subprocess
 import sys
 import xml.etree.ElementTree as ET
 
@@ -41,7 +42,8 @@ def main(root):
     found = [f"{path.name}: {fault}" for path in files for fault in faults_of(path)]
     for fault in found:
         print(fault)
-    return 1 if found or not files else 0
+    extraction = subprocess.run([sys.executable, "-B", pathlib.Path(root) / "translations/update.py", "--check"])
+    return 1 if extraction.returncode or found or not files else 0
 
 
 if __name__ == "__main__":

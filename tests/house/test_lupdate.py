@@ -22,12 +22,12 @@ FILES = {
 
 
 class Update(unittest.TestCase):
-    def update(self, files):
+    def update(self, files, *options):
         with tempfile.TemporaryDirectory() as top:
             for name, text in files.items():
                 Path(top, name).parent.mkdir(parents=True, exist_ok=True)
                 Path(top, name).write_text(text)
-            done = subprocess.run([sys.executable, UPDATE, "--source", top], capture_output=True, text=True)
+            done = subprocess.run([sys.executable, UPDATE, "--source", top, *options], capture_output=True, text=True)
             return done, Path(top, "translations/app_de.ts").read_text()
 
     def test_contexts(self):
@@ -36,6 +36,15 @@ class Update(unittest.TestCase):
         found = {context.findtext("name"): context.findtext("message/source") for context in ElementTree.fromstring(catalog)}
         self.assertEqual(found, {"csis::a": "Stop", "One": "First", "Two": "Second", "csis::c::View": "Open"})
         self.assertIn("<translation>Anhalten</translation>", catalog)
+
+    def test_check_finds_new_and_removed_strings(self):
+        _, catalog = self.update(FILES)
+        current = FILES | {"translations/app_de.ts": catalog}
+        self.assertEqual(self.update(current, "--check")[0].returncode, 0)
+        done, after = self.update(current | {"core/b/one.cpp": FILES["core/b/one.cpp"].replace("First", "New")}, "--check")
+        self.assertEqual((done.returncode, after), (1, catalog))
+        self.assertIn("lacks One: 'New'", done.stderr)
+        self.assertIn("no longer needs One: 'First'", done.stderr)
 
     def test_a_string_that_cannot_be_extracted_changes_nothing(self):
         for code, message in {'tr("Lost")': "Plain is not a context", 'tr(on ? "On" : "Off")': "call tr() on each"}.items():
