@@ -8,6 +8,7 @@
 #include <QJsonDocument>
 #include <QJsonObject>
 #include <QProcess>
+#include <QSemaphore>
 #include <QThread>
 
 #include <csignal>
@@ -155,15 +156,30 @@ private Q_SLOTS:
 
     void aTreeLeftForAnotherSaysNothingMore()
     {
+        std::atomic<quint64> held = 0; // the first validation, which ends only after its project was left
+        QSemaphore proceed;
         Session session;
-        QSignalSpy verdicts(&session, &Session::verdictReady);
+        const QSemaphoreReleaser onFailure(proceed);
+        session.setPreparation([&](const rules::Verdict &verdict, const auto &...) {
+            if (held == 0) {
+                held = verdict.number;
+                proceed.acquire();
+            }
+            return nullptr;
+        });
+        QList<quint64> delivered;
+        connect(&session, &Session::verdictReady, this, [&] { delivered.append(session.verdict()->number); });
         session.open(m_tree);
-        session.open(m_tree + u"/nowhere"_s);
+        QTRY_VERIFY(held != 0);
         QSignalSpy failed(&session, &Session::openFailed);
-        QTRY_COMPARE_WITH_TIMEOUT(failed.size(), 1, 20'000);
-        QTest::qWait(100);
-        QCOMPARE(verdicts.size(), 0);
-        openTree(session);
+        session.open(m_tree + u"/nowhere"_s);
+        QTRY_COMPARE(failed.size(), 1);
+        QSignalSpy opened(&session, &Session::opened);
+        session.open(m_tree);
+        QTRY_COMPARE(opened.size(), 1);
+        proceed.release();
+        QTRY_VERIFY(session.isCurrent());
+        QVERIFY(!delivered.contains(held.load()));
         QVERIFY(session.verdict()->emitted);
     }
 
@@ -314,7 +330,9 @@ private Q_SLOTS:
             Session other;
             QSignalSpy found(&other, &Session::recoveredFound);
             openTree(other);
-            QTest::qWait(100);
+            QSignalSpy read(&other, &Session::moduleRead);
+            other.readModule(u"cfg"_s); // the disk thread answers in order
+            QTRY_COMPARE(read.size(), 1);
             QCOMPARE(found.size(), 0);
         }
         ::kill(pid_t(child.processId()), SIGKILL);

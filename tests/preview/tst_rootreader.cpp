@@ -111,17 +111,22 @@ private Q_SLOTS:
     {
         RootReader reader;
         QSignalSpy answers(&reader, &RootReader::answered);
+        const auto waitUntilIdle = [&] {
+            QTRY_VERIFY(!reader.findChild<QTimer *>()->isActive());
+            reader.findChild<QThreadPool *>()->waitForDone();
+            QCoreApplication::sendPostedEvents();
+        };
         RootQuestion first = question();
         first.path = u"other.tf"_s;
         reader.ask(first);
         reader.ask(question());
         QTRY_COMPARE(answers.size(), 1);
         QCOMPARE(answers.first().first().value<RootReadingPtr>()->path, path);
-        QTest::qWait(50);
+        waitUntilIdle();
         QCOMPARE(answers.size(), 1);
         reader.ask(question());
         reader.forget();
-        QTest::qWait(100);
+        waitUntilIdle();
         QCOMPARE(answers.size(), 1);
     }
 

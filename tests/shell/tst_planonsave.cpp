@@ -38,7 +38,10 @@ class TestPlanOnSave : public QObject
     static QByteArray commands(Studio &studio) { return studio.read(u"commands.txt"_s); }
     static void expectNoPlan(Studio &studio)
     {
-        QTest::qWait(500);
+        const shell::PlanOnSave *plans = studio.window().editPage()->planOnSave();
+        QTRY_VERIFY(!plans->findChild<QTimer *>(Qt::FindDirectChildrenOnly)->isActive());
+        QVERIFY(studio.settle());
+        QVERIFY(!plans->follower());
         QCOMPARE(commands(studio), QByteArray());
     }
 

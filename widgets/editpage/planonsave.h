@@ -47,8 +47,8 @@ private:
     SavedPlanView *m_view;
     run::RunFollower *m_follower = nullptr; ///< of the latest plan; null once that is obsolete
     QList<run::Target> m_enabled;
-    QTimer m_pause;   ///< Save all saves several files
-    QString m_digest; ///< of the planned configuration; empty if there were unsaved edits
+    QTimer m_pause{this}; ///< Save all saves several files
+    QString m_digest;     ///< of the planned configuration; empty if there were unsaved edits
     bool m_due = false;
     bool m_runActive = false;
 };

@@ -117,7 +117,7 @@ private:
     void start();
 
     RootQuestion m_question; ///< that waits for a pause
-    QTimer m_pause;
+    QTimer m_pause{this};
     std::atomic<quint64> m_number = 0;
     std::atomic<qint64> m_cost = 0; ///< milliseconds that the last reading took
     // Of the thread that reads. A reading is large, so it is let go of there: the one before the last, which nobody else has.
@@ -125,7 +125,7 @@ private:
     RootQuestion m_answered;
     RootReadingPtr m_last;
     RootReadingPtr m_beforeLast;
-    QThreadPool m_pool;
+    QThreadPool m_pool{this};
 };
 
 } // namespace csis::preview
