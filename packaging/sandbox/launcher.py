@@ -27,6 +27,7 @@ import traceback
 sys.dont_write_bytecode = True  # what is installed, or checked out, stays as it is
 
 from actions import action_of  # noqa: E402
+from caching import cache_lookups  # noqa: E402
 from discovery_fixes import support_discovery  # noqa: E402
 from mending import mend_moto, profiles_on_demand, steady_backends  # noqa: E402
 from missing_apis import MissingApis  # noqa: E402
@@ -346,6 +347,7 @@ def serve(options, say):
         def log(self, *_):
             pass
 
+    cache_lookups()
     mend_moto()
     keep_creation_tags()
     steady_backends()
