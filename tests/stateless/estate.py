@@ -9,12 +9,12 @@ import subprocess
 import sys
 import tempfile
 import unittest
-import urllib.request
 from pathlib import Path
+
+from emulator import empty_emulator
 
 SOURCE = Path(__file__).resolve().parents[2]
 PROVIDER = 'provider "aws" {\n  region = "us-east-2"\n}\n'
-SEED = {"region": "us-east-2", "account_id": "123456789012", "images": [{"name": "base", "id": "ami-0aaa0001"}]}
 
 
 class RootTest(unittest.TestCase):
@@ -64,35 +64,15 @@ class EstateTest(RootTest):
         self.python = os.environ.get("CSIS_SANDBOX_PYTHON")
         if not (self.python and os.environ.get("CSIS_PROVIDER_MIRROR") and shutil.which("tofu")):
             self.skipTest("needs tofu, CSIS_SANDBOX_PYTHON and CSIS_PROVIDER_MIRROR")
-        seed = self.folder / "seed.json"
-        seed.write_text(json.dumps(SEED))
-        launch = [self.python, "-B", SOURCE / "packaging/sandbox/launcher.py", "--seed", seed, "--parent-pid", str(os.getpid())]
-        launch += ["--data", self.folder / "emulator"]
-        emulator = self.enterContext(subprocess.Popen(launch, stdout=subprocess.PIPE, env=self.environment))
-        self.addCleanup(emulator.terminate)
-        self.endpoint = json.loads(emulator.stdout.readline())["endpoint"]
-        self.environment |= {
-            "CSIS_TARGET": self.target,
-            "AWS_ENDPOINT_URL": self.endpoint,
-            "AWS_ENDPOINT_URL_S3_CONTROL": "http://s3-control.sandbox.invalid",
-            "HTTP_PROXY": self.endpoint,
-            "NO_PROXY": "127.0.0.1",
-            "no_proxy": "127.0.0.1",
-            "AWS_ACCESS_KEY_ID": "sandbox",
-            "AWS_SECRET_ACCESS_KEY": "sandbox",
-            "AWS_DEFAULT_REGION": "us-east-2",
-            "AWS_CONFIG_FILE": str(self.folder / "no-config"),
-            "AWS_SHARED_CREDENTIALS_FILE": str(self.folder / "no-credentials"),
-        }
+        self.emulator = self.enterContext(empty_emulator(self.python, self.environment))
+        self.environment |= self.emulator.variables | {"CSIS_TARGET": self.target}
 
     def aws(self, expression):
         """Evaluates an expression that uses boto3's `client`, independently of the program under test."""
-        code = f"import json\nfrom boto3 import client\nprint(json.dumps({expression}, default=str))"
-        return json.loads(self.execute(self.python, "-c", code).stdout)
+        return self.emulator.evaluate(expression, self.root)
 
     def request_count(self):
-        with urllib.request.build_opener(urllib.request.ProxyHandler({})).open(self.endpoint + "/_csis/status") as response:
-            return json.load(response)["requests"]
+        return self.emulator.control("GET", "status")["requests"]
 
     def tofu_init(self):
         self.execute("tofu", "init", "-plugin-dir=" + os.environ["CSIS_PROVIDER_MIRROR"])

@@ -112,7 +112,7 @@ class CaseTest(EstateTest):
 
     def refusal(self, *arguments, code=1):
         """Runs an apply that must change nothing in AWS."""
-        journal = self.folder / "emulator/journal.jsonl"
+        journal = self.emulator.journal
         before = journal.read_bytes()
         error = self.stateless("apply", "--yes", *arguments, code=code).stderr
         self.assertEqual(journal.read_bytes(), before)
@@ -212,6 +212,28 @@ class Estates(CaseTest):
         self.stateless("apply", "--yes")
         self.assert_converged()
 
+    def test_a_provider_block_removed_with_its_resources(self):
+        near = PROVIDER + 'resource "aws_sns_topic" "near" { name = "near" }\n'
+        self.write(near + FAR + 'resource "aws_sns_topic" "far" {\nprovider = aws.far\nname = "far"\n}\n')
+        self.assertIn("several accounts or regions (123456789012/eu-west-1, 123456789012/us-east-2)", self.refusal())
+        self.stateless("apply", "--yes", self.records)
+        self.write(near)
+        self.assertIn("Provider configuration not present", self.refusal(self.records))
+        self.write('output "nothing" { value = 1 }\n')
+        self.assertIn("stateless mode requires one", self.refusal())
+
+    def test_volume_tags_leave_ownership_tags(self):
+        self.write(PROVIDER + case("volume-tags-strip-ownership"))
+        self.stateless("apply", "--yes")
+        self.assert_converged()
+        self.write(PROVIDER + case("volume-tags-strip-ownership").replace('"lab"', '"ops"'))
+        self.stateless("apply", "--yes")
+        volumes = [{tag["Key"]: tag["Value"] for tag in one["Tags"]} for one in self.aws("client('ec2').describe_volumes()['Volumes']")]
+        owned = {"Team": "ops", "tofu-estate": self.estate, "tofu-address": "aws_ebs_volume.data"}
+        self.assertCountEqual(volumes, [{"Team": "ops"}, owned])
+
+
+class BucketSettings(CaseTest):
     def test_a_bucket_keeps_its_defaults_and_its_objects(self):
         bucket = PROVIDER + 'resource "aws_s3_bucket" "a" {\nbucket = "%s"\nforce_destroy = %s\n}\n'
         block = 'resource "aws_s3_bucket_public_access_block" "a" {\nbucket = aws_s3_bucket.a.id\n%s}\n'
@@ -314,26 +336,6 @@ class Estates(CaseTest):
         for address in removed:
             self.assertLess(output.index(f"{address}: Destruction complete"), output.index("aws_s3_bucket.a: Modifying"))
         self.assert_converged()
-
-    def test_a_provider_block_removed_with_its_resources(self):
-        near = PROVIDER + 'resource "aws_sns_topic" "near" { name = "near" }\n'
-        self.write(near + FAR + 'resource "aws_sns_topic" "far" {\nprovider = aws.far\nname = "far"\n}\n')
-        self.assertIn("several accounts or regions (123456789012/eu-west-1, 123456789012/us-east-2)", self.refusal())
-        self.stateless("apply", "--yes", self.records)
-        self.write(near)
-        self.assertIn("Provider configuration not present", self.refusal(self.records))
-        self.write('output "nothing" { value = 1 }\n')
-        self.assertIn("stateless mode requires one", self.refusal())
-
-    def test_volume_tags_leave_ownership_tags(self):
-        self.write(PROVIDER + case("volume-tags-strip-ownership"))
-        self.stateless("apply", "--yes")
-        self.assert_converged()
-        self.write(PROVIDER + case("volume-tags-strip-ownership").replace('"lab"', '"ops"'))
-        self.stateless("apply", "--yes")
-        volumes = [{tag["Key"]: tag["Value"] for tag in one["Tags"]} for one in self.aws("client('ec2').describe_volumes()['Volumes']")]
-        owned = {"Team": "ops", "tofu-estate": self.estate, "tofu-address": "aws_ebs_volume.data"}
-        self.assertCountEqual(volumes, [{"Team": "ops"}, owned])
 
 
 class Stores(CaseTest):

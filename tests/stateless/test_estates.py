@@ -98,7 +98,7 @@ class Providers(EstateTest):
         self.assertIn("arn:aws:sns:eu-west-1:123456789012:far-", applied.stderr)
         self.assert_converged()
         # The emulator has one account, so the session name is what shows that discovery assumed the role.
-        journal = (self.folder / "emulator/journal.jsonl").read_text().splitlines()
+        journal = self.emulator.journal.read_text().splitlines()
         requests = b"\n".join(base64.b64decode(json.loads(line)["body"]) for line in journal)
         self.assertIn(b"role%2Fdeploy&RoleSessionName=csis-studio", requests)
         self.assertEqual(self.execute(*git, "status", "--porcelain").stdout, "")
