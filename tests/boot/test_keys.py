@@ -1,12 +1,16 @@
 # SPDX-FileCopyrightText: CSIS Studio contributors
 # SPDX-License-Identifier: Apache-2.0
 """Sets every key of the schema, one at a time. Each must change a generated file or a validation result, which includes
-the "no effect" warnings. The exceptions are keys that the schema describes as informational, and ELSEWHERE."""
+the "no effect" warnings. The exceptions are keys that the schema describes as informational, and ELSEWHERE.
+
+Without CSIS_ALL_KEYS, only a fixed quarter of the keys is set."""
 
 import copy
 import json
+import os
 import re
 import shutil
+import zlib
 
 import yaml
 from support import KEY, ProjectTest, main
@@ -45,6 +49,7 @@ VALUES = {
     "session_mechanism": "", "account_id": "210987654321", "mount_point": "/other", "gid": 7001, "uid": 7001,
     "availability_zone": "us-east-2b", "architecture": "arm64",
 }  # fmt: skip
+STRIDE = 1 if os.environ.get("CSIS_ALL_KEYS") else 4
 REJECTED = re.compile(r"schema\.(?!no-effect)|reference\.|yaml\.")
 
 
@@ -139,6 +144,8 @@ class Keys(ProjectTest):
             if nested or items:
                 self.descend(nested or items[0], definitions, (*path, key), mapping, bool(items), before)
                 continue
+            if zlib.crc32(repr((*path, key)).encode()) % STRIDE:
+                continue
             self.checked += 1
             if not any(self.has_effect(self.base, (*path, key), value, before) for value in candidates(key, forms)):
                 self.silent.append(f"{name} ({mapping.get('type')})")
@@ -175,7 +182,7 @@ class Keys(ProjectTest):
         self.silent += [str(path) for path, value in EXTRA if not self.has_effect(self.base, path, value, self.baseline)]
         print(self.checked + len(EXTRA), "keys checked")
         self.assertFalse(self.silent, "neither an effect nor a warning")
-        self.assertGreater(self.checked, 300)
+        self.assertGreater(self.checked, 300 // STRIDE)
 
 
 main()

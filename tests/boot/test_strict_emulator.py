@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: CSIS Studio contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Where a real account differs from the plain emulator: sign-in, throttling, DNS settings and instance roles."""
+"""Simulates what the plain emulator lacks: sign-in, throttling, DNS settings and instance roles."""
 
 import json
 import os
@@ -14,7 +14,7 @@ from support import EMULATOR, SOURCE, STORAGES, TOFU, main
 BROAD, NARROW = "AmazonSSMManagedInstanceCore", "AmazonSSMManagedEC2InstanceDefaultPolicy"
 
 
-class RealAws(StrictAccount):
+class StrictEmulator(StrictAccount):
     def test_all(self):
         """One emulator serves all of them, because it takes seconds to start."""
         for check in (self.ca_bundle, self.aws_login, self.discovery, self.dns_settings, self.instance_roles):
