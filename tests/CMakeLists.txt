@@ -21,6 +21,9 @@ foreach(listfile ${folders})
   endif()
 endforeach()
 
+# These tests start a provider for each command, as users do. See docs/dev/test-speed.md.
+set(unpooled "^(providers_.*|safety_reuse_.*|sandbox[.]terraform_.*|stateless_(life|public_modules)|stateserver_.*)$")
+
 # No test may query the instance metadata service or check for updates. GOGC saves the AWS provider CPU time.
 function(csis_set_test_environment directory)
   get_property(tests DIRECTORY ${directory} PROPERTY TESTS)
@@ -31,7 +34,7 @@ function(csis_set_test_environment directory)
       LSAN_OPTIONS=print_suppressions=0:suppressions=${CMAKE_SOURCE_DIR}/tests/support/library-leaks.txt
       TSAN_OPTIONS=suppressions=${CMAKE_SOURCE_DIR}/tests/support/library-races.txt)
   endif()
-  # ./test offers three slots for each core. Tests that apply spend most of their time in the provider's fixed delays.
+  # ./test offers four slots for each core. Tests that apply spend most of their time in the provider's fixed delays.
   foreach(test ${tests})
     get_property(labels TEST ${test} DIRECTORY ${directory} PROPERTY LABELS)
     get_property(cost TEST ${test} DIRECTORY ${directory} PROPERTY COST)
@@ -39,6 +42,11 @@ function(csis_set_test_environment directory)
     if(CSIS_SANITIZE AND timeout) # instrumented programs are several times slower
       math(EXPR timeout "${timeout} * 5")
       set_property(TEST ${test} DIRECTORY ${directory} PROPERTY TIMEOUT ${timeout})
+    endif()
+    if((labels MATCHES "e2e|long|modules" OR test MATCHES "^emitted") AND NOT test MATCHES "${unpooled}" AND NOT CSIS_SANITIZE)
+      add_dependencies(tst_${test} providers_pool)
+      set_property(TEST ${test} DIRECTORY ${directory} APPEND PROPERTY ENVIRONMENT
+        CSIS_PROVIDER_POOL=$<TARGET_FILE:providers_pool> TF_DISABLE_PLUGIN_TLS=1)
     endif()
     if(NOT labels MATCHES "e2e|long|modules")
       set_property(TEST ${test} DIRECTORY ${directory} PROPERTY PROCESSORS 2)

@@ -95,16 +95,19 @@ csis_fetch_providers() {
 csis_use_provider_launchers() {
     local name
     [[ ${CSIS_PROVIDER_MIRROR:-} == "$CSIS_CACHE"/providers-*/plugins ]] || return 0
-    name=launchers-$(csis_hash <<<"$CSIS_PROVIDER_MIRROR")
+    name=launchers-$(csis_hash <<<"$CSIS_PROVIDER_MIRROR $(declare -f csis_write_provider_launchers)")
     csis_install_once "$name" "launchers for the providers" csis_write_provider_launchers "$CSIS_PROVIDER_MIRROR" || return 0
     export CSIS_PROVIDER_MIRROR=$CSIS_CACHE/$name
 }
 
-# csis_write_provider_launchers FOLDER MIRROR
+# csis_write_provider_launchers FOLDER MIRROR: a test that has CSIS_PROVIDER_POOL gets its AWS provider from that program.
 csis_write_provider_launchers() {
-    local provider
+    local provider pool
     for provider in "$2"/*/*/*/*/*/terraform-provider-*; do
-        printf '#!/bin/sh\nexec %s "$@"\n' "${provider@Q}" | install -D -m 755 /dev/stdin "$1/${provider#"$2"/}" || return
+        pool=''
+        # shellcheck disable=SC2016 # expanded by the launcher
+        [[ $provider != */hashicorp/aws/* ]] || pool='${CSIS_PROVIDER_POOL:+"$CSIS_PROVIDER_POOL"} '
+        printf '#!/bin/sh\nexec %s "$@"\n' "$pool${provider@Q}" | install -D -m 755 /dev/stdin "$1/${provider#"$2"/}" || return
     done
 }
 

@@ -21,3 +21,4 @@ csis_test(stateless_roots SOURCES tst_statelessroots.cpp statelessstand.h NEEDS 
   ENVIRONMENT QTEST_FUNCTION_TIMEOUT=900000)
 csis_test(stateless_changes SOURCES tst_statelesschanges.cpp statelessstand.h NEEDS cs-image-system LABELS long TIMEOUT 3000
   ENVIRONMENT QTEST_FUNCTION_TIMEOUT=900000)
+set_tests_properties(stateplaces_s3 stateplaces_http machinelife stateless_changes stateless_roots PROPERTIES COST 300)

@@ -36,7 +36,7 @@ def main(source, example, root):
         config.write_text(
             'provider_installation {\n  filesystem_mirror {\n    path = "%s"\n  }\n}\n' % mirror, encoding="utf-8"
         )
-        env = {k: v for k, v in os.environ.items() if not k.startswith(("TF_", "AWS_"))}
+        env = {k: v for k, v in os.environ.items() if not k.startswith(("TF_", "AWS_")) or k == "TF_DISABLE_PLUGIN_TLS"}
         env.update(TF_CLI_CONFIG_FILE=str(config), TF_IN_AUTOMATION="1", CHECKPOINT_DISABLE="1")
         for arguments in (
             ["fmt", "-check", "-diff"],

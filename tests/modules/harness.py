@@ -127,7 +127,7 @@ class Root:
             f'provider_installation {{\n  filesystem_mirror {{\n    path = "{mirror}"\n  }}\n}}\ndisable_checkpoint = true\n'
         )
         (self.folder / "home").mkdir(exist_ok=True)
-        keep = {k: v for k, v in os.environ.items() if not k.startswith(("AWS_", "TF_"))}
+        keep = {k: v for k, v in os.environ.items() if not k.startswith(("AWS_", "TF_")) or k == "TF_DISABLE_PLUGIN_TLS"}
         self.environment = keep | {
             "HOME": str(self.folder / "home"),
             "TF_CLI_CONFIG_FILE": str(self.folder / "cli.tfrc"),

@@ -8,6 +8,10 @@ add_executable(providers_owner owner.cpp)
 target_link_libraries(providers_owner PRIVATE csis_workers_providers)
 csis_test_flavor(providers_owner core)
 
+add_executable(providers_pool pool.cpp poolmain.cpp)
+target_link_libraries(providers_pool PRIVATE csis_workers_providers)
+csis_test_flavor(providers_pool core)
+
 set(libraries csis_workers_providers csis_workers_tools)
 csis_test(providers_plans SOURCES tst_plans.cpp fixture.cpp USES ${libraries} LABELS e2e TIMEOUT 600)
 csis_test(providers_failures SOURCES tst_failures.cpp fixture.cpp USES ${libraries} NEEDS providers_owner LABELS e2e TIMEOUT 600)

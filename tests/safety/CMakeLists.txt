@@ -44,4 +44,6 @@ foreach(story Accounts Volumes Drift Import Undelete)
 endforeach()
 csis_story(everyday_stateless test_everyday.StatelessSchedules long)
 csis_story(run_speed bench_unchanged.Unchanged bench)
-set_tests_properties(safety_attached safety_snapshots safety_upgrade PROPERTIES COST 200)
+set_tests_properties(safety_attached safety_snapshots safety_upgrade safety_upgrade_format2 team_volumes team_instances
+  stateless_builder_attached stateless_builder_migration PROPERTIES COST 200)
+set_tests_properties(safety_instances stateless_builder_instances okta_registrations PROPERTIES COST 250)

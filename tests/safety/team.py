@@ -15,7 +15,7 @@ import tempfile
 import time
 
 import yaml
-from project import PROGRAM, ProjectTest
+from project import ProjectTest
 
 LOCAL = "    type: local\n    is_default: true\n    path: state\n"
 GROUPS = ["research"]
@@ -126,7 +126,7 @@ class OnStateServer:
     def start_backend(cls):
         config = cls.root.with_name("server") / "config.yaml"
         config.parent.mkdir()
-        cls.server = [str(pathlib.Path(PROGRAM).with_name("csis-state-server")), "--config", str(config)]
+        cls.server = [os.environ["CSIS_STATE_SERVER"], "--config", str(config)]
         printed = subprocess.run([*cls.server, "init"], capture_output=True, text=True, check=True).stdout
         cls.login = dict(re.findall(r"(TF_HTTP_USERNAME|TF_HTTP_PASSWORD)=(\S+)", printed))
         cls.environment = cls.environment | cls.login
