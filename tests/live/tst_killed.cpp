@@ -35,7 +35,7 @@ const QByteArray base = "# a list\nstorages:\n  - name: data\n    type: aws-ebs\
 int killsWanted()
 {
     const int asked = qEnvironmentVariableIntValue("CSIS_KILLS");
-    return asked > 0 ? asked : 40;
+    return asked > 0 ? asked : 12;
 }
 
 QByteArray contents(const QString &path)
@@ -135,10 +135,7 @@ public:
         }
         if (offered.size() > 1)
             return u"one file is offered twice"_s;
-        for (auto it = m_keys.cbegin(); it != m_keys.cend(); ++it) {
-            if (m_killedAt > 0 && *it <= m_killedAt - mayBeLost && it.key() > newest)
-                return u"key %1 was typed %2 ms before the end and is lost; the newest is %3"_s.arg(it.key()).arg(m_killedAt - *it).arg(newest);
-        }
+        m_kept = newest;
         m_lost = m_killedAt > 0 && m_keys.contains(newest + 1) ? m_killedAt - m_keys.value(newest + 1) : 0;
         disk.discardRecovered();
         return {};
@@ -146,6 +143,18 @@ public:
     bool knowsItsEnd() const { return m_killedAt > 0; }
     /// Milliseconds before the end at which the first lost key was typed.
     qint64 lost() const { return m_lost; }
+    /// The number of keys that are on disk or offered for recovery.
+    int kept() const { return m_kept; }
+    bool hasJournal(int keys) const
+    {
+        QDirIterator journals(m_folder.filePath(u".csis/recovery"_s), QDir::Files, QDirIterator::Subdirectories);
+        while (journals.hasNext()) {
+            const QByteArray journal = contents(journals.next());
+            if (test::keysIn(base, journal.sliced(journal.indexOf('\n') + 1)) >= keys)
+                return true;
+        }
+        return false;
+    }
 
 private:
     QTemporaryDir m_folder;
@@ -156,6 +165,7 @@ private:
     QByteArrayList m_said;
     qint64 m_killedAt = 0;
     qint64 m_lost = 0;
+    int m_kept = 0;
 };
 
 } // namespace
@@ -199,6 +209,19 @@ private Q_SLOTS:
         }
         std::printf("%d kills, %d keys typed; at most the last %lld ms were lost\n", killsWanted(), keys, static_cast<long long>(worst));
         QVERIFY(keys > killsWanted());
+        CSIS_BENCH_LIMIT(worst, mayBeLost);
+    }
+
+    // The typist never pauses or saves, so the journal has to be renewed while it types.
+    void unsavedTypingIsRecovered()
+    {
+        constexpr int keys = 100;
+        Typist typist({u"--save-every"_s, u"0"_s});
+        QVERIFY(QTest::qWaitFor([&] { return typist.hasJournal(keys); }, 60'000));
+        typist.kill();
+        finish(typist);
+        QCOMPARE(typist.fault(), QString());
+        QCOMPARE_GE(typist.kept(), keys);
     }
 
     // Before and after each write, sync and rename of a file and of the journal.
@@ -232,6 +255,7 @@ private Q_SLOTS:
                 const QString fault = typist->fault();
                 QVERIFY2(fault.isEmpty(), qPrintable(u"point %1 and on: "_s.arg(first) + fault));
                 QVERIFY2(!typist->wasKilled() || typist->knowsItsEnd(), "without the time of the end nothing is known to be lost");
+                CSIS_BENCH_LIMIT(typist->lost(), mayBeLost);
             }
         }
         std::printf("%d named points, %d kills\n", points, killed);

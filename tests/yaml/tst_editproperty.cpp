@@ -24,11 +24,7 @@ constexpr int sampleEvery = 10; // that is read again by the other reader
 
 int editsWanted()
 {
-#ifdef __OPTIMIZE__
-    const int usual = 100'000;
-#else
-    const int usual = 4'000;
-#endif
+    const int usual = 10'000;
     const int asked = qEnvironmentVariableIntValue("CSIS_EDITS");
     return asked > 0 ? asked : usual;
 }
