@@ -11,6 +11,14 @@
         <source>the state has format %1; only format %2 is supported</source>
         <translation>der Zustand hat das Format %1; unterstützt wird nur Format %2</translation>
     </message>
+    <message>
+        <source>the state is encrypted</source>
+        <translation>der Zustand ist verschlüsselt</translation>
+    </message>
+    <message>
+        <source>the resources of the state are not a list</source>
+        <translation>die Ressourcen des Zustands sind keine Liste</translation>
+    </message>
 </context>
 <context>
     <name>AtomicFile</name>
@@ -2271,10 +2279,6 @@
     <message>
         <source>Graphviz returned no layout.</source>
         <translation>Graphviz hat kein Layout geliefert.</translation>
-    </message>
-    <message>
-        <source>the plan file is not valid JSON</source>
-        <translation>die Plandatei ist kein gültiges JSON</translation>
     </message>
     <message>
         <source>Invalid regular expression: %1 (at %2)</source>
@@ -5954,10 +5958,6 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
         <translation>%1 auf Instanz %2 (%3) aushängen und die darauf zugreifenden Prozesse beenden</translation>
     </message>
     <message>
-        <source>Unknown side effect &apos;%1&apos;. Generate the runner script again.</source>
-        <translation>Unbekannte Nebenwirkung „%1“. Erzeugen Sie das Runner-Skript neu.</translation>
-    </message>
-    <message>
         <source>Storage &apos;%1&apos; cannot be archived: its volume no longer exists, and no snapshot of it is recorded. Check the account and the region.</source>
         <translation>Speicher „%1“ lässt sich nicht archivieren: Sein Volume existiert nicht mehr, und es ist kein Snapshot erfasst. Prüfen Sie Konto und Region.</translation>
     </message>
@@ -6004,6 +6004,37 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
     <message>
         <source>Instance &apos;%1&apos; is not replaced, because AMI %2 is not available and no new instance could be launched. Give its image an available AMI, then run `upgrade instance %1`.</source>
         <translation>Instanz &apos;%1&apos; wird nicht ersetzt, weil AMI %2 nicht verfügbar ist und keine neue Instanz starten könnte. Geben Sie ihrem Image ein verfügbares AMI und führen Sie dann `upgrade instance %1` aus.</translation>
+    </message>
+</context>
+<context>
+    <name>csis::operations::PlanChecks</name>
+    <message>
+        <source>Run `cs-image-system state import` to keep it, or delete it.</source>
+        <translation>Führen Sie `cs-image-system state import` aus, um die Ressource zu behalten, oder löschen Sie sie.</translation>
+    </message>
+    <message>
+        <source>Terminate it.</source>
+        <translation>Terminieren Sie die Instanz.</translation>
+    </message>
+    <message>
+        <source>DUPLICATE: %1 already has the tags of %2 &apos;%3&apos; but is in no state, probably after an interrupted apply. %4 If it belongs to something else, pass --allow-change %5=duplicate.</source>
+        <translation>DUPLICATE: %1 hat bereits die Tags von %2 &apos;%3&apos;, steht aber in keinem Zustand, vermutlich nach einem unterbrochenen Apply. %4 Wenn sie zu etwas anderem gehört, geben Sie --allow-change %5=duplicate an.</translation>
+    </message>
+    <message>
+        <source>CHECKOUT BEHIND: the tags of %1 have the policy %2, which this checkout has not seen and the plan ignores. Pull the latest commit, or pass --allow-change %1=overwrite.</source>
+        <translation>CHECKOUT BEHIND: Die Tags von %1 enthalten die Richtlinie %2, die dieser Checkout nicht kennt und der Plan missachtet. Holen Sie den neuesten Commit oder geben Sie --allow-change %1=overwrite an.</translation>
+    </message>
+    <message>
+        <source>Instance &apos;%1&apos; is stopped, and changing its type would start it. Run `start %1` and apply again, or set its `machine_type` to %2.</source>
+        <translation>Die Instanz „%1“ ist gestoppt, und ein Wechsel des Typs würde sie starten. Führen Sie `start %1` aus und wenden Sie erneut an, oder setzen Sie ihren `machine_type` auf %2.</translation>
+    </message>
+    <message>
+        <source>Storage &apos;%1&apos; is still mounted on %2, but the instances can change only after builder &apos;%3&apos; has applied %4. Keep the entry of &apos;%1&apos; active for one apply, without mounting it, and then remove or archive it.</source>
+        <translation>Speicher &apos;%1&apos; ist noch auf %2 eingehängt, aber die Instanzen können sich erst ändern, wenn Builder &apos;%3&apos; %4 angewendet hat. Lassen Sie den Eintrag von &apos;%1&apos; für ein Anwenden aktiv, ohne ihn einzuhängen, und entfernen oder archivieren Sie ihn danach.</translation>
+    </message>
+    <message>
+        <source>Storage &apos;%1&apos; is still mounted on %2. Apply instance-image first, or in the same run.</source>
+        <translation>Speicher „%1“ ist noch auf %2 eingehängt. Wenden Sie instance-image vorher oder im selben Lauf an.</translation>
     </message>
 </context>
 <context>
@@ -7956,10 +7987,6 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
         <translation>bootstrap: wählen Sie mit --runtime eine AWS-Laufzeit, die `networking` hat</translation>
     </message>
     <message>
-        <source>`%1` exited with code %2: %3</source>
-        <translation>`%1` endete mit Exit-Code %2: %3</translation>
-    </message>
-    <message>
         <source>%1 is not in a git repository; nothing is committed</source>
         <translation>%1 liegt in keinem Git-Repository; es wird kein Commit erstellt</translation>
     </message>
@@ -8060,10 +8087,6 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
         <translation>%1 kann nicht geschrieben werden</translation>
     </message>
     <message>
-        <source>%1: you approved the same changes earlier</source>
-        <translation>%1: Sie haben dieselben Änderungen bereits genehmigt</translation>
-    </message>
-    <message>
         <source>%1 is not applied: the answer was no</source>
         <translation>%1 wird nicht angewendet: die Antwort war nein</translation>
     </message>
@@ -8128,10 +8151,6 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
         <translation>„%1“ wurde im Meta-Zustand in „%2“ umbenannt; die Ressource bleibt erhalten.</translation>
     </message>
     <message>
-        <source>Storage &apos;%1&apos; is still mounted on %2. Apply instance-image first, or in the same run.</source>
-        <translation>Speicher „%1“ ist noch auf %2 eingehängt. Wenden Sie instance-image vorher oder im selben Lauf an.</translation>
-    </message>
-    <message>
         <source>warning: %1</source>
         <translation>Warnung: %1</translation>
     </message>
@@ -8158,10 +8177,6 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
     <message>
         <source>States outside a local backend were not moved. Check them for sandbox resources before a real run, and run `sandbox reset`.</source>
         <translation>Zustände außerhalb eines lokalen Backends wurden nicht verschoben. Prüfen Sie sie vor einem echten Lauf auf Sandbox-Ressourcen und führen Sie `sandbox reset` aus.</translation>
-    </message>
-    <message>
-        <source>The plan cannot be read. Plan again.</source>
-        <translation>Der Plan ist nicht lesbar. Planen Sie erneut.</translation>
     </message>
     <message>
         <source>Side effect: %1</source>
@@ -8288,10 +8303,6 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
         <translation>%1 wird danach Ressourcen löschen: %2</translation>
     </message>
     <message>
-        <source>Storage &apos;%1&apos; is still mounted on %2, but the instances can change only after builder &apos;%3&apos; has applied %4. Keep the entry of &apos;%1&apos; active for one apply, without mounting it, and then remove or archive it.</source>
-        <translation>Speicher &apos;%1&apos; ist noch auf %2 eingehängt, aber die Instanzen können sich erst ändern, wenn Builder &apos;%3&apos; %4 angewendet hat. Lassen Sie den Eintrag von &apos;%1&apos; für ein Anwenden aktiv, ohne ihn einzuhängen, und entfernen oder archivieren Sie ihn danach.</translation>
-    </message>
-    <message>
         <source>warning: the AMI of a replacement is known only during the apply, so it was not checked</source>
         <translation>Warnung: Das AMI eines Ersatzes ist erst beim Anwenden bekannt und wurde daher nicht geprüft</translation>
     </message>
@@ -8344,30 +8355,6 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
         <translation>%1 wird nicht angewendet: %2</translation>
     </message>
     <message>
-        <source>Cannot compare meta-state with the backend of &apos;%1&apos;: %2</source>
-        <translation>Der Meta-Zustand kann nicht mit dem Backend von &apos;%1&apos; verglichen werden: %2</translation>
-    </message>
-    <message>
-        <source>and %1 more</source>
-        <translation>und %1 weitere</translation>
-    </message>
-    <message>
-        <source>its state is missing, older than the last apply, or of another lineage. Check the backend settings, and run `plan` for details.</source>
-        <translation>sein Zustand fehlt, ist älter als der letzte Apply oder hat eine andere Lineage. Prüfen Sie die Backend-Einstellungen; `plan` nennt Einzelheiten.</translation>
-    </message>
-    <message>
-        <source>The backend of &apos;%1&apos; has an older copy of meta-state than this checkout: it was restored from a backup or edited. If that was a mistake, restore the newer one.</source>
-        <translation>Das Backend von &apos;%1&apos; hat eine ältere Kopie des Meta-Zustands als dieser Checkout: Es wurde aus einer Sicherung wiederhergestellt oder bearbeitet. Falls das ein Versehen war, stellen Sie den neueren Stand wieder her.</translation>
-    </message>
-    <message>
-        <source>meta-state is behind the backend of &apos;%1&apos;:</source>
-        <translation>Der Meta-Zustand ist älter als das Backend von &apos;%1&apos;:</translation>
-    </message>
-    <message>
-        <source>meta-state was behind the backend of &apos;%1&apos;.</source>
-        <translation>Der Meta-Zustand war älter als das Backend von &apos;%1&apos;.</translation>
-    </message>
-    <message>
         <source>Pull the latest commit. If that does not help, update meta-state with `cs-image-system state sync`, which changes no resource.</source>
         <translation>Holen Sie den neuesten Commit. Wenn das nicht hilft, aktualisieren Sie den Meta-Zustand mit `cs-image-system state sync`; das ändert keine Ressource.</translation>
     </message>
@@ -8414,22 +8401,6 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
     <message>
         <source>%1 was not checked for resources that an interrupted apply left: %2</source>
         <translation>%1 wurde nicht auf Ressourcen geprüft, die ein unterbrochener Apply hinterlassen hat: %2</translation>
-    </message>
-    <message>
-        <source>Run `cs-image-system state import` to keep it, or delete it.</source>
-        <translation>Führen Sie `cs-image-system state import` aus, um die Ressource zu behalten, oder löschen Sie sie.</translation>
-    </message>
-    <message>
-        <source>Terminate it.</source>
-        <translation>Terminieren Sie die Instanz.</translation>
-    </message>
-    <message>
-        <source>DUPLICATE: %1 already has the tags of %2 &apos;%3&apos; but is in no state, probably after an interrupted apply. %4 If it belongs to something else, pass --allow-change %5=duplicate.</source>
-        <translation>DUPLICATE: %1 hat bereits die Tags von %2 &apos;%3&apos;, steht aber in keinem Zustand, vermutlich nach einem unterbrochenen Apply. %4 Wenn sie zu etwas anderem gehört, geben Sie --allow-change %5=duplicate an.</translation>
-    </message>
-    <message>
-        <source>CHECKOUT BEHIND: the tags of %1 have the policy %2, which this checkout has not seen and the plan ignores. Pull the latest commit, or pass --allow-change %1=overwrite.</source>
-        <translation>CHECKOUT BEHIND: Die Tags von %1 enthalten die Richtlinie %2, die dieser Checkout nicht kennt und der Plan missachtet. Holen Sie den neuesten Commit oder geben Sie --allow-change %1=overwrite an.</translation>
     </message>
     <message>
         <source>No lease keeps other runs out while the side effects of %1 are carried out. The plan is checked again immediately before each. Cause: %2</source>
@@ -8706,10 +8677,6 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
     <message>
         <source>Storage &apos;%1&apos; was destroyed without `final_snapshot: true`, so there is no snapshot to restore. If `snapshot list %1` shows a backup, pass it with --snapshot.</source>
         <translation>Der Speicher „%1“ wurde ohne `final_snapshot: true` gelöscht, daher gibt es keinen Snapshot zum Wiederherstellen. Wenn `snapshot list %1` eine Sicherung zeigt, übergeben Sie sie mit --snapshot.</translation>
-    </message>
-    <message>
-        <source>Instance &apos;%1&apos; is stopped, and changing its type would start it. Run `start %1` and apply again, or set its `machine_type` to %2.</source>
-        <translation>Die Instanz „%1“ ist gestoppt, und ein Wechsel des Typs würde sie starten. Führen Sie `start %1` aus und wenden Sie erneut an, oder setzen Sie ihren `machine_type` auf %2.</translation>
     </message>
     <message>
         <source>Whether the role %1 exists was not checked: %2</source>
@@ -9068,14 +9035,6 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
         <translation>%1 wird nicht angewendet: Die Builds oder ihre Verwendung haben sich nach dem Plan geändert. Starten Sie den Lauf erneut.</translation>
     </message>
     <message>
-        <source>The backend of &apos;%1&apos; has an older copy of meta-state than this checkout.</source>
-        <translation>Das Backend von &apos;%1&apos; hat eine ältere Kopie des Meta-Zustands als dieser Checkout.</translation>
-    </message>
-    <message>
-        <source>meta-state is behind the backend of &apos;%1&apos;.</source>
-        <translation>Der Meta-Zustand ist älter als das Backend von &apos;%1&apos;.</translation>
-    </message>
-    <message>
         <source>A real plan would update meta-state.</source>
         <translation>Ein echter Plan würde den Meta-Zustand aktualisieren.</translation>
     </message>
@@ -9219,24 +9178,33 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
         <source>Cannot create %1. Check the permissions and the free space.</source>
         <translation>%1 kann nicht erstellt werden. Prüfen Sie die Berechtigungen und den freien Speicherplatz.</translation>
     </message>
-</context>
-<context>
-    <name>csis::runs::Engine</name>
-    <message>
-        <source>stopped</source>
-        <translation>angehalten</translation>
-    </message>
-    <message>
-        <source>Validation failed with %1 error(s)</source>
-        <translation>Die Prüfung des Baums schlug mit %1 Fehler(n) fehl</translation>
-    </message>
     <message>
         <source>Generation failed</source>
         <translation>Das Erzeugen schlug fehl</translation>
     </message>
     <message>
+        <source>--migrate-state: &apos;%1&apos; is not a root module of this run</source>
+        <translation>--migrate-state: „%1“ ist kein Root-Modul dieses Laufs</translation>
+    </message>
+    <message>
         <source>Write the generated files</source>
         <translation>Die erzeugten Dateien schreiben</translation>
+    </message>
+    <message>
+        <source>Brings the generated files up to date with the configuration.</source>
+        <translation>Bringt die erzeugten Dateien auf den Stand der Konfiguration.</translation>
+    </message>
+    <message>
+        <source>The configuration allows it to be applied.</source>
+        <translation>Die Konfiguration erlaubt das Anwenden.</translation>
+    </message>
+    <message>
+        <source>The configuration does not allow it to be applied, so it stops after the gate.</source>
+        <translation>Die Konfiguration erlaubt das Anwenden nicht, daher endet es nach dem Gate.</translation>
+    </message>
+    <message>
+        <source>It reads the state of %1.</source>
+        <translation>Sie liest den Zustand von %1.</translation>
     </message>
     <message>
         <source>First bind: instance %1 would bind to build %2 (series head; dry run)</source>
@@ -9255,24 +9223,16 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
         <translation>[%1] Nacharbeiten schlugen für %2 fehl</translation>
     </message>
     <message>
-        <source>The gate was not passed in lifecycle %1</source>
-        <translation>Das Gate wurde im Lebenszyklus %1 nicht bestanden</translation>
+        <source>Everything was applied, but the generated files could not be updated: %1</source>
+        <translation>Alles wurde angewendet, aber die generierten Dateien konnten nicht aktualisiert werden: %1</translation>
     </message>
     <message>
-        <source>Apply failed for lifecycle %1</source>
-        <translation>Das Anwenden schlug für Lebenszyklus %1 fehl</translation>
+        <source>unused aliases were returned to the pool</source>
+        <translation>ungenutzte Aliasse sind wieder verfügbar</translation>
     </message>
     <message>
-        <source>It reads the state of %1.</source>
-        <translation>Sie liest den Zustand von %1.</translation>
-    </message>
-    <message>
-        <source>the run could not be added to meta-state/runs.yaml: %1</source>
-        <translation>der Lauf konnte nicht in meta-state/runs.yaml eingetragen werden: %1</translation>
-    </message>
-    <message>
-        <source>state query: %1</source>
-        <translation>Zustandsabfrage: %1</translation>
+        <source>Copied the OpenTofu modules to tfmodules/. Commit them with the project.</source>
+        <translation>Die OpenTofu-Module wurden nach tfmodules/ kopiert. Committen Sie sie mit dem Projekt.</translation>
     </message>
     <message>
         <source>dry run, not contacted</source>
@@ -9283,40 +9243,71 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
         <translation>Warnung: Der Meta-Zustand enthält Einträge aus Sandbox-Läufen einer älteren Version. Verschieben Sie sie mit `cs-image-system sandbox move-records`.</translation>
     </message>
     <message>
-        <source>--migrate-state: &apos;%1&apos; is not a root module of this run</source>
-        <translation>--migrate-state: „%1“ ist kein Root-Modul dieses Laufs</translation>
-    </message>
-    <message>
-        <source>%1 is left over from an earlier run and is not executed</source>
-        <translation>%1 stammt aus einem früheren Lauf und wird nicht ausgeführt</translation>
+        <source>state query: %1</source>
+        <translation>Zustandsabfrage: %1</translation>
     </message>
     <message>
         <source>state query: checking meta-state only; the account is not contacted</source>
         <translation>state query: nur der Meta-Zustand wird geprüft; das Konto wird nicht abgefragt</translation>
     </message>
     <message>
-        <source>unused aliases were returned to the pool</source>
-        <translation>ungenutzte Aliasse sind wieder verfügbar</translation>
+        <source>Validation failed with %1 error(s)</source>
+        <translation>Die Prüfung des Baums schlug mit %1 Fehler(n) fehl</translation>
     </message>
     <message>
-        <source>Brings the generated files up to date with the configuration.</source>
-        <translation>Bringt die erzeugten Dateien auf den Stand der Konfiguration.</translation>
+        <source>%1 is left over from an earlier run and is not executed</source>
+        <translation>%1 stammt aus einem früheren Lauf und wird nicht ausgeführt</translation>
     </message>
     <message>
-        <source>The configuration allows it to be applied.</source>
-        <translation>Die Konfiguration erlaubt das Anwenden.</translation>
+        <source>The gate was not passed in lifecycle %1</source>
+        <translation>Das Gate wurde im Lebenszyklus %1 nicht bestanden</translation>
     </message>
     <message>
-        <source>The configuration does not allow it to be applied, so it stops after the gate.</source>
-        <translation>Die Konfiguration erlaubt das Anwenden nicht, daher endet es nach dem Gate.</translation>
+        <source>the run could not be added to meta-state/runs.yaml: %1</source>
+        <translation>der Lauf konnte nicht in meta-state/runs.yaml eingetragen werden: %1</translation>
     </message>
     <message>
-        <source>Everything was applied, but the generated files could not be updated: %1</source>
-        <translation>Alles wurde angewendet, aber die generierten Dateien konnten nicht aktualisiert werden: %1</translation>
+        <source>Unknown side effect &apos;%1&apos;. Generate the runner script again.</source>
+        <translation>Unbekannte Nebenwirkung „%1“. Erzeugen Sie das Runner-Skript neu.</translation>
     </message>
     <message>
-        <source>Copied the OpenTofu modules to tfmodules/. Commit them with the project.</source>
-        <translation>Die OpenTofu-Module wurden nach tfmodules/ kopiert. Committen Sie sie mit dem Projekt.</translation>
+        <source>%1: %2. Restore it from a backup.</source>
+        <translation>%1: %2. Stellen Sie die Datei aus einem Backup wieder her.</translation>
+    </message>
+</context>
+<context>
+    <name>csis::runs::MetaStateUpdate</name>
+    <message>
+        <source>Cannot compare meta-state with the backend of &apos;%1&apos;: %2</source>
+        <translation>Der Meta-Zustand kann nicht mit dem Backend von &apos;%1&apos; verglichen werden: %2</translation>
+    </message>
+    <message>
+        <source>and %1 more</source>
+        <translation>und %1 weitere</translation>
+    </message>
+    <message>
+        <source>its state is missing, older than the last apply, or of another lineage. Check the backend settings, and run `plan` for details.</source>
+        <translation>sein Zustand fehlt, ist älter als der letzte Apply oder hat eine andere Lineage. Prüfen Sie die Backend-Einstellungen; `plan` nennt Einzelheiten.</translation>
+    </message>
+    <message>
+        <source>The backend of &apos;%1&apos; has an older copy of meta-state than this checkout: it was restored from a backup or edited. If that was a mistake, restore the newer one.</source>
+        <translation>Das Backend von &apos;%1&apos; hat eine ältere Kopie des Meta-Zustands als dieser Checkout: Es wurde aus einer Sicherung wiederhergestellt oder bearbeitet. Falls das ein Versehen war, stellen Sie den neueren Stand wieder her.</translation>
+    </message>
+    <message>
+        <source>meta-state is behind the backend of &apos;%1&apos;:</source>
+        <translation>Der Meta-Zustand ist älter als das Backend von &apos;%1&apos;:</translation>
+    </message>
+    <message>
+        <source>meta-state was behind the backend of &apos;%1&apos;.</source>
+        <translation>Der Meta-Zustand war älter als das Backend von &apos;%1&apos;.</translation>
+    </message>
+    <message>
+        <source>The backend of &apos;%1&apos; has an older copy of meta-state than this checkout.</source>
+        <translation>Das Backend von &apos;%1&apos; hat eine ältere Kopie des Meta-Zustands als dieser Checkout.</translation>
+    </message>
+    <message>
+        <source>meta-state is behind the backend of &apos;%1&apos;.</source>
+        <translation>Der Meta-Zustand ist älter als das Backend von &apos;%1&apos;.</translation>
     </message>
 </context>
 <context>
@@ -14087,6 +14078,10 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
     <message>
         <source>%1: changing its ownership tags would replace its instances. Remove `tag` from `instance_refresh.triggers` until they are changed. For a rename, use a moved block.</source>
         <translation>%1: Eine Änderung der Besitz-Tags würde die Instanzen ersetzen. Entfernen Sie `tag` aus `instance_refresh.triggers`, bis die Tags geändert sind. Verwenden Sie zum Umbenennen einen moved-Block.</translation>
+    </message>
+    <message>
+        <source>it has no configuration</source>
+        <translation>er enthält keine Konfiguration</translation>
     </message>
 </context>
 <context>
