@@ -50,7 +50,7 @@ csis_setup_tools() {
         csis_choose_entry
         # Creating the root uses one core, so download the tools meanwhile. The call below reports any failure.
         if [ ! -d "$CSIS_ROOT" ] && csis_has_micromamba; then
-            csis_ensure_toolchain "${CSIS_PURPOSE:-}" "${1:-$PWD}" &
+            csis_logged csis_ensure_toolchain "${CSIS_PURPOSE:-}" "${1:-$PWD}" &
             download=$!
         fi
         csis_ensure_root "${groups[@]}" || exit 1

@@ -92,6 +92,20 @@ wait "$two"
 same "the second of two starts succeeds" 0 $?
 same "two starts make one root" 1 "$(calls)"
 
+# --- the tools are downloaded meanwhile: this root waits for them
+cat >"$work/overlap" <<'SCRIPT'
+source "$1/packaging/lib/setup.sh"
+csis_has_micromamba() { :; }
+csis_choose_entry() { :; }
+csis_plan_mounts() { :; }
+csis_ensure_toolchain() { echo "$1" >>"$CSIS_CACHE/tools"; }
+csis_ensure_root() { until [ -e "$CSIS_CACHE/tools" ]; do sleep 0.1; done; }
+csis_setup_tools
+SCRIPT
+rm -rf "$CSIS_STUDIO_ROOT"
+CSIS_STUDIO_MODE=root CSIS_PURPOSE=headless timeout 60 bash -euo pipefail "$work/overlap" "$source_dir"
+same "the tools are requested during and after the root" 'headless headless' "$(xargs <"$work/cache/tools")"
+
 # --- a folder of somebody else
 rm -rf "$CSIS_STUDIO_ROOT"
 mkdir -p "$CSIS_STUDIO_ROOT"
