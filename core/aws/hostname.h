@@ -9,7 +9,4 @@ namespace csis::aws {
 /// `<name>-NNN` of a machine's generation, the number at least three digits long.
 QString canonicalHostname(const QString &name, int generation);
 
-/// Why a text is no label of a host name; empty when it is one.
-QString hostnameFault(const QString &hostname);
-
 } // namespace csis::aws

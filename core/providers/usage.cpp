@@ -9,7 +9,6 @@
 #include "core/terraform/versions.h"
 
 #include <QJsonArray>
-#include <QJsonDocument>
 #include <QJsonObject>
 
 using namespace Qt::StringLiterals;

@@ -6,7 +6,6 @@
 #include "core/stateless/blocks.h"
 
 #include <QJsonArray>
-#include <QJsonDocument>
 
 using namespace Qt::StringLiterals;
 

@@ -29,18 +29,6 @@ QByteArray hexDigest(const QByteArray &text)
 
 } // namespace
 
-QByteArray methodName(Method method)
-{
-    switch (method) {
-    case Method::Get: return "GET";
-    case Method::Post: return "POST";
-    case Method::Delete: return "DELETE";
-    case Method::Lock: return "LOCK";
-    case Method::Unlock: return "UNLOCK";
-    }
-    return {};
-}
-
 std::optional<StatePath> readPath(QByteArrayView text, bool upperCase)
 {
     const qsizetype cut = text.indexOf('/');

@@ -13,9 +13,6 @@ namespace csis::statestore {
 enum class Method { Get, Post, Delete, Lock, Unlock };
 inline constexpr std::array allMethods{Method::Get, Method::Post, Method::Delete, Method::Lock, Method::Unlock};
 
-/// "GET", "POST", "DELETE", "LOCK" or "UNLOCK"; other words are none.
-QByteArray methodName(Method method);
-
 /// The two names by which clients know a state.
 struct StatePath {
     QByteArray project;

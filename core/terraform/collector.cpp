@@ -107,11 +107,6 @@ Workspace &Collector::workspace(const QString &name, const QString &folder)
     return m_workspaces.last();
 }
 
-void Collector::add(Workspace workspace)
-{
-    m_workspaces.append(std::move(workspace));
-}
-
 RemoteState Collector::stateOf(const QString &producer, const QString &backendName, const QString &label,
                                const SourceList &sources) const
 {

@@ -20,8 +20,6 @@ public:
 
     /// The registrations of a workspace, made empty at the first call.
     Workspace &workspace(const QString &name, const QString &folder = {});
-    /// Adds a workspace that was filled elsewhere.
-    void add(Workspace workspace);
     const QList<Workspace> &workspaces() const { return m_workspaces; }
 
     /// Another root's state as a reference: in the backend named, else the producer's own, else the default. Unbound

@@ -49,20 +49,8 @@ class TestText : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void hostnames_data()
-    {
-        QTest::addColumn<QString>("name");
-        QTest::addColumn<QString>("fault");
-        QTest::newRow("good") << u"web-1-001"_s << QString();
-        QTest::newRow("empty") << QString() << u"is empty"_s;
-        QTest::newRow("long") << QString(64, u'a') << u"is 64 characters, over the 63 a hostname label allows"_s;
-        QTest::newRow("underscore") << u"a_b.c"_s << u"contains ['.', '_'], which a hostname may not"_s;
-        QTest::newRow("hyphen") << u"-a"_s << u"starts or ends with a hyphen, which a hostname may not"_s;
-    }
     void hostnames()
     {
-        QFETCH(QString, name);
-        QTEST(hostnameFault(name), "fault");
         QCOMPARE(canonicalHostname(u"web"_s, 2), u"web-002"_s);
         QCOMPARE(canonicalHostname(u"web"_s, 1234), u"web-1234"_s);
     }

@@ -44,7 +44,6 @@ private Q_SLOTS:
     {
         QFETCH(QByteArray, bytes);
         QFETCH(QString, text);
-        QCOMPARE(csis::log::plainText(bytes), text);
         // Split anywhere it reads the same.
         for (qsizetype cut = 0; cut <= bytes.size(); ++cut) {
             AnsiParser parser;

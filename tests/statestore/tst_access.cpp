@@ -109,8 +109,8 @@ private Q_SLOTS:
         QFETCH(QByteArray, target);
         QFETCH(bool, isState);
         QCOMPARE(matchRoute("GET", target).has_value(), isState);
-        for (const Method method : allMethods)
-            QCOMPARE(statusOf(methodName(method), target, {}), isState ? 401 : method == Method::Get ? 400 : 404);
+        for (const QByteArray method : {"GET", "POST", "DELETE", "LOCK", "UNLOCK"})
+            QCOMPARE(statusOf(method, target, {}), isState ? 401 : method == "GET" ? 400 : 404);
     }
 
     void upperCaseWhereItIsAskedFor()
@@ -158,12 +158,12 @@ private Q_SLOTS:
         QFETCH(QByteArray, user);
         QFETCH(QByteArray, path);
         QFETCH(QByteArray, methods);
-        for (const Method method : allMethods) {
-            const bool isAllowed = methods.split(' ').contains(methodName(method));
+        for (const QByteArray method : {"GET", "POST", "DELETE", "LOCK", "UNLOCK"}) {
+            const bool isAllowed = methods.split(' ').contains(method);
             // Without permission it is 403 whatever the password; with it a wrong one is 401.
-            QCOMPARE(statusOf(methodName(method), "/state/" + path, basic(user, "wrong")), isAllowed ? 401 : 403);
+            QCOMPARE(statusOf(method, "/state/" + path, basic(user, "wrong")), isAllowed ? 401 : 403);
             if (isAllowed && user != "operator")
-                QCOMPARE(statusOf(methodName(method), "/state/" + path, basic(user, "pass of " + user)), 200);
+                QCOMPARE(statusOf(method, "/state/" + path, basic(user, "pass of " + user)), 200);
         }
     }
 

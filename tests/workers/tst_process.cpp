@@ -269,15 +269,6 @@ private Q_SLOTS:
         }
     }
 
-    void linesAreCutWhereverTheTextWas()
-    {
-        LineSplitter lines;
-        QCOMPARE(lines.feed(u"one\r\ntw"), QStringList{u"one"_s});
-        QCOMPARE(lines.feed(u"o\n\nthree"), (QStringList{u"two"_s, QString()}));
-        QCOMPARE(lines.finish(), u"three"_s);
-        QCOMPARE(lines.finish(), QString());
-    }
-
     void badBytesBecomeAReplacement()
     {
         TextStream text;

@@ -103,14 +103,6 @@ EditorDocument::EditorDocument(const QString &path, QObject *parent) : QObject(p
 
 EditorDocument::~EditorDocument() = default;
 
-void EditorDocument::setPath(const QString &path)
-{
-    if (m_path == path)
-        return;
-    m_path = path;
-    Q_EMIT pathChanged();
-}
-
 void EditorDocument::setReadOnlyReason(const QString &reason)
 {
     if (m_readOnlyReason == reason)

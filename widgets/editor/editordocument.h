@@ -28,7 +28,6 @@ public:
     ~EditorDocument() override;
 
     QString path() const { return m_path; }
-    void setPath(const QString &path);
 
     /// Takes the bytes of the file as the clean state; the undo history starts here.
     void load(const QByteArray &bytes);
@@ -100,9 +99,7 @@ Q_SIGNALS:
     /// A step of a group was undone (or redone): its companions in other documents are due.
     void groupMoved(quint64 group, bool undone);
     void readOnlyChanged();
-    void diskChanged(); ///< the bytes that change marks compare with are others now
-    void pathChanged();
-
+    void diskChanged();
 private:
     struct Line;
     struct DiskLines;

@@ -52,11 +52,6 @@ void EditorView::showReplace()
     m_find->open(FindBar::Mode::Replace);
 }
 
-void EditorView::findNext(bool forward)
-{
-    m_find->find(forward);
-}
-
 void EditorView::showGoToLine()
 {
     m_find->open(FindBar::Mode::Line);

@@ -30,7 +30,6 @@ public:
 
     void showFind();
     void showReplace();
-    void findNext(bool forward = true);
     /// Asks for a line in the find bar's place.
     void showGoToLine();
 

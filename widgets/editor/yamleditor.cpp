@@ -105,7 +105,6 @@ void YamlEditor::setEditorDocument(EditorDocument *document)
         goTo(block.blockNumber(), position - block.position());
     });
     connect(document, &EditorDocument::readOnlyChanged, this, access);
-    connect(document, &EditorDocument::pathChanged, this, name);
     access();
     name();
     m_gutter->scheduleChanges();

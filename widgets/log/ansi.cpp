@@ -273,15 +273,4 @@ void AnsiParser::sgr()
     }
 }
 
-QString plainText(QByteArrayView bytes)
-{
-    AnsiParser parser;
-    QList<Line> lines;
-    parser.feed(bytes, lines);
-    QString text;
-    for (const Line &line : std::as_const(lines))
-        text += line.text + u'\n';
-    return text + parser.current().text;
-}
-
 } // namespace csis::log

@@ -67,7 +67,4 @@ private:
     qsizetype m_column = 0;
 };
 
-/// The text of a chunk without escape codes and with carriage returns applied.
-QString plainText(QByteArrayView bytes);
-
 } // namespace csis::log

@@ -177,11 +177,6 @@ void ProblemView::setJudged(bool judged)
         m_none->setContent(u"waiting"_s, tr("Not checked yet"), tr("Problems appear here once the project has loaded."));
 }
 
-void ProblemView::setCurrent(bool current)
-{
-    m_count->setEnabled(current);
-}
-
 void ProblemView::refresh()
 {
     int counts[3] = {};

@@ -36,8 +36,6 @@ public:
     void setFixSource(FixSource source);
     /// The cures of the chosen finding, to choose from.
     void showFixes();
-    /// Whether the findings are of the newest text, and what to say while they are not.
-    void setCurrent(bool current);
     ProblemModel *model() const { return m_model; }
     QTreeView *tree() const { return m_tree; }
     QLineEdit *filter() const { return m_filter; }

@@ -24,7 +24,6 @@ public:
     void ask(const desk::Review &review, bool isOutdated = false);
     void dismiss();
     QPushButton *applyButton() const { return m_apply; }
-    QPushButton *cancelButton() const { return m_cancel; }
     QLineEdit *confirmation() const { return m_confirmation; }
 Q_SIGNALS:
     /// `plans` maps each root module that was shown to the digest of its plan.

@@ -33,7 +33,6 @@ public:
     void setShown(const QString &id);
     QTreeWidget *list() const { return m_list; }
     QToolButton *againButton() const { return m_again; }
-    QToolButton *folderButton() const { return m_folder; }
     QToolButton *compareButton() const { return m_compare; }
     /// False while a run may not start.
     void setMayStart(bool may);

@@ -76,11 +76,6 @@ void RunFollower::feedError(const QByteArray &bytes)
     log({})->feed(bytes);
 }
 
-void RunFollower::note(const QString &text)
-{
-    log({})->note(text);
-}
-
 log::LogDocument *RunFollower::log(const QString &step)
 {
     log::LogDocument *&document = m_logs[step];

@@ -32,7 +32,6 @@ public:
     void feed(const QByteArray &bytes);
     /// What the worker writes beside its events.
     void feedError(const QByteArray &bytes);
-    void note(const QString &text);
     void stopStage(const QString &stage);
     void childEnded(int exitCode, bool byUser);
     void answered(bool yes);

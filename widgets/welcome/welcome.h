@@ -21,7 +21,6 @@ public:
     void setTemplates(const QStringList &names);
     /// Trees opened lately, the newest first.
     void setRecent(const QStringList &paths);
-    QPushButton *openButton() const { return m_open; }
 
 Q_SIGNALS:
     void openAsked();

@@ -83,21 +83,10 @@ bool Process::isRunning() const
     return m_job && m_job->isRunning();
 }
 
-qint64 Process::pid() const
-{
-    return m_job && m_job->isRunning() ? m_job->pid() : 0;
-}
-
 void Process::stop()
 {
     if (isRunning())
         m_job->stopFurther();
-}
-
-void Process::stop(StopStep from)
-{
-    if (isRunning())
-        m_job->stop(from);
 }
 
 void reapAll(int timeoutMs)

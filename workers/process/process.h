@@ -49,12 +49,9 @@ public:
 
     void start(const Command &command);
     bool isRunning() const;
-    qint64 pid() const; ///< also the process group; 0 when none runs
 
     /// Ends the whole group politely: interrupt, wait, terminate, wait, kill. Called again it goes one step further.
     void stop();
-    /// Goes to the given step of a stop at once.
-    void stop(StopStep from);
 
 Q_SIGNALS:
     void started(qint64 pid);

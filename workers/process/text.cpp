@@ -36,24 +36,4 @@ QString TextStream::finish()
     return m_decoder.decode(std::exchange(m_pending, {}));
 }
 
-QStringList LineSplitter::feed(QStringView text)
-{
-    QStringList lines;
-    qsizetype from = 0;
-    for (qsizetype end = text.indexOf(u'\n'); end >= 0; end = text.indexOf(u'\n', from)) {
-        QString line = std::exchange(m_rest, {}) + text.sliced(from, end - from).toString();
-        if (line.endsWith(u'\r'))
-            line.chop(1);
-        lines.append(line);
-        from = end + 1;
-    }
-    m_rest += text.sliced(from);
-    return lines;
-}
-
-QString LineSplitter::finish()
-{
-    return std::exchange(m_rest, {});
-}
-
 } // namespace csis::process

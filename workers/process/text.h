@@ -4,7 +4,6 @@
 
 #include <QString>
 #include <QStringDecoder>
-#include <QStringList>
 
 namespace csis::process {
 
@@ -19,18 +18,6 @@ public:
 private:
     QStringDecoder m_decoder{QStringDecoder::Utf8, QStringDecoder::Flag::Stateless | QStringDecoder::Flag::ConvertInitialBom};
     QByteArray m_pending;
-};
-
-/// Cuts text into lines without their ends ("\n" or "\r\n").
-class LineSplitter
-{
-public:
-    QStringList feed(QStringView text);
-    /// The last line when it had no end; empty otherwise.
-    QString finish();
-
-private:
-    QString m_rest;
 };
 
 } // namespace csis::process
