@@ -9,7 +9,7 @@
 #include "core/terraform/backendstateless.h"
 #include "core/terraform/effectkind.h"
 #include "workers/pipeline/initstamp.h"
-#include "workers/pipeline/planreview.h"
+#include "workers/pipeline/runchecks.h"
 #include "workers/pipeline/sideeffects.h"
 #include "workers/pipeline/speculativeproject.h"
 #include "workers/runs/planinputs.h"

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/gate/detailedplan.h"
 #include "workers/pipeline/runcontext.h"
 
 namespace csis::runs {
@@ -23,5 +24,14 @@ bool checkIntent(RunContext &context);
 
 /// Adds a note for each instance that does not have the declared accounts and file systems.
 void notePendingUpdates(const RunContext &context);
+
+// Checks of a project's plan that ask AWS.
+
+/// Blocks each create for which AWS already has an untracked resource.
+QList<gate::Block> duplicateBlocks(const RootInputs &inputs, const QString &account,
+                                   const QList<model::ItemRef> &created);
+
+/// Blocks a new backup policy or schedule whose role does not exist. AWS may accept it and then never run it.
+QList<gate::Block> missingRoleBlocks(const RootInputs &inputs, const QList<gate::ResourceChange> &changes);
 
 } // namespace csis::runs
