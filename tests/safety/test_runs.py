@@ -151,17 +151,18 @@ class Runs(ProjectTest):
             self.assertNotIn("terminate", process.communicate()[1])
         self.assertTrue(applied.exists())
 
-    def test_12_a_plan_that_cannot_be_read_after_the_gate_is_not_applied(self):
+    def test_12_nothing_is_applied_if_the_plan_or_its_report_cannot_be_read(self):
         (self.root / "slow").unlink(missing_ok=True)
         (self.root / "_private/storage/disks/storage-generation/applied").unlink(missing_ok=True)
         # The gates of both root modules run at once, and the second damages what the first has saved.
         saved = "$here/.csis/runs/$CSIS_RUN/storage.disks"
-        damage = f"until [ -e {saved}.gate.json ]; do sleep 0.1; done; truncate -s 20 {saved}.plan.json"
-        with self.edited("simulated-tofu", "show) ", f"show) [[ $PWD != */shares/* ]] || {{ {damage}; }}; "):
-            run = self.apply("--yes", "--no-state-query", code=1)
-        self.assertIn("disks is not applied: the plan cannot be read", run.text)
-        self.assertEqual(run.named("gate")[0]["verdict"], "not-evaluated")
-        self.assertNotIn("apply", self.calls())
+        for file in ("plan.json", "gate.json"):
+            damage = f"until [ -e {saved}.gate.json ]; do sleep 0.1; done; truncate -s 20 {saved}.{file}"
+            with self.edited("simulated-tofu", "show) ", f"show) [[ $PWD != */shares/* ]] || {{ {damage}; }}; "):
+                run = self.apply("--yes", "--no-state-query", code=1)
+            self.assertRegex(run.text, f"disks is not applied, because .*{file} is missing or damaged")
+            self.assertEqual(run.named("gate")[0]["verdict"], "not-evaluated")
+            self.assertNotIn("apply", self.calls())
 
     def test_13_every_way_to_start_a_run_keeps_its_options_and_effects(self):
         for command, options, writes_journal, calls in (

@@ -201,9 +201,12 @@ void ProjectRoot::readSideEffects(const PlannedStep &step, const process::Outcom
 {
     if (outcome.ok()) {
         const Concealer concealer(m_context.opened);
-        const QByteArray listed = contentsOf(folder() + u'/' + sideEffectsFile);
-        m_gate.sideEffects = events::sideEffectsFrom(
-            QJsonDocument::fromJson(concealer.isNeeded() ? concealer.json(listed) : listed)["effects"_L1]);
+        const QString file = folder() + u'/' + sideEffectsFile;
+        const QByteArray listed = concealer.isNeeded() ? concealer.json(contentsOf(file)) : contentsOf(file);
+        const QJsonValue effects = QJsonDocument::fromJson(listed)["effects"_L1];
+        if (!effects.isArray())
+            rejectUnreadable(file);
+        m_gate.sideEffects = events::sideEffectsFrom(effects);
         m_gate.sideEffects.removeIf([](const events::SideEffect &one) { return one.kind == "check"_L1; });
     } else {
         // The log begins with the command line.
@@ -212,7 +215,7 @@ void ProjectRoot::readSideEffects(const PlannedStep &step, const process::Outcom
         m_gate.rule = u"side-effect"_s;
         m_gate.blocks = {{m_gate.rule, log.trimmed().section(u'\n', 1)}};
     }
-    m_gate.unchanged = m_gate.unchanged && outcome.ok() && m_gate.sideEffects.isEmpty();
+    m_gate.unchanged = m_gate.unchanged && m_gate.passed() && m_gate.sideEffects.isEmpty();
 }
 
 // The apply check compares the generated files and the modules.

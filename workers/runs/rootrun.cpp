@@ -163,13 +163,13 @@ void RootRun::finishStep(const process::Outcome &outcome)
         m_terms.reset();
         readGateResult(outcome);
         m_gate.root = name();
-        if (m_status == Status::Ok && !m_gate.passed())
-            setStatus(Status::Failed);
     }
     if (const Result<void> done = afterStep(step, outcome); !done) {
         m_session.report(done.error().message);
         setStatus(Status::Failed);
     }
+    if (reviews && m_status == Status::Ok && !m_gate.passed())
+        setStatus(Status::Failed);
     if (reviews && nextKind() != StepKind::ListEffects)
         finishReview();
 }
@@ -235,24 +235,28 @@ void RootRun::readGateResult(const process::Outcome &outcome)
     }
     m_gate = {events::gateReportFrom(QJsonDocument::fromJson(contentsOf(report)).object())};
     m_gate.report = report;
-    // The exit code decides, whatever became of the report.
-    if (outcome.ok() || m_gate.passed())
-        m_gate.verdict = outcome.ok() ? gate::Outcome::Passed : gate::Outcome::NotEvaluated;
-    if (!outcome.ok())
-        return;
-    Result<gate::DetailedPlan> read = gate::readDetailedPlan(contentsOf(planJsonPath()));
-    if (!read) {
-        m_gate.verdict = gate::Outcome::NotEvaluated;
-        m_gate.rule = u"unreadable"_s;
-        m_gate.blocks = {{m_gate.rule, m_session.conceal(tr("%1 is not applied: %2").arg(name(), read.error().message))}};
-        m_session.report(m_gate.blocks.first().message);
+    if (!outcome.ok()) {
+        if (m_gate.passed())
+            m_gate.verdict = gate::Outcome::NotEvaluated;
         return;
     }
+    Result<gate::DetailedPlan> read = gate::readDetailedPlan(contentsOf(planJsonPath()));
+    if (!read || !m_gate.counts)
+        return rejectUnreadable(read ? report : planJsonPath());
+    m_gate.verdict = gate::Outcome::Passed;
     m_gatedPlan = std::move(*read);
     // An approval is stored, so it must not hold the digest of a decrypted value.
     if (const auto terms = planJsonPath() == plan ? m_gatedPlan.terms : gate::readTerms(contentsOf(plan)))
         m_terms = *terms;
     m_gate.unchanged = m_terms && m_terms->isEmpty();
+}
+
+void RootRun::rejectUnreadable(const QString &file)
+{
+    m_gate.verdict = gate::Outcome::NotEvaluated;
+    m_gate.rule = u"unreadable"_s;
+    m_gate.blocks = {{m_gate.rule, tr("%1 is not applied, because %2 is missing or damaged. Plan again.").arg(name(), file)}};
+    m_session.report(m_gate.blocks.first().message);
 }
 
 void RootRun::announceGate() const

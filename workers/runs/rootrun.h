@@ -75,6 +75,8 @@ protected:
     /// Called last, whatever the status.
     virtual Result<void> record() { return {}; }
 
+    /// Fails the root module. A file of the review that cannot be read must never look like an empty one.
+    void rejectUnreadable(const QString &file);
     /// The plan's JSON in plaintext, which `gate-plan` writes.
     QString planJsonPath() const;
     /// What an approval covers: the plan and its side effects.
