@@ -7,6 +7,7 @@ import json
 import os
 import re
 import shlex
+import subprocess
 
 from strictaws import StrictAccount, denied_by, error
 from support import EMULATOR, INSTANCES, KEY, SOURCE, STORAGES, TOFU, main
@@ -95,6 +96,7 @@ class FirstAccount(StrictAccount):
         lab = self.project
         self.assertIn("Nothing is missing.", self.cli("bootstrap").stdout)
         self.assertRegex(self.cli("bootstrap", "--remove", "--yes", code=1).text, "still used by i-")
+        self.check_bootstrap_state()
         (lab / "_bootstrap").rename(self.home / "first-checkout")
         self.assertIn("Not checked: whether the existing instance profile", self.cli("bootstrap").stdout)
         self.assertIn("Nothing was removed", self.cli("bootstrap", "--remove", "--yes").stdout)
@@ -103,6 +105,24 @@ class FirstAccount(StrictAccount):
         self.init_project("neighbor")
         self.assertRegex(self.cli("bootstrap", "--plan").text, r"did not create: .*vpce-\w+ \(csis-lab-ssm\)")
         self.project = lab
+
+    def check_bootstrap_state(self):
+        """Neither a damaged nor an encrypted state passes for one without resources."""
+        (state,) = self.project.glob("_bootstrap/*/terraform.tfstate")
+        plain = state.read_bytes()
+        state.write_bytes(plain[:100])
+        self.assertIn("Restore it from a backup", self.cli("bootstrap", "--remove", "--yes", code=1).text)
+        empty = self.home / "empty"
+        empty.mkdir()
+        self.env["TF_ENCRYPTION"] = """key_provider "pbkdf2" "key" { passphrase = "a passphrase for this test" }
+            method "aes_gcm" "sealed" { keys = key_provider.pbkdf2.key }
+            state { method = method.aes_gcm.sealed }"""
+        subprocess.run(["tofu", "state", "push", "-"], input=plain, cwd=empty, env=self.env, check=True)
+        (empty / state.name).replace(state)
+        self.assertIn("encrypted_data", state.read_text())
+        self.assertIn("still used by i-", self.cli("bootstrap", "--remove", "--yes", code=1).text)
+        del self.env["TF_ENCRYPTION"]
+        state.write_bytes(plain)
 
     def empty_state_bucket(self):
         s3 = self.aws("s3")

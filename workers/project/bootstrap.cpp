@@ -25,6 +25,7 @@
 
 #include <QDir>
 #include <QLockFile>
+#include <QTemporaryDir>
 
 using namespace Qt::StringLiterals;
 
@@ -121,11 +122,25 @@ private:
     Result<void> readState()
     {
         const QString file = m_folder + u"/terraform.tfstate"_s;
+        const auto parse = [](const QByteArray &json) { return readTofuState(json); };
         return (QFile::exists(file) ? files::DiskFiles().read(file) : QByteArray())
-            .and_then([](const QByteArray &json) { return readTofuState(json); })
+            .and_then(parse)
+            .or_else([&](const Error &error) -> Result<TofuState> {
+                if (error.code != "encrypted"_L1)
+                    return std::unexpected(error);
+                constexpr int timeoutMs = 300'000;
+                const auto apply = aws::bootstrapSteps(*m_tree.configuration, m_runtime, true, false).last();
+                const QTemporaryDir copy; // without a configuration, OpenTofu needs no `init`
+                if (!copy.isValid() || !QFile::copy(file, copy.filePath(u"terraform.tfstate"_s)))
+                    return std::unexpected(error);
+                const process::Command pull{
+                    apply.step.program, {u"state"_s, u"pull"_s}, copy.path(), m_environment};
+                return process::output(pull, timeoutMs, error.id).and_then(parse);
+            })
             .transform([this](const TofuState &state) { m_state = state; })
             .transform_error([&](const Error &error) {
-                return Error{error.id, tr("%1: %2. Restore it from a backup.").arg(file, error.message)};
+                const QString text = tr("%1: %2. Restore it from a backup, or check TF_ENCRYPTION.");
+                return Error{error.id, text.arg(file, error.message)};
             });
     }
 
