@@ -60,6 +60,16 @@ quint32 Parser::escape(quint32 at)
 // An interpolation or a directive at `${` or `%{`: behind its closing brace. When it cannot be read the parse has failed.
 quint32 Parser::insertion(Pieces &pieces, quint32 at)
 {
+    // A sign alone means itself, two before a brace mean one.
+    quint32 brace = at;
+    while (brace < m_size && m_text[brace] == m_text[at])
+        ++brace;
+    if (brace >= m_size || m_text[brace] != '{')
+        return brace;
+    if (brace - at > 1) {
+        pieces.flags |= TemplateEscapes;
+        return brace + 1;
+    }
     if (at > pieces.textBegin)
         append(pieces.parts, add(NodeKind::TemplateText, pieces.textBegin, at));
     const bool isDirective = m_text[at] == '%';
@@ -211,19 +221,6 @@ NodeId Parser::quotedTemplate()
             at = escape(at);
             continue;
         }
-        // A sign alone means itself, two before a brace mean one.
-        quint32 end = at;
-        while (end < m_size && m_text[end] == c)
-            ++end;
-        if (end >= m_size || m_text[end] != '{') {
-            at = end;
-            continue;
-        }
-        if (end - at > 1) {
-            pieces.flags |= TemplateEscapes;
-            at = end + 1;
-            continue;
-        }
         at = insertion(pieces, at);
         if (m_failed)
             return close(NodeKind::Template, begin, pieces.parts, pieces.flags | TemplateBroken);
@@ -294,18 +291,6 @@ NodeId Parser::heredoc()
         if (c == '\n') {
             ++at;
             lineBegins = true;
-            continue;
-        }
-        quint32 end = at;
-        while (end < m_size && m_text[end] == c)
-            ++end;
-        if (end >= m_size || m_text[end] != '{') {
-            at = end;
-            continue;
-        }
-        if (end - at > 1) {
-            pieces.flags |= TemplateEscapes;
-            at = end + 1;
             continue;
         }
         at = insertion(pieces, at);

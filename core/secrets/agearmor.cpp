@@ -139,13 +139,4 @@ Read readArmor(Read armored)
     return [armor = std::make_shared<Armor>(std::move(armored))](std::span<unsigned char> buffer) { return armor->read(buffer); };
 }
 
-QByteArray armored(Bytes bytes)
-{
-    const QByteArray text = encodeBase64(bytes, true);
-    QByteArray result = head.toByteArray() + '\n';
-    for (qsizetype at = 0; at < text.size(); at += lineLength)
-        result += text.sliced(at, std::min(lineLength, text.size() - at)) + '\n';
-    return result + foot.toByteArray() + '\n';
-}
-
 } // namespace csis::secrets::age

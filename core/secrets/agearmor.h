@@ -12,7 +12,4 @@ bool isArmored(QByteArrayView text);
 /// The bytes inside an armor. Everything that is not exactly an armor is an "age.armor" error, blanks around it aside.
 Read readArmor(Read armored);
 
-/// Bytes in armor, with LF line ends.
-QByteArray armored(Bytes bytes);
-
 } // namespace csis::secrets::age

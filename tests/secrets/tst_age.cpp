@@ -3,6 +3,7 @@
 #include "core/secrets/age.h"
 #include "core/secrets/agearmor.h"
 #include "core/secrets/bech32.h"
+#include "tests/secrets/armored.h"
 #include "tests/support/countingrandom.h"
 #include "tests/support/testmain.h"
 
@@ -111,7 +112,7 @@ private Q_SLOTS:
         QCOMPARE(refused.error().id, u"age.no-match"_s);
         const std::array several{stranger, other};
         QVERIFY(age::decrypt(*file, several));
-        const auto inArmor = age::decrypt(age::armored(bytesOf(*file)), {&mine, 1});
+        const auto inArmor = age::decrypt(csis::test::armored(*file), {&mine, 1});
         QVERIFY(inArmor);
         QCOMPARE(viewOf(*inArmor).toByteArray(), plain);
     }

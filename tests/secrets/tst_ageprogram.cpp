@@ -3,6 +3,7 @@
 // The `age` program opens what we write, and we open what it writes.
 #include "core/secrets/age.h"
 #include "core/secrets/agearmor.h"
+#include "tests/secrets/armored.h"
 #include "tests/support/countingrandom.h"
 #include "tests/support/program.h"
 
@@ -77,7 +78,7 @@ private Q_SLOTS:
         const auto file = age::encrypt(bytesOf(plain), recipients, random);
         QVERIFY(file);
         QCOMPARE(run(m_age, {u"-d"_s, u"-i"_s, m_identityFile}, *file), plain);
-        QCOMPARE(run(m_age, {u"-d"_s, u"-i"_s, m_identityFile}, age::armored(bytesOf(*file))), plain);
+        QCOMPARE(run(m_age, {u"-d"_s, u"-i"_s, m_identityFile}, csis::test::armored(*file)), plain);
     }
 
     void weOpenWhatItWrites()

@@ -41,14 +41,6 @@ EffectsRun::EffectsRun(RunContext &context, lifecycle::Lifecycle lifecycle)
         m_steps.steps.removeLast();
 }
 
-RootRun::Status EffectsRun::run()
-{
-    prepare();
-    runRest();
-    close();
-    return status();
-}
-
 Result<EffectsRun::Effects> EffectsRun::currentEffects()
 {
     return m_context.reloadRecords()

@@ -16,9 +16,6 @@ public:
 
     EffectsRun(RunContext &context, lifecycle::Lifecycle lifecycle);
 
-    /// Plans, and applies unless the run stops after the gate.
-    Status run();
-
 protected:
     struct Effects
     {

@@ -43,10 +43,10 @@ void noteExceededBudget(const RunContext &run)
 } // namespace
 
 ProjectRun::ProjectRun(RunRequest request, LoadedTree tree, Clock::Instant started, const Channels &channels)
-    : m_run{{channels}, std::move(request), std::move(tree), started}
+    : m_run{{channels}, std::move(request), std::move(tree)}
 {
     m_run.emitted = configurationForTarget(m_run.tree);
-    m_run.id = m_run.summary.runId = csis::runId(m_run.started);
+    m_run.id = m_run.summary.runId = csis::runId(started);
     m_run.opened = m_run.tree.configuration->opened;
     m_run.summary.dryRun = m_request.isDryRun();
     m_run.summary.overlays = m_request.overlays;

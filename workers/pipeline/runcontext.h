@@ -27,7 +27,6 @@ struct RunContext : RunSession
 {
     RunRequest request;
     LoadedTree tree;
-    Clock::Instant started;
 
     config::ConfigurationPtr emitted; ///< the configuration as it applies to the target
     TargetEnvironment target;

@@ -264,7 +264,8 @@ private:
                 return checkAccount(account);
             });
         });
-        const RootRun::Status status = root.runAlone();
+        root.announce();
+        const RootRun::Status status = root.run();
         if (status == RootRun::Status::Ok)
             return root.hasChanges();
         return failure(u"bootstrap.run"_s,

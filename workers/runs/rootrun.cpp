@@ -66,9 +66,8 @@ void RootRun::setStatus(Status status)
     m_session.stepFailed |= status == Status::Failed;
 }
 
-RootRun::Status RootRun::runAlone()
+RootRun::Status RootRun::run()
 {
-    m_session.events.send(events::StepsPlanned{m_steps.announced()});
     prepare();
     runRest();
     close();

@@ -52,8 +52,9 @@ public:
     void skipApply();
     /// Records the result and reports the end of the root module.
     void close();
-    /// All of the above, for a run with one root module.
-    Status runAlone();
+    /// All of the above, for a root module that runs by itself.
+    Status run();
+    void announce() const { m_session.events.send(events::StepsPlanned{m_steps.announced()}); }
 
 protected:
     /// The directory in which the step runs.

@@ -267,7 +267,8 @@ EstateResult runEstate(const EstateJob &job, runs::RunSession &session)
         } else {
             using enum runs::RootRun::Status;
             EstateRoot root(session, job, planner);
-            const runs::RootRun::Status status = root.runAlone();
+            root.announce();
+            const runs::RootRun::Status status = root.run();
             result = {status == Ok ? 0 : status == Failed ? 1 : blockedExitCode, root.hasApplied()};
             if (status == Failed && session.error.isEmpty()) // it was stopped between two steps
                 session.report(planner.access().applyError().message);

@@ -11,6 +11,7 @@
 #include "core/secrets/markers.h"
 #include "core/secrets/publicsafe.h"
 #include "core/secrets/reveal.h"
+#include "tests/secrets/armored.h"
 #include "tests/support/countingrandom.h"
 
 using namespace Qt::StringLiterals;
@@ -54,7 +55,7 @@ void csis::fuzz::tryOne(const QByteArray &bytes)
     const auto identity = age::Identity::generate(random);
     require(!age::decrypt(bytes, {&*identity, 1}), "no file of others is for this key");
     age::readHeader(*std::make_unique<age::Input>(age::readFrom(bytes)));
-    const auto armor = age::decrypt(age::armored(bytesOf(bytes)), {&*identity, 1});
+    const auto armor = age::decrypt(csis::test::armored(bytes), {&*identity, 1});
     require(!armor && armor.error().id != "age.armor"_L1, "an armor of ours is sound");
     if (const auto word = decodeBech32(bytes))
         require(viewOf(encodeBech32(word->prefix, word->data)).toByteArray() == bytes.toLower(), "a word is written as it was read");
