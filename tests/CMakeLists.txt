@@ -22,7 +22,7 @@ foreach(listfile ${folders})
 endforeach()
 
 # These tests start a provider for each command, as users do. See docs/dev/test-speed.md.
-set(unpooled "^(providers_.*|safety_reuse_.*|sandbox[.]terraform_.*|stateless_(life|public_modules)|stateserver_.*)$")
+set(unpooled "^(providers_.*|safety_reuse_.*|sandbox[.]terraform_.*|stateless_(life|public_modules)|stateserver_.*|team_reviews)$")
 
 # No test may query the instance metadata service or check for updates. GOGC saves the AWS provider CPU time.
 function(csis_set_test_environment directory)
