@@ -5,4 +5,4 @@ csis_test(house_floors_can_fail PYTHON check_floors.py --self-test ${CMAKE_SOURC
 csis_test(house_lupdate PYTHON test_lupdate.py)
 csis_test(house_rules PYTHON check_rules.py ${CMAKE_SOURCE_DIR})
 csis_test(house_rules_can_fail PYTHON check_rules.py --self-test ${CMAKE_SOURCE_DIR})
-csis_test(house_translations PYTHON check_translations.py ${CMAKE_SOURCE_DIR})
+csis_test(house_translations PYTHON check_translations.py ${CMAKE_SOURCE_DIR} LABELS slow)

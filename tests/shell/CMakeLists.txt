@@ -4,15 +4,15 @@ csis_test_library(csis_tests_studio WIDGETS SOURCES studiotest.cpp USES csis_app
 
 csis_test(shell_parts WIDGETS SOURCES tst_parts.cpp USES csis_widgets_shell)
 csis_test(shell_template_assist WIDGETS SOURCES tst_templateassist.cpp ../config/trees.h ../config/trees.cpp USES csis_widgets_shell)
-csis_test(shell_window WIDGETS SOURCES tst_window.cpp USES csis_tests_studio TIMEOUT 240)
-csis_test(shell_items WIDGETS SOURCES tst_items.cpp sheets.h USES csis_tests_studio TIMEOUT 240)
-csis_test(shell_edits WIDGETS SOURCES tst_edits.cpp sheets.h USES csis_tests_studio TIMEOUT 240)
-csis_test(shell_work WIDGETS SOURCES tst_work.cpp USES csis_tests_studio TIMEOUT 240)
+csis_test(shell_window WIDGETS SOURCES tst_window.cpp USES csis_tests_studio TIMEOUT 240 LABELS slow)
+csis_test(shell_items WIDGETS SOURCES tst_items.cpp sheets.h USES csis_tests_studio TIMEOUT 240 LABELS slow)
+csis_test(shell_edits WIDGETS SOURCES tst_edits.cpp sheets.h USES csis_tests_studio TIMEOUT 240 LABELS slow)
+csis_test(shell_work WIDGETS SOURCES tst_work.cpp USES csis_tests_studio TIMEOUT 240 LABELS slow)
 csis_test(shell_guided WIDGETS SOURCES tst_guided.cpp sheets.h USES csis_tests_studio TIMEOUT 240)
 csis_test(shell_secrets WIDGETS SOURCES tst_secrets.cpp USES csis_tests_studio)
-csis_test(shell_desk WIDGETS SOURCES tst_deskwork.cpp USES csis_tests_studio TIMEOUT 240)
+csis_test(shell_desk WIDGETS SOURCES tst_deskwork.cpp USES csis_tests_studio TIMEOUT 240 LABELS slow)
 csis_test(shell_account WIDGETS SOURCES tst_account.cpp ../cloud/standin.h ../cloud/standin.cpp USES csis_tests_studio)
-csis_test(shell_pages WIDGETS SOURCES tst_pages.cpp userinput.h sheets.h USES csis_tests_studio NEEDS cs-image-system TIMEOUT 240)
+csis_test(shell_pages WIDGETS SOURCES tst_pages.cpp userinput.h sheets.h USES csis_tests_studio NEEDS cs-image-system TIMEOUT 240 LABELS slow)
 csis_test(shell_costs WIDGETS SOURCES tst_costs.cpp userinput.h sheets.h USES csis_tests_studio)
 csis_test(shell_deployed WIDGETS SOURCES tst_deployed.cpp userinput.h sheets.h USES csis_tests_studio)
 csis_test(shell_single_file WIDGETS SOURCES tst_singlefile.cpp userinput.h sheets.h USES csis_tests_studio)
@@ -24,7 +24,7 @@ csis_test(shell_tour WIDGETS SOURCES tst_tour.cpp userinput.h sheets.h USES csis
 csis_test(shell_bench STANDALONE WIDGETS OPTIMIZED SOURCES tst_bench.cpp loopwatch.cpp studiotest.cpp
   USES csis_app_studio csis_tests_synthetic LABELS bench TIMEOUT 300)
 # Needs a display with real fonts and styles: starts an Xvfb of its own, is skipped where there is none.
-csis_test(shell_screenshots STANDALONE WIDGETS SOURCES tst_screenshots.cpp USES csis_tests_studio TIMEOUT 480)
+csis_test(shell_screenshots STANDALONE WIDGETS SOURCES tst_screenshots.cpp USES csis_tests_studio TIMEOUT 480 LABELS slow)
 # Refreshes only the pictures that the manual already has.
 file(GLOB manual_pictures CONFIGURE_DEPENDS RELATIVE ${CMAKE_SOURCE_DIR}/docs ${CMAKE_SOURCE_DIR}/docs/screenshots/*.png)
 csis_test(shell_screenshots_commit COMMAND ${CMAKE_COMMAND} -E copy ${manual_pictures} ${CMAKE_SOURCE_DIR}/docs/screenshots

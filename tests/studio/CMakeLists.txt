@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: CSIS Studio contributors
 # SPDX-License-Identifier: Apache-2.0
 csis_test(folder_window WIDGETS SOURCES tst_folderwindow.cpp folderuser.h USES csis_tests_studio csis_core_stateless
-  NEEDS cs-image-system ENVIRONMENT QTEST_FUNCTION_TIMEOUT=900000)
+  NEEDS cs-image-system ENVIRONMENT QTEST_FUNCTION_TIMEOUT=900000 LABELS slow)
 csis_test(folder_adopt WIDGETS SOURCES tst_folderadopt.cpp USES csis_tests_studio NEEDS cs-image-system LABELS e2e TIMEOUT 900
   ENVIRONMENT QTEST_FUNCTION_TIMEOUT=900000)
 csis_test(folder_cloud WIDGETS SOURCES tst_foldercloud.cpp USES csis_tests_studio NEEDS cs-image-system LABELS e2e long TIMEOUT 1800
