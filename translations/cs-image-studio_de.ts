@@ -9271,8 +9271,12 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
         <translation>Unbekannte Nebenwirkung „%1“. Erzeugen Sie das Runner-Skript neu.</translation>
     </message>
     <message>
-        <source>%1: %2. Restore it from a backup.</source>
-        <translation>%1: %2. Stellen Sie die Datei aus einem Backup wieder her.</translation>
+        <source>%1: %2. Restore it from a backup, or check TF_ENCRYPTION.</source>
+        <translation>%1: %2. Stellen Sie die Datei aus einem Backup wieder her, oder prüfen Sie TF_ENCRYPTION.</translation>
+    </message>
+    <message>
+        <source>%1 is not applied, because %2 is missing or damaged. Plan again.</source>
+        <translation>%1 wird nicht angewendet, weil %2 fehlt oder beschädigt ist. Planen Sie erneut.</translation>
     </message>
 </context>
 <context>
