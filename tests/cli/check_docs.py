@@ -38,6 +38,6 @@ for name, text in TEXTS.items():
             page.write_text(made, encoding="utf-8")
 if stale and "--write" not in sys.argv:
     print("not what the program says:", *stale)
-    print("make them anew: tests/cli/check_docs.py build/check/app/cs-image-system docs --write")
+    print("regenerate them: tests/cli/check_docs.py build/check/app/cs-image-system docs --write")
     sys.exit(1)
 print(f"{len(TEXTS)} pages, {len(stale)} made anew")

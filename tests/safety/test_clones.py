@@ -3,7 +3,6 @@
 """Several clones and CI jobs on one backend."""
 
 import json
-import shutil
 import subprocess
 
 from readonly import ReadOnly
@@ -150,7 +149,6 @@ class SideEffects(OnS3, Team):
 
     def answer_after(self, action):
         """Removes the bucket, and approves that once `action` has run. Returns the remaining events as text."""
-        shutil.rmtree(self.root / ".csis/approvals", ignore_errors=True)
         with self.started("apply", "--lock-timeout", "1") as run:
             read_until(run, "ask")
             action()
