@@ -74,7 +74,7 @@ class ProjectTest(unittest.TestCase):
     @classmethod
     def cli(cls, *arguments, code=0, answer=""):
         done = subprocess.run(cls.command(*arguments), input=answer, capture_output=True, text=True, env=cls.environment, check=False)
-        assert done.returncode == code, f"{arguments} exited with {done.returncode}:\n{done.stderr[-4000:]}"
+        assert code in (None, done.returncode), f"{arguments} exited with {done.returncode}:\n{done.stderr[-4000:]}"
         return done
 
     def apply(self, *arguments, code=0, answer="yes\n" * 4):

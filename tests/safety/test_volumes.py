@@ -126,10 +126,16 @@ class Snapshots(ProjectTest):
         self.set("storages", "vital", groups=GROUPS, protect=True)
         with subprocess.Popen(self.command("apply", "--yes"), stderr=subprocess.PIPE, text=True) as process:
             next(line for line in process.stderr if "Creating..." in line)
-            while not self.volumes("vital"):
+            while not all(map(self.volumes, ("cold", "kept", "deleted", "vital"))):
                 self.assertIsNone(process.poll())
             process.kill()
-        self.assertIn("the last apply did not finish", self.apply().text)
+        run = self.apply(code=None)
+        self.assertIn("the last apply did not finish", run.text)
+        # A volume is in no state if the kill came before the provider had read its ID.
+        if [gate.get("rule") for gate in run.named("gate")] == ["duplicate"]:
+            self.cli("state", "import")
+            run = self.apply()
+        self.assertEqual(run.named("run-finished")[0]["exit"], 0, run.text)
         for name, entry in self.record("resources")["storages"].items():
             self.assertEqual(entry["id"], self.volume(name)["VolumeId"])
 
