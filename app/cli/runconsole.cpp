@@ -15,6 +15,14 @@ QString eventsConflict(const QString &destination, const GlobalOptions &global)
                : QString();
 }
 
+bool confirm(const QString &question)
+{
+    RunConsole console;
+    console.answers.acceptShortAnswers();
+    complainRaw(question + QStringLiteral(" [y/N] "));
+    return console.answers.approves({}, {});
+}
+
 RunConsole::~RunConsole()
 {
     process::reapAll(2000);

@@ -14,6 +14,9 @@ inline constexpr const char *eventsHelp =
 /// The usage error for --events - with --json; empty if there is none.
 QString eventsConflict(const QString &destination, const GlobalOptions &global);
 
+/// Asks a question that is answered with y or n.
+bool confirm(const QString &question);
+
 /// Connects a run to this process: its events, its answers on standard input, and the stop signals.
 class RunConsole
 {

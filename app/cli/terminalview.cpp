@@ -200,6 +200,8 @@ void TerminalView::showChange(const events::Change &change)
 
 void TerminalView::take(const events::Ask &ask)
 {
+    if (!ask.prompt.isEmpty())
+        return;
     line({});
     complainRaw(printable(tr("Apply the changes to %1? Type yes to continue:").arg(ask.root)) + u' ');
 }

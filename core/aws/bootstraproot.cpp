@@ -3,12 +3,14 @@
 #include "core/aws/bootstraproot.h"
 
 #include "core/aws/instanceroot.h"
+#include "core/aws/projecttag.h"
 #include "core/aws/serviceroles.h"
 #include "core/base/names.h"
 #include "core/config/singlefileloader.h"
 #include "core/terraform/backends.h"
 
 #include <QCoreApplication>
+#include <QJsonArray>
 #include <QJsonObject>
 
 using namespace Qt::StringLiterals;
@@ -95,6 +97,7 @@ BootstrapInputs bootstrapNeeds(const config::Configuration &configuration, const
     BootstrapInputs needs;
     needs.name = u"csis-"_s + superSafeName(configuration.settings.id).replace(u'_', u'-');
     needs.subnet = view.subnet;
+    needs.project = configuration.settings.id;
     // A single-file project has no EFS, and no place for the group's ID.
     needs.clientGroup = view.additionalGroups.isEmpty() && !config::isSingleFile(configuration);
     needs.interfaceEndpoints = interfaceEndpointsOf(runtime);
@@ -126,6 +129,56 @@ void keepManaged(BootstrapInputs &missing, const BootstrapInputs &needs, const T
     }
 }
 
+std::optional<QJsonObject> withResources(const TofuState &state, const QList<BootstrapResource> &found)
+{
+    const QString module = u"module.bootstrap"_s;
+    QList<StateResource> resources = state.resources;
+    resources.removeIf([](const StateResource &one) { return !one.isManaged; });
+    const QString provider =
+        resources.isEmpty() ? uR"(provider["hashicorp/aws"])"_s : resources.first().provider;
+    bool isChanged = false;
+    for (const BootstrapResource &one : found) {
+        auto resource = std::ranges::find_if(resources, [&](const StateResource &known) {
+            return known.type == one.type && known.name == one.name;
+        });
+        if (resource == resources.end())
+            resource = resources.insert(resource, {module, one.type, one.name, provider, true});
+        const auto known = std::ranges::find(resource->instances, one.key, &StateInstance::index);
+        if (known != resource->instances.end()) {
+            // An attachment's ID is made up by the provider.
+            if (known->attributes.value("id"_L1) == one.attributes["id"_L1] ||
+                one.attributes.contains("policy_arn"_L1))
+                continue;
+            resource->instances.erase(known);
+        }
+        QJsonObject json{{u"index_key"_s, one.key},
+                         {u"attributes"_s, one.attributes},
+                         {u"schema_version"_s, one.type == "aws_security_group"_L1 ? 1 : 0}};
+        if (!one.dependsOn.isEmpty())
+            json.insert("dependencies"_L1, QJsonArray{u"%1.%2"_s.arg(module, one.dependsOn)});
+        resource->instances.append({.index = one.key, .attributes = one.attributes, .json = json});
+        isChanged = true;
+    }
+    if (!isChanged)
+        return std::nullopt;
+    QJsonArray entries;
+    for (const StateResource &one : std::as_const(resources)) {
+        QJsonArray instances;
+        for (const StateInstance &instance : one.instances)
+            instances.append(instance.json);
+        entries.append(QJsonObject{{u"module"_s, one.module},
+                                   {u"mode"_s, u"managed"_s},
+                                   {u"type"_s, one.type},
+                                   {u"name"_s, one.name},
+                                   {u"provider"_s, one.provider},
+                                   {u"instances"_s, instances}});
+    }
+    return QJsonObject{{u"version"_s, 4},
+                       {u"serial"_s, state.serial + 1},
+                       {u"lineage"_s, state.lineage.isEmpty() ? u"found-by-tags"_s : state.lineage},
+                       {u"resources"_s, entries}};
+}
+
 QByteArray bootstrapRoot(const BootstrapInputs &inputs, const model::AwsRuntime &runtime,
                          const QString &moduleSource)
 {
@@ -136,6 +189,8 @@ QByteArray bootstrapRoot(const BootstrapInputs &inputs, const model::AwsRuntime 
     if (!runtime.credentials.profileName.isEmpty())
         provider.attribute("profile", runtime.credentials.profileName);
     provider.attribute("allowed_account_ids", hcl::Value::texts({inputs.account}));
+    provider.block("default_tags")
+        .attribute("tags", tagsValue({{projectTag, inputs.project}, {bootstrapTag, runtime.name}}));
     QList<hcl::MapEntry> profiles;
     QList<hcl::MapEntry> readable;
     for (const auto &[name, locations] : inputs.instanceProfiles.asKeyValueRange()) {

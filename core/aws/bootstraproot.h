@@ -9,12 +9,16 @@
 
 namespace csis::aws {
 
+/// Marks what bootstrap created, with the name of its runtime.
+inline constexpr QLatin1StringView bootstrapTag{"csis_bootstrap"};
+
 /// The inputs of tfmodules/aws_bootstrap for one runtime.
 struct BootstrapInputs
 {
     QString name;
     QString account;
     QString subnet;
+    QString project;
     QStringList stateBuckets;
     QMap<QString, QStringList>
         instanceProfiles; ///< each with the `bucket/prefix` locations that its instances use
@@ -42,6 +46,19 @@ BootstrapInputs bootstrapNeeds(const config::Configuration &configuration, const
 
 /// Adds what an earlier bootstrap created, according to its state file, so that the plan does not destroy it.
 void keepManaged(BootstrapInputs &missing, const BootstrapInputs &needs, const TofuState &state);
+
+/// A resource of the module that was found in AWS.
+struct BootstrapResource
+{
+    QString type;
+    QString name;
+    QJsonValue key;
+    QJsonObject attributes; ///< enough for the provider to read the rest
+    QString dependsOn = {}; ///< an address in the module, which is deleted after this resource
+};
+
+/// `state` with the resources that it lacks, or has under another ID. Nothing if there are none.
+std::optional<QJsonObject> withResources(const TofuState &state, const QList<BootstrapResource> &found);
 
 QByteArray bootstrapRoot(const BootstrapInputs &inputs, const model::AwsRuntime &runtime,
                          const QString &moduleSource);

@@ -62,6 +62,8 @@ public:
             "ec2:ModifyNetworkInterfaceAttribute "
             "ec2:ModifyVolume ec2:ReplaceIamInstanceProfileAssociation ec2:RunInstances ec2:StartInstances "
             "ec2:StopInstances ec2:TerminateInstances");
+        if (!m_scope.hasVolumes)
+            allowInRegion("RootSnapshots", "ec2:CreateSnapshot ec2:DeleteSnapshot");
         allow("PassRoles", "iam:PassRole", iamArns(u"role/"_s),
               equals(u"iam:PassedToService"_s, u"ec2.amazonaws.com"_s));
         allow(
@@ -137,14 +139,14 @@ public:
     {
         allow("BootstrapStateBucket",
               "s3:CreateBucket s3:DeleteBucket s3:DeleteObject s3:DeleteObjectVersion s3:Get* s3:List* "
-              "s3:PutBucketPublicAccessBlock s3:PutBucketVersioning",
+              "s3:PutBucketPublicAccessBlock s3:PutBucketTagging s3:PutBucketVersioning s3:TagResource",
               withObjects(stateBuckets()));
         allow("BootstrapRoles",
               "iam:AddRoleToInstanceProfile iam:AttachRolePolicy iam:CreateInstanceProfile iam:CreateRole "
               "iam:DeleteInstanceProfile iam:DeleteRole iam:DeleteRolePolicy iam:DetachRolePolicy "
               "iam:GetRolePolicy "
               "iam:ListInstanceProfilesForRole iam:ListRolePolicies iam:PassRole iam:PutRolePolicy "
-              "iam:RemoveRoleFromInstanceProfile",
+              "iam:RemoveRoleFromInstanceProfile iam:TagInstanceProfile iam:TagRole",
               rolesAndProfiles());
         if (!m_scope.usesSsm)
             return;

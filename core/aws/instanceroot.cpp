@@ -5,6 +5,7 @@
 #include "core/aws/addresses.h"
 #include "core/aws/imagevariables.h"
 #include "core/aws/instanceparts.h"
+#include "core/aws/removalrecords.h"
 #include "core/aws/securitygroup.h"
 #include "core/aws/statelesssteps.h"
 #include "core/aws/transitions.h"
@@ -111,11 +112,13 @@ QString attachmentAddress(const InstanceView &instance, const QString &storage)
 }
 
 // The provider detaches volumes before it terminates an instance, so the instance is shut down first.
-template<class Mount> void stopFirst(terraform::GatedRoot &gated, const QString &instance, const QList<Mount> &mounts)
+template<class Mount> void stopFirst(terraform::GatedRoot &gated, const QString &instance, const QList<Mount> &mounts, bool finalSnapshot = false)
 {
     const model::ItemRef item{instancesKind, instance};
-    if (std::ranges::contains(mounts, u"ebs"_s, &Mount::type))
+    if (finalSnapshot || std::ranges::contains(mounts, u"ebs"_s, &Mount::type))
         gated.effects.append({terraform::EffectKind::Stop, instance, {{item, u"name"_s}, {item, u"storages"_s}, {item, u"ephemeral"_s}}});
+    if (finalSnapshot)
+        gated.effects.append({terraform::EffectKind::RootSnapshot, instance, {{item, u"final_snapshot"_s}}});
 }
 
 void addMoves(terraform::StateChanges &changes, const QString &instance, const meta::ResourceRecord &record)
@@ -184,7 +187,7 @@ void replace(terraform::GatedRoot &gated, terraform::RootResult &result, const S
     // A failed attempt may have terminated the old instance already.
     result.allowed.append({instance.module(), u"recreate"_s, reason});
     gated.effects.append({terraform::EffectKind::CheckImage, instance.name, why});
-    stopFirst(gated, instance.name, scope.meta.launchParams.value(instance.name).mounts);
+    stopFirst(gated, instance.name, scope.meta.launchParams.value(instance.name).mounts, instance.finalSnapshot);
     // An attachment binds a volume to the machine's id, so it is replaced with the machine.
     gated.sanctions.append({instance.module() + u".aws_volume_attachment.this"_s, reason, why});
 }
@@ -278,7 +281,7 @@ std::optional<InstanceRoot> instanceRoot(const Scope &scope, const InstanceOwner
     InstanceRoot root;
     const meta::Resources resources(scope.meta);
     for (const QString &name : owner.instances.isEmpty() ? scope.meta.launchParams.keys() : QStringList()) {
-        const meta::ResourceRecord record = resources.find(instancesKind, name);
+        const meta::ResourceRecord record = recordAtRemoval(scope.configuration, scope.meta, {instancesKind, name});
         root.hasRetained = root.hasRetained || (record.retain && record.root == owner.builder->name);
     }
     for (const QString &name : leftInstances(scope)) {
@@ -339,14 +342,14 @@ std::optional<InstanceRoot> instanceRoot(const Scope &scope, const InstanceOwner
         const model::ItemRef item{instancesKind, name};
         if (blocked.contains(item))
             continue;
-        const meta::ResourceRecord record = resources.find(item.kind, name);
+        const meta::ResourceRecord record = recordAtRemoval(scope.configuration, scope.meta, item);
         addMoves(changes, name, record);
         if (record.retain) {
             changes.forget(moduleAddress(item), u"instance %1 has on_remove: retain"_s.arg(name), {item, u"name"_s});
             continue;
         }
         gated.sanctions.append(Sanction{moduleAddress(item), u"instance %1 is no longer declared"_s.arg(name), {{item, u"name"_s}}});
-        stopFirst(gated, name, scope.meta.launchParams.value(name).mounts);
+        stopFirst(gated, name, scope.meta.launchParams.value(name).mounts, record.finalSnapshot);
     }
     if (std::ranges::any_of(root.instances, [](const MadeInstancePtr &made) { return made->view.isLive && made->view.launched; }))
         gated.effects.append({terraform::EffectKind::UpdateInstances, gated.root, liveSources(root.instances.first()->view)});

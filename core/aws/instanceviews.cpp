@@ -4,6 +4,7 @@
 
 #include "core/aws/hostname.h"
 #include "core/aws/policytag.h"
+#include "core/aws/removalrecords.h"
 #include "core/aws/serviceroles.h"
 #include "core/base/names.h"
 #include "core/identity/serverregistry.h"
@@ -219,6 +220,7 @@ InstanceView InstanceViews::of(const model::Instance &instance)
         view.opened = opened->of(texts);
     }
     view.tags = tagsOf(m_scope.configuration, instance);
+    view.finalSnapshot = takesFinalSnapshot(m_scope.configuration, instance);
     setRecord(view, m_scope);
     // The image's size applies at launch only, so that editing an image never resizes a volume.
     if (!view.rootVolumeSize && (!view.launched || view.replaced))

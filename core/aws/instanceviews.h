@@ -64,6 +64,7 @@ struct InstanceView : model::InstanceOptions {
     QString launchedRun;
     QString recordedRun;
     bool replaced = false;
+    bool finalSnapshot = false;
     QString replacedBy;    ///< the build that replaces it
     QList<meta::LaunchMount> detached; ///< recorded mounts that the declaration dropped
 

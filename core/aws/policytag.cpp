@@ -3,6 +3,7 @@
 #include "core/aws/policytag.h"
 
 #include "core/aws/place.h"
+#include "core/aws/removalrecords.h"
 #include "core/model/statelessbackend.h"
 
 using namespace Qt::StringLiterals;
@@ -12,10 +13,11 @@ namespace {
 
 template<typename T>
 model::Tags withPolicyTag(const config::Configuration &configuration, config::BuilderClass builders,
-                          const T &item, bool finalSnapshot)
+                          const T &item)
 {
     model::Tags tags = item.tags;
-    const QString value = policyTagValue(item.protect, item.onRemove == "retain"_L1, finalSnapshot);
+    const QString value =
+        policyTagValue(item.protect, item.onRemove == "retain"_L1, takesFinalSnapshot(configuration, item));
     const model::Builder *builder = value.isEmpty() ? nullptr : configuration.builder(builders, item.type);
     if (!builder || !configuration.settings.config.useStateBackends)
         return tags;
@@ -42,12 +44,12 @@ QString policyTagValue(bool protect, bool retain, bool finalSnapshot)
 
 model::Tags tagsOf(const config::Configuration &configuration, const model::Storage &storage)
 {
-    return withPolicyTag(configuration, config::BuilderClass::Storage, storage, storage.finalSnapshot);
+    return withPolicyTag(configuration, config::BuilderClass::Storage, storage);
 }
 
 model::Tags tagsOf(const config::Configuration &configuration, const model::Instance &instance)
 {
-    return withPolicyTag(configuration, config::BuilderClass::Instance, instance, false);
+    return withPolicyTag(configuration, config::BuilderClass::Instance, instance);
 }
 
 } // namespace csis::aws

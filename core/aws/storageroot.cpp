@@ -3,6 +3,7 @@
 #include "core/aws/storageroot.h"
 
 #include "core/aws/addresses.h"
+#include "core/aws/removalrecords.h"
 #include "core/aws/statelesssteps.h"
 #include "core/aws/transitions.h"
 
@@ -31,7 +32,7 @@ QList<StorageView> viewsOf(const Scope &scope, const StorageOwner &owner,
         if (it->state == "destroyed"_L1 || scope.configuration.storage(it.key()))
             continue;
         StorageView view = leftView(it.key(), *it);
-        view.recorded = meta::Resources(scope.meta).find(u"storages"_s, it.key());
+        view.recorded = recordAtRemoval(scope.configuration, scope.meta, view.ref());
         view.finalSnapshot = view.recorded.finalSnapshot;
         if (!view.recorded.retained && recordedBuilder(scope, it.key(), *it) == owner.builder->name)
             views.append(view);

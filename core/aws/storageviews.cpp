@@ -3,6 +3,7 @@
 #include "core/aws/storageviews.h"
 
 #include "core/aws/policytag.h"
+#include "core/aws/removalrecords.h"
 #include "core/aws/serviceroles.h"
 #include "core/base/names.h"
 #include "core/terraform/modulesource.h"
@@ -43,6 +44,7 @@ StorageView viewOf(const Scope &scope, const model::Storage &storage, const QStr
     static_cast<model::StorageOptions &>(view) = storage;
     view.name = storage.name;
     view.label = hclLabel(storage.name);
+    view.finalSnapshot = takesFinalSnapshot(scope.configuration, storage);
     view.allowedGroups = storage.groups;
     for (const QString &group : storage.groups) {
         if (const auto identity = identity::identityOf(scope.configuration, group))

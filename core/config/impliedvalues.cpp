@@ -189,7 +189,7 @@ ImpliedKeys impliedKeysOf(const QString &list, const yaml::Node &entry)
     if (list == "instances"_L1)
         return {{u"image"_s, u"linux"_s}, {u"machine_type"_s, u"t3.micro"_s}};
     ImpliedKeys keys{{u"groups"_s, u"[team]"_s}};
-    if (entry.find(u"on_remove").isMissing())
+    if (entry.find(u"on_remove").text() != "retain"_L1)
         keys.append({u"final_snapshot"_s, u"true"_s});
     return keys;
 }

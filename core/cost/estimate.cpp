@@ -4,6 +4,7 @@
 
 #include "core/aws/bootstraproot.h"
 #include "core/aws/place.h"
+#include "core/aws/removalrecords.h"
 #include "core/aws/stockimage.h"
 #include "core/config/runtimes.h"
 #include "core/cost/costtext.h"
@@ -41,11 +42,12 @@ CostLine runningLine(const model::Instance &instance, const QString &type)
             Purpose::Scheduled};
 }
 
-QList<CostLine> storageLines(const model::Storage &storage, const model::AwsStorageBuilder &builder)
+QList<CostLine> storageLines(const model::Storage &storage, const model::AwsStorageBuilder &builder,
+                             bool finalSnapshot)
 {
     const auto *ebs = dynamic_cast<const model::EbsBuilder *>(&builder);
     const bool isDestroyed = storage.state == "destroyed"_L1;
-    if (ebs && (storage.state == "archived"_L1 || (isDestroyed && storage.finalSnapshot)))
+    if (ebs && (storage.state == "archived"_L1 || (isDestroyed && finalSnapshot)))
         return {{.meter = Meter::Snapshot, .purpose = Purpose::Archive}};
     if (isDestroyed)
         return {};
@@ -91,7 +93,8 @@ public:
         for (const model::Storage &storage : m_configuration.storages) {
             const auto *builder = m_configuration.builderAs<model::AwsStorageBuilder>(Storage, storage.type);
             if (const model::AwsRuntime *runtime = runtimeOf(builder))
-                add(storage, *runtime, storageLines(storage, *builder));
+                add(storage, *runtime,
+                    storageLines(storage, *builder, aws::takesFinalSnapshot(m_configuration, storage)));
         }
         for (const model::AwsRuntime *runtime : config::awsRuntimes(m_configuration)) {
             if (const qsizetype count = aws::interfaceEndpointsOf(*runtime).size(); count > 0)

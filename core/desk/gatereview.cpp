@@ -243,6 +243,7 @@ Remedy GateReview::remedyFor(const gate::Remedy &remedy, const gate::Block &bloc
         return titled(tr("Edit %1").arg(item.name));
     case ConfirmUnmount:
         return unmountRemedy(block.arguments[u"instance"_s], block.arguments[u"storage"_s]);
+    case Command:
     case Move:
     case RunAgain:
         break;

@@ -137,12 +137,16 @@ void ReviewBuilder::take(const events::Plan &plan)
 
 void ReviewBuilder::take(const events::Ask &ask)
 {
+    if (ask.root.isEmpty())
+        return;
     m_roots[ask.root].asked = true;
     m_roots[ask.root].plan.digest = ask.digest;
 }
 
 void ReviewBuilder::take(const events::Answer &answer)
 {
+    if (answer.root.isEmpty())
+        return;
     m_roots[answer.root].asked = false;
     m_roots[answer.root].answer = answer.answer;
 }

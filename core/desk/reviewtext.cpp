@@ -282,7 +282,9 @@ QString ReviewText::markdown(const Review &review)
     for (const RunBlock &block : review.blocks) {
         QStringList advice = block.advice;
         for (const Remedy &remedy : block.remedies) {
-            if (!remedy.arguments.isEmpty())
+            if (remedy.kind == gate::Remedy::Kind::Command)
+                advice.append(u"%1: cs-image-system %2"_s.arg(remedy.title, remedy.arguments.join(u' ')));
+            else if (!remedy.arguments.isEmpty())
                 advice.append(tr("%1: run again with %2").arg(remedy.title, remedy.arguments.join(u' ')));
         }
         parts << u"## "_s + markdownText(block.title) << markdownBlock(block.reasons.join(u'\n'), u"text"_s)

@@ -182,6 +182,7 @@ struct Ask
     Counts counts;
     QString fingerprint = {};
     std::optional<QStringList> differences = {}; ///< only in run folders of 0.3 and older
+    QString prompt = {};                         ///< set if the answer is a typed name; `root` is then empty
 };
 
 struct Answer

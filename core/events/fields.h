@@ -70,9 +70,9 @@ template<> inline constexpr std::array names<gate::Sanction>{"none", "sanctioned
 template<> inline constexpr std::array names<gate::LossClass>{"harmless", "outage", "exposure", "loss"};
 template<> inline constexpr std::array names<gate::Attribute::Kind>{"same", "added", "changed", "removed"};
 template<>
-inline constexpr std::array names<gate::Remedy::Kind>{"run-again",        "allow-change", "allow-destroy",
-                                                      "ignore",           "adopt",        "move",
-                                                      "replace-instance", "edit-item",    "confirm-unmount"};
+inline constexpr std::array names<gate::Remedy::Kind>{
+    "run-again", "allow-change",     "allow-destroy", "ignore",          "adopt",
+    "move",      "replace-instance", "edit-item",     "confirm-unmount", "command"};
 
 template<class T> inline constexpr auto of = nullptr;
 
@@ -172,7 +172,7 @@ CSIS_FIELDS(Gate, always("root", &T::root), always("unchanged", &T::unchanged),
             always("sideEffects", &T::sideEffects), ifSet("report", &T::report));
 CSIS_FIELDS(Ask, always("id", &T::id), always("root", &T::root), always("digest", &T::digest),
             always("counts", &T::counts), ifSet("fingerprint", &T::fingerprint),
-            ifSet("new", &T::differences));
+            ifSet("new", &T::differences), ifSet("prompt", &T::prompt));
 CSIS_FIELDS(Answer, always("id", &T::id), always("root", &T::root), always("answer", &T::answer),
             ifSet("carried", &T::carried));
 CSIS_FIELDS(RecordWritten, always("file", &T::file), always("old", &T::before), always("new", &T::after));

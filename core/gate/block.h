@@ -21,6 +21,7 @@ struct Remedy
         ReplaceInstance,
         EditItem,
         ConfirmUnmount,
+        Command, ///< `arguments` are another command, to run before the blocked one
     };
 
     Kind kind = Kind::RunAgain;

@@ -93,6 +93,9 @@ public:
     {
         QMap<QString, QString> unseen = m_applied.unseen;
         if (m_records) {
+            // `destroy` leaves nothing to pull, and has a block of its own.
+            isInHistory |=
+                m_records->files[meta::file::applied][u"roots"_s][m_root.name][u"shut_down"_s].boolean();
             const QMap<QString, QString> recorded = recordedChanges();
             m_result.needsPull = !recorded.isEmpty() && !isInHistory;
             unseen.insert(recorded);

@@ -39,6 +39,9 @@ struct RunOptions {
     QStringList givenUp;      ///< ephemeral machines that are torn down without being verified again
     bool noMove = false;      ///< --no-move
     int allowRemovals = 0;    ///< --allow-removals
+    bool redeploy = false;    ///< --redeploy
+    /// What proveRemovals() found. A run always sets it. A preview reads no history, and assumes that there is proof.
+    std::optional<QMap<model::ItemRef, QString>> proofs;
 
     friend bool operator==(const RunOptions &, const RunOptions &) = default;
 };

@@ -4,7 +4,12 @@
 
 #include "core/aws/addresses.h"
 #include "core/aws/instanceroot.h"
+#include "core/aws/removalrecords.h"
+#include "core/base/text.h"
+#include "core/lifecycle/projectchanges.h"
 #include "core/lifecycle/recording.h"
+#include "core/lifecycle/sandboxed.h"
+#include "core/lifecycle/sharedrecords.h"
 #include "core/lifecycle/unseen.h"
 
 #include <QCoreApplication>
@@ -21,7 +26,7 @@ QString describeItems(const QList<model::ItemRef> &items)
     constexpr qsizetype shown = 20;
     QStringList names;
     for (const model::ItemRef &item : items.mid(0, shown))
-        names.append(u"%1 '%2'"_s.arg(item.kind.chopped(1), item.name));
+        names.append(describeItem(item));
     return names.join(u", "_s) + (items.size() > shown ? u", …"_s : QString());
 }
 
@@ -48,15 +53,14 @@ public:
             if (const model::Instance *instance = launch.launched ? m_configuration.instance(name) : nullptr)
                 checkInstance(*instance);
         }
-        for (const QString &name : aws::leftInstances(m_scope)) {
-            if (!m_meta.launchParams.value(name).ephemeral)
-                noteRemoval({aws::instancesKind, name}, m_resources.find(aws::instancesKind, name));
-        }
+        for (const model::ItemRef &item : pendingRemovals(m_configuration, m_meta))
+            checkRemoval(item);
         checkEarlierNames(m_configuration.storages);
         checkEarlierNames(m_configuration.instances);
         if (!m_options.noMove)
             checkRenames();
         checkRemovalCount();
+        checkMovedVolumes();
         return m_review;
     }
 
@@ -65,6 +69,7 @@ private:
     {
         model::ItemRef item;
         meta::ResourceRecord record;
+        bool isUndecided = false;
     };
 
     void block(const QString &reason, const model::ItemRef &item, const QString &message)
@@ -89,16 +94,17 @@ private:
         const model::Storage *storage = m_configuration.storage(name);
         if (storage) {
             checkDeclared(item, storage->type, record);
+            if (storage->state != "destroyed"_L1)
+                checkWithdrawn(item);
             if (storage->state != "active"_L1 && storage->state != state.state &&
                 (storage->protect || record.protect))
                 blockProtected(item);
             if (record.retained)
                 checkRetained(*storage, state);
-        } else if (!record.retained) {
-            noteRemoval(item, record);
         }
         const QString bucket = state.facts.value(u"bucket_name"_s);
-        if (bucket.isEmpty() || (storage ? storage->state != "destroyed"_L1 : record.retain))
+        if (bucket.isEmpty() || (storage ? storage->state != "destroyed"_L1
+                                         : aws::recordAtRemoval(m_configuration, m_meta, item).retain))
             return;
         if (const model::Storage *user = storageUsingBucket(m_configuration, plain(bucket))) {
             block(u"bucket"_s, item,
@@ -132,7 +138,8 @@ private:
                 "To create the volume without that data, run again with --allow-change %3=recreate.")
                  .arg(item.name, record.snapshot.id, module),
              {item},
-             {{tr("Create it without the data"), {u"--allow-change"_s, module + u"=recreate"_s}}}});
+             {{tr("Create it without the data"), {u"--allow-change"_s, module + u"=recreate"_s}},
+              command(tr("Restore it from the snapshot"), u"undelete"_s, item)}});
     }
 
     void checkRetained(const model::Storage &storage, const meta::StorageRecord &state)
@@ -151,6 +158,7 @@ private:
     {
         const meta::ResourceRecord record = m_resources.find(instance.kind, instance.name);
         checkDeclared(instance.ref(), instance.type, record);
+        checkWithdrawn(instance.ref());
         if (!instance.protect)
             return;
         const model::Builder *builder =
@@ -262,23 +270,97 @@ private:
                   .arg(describeItems({item})));
     }
 
-    void noteRemoval(const model::ItemRef &item, const meta::ResourceRecord &record)
+    static Remedy command(const QString &title, const QString &verb, const model::ItemRef &item,
+                          const QStringList &options = {})
+    {
+        return {title, QStringList{verb, item.kind.chopped(1), item.name} + options,
+                gate::Remedy::Kind::Command};
+    }
+
+    void offer(const QString &reason, const model::ItemRef &item, QString message,
+               const QList<Remedy> &commands)
+    {
+        for (const Remedy &one : commands)
+            message += u"\n  %1: %2"_s.arg(one.title, commandText(m_configuration, one.arguments));
+        m_review.blocks.append({reason, message, {item}, commands});
+    }
+
+    // A forgotten request would delete the resource whenever its entry goes missing.
+    void checkWithdrawn(const model::ItemRef &item)
+    {
+        if (m_configuration.settings.removed.isEmpty())
+            return;
+        const auto *request = aws::requestFor(m_configuration, item.kind, aws::resourceId(m_meta, item));
+        if (request && !request->keep && isDeployed(m_meta, item))
+            offer(u"requested"_s, item,
+                  tr("The %1 is declared, but `removed` requests its deletion.").arg(describeItem(item)),
+                  {command(tr("Withdraw the request"), u"undelete"_s, item),
+                   command(tr("Delete it"), u"remove"_s, item)});
+    }
+
+    void checkRemoval(const model::ItemRef &item)
     {
         const auto builders =
             item.kind == aws::storagesKind ? config::BuilderClass::Storage : config::BuilderClass::Instance;
-        if (!record.root.isEmpty() && !m_configuration.builder(builders, record.root))
-            return; // without its builder there is no root module that could destroy it
-        checkNameReuse(item, record);
-        if (record.protect && !record.retain)
-            blockProtected(item);
-        if (blockClaimed(item))
+        meta::ResourceRecord record = aws::recordAtRemoval(m_configuration, m_meta, item);
+        record.root = recordedRoot(m_meta, item);
+        const model::Builder *builder = m_configuration.builder(builders, record.root);
+        const bool isMissing = !m_configuration.item(item);
+        const bool exists = isDeployed(m_meta, item);
+        if (builder && !aws::runtimeOf(m_configuration, *builder))
+            return; // externally managed
+        if (isMissing && exists && !builder && !record.root.isEmpty()) {
+            block(u"builder"_s, item,
+                  tr("The %1 still exists, but its builder '%2' is no longer declared. Put the builder back, "
+                     "and keep it until an apply has removed its resources.")
+                      .arg(describeItem(item), record.root));
             return;
-        const bool isExplicit = std::ranges::any_of(m_configuration.undeclared, [&](const QString &entry) {
-            return item.kind.startsWith(entry.section(u':', 0, 0)) &&
-                   safeName(entry.section(u':', 1)) == item.name;
-        });
-        if (!isExplicit)
-            m_removals.append({item, record});
+        }
+        const RemovalDecision decision = decideRemoval(m_configuration, m_meta, m_options, item);
+        m_review.removals.append(decision);
+        const bool isProtected = record.protect && !record.retain;
+        if (isMissing) {
+            checkNameReuse(item, record);
+            if (isProtected)
+                blockProtected(item);
+            if (blockClaimed(item))
+                return;
+        }
+        // An instance may be only pinned. If the state has one after all, the check of its plan blocks that.
+        const bool isUndecided = exists && decision.outcome == RemovalDecision::Outcome::Undecided;
+        if (isUndecided && !isProtected)
+            offer(u"missing"_s, item,
+                  tr("The %1 (%2) is deployed, but no longer declared. %3")
+                      .arg(describeItem(item), decision.id, decision.reason),
+                  {command(tr("Restore the entry"), u"undelete"_s, item),
+                   command(tr("Delete it"), u"remove"_s, item),
+                   command(tr("Stop managing it"), u"remove"_s, item, {u"--keep"_s})});
+        if (isMissing && !decision.isNamed)
+            m_removals.append({item, record, isUndecided});
+    }
+
+    // OpenTofu would start the new attachment before the old one is gone.
+    void checkMovedVolumes()
+    {
+        const QSet<model::ItemRef> blocked = m_review.blockedItems();
+        QMultiHash<QString, QString> holders;
+        for (const auto &[name, launch] : m_meta.launchParams.asKeyValueRange()) {
+            for (const meta::LaunchMount &mount : launch.mounts) {
+                if (launch.launched && mount.type == "ebs"_L1)
+                    holders.insert(mount.storage, name);
+            }
+        }
+        for (const model::Instance &instance : m_configuration.instances) {
+            for (const model::StorageMapping &mapping : instance.storages) {
+                const model::ItemRef holder{aws::instancesKind, holders.value(mapping.storage)};
+                if (!holder.name.isEmpty() && !holders.contains(mapping.storage, instance.name) &&
+                    !blocked.contains(holder) && isDeployed(m_meta, holder))
+                    block(u"attached"_s, holder,
+                          tr("Storage '%1' is still attached to '%2', so moving it takes two applies. Apply "
+                             "without the mount on '%3', then add it and apply again.")
+                              .arg(mapping.storage, holder.name, instance.name));
+            }
+        }
     }
 
     // Builders of the same type count as one, so that a rename together with a change of builder is noticed
@@ -329,8 +411,11 @@ private:
             } else {
                 rename.message += tr("Add `moved_from: [old name]` to each entry that you renamed.");
             }
-            rename.message += u' ' + tr("To remove the old and create the new, run again with --no-move.");
-            rename.remedies.append({tr("Remove the old and create the new"), {u"--no-move"_s}});
+            if (std::ranges::none_of(m_removals, &Removal::isUndecided)) {
+                rename.message +=
+                    u' ' + tr("To remove the old and create the new, run again with --no-move.");
+                rename.remedies.append({tr("Remove the old and create the new"), {u"--no-move"_s}});
+            }
             m_review.blocks.prepend(rename);
         }
     }
@@ -347,7 +432,8 @@ private:
 
     void checkRemovalCount()
     {
-        m_removals.removeIf([](const Removal &removal) { return removal.record.retain; });
+        m_removals.removeIf(
+            [](const Removal &removal) { return removal.record.retain || removal.isUndecided; });
         const qsizetype count = m_removals.size();
         if (count == 0 || count == m_options.allowRemovals ||
             (count == 1 && !fileWasEmptied(m_removals.first())))
@@ -395,12 +481,26 @@ IntentReview reviewIntent(const config::Configuration &configuration, const meta
                           const RunOptions &options)
 {
     IntentReview review = IntentReviewer(configuration, meta, options).review();
-    std::optional<Block> unseen = unseenBlock(configuration, meta, options);
-    if (!unseen)
+    std::optional<Block> first = options.redeploy ? std::nullopt : shutdownBlock(configuration, meta);
+    if (const QList<ProjectChange> changes = projectChanges(configuration, meta); !changes.isEmpty())
+        first = changes.first().block;
+    if (!first)
+        first = unseenBlock(configuration, meta, options, review.removals);
+    if (!first)
         return review;
     // The other blocks would blame the user for what somebody else did.
-    unseen->items += review.blockedItems().values();
-    return {{*unseen}, {}};
+    first->items += review.blockedItems().values();
+    return {{*first}, {}, {}};
+}
+
+QString commandText(const config::Configuration &configuration, const QStringList &arguments)
+{
+    QStringList words{terraform::systemProgram()};
+    for (const QString &argument : arguments)
+        words.append(shellQuote(argument));
+    if (configuration.settings.generationDirectory.startsWith(sandboxFolder))
+        words.append(u"--target sandbox"_s);
+    return words.join(u' ');
 }
 
 QStringList instancesMounting(const meta::MetaState &meta, const QString &storage)

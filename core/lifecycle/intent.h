@@ -2,23 +2,27 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/lifecycle/emit.h"
+#include "core/gate/block.h"
 #include "core/lifecycle/moves.h"
+#include "core/lifecycle/removals.h"
 
 namespace csis::lifecycle {
 
-/// Flags that let a blocked run continue.
+/// Flags that let a blocked run continue, or a command that does.
 struct Remedy
 {
     QString title;
     QStringList arguments;
+    gate::Remedy::Kind kind = gate::Remedy::Kind::RunAgain;
 };
+
+/// A command as the user types it, for the target that `configuration` applies to.
+QString commandText(const config::Configuration &configuration, const QStringList &arguments);
 
 /// A reason why a run must not go ahead with the configuration as it is.
 struct Block
 {
-    QString reason; ///< "rename", "removals", "protected", "builder", "bucket", "name-reused", "attached",
-                    ///< "snapshot" or "behind"
+    QString reason; ///< as in the event `blocked`
     QString message;
     QList<model::ItemRef> items; ///< no destroy is allowed for these
     QList<Remedy> remedies;
@@ -28,6 +32,7 @@ struct IntentReview
 {
     QList<Block> blocks;
     QList<Move> likelyMoves; ///< what `--move` records
+    QList<RemovalDecision> removals;
 
     QSet<model::ItemRef> blockedItems() const;
 };

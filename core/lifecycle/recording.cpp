@@ -3,6 +3,7 @@
 #include "core/lifecycle/recording.h"
 
 #include "core/aws/addresses.h"
+#include "core/aws/removalrecords.h"
 #include "core/aws/storageviews.h"
 #include "core/identity/serverregistry.h"
 #include "core/lifecycle/emit.h"
@@ -109,6 +110,8 @@ void recordStorages(const config::Configuration &configuration, const meta::Meta
         if (!run.partial) {
             record.facts.insert(u"builder"_s, root.name); // a retained archive may come back under another builder
             noteSettings(record.facts, configuration, storage);
+            if (!storage.snapshotId.isEmpty() && !meta::Resources(meta).find(storage.kind, storage.name).lost.isEmpty())
+                record.facts.insert(u"snapshot_id"_s, storage.snapshotId);
         }
         changed = changed || record.facts != before;
     }
@@ -116,7 +119,7 @@ void recordStorages(const config::Configuration &configuration, const meta::Meta
         const bool ours = record->facts.value(u"builder"_s) == root.name;
         if (!ours || record->state == destroyed || configuration.storage(record.key()))
             continue;
-        const bool retain = meta::Resources(meta).find(aws::storagesKind, record.key()).retain;
+        const bool retain = aws::recordAtRemoval(configuration, meta, {aws::storagesKind, record.key()}).retain;
         const QString wanted = retain ? u"retained"_s : destroyed;
         if ((retain && record->state != active) || reachedState(meta, run, record.key(), record->facts.value(u"type"_s), wanted) != wanted)
             continue;
@@ -161,7 +164,7 @@ public:
             // Decommissioned: the machine is gone, and so is what was known of it.
             if (m_configuration.instance(name))
                 continue;
-            const meta::ResourceRecord record = meta::Resources(m_meta).find(aws::instancesKind, name);
+            const meta::ResourceRecord record = aws::recordAtRemoval(m_configuration, m_meta, {aws::instancesKind, name});
             if (m_run.partial ? record.root == m_root.name && !record.retain && !isInState(*m_run.state, m_meta, {aws::instancesKind, name})
                               : m_root.sanctions.contains(moduleOf(name)))
                 forget(name, u"decommission"_s);
@@ -312,6 +315,13 @@ void recordState(const config::Configuration &configuration, const meta::MetaSta
     now.addresses = run.state->addresses;
     if (!run.partial)
         now.unseen.clear(); // the configuration agrees with the state
+    if (!run.partial || before.lineage.isEmpty()) {
+        now.project = configuration.settings.id;
+        now.region = runtime ? runtime->region : QString();
+        now.explicitRemoval = configuration.settings.config.explicitRemoval;
+        now.finalSnapshots = configuration.settings.config.finalSnapshots;
+    }
+    now.isShutDown = run.isShutdown || (run.partial && before.isShutDown);
     if (now == before)
         return; // nothing new: the run that left it so stays named
     now.run = run.occasion.run;

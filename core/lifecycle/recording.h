@@ -22,6 +22,7 @@ struct AppliedRun {
     bool partial = false;                               ///< the apply failed or was killed: only what `state` shows counts
     QString account{};                                  ///< as STS reported it
     QMap<QString, QString> launchScripts{};             ///< by ID, of the instances whose contents are not recorded yet
+    bool isShutdown = false;                            ///< the run belongs to `destroy`
 };
 
 struct Recorded {

@@ -3,6 +3,7 @@
 #include "core/lifecycle/resourcerecording.h"
 
 #include "core/aws/addresses.h"
+#include "core/aws/removalrecords.h"
 #include "core/lifecycle/appliedsettings.h"
 #include "core/lifecycle/instanceupdates.h"
 #include "core/meta/resources.h"
@@ -30,9 +31,8 @@ public:
         for (const model::Storage &storage : m_configuration.storages) {
             if (storage.type != m_root.name)
                 continue;
-            meta::ResourceRecord record = observe(storage, storage);
+            meta::ResourceRecord record = observe(storage);
             const QString type = storageFacts(m_configuration, storage).value(u"type"_s);
-            record.finalSnapshot = storage.finalSnapshot || (m_run.partial && record.finalSnapshot);
             record.groups = storage.groups;
             if (!m_run.partial)
                 record.shareMode =
@@ -65,7 +65,7 @@ public:
         for (const model::Instance &instance : m_configuration.instances) {
             if (instance.type != m_root.name || instance.ephemeral)
                 continue;
-            meta::ResourceRecord record = observe(instance, instance);
+            meta::ResourceRecord record = observe(instance);
             record.id = record.parts.value(u"aws_instance.this"_s, record.id);
             for (QString &id : record.parts) { // a parameter is named after the instance profile
                 if (!isPublicValue(m_decrypted.configuration, id))
@@ -91,13 +91,15 @@ private:
     }
 
     // An apply that did not finish may add protection, and never lifts it.
-    meta::ResourceRecord observe(const model::Item &item, const model::RemovalPolicy &policy) const
+    template<class T> meta::ResourceRecord observe(const T &item) const
     {
         meta::ResourceRecord record = m_resources.find(item.kind, item.name);
         record.root = m_root.name;
         record.file = item.transient ? QString() : item.file;
-        record.protect = policy.protect || (m_run.partial && record.protect);
-        record.retain = policy.onRemove == "retain"_L1 || (m_run.partial && record.retain);
+        record.protect = item.protect || (m_run.partial && record.protect);
+        record.finalSnapshot =
+            aws::takesFinalSnapshot(m_configuration, item) || (m_run.partial && record.finalSnapshot);
+        record.retain = item.onRemove == "retain"_L1 || (m_run.partial && record.retain);
         const QMap<QString, QString> parts =
             m_run.state ? m_run.state->modules.value(aws::moduleAddress(item.ref())).parts : record.parts;
         if (m_run.partial) {
@@ -108,6 +110,7 @@ private:
         record.retained = false;
         record.completeRename();
         record.movedMounts.clear();
+        record.lost.clear();
         return record;
     }
 
@@ -131,7 +134,7 @@ private:
         if (m_configuration.item(item) ||
             (m_run.partial && (!m_run.state || isInState(*m_run.state, m_meta, item))))
             return;
-        meta::ResourceRecord record = m_resources.find(item.kind, item.name);
+        meta::ResourceRecord record = aws::recordAtRemoval(m_configuration, m_meta, item);
         if (m_run.partial && item.kind == aws::storagesKind &&
             m_meta.storageState.value(item.name).state == "archived"_L1)
             return;
@@ -143,7 +146,9 @@ private:
             record.tags.clear();
             record.snapshot.keep = true;
         }
-        if (record.retain || !record.snapshot.id.isEmpty())
+        // The volume's ID finds a final snapshot that a killed run did not record.
+        const bool mayHaveSnapshot = record.finalSnapshot && record.id.startsWith("vol-"_L1);
+        if (record.retain || mayHaveSnapshot || !record.snapshot.id.isEmpty())
             m_resources.set(item.kind, item.name, record);
         else
             m_resources.remove(item.kind, item.name);

@@ -28,6 +28,7 @@ constexpr std::array changeTexts{std::pair{"digest"_L1, &SharedRecords::Change::
                                  std::pair{"what"_L1, &SharedRecords::Change::what},
                                  std::pair{"from"_L1, &SharedRecords::Change::from},
                                  std::pair{"at"_L1, &SharedRecords::Change::at},
+                                 std::pair{"reused_at"_L1, &SharedRecords::Change::reusedAt},
                                  std::pair{"who"_L1, &SharedRecords::Change::who}};
 
 Record sealed(const Record &record)
@@ -168,13 +169,35 @@ SharedRecords::Change changeOf(const Record &before, const Record &after, const 
     return change;
 }
 
+// A restored archive and a replaced instance continue under the same entry.
+bool isNewResource(const Record &before, const model::ItemRef &item, const QString &what)
+{
+    return what == "renamed"_L1 || (what == "replaced"_L1 && item.kind == aws::storagesKind) ||
+           (what == "created"_L1 && stateIn(before, item) != "archived"_L1);
+}
+
 } // namespace
+
+void SharedRecords::advance(const Author &author)
+{
+    constexpr qsizetype keptCommits = 50;
+    ++revision;
+    run = author.occasion.run;
+    commit = author.commit;
+    if (!commit.isEmpty())
+        commits.insert(revision, commit);
+    if (commits.size() > keptCommits)
+        commits.remove(commits.firstKey());
+}
 
 QByteArray SharedRecords::encode() const
 {
+    Record::Map applied;
+    for (const auto &[number, id] : commits.asKeyValueRange())
+        applied.insert_or_assign(id, number);
     Record::Map entries;
     for (const auto &[address, change] : changes.asKeyValueRange()) {
-        Record entry{Record::Map{{u"revision"_s, change.revision}}};
+        Record entry{Record::Map{{u"revision"_s, change.revision}, {u"since"_s, change.since}}};
         for (const auto &[key, member] : changeTexts) {
             if (!(change.*member).isEmpty())
                 entry.set(key, change.*member);
@@ -185,6 +208,7 @@ QByteArray SharedRecords::encode() const
                                          {u"revision"_s, revision},
                                          {u"run"_s, run},
                                          {u"commit"_s, commit},
+                                         {u"commits"_s, applied},
                                          {u"lineages"_s, Record::List(lineages.begin(), lineages.end())},
                                          {u"changes"_s, entries},
                                          {u"files"_s, files}});
@@ -208,11 +232,14 @@ Result<SharedRecords> SharedRecords::decode(const QByteArray &text)
     records.run = record[u"run"_s].text();
     records.commit = record[u"commit"_s].text();
     records.files = record[u"files"_s];
+    for (const auto &[id, number] : record[u"commits"_s].map())
+        records.commits.insert(number.integer(), id);
     for (const Record &lineage : record[u"lineages"_s].list())
         records.lineages.append(lineage.text());
     for (const auto &[address, entry] : record[u"changes"_s].map()) {
         Change &change = records.changes[address];
         change.revision = entry[u"revision"_s].integer();
+        change.since = entry[u"since"_s].integer();
         for (const auto &[key, member] : changeTexts)
             change.*member = entry[key].text();
     }
@@ -256,8 +283,8 @@ Record sealedFiles(const meta::MetaState &meta)
 {
     using namespace meta::file;
     Record files{Record::Map{}};
-    for (const QString name :
-         {storageState, launchParams, instanceState, pins, resources, applied, lineage, stateLocations}) {
+    for (const QString name : {storageState, launchParams, instanceState, pins, resources, applied, lineage,
+                               meta::file::stateLocations}) {
         if (meta.files.value(name).isMap())
             files.set(name, sealed(meta.files.value(name)));
     }
@@ -272,9 +299,7 @@ std::optional<SharedRecords> nextRevision(const config::Configuration &configura
     const QStringList earlierNames = namesIn(before.files, root);
     SharedRecords next = before;
     next.files = ShareBuilder(configuration, meta, root).build(earlierNames);
-    next.run = author.occasion.run;
-    next.commit = author.commit;
-    ++next.revision;
+    next.advance(author);
     if (stored.state && !next.lineages.contains(stored.state->lineage))
         next.lineages.append(stored.state->lineage);
 
@@ -288,9 +313,12 @@ std::optional<SharedRecords> nextRevision(const config::Configuration &configura
     }
     bool isDifferent = !(next.files == before.files) || next.lineages != before.lineages;
     for (const auto &[address, change] : changes.asKeyValueRange()) {
-        const QString earlierDigest = before.changes.value(address).digest;
-        change.digest = stored.state ? stored.state->digests.value(address) : earlierDigest;
-        if (change.what.isEmpty() && change.digest == earlierDigest)
+        const SharedRecords::Change earlier = before.changes.value(address);
+        const bool isNew = isNewResource(before.files, {itemKindOf(root), change.name}, change.what);
+        change.since = isNew ? next.revision : earlier.since;
+        change.reusedAt = isNew ? earlier.at : earlier.reusedAt;
+        change.digest = stored.state ? stored.state->digests.value(address) : earlier.digest;
+        if (change.what.isEmpty() && change.digest == earlier.digest)
             continue;
         if (change.what.isEmpty() || !stored.records)
             change.what = stored.records ? u"changed"_s : u"applied"_s;

@@ -28,6 +28,8 @@ struct SharedRecords
         QString from; ///< the name before a rename
         QString at;
         QString who;
+        qint64 since = 0; ///< the revision at which the name got its current resource
+        QString reusedAt; ///< the last change to an earlier resource of that name, if there was one
     };
 
     qint64 revision = 0;
@@ -37,6 +39,10 @@ struct SharedRecords
     QMap<QString, Change> changes; ///< by address
     yaml::Record files;            ///< the root module's entries: file name, section, entry name
 
+    QMap<qint64, QString> commits; ///< the latest that were applied, by revision
+
+    /// Starts the next revision.
+    void advance(const Author &author);
     QByteArray encode() const;
     /// Errors: "records.shared".
     static Result<SharedRecords> decode(const QByteArray &text);

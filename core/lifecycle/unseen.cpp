@@ -3,7 +3,9 @@
 #include "core/lifecycle/unseen.h"
 
 #include "core/aws/addresses.h"
+#include "core/aws/removalrecords.h"
 #include "core/base/text.h"
+#include "core/lifecycle/removals.h"
 #include "core/meta/applied.h"
 #include "core/meta/resources.h"
 
@@ -26,21 +28,25 @@ public:
     {
     }
 
-    std::optional<Block> review()
+    std::optional<Block> review(const QList<RemovalDecision> &removals)
     {
         for (const model::Storage &storage : m_configuration.storages) {
-            const meta::ResourceRecord record = m_resources.find(storage.kind, storage.name);
-            const QString state =
-                isDeployed(storage.ref()) ? m_meta.storageState.value(storage.name).state : u"destroyed"_s;
-            checkDeclared(storage, storage,
-                          storage.state != state || storage.finalSnapshot != record.finalSnapshot);
+
+            const QString state = isDeployed(m_meta, storage.ref())
+                                      ? m_meta.storageState.value(storage.name).state
+                                      : u"destroyed"_s;
+            checkDeclared(storage, storage.state != state);
         }
         for (const model::Instance &instance : m_configuration.instances) {
             if (!instance.ephemeral)
-                checkDeclared(instance, instance, !isDeployed(instance.ref()));
+                checkDeclared(instance, !isDeployed(m_meta, instance.ref()));
         }
-        checkRemoved(aws::storagesKind, m_meta.storageState.keys());
-        checkRemoved(aws::instancesKind, m_meta.launchParams.keys());
+        for (const RemovalDecision &removal : removals) {
+            if (removal.outcome != RemovalDecision::Outcome::Undecided && isDeployed(m_meta, removal.item)) {
+                conflict(removal.item, removal.item);
+                checkRenames(removal.item);
+            }
+        }
         if (m_conflicts.isEmpty())
             return std::nullopt;
         QStringList changes;
@@ -62,13 +68,6 @@ public:
     }
 
 private:
-    bool isDeployed(const model::ItemRef &item) const
-    {
-        const bool exists = item.kind == aws::storagesKind ? isRecorded(m_meta, item)
-                                                           : m_meta.launchParams.value(item.name).launched;
-        return exists && !m_resources.find(item.kind, item.name).retained;
-    }
-
     void conflict(const model::ItemRef &changed, const model::ItemRef &item)
     {
         if (m_unseen.contains(aws::moduleAddress(changed)))
@@ -83,24 +82,15 @@ private:
         }
     }
 
-    void checkDeclared(const model::Item &item, const model::RemovalPolicy &policy, bool differs)
+    template<class T> void checkDeclared(const T &item, bool differs)
     {
         const meta::ResourceRecord record = m_resources.find(item.kind, item.name);
-        if (differs || (isDeployed(item.ref()) && (policy.protect != record.protect ||
-                                                   (policy.onRemove == "retain"_L1) != record.retain)))
+        if (differs || (isDeployed(m_meta, item.ref()) &&
+                        (item.protect != record.protect ||
+                         aws::takesFinalSnapshot(m_configuration, item) != record.finalSnapshot ||
+                         (item.onRemove == "retain"_L1) != record.retain)))
             conflict(item.ref(), item.ref());
         checkRenames(item.ref());
-    }
-
-    void checkRemoved(const QString &kind, const QStringList &names)
-    {
-        for (const QString &name : names) {
-            const model::ItemRef item{kind, name};
-            if (isDeclared(m_configuration, item) || !isDeployed(item))
-                continue;
-            conflict(item, item);
-            checkRenames(item);
-        }
     }
 
     const config::Configuration &m_configuration;
@@ -113,7 +103,7 @@ private:
 } // namespace
 
 std::optional<Block> unseenBlock(const config::Configuration &configuration, const meta::MetaState &meta,
-                                 const RunOptions &options)
+                                 const RunOptions &options, const QList<RemovalDecision> &removals)
 {
     QMap<QString, QString> unseen;
     for (const meta::AppliedRoot &root : meta::appliedRoots(meta))
@@ -121,7 +111,7 @@ std::optional<Block> unseenBlock(const config::Configuration &configuration, con
     unseen.removeIf([&](const auto &change) {
         return gate::isAllowed(options.allowedChanges, change.key(), gate::overwriteRule);
     });
-    return unseen.isEmpty() ? std::nullopt : UnseenReviewer(configuration, meta, unseen).review();
+    return unseen.isEmpty() ? std::nullopt : UnseenReviewer(configuration, meta, unseen).review(removals);
 }
 
 } // namespace csis::lifecycle

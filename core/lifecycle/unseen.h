@@ -10,6 +10,6 @@ namespace csis::lifecycle {
 /// entries exist, their names, their states and their removal policies. The gate checks everything else,
 /// because it takes a plan to tell.
 std::optional<Block> unseenBlock(const config::Configuration &configuration, const meta::MetaState &meta,
-                                 const RunOptions &options);
+                                 const RunOptions &options, const QList<RemovalDecision> &removals);
 
 } // namespace csis::lifecycle

@@ -20,6 +20,11 @@ AppliedRoots appliedRoots(const MetaState &meta)
         root.revision = entry[u"revision"_s].integer();
         for (const auto &[address, text] : entry[u"unseen"_s].map())
             root.unseen.insert(address, text.text());
+        root.project = entry[u"project"_s].text();
+        root.region = entry[u"region"_s].text();
+        root.explicitRemoval = entry[u"explicit_removal"_s].boolean();
+        root.finalSnapshots = entry[u"final_snapshots"_s].boolean();
+        root.isShutDown = entry[u"shut_down"_s].boolean();
         root.raw = entry;
         roots.insert(name, root);
     }
@@ -41,6 +46,10 @@ QByteArray encodeApplied(const AppliedRoots &roots, const yaml::Record &before)
             unseen.emplace(address, text);
         root.revision == 0 ? entry.remove(u"revision"_s) : entry.set(u"revision"_s, root.revision);
         unseen.empty() ? entry.remove(u"unseen"_s) : entry.set(u"unseen"_s, unseen);
+        for (const auto &[key, text] : {std::pair(u"project"_s, root.project), {u"region"_s, root.region}})
+            text.isEmpty() ? entry.remove(key) : entry.set(key, text);
+        for (const auto &[key, isSet] : {std::pair(u"explicit_removal"_s, root.explicitRemoval), {u"final_snapshots"_s, root.finalSnapshots}, {u"shut_down"_s, root.isShutDown}})
+            isSet ? entry.set(key, true) : entry.remove(key);
         entries.emplace(name, entry);
     }
     yaml::Record record = before;

@@ -20,6 +20,11 @@ struct AppliedRoot {
     qint64 revision = 0; ///< of the backend's shared records; 0 while it has none
     QMap<QString, QString> unseen; ///< what others changed that this checkout's configuration may lack, by address
     yaml::Record raw;  ///< the entry as recorded, other keys kept
+    QString project;   ///< the `id` of that apply; empty if version 0.3 or older made it
+    QString region;
+    bool explicitRemoval = false;
+    bool finalSnapshots = false;
+    bool isShutDown = false; ///< by `destroy`
 
     friend bool operator==(const AppliedRoot &, const AppliedRoot &) = default;
 };

@@ -207,6 +207,9 @@ Examined examine(const QString &path, const QString &name, const QByteArray &byt
     const auto only = [](const QString &id, const Location &where, const QString &message) {
         return Examined{std::nullopt, {Diagnostic{id, Severity::Error, message, where, {}, {}}}};
     };
+    if (bytes.startsWith("<<<<<<< ") || bytes.contains("\n<<<<<<< "))
+        return only(u"meta.syntax"_s, Places(path, bytes).broken(),
+                    Meta::tr("meta-state file %1 has a merge conflict; take either side (`git checkout --theirs meta-state`), then run `cs-image-system state sync`").arg(path));
     const Result<yaml::Record> record = yaml::readRecord(bytes);
     if (!record)
         return only(u"meta.syntax"_s, Places(path, bytes).broken(),

@@ -46,6 +46,7 @@ struct ResourceRecord
     QMap<QString, QString> settings;
     QMap<QString, QString> tags;
     InstanceContents contents;
+    QString lost; ///< a volume that `undelete` found missing, and that an apply may therefore replace
 
     /// Call when the state uses the current name.
     void completeRename();

@@ -29,6 +29,11 @@ template<typename T> void describeRemovalPolicy(Describe<T> &d)
            .effect = Effect::Gate,
            .doc = Say::tr(
                "Earlier names. A resource recorded under one of them is renamed instead of destroyed.")});
+    d.add(&T::finalSnapshot, {.name = u"final_snapshot"_s,
+                              .type = FieldType::Boolean,
+                              .effect = Effect::Gate,
+                              .doc = Say::tr("Takes a snapshot before an EBS volume, or an instance's root "
+                                             "volume, is deleted. Defaults to `config.final_snapshots`.")});
 }
 
 } // namespace csis::model

@@ -4,6 +4,8 @@
 
 #include <QStringList>
 
+#include <optional>
+
 namespace csis::model {
 
 /// How a storage or an instance behaves when its entry is renamed or removed.
@@ -12,6 +14,7 @@ struct RemovalPolicy
     bool protect = false;
     QString onRemove = QStringLiteral("destroy"); ///< "destroy" or "retain"
     QStringList movedFrom;                        ///< earlier names, as written
+    std::optional<bool> finalSnapshot;            ///< as written; see aws::takesFinalSnapshot()
 };
 
 } // namespace csis::model

@@ -138,6 +138,12 @@ const Kind &configMapKind()
             .add(&ConfigMap::bakeImages,
                  {.name = u"bake_images"_s, .type = FieldType::Boolean, .defaultText = u"false"_s,
                   .doc = Say::tr("Enables `bake`, which builds AMIs with Packer, and the release and retention lifecycles.")})
+            .add(&ConfigMap::explicitRemoval,
+                 {.name = u"explicit_removal"_s, .type = FieldType::Boolean, .defaultText = u"false"_s, .mayBeEncrypted = false, .effect = Effect::Gate,
+                  .doc = Say::tr("A missing entry deletes nothing. Use `remove` to request a deletion.")})
+            .add(&ConfigMap::finalSnapshots,
+                 {.name = u"final_snapshots"_s, .type = FieldType::Boolean, .defaultText = u"false"_s, .mayBeEncrypted = false, .effect = Effect::Gate,
+                  .doc = Say::tr("The default of `final_snapshot` for volumes and instances.")})
             .add(&ConfigMap::monthlyBudget,
                  {.name = u"monthly_budget"_s, .type = FieldType::Integer, .mayBeEncrypted = false, .effect = Effect::Gate,
                   .doc = Say::tr("Whole US dollars per month. `cost` and the review warn when the estimate is higher."),
@@ -172,6 +178,11 @@ const Kind &globalSettingsKind()
             .add(&GlobalSettings::sleepBeforeFinalization,
                  {.name = u"sleep_before_finalization"_s, .type = FieldType::Integer, .defaultText = u"1"_s, .effect = Effect::None,
                   .doc = Say::tr("Ignored.")})
+            .add(&GlobalSettings::formerIds, {.name = u"former_ids"_s, .type = FieldType::TextList, .effect = Effect::Gate,
+                                              .doc = Say::tr("Earlier values of `id`, whose resources belong to this project. `project rename` adds them.")})
+            .object(&GlobalSettings::removed, {.name = u"removed"_s, .type = FieldType::ObjectList, .effect = Effect::Gate,
+                                               .doc = Say::tr("The requests that `remove` records. You can delete one after it has been applied.")},
+                    removalRequestKind)
             .checked({.name = u"working_directory"_s, .defaultText = u"./workdir"_s, .effect = Effect::None, .doc = Say::tr("Accepted and ignored.")});
         addNested(d, u"encryption"_s, Say::tr("Who can decrypt encrypted values."), Effect::Load, encryptionKind);
         addNested(d, u"public_safe"_s, Say::tr("Exceptions for the secret scan."), Effect::Gate, publicSafeKind);

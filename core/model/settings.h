@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/model/item.h"
+#include "core/model/removalrequest.h"
 
 #include <QMap>
 #include <QStringList>
@@ -38,6 +39,8 @@ struct ConfigMap {
     bool gateGuards = true;
     bool liveUpdates = false;
     bool bakeImages = false;
+    bool explicitRemoval = false;
+    bool finalSnapshots = false;
     std::optional<int> monthlyBudget; ///< USD
     QStringList knownTypes;
 };
@@ -51,6 +54,8 @@ struct GlobalSettings {
     int sleepBeforeFinalization = 1;
     QStringList recipients;
     QStringList publicSafeAllow;
+    QStringList formerIds;
+    QList<RemovalRequest> removed;
     ConfigMap config;
     QString file;           ///< the file that declares `id`
     yaml::Node node;        ///< the merged top-level mapping's own entry for `id`'s file

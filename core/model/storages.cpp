@@ -214,8 +214,6 @@ const Kind &storageKind()
             .checked(unread(u"singleton"_s, FieldType::Boolean))
             .checked(unread(u"is_default"_s, FieldType::Boolean));
         describeRemovalPolicy(d);
-        d.add(&Storage::finalSnapshot, {.name = u"final_snapshot"_s, .type = FieldType::Boolean, .defaultText = u"false"_s, .effect = Effect::Gate,
-                                        .doc = Say::tr("EBS only. Takes a snapshot before the volume is destroyed, so that `undelete` can restore it.")});
         return withAdoption(d.done());
     }();
     return kind;

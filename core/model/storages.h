@@ -59,7 +59,6 @@ struct S3Builder : AwsStorageBuilder {
 
 /// The keys that `aws::StorageView` copies as a whole, so that the table of settings can read them.
 struct StorageOptions {
-    bool finalSnapshot = false;
     bool publicRead = false;
     QString shareMode = QStringLiteral("2770");
     QString state = QStringLiteral("active");

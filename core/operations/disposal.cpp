@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/operations/disposal.h"
 
+#include "core/aws/projecttag.h"
 #include "core/config/runtimes.h"
 #include "core/lifecycle/recording.h"
 #include "core/operations/releaseplan.h"
@@ -155,7 +156,7 @@ QString reasonToKeep(const config::Configuration &configuration, const meta::Met
 
 } // namespace
 
-BuildUses usesInAccount(const meta::MetaState &meta, const ImageUsers &users)
+BuildUses usesInAccount(const model::GlobalSettings &settings, const meta::MetaState &meta, const ImageUsers &users)
 {
     BuildUses uses;
     for (const QString &image : users.shared)
@@ -167,6 +168,8 @@ BuildUses usesInAccount(const meta::MetaState &meta, const ImageUsers &users)
             uses.insert(image.tags.value(u"csis_parent"_s), tr("%1, which this checkout does not record, was baked from it").arg(image.id));
     }
     for (const live::OwnImage &image : users.images) {
+        if (aws::isForeign(settings, image.tags))
+            uses.insert(image.id, tr("it belongs to project %1; if that was this project's name, add it to `former_ids`").arg(image.tags.value(aws::projectTag)));
         if (image.tags.contains(releaseTag))
             uses.insert(image.id, tr("it has the tag %1=%2").arg(releaseTag, image.tags.value(releaseTag)));
     }

@@ -41,7 +41,7 @@ struct ImageUsers {
 };
 
 /// The uses that only AWS knows of, which include those of other checkouts.
-BuildUses usesInAccount(const meta::MetaState &meta, const ImageUsers &users);
+BuildUses usesInAccount(const model::GlobalSettings &settings, const meta::MetaState &meta, const ImageUsers &users);
 /// The uses in the records that a backend holds; `files` is lifecycle::SharedRecords::files.
 BuildUses usesInBackend(const yaml::Record &files, const QString &builder);
 

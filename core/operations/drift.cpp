@@ -180,7 +180,10 @@ private:
                 const bool isArchiving = declared && declared->state == "archived"_L1 && record->state == "active"_L1
                     && resource.snapshot.complete && resource.snapshot.volume == resource.id;
                 const bool isWanted = declared && declared->state != "destroyed"_L1 && !isArchiving;
-                add(u"storage"_s, name, missing, u"recorded %1 but not found in reality"_s.arg(record->state), isWanted);
+                QString detail = u"recorded %1 but not found in reality"_s.arg(record->state);
+                if (const QString snapshot = m_reality.newestSnapshots.value(name); isWanted && !snapshot.isEmpty())
+                    detail += u"; `undelete storage %1` restores it from its newest snapshot, %2"_s.arg(name, snapshot);
+                add(u"storage"_s, name, missing, detail, isWanted);
             }
             told.insert(name, entry);
         }

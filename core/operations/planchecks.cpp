@@ -4,6 +4,7 @@
 
 #include "core/aws/addresses.h"
 #include "core/aws/policytag.h"
+#include "core/aws/removalrecords.h"
 #include "core/base/text.h"
 #include "core/lifecycle/sharedrecords.h"
 #include "core/meta/resources.h"
@@ -57,6 +58,37 @@ gate::Block PlanChecks::duplicateBlock(const Untracked &existing)
         address, gate::duplicateRule);
 }
 
+QList<gate::Block> PlanChecks::otherResourceBlocks(const QList<lifecycle::RemovalDecision> &removals) const
+{
+    QHash<QString, lifecycle::RemovalDecision> byModule;
+    for (const lifecycle::RemovalDecision &removal : removals)
+        byModule.insert(aws::moduleAddress(removal.item), removal);
+    QList<gate::Block> blocks;
+    for (const gate::ResourceChange &change : plan.resources) {
+        const auto removal = byModule.constFind(moduleCallOf(change.address));
+        if (removal == byModule.cend() || !change.isCurrent() || !change.destroys() ||
+            !isMainResource(change.type))
+            continue;
+        const QString id = change.priorId();
+        const model::ItemRef &item = removal->item;
+        const model::RemovalRequest *request = aws::requestFor(configuration, item.kind, id);
+        const bool isDecided = removal->outcome == lifecycle::RemovalDecision::Outcome::Destroy &&
+                               (removal->id == id || removal->id.contains(u'@'));
+        if (isDecided || (request && !request->keep))
+            continue;
+        const QStringList command{u"remove"_s, item.kind.chopped(1), item.name, u"--id"_s, id};
+        blocks.append(
+            {u"other-resource"_s,
+             tr("The plan deletes %1, which meta-state does not record for %2. Pull the latest commit. To "
+                "delete it, run `%3`.")
+                 .arg(id, lifecycle::describeItem(item), lifecycle::commandText(configuration, command)),
+             change.address,
+             {},
+             {{gate::Remedy::Kind::Command, command, tr("Delete %1").arg(id)}}});
+    }
+    return blocks;
+}
+
 QList<gate::Block> PlanChecks::policyTagBlocks() const
 {
     const QString kind = lifecycle::itemKindOf(root);
@@ -92,24 +124,21 @@ gate::PlanTerms PlanChecks::policyChanges() const
 {
     const meta::Resources resources(meta);
     gate::PlanTerms terms;
-    const auto compare = [&](const auto &item, bool finalSnapshot) {
+    const auto compare = [&](const auto &item) {
         if (item.type != root.name)
             return;
         const meta::ResourceRecord record = resources.find(item.kind, item.name);
-        const QString declared =
-            aws::policyTagValue(item.protect, item.onRemove == "retain"_L1, finalSnapshot);
+        const QString declared = aws::policyTagValue(item.protect, item.onRemove == "retain"_L1,
+                                                     aws::takesFinalSnapshot(configuration, item));
         if (!record.root.isEmpty() &&
             declared != aws::policyTagValue(record.protect, record.retain, record.finalSnapshot))
             terms.insert(u"policy of "_s + aws::moduleAddress(item.ref()),
                          {{u"update"_s}, {{u"after.policy"_s, sha256Hex(declared.toUtf8()).toLatin1()}}});
     };
-    if (lifecycle::itemKindOf(root) == aws::storagesKind) {
-        for (const model::Storage &storage : configuration.storages)
-            compare(storage, storage.finalSnapshot);
-    } else {
-        for (const model::Instance &instance : configuration.instances)
-            compare(instance, false);
-    }
+    if (lifecycle::itemKindOf(root) == aws::storagesKind)
+        std::ranges::for_each(configuration.storages, compare);
+    else
+        std::ranges::for_each(configuration.instances, compare);
     return terms;
 }
 

@@ -24,6 +24,8 @@ struct PlanChecks
     static gate::Block duplicateBlock(const Untracked &existing);
     /// Blocks a plan that drops a removal policy which a resource's tag has and meta-state lacks.
     QList<gate::Block> policyTagBlocks() const;
+    /// Blocks the deletion of a resource that has an item's address, but is not the one that was decided on.
+    QList<gate::Block> otherResourceBlocks(const QList<lifecycle::RemovalDecision> &removals) const;
     /// Blocks each change of type that would start a stopped instance, as the provider does.
     QList<gate::Block> startBlocks() const;
     /// The changes of `protect`, `on_remove` and `final_snapshot` that an apply would record. No plan shows

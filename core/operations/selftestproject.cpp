@@ -112,6 +112,8 @@ Result<QByteArray> SelfTestProject::file(const QString &path, const QByteArray &
             .toUtf8();
     }
     QByteArray bytes = original;
+    bytes.replace("explicit_removal: true", "explicit_removal: false")
+        .replace("final_snapshots: true", "final_snapshots: false");
     return live::fillStarter(values, path,
                              path == "cfg/builders.yml"_L1 ? bytes.replace("size: 50", "size: 1") : bytes);
 }

@@ -39,6 +39,8 @@ public:
         case Snapshot:
         case FinalSnapshot:
             return snapshot(step.kind == Snapshot);
+        case RootSnapshot:
+            return rootSnapshot();
         case Empty:
             return emptyBucket();
         case Restore:
@@ -113,6 +115,21 @@ private:
         if (m_record.snapshot.volume == volume)
             text = tr("%1, replacing %2 from an unfinished run").arg(text, m_record.snapshot.id);
         add(u"snapshot"_s, volume, text);
+        return {};
+    }
+
+    Result<void> rootSnapshot()
+    {
+        const gate::ResourceChange change = instanceChange();
+        if (deletedId(change).isEmpty())
+            return {};
+        const QString volume = change.before["root_block_device"_L1][0]["volume_id"_L1].toString();
+        if (volume.isEmpty())
+            return unsafe(tr("Instance '%1' has no EBS root volume to take a snapshot of. To go on without "
+                             "one, first apply its entry with `final_snapshot: false`.")
+                              .arg(m_item));
+        add(u"snapshot"_s, volume,
+            tr("Take a final snapshot of the root volume of %1 (%2)").arg(m_item, volume));
         return {};
     }
 

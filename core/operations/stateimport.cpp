@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
 #include "core/aws/addresses.h"
-#include "core/aws/place.h"
+#include "core/aws/projecttag.h"
 #include "core/meta/resources.h"
 #include "core/operations/drift.h"
 #include "core/operations/say.h"
@@ -83,8 +83,8 @@ void importStorages(const config::Configuration &configuration, const Reality &r
         // An interrupted rename leaves the new Name tag on a volume that is recorded under its old name.
         if (!answer || !*answer || meta.storageState.contains(name) || !storage || !storageWithId(meta, (*answer)->id).isEmpty())
             continue;
-        if (const QString owner = (*answer)->tags.value(u"csis_config"_s); !owner.isEmpty() && owner != aws::configTag(configuration.settings)) {
-            change.lines.append(u"not storage %1, because %2 belongs to project %3"_s.arg(name, (*answer)->id, owner));
+        if (aws::isForeign(configuration.settings, (*answer)->tags)) {
+            change.lines.append(u"not storage %1, because %2 belongs to project %3"_s.arg(name, (*answer)->id, (*answer)->tags.value(aws::projectTag)));
             continue;
         }
         change.files.insert(recordImport(configuration, *storage, (*answer)->id, run, meta));

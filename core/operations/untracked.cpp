@@ -4,6 +4,7 @@
 
 #include "core/aws/addresses.h"
 #include "core/aws/place.h"
+#include "core/aws/projecttag.h"
 #include "core/meta/resources.h"
 
 using namespace Qt::StringLiterals;
@@ -88,7 +89,8 @@ Result<QList<Untracked>> findUntracked(const config::Configuration &configuratio
             QMultiHash<QString, QString> &ids = idsByName[listing];
             for (const live::Resource &resource : *resources) {
                 if (!recorded.contains(resource.id) && !goneStates.contains(resource.state) &&
-                    resource.tags.value(u"csis_config"_s) == projectTag)
+                    (resource.tags.value(aws::projectTag) == projectTag ||
+                     aws::isOwn(configuration.settings, resource.tags)))
                     ids.insert(resource.tags.value(u"Name"_s), resource.id);
             }
         }

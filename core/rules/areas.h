@@ -29,6 +29,7 @@ QList<Rule> launchRules();
 QList<Rule> aliasRules();
 QList<Rule> releaseRules();
 QList<Rule> reportRules();
+QList<Rule> projectRules();
 // Without a judgement: what is said while a tree is read.
 QList<Rule> readingRules();
 QList<Rule> namingRules();

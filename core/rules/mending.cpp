@@ -3,7 +3,9 @@
 #include "core/rules/mending.h"
 
 #include "core/base/names.h"
+#include "core/config/filedraft.h"
 #include "core/config/itemedits.h"
+#include "core/model/singlefile.h"
 #include "core/rules/recordnames.h"
 #include "core/secrets/markers.h"
 
@@ -71,6 +73,18 @@ void Mending::setKey(const QString &title, const yaml::Path &mapping, const QStr
     const QString &at = other.isEmpty() ? file() : other;
     if (!mapping.isEmpty())
         offer(title, at, yaml::setKey(source(at), root(at), mapping, key, value, writing));
+}
+
+void Mending::enableSettings(const QString &title, const QStringList &keys)
+{
+    const model::GlobalSettings &settings = configuration.settings;
+    const QString at = settings.configFile.isEmpty() || settings.configFile == model::impliedFile ? settings.file : settings.configFile;
+    config::FileDraft draft(at, m_texts.value(at));
+    for (const QString &key : keys) {
+        if (!draft.take(yaml::insertAt(draft.source, draft.root(), {{u"config"_s}, {key}}, u"true"_s)))
+            return;
+    }
+    offer(title, at, draft.edit().edits);
 }
 
 void Mending::setScalar(const QString &title, const yaml::Path &path, const QString &value, yaml::Writing writing)

@@ -63,6 +63,8 @@ public:
     void removeKey(const QString &title, const yaml::Path &mapping, const QString &key);
     void removeItem(const QString &title, const yaml::Path &item);
     void appendItem(const QString &title, const yaml::Path &list, const QString &lines, const QString &file = {});
+    /// Adds keys under `config`, as true.
+    void enableSettings(const QString &title, const QStringList &keys);
     /// Writes `text` in the place of what stands at a node of the finding's file.
     void replace(const QString &title, const yaml::Node &node, const QString &text);
     /// Renames an item and everything that refers to it: to `wish`, or to a name like it that is free. Not where records

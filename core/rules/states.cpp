@@ -206,20 +206,25 @@ QList<Move> movesOf(const Subject &subject)
 
 void judgeMoves(const Subject &subject, Findings &findings)
 {
-    for (const Move &move : movesOf(subject)) {
-        if (move.to.isEmpty() || move.standing.isEmpty())
-            continue;
+    QList<Move> moves = movesOf(subject);
+    moves.removeIf([](const Move &move) { return move.to.isEmpty() || move.standing.isEmpty(); });
+    QStringList roots = subject.migrating;
+    for (const Move &move : std::as_const(moves))
+        roots.append(move.workspace);
+    const QString all = roots.join(u" --migrate-state "_s); // a run rejects any move that it was not asked to make
+    for (const Move &move : std::as_const(moves)) {
         const bool stateless = !terraform::estateAt(move.from).isEmpty() || !terraform::estateAt(move.to).isEmpty();
         Diagnostic &found = findings.add(move.builder, u"state_configuration"_s,
                      u"workspace '%1' would move its state from %2 to %3 while %4 stand(s) in it: the new location is empty, so "
                      "the next plan would create everything again and strand the old state. To MOVE the state: `run "
-                     "--no-dry-run ... --migrate-state %1` (backs the old state up, copies it, accepts only a clean plan at "
+                     "--no-dry-run ... --migrate-state %5` (backs the old state up, copies it, accepts only a clean plan at "
                      "the new location and records the move). If those resources are gone or being given up, correct the "
                      "records instead (the state query's import and forget paths); never rebind past this refusal."_s
-                         .arg(move.workspace, move.from, move.to, move.standing.join(u", "_s)));
+                         .arg(move.workspace, move.from, move.to, move.standing.join(u", "_s), all));
         found.arguments = {{u"root"_s, move.workspace}, {u"from"_s, move.from}, {u"to"_s, move.to}, {u"stateless"_s, stateless ? u"true"_s : u"false"_s}};
         setPlainMessage(found, u"The state of '%1' is at %2 and contains %3. A plan at %4 would create everything again. To move the "
-                               "state, run `apply --migrate-state %1`."_s.arg(move.workspace, move.from, move.standing.join(u", "_s), move.to));
+                               "state, run `apply --migrate-state %5`. If this is a copy of another project, run `project new ID` instead."_s
+                                   .arg(move.workspace, move.from, move.standing.join(u", "_s), move.to, all));
     }
 }
 

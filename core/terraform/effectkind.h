@@ -20,13 +20,15 @@ enum class EffectKind {
     Restore,
     UpdateInstances,
     Unmount,
-    CheckImage
+    CheckImage,
+    RootSnapshot
 };
 
 /// As runner scripts spell them, in the order of the enumerators.
-inline constexpr std::array<QStringView, 10> effectNames{
+inline constexpr std::array<QStringView, 11> effectNames{
     u"check-detached",  u"stop",    u"snapshot",         u"final-snapshot", u"empty",
-    u"delete-snapshot", u"restore", u"update-instances", u"unmount",        u"check-image"};
+    u"delete-snapshot", u"restore", u"update-instances", u"unmount",        u"check-image",
+    u"root-snapshot"};
 
 inline QString effectName(EffectKind kind)
 {

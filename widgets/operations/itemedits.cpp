@@ -2,11 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "widgets/operations/itemedits.h"
 
-#include "core/base/linediff.h"
 #include "core/base/names.h"
+#include "core/config/filedraft.h"
 #include "core/model/registry.h"
-#include "core/model/singlefile.h"
-#include "core/yaml/textmap.h"
 
 #include <QCoreApplication>
 #include <QSet>
@@ -28,137 +26,14 @@ const model::Item *itemOf(const config::Loaded &loaded, const model::ItemRef &re
     return loaded.configuration ? loaded.configuration->item(ref) : nullptr;
 }
 
-std::unexpected<Error> missing(const config::Loaded &loaded, const model::ItemRef &ref)
-{
-    if (const model::Item *item = itemOf(loaded, ref); item && item->file == model::impliedFile)
-        return failure(u"edit.implied"_s, Words::tr("%1 is implied. Run `cs-image-system write-defaults` to edit it.").arg(ref.name));
-    return failure(u"edit.missing"_s, Words::tr("%1 is no longer in the project").arg(ref.name));
-}
+using config::entryPath;
+using config::missingItem;
+using config::removeEntry;
+using Draft = config::FileDraft;
 
 std::unexpected<Error> taken(const QString &name)
 {
     return failure(u"edit.name-taken"_s, name.trimmed().isEmpty() ? Words::tr("Enter a name") : Words::tr("The name %1 is taken").arg(name));
-}
-
-// The list entry that declares an item, in the text as it is now.
-yaml::Path entryPath(const yaml::Node &root, const model::ItemRef &ref)
-{
-    const yaml::Node list = root.find(ref.kind);
-    const QList<yaml::Node> &entries = list.items();
-    for (qsizetype i = 0; i < entries.size(); ++i) {
-        if (safeName(entries.at(i).find(u"name").text()) == ref.name)
-            return {{ref.kind, -1}, {{}, i}};
-    }
-    return {};
-}
-
-/// A file in the making: edits made one after another, told as one.
-struct Draft {
-    yaml::Source source;
-    QByteArray before;
-
-    Draft(const QString &file, const QByteArray &bytes) : source{file, bytes}, before(bytes) {}
-    yaml::Node root() const { return yaml::read(source).root; }
-    Result<void> take(const Result<QList<TextEdit>> &edits)
-    {
-        if (!edits)
-            return std::unexpected(edits.error());
-        source.bytes = yaml::apply(source, *edits);
-        return {};
-    }
-    FileEdit edit() const;
-};
-
-QList<QByteArrayView> linesWithEnds(QByteArrayView bytes)
-{
-    QList<QByteArrayView> lines;
-    for (qsizetype at = 0; at < bytes.size();) {
-        const qsizetype end = bytes.indexOf('\n', at);
-        const qsizetype next = end < 0 ? bytes.size() : end + 1;
-        lines.append(bytes.sliced(at, next - at));
-        at = next;
-    }
-    return lines;
-}
-
-FileEdit Draft::edit() const
-{
-    const QList<QByteArrayView> was = linesWithEnds(before);
-    const QList<QByteArrayView> now = linesWithEnds(source.bytes);
-    const yaml::TextMap map(before);
-    const auto offset = [](const QList<QByteArrayView> &lines, QByteArrayView all, int line) {
-        return line < lines.size() ? lines.at(line).data() - all.data() : all.size();
-    };
-    FileEdit made{source.file, {}};
-    for (const Hunk &hunk : diffLines(was, now)) {
-        const qsizetype from = offset(now, source.bytes, hunk.newBegin);
-        const QByteArray text = source.bytes.sliced(from, offset(now, source.bytes, hunk.newEnd) - from);
-        made.edits.append({map.range(offset(was, before, hunk.oldBegin), offset(was, before, hunk.oldEnd)), QString::fromUtf8(text)});
-    }
-    return made;
-}
-
-std::unexpected<Error> needed(const yaml::Node &root, const yaml::Path &path)
-{
-    const yaml::Node holder = yaml::at(root, path.first(2));
-    return failure(u"edit.required"_s, Words::tr("%1 requires its %2. Choose another one, or delete that item first")
-                                           .arg(holder.find(u"name").text(), path.last().key));
-}
-
-// One entry less; a list that would be empty goes with its key.
-Result<QList<TextEdit>> removeEntry(const yaml::Source &source, const yaml::Node &root, const yaml::Path &path)
-{
-    const yaml::Path list = path.first(path.size() - 1);
-    if (yaml::at(root, list).size() <= 1 && list.size() > 1)
-        return yaml::removeKey(source, root, list.first(list.size() - 1), list.last().key);
-    return yaml::removeItem(source, root, path);
-}
-
-Result<QList<TextEdit>> removeMention(const yaml::Source &source, const yaml::Node &root, const yaml::Path &path)
-{
-    if (path.isEmpty())
-        return QList<TextEdit>();
-    if (path.last().index >= 0)
-        return removeEntry(source, root, path);
-    const yaml::Path holder = path.first(path.size() - 1);
-    // The mapping that names it, deeper in an item: a storage that is attached goes as a whole.
-    // So does what an overlay lays over it.
-    if (holder.size() >= 2 && holder.last().index >= 0 && path.last().key == "name"_L1)
-        return removeEntry(source, root, holder);
-    if (holder.size() == 2 && holder.last().index >= 0) {
-        const yaml::Node item = yaml::at(root, holder);
-        const schema::Kind *kind = model::listKind(holder.first().key, item.find(u"type").text());
-        const schema::Field *field = kind ? kind->field(path.last().key) : nullptr;
-        if (field && field->required)
-            return needed(root, path);
-    }
-    return yaml::removeKey(source, root, holder, path.last().key);
-}
-
-// The field that describes the key at a path; null for an entry of a list.
-const schema::Field *fieldAt(const QString &file, const yaml::Node &root, const yaml::Path &path)
-{
-    const schema::Kind *document = model::documentKindOf(file);
-    if (!document || path.isEmpty() || path.last().index >= 0)
-        return nullptr;
-    QList<schema::PathPart> parts;
-    for (const yaml::PathStep &step : path.first(path.size() - 1)) {
-        if (step.index < 0)
-            parts.append({step.key, -1});
-        else if (!parts.isEmpty())
-            parts.last().index = step.index;
-    }
-    const schema::Kind *kind = parts.isEmpty() ? document : schema::kindAt(*document, root, parts);
-    return kind ? kind->field(path.last().key) : nullptr;
-}
-
-// What stands where the key is left out, once an item is gone.
-QString defaultOf(const config::Configuration &tree, const schema::Field &field, const model::ItemRef &gone)
-{
-    if (!model::builderClassKeys().contains(field.refersTo))
-        return field.defaultText;
-    const model::Builder *builder = tree.defaultBuilder(field.refersTo);
-    return builder && builder->ref() != gone ? builder->displayName : QString();
 }
 
 // The lines of a list entry, without their indent, under another name.
@@ -192,71 +67,17 @@ QString written(const schema::Field &field, const QString &value)
 
 } // namespace
 
-QList<Fallback> fallbacksOf(const config::Loaded &loaded, const model::ItemRef &ref, const QList<Mention> &mentions)
-{
-    QList<Fallback> found;
-    for (const Mention &mention : mentions) {
-        if (mention.from == ref)
-            continue;
-        const yaml::Node root = loaded.documents.value(mention.where.file).root;
-        const Position at = mention.where.range.begin;
-        const schema::Field *field = fieldAt(mention.where.file, root, yaml::pathAt(root, at.line, at.column));
-        if (field && !field->required && !field->defaultText.isEmpty())
-            found.append({mention, defaultOf(*loaded.configuration, *field, ref)});
-    }
-    return found;
-}
-
-Result<QList<FileEdit>> deleteItem(const config::Loaded &loaded, const model::ItemRef &ref, const TextOf &text, const QList<Mention> &mentions,
-                                   Referrers referrers)
-{
-    const model::Item *item = itemOf(loaded, ref);
-    if (!item)
-        return missing(loaded, ref);
-    std::map<QString, Draft> drafts;
-    const auto draft = [&](const QString &file) -> Draft & { return drafts.try_emplace(file, file, text(file)).first->second; };
-    // From the last place to the first: what stands before an edit keeps its place.
-    const QList<Mention> found = referrers == Referrers::Keep ? QList<Mention>() : mentions;
-    QSet<std::pair<QString, qsizetype>> kept;
-    if (referrers == Referrers::Remove) {
-        for (const Fallback &fallback : fallbacksOf(loaded, ref, found))
-            kept.insert({fallback.mention.where.file, fallback.mention.where.range.begin.offset});
-    }
-    for (auto it = found.crbegin(); it != found.crend(); ++it) {
-        if (it->from == ref && it->key != "name"_L1)
-            continue; // it goes with the item
-        if (kept.contains({it->where.file, it->where.range.begin.offset}))
-            continue;
-        Draft &file = draft(it->where.file);
-        const yaml::Node root = file.root();
-        const Position at = it->where.range.begin;
-        if (const auto done = file.take(removeMention(file.source, root, yaml::pathAt(root, at.line, at.column))); !done)
-            return std::unexpected(done.error());
-    }
-    Draft &own = draft(item->file);
-    const yaml::Node root = own.root();
-    const yaml::Path path = entryPath(root, ref);
-    if (path.isEmpty())
-        return missing(loaded, ref);
-    if (const auto done = own.take(yaml::removeItem(own.source, root, path)); !done)
-        return std::unexpected(done.error());
-    QList<FileEdit> edits;
-    for (const auto &[file, one] : drafts)
-        edits.append(one.edit());
-    return edits;
-}
-
 Result<QList<FileEdit>> setItemKey(const config::Loaded &loaded, const model::ItemRef &ref, const QString &key, const QString &value,
                                    const TextOf &text)
 {
     const model::Item *item = itemOf(loaded, ref);
     if (!item)
-        return missing(loaded, ref);
+        return missingItem(loaded, ref);
     Draft own(item->file, text(item->file));
     const yaml::Node root = own.root();
     const yaml::Path path = entryPath(root, ref);
     if (path.isEmpty())
-        return missing(loaded, ref);
+        return missingItem(loaded, ref);
     if (const auto done = own.take(yaml::setKey(own.source, root, path, key, value)); !done)
         return std::unexpected(done.error());
     return QList<FileEdit>{own.edit()};
@@ -266,7 +87,7 @@ static Result<QList<FileEdit>> appendToList(const config::Loaded &loaded, const 
 {
     const model::Item *item = itemOf(loaded, ref);
     if (!item)
-        return missing(loaded, ref);
+        return missingItem(loaded, ref);
     const yaml::Source source{item->file, text(item->file)};
     const yaml::Node root = yaml::read(source).root;
     const auto edits = yaml::appendItem(source, root, entryPath(root, ref) + yaml::Path{{key, -1}}, lines);
@@ -294,7 +115,7 @@ Result<QList<FileEdit>> detachStorage(const config::Loaded &loaded, const QStrin
         const model::ItemRef ref{u"instances"_s, name};
         const model::Item *item = itemOf(loaded, ref);
         if (!item)
-            return missing(loaded, ref);
+            return missingItem(loaded, ref);
         Draft &own = drafts.try_emplace(item->file, item->file, text(item->file)).first->second;
         const yaml::Node root = own.root();
         const yaml::Path mounts = entryPath(root, ref) + yaml::Path{{u"storages"_s, -1}};
@@ -319,7 +140,7 @@ Result<QList<FileEdit>> duplicateItem(const config::Loaded &loaded, const model:
 {
     const model::Item *item = itemOf(loaded, ref);
     if (!item)
-        return missing(loaded, ref);
+        return missingItem(loaded, ref);
     if (const QString canonical = safeName(name); canonical.isEmpty() || itemOf(loaded, {ref.kind, canonical}))
         return taken(name);
     const yaml::Source source{item->file, text(item->file)};
@@ -327,7 +148,7 @@ Result<QList<FileEdit>> duplicateItem(const config::Loaded &loaded, const model:
     const yaml::Path path = entryPath(document.root, ref);
     const yaml::Node entry = yaml::at(document.root, path);
     if (path.isEmpty() || entry.style() == yaml::Style::Flow)
-        return missing(loaded, ref);
+        return missingItem(loaded, ref);
     const Result<QList<TextEdit>> edits = yaml::appendItem(source, document.root, {path.first()}, linesOfEntry(source, entry, name).join(u'\n'));
     if (!edits)
         return std::unexpected(edits.error());
@@ -338,7 +159,7 @@ Result<QList<FileEdit>> moveItem(const config::Loaded &loaded, const model::Item
 {
     const model::Item *item = itemOf(loaded, ref);
     if (!item)
-        return missing(loaded, ref);
+        return missingItem(loaded, ref);
     const schema::Kind *kind = model::documentKindOf(file);
     if (!kind || !kind->field(ref.kind) || file == item->file)
         return failure(u"edit.unsupported"_s, Words::tr("Cannot move %2 to %1").arg(file, ref.name));
@@ -347,7 +168,7 @@ Result<QList<FileEdit>> moveItem(const config::Loaded &loaded, const model::Item
     const yaml::Path path = entryPath(root, ref);
     const yaml::Node entry = yaml::at(root, path);
     if (path.isEmpty() || entry.style() == yaml::Style::Flow)
-        return missing(loaded, ref);
+        return missingItem(loaded, ref);
     Draft to(file, text(file));
     const Result<QString> lines = yaml::itemLines(from.source, root, path);
     if (!lines)

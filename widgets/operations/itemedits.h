@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/config/itemdeletion.h"
 #include "core/config/itemedits.h"
 #include "core/yaml/edits.h"
 
@@ -13,27 +14,10 @@ using config::Mention;
 using config::mentionsOf;
 using config::filesFor;
 using config::renameItem;
+using config::Fallback;
+using config::Referrers;
+using config::TextOf;
 
-/// The text of a file as it stands now, unsaved or not.
-using TextOf = std::function<QByteArray(const QString &file)>;
-
-/// What becomes of those who refer to an item that goes.
-enum class Referrers {
-    Keep,            ///< they stay, and refer to nothing
-    Remove,          ///< what refers to it goes too; a key whose absence means a default stays
-    RemoveToDefault, ///< such keys go too, and the default stands
-};
-/// A reference whose absence would mean something else of the tree.
-struct Fallback {
-    Mention mention;
-    QString value; ///< what the default comes to; empty when there would be none
-};
-/// Those among `mentions` of an item.
-QList<Fallback> fallbacksOf(const config::Loaded &loaded, const model::ItemRef &item, const QList<Mention> &mentions);
-/// Takes an item out of its list, and what refers to it (`mentions`, all of them): entries of lists, mappings in lists,
-/// keys that may be absent. Errors besides: "edit.required" when an item cannot be without what it refers to.
-Result<QList<FileEdit>> deleteItem(const config::Loaded &loaded, const model::ItemRef &item, const TextOf &text,
-                                   const QList<Mention> &mentions = {}, Referrers referrers = Referrers::Keep);
 /// Sets a key of an item.
 Result<QList<FileEdit>> setItemKey(const config::Loaded &loaded, const model::ItemRef &item, const QString &key, const QString &value,
                                    const TextOf &text);

@@ -5,6 +5,8 @@
 #include "core/base/names.h"
 #include "core/config/resourceedits.h"
 #include "core/config/singlefileloader.h"
+#include "core/lifecycle/moves.h"
+#include "core/lifecycle/removals.h"
 #include "core/model/registry.h"
 #include "core/rules/recordnames.h"
 #include "core/rules/verdict.h"
@@ -86,7 +88,17 @@ EditSheet::Outcome deletion(const rules::VerdictPtr &verdict, const model::ItemR
     }
     EditSheet::Outcome made;
     made.text = textOf(verdict);
-    made.edits = deleteItem(verdict->loaded, item, made.text, mentions, referrers);
+    const config::Configuration &project = *verdict->loaded.configuration;
+    const meta::MetaState records = lifecycle::withDeclaredMoves(project, verdict->meta);
+    Result<QList<model::RemovalRequest>> requests;
+    if (lifecycle::deployedItems(records).contains(item))
+        requests =
+            lifecycle::requestRemoval(project, records, item).transform([](const model::RemovalRequest &one) {
+                return QList{one};
+            });
+    made.edits = requests.and_then([&](const QList<model::RemovalRequest> &list) {
+        return config::deleteItem(verdict->loaded, item, made.text, mentions, referrers, list);
+    });
     made.undoText = ItemOperations::tr("delete %1").arg(item.name);
     made.explanation = places.isEmpty()
                            ? ItemOperations::tr("Nothing in the project refers to it.")
@@ -99,6 +111,14 @@ EditSheet::Outcome deletion(const rules::VerdictPtr &verdict, const model::ItemR
     if (!places.isEmpty() && referrers == Referrers::Keep)
         made.notes.append(ItemOperations::tr("References to it are kept and become errors."));
     made.notes += fallbackNotes(fallbacks, referrers);
+    if (requests && !requests->isEmpty()) {
+        const model::RemovalRequest &request = requests->first();
+        made.notes.append((request.keep
+                               ? ItemOperations::tr("The next apply stops managing %1, which stays in AWS.")
+                               : ItemOperations::tr("The next apply deletes %1. You review the plan first."))
+                              .arg(request.id));
+        return made;
+    }
     made.notes += recordNotes(
         *verdict, item, directory,
         ItemOperations::tr(

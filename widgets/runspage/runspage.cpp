@@ -352,6 +352,14 @@ void RunsPage::applyRemedy(const desk::Remedy &remedy)
         start(choice);
         break;
     }
+    case Command:
+        Q_EMIT m_workspace->commandAsked(
+            {.title = remedy.title,
+             .explanation = tr("This edits the project's files. Nothing changes in AWS until you apply."),
+             .arguments = remedy.arguments,
+             .confirmation = tr("Edit the project"),
+             .applyPrompt = tr("The project is ready for a new plan.")});
+        break;
     case ReplaceInstance:
         m_resources->start(Operation::Replace, remedy.item);
         break;

@@ -141,7 +141,8 @@ Result<operations::DisposalPlan> BuildDisposer::plan(const operations::Disposal 
                 if (untagged.contains(one.id))
                     one.tags.remove(operations::releaseTag);
             }
-            uses.insert(operations::usesInAccount(m_tree.meta, account.users));
+            uses.insert(
+                operations::usesInAccount(m_tree.configuration->settings, m_tree.meta, account.users));
         }
         return operations::planDisposal(*m_tree.configuration, m_tree.meta, disposal, uses);
     });

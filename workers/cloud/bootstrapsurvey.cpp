@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/cloud/bootstrapsurvey.h"
 
+#include "core/aws/projecttag.h"
 #include "workers/cloud/lookups.h"
 #include "workers/cloud/say.h"
 
@@ -91,9 +92,19 @@ Result<void> dropExistingRoutes(const AwsClient &client, aws::BootstrapInputs &n
     return {};
 }
 
+void keepServiceRole(const aws::BootstrapInputs &managed, aws::BootstrapInputs &kept, const QString &role,
+                     const QString &user)
+{
+    if (!managed.serviceRoles.contains(role) || kept.serviceRoles.contains(role))
+        return;
+    kept.serviceRoles.insert(role, managed.serviceRoles.value(role));
+    kept.notes.append(
+        tr("The role %1 is kept, because the backups or the schedule of %2 need it.").arg(role, user));
+}
+
 // Fails if an instance or a security group still relies on the roles or the client group.
 Result<void> checkUnused(const AwsClient &client, const aws::BootstrapInputs &managed,
-                         aws::BootstrapInputs &kept)
+                         aws::BootstrapInputs &kept, bool sharesEndpoints)
 {
     const Result<QString> vpc = vpcOfSubnet(client, managed.subnet);
     const Result<QString> group = managed.clientGroup ? findClientGroup(client, managed) : QString();
@@ -110,11 +121,15 @@ Result<void> checkUnused(const AwsClient &client, const aws::BootstrapInputs &ma
     };
     QStringList users;
     QStringList neighbors;
+    bool servesProjects = false;
     for (const live::Element &reservation : *reservations) {
         for (const live::Element &instance : reservation["instancesSet"_L1].children) {
             const QString profile = instance["iamInstanceProfile"_L1]["arn"_L1].text.section(u'/', -1);
             if (instance["instanceState"_L1]["name"_L1].text == "terminated"_L1)
                 continue;
+            const live::AwsTags tags = instance["tagSet"_L1].tags();
+            keepServiceRole(managed, kept, tags.value(u"csis_schedule"_s), instance["instanceId"_L1].text);
+            servesProjects |= instance["vpcId"_L1].text == *vpc && tags.contains(aws::projectTag);
             if (managed.instanceProfiles.contains(profile) || hasGroup(instance["groupSet"_L1]))
                 users.append(instance["instanceId"_L1].text);
             else if (instance["vpcId"_L1].text == *vpc)
@@ -132,11 +147,20 @@ Result<void> checkUnused(const AwsClient &client, const aws::BootstrapInputs &ma
             tr("The instance profile or the security group is still used by %1. Remove the project's "
                "instances and file systems first.")
                 .arg(users.join(u", "_s)));
-    if (!neighbors.isEmpty() && !(managed.interfaceEndpoints + managed.s3RouteTables).isEmpty())
-        kept.notes.append(
-            tr("Other instances in %1 may rely on the endpoints for SSM and S3: %2. If they belong to "
-               "another project, run its bootstrap afterward.")
-                .arg(*vpc, neighbors.join(u", "_s)));
+    if (neighbors.isEmpty() || (managed.interfaceEndpoints + managed.s3RouteTables).isEmpty())
+        return {};
+    if (sharesEndpoints && servesProjects) {
+        kept.interfaceEndpoints = managed.interfaceEndpoints;
+        kept.s3RouteTables = managed.s3RouteTables;
+        kept.notes.append(tr("The endpoints are kept, because another project has instances in %1. "
+                             "`bootstrap --remove` removes them anyway.")
+                              .arg(*vpc));
+        return {};
+    }
+    kept.notes.append(
+        tr("Other instances in %1 may rely on the endpoints for SSM and S3: %2. If they belong to "
+           "another project, run its bootstrap afterward.")
+            .arg(*vpc, neighbors.join(u", "_s)));
     return {};
 }
 
@@ -150,9 +174,18 @@ Result<bool> roleExists(const AwsClient &client, const QString &name)
     return found.has_value();
 }
 
-Result<aws::BootstrapInputs> findKept(const AwsClient &client, const aws::BootstrapInputs &managed)
+Result<aws::BootstrapInputs> findKept(const AwsClient &client, const aws::BootstrapInputs &managed,
+                                      bool sharesEndpoints)
 {
-    aws::BootstrapInputs kept{.name = managed.name, .account = managed.account, .subnet = managed.subnet};
+    aws::BootstrapInputs kept{.name = managed.name,
+                              .account = managed.account,
+                              .subnet = managed.subnet,
+                              .project = managed.project};
+    const auto volumes = managed.serviceRoles.isEmpty() ? QList<live::Resource>() : client.volumesNamed({});
+    if (!volumes)
+        return std::unexpected(volumes.error());
+    for (const live::Resource &volume : *volumes)
+        keepServiceRole(managed, kept, volume.tags.value(u"csis_backup"_s).section(u'/', 0, 0), volume.id);
     for (const QString &bucket : managed.stateBuckets) {
         const auto listing =
             client
@@ -164,7 +197,7 @@ Result<aws::BootstrapInputs> findKept(const AwsClient &client, const aws::Bootst
         if (listing && !((*listing)["Version"_L1].isMissing() && (*listing)["DeleteMarker"_L1].isMissing()))
             kept.stateBuckets.append(bucket);
     }
-    return checkUnused(client, managed, kept).transform([&] { return kept; });
+    return checkUnused(client, managed, kept, sharesEndpoints).transform([&] { return kept; });
 }
 
 Result<QString> findClientGroup(const AwsClient &client, const aws::BootstrapInputs &inputs)

@@ -10,9 +10,11 @@ namespace csis::cloud {
 /// Reduces `needs` to what the account lacks. A request that fails is an error, never an absence.
 Result<aws::BootstrapInputs> findMissing(const AwsClient &client, aws::BootstrapInputs needs);
 
-/// What stays when the resources that bootstrap manages are removed: a state bucket that is not empty. Error
-/// "bootstrap.in-use" while anything in the account relies on its roles or its security group.
-Result<aws::BootstrapInputs> findKept(const AwsClient &client, const aws::BootstrapInputs &managed);
+/// What stays when the resources that bootstrap manages are removed: a state bucket that is not empty, the
+/// roles of backups and schedules that remain, and with `sharesEndpoints` the endpoints that another project
+/// may use. Error "bootstrap.in-use" while anything in the account relies on its roles or its security group.
+Result<aws::BootstrapInputs> findKept(const AwsClient &client, const aws::BootstrapInputs &managed,
+                                      bool sharesEndpoints);
 
 /// The ID of the security group that bootstrap creates, or an empty string if it does not exist.
 Result<QString> findClientGroup(const AwsClient &client, const aws::BootstrapInputs &inputs);

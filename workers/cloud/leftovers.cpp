@@ -4,90 +4,106 @@
 
 #include "workers/cloud/lookups.h"
 
+#include <QUrl>
+
 using namespace Qt::StringLiterals;
 
 namespace csis::cloud {
 namespace {
 
+/// Asks each service itself, because the tag index omits resources and lags behind.
 class LeftoverSearch
 {
 public:
-    LeftoverSearch(const AwsClient &client, QString name) : m_client(client), m_name(std::move(name)) {}
+    LeftoverSearch(const AwsClient &client, const LeftoverQuery &query) : m_client(client), m_query(query) {}
+
+    void instancesAndData()
+    {
+        using cost::Meter;
+        for (const live::Machine &one : orNothing(m_client.machinesNamed({}))) {
+            if (one.stands())
+                add(one, {{Meter::Instance, one.settings.value(u"machine_type"_s),
+                           one.state.startsWith("stop"_L1) ? 0 : cost::hoursPerMonth}});
+        }
+        for (const live::Resource &one : orNothing(m_client.volumesNamed({})))
+            add(one, cost::volumeLines({one.size, one.settings.value(u"volume_type"_s),
+                                        one.settings.value(u"iops"_s).toInt(),
+                                        one.settings.value(u"throughput"_s).toInt()}));
+        for (const live::Resource &one : orNothing(m_client.snapshotsNamed({})))
+            add(one, {{Meter::Snapshot, {}, one.size}});
+        for (const live::OwnImage &one : orNothing(m_client.ownImages()))
+            add(one, {{Meter::Snapshot}});
+        for (const live::Resource &one :
+             m_query.fileSystems ? orNothing(m_client.fileSystems()) : QList<live::Resource>())
+            add(one, {{Meter::FileSystem}});
+    }
 
     void inEc2(const QString &action, QLatin1StringView set, QLatin1StringView id)
     {
         for (const live::Element &item : orNothing(describe(m_client, action, set, {}))) {
-            const QString state = (item["state"_L1].text + item["status"_L1].text).toLower();
-            const QString names =
-                item["groupName"_L1].text + u' ' + item["tagSet"_L1].tags().values().join(u' ');
-            if (names.contains(m_name) && !state.startsWith("delet"_L1))
-                m_found.append(item[id].text);
+            live::Resource resource{item[id].text,
+                                    item["state"_L1].text.toLower(),
+                                    0,
+                                    {{u"Name"_s, item["groupName"_L1].text}},
+                                    {}};
+            resource.tags.insert(item["tagSet"_L1].tags());
+            QList<cost::CostLine> charges;
+            if (item["vpcEndpointType"_L1].text.toLower() == "interface"_L1)
+                charges.append({cost::Meter::Endpoint, {}, cost::hoursPerMonth});
+            add(resource, charges);
         }
     }
 
-    void instances()
-    {
-        for (const live::Machine &instance : orNothing(m_client.machinesNamed(m_name))) {
-            if (instance.stands())
-                m_found.append(instance.id);
-        }
-    }
-
-    void fileSystems()
-    {
-        for (const live::Resource &one : orNothing(m_client.fileSystems())) {
-            if (one.tags.value(u"Name"_s).contains(m_name) && !one.state.startsWith("delet"_L1))
-                m_found.append(one.id);
-        }
-    }
-
-    void addUnless(const QString &missingCode, const Result<QByteArray> &response, const QString &label)
+    void addUnless(const QString &missingCode, const Result<QByteArray> &response, const Leftover &resource)
     {
         if (response)
-            m_found.append(label);
+            found.resources.append(resource);
         else if (response.error().code != missingCode)
-            m_error = response.error();
+            found.problems.append(response.error().message);
     }
 
-    Result<QStringList> result() const
-    {
-        return m_error ? Result<QStringList>(std::unexpected(*m_error)) : m_found;
-    }
+    Leftovers found;
 
 private:
+    void add(const auto &resource, const QList<cost::CostLine> &charges)
+    {
+        if (!resource.state.startsWith("delet"_L1) && m_query.matches(resource.id, resource.tags))
+            found.resources.append({resource.id, resource.tags.value(u"Name"_s), charges});
+    }
+
     template<class T> QList<T> orNothing(const Result<QList<T>> &list)
     {
         if (!list)
-            m_error = list.error();
+            found.problems.append(list.error().message);
         return list.value_or(QList<T>());
     }
 
     const AwsClient &m_client;
-    QString m_name;
-    QStringList m_found;
-    std::optional<Error> m_error;
+    const LeftoverQuery &m_query;
 };
 
 } // namespace
 
-Result<QStringList> findLeftovers(const AwsClient &client, const QString &name, const QStringList &buckets,
-                                  const QString &role)
+Leftovers findLeftovers(const AwsClient &client, const LeftoverQuery &query)
 {
-    LeftoverSearch search(client, name);
-    search.instances();
-    search.inEc2(u"DescribeVolumes"_s, "volumeSet"_L1, "volumeId"_L1);
+    LeftoverSearch search(client, query);
+    search.instancesAndData();
     search.inEc2(u"DescribeSecurityGroups"_s, "securityGroupInfo"_L1, "groupId"_L1);
     search.inEc2(u"DescribeVpcEndpoints"_s, "vpcEndpointSet"_L1, "vpcEndpointId"_L1);
-    search.fileSystems();
-    for (const QString &bucket : buckets)
-        search.addUnless(u"NoSuchBucket"_s, client.get(u"s3"_s, bucket + u"?location="_s),
-                         u"s3://"_s + bucket);
-    search.addUnless(u"NoSuchEntity"_s, client.ask({u"iam"_s, u"GetRole"_s, {{u"RoleName"_s, role}}}),
-                     u"role/"_s + role);
-    search.addUnless(u"NoSuchEntity"_s,
-                     client.ask({u"iam"_s, u"GetInstanceProfile"_s, {{u"InstanceProfileName"_s, role}}}),
-                     u"instance-profile/"_s + role);
-    return search.result();
+    for (const QString &bucket : query.buckets)
+        search.addUnless(
+            u"NoSuchBucket"_s,
+            client.get(u"s3"_s, QString::fromLatin1(QUrl::toPercentEncoding(bucket)) + u"?location="_s),
+            {u"s3://"_s + bucket, {}, {{cost::Meter::Bucket}}});
+    for (const QString &role : query.roles)
+        search.addUnless(u"NoSuchEntity"_s, client.ask({u"iam"_s, u"GetRole"_s, {{u"RoleName"_s, role}}}),
+                         {u"role/"_s + role, {}, {}});
+    for (const QString &profile : query.profiles)
+        search.addUnless(
+            u"NoSuchEntity"_s,
+            client.ask({u"iam"_s, u"GetInstanceProfile"_s, {{u"InstanceProfileName"_s, profile}}}),
+            {u"instance-profile/"_s + profile, {}, {}});
+    return search.found;
 }
 
 } // namespace csis::cloud

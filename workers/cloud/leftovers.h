@@ -2,13 +2,36 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/cost/costline.h"
 #include "workers/cloud/awsclient.h"
 
 namespace csis::cloud {
 
-/// The IDs of the resources of a self-test that still exist, whether or not a state knows them.
-/// `name` is part of the name of each, and `buckets` and `role` are the names that cannot be listed.
-Result<QStringList> findLeftovers(const AwsClient &client, const QString &name, const QStringList &buckets,
-                                  const QString &role);
+/// What to look for.
+struct LeftoverQuery
+{
+    /// A security group's name is passed as its Name tag, if it has none.
+    std::function<bool(const QString &id, const live::AwsTags &tags)> matches;
+    QStringList buckets;
+    QStringList roles;
+    QStringList profiles;
+    bool fileSystems = true;
+};
+
+struct Leftover
+{
+    QString id;
+    QString name;
+    QList<cost::CostLine> charges; ///< without rates; a snapshot counts with the size of its volume
+};
+
+struct Leftovers
+{
+    QList<Leftover> resources;
+    QStringList problems; ///< each leaves a kind of resource unknown
+};
+
+/// The resources that still exist, whether or not a state has them.
+Leftovers findLeftovers(const AwsClient &client, const LeftoverQuery &query);
 
 } // namespace csis::cloud

@@ -2,6 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/instances/deploymentquery.h"
 
+#include "core/aws/addresses.h"
+#include "core/aws/removalrecords.h"
+#include "core/lifecycle/removals.h"
 #include "workers/files/system.h"
 #include "workers/instances/power.h"
 #include "workers/instances/snapshots.h"
@@ -43,6 +46,7 @@ public:
                 report(asked.error().message);
         }
         addSnapshots();
+        addOrphans();
         m_status.storages = m_rows.values();
     }
 
@@ -96,6 +100,24 @@ private:
                 row.id, region, region.startsWith("cn-"_L1) ? u".cn"_s : QString());
     }
 
+    void addOrphans()
+    {
+        for (const model::ItemRef &item : lifecycle::deployedItems(m_tree.meta)) {
+            const QString builder = lifecycle::recordedRoot(m_tree.meta, item);
+            if (item.kind != aws::storagesKind || m_rows.contains(item.name) ||
+                m_tree.configuration->builder(config::BuilderClass::Storage, builder))
+                continue;
+            m_rows.insert(item.name, {item.name,
+                                      u"unknown"_s,
+                                      aws::resourceId(m_tree.meta, item).section(u'@', 0, 0),
+                                      {},
+                                      {},
+                                      false});
+            report(tr("Storage '%1' cannot be checked, because its builder '%2' is no longer declared.")
+                       .arg(item.name, builder));
+        }
+    }
+
     void addSnapshots()
     {
         if (m_volumes.isEmpty())
@@ -107,7 +129,7 @@ private:
         }
         for (const QString &name : std::as_const(m_volumes))
             m_rows[name].snapshotsKnown = true;
-        for (const auto &[storage, snapshot] : *found) {
+        for (const auto &[storage, snapshot, instance, builder] : *found) {
             if (m_volumes.contains(storage))
                 m_rows[storage].snapshots.append(
                     {snapshot.id, QDateTime::fromString(snapshot.settings.value(u"started"_s), Qt::ISODate),

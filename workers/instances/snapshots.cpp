@@ -3,8 +3,12 @@
 #include "workers/instances/snapshots.h"
 
 #include "core/aws/addresses.h"
+#include "core/aws/projecttag.h"
 #include "core/aws/storageviews.h"
 #include "core/base/text.h"
+#include "core/lifecycle/projectchanges.h"
+#include "core/meta/applied.h"
+#include "core/yaml/edits.h"
 #include "workers/cloud/accounts.h"
 #include "workers/files/system.h"
 #include "workers/project/projectedits.h"
@@ -46,19 +50,56 @@ Result<cloud::AwsClient> clientOfBuilder(const LoadedTree &tree, const model::Bu
         });
 }
 
-// The volume's ID survives a rename. The tag finds the snapshots of earlier volumes.
-QString storageOfSnapshot(const LoadedTree &tree, const live::Resource &snapshot,
-                          const QHash<QString, QString> &storageByVolume)
+// One builder for each runtime that can have snapshots of the project, an EBS builder if possible.
+QMap<QString, const model::Builder *> buildersByRuntime(const LoadedTree &tree, const QString &name)
 {
-    const QString project = snapshot.tags.value(u"csis_config"_s);
-    const bool isOurs = project.isEmpty() || project == aws::configTag(tree.configuration->settings);
-    return storageByVolume.value(snapshot.settings.value(u"volume"_s),
-                                 isOurs ? snapshot.tags.value(u"csis_storage"_s) : QString());
+    using enum config::BuilderClass;
+    const config::Configuration &configuration = *tree.configuration;
+    QStringList applied = meta::appliedRoots(tree.meta).keys();
+    for (const meta::StorageRecord &record : tree.meta.storageState)
+        applied.append(record.facts.value(u"builder"_s));
+    if (const model::Builder *own = volumeBuilderOf(tree, name);
+        own && !tree.meta.instanceState.contains(name))
+        applied = {own->name};
+    QMap<QString, const model::Builder *> builders;
+    for (const config::BuilderPtr &builder :
+         configuration.builders.value(Instance) + configuration.builders.value(Storage)) {
+        const model::AwsRuntime *runtime = aws::runtimeOf(configuration, *builder);
+        const bool hasVolumes = builder->kind == config::builderKey(Instance) ||
+                                dynamic_cast<const model::EbsBuilder *>(builder.get());
+        if (runtime && hasVolumes && (applied.isEmpty() || applied.contains(builder->name)))
+            builders.insert(runtime->name, builder.get());
+    }
+    return builders;
 }
 
-Result<StorageSnapshot> findSnapshot(const LoadedTree &tree, const QString &storage, const QString &id)
+// Why a snapshot must not be deleted; empty if it may.
+QString reasonToKeepSnapshot(const LoadedTree &tree, const StorageSnapshot &one)
 {
-    return listSnapshots(tree, storage)
+    const meta::ResourceRecord record = meta::Resources(tree.meta).find(aws::storagesKind, one.storage);
+    const QString &id = one.snapshot.id;
+    if (!aws::isOwn(tree.configuration->settings, one.snapshot.tags) &&
+        one.snapshot.settings.value(u"volume"_s) != record.id)
+        return tr("%1 has no tag of this project, so it may belong to another. Delete it in the AWS console.")
+            .arg(id);
+    if (tree.meta.storageState.value(one.storage).state == "archived"_L1 &&
+        (record.snapshot.id == id || record.snapshot.id.isEmpty()))
+        return tr("%1 holds the archived storage '%2'. Remove that storage first.").arg(id, one.storage);
+    for (const model::Storage &storage : tree.configuration->storages) {
+        if (storage.snapshotId == id &&
+            tree.meta.storageState.value(storage.name).facts.value(u"snapshot_id"_s) != id)
+            return tr("Storage '%2' is to be restored from %1. Apply that first, or delete its "
+                      "`snapshot_id`.")
+                .arg(id, storage.name);
+    }
+    return {};
+}
+
+} // namespace
+
+Result<StorageSnapshot> findSnapshot(const LoadedTree &tree, const QString &name, const QString &id)
+{
+    return listSnapshots(tree, name)
         .and_then([&](const QList<StorageSnapshot> &all) -> Result<StorageSnapshot> {
             const auto found =
                 std::ranges::find_if(all, [&](const StorageSnapshot &one) { return one.snapshot.id == id; });
@@ -66,7 +107,7 @@ Result<StorageSnapshot> findSnapshot(const LoadedTree &tree, const QString &stor
                 return failure(u"snapshot.absent"_s,
                                tr("%1 is not among the snapshots that `%2` shows. For any other snapshot, "
                                   "set `snapshot_id` on a new storage.")
-                                   .arg(id, (u"snapshot list "_s + storage).trimmed()));
+                                   .arg(id, (u"snapshot list "_s + name).trimmed()));
             if (found->snapshot.state != "completed"_L1)
                 return failure(u"snapshot.incomplete"_s,
                                tr("Snapshot %1 is %2. Only a completed one can be restored.")
@@ -75,13 +116,11 @@ Result<StorageSnapshot> findSnapshot(const LoadedTree &tree, const QString &stor
         });
 }
 
-// What a volume needs in order to be created from the snapshot, beyond what `entry` has.
-operations::EntryKeys restoreKeys(const LoadedTree &tree, const StorageSnapshot &source,
-                                  const model::Storage &entry)
+operations::EntryKeys restoreKeys(const StorageSnapshot &source, const model::Storage &entry)
 {
-    const model::EbsBuilder *builder = volumeBuilderOf(tree, source.storage);
+    const auto *builder = dynamic_cast<const model::EbsBuilder *>(source.builder);
     operations::EntryKeys keys{{u"snapshot_id"_s, source.snapshot.id}};
-    if (const int size = aws::volumeSettingsOf(*builder, entry).size;
+    if (const int size = builder ? aws::volumeSettingsOf(*builder, entry).size : 0;
         entry.size ? size < source.snapshot.size : size != source.snapshot.size)
         keys.append({u"size"_s, QString::number(source.snapshot.size)});
     if (source.snapshot.settings.value(u"encrypted"_s).toLower() == "true"_L1 &&
@@ -90,47 +129,83 @@ operations::EntryKeys restoreKeys(const LoadedTree &tree, const StorageSnapshot 
     return keys;
 }
 
-} // namespace
-
-live::AwsTags snapshotTags(const config::Configuration &configuration, const QString &storage,
+live::AwsTags snapshotTags(const config::Configuration &configuration, const model::ItemRef &item,
                            const QString &name)
 {
-    live::AwsTags tags{{u"Name"_s, name}, {u"csis_storage"_s, storage}};
-    if (const QString project = aws::configTag(configuration.settings); !project.isEmpty())
-        tags.insert(u"csis_config"_s, project);
-    return tags;
+    return {{u"Name"_s, name},
+            {u"csis_"_s + item.kind.chopped(1), item.name},
+            {aws::projectTag, configuration.settings.id}};
 }
 
-Result<QList<StorageSnapshot>> listSnapshots(const LoadedTree &tree, const QString &storage)
+meta::SnapshotRecord finalSnapshotAmong(const QList<StorageSnapshot> &snapshots,
+                                        const meta::ResourceRecord &record)
 {
-    if (!storage.isEmpty() && !volumeBuilderOf(tree, storage))
-        return notAVolume(storage);
+    for (const StorageSnapshot &one : snapshots) {
+        const live::Resource &snapshot = one.snapshot;
+        const QString name = snapshot.tags.value(u"Name"_s);
+        // Only the snapshots that precede a deletion have the volume in their name.
+        if (snapshot.state == "completed"_L1 && snapshot.settings.value(u"volume"_s) == record.id &&
+            name.contains(record.id))
+            return {snapshot.id, name, record.id, true, true};
+    }
+    const bool exists = std::ranges::any_of(
+        snapshots, [&](const StorageSnapshot &one) { return one.snapshot.id == record.snapshot.id; });
+    return exists ? record.snapshot : meta::SnapshotRecord();
+}
+
+Result<bool> isVolumeLost(const LoadedTree &tree, const QString &storage)
+{
+    const model::EbsBuilder *builder = volumeBuilderOf(tree, storage);
+    const QString id = meta::Resources(tree.meta).find(aws::storagesKind, storage).id;
+    if (!builder || id.isEmpty() || tree.meta.storageState.value(storage).state != "active"_L1)
+        return false;
+    return clientOfBuilder(tree, *builder)
+        .and_then([](const cloud::AwsClient &client) { return client.volumesNamed({}); })
+        .transform([&](const QList<live::Resource> &volumes) {
+            return !std::ranges::contains(volumes, id, &live::Resource::id);
+        });
+}
+
+// The volume's ID survives a rename. The tags find the snapshots of earlier volumes.
+Result<QList<StorageSnapshot>> listSnapshots(const LoadedTree &tree, const QString &name)
+{
+    const model::GlobalSettings &settings = tree.configuration->settings;
     const meta::Resources resources(tree.meta);
     QHash<QString, QString> storageByVolume;
-    QMap<QString, const model::EbsBuilder *> builders;
-    for (const QString &name : tree.meta.storageState.keys()) {
-        const meta::ResourceRecord record = resources.find(aws::storagesKind, name);
-        storageByVolume.insert(record.snapshot.volume, name);
-        storageByVolume.insert(record.id, name);
-        if (const model::EbsBuilder *builder = volumeBuilderOf(tree, name);
-            builder && (storage.isEmpty() || name == storage))
-            builders.insert(builder->name, builder);
+    for (const QString &storage : tree.meta.storageState.keys()) {
+        const meta::ResourceRecord record = resources.find(aws::storagesKind, storage);
+        storageByVolume.insert(record.snapshot.volume, storage);
+        storageByVolume.insert(record.id, storage);
     }
     storageByVolume.remove({});
 
     QList<StorageSnapshot> found;
-    for (const model::EbsBuilder *builder : std::as_const(builders)) {
+    QSet<QString> listed; // runtimes can share a region
+    for (const model::Builder *builder : buildersByRuntime(tree, name)) {
         const auto snapshots = clientOfBuilder(tree, *builder).and_then([](const cloud::AwsClient &client) {
             return client.snapshotsNamed({});
         });
         if (!snapshots)
             return std::unexpected(snapshots.error());
         for (const live::Resource &snapshot : *snapshots) {
-            const QString name = storageOfSnapshot(tree, snapshot, storageByVolume);
-            if (volumeBuilderOf(tree, name) == builder && (storage.isEmpty() || name == storage))
-                found.append({name, snapshot});
+            const live::AwsTags tags =
+                aws::isForeign(settings, snapshot.tags) ? live::AwsTags() : snapshot.tags;
+            const QString storage =
+                storageByVolume.value(snapshot.settings.value(u"volume"_s), tags.value(u"csis_storage"_s));
+            const QString instance = storage.isEmpty() ? tags.value(u"csis_instance"_s) : QString();
+            const model::Builder *own = volumeBuilderOf(tree, storage);
+            const QString item = storage + instance;
+            if (item.isEmpty() || (!own && !aws::isOwn(settings, tags)) ||
+                (!name.isEmpty() && item != name) || listed.contains(snapshot.id))
+                continue;
+            listed.insert(snapshot.id);
+            found.append(
+                {storage, snapshot, instance, own && own->runtime == builder->runtime ? own : builder});
         }
     }
+    if (found.isEmpty() && !name.isEmpty() && !volumeBuilderOf(tree, name) &&
+        !tree.meta.instanceState.contains(name))
+        return notAVolume(name);
     std::ranges::stable_sort(found, std::greater(), [](const StorageSnapshot &one) {
         return one.snapshot.settings.value(u"started"_s);
     });
@@ -158,7 +233,8 @@ CommandAnswer createSnapshot(const TreeOptions &options, const QString &storage,
     const Result<cloud::AwsClient> client = clientOfBuilder(*tree, *builder);
     const QString name = u"csis-%1-manual-%2"_s.arg(hclLabel(storage), runId(now));
     const Result<QString> id = client.and_then([&](const cloud::AwsClient &one) {
-        return cloud::startSnapshot(one, volume, snapshotTags(*tree->configuration, storage, name));
+        return cloud::startSnapshot(one, volume,
+                                    snapshotTags(*tree->configuration, {aws::storagesKind, storage}, name));
     });
     if (!id)
         return refusal(id.error().message);
@@ -176,50 +252,85 @@ CommandAnswer restoreSnapshot(const TreeOptions &options, const QString &snapsho
     const Result<LoadedTree> tree = loadTree(options, files::SystemClock().now());
     if (const auto failed = loadFailure(tree))
         return *failed;
+    const Result<StorageSnapshot> source = findSnapshot(*tree, {}, snapshot);
+    const model::Storage *original =
+        source ? tree->configuration->forEmission().storage(source->storage) : nullptr;
+    if (original && original->snapshotId != snapshot && isVolumeLost(*tree, source->storage).value_or(false))
+        return refusal(tr("The volume of storage '%1' no longer exists. To restore it, run `undelete storage "
+                          "%1 --snapshot %2`.")
+                           .arg(source->storage, snapshot));
     if (const QString state = tree->meta.storageState.value(safeName(name)).state;
         tree->configuration->storage(safeName(name)) || (!state.isEmpty() && state != "destroyed"_L1))
         return refusal(tr("Storage '%1' exists already. A restore never overwrites one; choose another name.")
                            .arg(name));
-    const Result<void> declared =
-        findSnapshot(*tree, {}, snapshot).and_then([&](const StorageSnapshot &source) {
-            operations::EntryKeys keys = restoreKeys(*tree, source, {});
-            const model::Storage *original = tree->configuration->forEmission().storage(source.storage);
-            for (const QString &key :
-                 {u"availability_zone"_s, u"volume_type"_s, u"public_read"_s, u"share_mode"_s}) {
-                if (original && !original->node.find(key).isMissing())
-                    keys.append({key, original->node.find(key).text()});
-            }
-            return appendStorageLike(*tree, source.storage, name, keys);
-        });
-    if (!declared)
+    if (!source)
+        return refusal(source.error().message);
+    operations::EntryKeys keys = restoreKeys(*source, {});
+    if (!tree->meta.storageState.contains(source->storage) &&
+        dynamic_cast<const model::EbsBuilder *>(source->builder))
+        keys.prepend({u"type"_s, yaml::writeScalar(source->builder->name)});
+    for (const QString &key : {u"availability_zone"_s, u"volume_type"_s, u"public_read"_s, u"share_mode"_s}) {
+        if (original && !original->node.find(key).isMissing())
+            keys.append({key, original->node.find(key).text()});
+    }
+    if (const Result<void> declared = appendStorageLike(*tree, source->storage, name, keys); !declared)
         return refusal(declared.error().message);
-    return {0,
-            {tr("Storage '%1' is declared. The next apply restores it from %2. To read it, add it to an "
-                "instance's `storages`.")
-                 .arg(name, snapshot)},
-            {}};
+    const QString message =
+        source->instance.isEmpty()
+            ? tr("Storage '%1' is declared. The next apply restores it from %2. To read it, add it to an "
+                 "instance's `storages`.")
+            : tr("Storage '%1' is declared. The next apply restores it from %2. A root volume has "
+                 "partitions, so attach it in the EC2 console and mount it yourself.");
+    return {0, {message.arg(name, snapshot)}, {}};
 }
 
-CommandAnswer undeleteFromSnapshot(const TreeOptions &options, const QString &name, const QString &snapshot)
+CommandAnswer deleteSnapshots(const TreeOptions &options, const QStringList &ids,
+                              const std::function<bool(const QString &)> &confirm)
 {
     const Result<LoadedTree> tree = loadTree(options, files::SystemClock().now());
     if (const auto failed = loadFailure(tree))
         return *failed;
-    if (tree->meta.storageState.value(name).state != "destroyed"_L1)
-        return refusal(tr("Meta-state has no destroyed storage named '%1'. To restore the snapshot beside "
-                          "the current volume, run `snapshot restore %2 --as NAME`.")
-                           .arg(name, snapshot));
-    const Result<void> declared =
-        findSnapshot(*tree, name, snapshot).and_then([&](const StorageSnapshot &source) {
-            const model::Storage *entry = tree->configuration->storage(name);
-            return declareAgain(*tree, name, restoreKeys(*tree, source, entry ? *entry : model::Storage()));
-        });
-    if (!declared)
-        return refusal(declared.error().message);
-    return {0,
-            {tr("Storage '%1' is declared again. The next apply restores it from snapshot %2.")
-                 .arg(name, snapshot)},
-            {}};
+    if (const auto changes = lifecycle::projectChanges(*tree->configuration, tree->meta); !changes.isEmpty())
+        return refusal(changes.first().block.message);
+    const Result<QList<StorageSnapshot>> all = listSnapshots(*tree, {});
+    if (!all)
+        return refusal(all.error().message);
+    QList<StorageSnapshot> chosen;
+    QStringList labels;
+    for (const QString &id : ids) {
+        const auto found =
+            std::ranges::find(*all, id, [](const StorageSnapshot &one) { return one.snapshot.id; });
+        if (found == all->end())
+            return refusal(
+                tr("%1 is not among the snapshots that `snapshot list` shows. Nothing was deleted.").arg(id));
+        if (const QString reason = reasonToKeepSnapshot(*tree, *found); !reason.isEmpty())
+            return refusal(reason);
+        // Another checkout may have archived the volume.
+        const Result<bool> isLost = isVolumeLost(*tree, found->storage);
+        if (isLost.value_or(true))
+            return refusal(isLost ? tr("The volume of storage '%1' no longer exists, so %2 may be its only "
+                                       "copy. Run `state sync`, or restore or remove the storage first.")
+                                        .arg(found->storage, id)
+                                  : isLost.error().message);
+        chosen.append(*found);
+        labels.append(u"%1 (%2%3, %4)"_s.arg(id, found->storage, found->instance,
+                                             found->snapshot.settings.value(u"started"_s)));
+    }
+    if (!confirm(tr("Delete %1? This cannot be undone.").arg(labels.join(u", "_s))))
+        return refusal(tr("Nothing was deleted. Use --yes to skip the prompt."));
+    CommandAnswer answer;
+    for (const StorageSnapshot &one : std::as_const(chosen)) {
+        const Result<void> deleted =
+            clientOfBuilder(*tree, *one.builder).and_then([&](const cloud::AwsClient &client) {
+                return cloud::deleteSnapshot(client, one.snapshot.id);
+            });
+        if (deleted)
+            answer.out.append(tr("Deleted snapshot %1.").arg(one.snapshot.id));
+        else
+            answer.err.append(u"%1: %2"_s.arg(one.snapshot.id, deleted.error().message));
+    }
+    answer.exit = answer.err.isEmpty() ? 0 : 1;
+    return answer;
 }
 
 } // namespace csis::runs

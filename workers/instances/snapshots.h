@@ -2,24 +2,37 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/meta/resources.h"
+#include "core/operations/storageimport.h"
 #include "workers/cloud/resourceactions.h"
 #include "workers/runs/machines.h"
 
 namespace csis::runs {
 
-/// A snapshot of one of the project's EBS storages, whoever took it.
+/// A snapshot of one of the project's EBS storages, whoever took it, or of an instance's root volume.
 struct StorageSnapshot
 {
     QString storage;
     live::Resource snapshot;
+    QString instance;                        ///< set instead of `storage`
+    const model::Builder *builder = nullptr; ///< in whose account and region it is
 };
 
 /// The tags of a snapshot that the product takes.
-live::AwsTags snapshotTags(const config::Configuration &configuration, const QString &storage,
+live::AwsTags snapshotTags(const config::Configuration &configuration, const model::ItemRef &item,
                            const QString &name);
 
-/// The snapshots of a storage, or of all storages, including destroyed ones. The newest come first.
-Result<QList<StorageSnapshot>> listSnapshots(const LoadedTree &tree, const QString &storage);
+/// The snapshots of a storage or an instance, or of all, including destroyed ones. The newest come first.
+Result<QList<StorageSnapshot>> listSnapshots(const LoadedTree &tree, const QString &name);
+/// The one of those that has an ID. Fails unless it is complete.
+Result<StorageSnapshot> findSnapshot(const LoadedTree &tree, const QString &name, const QString &id);
+/// The snapshot that a run took before it deleted the recorded volume; empty if there is none.
+meta::SnapshotRecord finalSnapshotAmong(const QList<StorageSnapshot> &snapshots,
+                                        const meta::ResourceRecord &record);
+/// What a volume needs in order to be created from a snapshot, beyond what `entry` has.
+operations::EntryKeys restoreKeys(const StorageSnapshot &source, const model::Storage &entry);
+/// Whether AWS says that the volume of an active storage does not exist.
+Result<bool> isVolumeLost(const LoadedTree &tree, const QString &storage);
 
 /// `snapshot create`: waits until the snapshot is complete.
 CommandAnswer createSnapshot(const TreeOptions &options, const QString &storage,
@@ -28,7 +41,8 @@ CommandAnswer createSnapshot(const TreeOptions &options, const QString &storage,
 /// `snapshot restore`: declares a new storage that the next apply restores from the snapshot.
 CommandAnswer restoreSnapshot(const TreeOptions &options, const QString &snapshot, const QString &name);
 
-/// `undelete --snapshot`: declares a destroyed storage again, with the snapshot to restore it from.
-CommandAnswer undeleteFromSnapshot(const TreeOptions &options, const QString &name, const QString &snapshot);
+/// `snapshot delete`: deletes none unless all are the project's, no entry needs them, and `confirm` agrees.
+CommandAnswer deleteSnapshots(const TreeOptions &options, const QStringList &ids,
+                              const std::function<bool(const QString &question)> &confirm);
 
 } // namespace csis::runs

@@ -3,6 +3,7 @@
 #include "workers/instances/statequery.h"
 
 #include "core/aws/addresses.h"
+#include "core/aws/projecttag.h"
 #include "core/config/runtimes.h"
 #include "core/config/sourcetree.h"
 #include "workers/cloud/accounts.h"
@@ -33,9 +34,31 @@ using operations::Wanted;
 class Account
 {
 public:
-    explicit Account(Result<cloud::AwsClient> client) : m_client(std::move(client)) {}
+    Account(Result<cloud::AwsClient> client, const model::GlobalSettings &settings) : m_client(std::move(client)), m_settings(settings) {}
 
-    Result<QList<live::OwnImage>> images() const { return m_client ? m_client->ownImages() : std::unexpected(m_client.error()); }
+    // Another project's AMI counts only if this one has recorded it.
+    Result<QList<live::OwnImage>> images(const meta::MetaState &meta) const
+    {
+        Result<QList<live::OwnImage>> found = m_client ? m_client->ownImages() : std::unexpected(m_client.error());
+        if (found) {
+            found->removeIf([&](const live::OwnImage &image) {
+                return aws::isForeign(m_settings, image.tags) && !std::ranges::contains(meta.lineage, image.id, &meta::BuildRecord::buildId);
+            });
+        }
+        return found;
+    }
+
+    QString newestSnapshotOf(const QString &volume)
+    {
+        if (!m_snapshots)
+            m_snapshots = m_client->snapshotsNamed({});
+        QMap<QString, QString> byTime;
+        for (const live::Resource &one : m_snapshots->value_or(QList<live::Resource>())) {
+            if (one.state == "completed"_L1 && one.settings.value(u"volume"_s) == volume)
+                byTime.insert(one.settings.value(u"started"_s), one.id);
+        }
+        return byTime.isEmpty() ? QString() : byTime.last();
+    }
 
     Result<std::optional<live::Machine>> machine(const Wanted &wanted)
     {
@@ -64,11 +87,7 @@ public:
             disks = wanted.archived ? m_client->snapshotsNamed({}) : m_client->volumesNamed({});
         if (!*disks)
             return std::unexpected(disks->error());
-        for (const live::Resource &one : **disks) {
-            if (wanted.id.isEmpty() ? one.tags.value(u"Name"_s) == wanted.lookup : one.id == wanted.id)
-                return one;
-        }
-        return std::nullopt;
+        return find(**disks, wanted);
     }
 
     Result<QList<live::Resource>> all(const QString &type)
@@ -93,6 +112,21 @@ public:
 
 private:
     using Listed = std::optional<Result<QList<live::Resource>>>; ///< nothing until it is asked for
+
+    // By name, the project's own resource comes before one without a tag, and another project's never matches.
+    std::optional<live::Resource> find(const QList<live::Resource> &all, const Wanted &wanted) const
+    {
+        std::optional<live::Resource> untagged;
+        for (const live::Resource &one : all) {
+            if (wanted.id.isEmpty() ? one.tags.value(u"Name"_s) != wanted.lookup : one.id != wanted.id)
+                continue;
+            if (!wanted.id.isEmpty() || aws::isOwn(m_settings, one.tags))
+                return one;
+            if (!untagged && !aws::isForeign(m_settings, one.tags))
+                untagged = one;
+        }
+        return untagged;
+    }
 
     Result<std::optional<live::Resource>> bucket(const QString &name) const
     {
@@ -128,19 +162,17 @@ private:
             m_fileSystems = m_client->fileSystems();
         if (!*m_fileSystems)
             return std::unexpected(m_fileSystems->error());
-        for (const live::Resource &one : **m_fileSystems) {
-            if (wanted.id.isEmpty() ? one.tags.value(u"Name"_s) != wanted.lookup : one.id != wanted.id)
-                continue;
-            live::Resource found = one;
-            const Result<QByteArray> body = m_client->get(u"efs"_s, u"2015-02-01/file-systems/%1/lifecycle-configuration"_s.arg(one.id));
+        std::optional<live::Resource> found = find(**m_fileSystems, wanted);
+        if (found) {
+            const Result<QByteArray> body = m_client->get(u"efs"_s, u"2015-02-01/file-systems/%1/lifecycle-configuration"_s.arg(found->id));
             if (const Result<bool> has = body ? live::readFileSystemLifecycle(*body) : std::unexpected(body.error()))
-                found.hasLifecycle = *has;
-            return found;
+                found->hasLifecycle = *has;
         }
-        return std::nullopt;
+        return found;
     }
 
     Result<cloud::AwsClient> m_client;
+    const model::GlobalSettings &m_settings;
     Listed m_fileSystems;
     Listed m_volumes;
     Listed m_snapshots;
@@ -161,7 +193,7 @@ public:
         if (known != m_accounts.end())
             return known->second;
         const auto *runtime = m_configuration.builderAs<model::AwsRuntime>(config::BuilderClass::Runtime, name);
-        return m_accounts.emplace(name, Account(cloud::clientOf(*runtime, m_environment, retries))).first->second;
+        return m_accounts.emplace(name, Account(cloud::clientOf(*runtime, m_environment, retries), m_configuration.settings)).first->second;
     }
 
     Result<QList<operations::Untracked>> untracked(const meta::MetaState &meta, const QList<model::ItemRef> &items)
@@ -195,9 +227,12 @@ operations::Reality askReality(const config::Configuration &configuration, const
     const operations::Questions questions = operations::questionsOf(configuration, meta);
     operations::Reality reality;
     for (const QString &runtime : questions.runtimes)
-        reality.images.insert(runtime, account(runtime).images());
-    for (const Wanted &wanted : questions.storages)
-        reality.storages.insert(wanted.name, account(wanted.runtime).storage(wanted));
+        reality.images.insert(runtime, account(runtime).images(meta));
+    for (const Wanted &wanted : questions.storages) {
+        const auto found = *reality.storages.insert(wanted.name, account(wanted.runtime).storage(wanted));
+        if (found && !*found && wanted.id.startsWith("vol-"_L1) && meta.storageState.value(wanted.name).state == "active"_L1)
+            reality.newestSnapshots.insert(wanted.name, account(wanted.runtime).newestSnapshotOf(wanted.id));
+    }
     for (const Wanted &wanted : questions.instances)
         reality.instances.insert(wanted.name, account(wanted.runtime).machine(wanted));
     QList<model::ItemRef> declared;

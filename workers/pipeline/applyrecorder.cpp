@@ -163,6 +163,7 @@ Result<void> ApplyRecorder::record(Outcome outcome)
     applied.state = readState(outcome);
     applied.complete = outcome == Outcome::Applied || outcome == Outcome::Unchanged;
     applied.partial = outcome == Outcome::Partial;
+    applied.isShutdown = m_context.request.isShutdown && !m_context.removals.isEmpty();
     applied.account = m_context.accounts.value(m_root.runtime);
     if (applied.state) {
         QMap<QString, QString> instances;

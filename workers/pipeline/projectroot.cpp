@@ -115,12 +115,12 @@ QList<gate::Block> ProjectRoot::reviewPlan()
     m_gate.unchanged = m_gate.unchanged && m_gate.sideEffects.isEmpty();
     if (m_outcome) // the teardown of ephemeral instances
         return {};
-    const bool isReadable = approvalTerms().has_value();
+
     gate::PlanTerms terms = checks().policyChanges();
     if (hasChanges())
         terms.insert(approvalTerms().value_or(gate::PlanTerms()));
-    if (isReadable)
-        m_context.plannedTerms.roots.insert(approvalKey(), terms);
+
+    m_context.plannedTerms.roots.insert(approvalKey(), terms);
     if (const QStringList names = checks().unencryptedInstances(); !names.isEmpty())
         m_context.note(
             tr("These instances have an unencrypted root volume: %1. `replace NAME` launches a new instance "
@@ -131,14 +131,15 @@ QList<gate::Block> ProjectRoot::reviewPlan()
         blocks = duplicates();
     else if (hasChanges() && !m_recorder.backend().isShared())
         blocks = checks().policyTagBlocks();
-    if (hasChanges())
-        blocks +=
-            checks().startBlocks() + missingRoleBlocks(m_context.inputsOf(m_root), m_gatedPlan.resources);
-    for (gate::Block &block : blocks)
+    blocks += checks().otherResourceBlocks(m_context.removals) + checks().startBlocks() +
+              missingRoleBlocks(m_context.inputsOf(m_root), m_gatedPlan.resources);
+    for (gate::Block &block : blocks) {
         block.message = m_context.conceal(block.message);
+        block.address = m_context.conceal(block.address);
+    }
     if (const auto &approved = m_context.request.approved; approved && (hasChanges() || !terms.isEmpty())) {
-        // A plan that cannot be read matches none.
-        if (const auto block = (isReadable ? *approved : gate::ReviewedPlans()).check(approvalKey(), terms))
+
+        if (const auto block = approved->check(approvalKey(), terms))
             blocks.append(*block);
     }
     if (const QString problem =

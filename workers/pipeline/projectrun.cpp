@@ -10,6 +10,8 @@
 #include "workers/instances/images.h"
 #include "workers/instances/statequery.h"
 #include "workers/pipeline/buildlifecycles.h"
+#include "workers/pipeline/removalreview.h"
+#include "workers/pipeline/restorecheck.h"
 #include "workers/pipeline/rootscheduler.h"
 #include "workers/pipeline/runchecks.h"
 #include "workers/pipeline/runreport.h"
@@ -96,8 +98,12 @@ bool ProjectRun::sequence()
         if (!m_request.isSpeculative())
             m_run.note(tr("Copied the OpenTofu modules to tfmodules/. Commit them with the project."));
     }
+    RemovalReview removals(m_run);
     // A project that does not load goes straight to validation, which says why.
     if (m_run.tree.loads && !connectTarget())
+        return false;
+    if (m_run.tree.loads && m_request.plans() &&
+        !(m_request.isShutdown ? removals.requestAll() : prepareRestores(m_run)))
         return false;
     if (m_request.stateQuery)
         queryState();
@@ -108,14 +114,18 @@ bool ProjectRun::sequence()
     }
     if (!validate())
         return false;
-    if (!m_request.isDryRun() && m_request.lifecycles.contains(lifecycle::Lifecycle::InstanceImage)) {
+    if (!m_request.isDryRun() && !m_request.isShutdown &&
+        m_request.lifecycles.contains(lifecycle::Lifecycle::InstanceImage)) {
         if (const auto resolved = resolveStockImages(m_run.tree, m_request.runtimeScope(), m_run.console.say);
             !resolved)
             return m_run.fail(resolved.error().message);
     }
     noteExceededBudget(m_run);
+    removals.findProofs();
+    removals.askForNames();
     const bool applied = m_generation.prepare() && m_generation.write() && checkIntent(m_run) && runRoots() &&
                          runBuildLifecycles(m_run);
+    removals.saveSightings();
     notePendingUpdates(m_run);
     return applied && saveReview() && m_generation.regenerate();
 }
@@ -146,13 +156,13 @@ bool ProjectRun::connectTarget()
         return recordMoves(m_run);
     // This emission only names the root modules. The one that is written follows the recovery.
     m_run.emission = lifecycle::emitTree(*m_run.emitted, m_run.tree.meta, m_run.options());
-    if (!checkAccounts(m_run))
+    if (!checkProject(m_run) || !checkAccounts(m_run))
         return false;
     openBackends();
     if (!recoverApplies(m_run))
         return false;
     m_isBehind = !checkBackends(m_run) && m_run.blocked;
-    return m_run.error.isEmpty() && !m_run.stopped() && recordMoves(m_run);
+    return m_run.error.isEmpty() && !m_run.stopped() && checkProject(m_run) && recordMoves(m_run);
 }
 
 void ProjectRun::openBackends()

@@ -16,6 +16,8 @@ public:
     int run();
     /// Interrupts the run. Further calls terminate and then kill its commands.
     void stop();
+    /// Why the run failed.
+    const QString &error() const { return m_run.error; }
     const lifecycle::Summary &summary() const { return m_run.summary; }
 
 private:

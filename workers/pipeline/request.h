@@ -30,6 +30,9 @@ struct RunRequest : events::RunSettings {
     Renames renames = Renames::Undecided;
     int allowRemovals = 0;
     bool upgradeProviders = false;
+    bool redeploy = false;
+    bool asksForNames = false; ///< a deletion can be confirmed by typing a name
+    bool isShutdown = false;   ///< the run of `destroy`
     bool sync = false; ///< update meta-state from the backends even if the checkout has not seen their changes
     QString reviewFile; ///< receives the plans of a run that stops after the gate
     std::optional<gate::ReviewedPlans> approved; ///< any other plan is blocked

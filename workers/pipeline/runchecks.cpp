@@ -5,7 +5,9 @@
 #include "core/aws/addresses.h"
 #include "core/aws/serviceroles.h"
 #include "core/lifecycle/intent.h"
+#include "core/lifecycle/projectchanges.h"
 #include "core/lifecycle/recording.h"
+#include "core/meta/applied.h"
 #include "core/operations/planchecks.h"
 #include "workers/cloud/accounts.h"
 #include "workers/cloud/bootstrapsurvey.h"
@@ -87,8 +89,7 @@ bool checkBackends(RunContext &context)
         [&](const auto &one) { return context.request.migrateState.contains(one->root().name); });
     if (backends.isEmpty())
         return true;
-    MetaStateUpdate update = process::aside(
-        [&] { return MetaStateUpdate(backends, context.request.project(), context.stopSource.get_token()); });
+    MetaStateUpdate update = process::aside([&] { return MetaStateUpdate(backends, context.history()); });
     if (context.stopped())
         return false;
     const Result<RecordStore> store = context.takeRecords();
@@ -96,7 +97,16 @@ bool checkBackends(RunContext &context)
             store.and_then([&](const RecordStore &) { return context.reloadRecords(); });
         !read)
         return context.fail(read.error().message);
-    update.compute(context.tree, context.id, context.request.sync);
+    context.sharedRecords = process::aside([&] {
+        update.compute(context.tree, context.id, context.request.sync);
+        return update.records();
+    });
+    // `destroy` cannot tell what is deployed without the backends, unless it has finished with them.
+    if (const meta::AppliedRoots roots = meta::appliedRoots(context.tree.meta);
+        context.request.isShutdown && !update.problems.isEmpty() &&
+        (std::ranges::none_of(roots, &meta::AppliedRoot::isShutDown) ||
+         !lifecycle::deployedItems(context.tree.meta).isEmpty()))
+        return context.report(context.conceal(update.problems.join(u'\n')));
     for (const QString &problem : std::as_const(update.problems))
         context.console.say(tr("warning: %1").arg(context.conceal(problem)));
     if (!update.blocks.isEmpty()) {
@@ -131,27 +141,34 @@ void notePendingUpdates(const RunContext &context)
         context.note(lifecycle::InstanceUpdates::describe(update));
 }
 
+bool checkProject(RunContext &context)
+{
+    const auto changes = lifecycle::projectChanges(*context.emitted, context.tree.meta);
+    return changes.isEmpty() || context.blockFor(changes.first().block);
+}
+
 bool checkIntent(RunContext &context)
 {
-    const auto isInRun = [&](const model::ItemRef &item) {
-        return context.request.lifecycles.contains(item.kind == aws::storagesKind
-                                                       ? lifecycle::Lifecycle::Storage
-                                                       : lifecycle::Lifecycle::InstanceImage);
-    };
+    const lifecycle::IntentReview review =
+        lifecycle::reviewIntent(*context.emitted, context.tree.meta, context.options());
     bool clear = true;
     for (const lifecycle::Block &block :
-         lifecycle::reviewIntent(*context.emitted, context.tree.meta, context.options()).blocks +
+         review.blocks +
              operations::attachmentBlocks(context.emission.roots, *context.emitted, context.tree.meta)) {
-        if (!context.request.plans() || std::ranges::none_of(block.items, isInRun)) {
+        if (context.request.plans() &&
+            std::ranges::any_of(block.items, std::bind_front(&RunContext::covers, &context)))
+            clear = context.blockFor(block);
+        else
             context.console.say(tr("warning: %1").arg(block.message));
-            continue;
-        }
-        events::Blocked blocked{block.reason, block.message};
-        for (const lifecycle::Remedy &remedy : block.remedies)
-            blocked.remedies.append({gate::Remedy::Kind::RunAgain, remedy.arguments, remedy.title});
-        clear = context.block(blocked);
     }
-    return clear;
+    context.removals = review.removals;
+    if (!clear || !context.request.plans() || context.request.isShutdown)
+        return clear;
+    for (const lifecycle::RemovalDecision &removal : review.removals) {
+        if (context.covers(removal.item) && lifecycle::isDeployed(context.tree.meta, removal.item))
+            context.note(lifecycle::describeRemoval(*context.emitted, context.tree.meta, removal));
+    }
+    return true;
 }
 
 QList<gate::Block> duplicateBlocks(const RootInputs &inputs, const QString &account,
@@ -178,13 +195,14 @@ QList<gate::Block> duplicateBlocks(const RootInputs &inputs, const QString &acco
 
 QList<gate::Block> missingRoleBlocks(const RootInputs &inputs, const QList<gate::ResourceChange> &changes)
 {
-    const auto created = std::ranges::find_if(changes, [](const gate::ResourceChange &change) {
-        return change.creates() &&
-               (change.type == "aws_dlm_lifecycle_policy"_L1 || change.type == "aws_scheduler_schedule"_L1);
+    QList<gate::ResourceChange> users = changes;
+    users.removeIf([](const gate::ResourceChange &change) {
+        return !change.after.isObject() ||
+               (change.type != "aws_dlm_lifecycle_policy"_L1 && change.type != "aws_scheduler_schedule"_L1);
     });
     const auto *runtime =
         inputs.emitted.builderAs<model::AwsRuntime>(config::BuilderClass::Runtime, inputs.root.runtime);
-    if (created == changes.end() || !runtime || inputs.tree.target == Target::Sandbox)
+    if (users.isEmpty() || !runtime || inputs.tree.target == Target::Sandbox)
         return {};
     const QString role = aws::serviceRoleName(inputs.emitted.settings, *runtime,
                                               inputs.root.lifecycle == "storage"_L1 ? aws::backupsPurpose
@@ -198,10 +216,13 @@ QList<gate::Block> missingRoleBlocks(const RootInputs &inputs, const QList<gate:
             tr("Whether the role %1 exists was not checked: %2").arg(role, exists.error().message));
     if (exists.value_or(true))
         return {};
-    return {{u"missing-role"_s,
-             inputs.session.conceal(tr("%1 needs the role %2. Run `bootstrap` to create it, and apply again.")
-                                        .arg(created->address, role)),
-             created->address}};
+    const QString message = tr("%1 needs the role %2. Run `bootstrap` to create it, and apply again.");
+    for (const gate::ResourceChange &change : std::as_const(users)) {
+        if (change.creates() || change.action == gate::PlanAction::Update)
+            return {{u"missing-role"_s, message.arg(change.address, role), change.address}};
+    }
+    inputs.session.note(tr("warning: %1").arg(message.arg(users.first().address, role)));
+    return {};
 }
 
 } // namespace csis::runs

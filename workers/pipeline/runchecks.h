@@ -18,6 +18,8 @@ bool recoverApplies(RunContext &context);
 /// Compares meta-state with the backends before a run plans. A checkout whose history lacks a recorded apply
 /// stops the run, unless that was asked to update meta-state. Any other is updated.
 bool checkBackends(RunContext &context);
+/// Blocks a run whose `id` or `region` is not that of the recorded resources.
+bool checkProject(RunContext &context);
 /// Reports the destroys that need a decision from the user. They fail a run that plans, and are warnings
 /// otherwise.
 bool checkIntent(RunContext &context);
@@ -31,7 +33,8 @@ void notePendingUpdates(const RunContext &context);
 QList<gate::Block> duplicateBlocks(const RootInputs &inputs, const QString &account,
                                    const QList<model::ItemRef> &created);
 
-/// Blocks a new backup policy or schedule whose role does not exist. AWS may accept it and then never run it.
+/// Blocks a new or changed backup policy or schedule whose role does not exist. AWS may accept it and then
+/// never run it.
 QList<gate::Block> missingRoleBlocks(const RootInputs &inputs, const QList<gate::ResourceChange> &changes);
 
 } // namespace csis::runs

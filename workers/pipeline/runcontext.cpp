@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/pipeline/runcontext.h"
 
+#include "core/aws/addresses.h"
 #include "core/base/text.h"
-#include "core/lifecycle/intent.h"
 #include "core/lifecycle/moves.h"
 #include "core/stateless/stamping.h"
 #include "core/terraform/backendstateless.h"
@@ -37,7 +37,44 @@ lifecycle::RunOptions RunContext::options() const
     options.allowedChanges = request.allowedChanges;
     options.noMove = request.renames == Renames::Denied;
     options.allowRemovals = request.allowRemovals;
+    options.redeploy = request.redeploy;
+    options.proofs = proofs;
     return options;
+}
+
+bool RunContext::blockFor(const lifecycle::Block &reason)
+{
+    events::Blocked event{reason.reason, reason.message};
+    for (const lifecycle::Remedy &remedy : reason.remedies)
+        event.remedies.append({remedy.kind, remedy.arguments, remedy.title});
+    return block(event);
+}
+
+bool RunContext::covers(const model::ItemRef &item) const
+{
+    return request.lifecycles.contains(item.kind == aws::storagesKind ? lifecycle::Lifecycle::Storage
+                                                                      : lifecycle::Lifecycle::InstanceImage);
+}
+
+GitHistory RunContext::history() const
+{
+    return GitHistory({request.project(), stopSource.get_token()},
+                      request.isDryRun() ? GitHistory::Fetching::Never : GitHistory::Fetching::IfNeeded);
+}
+
+void RunContext::amend(const std::function<void(config::Configuration &)> &change)
+{
+    const auto changed = [&](const config::Configuration &original) {
+        auto copy = std::make_shared<config::Configuration>(original);
+        change(*copy);
+        copy->buildIndex();
+        return copy;
+    };
+    const auto copy = changed(*tree.configuration);
+    if (copy->sealed)
+        copy->sealed = changed(*copy->sealed);
+    tree.configuration = copy;
+    emitted = configurationForTarget(tree);
 }
 
 lifecycle::Summary::Part &RunContext::part(const QString &lifecycle)

@@ -2,11 +2,13 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/lifecycle/intent.h"
 #include "workers/pipeline/request.h"
 #include "workers/runs/recordstore.h"
 #include "workers/runs/rootinputs.h"
 #include "workers/runs/rootrun.h"
 #include "workers/runs/target.h"
+#include "workers/team/githistory.h"
 
 #include <QDir>
 
@@ -36,6 +38,16 @@ struct RunContext : RunSession
     QList<std::shared_ptr<SharedBackend>> backends;
     QString commit; ///< that holds the configuration of this run; empty if there is none
     gate::ReviewedPlans plannedTerms;
+    QMap<QString, lifecycle::SharedRecords> sharedRecords; ///< as the backends had them at the start
+    QMap<model::ItemRef, QString> proofs;
+    QList<lifecycle::RemovalDecision> removals;
+
+    bool blockFor(const lifecycle::Block &reason);
+    /// Whether the run includes the lifecycle of a storage or an instance.
+    bool covers(const model::ItemRef &item) const;
+    GitHistory history() const;
+    /// Changes the configuration for the rest of this run only.
+    void amend(const std::function<void(config::Configuration &)> &change);
 
     QString path(const QString &file) const { return QDir(request.root).absoluteFilePath(file); }
     /// The entry of a lifecycle in the summary, which is added if it is missing.

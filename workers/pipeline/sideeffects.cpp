@@ -4,6 +4,7 @@
 
 #include "core/aws/addresses.h"
 #include "core/aws/place.h"
+#include "core/aws/projecttag.h"
 #include "core/base/text.h"
 #include "core/gate/record.h"
 #include "core/lifecycle/intent.h"
@@ -113,8 +114,10 @@ private:
         if (!found)
             return std::unexpected(found.error());
         QStringList ids;
-        for (const live::Resource &snapshot : *found)
-            ids.append(snapshot.id);
+        for (const live::Resource &snapshot : *found) {
+            if (!aws::isForeign(m_tree.configuration->settings, snapshot.tags))
+                ids.append(snapshot.id);
+        }
         if (ids.size() > 1)
             m_progress(
                 tr("Several snapshots are named %1 (%2). A restore uses the newest, and none is deleted.")
@@ -195,6 +198,8 @@ private:
         case Snapshot:
         case FinalSnapshot:
             return takeSnapshot(client, id, kind == FinalSnapshot);
+        case RootSnapshot:
+            return takeRootSnapshot(client, id);
         case Restore:
             return cloud::requireRestored(client, id).and_then([&] {
                 return act(client, DeleteSnapshot, id, account);
@@ -230,8 +235,8 @@ private:
             meta::Resources(m_tree.meta).find(aws::storagesKind, m_item).snapshot;
         const QString name = u"csis-%1-%2-%3-%4"_s.arg(hclLabel(m_item), isFinal ? u"final"_s : u"archive"_s,
                                                        volume, runId(files::SystemClock().now()));
-        const Result<QString> id =
-            cloud::startSnapshot(client, volume, snapshotTags(*m_tree.configuration, m_item, name));
+        const Result<QString> id = cloud::startSnapshot(
+            client, volume, snapshotTags(*m_tree.configuration, {aws::storagesKind, m_item}, name));
         if (!id)
             return std::unexpected(id.error());
         m_progress(tr("Started snapshot %1").arg(*id));
@@ -240,6 +245,19 @@ private:
             .and_then([&] { return recordSnapshot({*id, name, volume, true, isFinal}); })
             .and_then([&] {
                 return earlier.volume == volume ? cloud::deleteSnapshot(client, earlier.id) : Result<void>();
+            });
+    }
+
+    // Only its tags record it.
+    Result<void> takeRootSnapshot(const cloud::AwsClient &client, const QString &volume) const
+    {
+        const QString name =
+            u"csis-%1-root-%2-%3"_s.arg(hclLabel(m_item), volume, runId(files::SystemClock().now()));
+        return cloud::startSnapshot(client, volume,
+                                    snapshotTags(*m_tree.configuration, {aws::instancesKind, m_item}, name))
+            .and_then([&](const QString &id) {
+                m_progress(tr("Started snapshot %1").arg(id));
+                return cloud::awaitSnapshot(client, id, m_progress);
             });
     }
 

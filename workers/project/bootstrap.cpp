@@ -6,7 +6,9 @@
 #include "core/base/names.h"
 #include "core/base/text.h"
 #include "core/config/fileeditor.h"
+#include "core/lifecycle/projectchanges.h"
 #include "workers/cloud/accounts.h"
+#include "workers/cloud/bootstrapresources.h"
 #include "workers/cloud/bootstrapsurvey.h"
 #include "workers/cloud/lookups.h"
 #include "workers/cloud/obstacles.h"
@@ -24,6 +26,7 @@
 #include "workers/tools/variables.h"
 
 #include <QDir>
+#include <QJsonDocument>
 #include <QLockFile>
 #include <QTemporaryDir>
 
@@ -63,9 +66,11 @@ public:
     /// Returns the closing message.
     Result<QString> run()
     {
-        const Result<aws::BootstrapInputs> inputs = readState().and_then([this] {
-            return process::aside([this] { return m_request.remove ? surveyRemoval() : survey(); });
+        const Result<aws::BootstrapInputs> inputs = process::aside([this] {
+            return readState().and_then([this] { return m_request.remove ? surveyRemoval() : survey(); });
         });
+        if (!inputs && m_request.isShutdown && inputs.error().id == "bootstrap.in-use"_L1)
+            return tr("What bootstrap created is kept. %1").arg(inputs.error().message);
         if (!inputs)
             return std::unexpected(inputs.error());
         m_session.events.send(events::TargetChecked{
@@ -108,7 +113,8 @@ public:
 private:
     Result<aws::BootstrapInputs> needs() const
     {
-        return verifyAccount(m_tree, m_runtime, {}, QProcessEnvironment::systemEnvironment())
+        return verifyAccount(m_tree, m_runtime, rootsOf(*m_tree.configuration, m_runtime),
+                             QProcessEnvironment::systemEnvironment())
             .and_then([this](const QString &account) {
                 return cloud::defaultSubnetId(m_client, m_runtime).transform([&](const QString &subnet) {
                     aws::BootstrapInputs all = aws::bootstrapNeeds(*m_tree.configuration, m_runtime);
@@ -128,6 +134,7 @@ private:
             .or_else([&](const Error &error) -> Result<TofuState> {
                 if (error.code != "encrypted"_L1)
                     return std::unexpected(error);
+                m_isEncrypted = true;
                 constexpr int timeoutMs = 300'000;
                 const auto apply = aws::bootstrapSteps(*m_tree.configuration, m_runtime, true, false).last();
                 const QTemporaryDir copy; // without a configuration, OpenTofu needs no `init`
@@ -194,33 +201,49 @@ private:
     Result<aws::BootstrapInputs> surveyRemoval()
     {
         return needs().and_then([this](const aws::BootstrapInputs &all) -> Result<aws::BootstrapInputs> {
-            m_managed = {.name = all.name, .account = all.account, .subnet = all.subnet};
+            m_managed = {
+                .name = all.name, .account = all.account, .subnet = all.subnet, .project = all.project};
+            const auto found =
+                cloud::findBootstrapResources(m_client, m_tree.configuration->settings, m_runtime, all);
+            if (!found)
+                return std::unexpected(found.error());
+            if (const auto extended = m_isEncrypted ? std::nullopt : aws::withResources(m_state, *found)) {
+                m_extendedState = QJsonDocument(*extended).toJson();
+                m_state = readTofuState(m_extendedState).value_or(m_state);
+            }
             aws::keepManaged(m_managed, all, m_state);
             if (m_managed.isEmpty())
                 return m_managed;
             m_removedGroup =
                 m_managed.clientGroup ? cloud::findClientGroup(m_client, all).value_or(QString()) : QString();
-            return cloud::findKept(m_client, m_managed);
+            return cloud::findKept(m_client, m_managed, m_request.isShutdown);
         });
     }
 
     Result<QString> finishRemoval(const aws::BootstrapInputs &kept, bool changes) const
     {
         if (m_managed.isEmpty())
-            return tr("Nothing was removed: %1 has no state with resources. Only the checkout that ran "
-                      "bootstrap has one.")
+            return tr("Nothing was removed: no resource has the tags of this project's bootstrap, and %1 has "
+                      "no state with resources.")
                 .arg(m_folder);
         if (m_request.planOnly)
             return tr("Nothing was applied.");
         QStringList groups = aws::viewOf(m_runtime).additionalGroups;
         if (changes && groups.removeAll(m_removedGroup) > 0) {
-            if (const Result<void> saved = saveClientGroups(groups); !saved)
+            if (m_request.isShutdown)
+                m_session.note(
+                    tr("Before you deploy this project again, remove %1 from addl_security_groups in %2.")
+                        .arg(m_removedGroup, m_runtime.file));
+            else if (const Result<void> saved = saveClientGroups(groups); !saved)
                 return failure(saved.error().id,
                                tr("Remove %1 from addl_security_groups in %2 yourself: %3")
                                    .arg(m_removedGroup, m_runtime.file, saved.error().message));
         }
-        if (kept.stateBuckets.isEmpty())
+        if (kept.isEmpty())
             return tr("Everything that bootstrap created was removed.");
+        if (m_request.isShutdown || !kept.serviceRoles.isEmpty())
+            return tr("What bootstrap created was removed, except: %1.")
+                .arg((kept.stateBuckets + kept.serviceRoles.keys() + kept.interfaceEndpoints).join(u", "_s));
         return tr("The state bucket %1 is kept because it is not empty. Everything else was removed. To "
                   "remove it too, "
                   "empty it, including old versions, and run this command again.")
@@ -233,6 +256,11 @@ private:
         // no copy of it.
         QFile::setPermissions(m_folder, QFile::ReadOwner | QFile::WriteOwner | QFile::ExeOwner);
         return files::replaceFile(m_folder + u"/.gitignore"_s, "*\n")
+            .and_then([this] {
+                return m_extendedState.isEmpty() ? Result<void>()
+                                                 : files::replaceFile(m_folder + u"/terraform.tfstate"_s,
+                                                                      m_extendedState, {.mode = 0600});
+            })
             .and_then(files::dataFolder)
             .and_then([&](const QString &data) {
                 return files::replaceFile(
@@ -335,6 +363,8 @@ private:
     QString m_folder;
     QProcessEnvironment m_environment;
     TofuState m_state;
+    bool m_isEncrypted = false;
+    QByteArray m_extendedState;     ///< with what other checkouts created; empty if that is nothing
     aws::BootstrapInputs m_managed; ///< what a removal starts from
     QString m_removedGroup;
 };
@@ -359,6 +389,8 @@ CommandAnswer bootstrapAccount(const BootstrapRequest &request, RunSession &sess
                                   : configuration.builder(config::BuilderClass::Runtime, request.runtime));
     if (!runtime || !runtime->networking)
         return refusal(tr("bootstrap: select an AWS runtime that has `networking` with --runtime"));
+    if (const auto changes = lifecycle::projectChanges(configuration, tree->meta); !changes.isEmpty())
+        return refusal(changes.first().block.message);
     session.id = runId(now);
     session.opened = configuration.opened;
     Result<RunFolder> folder = RunFolder::make(request.tree.root, session.id);

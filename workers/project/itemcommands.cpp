@@ -3,33 +3,54 @@
 #include "workers/project/itemcommands.h"
 
 #include "core/aws/addresses.h"
+#include "core/config/itemdeletion.h"
 #include "core/config/resourceedits.h"
 #include "core/lifecycle/moves.h"
+#include "core/lifecycle/removals.h"
 #include "core/meta/resources.h"
-#include "workers/files/atomic.h"
 #include "workers/files/system.h"
 #include "workers/project/projectedits.h"
-#include "workers/runs/recordchanges.h"
 #include "workers/runs/say.h"
-
-#include <QDir>
 
 using namespace Qt::StringLiterals;
 
 namespace csis::runs {
 namespace {
 
-// A volume cannot be smaller than its snapshot, and the entry that had its size may be gone.
-operations::EntryKeys deletedVolumeKeys(const LoadedTree &tree, const QString &name)
+Result<model::ItemRef> itemToRemove(const LoadedTree &tree, const model::ItemRef &wanted)
 {
-    const QMap<QString, QString> facts = tree.meta.storageState.value(name).facts;
-    const auto *builder = tree.configuration->builderAs<model::EbsBuilder>(config::BuilderClass::Storage,
-                                                                           facts.value(u"builder"_s));
-    const model::Storage *entry = tree.configuration->storage(name);
-    if (!builder ||
-        facts.value(u"size"_s).toInt() <= (entry ? entry->size.value_or(builder->size) : builder->size))
-        return {};
-    return {{u"size"_s, facts.value(u"size"_s)}};
+    QList<model::ItemRef> found;
+    for (const QString kind : {aws::storagesKind, aws::instancesKind}) {
+        const model::ItemRef item{kind, wanted.name};
+        if ((wanted.kind.isEmpty() || wanted.kind == kind) &&
+            (tree.configuration->item(item) || lifecycle::isRecorded(tree.meta, item)))
+            found.append(tree.configuration->item(item) ? tree.configuration->item(item)->ref() : item);
+    }
+    if (found.size() == 1)
+        return found.first();
+    return failure(
+        u"remove.name"_s,
+        (found.isEmpty()
+             ? tr("'%1' is neither declared nor deployed. Check the name and --target.")
+             : tr("'%1' is both a storage and an instance. Run `remove storage %1` or `remove instance %1`."))
+            .arg(wanted.name));
+}
+
+Result<QList<model::RemovalRequest>> requestsFor(const LoadedTree &tree, const model::ItemRef &item,
+                                                 const Removal &removal)
+{
+    const bool isDeployed = lifecycle::isDeployed(tree.meta, item);
+    QList<model::RemovalRequest> requests;
+    if (!isDeployed && removal.id.isEmpty())
+        return requests;
+    return lifecycle::requestRemoval(*tree.configuration, tree.meta, item, removal.keep)
+        .transform([&](model::RemovalRequest request) {
+            if (isDeployed)
+                requests.append(request);
+            if (!removal.id.isEmpty() && std::exchange(request.id, removal.id) != removal.id)
+                requests.append(request);
+            return requests;
+        });
 }
 
 } // namespace
@@ -61,62 +82,58 @@ CommandAnswer renameResource(const TreeOptions &options, const model::ItemRef &i
                                .arg(name, other));
     }
 
-    QStringList changed;
-    Result<void> result;
-    for (const FileEdit &edit : *edits) {
-        result =
-            saveEdited(*tree, edit.file, yaml::apply({edit.file, tree->texts.value(edit.file)}, edit.edits));
-        if (!result)
-            break;
-        changed.append(edit.file);
-    }
-    result = result.and_then([&] { return requireNoNewErrors(options, *tree); });
-    if (result)
-        return {0,
-                {tr("Renamed '%1' to '%2' in %3. The next apply keeps the resource.")
-                     .arg(declared->name, name, changed.join(u", "_s))},
-                {}};
-    CommandAnswer answer = refusal(tr("Cannot rename '%1': %2").arg(declared->name, result.error().message));
-    for (const QString &file : std::as_const(changed)) {
-        if (const Result<void> restored =
-                files::replaceFile(QDir(options.root).filePath(file), tree->texts.value(file));
-            !restored)
-            answer.err.append(restored.error().message);
-    }
-    return answer;
+    const QMap<QString, QByteArray> edited = editedFiles(*tree, *edits);
+    if (const Result<void> saved = saveIfValid(*tree, edited); !saved)
+        return refusal(tr("Cannot rename '%1': %2").arg(declared->name, saved.error().message));
+    return {0,
+            {tr("Renamed '%1' to '%2' in %3. The next apply keeps the resource.")
+                 .arg(declared->name, name, edited.keys().join(u", "_s))},
+            {}};
 }
 
-CommandAnswer undeleteStorage(const TreeOptions &options, const QString &name)
+CommandAnswer removeResource(const TreeOptions &options, const Removal &removal)
 {
-    return changeRecords(
-        options,
-        [&](const LoadedTree &tree, const lifecycle::Occasion &occasion) -> Result<operations::RecordChange> {
-            const meta::ResourceRecord record = meta::Resources(tree.meta).find(aws::storagesKind, name);
-            QMap<QString, meta::StorageRecord> states = tree.meta.storageState;
-            if (states.value(name).state != "destroyed"_L1)
-                return failure(u"undelete.refused"_s, tr("Meta-state has no destroyed storage named '%1'. "
-                                                         "Check the name and --target. To get the data of an "
-                                                         "earlier volume back beside the current one, use "
-                                                         "`snapshot list` and `snapshot restore`.")
-                                                          .arg(name));
-            if (!record.snapshot.complete)
-                return failure(
-                    u"undelete.refused"_s,
-                    tr("Storage '%1' was destroyed without `final_snapshot: true`, so there is no "
-                       "snapshot to restore. If `snapshot list %1` shows a backup, pass it with --snapshot.")
-                        .arg(name));
-            if (const Result<void> declared = declareAgain(tree, name, deletedVolumeKeys(tree, name));
-                !declared)
-                return std::unexpected(declared.error());
-            meta::StorageRecord &state = states[name];
-            state.history.append({state.state, u"archived"_s, occasion.run, state.generation, u"undelete"_s});
-            state.state = u"archived"_s;
-            return operations::RecordChange{
-                {{meta::file::storageState,
-                  meta::encodeStorageState(states, tree.meta.files.value(meta::file::storageState))}},
-                {tr("Storage '%1' is declared again. The next apply restores it from snapshot %2 of %3.")
-                     .arg(name, record.snapshot.id, record.snapshot.volume)}};
-        });
+    const Result<LoadedTree> tree = loadTree(options, files::SystemClock().now());
+    if (const auto failed = loadFailure(tree))
+        return *failed;
+    const Result<model::ItemRef> item = itemToRemove(*tree, removal.item);
+    if (!item)
+        return {2, {}, {item.error().message}};
+    Result<QList<model::RemovalRequest>> requests = requestsFor(*tree, *item, removal);
+    if (!requests)
+        return refusal(requests.error().message);
+    const bool isDeployed = !requests->isEmpty();
+    if (!isDeployed && removal.keep)
+        return refusal(tr("Meta-state has no resource to keep for %1. Check --target. If another checkout "
+                          "applied it, run `state sync` first.")
+                           .arg(lifecycle::describeItem(*item)));
+    // What is decided for the account holds for the sandbox, but not the other way round.
+    if (tree->target == Target::Cloud) {
+        LoadedTree sandbox = *tree;
+        sandbox.meta = readRecords(options.root, tree->configuration, Target::Sandbox).state;
+        *requests +=
+            requestsFor(sandbox, *item, {.keep = removal.keep}).value_or(QList<model::RemovalRequest>());
+    }
+    const config::Loaded loaded = tree->loaded();
+    const auto edited = config::deleteItem(
+                            loaded, *item, [&](const QString &file) { return tree->texts.value(file); },
+                            config::mentionsOf(loaded, *item), config::Referrers::Remove, *requests)
+                            .transform(std::bind_front(editedFiles, std::cref(*tree)));
+    if (const auto saved = edited.and_then(std::bind_front(saveIfValid, std::cref(*tree))); !saved)
+        return refusal(saved.error().message);
+    CommandAnswer answer{
+        0, {tr("Removed %1 in %2.").arg(lifecycle::describeItem(*item), edited->keys().join(u", "_s))}, {}};
+    for (const model::RemovalRequest &request : *requests)
+        answer.out.append((request.keep ? tr("The next apply stops managing %1, which stays in AWS.")
+                                        : tr("The next apply deletes %1."))
+                              .arg(request.id));
+    if (requests->isEmpty())
+        answer.out.append(tr("Meta-state has no resource for it. If another checkout applied it, run `state "
+                             "sync` and then this command again."));
+    else
+        answer.out.append(
+            tr("Until then, `undelete %1 %2` takes this back.").arg(item->kind.chopped(1), item->name));
+    return answer;
 }
 
 } // namespace csis::runs

@@ -9,8 +9,15 @@ namespace csis::runs {
 /// `rename`: renames a storage or an instance in the YAML files, so that the next run moves its resource.
 CommandAnswer renameResource(const TreeOptions &options, const model::ItemRef &item, const QString &name);
 
-/// `undelete`: declares a destroyed EBS storage again, so that the next run restores it from its final
-/// snapshot.
-CommandAnswer undeleteStorage(const TreeOptions &options, const QString &name);
+/// The arguments of `remove`.
+struct Removal
+{
+    model::ItemRef item; ///< the kind may be empty
+    bool keep = false;
+    QString id = {}; ///< a resource that has the item's address, although meta-state does not record it
+};
+
+/// `remove`: deletes an entry and its mounts, and records the request for its resource.
+CommandAnswer removeResource(const TreeOptions &options, const Removal &removal);
 
 } // namespace csis::runs

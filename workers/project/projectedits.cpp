@@ -27,43 +27,76 @@ QList<Diagnostic> errorsOf(const LoadedTree &tree)
     return errors;
 }
 
-Result<void> saveIfValid(const LoadedTree &tree, const yaml::Source &edited, const QString &file)
+// Fails with the first kind of validation error that the project has now and `before` had not.
+Result<void> requireNoNewErrors(const LoadedTree &before)
 {
-    if (Result<void> saved = saveEdited(tree, file, edited.bytes); !saved)
-        return saved;
-    const QString &root = tree.configuration->root;
-    const Result<void> valid = requireNoNewErrors({.root = root, .target = tree.target}, tree);
-    if (valid)
-        return {};
-    return files::replaceFile(QDir(root).filePath(file), tree.texts.value(file, "storages: []\n"))
-        .and_then([&] -> Result<void> {
-            return failure(valid.error().id,
-                           tr("Nothing was changed, because the entry would not be valid: %1")
-                               .arg(valid.error().message));
-        });
-}
-
-} // namespace
-
-Result<void> saveEdited(const LoadedTree &tree, const QString &file, const QByteArray &bytes)
-{
-    const QString &root = tree.configuration->root;
-    const QString known = tree.texts.contains(file) ? sha256Hex(tree.texts.value(file)) : QString();
-    return files::saveDocument(QDir(root).filePath(file), bytes, known, root).transform([](const QString &) {
-    });
-}
-
-Result<void> requireNoNewErrors(const TreeOptions &options, const LoadedTree &before)
-{
-    const Result<LoadedTree> after = loadTree(options, files::SystemClock().now());
+    const config::Configuration &configuration = *before.configuration;
+    const Result<LoadedTree> after =
+        loadTree({configuration.root, configuration.overlays, configuration.undeclared, before.target},
+                 files::SystemClock().now());
     if (!after)
         return std::unexpected(after.error());
     const QList<Diagnostic> known = errorsOf(before);
     for (const Diagnostic &error : errorsOf(*after)) {
         if (!std::ranges::contains(known, error.id, &Diagnostic::id))
-            return failure(error.id, error.message);
+            return failure(
+                error.id,
+                tr("Nothing was changed, because the project would not be valid: %1").arg(error.message));
     }
     return {};
+}
+
+} // namespace
+
+QMap<QString, QByteArray> editedFiles(const LoadedTree &tree, const QList<FileEdit> &edits)
+{
+    QMap<QString, QByteArray> edited;
+    for (const FileEdit &edit : edits)
+        edited.insert(edit.file, yaml::apply({edit.file, tree.texts.value(edit.file)}, edit.edits));
+    return edited;
+}
+
+Result<void> saveFiles(const LoadedTree &tree, const QMap<QString, QByteArray> &edited,
+                       const std::function<Result<void>()> &then)
+{
+    const QDir project(tree.configuration->root);
+    QStringList saved;
+    Result<void> result;
+    for (const auto &[file, bytes] : edited.asKeyValueRange()) {
+        const QString known = tree.texts.contains(file) ? sha256Hex(tree.texts.value(file)) : QString();
+        result = result
+                     .and_then([&] {
+                         return files::saveDocument(project.filePath(file), bytes, known, project.path());
+                     })
+                     .transform([&](const QString &) { saved.append(file); });
+    }
+    result = result.and_then(then);
+    for (const QString &file : result ? QStringList() : saved) {
+        if (!tree.texts.contains(file))
+            QFile::remove(project.filePath(file));
+        else if (const auto restored = files::replaceFile(project.filePath(file), tree.texts.value(file));
+                 !restored)
+            result.error().message += u'\n' + restored.error().message;
+    }
+    return result;
+}
+
+Result<void> saveIfValid(const LoadedTree &tree, const QMap<QString, QByteArray> &edited)
+{
+    return saveFiles(tree, edited, [&] { return requireNoNewErrors(tree); });
+}
+
+yaml::Source fileForEntry(const LoadedTree &tree, const model::ItemRef &item)
+{
+    QString file = meta::Resources(tree.meta).find(item.kind, item.name).file;
+    if (config::isSingleFile(*tree.configuration))
+        file = model::singleFile;
+    else if (!file.startsWith(item.kind + u'/') || file.contains(".."_L1))
+        file = u"%1/%1.yaml"_s.arg(item.kind);
+    yaml::Source source{file, tree.texts.value(file)};
+    if (yaml::read(source).root.find(item.kind).isMissing())
+        source.bytes += (source.bytes.isEmpty() ? "" : "\n") + item.kind.toUtf8() + ":\n";
+    return source;
 }
 
 Result<void> setStorageKeys(const LoadedTree &tree, const model::Storage &storage,
@@ -82,24 +115,18 @@ Result<void> setStorageKeys(const LoadedTree &tree, const model::Storage &storag
             return std::unexpected(edits.error());
         source.bytes = yaml::apply(source, *edits);
     }
-    return saveIfValid(tree, source, storage.file);
+    return saveIfValid(tree, {{storage.file, source.bytes}});
 }
 
 Result<void> appendStorageLike(const LoadedTree &tree, const QString &original, const QString &name,
                                const operations::EntryKeys &keys)
 {
     const meta::ResourceRecord record = meta::Resources(tree.meta).find(aws::storagesKind, original);
-    QString file = u"storages/storages.yaml"_s;
-    if (config::isSingleFile(*tree.configuration))
-        file = model::singleFile;
-    else if (record.file.startsWith("storages/"_L1) && !record.file.contains(".."_L1))
-        file = record.file;
-    yaml::Source source{file, tree.texts.value(file)};
-    if (yaml::read(source).root.find(u"storages").isMissing())
-        source.bytes += source.bytes.isEmpty() ? "storages:\n" : "\nstorages:\n";
-    QStringList lines{
-        u"name: "_s + yaml::writeScalar(name),
-        u"type: "_s + yaml::writeScalar(tree.meta.storageState.value(original).facts.value(u"builder"_s))};
+    const yaml::Source source = fileForEntry(tree, {aws::storagesKind, original});
+    QStringList lines{u"name: "_s + yaml::writeScalar(name)};
+    if (const QString builder = tree.meta.storageState.value(original).facts.value(u"builder"_s);
+        !builder.isEmpty())
+        lines.append(u"type: "_s + yaml::writeScalar(builder));
     for (const auto &[key, value] : keys)
         lines.append(key + u": "_s + value);
     if (!record.groups.isEmpty())
@@ -109,7 +136,7 @@ Result<void> appendStorageLike(const LoadedTree &tree, const QString &original, 
     const auto edits =
         yaml::appendItem(source, yaml::read(source).root, {{u"storages"_s}}, lines.join(u'\n'));
     return edits.and_then([&](const QList<TextEdit> &list) {
-        return saveIfValid(tree, {file, yaml::apply(source, list)}, file);
+        return saveIfValid(tree, {{source.file, yaml::apply(source, list)}});
     });
 }
 

@@ -3,19 +3,27 @@
 #pragma once
 
 #include "core/operations/storageimport.h"
+#include "core/yaml/reader.h"
 #include "workers/runs/tree.h"
 
 namespace csis::runs {
 
 // Edits of a project's YAML files for commands. They keep comments and layout.
 
-/// Fails if the file has changed since `tree` was loaded.
-Result<void> saveEdited(const LoadedTree &tree, const QString &file, const QByteArray &bytes);
+/// The contents of the files that `edits` change, by path.
+QMap<QString, QByteArray> editedFiles(const LoadedTree &tree, const QList<FileEdit> &edits);
 
-/// Fails with the first kind of validation error that the project has now and `before` had not.
-Result<void> requireNoNewErrors(const TreeOptions &options, const LoadedTree &before);
+/// Saves files that have not changed since `tree` was loaded, and calls `then`. Restores them if either
+/// fails.
+Result<void> saveFiles(const LoadedTree &tree, const QMap<QString, QByteArray> &edited,
+                       const std::function<Result<void>()> &then);
 
-// These leave the file as it was if the edit would cause a validation error.
+/// The file for an entry that is declared again, with a list of its kind.
+yaml::Source fileForEntry(const LoadedTree &tree, const model::ItemRef &item);
+
+// These leave the files as they were if the edit would cause a validation error.
+
+Result<void> saveIfValid(const LoadedTree &tree, const QMap<QString, QByteArray> &edited);
 
 /// Adds or replaces keys of a storage's entry.
 Result<void> setStorageKeys(const LoadedTree &tree, const model::Storage &storage,

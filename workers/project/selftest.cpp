@@ -3,7 +3,6 @@
 #include "workers/project/selftest.h"
 
 #include "core/gate/reviewedplans.h"
-#include "core/lifecycle/intent.h"
 #include "core/operations/verification.h"
 #include "workers/cloud/accounts.h"
 #include "workers/cloud/discovery.h"
@@ -262,18 +261,13 @@ Result<void> SelfTest::planAgain()
 Result<void> SelfTest::removeAll(const QString &kind, const QString &lifecycle)
 {
     return files::replaceFile(u"%1/%2/%2.yaml"_s.arg(m_options.folder, kind), kind.toUtf8() + ": []\n")
-        .and_then([this] {
-            return loadTree({m_options.folder, {}, {}, Target::Cloud}, files::SystemClock().now());
-        })
-        .and_then([&](const LoadedTree &tree) {
-            lifecycle::RunOptions options;
-            options.lifecycles = {*lifecycle::lifecycleByName(lifecycle)};
-            const qsizetype removals =
-                tree.loads
-                    ? lifecycle::reviewIntent(*tree.configuration, tree.meta, options).blockedItems().size()
-                    : 0;
-            return command(
-                {u"apply"_s, lifecycle, u"--yes"_s, u"--allow-removals"_s, QString::number(removals)});
+        .and_then([&] {
+            const meta::MetaState records = readRecords(m_options.folder, nullptr, Target::Cloud).state;
+            QStringList arguments{u"apply"_s, lifecycle, u"--yes"_s};
+            for (const QString &name :
+                 kind == "storages"_L1 ? records.storageState.keys() : QStringList{m_progress.values.project})
+                arguments << u"--undeclare"_s << kind + u':' + name;
+            return command(arguments);
         });
 }
 
@@ -292,14 +286,21 @@ Result<cloud::AwsClient> SelfTest::client() const
 
 Result<void> SelfTest::checkNothingIsLeft() const
 {
-    return process::aside([this] {
-               return client().and_then([this](const cloud::AwsClient &aws) {
-                   return cloud::findLeftovers(aws, m_progress.values.project,
-                                               {m_project.dataBucket(), m_project.stateBucket()},
-                                               m_project.role());
-               });
+    const auto isOurs = [this](const QString &, const live::AwsTags &tags) {
+        return tags.values().join(u' ').contains(m_progress.values.project);
+    };
+    const cloud::LeftoverQuery query{
+        isOurs, {m_project.dataBucket(), m_project.stateBucket()}, {m_project.role()}, {m_project.role()}};
+    return process::aside([&] {
+               return client().transform(
+                   [&](const cloud::AwsClient &aws) { return cloud::findLeftovers(aws, query); });
            })
-        .and_then([](const QStringList &left) -> Result<void> {
+        .and_then([](const cloud::Leftovers &found) -> Result<void> {
+            if (!found.problems.isEmpty())
+                return failure(u"self-test.leftovers"_s, found.problems.first());
+            QStringList left;
+            for (const cloud::Leftover &one : found.resources)
+                left.append(one.id);
             if (left.isEmpty())
                 return {};
             return failure(u"self-test.leftovers"_s,

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/runs/accountcheck.h"
 
+#include "core/aws/place.h"
 #include "core/meta/applied.h"
 #include "workers/cloud/accounts.h"
 #include "workers/runs/say.h"
@@ -52,6 +53,18 @@ Result<QString> verifyAccount(const LoadedTree &tree, const model::AwsRuntime &r
     if (!identity)
         return std::unexpected(identity.error());
     return account;
+}
+
+QStringList rootsOf(const config::Configuration &configuration, const model::AwsRuntime &runtime)
+{
+    using enum config::BuilderClass;
+    QStringList names;
+    for (const config::BuilderPtr &builder :
+         configuration.builders.value(Storage) + configuration.builders.value(Instance)) {
+        if (aws::runtimeOf(configuration, *builder) == &runtime)
+            names.append(builder->name);
+    }
+    return names;
 }
 
 } // namespace csis::runs

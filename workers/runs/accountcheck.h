@@ -15,4 +15,7 @@ Result<QString> verifyAccount(const LoadedTree &tree, const model::AwsRuntime &r
 Result<QString> verifyAccount(const LoadedTree &tree, const model::AwsRuntime &runtime,
                               const QStringList &roots, const Result<live::CallerIdentity> &identity);
 
+/// The storage and instance builders of a runtime.
+QStringList rootsOf(const config::Configuration &configuration, const model::AwsRuntime &runtime);
+
 } // namespace csis::runs

@@ -245,9 +245,11 @@ void RootRun::readGateResult(const process::Outcome &outcome)
     m_gate.verdict = gate::Outcome::Passed;
     m_gatedPlan = std::move(*read);
     // An approval is stored, so it must not hold the digest of a decrypted value.
-    if (const auto terms = planJsonPath() == plan ? m_gatedPlan.terms : gate::readTerms(contentsOf(plan)))
-        m_terms = *terms;
-    m_gate.unchanged = m_terms && m_terms->isEmpty();
+    const auto terms = planJsonPath() == plan ? m_gatedPlan.terms : gate::readTerms(contentsOf(plan));
+    if (!terms)
+        return rejectUnreadable(plan);
+    m_terms = *terms;
+    m_gate.unchanged = m_terms->isEmpty();
 }
 
 void RootRun::rejectUnreadable(const QString &file)

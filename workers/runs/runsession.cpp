@@ -79,6 +79,16 @@ bool RunSession::ask(const events::Ask &question) const
     return yes;
 }
 
+bool RunSession::askForName(const QString &question, const QString &prompt, const QString &name) const
+{
+    using enum events::Answer::Choice;
+    console.say(conceal(prompt));
+    events.send(events::Ask{.id = question, .prompt = conceal(prompt)});
+    const bool matches = answers && answers->line().value_or(QByteArray()).trimmed() == name.toUtf8();
+    events.send(events::Answer{question, {}, matches ? Yes : No});
+    return matches;
+}
+
 void RunSession::note(const QString &text) const
 {
     console.say(conceal(text));

@@ -54,6 +54,8 @@ struct RunSession : Channels
     bool block(const events::Blocked &reason);
     /// Waits for the user's answer. No earlier answer counts, even for the same plan.
     bool ask(const events::Ask &question) const;
+    /// Shows `prompt`, and returns whether the user types `name`.
+    bool askForName(const QString &question, const QString &prompt, const QString &name) const;
     /// Prints a line that the review also shows, without decrypted values.
     void note(const QString &text) const;
     QString conceal(const QString &text) const { return opened ? opened->conceal(text) : text; }

@@ -202,13 +202,11 @@ BackendGuard::pendingRecords(const std::optional<lifecycle::RootState> &state, c
     std::optional<lifecycle::SharedRecords> next =
         lifecycle::nextRevision(m_inputs.emitted, m_inputs.tree.meta, m_root, stored, author);
     if (next || commit.isEmpty() || !stored.records ||
-        isInHistory(m_inputs.tree.configuration->root, *stored.records))
+        GitHistory({m_inputs.tree.configuration->root}).contains(*stored.records))
         return next;
     // This commit matches what is deployed, so the checkouts that have it are not behind.
     next = stored.records;
-    ++next->revision;
-    next->run = m_session.id;
-    next->commit = commit;
+    next->advance(author);
     return next;
 }
 

@@ -10,7 +10,6 @@
 #include "workers/runs/recordstore.h"
 #include "workers/runs/say.h"
 #include "workers/runs/target.h"
-#include "workers/team/githistory.h"
 #include "workers/tools/installer.h"
 
 #include <algorithm>
@@ -34,10 +33,10 @@ Result<void> writeAll(const RecordStore &store, const lifecycle::RecordFiles &fi
 
 } // namespace
 
-MetaStateUpdate::MetaStateUpdate(QList<std::shared_ptr<SharedBackend>> backends, QString checkout,
-                                 const std::stop_token &stop)
-    : m_backends(std::move(backends)), m_checkout(std::move(checkout))
+MetaStateUpdate::MetaStateUpdate(QList<std::shared_ptr<SharedBackend>> backends, GitHistory history)
+    : m_backends(std::move(backends)), m_history(std::move(history))
 {
+    const std::stop_token &stop = m_history.git().stop;
     std::vector<std::future<Result<lifecycle::BackendView>>> reads;
     reads.reserve(m_backends.size());
     for (const auto &backend : std::as_const(m_backends))
@@ -60,6 +59,18 @@ void MetaStateUpdate::compute(const LoadedTree &tree, const QString &run, bool i
             problems.append(tr("Cannot compare meta-state with the backend of '%1': %2")
                                 .arg(root.name, updated.error().message));
     }
+    if (!m_history.problem().isEmpty() && (hasUnseen || !blocks.isEmpty()))
+        (blocks.isEmpty() ? reports : blocks).append(m_history.problem());
+}
+
+QMap<QString, lifecycle::SharedRecords> MetaStateUpdate::records() const
+{
+    QMap<QString, lifecycle::SharedRecords> found;
+    for (qsizetype i = 0; i < m_backends.size(); ++i) {
+        if (const auto stored = m_views[i].value_or(lifecycle::BackendView()).records)
+            found.insert(m_backends[i]->root().name, *stored);
+    }
+    return found;
 }
 
 Result<void>
@@ -101,7 +112,7 @@ Result<void> MetaStateUpdate::update(const lifecycle::Root &root, const lifecycl
     const bool hadUnseen = !meta::appliedRoots(m_tree.meta).value(root.name).unseen.isEmpty();
     if (isCurrent && !hadUnseen && !(m_isRequested && view.records))
         return {};
-    const bool inHistory = view.records && isInHistory(m_checkout, *view.records);
+    const bool inHistory = view.records && m_history.contains(*view.records);
     if (isCurrent && !m_isRequested && !inHistory)
         return {};
     const Result<lifecycle::CatchUp> caughtUp =
@@ -165,7 +176,8 @@ BackendComparison compareWithBackends(const LoadedTree &tree, const TreeOptions 
         return failed(target.error().message);
     if (hasBackendErrors(*copied, target->environment))
         return failed(tr("The backend settings have errors. Run `validate` to see them."));
-    MetaStateUpdate update(SharedBackend::ofProject(*copied, {target->environment, {}, 0}), options.root, {});
+    MetaStateUpdate update(SharedBackend::ofProject(*copied, {target->environment, {}, 0}),
+                           GitHistory({options.root}));
     update.compute(*copied, runId(now), true);
     return {update.missed, update.problems};
 }
@@ -191,7 +203,8 @@ CommandAnswer syncMetaState(const TreeOptions &options, bool dryRun)
     if (backends.isEmpty())
         return refusal(tr("No builder has a backend that stores meta-state. A stateless backend needs a "
                           "`lease_store` for that."));
-    MetaStateUpdate update(backends, options.root, {});
+    MetaStateUpdate update(backends, GitHistory({options.root}, dryRun ? GitHistory::Fetching::Never
+                                                                       : GitHistory::Fetching::IfNeeded));
 
     const Result<RecordStore> store = RecordStore::take(options.root, options.target);
     if (!store)

@@ -4,6 +4,7 @@
 
 #include "core/lifecycle/catchup.h"
 #include "workers/runs/machines.h"
+#include "workers/team/githistory.h"
 #include "workers/team/sharedbackend.h"
 
 namespace csis::runs {
@@ -14,13 +15,14 @@ class MetaStateUpdate
     Q_DECLARE_TR_FUNCTIONS(csis::runs::MetaStateUpdate)
 
 public:
-    /// Reads the backends. `checkout` is the directory whose git history counts.
-    MetaStateUpdate(QList<std::shared_ptr<SharedBackend>> backends, QString checkout,
-                    const std::stop_token &stop);
+    /// Reads the backends.
+    MetaStateUpdate(QList<std::shared_ptr<SharedBackend>> backends, GitHistory history);
     /// Unless `isRequested`, a root module that calls for a pull is listed in `blocks` instead.
     void compute(const LoadedTree &tree, const QString &run, bool isRequested);
     /// applied.yaml says that the other files are up to date, so it is written last.
     Result<void> write(const std::function<Result<void>(const lifecycle::RecordFiles &)> &writeFiles) const;
+    /// What the backends hold, by root module.
+    QMap<QString, lifecycle::SharedRecords> records() const;
     bool hasChanges() const { return !m_files.isEmpty(); }
 
     QStringList reports; ///< one for each root module that is updated
@@ -34,7 +36,7 @@ private:
     Result<void> update(const lifecycle::Root &root, const lifecycle::BackendView &view);
     void take(const lifecycle::RecordFiles &changed);
     QList<std::shared_ptr<SharedBackend>> m_backends;
-    QString m_checkout;
+    GitHistory m_history;
     QList<Result<lifecycle::BackendView>> m_views;
     LoadedTree m_tree;
     lifecycle::Occasion m_occasion;

@@ -27,20 +27,14 @@ protected:
             if (std::exchange(shown, line) != line)
                 complain(line);
         };
-        const auto approves = [isApproved](const QString &question) { return isApproved || ask(question); };
+        const auto approves = [isApproved](const QString &question) {
+            return isApproved || confirm(question);
+        };
         return tell(global, runs::changePower({treeOptions(global), action, m_instances, global.dryRun,
                                                approves, progress}));
     }
 
 private:
-    static bool ask(const QString &question)
-    {
-        RunConsole console;
-        console.answers.acceptShortAnswers();
-        complainRaw(question + u" [y/N] "_s);
-        return console.answers.approves({}, {});
-    }
-
     QStringList m_instances;
 };
 

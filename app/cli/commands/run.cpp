@@ -54,6 +54,7 @@ struct RunArguments {
     bool noMove = false;
     bool upgradeProviders = false;
     bool sync = false;
+    bool redeploy = false;
     bool speculative = false;
     bool allowUnscopedBakes = false;
 };
@@ -207,6 +208,8 @@ int executeRun(const RunArguments &arguments, const GlobalOptions &global)
     request.lockTimeoutSeconds = arguments.lockTimeoutSeconds;
     request.upgradeProviders = arguments.upgradeProviders;
     request.sync = arguments.sync;
+    request.redeploy = arguments.redeploy;
+    request.asksForNames = arguments.ask && arguments.events != u"-";
     if (const Result<void> prepared = prepareReviewFiles(arguments, request); !prepared)
         return refuse(prepared.error().message);
     if (request.target == runs::Target::Sandbox && (arguments.commit || !arguments.migrateState.isEmpty()))
@@ -355,6 +358,7 @@ public:
             return;
         options.list("--allow-change", a.allowChange, "ADDRESS=RULE: allow a change that this gate rule blocks");
         options.number("--lock-timeout", a.lockTimeoutSeconds, "Seconds to wait for another run's state lock (default: 120)", 0, 86400);
+        options.flag("--redeploy", a.redeploy, "Create the resources again after `destroy`");
         options.flag("--sync", a.sync, "First update meta-state, as `state sync` does");
         if (a.kind == RunKind::Plan) {
             options.text("--out", a.out, "Write an approval file for `apply --approved`");

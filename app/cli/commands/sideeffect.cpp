@@ -28,6 +28,7 @@ public:
                  step("stop", "Stop an instance"),
                  step("snapshot", "Take the snapshot that archives a volume"),
                  step("final-snapshot", "Take the final snapshot of a volume"),
+                 step("root-snapshot", "Take the final snapshot of an instance's root volume"),
                  step("empty", "Delete all objects in a bucket"),
                  step("delete-snapshot", "Delete the snapshot of an archived storage"),
                  step("update-instances",

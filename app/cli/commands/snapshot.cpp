@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/cli/commands/answers.h"
 #include "app/cli/console.h"
+#include "app/cli/runconsole.h"
 #include "app/cli/table.h"
 #include "core/base/names.h"
 #include "workers/files/system.h"
@@ -21,11 +22,14 @@ public:
     {
         constexpr Globals globals{Globals::Project | Globals::Json};
         return {"snapshot",
-                "Take, list and restore snapshots of EBS storages",
+                "Take, list, restore and delete snapshots of EBS volumes",
                 CommandGroup::Resources,
                 {{"create", "Take a snapshot of a storage",
                   DryRun::rejected(tr("`snapshot list` shows the existing snapshots.")), globals},
-                 {"list", "List the snapshots of a storage, or of all storages", DryRun::readOnly(), globals},
+                 {"delete", "Delete snapshots",
+                  DryRun::rejected(tr("`snapshot list` shows the existing snapshots.")), globals},
+                 {"list", "List the snapshots of a storage or an instance, or of all", DryRun::readOnly(),
+                  globals},
                  {"restore", "Declare a new storage that is restored from a snapshot",
                   DryRun::rejected(
                       tr("Omit it to only declare the storage, and then run `plan` to see the effect.")),
@@ -36,12 +40,16 @@ public:
 
     void declare(OptionSet &options) override
     {
-        options.list("name", m_names, "The storage, or several for create; for restore, the snapshot's ID");
+        options.list("name", m_names,
+                     "The storage, or several for create; for restore and delete, the snapshot's ID");
+        options.flag("--yes", m_yes, "Delete without prompting").onlyFor({"delete"});
         options.text("--as", m_newName, "The name of the new storage").onlyFor({"restore"});
     }
 
     QString validate(const GlobalOptions &) const override
     {
+        if (action() == "delete"_L1)
+            return m_names.isEmpty() ? tr("snapshot delete needs the ID of a snapshot.") : QString();
         if (action() != "create"_L1 && m_names.size() > 1)
             return tr("%1 takes one name.").arg(fullName());
         if (action() == "create"_L1 && m_names.value(0).isEmpty())
@@ -57,6 +65,13 @@ public:
             return tell(global, create(global));
         if (action() == "restore"_L1)
             return tell(global, runs::restoreSnapshot(treeOptions(global), m_names.value(0), m_newName));
+        if (action() == "delete"_L1) {
+            m_names.removeDuplicates();
+            return tell(global,
+                        runs::deleteSnapshots(treeOptions(global), m_names, [this](const QString &question) {
+                            return m_yes || confirm(question);
+                        }));
+        }
         return list(global);
     }
 
@@ -89,13 +104,14 @@ private:
         QList<QStringList> rows{
             {u"STORAGE"_s, u"ID"_s, u"STARTED"_s, u"STATE"_s, u"GIB"_s, u"VOLUME"_s, u"NAME"_s}};
         QJsonArray entries;
-        for (const auto &[storage, snapshot] : *found) {
+        for (const auto &[storage, snapshot, instance, builder] : *found) {
             const QString started = snapshot.settings.value(u"started"_s);
             const QString volume = snapshot.settings.value(u"volume"_s);
             const QString name = snapshot.tags.value(u"Name"_s);
-            rows.append({storage, snapshot.id, started, snapshot.state, QString::number(snapshot.size),
-                         volume, name});
+            rows.append({instance.isEmpty() ? storage : tr("%1 (root)").arg(instance), snapshot.id, started,
+                         snapshot.state, QString::number(snapshot.size), volume, name});
             entries.append(QJsonObject{{u"storage"_s, storage},
+                                       {u"instance"_s, instance},
                                        {u"id"_s, snapshot.id},
                                        {u"started"_s, started},
                                        {u"state"_s, snapshot.state},
@@ -113,6 +129,7 @@ private:
 
     QStringList m_names;
     QString m_newName;
+    bool m_yes = false;
 };
 
 const RegisterCommand<SnapshotCommand> registerSnapshot;

@@ -1,10 +1,9 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
+#include "workers/instances/undelete.h"
 #include "app/cli/commands/answers.h"
 #include "app/cli/console.h"
 #include "core/base/names.h"
-#include "workers/instances/snapshots.h"
-#include "workers/project/itemcommands.h"
 
 using namespace Qt::StringLiterals;
 
@@ -17,7 +16,7 @@ public:
     CommandInfo info() const override
     {
         return {"undelete",
-                "Restore a destroyed EBS storage from its final snapshot",
+                "Restore a removed entry, and a deleted volume from its snapshot",
                 CommandGroup::Resources,
                 DryRun::rejected(
                     tr("Omit it to only schedule the restore, and then run `plan` to see the effect.")),
@@ -27,17 +26,16 @@ public:
 
     void declare(OptionSet &options) override
     {
-        options.text("kind", m_kind, "What to restore", OptionSet::Presence::Required, {u"storage"_s});
-        options.text("name", m_name, "The name of the storage", OptionSet::Presence::Required);
-        options.text("--snapshot", m_snapshot, "Restore this snapshot instead of the last final one");
+        options.text("kind", m_kind, "What to restore", OptionSet::Presence::Required,
+                     {u"storage"_s, u"instance"_s});
+        options.text("name", m_name, "Its name", OptionSet::Presence::Required);
+        options.text("--snapshot", m_snapshot, "Restore this snapshot instead of the newest one");
     }
 
     int execute(const GlobalOptions &global) override
     {
-        if (!m_snapshot.isEmpty())
-            return tell(global,
-                        runs::undeleteFromSnapshot(treeOptions(global), safeName(m_name), m_snapshot));
-        return tell(global, runs::undeleteStorage(treeOptions(global), safeName(m_name)));
+        return tell(global,
+                    runs::undeleteItem(treeOptions(global), {m_kind + u's', safeName(m_name)}, m_snapshot));
     }
 
 private:

@@ -1,0 +1,29 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/model/settings.h"
+
+namespace csis::aws {
+
+inline constexpr QLatin1StringView projectTag{"csis_config"};
+
+/// Whether `id` is the project's, or was before a rename.
+inline bool isProjectId(const model::GlobalSettings &settings, const QString &id)
+{
+    return !id.isEmpty() && (id == settings.id || settings.formerIds.contains(id));
+}
+
+// A resource without the tag is neither own nor foreign.
+
+inline bool isOwn(const model::GlobalSettings &settings, const QMap<QString, QString> &tags)
+{
+    return isProjectId(settings, tags.value(projectTag));
+}
+
+inline bool isForeign(const model::GlobalSettings &settings, const QMap<QString, QString> &tags)
+{
+    return !tags.value(projectTag).isEmpty() && !isOwn(settings, tags);
+}
+
+} // namespace csis::aws

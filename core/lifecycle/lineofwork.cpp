@@ -1,0 +1,35 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "core/lifecycle/lineofwork.h"
+
+#include "core/aws/addresses.h"
+#include "core/config/sourcetree.h"
+#include "core/model/singlefile.h"
+#include "core/yaml/reader.h"
+
+using namespace Qt::StringLiterals;
+
+namespace csis::lifecycle {
+
+Declarations declarationsIn(const QMap<QString, QByteArray> &files)
+{
+    Declarations found;
+    for (const auto &[file, bytes] : files.asKeyValueRange()) {
+        for (const QString kind : {aws::storagesKind, aws::instancesKind}) {
+            if (file != model::singleFile && !(file.startsWith(kind + u'/') && config::isYaml(file)))
+                continue;
+            const QList<yaml::Node> entries = yaml::read({file, bytes}).root.find(kind).items();
+            for (qsizetype i = 0; i < entries.size(); ++i) {
+                Declaration declaration{file, i};
+                for (const yaml::Node &name :
+                     entries[i].find(u"moved_from").items() + entries[i].find(u"aliases").items())
+                    declaration.earlierNames.append(safeName(name.text()));
+                if (entries[i].find(u"state").text().toLower() != "destroyed"_L1)
+                    found.insert({kind, safeName(entries[i].find(u"name").text())}, declaration);
+            }
+        }
+    }
+    return found;
+}
+
+} // namespace csis::lifecycle

@@ -1,0 +1,148 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "core/lifecycle/projectchanges.h"
+
+#include "core/aws/addresses.h"
+#include "core/aws/place.h"
+#include "core/aws/projecttag.h"
+#include "core/lifecycle/sharedrecords.h"
+#include "core/meta/applied.h"
+#include "core/meta/resources.h"
+#include "core/secrets/markers.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+
+using namespace Qt::StringLiterals;
+
+namespace csis::lifecycle {
+namespace {
+
+/// Compares the project's settings with the record of each root module.
+class ProjectComparison
+{
+    Q_DECLARE_TR_FUNCTIONS(csis::lifecycle::ProjectComparison)
+
+public:
+    ProjectComparison(const config::Configuration &configuration, const meta::MetaState &meta)
+        : m_configuration(configuration), m_meta(meta)
+    {
+    }
+
+    void compareId(const QString &root, const QString &recorded)
+    {
+        const QString id = recorded.isEmpty() ? taggedId(root) : recorded;
+        if (!isKnown(id) || aws::isProjectId(m_configuration.settings, plain(id)))
+            return;
+        const QStringList rename{u"project"_s, u"rename"_s};
+        const QStringList separate{u"project"_s, u"new"_s};
+        const QString message =
+            tr("The resources in meta-state belong to project '%1', but `id` is now '%2'.\n"
+               "  If this is a copy that should get resources of its own, run `%3`.\n"
+               "  If you renamed the project, run `%4`.\n  Otherwise set `id` back to %1.")
+                .arg(id, m_configuration.forEmission().settings.id, commandText(m_configuration, separate),
+                     commandText(m_configuration, rename));
+        add(root, {terraform::settingsRef(),
+                   u"id"_s,
+                   id,
+                   {u"project"_s,
+                    message,
+                    {},
+                    {{tr("Make this copy a new project"), separate, gate::Remedy::Kind::Command},
+                     {tr("Rename the project"), rename, gate::Remedy::Kind::Command}}}});
+    }
+
+    void compareRegion(const QString &root, const QString &region)
+    {
+        const model::Builder *builder = m_configuration.builder(config::BuilderClass::Storage, root);
+        if (!builder)
+            builder = m_configuration.builder(config::BuilderClass::Instance, root);
+        const model::AwsRuntime *runtime = builder ? aws::runtimeOf(m_configuration, *builder) : nullptr;
+        if (!runtime || !isKnown(region) || runtime->region == plain(region))
+            return;
+        const QString message = tr("This project was applied in %1, and its resources cannot change their "
+                                   "region. Set `region` back to %1. "
+                                   "To move, copy the directory, run `cs-image-system project new ID` in the "
+                                   "copy and apply it in the new region. "
+                                   "Then copy your data, and run `destroy` here.")
+                                    .arg(region);
+        add(root, {runtime->ref(), u"region"_s, region, {u"region"_s, message, {}, {}}});
+    }
+
+    const QList<ProjectChange> &changes() const { return m_changes; }
+
+private:
+    QString plain(const QString &text) const
+    {
+        return m_configuration.opened ? m_configuration.opened->clear(text) : text;
+    }
+
+    // A value that was encrypted again cannot be compared.
+    bool isKnown(const QString &text) const
+    {
+        return !text.isEmpty() && secrets::markersIn(plain(text)).isEmpty();
+    }
+
+    // Version 0.3 recorded the ID only as a tag.
+    QString taggedId(const QString &root) const
+    {
+        const meta::Resources resources(m_meta);
+        for (const auto &[kind, entries] : resources.record().map()) {
+            for (const auto &[name, entry] : entries.map()) {
+                if (m_configuration.settings.config.csisConfigTag && entry[u"root"_s].text() == root &&
+                    !entry[u"retained"_s].boolean() && entry.has(u"tags"_s))
+                    return entry[u"tags"_s][aws::projectTag].text();
+            }
+        }
+        return {};
+    }
+
+    void add(const QString &root, ProjectChange change)
+    {
+        change.block.items = deployedItems(m_meta);
+        const auto isInRoot = [&](const model::ItemRef &item) { return recordedRoot(m_meta, item) == root; };
+        if (std::ranges::any_of(change.block.items, isInRoot) &&
+            !std::ranges::contains(m_changes, change.item, &ProjectChange::item))
+            m_changes.append(change);
+    }
+
+    const config::Configuration &m_configuration;
+    const meta::MetaState &m_meta;
+    QList<ProjectChange> m_changes;
+};
+
+} // namespace
+
+QList<ProjectChange> projectChanges(const config::Configuration &configuration, const meta::MetaState &meta)
+{
+    ProjectComparison comparison(configuration, meta);
+    const meta::AppliedRoots roots = meta::appliedRoots(meta);
+    for (const auto &[name, root] : roots.asKeyValueRange()) {
+        comparison.compareId(name, root.project);
+        comparison.compareRegion(name, root.region);
+    }
+    return comparison.changes();
+}
+
+std::optional<Block> shutdownBlock(const config::Configuration &configuration, const meta::MetaState &meta)
+{
+    const meta::AppliedRoots roots = meta::appliedRoots(meta);
+    if (std::ranges::none_of(roots, &meta::AppliedRoot::isShutDown))
+        return std::nullopt;
+    Block block{
+        u"shut-down"_s,
+        ProjectComparison::tr("This project was shut down with `destroy`. To create its resources again, run "
+                              "`bootstrap` if you had used it, and run again with --redeploy."),
+        {},
+        {{ProjectComparison::tr("Deploy it again"), {u"--redeploy"_s}}}};
+    const auto add = [&](const auto &item) {
+        if (roots.value(item.type).isShutDown)
+            block.items.append(item.ref());
+    };
+    std::ranges::for_each(configuration.storages, add);
+    std::ranges::for_each(configuration.instances, add);
+    return block.items.isEmpty() ? std::nullopt : std::optional(block);
+}
+
+} // namespace csis::lifecycle

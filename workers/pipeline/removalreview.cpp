@@ -1,0 +1,149 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "workers/pipeline/removalreview.h"
+
+#include "core/aws/addresses.h"
+#include "core/meta/resources.h"
+#include "workers/process/aside.h"
+#include "workers/runs/say.h"
+
+#include <algorithm>
+
+using namespace Qt::StringLiterals;
+
+namespace csis::runs {
+
+using RemovalOutcome = lifecycle::RemovalDecision::Outcome;
+
+RemovalReview::RemovalReview(RunContext &run) : m_run(run), m_evidence(run.tree, run.history()) {}
+
+void RemovalReview::findProofs()
+{
+    const lifecycle::RunOptions unproven = m_run.options();
+    lifecycle::RunOptions proven = unproven;
+    proven.proofs.reset();
+    QList<model::ItemRef> items = lifecycle::pendingRemovals(*m_run.emitted, m_run.tree.meta);
+    items.removeIf([&](const model::ItemRef &item) {
+        const auto outcome = [&](const lifecycle::RunOptions &options) {
+            return lifecycle::decideRemoval(*m_run.emitted, m_run.tree.meta, options, item).outcome;
+        };
+        return outcome(proven) == outcome(unproven);
+    });
+    if (!items.isEmpty())
+        m_run.proofs =
+            process::aside([&] { return m_evidence.prove(m_run.tree, items, m_run.sharedRecords); });
+    if (const QString &problem = m_evidence.history().problem(); !problem.isEmpty())
+        m_run.note(problem);
+    saveSightings();
+}
+
+void RemovalReview::saveSightings() const
+{
+    if (m_run.request.keepsMetaState() || m_run.request.isSpeculative())
+        return;
+    if (const Result<void> saved = m_evidence.save(m_run.tree.meta); !saved)
+        m_run.console.say(tr("warning: %1").arg(saved.error().message));
+}
+
+void RemovalReview::askForNames()
+{
+    if (!m_run.request.asksForNames)
+        return;
+    const lifecycle::IntentReview review =
+        lifecycle::reviewIntent(*m_run.emitted, m_run.tree.meta, m_run.options());
+    if (std::ranges::count(review.blocks, u"missing"_s, &lifecycle::Block::reason) != review.blocks.size())
+        return;
+    QList<model::RemovalRequest> requests;
+    for (const lifecycle::RemovalDecision &removal : review.removals) {
+        const model::ItemRef &item = removal.item;
+        if (removal.outcome != RemovalOutcome::Undecided || !m_run.covers(item) ||
+            !lifecycle::isDeployed(m_run.tree.meta, item))
+            continue;
+        const QString prompt = tr("The %1 (%2) is deployed, but no longer declared. %3\nType its name to "
+                                  "delete it, or press Enter for other choices:")
+                                   .arg(lifecycle::describeItem(item), removal.id, removal.reason);
+        if (!m_run.askForName(u"delete."_s + removal.id, prompt, item.name))
+            return;
+        requests.append({item.kind.chopped(1), item.name, removal.id});
+    }
+    if (!requests.isEmpty())
+        m_run.amend(
+            [&](config::Configuration &configuration) { configuration.settings.removed += requests; });
+}
+
+Result<QList<model::RemovalRequest>> RemovalReview::requestsForAll() const
+{
+    const meta::MetaState &meta = m_run.tree.meta;
+    QList<model::ItemRef> items = lifecycle::deployedItems(meta);
+    // A failed apply can leave an instance that meta-state has only pinned.
+    for (const QString &name : meta.pins.instances.keys()) {
+        if (!meta.launchParams.value(name).launched &&
+            !meta::Resources(meta).find(aws::instancesKind, name).protect)
+            items.prepend({aws::instancesKind, name});
+    }
+    QList<model::RemovalRequest> requests;
+    QStringList problems;
+    const auto staysInAws = [&](const QString &instance) {
+        return !lifecycle::isDeployed(meta, {aws::instancesKind, instance}) ||
+               std::ranges::any_of(requests, [&](const model::RemovalRequest &one) {
+                   return one.keep && one.kind == "instance"_L1 && one.name == instance;
+               });
+    };
+    for (const model::ItemRef &item : std::as_const(items)) {
+        const bool isInUse = item.kind == aws::storagesKind &&
+                             std::ranges::any_of(lifecycle::instancesMounting(meta, item.name), staysInAws);
+        const bool isReleased =
+            !m_run.emitted->item(item) &&
+            lifecycle::decideRemoval(*m_run.emitted, meta, m_run.options(), item).outcome ==
+                RemovalOutcome::Keep;
+        if (const auto request = lifecycle::requestRemoval(*m_run.emitted, meta, item, isInUse || isReleased))
+            requests.append(*request);
+        else if (lifecycle::isDeployed(meta, item))
+            problems.append(request.error().message);
+    }
+    if (!problems.isEmpty())
+        return failure(u"remove.protected"_s, problems.join(u'\n'));
+    return requests;
+}
+
+bool RemovalReview::requestAll()
+{
+    const Result<QList<model::RemovalRequest>> requests = requestsForAll();
+    if (!requests)
+        return m_run.block({u"protected"_s, requests.error().message});
+    // The steps of the run load the project themselves.
+    for (const model::Instance &instance : m_run.emitted->instances)
+        m_run.request.undeclare.append(u"instance:"_s + instance.name);
+    for (const model::Storage &storage : m_run.emitted->storages)
+        m_run.request.undeclare.append(u"storage:"_s + storage.name);
+    m_run.commit.clear();
+    m_run.amend([&](config::Configuration &configuration) {
+        configuration.storages.clear();
+        configuration.instances.clear();
+        configuration.settings.removed += *requests;
+    });
+    return confirmShutdown();
+}
+
+bool RemovalReview::confirmShutdown()
+{
+    const meta::MetaState &meta = m_run.tree.meta;
+    for (const model::ItemRef &item : lifecycle::deployedItems(meta)) {
+        lifecycle::RemovalDecision decision =
+            lifecycle::decideRemoval(*m_run.emitted, meta, m_run.options(), item);
+        decision.reason.clear();
+        m_run.note(lifecycle::describeRemoval(*m_run.emitted, meta, decision));
+    }
+    for (const meta::BuildRecord &build : meta.lineage) {
+        if (!build.raw[u"external"_s].boolean())
+            m_run.note(tr("The AMI %1 of image '%2' will be deleted, unless it is released or in use.")
+                           .arg(build.buildId, build.series));
+    }
+    const QString &id = m_run.emitted->settings.id;
+    if (!m_run.request.asksForNames ||
+        m_run.askForName(u"destroy"_s, tr("Type the project's name, %1, to shut it down:").arg(id), id))
+        return true;
+    return m_run.report(tr("That is not the project's name. Nothing was deleted."));
+}
+
+} // namespace csis::runs

@@ -1,0 +1,60 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "workers/pipeline/restorecheck.h"
+
+#include "core/aws/addresses.h"
+#include "core/meta/resources.h"
+#include "workers/instances/snapshots.h"
+#include "workers/process/aside.h"
+#include "workers/runs/say.h"
+
+using namespace Qt::StringLiterals;
+
+namespace csis::runs {
+namespace {
+
+Result<void> recordFinalSnapshot(RunContext &run, const QString &storage,
+                                 const meta::SnapshotRecord &snapshot)
+{
+    const Result<RecordStore> store = run.takeRecords();
+    return store.and_then([&](const RecordStore &) { return run.reloadRecords(); })
+        .and_then([&] {
+            meta::Resources resources(run.tree.meta);
+            meta::ResourceRecord record = resources.find(aws::storagesKind, storage);
+            record.snapshot = snapshot;
+            resources.set(aws::storagesKind, storage, record);
+            return run.writeRecords(*store, {{meta::file::resources, resources.encode()}});
+        })
+        .and_then([&] { return run.reloadRecords(); });
+}
+
+} // namespace
+
+bool prepareRestores(RunContext &run)
+{
+    for (const model::Storage &storage : run.emitted->storages) {
+        const meta::ResourceRecord record = meta::Resources(run.tree.meta).find(storage.kind, storage.name);
+        const QString module = aws::moduleAddress(storage.ref());
+        if (storage.state != "active"_L1 || !record.id.startsWith("vol-"_L1) || !run.covers(storage.ref()))
+            continue;
+        if (record.lost == record.id && !storage.snapshotId.isEmpty())
+            run.request.allowedChanges.append(
+                {module, u"recreate"_s, u"undelete restores it from a snapshot"_s});
+        if (run.tree.meta.storageState.value(storage.name).state != "destroyed"_L1 || record.retained ||
+            gate::isAllowed(run.request.allowedChanges, module, u"recreate"_s))
+            continue;
+        const auto snapshots = process::aside([&] { return listSnapshots(run.tree, storage.name); });
+        if (!snapshots && record.snapshot.complete)
+            continue;
+        const Result<void> recorded = snapshots.and_then([&](const QList<StorageSnapshot> &all) {
+            return recordFinalSnapshot(run, storage.name, finalSnapshotAmong(all, record));
+        });
+        if (!recorded)
+            return run.report(tr("Cannot look for the final snapshot of storage '%1': %2\nTo create the "
+                                 "volume without its data, run again with --allow-change %3=recreate.")
+                                  .arg(storage.name, recorded.error().message, module));
+    }
+    return true;
+}
+
+} // namespace csis::runs

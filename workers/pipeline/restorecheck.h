@@ -1,0 +1,14 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "workers/pipeline/runcontext.h"
+
+namespace csis::runs {
+
+/// Looks in AWS for the final snapshot of each deleted volume that the run would create again, and records
+/// what it finds. Also lets the run create the lost volumes that `undelete` has given a snapshot. Returns
+/// false after failing the run.
+bool prepareRestores(RunContext &run);
+
+} // namespace csis::runs
