@@ -1,0 +1,21 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/config/loader.h"
+
+namespace csis::config {
+
+/// The edited files by path. `texts` are those that `loaded` was read from.
+using EditedFiles = QMap<QString, QByteArray>;
+
+/// Sets `id`, and lists `former` in `former_ids`.
+Result<EditedFiles> renameProject(const Loaded &loaded, const EditedFiles &texts, const QString &former,
+                                  const QString &id);
+
+/// Sets `id` in a copy of the project `former`, drops that project's requests and earlier IDs, and gives the
+/// copy its own state locations and bucket names. The local backends in `ownStates` keep their paths.
+Result<EditedFiles> separateProject(const Loaded &loaded, const EditedFiles &texts, const QString &former,
+                                    const QString &id, const QStringList &ownStates);
+
+} // namespace csis::config
