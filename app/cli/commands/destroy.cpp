@@ -1,0 +1,142 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "app/cli/commands/answers.h"
+#include "app/cli/console.h"
+#include "app/cli/runconsole.h"
+#include "app/cli/table.h"
+#include "app/cli/terminalview.h"
+#include "core/cost/costtext.h"
+#include "workers/pipeline/shutdown.h"
+
+#include <QJsonArray>
+
+#include <unistd.h>
+
+using namespace Qt::StringLiterals;
+
+namespace csis::cli {
+namespace {
+
+class DestroyCommand : public Command
+{
+public:
+    CommandInfo info() const override
+    {
+        return {"destroy",
+                "Delete everything that the project has deployed, and list what remains",
+                CommandGroup::Main,
+                DryRun::supported(tr("Same as --plan.")),
+                {Globals::RootDir | Globals::Target | Globals::Overlay | Globals::Json | Globals::Verbose,
+                 Globals::Undeclare},
+                "destroy --plan\ndestroy"};
+    }
+
+    void declare(OptionSet &options) override
+    {
+        options.flag("--plan", m_request.planOnly,
+                     "Show the plans of the instances and storages, and delete nothing");
+        options.flag("--yes", m_yes, "Do not ask for the project's name; the gate still runs");
+        options.flag("--keep-bootstrap", m_request.keepsBootstrap, "Keep what bootstrap created");
+        options
+            .flag("--delete-state", m_request.deletesState,
+                  "Also delete the state bucket that bootstrap created")
+            .excludes("--keep-bootstrap");
+        options.list("--allow-change", m_allowChange,
+                     "ADDRESS=RULE: allow a change that this gate rule blocks");
+        options.number("--lock-timeout", m_request.lockTimeoutSeconds,
+                       "Seconds to wait for another run's state lock (default: 120)", 0, 86400);
+        options.text("--events", m_events, eventsHelp);
+    }
+
+    QString validate(const GlobalOptions &global) const override { return eventsConflict(m_events, global); }
+
+    int execute(const GlobalOptions &global) override
+    {
+        m_request.tree = treeOptions(global);
+        m_request.planOnly |= global.dryRun;
+        m_request.asks = !m_yes;
+        for (const QString &text : std::as_const(m_allowChange)) {
+            const Result<gate::GuardSanction> allowed = gate::allowedChange(text);
+            if (!allowed)
+                return tell(global, {2, {}, {allowed.error().message}});
+            m_request.allowedChanges.append(*allowed);
+        }
+        TerminalView view;
+        RunConsole console;
+        if (!console.open(m_events))
+            return 2;
+        runs::Channels channels = console.channels();
+        if (!global.verbose && ::isatty(STDERR_FILENO)) {
+            channels.console = {std::bind_front(&TerminalView::message, &view), [](const QString &) {}};
+            console.events.add([&view](const events::Event &event) {
+                // The closing line of a successful run is about `apply`.
+                if (const auto *finished = event.as<events::RunFinished>(); !finished || finished->exit != 0)
+                    events::deliver(event, view);
+            });
+        }
+        QStringList said;
+        channels.console.say = [&said, say = channels.console.say](const QString &text) {
+            say(said.emplaceBack(text));
+        };
+        runs::Shutdown shutdown(m_request, channels);
+        console.onStop([&shutdown] { shutdown.stop(); });
+        const Result<void> result = shutdown.run();
+        if (!result && !said.contains(result.error().message))
+            complain(result.error().message);
+        const std::optional<runs::Remains> &remains = shutdown.remains();
+        const int code = result && (!remains || remains->problems.isEmpty()) ? 0 : 1;
+        QStringList lines = remains ? describe(*remains) : QStringList();
+        if (m_request.planOnly)
+            lines.append(tr("Nothing was deleted."));
+        else
+            lines.append(result ? tr("The project is shut down.")
+                                : tr("The project is NOT shut down. Run `destroy` again to continue."));
+        if (global.json)
+            printJson(QJsonObject{{u"exit"_s, code},
+                                  {u"error"_s, result ? QJsonValue() : result.error().message},
+                                  {u"remains"_s, remains ? json(*remains) : QJsonValue()}});
+        else
+            std::ranges::for_each(lines, console.printsEvents() ? complain : printLine);
+        return code;
+    }
+
+private:
+    static QStringList describe(const runs::Remains &remains)
+    {
+        QStringList lines;
+        QList<QStringList> rows{{u"REMAINS"_s, u"COST"_s, u"NAME"_s}};
+        for (const cost::ItemCost &one : remains.estimate.items)
+            rows.append({one.item.name, cost::CostText::amount(one), one.title});
+        if (rows.size() > 1)
+            lines = tableLines(rows) << tr("Total: %1").arg(cost::CostText::amount(remains.estimate));
+        else if (remains.problems.isEmpty())
+            lines.append(tr("Nothing remains in AWS."));
+        for (const QString &problem : remains.problems)
+            lines.append(tr("It is unknown whether more remains: %1").arg(problem));
+        return lines + remains.notes;
+    }
+
+    static QJsonValue json(const runs::Remains &remains)
+    {
+        QJsonArray resources;
+        for (const cost::ItemCost &one : remains.estimate.items)
+            resources.append(
+                QJsonObject{{u"id"_s, one.item.name},
+                            {u"name"_s, one.title},
+                            {u"monthly"_s, one.hasUnknown || one.hasUsage ? QJsonValue() : one.monthly}});
+        return QJsonObject{{u"resources"_s, resources},
+                           {u"monthly"_s, remains.estimate.monthly},
+                           {u"problems"_s, QJsonArray::fromStringList(remains.problems)},
+                           {u"notes"_s, QJsonArray::fromStringList(remains.notes)}};
+    }
+
+    runs::ShutdownRequest m_request;
+    QStringList m_allowChange;
+    QString m_events;
+    bool m_yes = false;
+};
+
+const RegisterCommand<DestroyCommand> registerDestroy;
+
+} // namespace
+} // namespace csis::cli
