@@ -32,6 +32,9 @@ config:
   use_state_backends: true
   module_source_base: ../../tfmodules
   csis_config_tag: true
+  # A missing entry deletes nothing; use `remove`. Volumes get a snapshot before they are deleted.
+  explicit_removal: true
+  final_snapshots: true
   admin_public_keys:
     - ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIEz5j7pF8Dx5H3Y0ILQGtxDJHRPDui7bWMs6y1zeIJpG admin@example.org
   # Requirements for releasing a build.

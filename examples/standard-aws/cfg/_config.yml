@@ -13,6 +13,9 @@ config:
   use_state_backends: true
   module_source_base: ../../tfmodules
   csis_config_tag: true
+  # A missing entry deletes nothing; use `remove`. Volumes get a snapshot before they are deleted.
+  explicit_removal: true
+  final_snapshots: true
   # An apply updates the accounts, mounts and file systems of running instances.
   live_updates: true
   # SSH public keys of csisadmin, an emergency account with sudo on every instance.
