@@ -4,6 +4,9 @@ csis_test(safety_intent SOURCES tst_intentproperty.cpp USES csis_test_trees TIME
 csis_test(team_property OPTIMIZED SOURCES tst_teamproperty.cpp simulatedroot.h USES csis_test_trees csis_core_operations TIMEOUT 3000
   ENVIRONMENT QTEST_FUNCTION_TIMEOUT=3000000 COST 90 LABELS slow)
 
+csis_test(removal_property OPTIMIZED SOURCES tst_removalproperty.cpp USES csis_test_trees TIMEOUT 3000
+  ENVIRONMENT QTEST_FUNCTION_TIMEOUT=3000000 LABELS slow)
+
 function(csis_story name class label)
   csis_test(${name} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/story.sh ${class} NEEDS cs-image-system LABELS ${label} TIMEOUT 1500 ${ARGN})
 endfunction()
@@ -22,6 +25,10 @@ csis_story(team_volumes test_clones.Volumes long)
 csis_story(team_side_effects test_clones.SideEffects long)
 csis_story(team_instances test_clones.Instances long NEEDS csis-state-server)
 csis_story(team_by_tag test_clones.ByTag long)
+csis_story(removal_evidence test_evidence.Evidence slow)
+csis_story(removal_branches test_removals.Branches long COST 200)
+csis_story(removal_one_file test_removals.OneFile long)
+csis_story(removal_shutdown test_removals.Shutdown long COST 250)
 csis_story(team_property_s3 test_team_property.S3 soak)
 csis_story(team_property_state_server test_team_property.StateServer soak NEEDS csis-state-server)
 csis_story(safety_upgrade test_upgrade.Upgrade long)

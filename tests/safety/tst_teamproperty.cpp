@@ -1,20 +1,22 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
-// Three clones and a throwaway CI job edit, pull, revert, apply, decline and are killed at random. OpenTofu,
+// The people of simulatedteam.h apply, decline and are killed at random. OpenTofu,
 // AWS, git and the order of a run's steps are simulated; everything that decides is the product's.
 //
 // The model knows nothing of meta-state. Each name has a version that an apply increases, and a checkout
 // knows a version if it applied it, found nothing to change in it, or descends from a commit that did.
+#include "core/aws/removalrecords.h"
 #include "core/lifecycle/catchup.h"
 #include "core/lifecycle/intent.h"
+#include "core/lifecycle/projectchanges.h"
 #include "core/meta/applied.h"
 #include "core/meta/reread.h"
 #include "core/operations/drift.h"
 #include "tests/lifecycle/treesupport.h"
 #include "tests/safety/simulatedroot.h"
+#include "tests/safety/simulatedteam.h"
 #include "tests/support/testmain.h"
 
-#include <QRandomGenerator>
 #include <QTest>
 
 using namespace Qt::StringLiterals;
@@ -22,128 +24,46 @@ using namespace csis;
 using test::SimulatedChange;
 using test::SimulatedObject;
 using test::SimulatedRoot;
+using test::TeamCheckout;
+using test::TeamFiles;
 
 namespace {
 
-enum class Safeguard { None, CatchUp, UnseenEntries, UnseenPlans, RequestIds, Duplicates };
+enum class Safeguard { None, CatchUp, UnseenEntries, UnseenPlans, RequestIds, Duplicates, Evidence };
 
-struct TeamEntry
-{
-    int setting = 0;
-    bool protect = false;
-    QStringList movedFrom;
-    friend bool operator==(const TeamEntry &, const TeamEntry &) = default;
-};
-
-/// The tracked files, and what the model knows about them.
-struct TeamFiles
-{
-    QMap<QString, TeamEntry> volumes;
-    QMap<QString, QByteArray> meta;
-    QSet<QString> journal; ///< the runs in meta-state/runs.yaml
-    QSet<QString> known;   ///< name@version
-};
-
-struct TeamCommit
-{
-    TeamFiles files;
-    QSet<int> ancestors; ///< including itself
-    int parent = 0;
-};
-
-struct TeamCheckout
-{
-    int head = 0;
-    TeamFiles files;
-    QMap<QString, QString> unfinished; ///< the run that left an apply marker, by root module
-    QSet<QString> knownFromKills;
-};
-
-class TeamModel
+class TeamModel : public test::SimulatedTeam
 {
 public:
     TeamModel(config::SourceTree project, quint32 seed, Safeguard removed, QMap<QString, int> &counts)
-        : m_project(std::move(project)), m_random(seed), m_removed(removed), m_counts(counts)
+        : SimulatedTeam(seed, counts), m_project(std::move(project)),
+          m_settings(m_project.files.value(u"cfg/_config.yml"_s)), m_removed(removed)
     {
-        TeamCheckout first;
-        first.files.volumes = {{u"a"_s, {}}, {u"b"_s, {}}};
-        first.files.meta = {
-            {u"meta-state/lineage.yaml"_s,
-             "builds: [{build_id: ami-1, series: workbench, runtime: aws-ohio, origin: stock}]\n"}};
-        m_commits.append({first.files, {0}});
-        run(first, {});
-        push(first);
-        m_clones = {first, first, first};
-        for (TeamCheckout &clone : m_clones)
-            clone.knownFromKills.clear();
     }
-
-    void step()
-    {
-        const int index = m_random.bounded(3);
-        TeamCheckout &clone = m_clones[index];
-        log.append(u"clone %1:"_s.arg(index));
-        if (chance(4))
-            pull(clone);
-        if (chance(12))
-            revert(clone);
-        else if (!chance(4))
-            edit(clone);
-        const Attempt attempt{
-            .sync = chance(2), .declines = chance(8), .killAt = chance(4) ? 1 + m_random.bounded(3) : 0};
-        if (chance(4)) {
-            push(clone);
-            // A job may be started again for an earlier commit.
-            const int head = chance(4) ? m_commits[m_origin].parent : m_origin;
-            TeamCheckout job{head, m_commits[head].files, {}, {}};
-            log.append(u"CI:"_s);
-            run(job, attempt);
-            return;
-        }
-        run(clone, attempt);
-        if (chance(3))
-            push(clone);
-    }
-
-    QStringList violations;
-    QStringList log;
 
 private:
-    struct Attempt
+    QMap<QString, QByteArray> firstMetaState() const override
     {
-        bool sync = false;
-        bool declines = false;
-        int killAt =
-            0; ///< 1: before the state is saved, 2: before meta-state is, 3: before the backend's copy is
-    };
-
-    bool chance(int oneIn) { return m_random.bounded(oneIn) == 0; }
-
-    void edit(TeamCheckout &clone)
-    {
-        QMap<QString, TeamEntry> &volumes = clone.files.volumes;
-        const QString name(QChar(u'a' + m_random.bounded(5)));
-        const QString other(QChar(u'a' + m_random.bounded(5)));
-        const int kind = m_random.bounded(6);
-        if (kind == 0) {
-            requestReplacement(clone);
-        } else if (!volumes.contains(name)) {
-            volumes.insert(name, {});
-        } else if (kind == 1 && volumes.size() > 1) {
-            volumes.remove(name);
-        } else if (kind == 2 && !volumes.contains(other)) {
-            TeamEntry entry = volumes.take(name);
-            entry.movedFrom = {name};
-            volumes.insert(other, entry);
-        } else if (kind == 3) {
-            volumes[name].protect = !volumes[name].protect;
-        } else {
-            volumes[name].setting = ++m_counter;
-        }
-        log.append(u"edit %1 %2 %3"_s.arg(kind).arg(name, other));
+        return {{u"meta-state/lineage.yaml"_s,
+                 "builds: [{build_id: ami-1, series: workbench, runtime: aws-ohio, origin: stock}]\n"}};
     }
 
-    void requestReplacement(TeamCheckout &clone)
+    QString idIn(const TeamFiles &files, const QString &name) override
+    {
+        const meta::MetaState meta = meta::read(files.meta).state;
+        return lifecycle::isDeployed(meta, {u"storages"_s, name})
+                   ? aws::resourceId(meta, {u"storages"_s, name})
+                   : QString();
+    }
+
+    QMap<QString, QString> deployed() const override
+    {
+        QMap<QString, QString> ids;
+        for (const auto &[module, object] : m_disks.objects.asKeyValueRange())
+            ids.insert(module.section(u'_', 1), object.id);
+        return ids;
+    }
+
+    void requestReplacement(TeamCheckout &clone) override
     {
         const meta::MetaState meta = meta::read(clone.files.meta).state;
         meta::Pins pins = meta.pins;
@@ -154,73 +74,14 @@ private:
         m_replaceable.insert(meta::instanceId(meta, u"web"_s));
     }
 
-    void commit(TeamCheckout &clone, const QSet<int> &merged = {})
-    {
-        m_commits.append({clone.files, m_commits[clone.head].ancestors + merged + QSet{int(m_commits.size())},
-                          clone.head});
-        clone.head = int(m_commits.size()) - 1;
-    }
-
-    // A conflict is resolved for either side, in meta-state file by file.
-    template<typename T>
-    QMap<QString, T> merge(const QMap<QString, T> &base, const QMap<QString, T> &ours,
-                           const QMap<QString, T> &theirs)
-    {
-        const auto find = [](const QMap<QString, T> &map, const QString &key) {
-            return map.contains(key) ? std::optional(map.value(key)) : std::nullopt;
-        };
-        QMap<QString, T> merged;
-        QStringList keys = ours.keys() + theirs.keys();
-        keys.removeDuplicates();
-        for (const QString &key : std::as_const(keys)) {
-            const bool takesOurs =
-                find(theirs, key) == find(base, key) || (find(ours, key) != find(base, key) && chance(2));
-            if (const std::optional<T> value = find(takesOurs ? ours : theirs, key))
-                merged.insert(key, *value);
-        }
-        return merged;
-    }
-
-    void pull(TeamCheckout &clone)
-    {
-        log.append(u"pull"_s);
-        const TeamCommit origin = m_commits[m_origin];
-        if (m_commits[clone.head].ancestors.contains(m_origin))
-            return;
-        commit(clone);
-        const TeamFiles base =
-            m_commits[std::ranges::max(m_commits[clone.head].ancestors & origin.ancestors)].files;
-        TeamFiles &files = clone.files;
-        files = {merge(base.volumes, files.volumes, origin.files.volumes),
-                 merge(base.meta, files.meta, origin.files.meta), files.journal + origin.files.journal,
-                 files.known + origin.files.known};
-        if (files.volumes.isEmpty())
-            files.volumes = origin.files.volumes;
-        commit(clone, origin.ancestors);
-    }
-
-    void push(TeamCheckout &clone)
-    {
-        pull(clone);
-        commit(clone);
-        m_origin = clone.head;
-        log.append(u"push"_s);
-    }
-
-    void revert(TeamCheckout &clone)
-    {
-        const int parent = m_commits[clone.head].parent;
-        if (parent == 0)
-            return;
-        commit(clone);
-        clone.files.volumes = m_commits[parent].files.volumes;
-        clone.files.meta = m_commits[parent].files.meta;
-        commit(clone);
-        log.append(u"revert"_s);
-    }
-
     config::ConfigurationPtr load(const TeamFiles &files)
     {
+        QString settings =
+            QString::fromUtf8(m_settings).replace(u"id: quickstart"_s, u"id: "_s + m_checkout->project) +
+            u"removed:\n"_s;
+        for (const auto &[id, name] : files.requests.asKeyValueRange())
+            settings += u"- {kind: storage, name: %1, id: %2}\n"_s.arg(name, id);
+        m_project.files.insert(u"cfg/_config.yml"_s, settings.toUtf8());
         QStringList entries;
         for (const auto &[name, entry] : files.volumes.asKeyValueRange())
             entries.append(u"{name: %1, protect: %2, moved_from: [%3], tags: {Setting: s%4}}"_s.arg(
@@ -260,7 +121,7 @@ private:
 
     bool isInHistory(const lifecycle::BackendView &stored) const
     {
-        return stored.records && std::ranges::any_of(m_commits[m_checkout->head].ancestors, [&](int one) {
+        return stored.records && std::ranges::any_of(visibleCommits(), [&](int one) {
                    return QString::number(one) == stored.records->commit ||
                           m_commits[one].files.journal.contains(stored.records->run);
                });
@@ -272,14 +133,14 @@ private:
         const lifecycle::Position position = lifecycle::positionOf(m_meta, root, stored);
         const bool isCurrent = position == lifecycle::Position::Current;
         if (!isCurrent && position != lifecycle::Position::Behind)
-            violations.append(u"the state of %1 is taken for lost"_s.arg(root.name));
+            m_violations.append(u"the state of %1 is taken for lost"_s.arg(root.name));
         if (isCurrent && !(sync && stored.records) &&
             (meta::appliedRoots(m_meta).value(root.name).unseen.isEmpty() || !isInHistory(stored)))
             return true;
         Result<lifecycle::CatchUp> update =
             lifecycle::catchUp(*m_configuration, m_meta, root, stored, isInHistory(stored), {m_run, {}});
         if (!update)
-            violations.append(update.error().message);
+            m_violations.append(update.error().message);
         if (!update || (update->needsPull && !sync))
             return false;
         if (m_removed == Safeguard::CatchUp)
@@ -289,17 +150,13 @@ private:
         return true;
     }
 
-    void run(TeamCheckout &checkout, const Attempt &attempt)
+    void run(const Attempt &attempt) override
     {
         static const QList<lifecycle::Root> roots{{.lifecycle = u"storage"_s, .name = u"disks"_s},
                                                   {.lifecycle = u"instance-image"_s, .name = u"machines"_s}};
-        m_checkout = &checkout;
-        m_run = u"run%1"_s.arg(++m_counter);
-        log.append(
-            u"%1 of %2 sync=%3 declines=%4 kill=%5"_s.arg(m_run, checkout.files.volumes.keys().join(u','))
-                .arg(attempt.sync)
-                .arg(attempt.declines)
-                .arg(attempt.killAt));
+        TeamCheckout &checkout = *m_checkout;
+        m_run = u"run%1"_s.arg(m_counter);
+        m_overwrites = attempt.overwrites;
         m_configuration = load(checkout.files);
         if (!m_configuration)
             return;
@@ -309,6 +166,8 @@ private:
             .runId = m_run,
             .dryRun = false,
             .noMove = true};
+        if (!lifecycle::projectChanges(*m_configuration, m_meta).isEmpty())
+            return stop(u"intent: project"_s);
         for (const lifecycle::Root &root : roots) {
             if (const QString killed = checkout.unfinished.take(root.name);
                 !killed.isEmpty() && killed == m_lastLease.value(root.name) &&
@@ -324,11 +183,20 @@ private:
             return stop(u"behind"_s);
         }
         store(lifecycle::movedFiles(m_meta, lifecycle::declaredMoves(*m_configuration, m_meta)));
-        if (m_removed == Safeguard::UnseenEntries)
+        if (m_removed != Safeguard::Evidence)
+            options.proofs = lifecycle::proveRemovals(
+                *m_configuration, m_meta, lifecycle::pendingRemovals(*m_configuration, m_meta),
+                {*this,
+                 checkout.sightings,
+                 {{u"disks"_s, view(roots.first()).records.value_or(lifecycle::SharedRecords())}}});
+        saveSightings(m_meta);
+        if (m_removed == Safeguard::UnseenEntries || m_overwrites)
             options.allowedChanges = {{u"module"_s, gate::overwriteRule, {}}};
         QList<lifecycle::Block> blocks = lifecycle::reviewIntent(*m_configuration, m_meta, options).blocks;
         if (blocks.size() == 1 && blocks.first().reason == "removals"_L1)
             options.allowRemovals = int(blocks.takeFirst().items.size());
+        if (blocks.value(0).reason == "missing"_L1)
+            noteUndecided(blocks.first().items.first().name);
         if (!blocks.isEmpty())
             return stop(u"intent: "_s + blocks.first().reason);
         const lifecycle::Emission emission = lifecycle::emitTree(*m_configuration, m_meta, options);
@@ -340,12 +208,8 @@ private:
                 return applyRoot(emission, root, attempt);
             }))
             ++m_counts[u"completed"_s];
-    }
-
-    void stop(const QString &reason)
-    {
-        ++m_counts[reason];
-        log.append(u"stopped: "_s + reason);
+        if (attempt.killAt == 0 || checkout.unfinished.isEmpty())
+            saveSightings(m_meta);
     }
 
     bool applyRoot(const lifecycle::Emission &emission, const lifecycle::Root &root, const Attempt &attempt)
@@ -356,14 +220,14 @@ private:
         gate::Guards guards = *gate::readGuards(emission.file(root.folder + u"/guards.json"_s)->bytes);
         guards.sanctions.removeIf(
             [](const gate::GuardSanction &one) { return one.rule == gate::overwriteRule; });
-        if (m_removed == Safeguard::UnseenPlans)
+        if (m_removed == Safeguard::UnseenPlans || m_overwrites)
             guards.unseen.clear();
         if (const gate::Verdict verdict = backend(root).gate(planned, root, guards); !verdict.passed()) {
-            log += verdict.errors();
+            m_log += verdict.errors();
             // Meta-state rightly lists what the state lacks after a killed delete, or a merge of half an
             // import.
             if (verdict.rule == "lost-state"_L1 && m_knownToAll.isEmpty() && !m_hasImported)
-                violations.append(u"the state of %1 is taken for lost"_s.arg(root.name));
+                m_violations.append(u"the state of %1 is taken for lost"_s.arg(root.name));
             stop(u"gate: "_s + verdict.rule);
             return false;
         }
@@ -402,9 +266,8 @@ private:
             stop(u"killed"_s);
             return false;
         }
-        const bool isCommitted = m_checkout->files.volumes == m_commits[m_checkout->head].files.volumes;
-        publish(root, isCommitted ? QString::number(m_checkout->head) : QString());
-        noteSuccess(root, isCommitted);
+        publish(root, appliedCommit());
+        noteSuccess(root, !appliedCommit().isEmpty());
         return true;
     }
 
@@ -437,8 +300,8 @@ private:
         QSet<QString> known = m_checkout->files.known + m_checkout->knownFromKills + m_knownToAll;
         for (const int one : std::as_const(m_commits[m_checkout->head].ancestors))
             known += m_commits[one].files.known;
-        if (m_versions.contains(name) && !known.contains(versionOf(name)))
-            violations.append(u"%1: %2, unaware of its last change"_s.arg(name, what));
+        if (!m_overwrites && m_versions.contains(name) && !known.contains(versionOf(name)))
+            m_violations.append(u"%1: %2, unaware of its last change"_s.arg(name, what));
         ++m_versions[name];
         m_checkout->knownFromKills.insert(versionOf(name));
     }
@@ -448,24 +311,28 @@ private:
     void carryOut(const lifecycle::Root &root, const SimulatedChange &change, bool losesState)
     {
         const QString what = change.actions.join(u'+');
-        log.append(u"%1 %2 %3 %4"_s.arg(what, change.module, change.movedFrom, change.before.id));
+        m_log.append(u"%1 %2 %3 %4"_s.arg(what, change.module, change.movedFrom, change.before.id));
         ++m_counts[change.imports ? u"import"_s : change.movedFrom.isEmpty() ? what : u"move"_s];
         SimulatedObject object{change.before.id, change.setting};
         if (change.actions.contains(u"delete"_s)) {
             if (m_protected.contains(object.id))
-                violations.append(u"%1 was protected"_s.arg(change.name()));
+                m_violations.append(u"%1 was protected"_s.arg(change.name()));
             if (change.name() == "web"_L1 ? !m_replaceable.contains(object.id)
                                           : m_checkout->files.volumes.contains(change.name()))
-                violations.append(u"nobody asked to destroy %1"_s.arg(object.id));
+                m_violations.append(u"nobody asked to destroy %1"_s.arg(object.id));
+            if (change.name() != "web"_L1)
+                noteDeleted(change.name(), object.id);
             m_cloud.remove(std::exchange(object.id, {}));
         }
         if (change.actions.contains(u"create"_s)) {
             if (std::ranges::contains(m_cloud, change.name()))
-                violations.append(u"%1 exists twice"_s.arg(change.name()));
+                m_violations.append(u"%1 exists twice"_s.arg(change.name()));
             object.id = u"id-%1"_s.arg(++m_counter);
         }
-        if (!object.id.isEmpty())
+        if (!object.id.isEmpty()) {
             m_cloud.insert(object.id, change.name());
+            noteApplied(change.name(), object.id);
+        }
         if (losesState && change.actions == QStringList{u"create"_s})
             return;
         touch(change.name(), what);
@@ -491,6 +358,7 @@ private:
     {
         for (const auto &[name, entry] : m_checkout->files.volumes.asKeyValueRange()) {
             const QString id = backend(root).objects.value(u"module.storage_"_s + name).id;
+            noteApplied(name, id);
             if (id.isEmpty() || entry.protect == m_protected.contains(id))
                 continue;
             if (!entry.protect)
@@ -520,7 +388,7 @@ private:
     {
         m_checkout->files.journal.insert(m_run);
         if (const auto next = lifecycle::nextRevision(*m_configuration, m_meta, root, view(root),
-                                                      {{m_run, {}}, {}, commit}))
+                                                      {{m_run, now()}, {}, commit}))
             backend(root).push(
                 *gate::withStoredValue(backend(root).state(), gate::sharedRecordsName, next->encode(), {}));
         const lifecycle::BackendView stored = view(root);
@@ -532,15 +400,10 @@ private:
     }
 
     config::SourceTree m_project;
+    QByteArray m_settings;
     config::Loader m_loader;
-    QRandomGenerator m_random;
     Safeguard m_removed;
-    QMap<QString, int> &m_counts;
-    int m_counter = 0;
 
-    QList<TeamCommit> m_commits;
-    int m_origin = 0;
-    QList<TeamCheckout> m_clones;
     SimulatedRoot m_disks{u"aws_ebs_volume"_s};
     SimulatedRoot m_machines{u"aws_instance"_s};
     QMap<std::pair<QString, qint64>, std::optional<lifecycle::BackendView>>
@@ -555,7 +418,7 @@ private:
     bool m_hasImported = false;
 
     // The current run
-    TeamCheckout *m_checkout = nullptr;
+    bool m_overwrites = false;
     config::ConfigurationPtr m_configuration;
     meta::MetaState m_meta;
     QString m_run;
@@ -570,18 +433,10 @@ class TeamProperty : public QObject
     /// The story of the first sequence with a violation.
     static QString firstViolation(int sequences, Safeguard removed, QMap<QString, int> &counts)
     {
-        constexpr int steps = 10;
+
         const auto quickstart = test::treeFrom(test::sourceDir() + u"/examples/quickstart"_s);
-        const int first = qEnvironmentVariableIntValue("CSIS_FIRST_SEED");
-        for (int seed = first; seed < first + sequences; ++seed) {
-            TeamModel model(*quickstart, quint32(seed), removed, counts);
-            for (int step = 0; step < steps && model.violations.isEmpty(); ++step)
-                model.step();
-            if (!model.violations.isEmpty())
-                return u"seed %1: %2\n%3"_s.arg(seed).arg(model.violations.join(u"; "_s),
-                                                          model.log.join(u'\n'));
-        }
-        return {};
+        return test::firstViolation(
+            sequences, [&](quint32 seed) { return TeamModel(*quickstart, seed, removed, counts).play(); });
     }
 
 private Q_SLOTS:
@@ -596,7 +451,8 @@ private Q_SLOTS:
         QVERIFY(violation.isEmpty());
         for (const char *outcome :
              {"completed", "create", "update", "delete", "move", "delete+create", "behind", "caught up",
-              "intent: behind", "gate: behind", "intent: protected", "duplicate", "declined", "killed"})
+              "intent: behind", "gate: behind", "intent: protected", "intent: missing", "intent: project",
+              "duplicate", "declined", "killed"})
             QVERIFY2(counts.value(QString::fromLatin1(outcome)) > 0, outcome);
     }
 
@@ -608,6 +464,7 @@ private Q_SLOTS:
         QTest::newRow("plans that touch unseen changes") << int(Safeguard::UnseenPlans);
         QTest::newRow("IDs in requests") << int(Safeguard::RequestIds);
         QTest::newRow("untracked resources") << int(Safeguard::Duplicates);
+        QTest::newRow("evidence of a removal") << int(Safeguard::Evidence);
     }
 
     void theModelNoticesAMissingSafeguard()

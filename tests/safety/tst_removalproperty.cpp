@@ -1,0 +1,166 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+// The sequences of tst_teamproperty.cpp, against the decision alone. Meta-state is always up to date, and no
+// other safeguard stops a run, which makes each sequence both faster and harder. Applies are simulated.
+#include "core/lifecycle/intent.h"
+#include "core/meta/applied.h"
+#include "core/meta/resources.h"
+#include "tests/lifecycle/treesupport.h"
+#include "tests/safety/simulatedteam.h"
+#include "tests/support/testmain.h"
+
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+using namespace csis;
+
+namespace {
+
+class DecisionModel : public test::SimulatedTeam
+{
+public:
+    DecisionModel(config::Configuration project, quint32 seed, bool needsEvidence, QMap<QString, int> &counts)
+        : SimulatedTeam(seed, counts), m_configuration(std::move(project)), m_needsEvidence(needsEvidence)
+    {
+        m_configuration.instances.clear();
+    }
+
+private:
+    using Map = yaml::Record::Map;
+
+    QString idIn(const test::TeamFiles &files, const QString &name) override
+    {
+        return QString::fromLatin1(files.meta.value(name));
+    }
+    QMap<QString, QString> deployed() const override { return m_ids; }
+
+    void load()
+    {
+        m_configuration.settings.id = m_checkout->project;
+        m_configuration.settings.removed.clear();
+        for (const auto &[id, name] : m_checkout->files.requests.asKeyValueRange())
+            m_configuration.settings.removed.append({u"storage"_s, name, id});
+        m_configuration.storages.clear();
+        for (const auto &[name, entry] : m_checkout->files.volumes.asKeyValueRange()) {
+            model::Storage &storage = m_configuration.storages.emplaceBack();
+            storage.kind = u"storages"_s;
+            storage.name = name;
+            storage.type = u"disks"_s;
+            storage.file = yamlFile;
+            storage.movedFrom = entry.movedFrom;
+        }
+        m_configuration.buildIndex();
+    }
+
+    meta::MetaState sync()
+    {
+        meta::MetaState meta;
+        Map entries;
+        m_checkout->files.meta.clear();
+        for (const auto &[name, id] : m_ids.asKeyValueRange()) {
+            m_checkout->files.meta.insert(name, id.toLatin1());
+            meta.storageState.insert(name, {u"active"_s, 1, {{u"builder"_s, u"disks"_s}}, {}, {}});
+            entries.emplace(name, Map{{u"id"_s, id},
+                                      {u"root"_s, u"disks"_s},
+                                      {u"file"_s, QString(yamlFile)},
+                                      {u"state"_s, u"active"_s}});
+        }
+        meta.files[meta::file::resources].set(u"storages"_s, entries);
+        meta.files[meta::file::storageState].set(u"storages"_s, entries);
+        meta.files[meta::file::applied].set(u"roots"_s,
+                                            Map{{u"disks"_s, Map{{u"project"_s, u"quickstart"_s}}}});
+        return meta;
+    }
+
+    void run(const Attempt &attempt) override
+    {
+        load();
+        const meta::MetaState before = sync();
+        const QList<lifecycle::Move> moves = lifecycle::declaredMoves(m_configuration, before);
+        const meta::MetaState meta = lifecycle::afterMoves(before, moves);
+        lifecycle::RunOptions options{.noMove = true};
+        if (m_needsEvidence)
+            options.proofs = lifecycle::proveRemovals(
+                m_configuration, meta, lifecycle::pendingRemovals(m_configuration, meta),
+                {*this, m_checkout->sightings, {{u"disks"_s, m_records}}});
+        saveSightings(meta);
+        lifecycle::IntentReview review = lifecycle::reviewIntent(m_configuration, meta, options);
+        review.blocks.removeIf([](const lifecycle::Block &block) { return block.reason == "removals"_L1; });
+        for (const lifecycle::Block &block : std::as_const(review.blocks)) {
+            if (block.reason == "missing"_L1)
+                noteUndecided(block.items.first().name);
+        }
+        if (!review.blocks.isEmpty() || attempt.declines)
+            return stop(review.blocks.value(0, {u"declined"_s}).reason);
+        for (const lifecycle::RemovalDecision &removal : std::as_const(review.removals)) {
+            m_log.append(u"delete %1 %2: %3"_s.arg(removal.item.name, removal.id, removal.reason));
+            ++m_counts[u"deleted: "_s + removal.reason.section(u' ', 0, 0)];
+            noteDeleted(removal.item.name, m_ids.take(removal.item.name));
+        }
+        for (const lifecycle::Move &move : moves)
+            m_ids.insert(move.to, m_ids.take(move.from));
+        for (const QString &name : m_checkout->files.volumes.keys()) {
+            if (!m_ids.contains(name))
+                m_log.append(u"create %1 %2"_s.arg(name, *m_ids.insert(name, u"id-%1"_s.arg(++m_counter))));
+            noteApplied(name, m_ids.value(name));
+        }
+        record();
+    }
+
+    void record()
+    {
+        const meta::MetaState meta = sync();
+        saveSightings(meta);
+        const lifecycle::Author author{{{}, now()}, {}, appliedCommit()};
+        if (const auto next = lifecycle::nextRevision(m_configuration, meta,
+                                                      {.lifecycle = u"storage"_s, .name = u"disks"_s},
+                                                      {{}, m_records}, author))
+            m_records = *next;
+        else
+            m_records.advance(author);
+        ++m_counts[u"completed"_s];
+    }
+
+    config::Configuration m_configuration;
+    bool m_needsEvidence;
+    QMap<QString, QString> m_ids;
+    lifecycle::SharedRecords m_records;
+};
+
+} // namespace
+
+class RemovalProperty : public QObject
+{
+    Q_OBJECT
+
+    static QString firstViolation(int sequences, bool needsEvidence, QMap<QString, int> &counts)
+    {
+        const config::Loaded quickstart =
+            config::Loader().load(*test::treeFrom(test::sourceDir() + u"/examples/quickstart"_s));
+        return test::firstViolation(sequences, [&](quint32 seed) {
+            return DecisionModel(*quickstart.configuration, seed, needsEvidence, counts).play();
+        });
+    }
+
+private Q_SLOTS:
+    void onlyWhatSomebodyMeantIsDeleted()
+    {
+        QMap<QString, int> counts;
+        const QString violation =
+            firstViolation(qMax(1000, qEnvironmentVariableIntValue("CSIS_SEEDS")), true, counts);
+        qInfo().noquote() << counts << violation;
+        QVERIFY(violation.isEmpty());
+        for (const char *outcome :
+             {"missing", "project", "deleted: A", "deleted: An", "deleted: Commit", "deleted: Its"})
+            QVERIFY2(counts.value(QString::fromLatin1(outcome)) > 0, outcome);
+    }
+
+    void takingAMissingEntryForARequestLosesData()
+    {
+        QMap<QString, int> counts;
+        QVERIFY(firstViolation(100, false, counts).contains("nobody meant to delete"_L1));
+    }
+};
+
+CSIS_TEST_MAIN(RemovalProperty)
+#include "tst_removalproperty.moc"
