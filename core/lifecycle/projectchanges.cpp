@@ -33,7 +33,8 @@ public:
     void compareId(const QString &root, const QString &recorded)
     {
         const QString id = recorded.isEmpty() ? taggedId(root) : recorded;
-        if (!isKnown(id) || aws::isProjectId(m_configuration.settings, plain(id)))
+        if (!isKnown(id) || !isKnown(m_configuration.settings.id) ||
+            aws::isProjectId(m_configuration.settings, plain(id)))
             return;
         const QStringList rename{u"project"_s, u"rename"_s};
         const QStringList separate{u"project"_s, u"new"_s};

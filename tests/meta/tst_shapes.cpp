@@ -20,6 +20,7 @@ const QByteArray resource = R"(
       file_systems: {data: {volume: vol-1, size: '20'}}
       instance: i-1
     created_as: old
+    lost: vol-0
     file: entries.yaml
     final_snapshot: true
     former_names: [older]
@@ -175,7 +176,8 @@ releases:
     {u"mod-tests.yaml"_s, "results:\n  '00': {status: pass, idempotent: true}\n"},
     {u"login-proofs.yaml"_s, "proofs:\n- {user: probe, ok: true}\n"},
     {u"resources.yaml"_s, "instances:\n  web:" + resource + "storages:\n  data:" + resource},
-    {u"applied.yaml"_s, "roots:\n  disks: {account: '1', lineage: l, serial: 3, addresses: 2, run: r1, revision: 1, unseen: {a: changed}}\n"}};
+    {u"applied.yaml"_s, "roots:\n  disks: {account: '1', lineage: l, serial: 3, addresses: 2, run: r1, revision: 1, unseen: {a: changed},\n"
+                        "    project: p, region: r, explicit_removal: true, final_snapshots: true, shut_down: true}\n"}};
 
 // A value of each type that does not fit, for every place of a shape, with the words that name it.
 struct Wrong {
