@@ -1,7 +1,9 @@
 defaults: 1 # The rest is implied, including sudo for every user. See `cs-image-system explain`.
 id: minimal
 region: us-east-1
-config: {explicit_removal: true, final_snapshots: true} # Delete only with `remove`, and keep a snapshot.
+config:
+  explicit_removal: true # Only `remove` deletes a resource.
+  final_snapshots: true
 users:
   - name: owner
     public_keys: []
