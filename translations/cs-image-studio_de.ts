@@ -89,6 +89,10 @@
         <source>meta-state file %1: %2 %3; restore it from the last commit</source>
         <translation>Meta-Zustandsdatei %1: %2 %3; stellen Sie sie aus dem letzten Commit wieder her</translation>
     </message>
+    <message>
+        <source>meta-state file %1 has a merge conflict; take either side (`git checkout --theirs meta-state`), then run `cs-image-system state sync`</source>
+        <translation>Die Meta-Zustandsdatei %1 hat einen Merge-Konflikt; übernehmen Sie eine Seite (`git checkout --theirs meta-state`) und führen Sie dann `cs-image-system state sync` aus</translation>
+    </message>
 </context>
 <context>
     <name>MetaShape</name>
@@ -1461,6 +1465,50 @@
         <source>These files replace %1. They generate the same root modules.</source>
         <translation>Diese Dateien ersetzen %1. Sie erzeugen dieselben Root-Module.</translation>
     </message>
+    <message>
+        <source>Nothing was deleted.</source>
+        <translation>Es wurde nichts gelöscht.</translation>
+    </message>
+    <message>
+        <source>The project is shut down.</source>
+        <translation>Das Projekt ist stillgelegt.</translation>
+    </message>
+    <message>
+        <source>The project is NOT shut down. Run `destroy` again to continue.</source>
+        <translation>Das Projekt ist NICHT stillgelegt. Führen Sie `destroy` erneut aus, um fortzufahren.</translation>
+    </message>
+    <message>
+        <source>Total: %1</source>
+        <translation>Summe: %1</translation>
+    </message>
+    <message>
+        <source>Nothing remains in AWS.</source>
+        <translation>In AWS bleibt nichts zurück.</translation>
+    </message>
+    <message>
+        <source>It is unknown whether more remains: %1</source>
+        <translation>Ob mehr zurückbleibt, ist unbekannt: %1</translation>
+    </message>
+    <message>
+        <source>It changes only files in the project&apos;s directory.</source>
+        <translation>Der Befehl ändert nur Dateien im Projektverzeichnis.</translation>
+    </message>
+    <message>
+        <source>Omit it to only edit the YAML, and then run `plan` to see the effect.</source>
+        <translation>Lassen Sie die Option weg, um nur das YAML zu ändern, und prüfen Sie die Wirkung mit `plan`.</translation>
+    </message>
+    <message>
+        <source>remove takes one name: `remove NAME`, `remove storage NAME` or `remove instance NAME`.</source>
+        <translation>remove erwartet einen Namen: `remove NAME`, `remove storage NAME` oder `remove instance NAME`.</translation>
+    </message>
+    <message>
+        <source>snapshot delete needs the ID of a snapshot.</source>
+        <translation>snapshot delete braucht die ID eines Snapshots.</translation>
+    </message>
+    <message>
+        <source>%1 (root)</source>
+        <translation>%1 (Root)</translation>
+    </message>
 </context>
 <context>
     <name>csis::cloud</name>
@@ -1768,6 +1816,14 @@
         <source>The account has no default subnet in %1. Set `availability_zone` to another zone, or specify a `subnet_id`.</source>
         <translation>Das Konto hat in %1 kein Standardsubnetz. Setzen Sie `availability_zone` auf eine andere Zone, oder geben Sie eine `subnet_id` an.</translation>
     </message>
+    <message>
+        <source>The role %1 is kept, because the backups or the schedule of %2 need it.</source>
+        <translation>Die Rolle %1 bleibt erhalten, weil die Sicherungen oder der Zeitplan von %2 sie brauchen.</translation>
+    </message>
+    <message>
+        <source>The endpoints are kept, because another project has instances in %1. `bootstrap --remove` removes them anyway.</source>
+        <translation>Die Endpunkte bleiben erhalten, weil ein anderes Projekt Instanzen in %1 hat. `bootstrap --remove` entfernt sie trotzdem.</translation>
+    </message>
 </context>
 <context>
     <name>csis::config</name>
@@ -2022,6 +2078,14 @@
     <message>
         <source>%1 describes a whole project, but %2 exists too. Keep either the single file or the directories.</source>
         <translation>%1 beschreibt ein ganzes Projekt, aber %2 existiert ebenfalls. Behalten Sie entweder die einzelne Datei oder die Verzeichnisse.</translation>
+    </message>
+    <message>
+        <source>%1 requires its %2. Choose another one, or delete that item first</source>
+        <translation>%1 braucht die Angabe %2. Wählen Sie etwas anderes oder löschen Sie zuerst diesen Eintrag</translation>
+    </message>
+    <message>
+        <source>%1 is no longer in the project</source>
+        <translation>%1 ist nicht mehr im Projekt</translation>
     </message>
 </context>
 <context>
@@ -3719,6 +3783,75 @@
         <source>Create it without the data</source>
         <translation>Ohne die Daten anlegen</translation>
     </message>
+    <message>
+        <source>Restore it from the snapshot</source>
+        <translation>Aus dem Snapshot wiederherstellen</translation>
+    </message>
+    <message>
+        <source>The %1 is declared, but `removed` requests its deletion.</source>
+        <translation>%1 ist deklariert, aber `removed` fordert die Löschung an.</translation>
+    </message>
+    <message>
+        <source>Withdraw the request</source>
+        <translation>Anforderung zurückziehen</translation>
+    </message>
+    <message>
+        <source>Delete it</source>
+        <translation>Löschen</translation>
+    </message>
+    <message>
+        <source>The %1 still exists, but its builder &apos;%2&apos; is no longer declared. Put the builder back, and keep it until an apply has removed its resources.</source>
+        <translation>%1 existiert noch, aber der Builder „%2“ ist nicht mehr deklariert. Stellen Sie den Builder wieder her und behalten Sie ihn, bis ein Anwenden seine Ressourcen entfernt hat.</translation>
+    </message>
+    <message>
+        <source>The %1 (%2) is deployed, but no longer declared. %3</source>
+        <translation>%1 (%2) ist bereitgestellt, aber nicht mehr deklariert. %3</translation>
+    </message>
+    <message>
+        <source>Restore the entry</source>
+        <translation>Eintrag wiederherstellen</translation>
+    </message>
+    <message>
+        <source>Stop managing it</source>
+        <translation>Nicht mehr verwalten</translation>
+    </message>
+    <message>
+        <source>Storage &apos;%1&apos; is still attached to &apos;%2&apos;, so moving it takes two applies. Apply without the mount on &apos;%3&apos;, then add it and apply again.</source>
+        <translation>Der Speicher „%1“ ist noch an „%2“ angeschlossen, daher braucht der Umzug zwei Schritte. Wenden Sie ohne die Einbindung in „%3“ an, fügen Sie sie dann hinzu und wenden Sie erneut an.</translation>
+    </message>
+</context>
+<context>
+    <name>csis::lifecycle::ProjectComparison</name>
+    <message>
+        <source>The resources in meta-state belong to project &apos;%1&apos;, but `id` is now &apos;%2&apos;.
+  If this is a copy that should get resources of its own, run `%3`.
+  If you renamed the project, run `%4`.
+  Otherwise set `id` back to %1.</source>
+        <translation>Die Ressourcen im Meta-Zustand gehören zum Projekt „%1“, aber `id` ist jetzt „%2“.
+  Wenn dies eine Kopie ist, die eigene Ressourcen bekommen soll, führen Sie `%3` aus.
+  Wenn Sie das Projekt umbenannt haben, führen Sie `%4` aus.
+  Andernfalls setzen Sie `id` auf %1 zurück.</translation>
+    </message>
+    <message>
+        <source>Make this copy a new project</source>
+        <translation>Aus dieser Kopie ein neues Projekt machen</translation>
+    </message>
+    <message>
+        <source>Rename the project</source>
+        <translation>Projekt umbenennen</translation>
+    </message>
+    <message>
+        <source>This project was applied in %1, and its resources cannot change their region. Set `region` back to %1. To move, copy the directory, run `cs-image-system project new ID` in the copy and apply it in the new region. Then copy your data, and run `destroy` here.</source>
+        <translation>Dieses Projekt wurde in %1 angewendet, und seine Ressourcen können die Region nicht wechseln. Setzen Sie `region` auf %1 zurück. Für einen Umzug kopieren Sie das Verzeichnis, führen in der Kopie `cs-image-system project new ID` aus und wenden sie in der neuen Region an. Kopieren Sie dann Ihre Daten und führen Sie hier `destroy` aus.</translation>
+    </message>
+    <message>
+        <source>This project was shut down with `destroy`. To create its resources again, run `bootstrap` if you had used it, and run again with --redeploy.</source>
+        <translation>Dieses Projekt wurde mit `destroy` stillgelegt. Um seine Ressourcen neu zu erstellen, führen Sie `bootstrap` aus, falls Sie es verwendet hatten, und starten Sie erneut mit --redeploy.</translation>
+    </message>
+    <message>
+        <source>Deploy it again</source>
+        <translation>Erneut bereitstellen</translation>
+    </message>
 </context>
 <context>
     <name>csis::lifecycle::RecordMerger</name>
@@ -3785,6 +3918,80 @@
     <message>
         <source>an earlier instance</source>
         <translation>eine frühere Instanz</translation>
+    </message>
+</context>
+<context>
+    <name>csis::lifecycle::RemovalProver</name>
+    <message>
+        <source>An overlay removes its entry.</source>
+        <translation>Ein Overlay entfernt den Eintrag.</translation>
+    </message>
+    <message>
+        <source>Its entry was removed in this directory after a run had used it.</source>
+        <translation>Der Eintrag wurde in diesem Verzeichnis entfernt, nachdem ein Lauf ihn verwendet hatte.</translation>
+    </message>
+    <message>
+        <source>An uncommitted edit removed its entry.</source>
+        <translation>Eine Änderung ohne Commit hat den Eintrag entfernt.</translation>
+    </message>
+    <message>
+        <source>Commit %1 removed its entry.</source>
+        <translation>Commit %1 hat den Eintrag entfernt.</translation>
+    </message>
+</context>
+<context>
+    <name>csis::lifecycle::RemovalText</name>
+    <message>
+        <source>A snapshot of its root volume is kept.</source>
+        <translation>Ein Snapshot des Root-Volumes bleibt erhalten.</translation>
+    </message>
+    <message>
+        <source>No copy of its root volume is kept.</source>
+        <translation>Vom Root-Volume bleibt keine Kopie erhalten.</translation>
+    </message>
+    <message>
+        <source>The adopted file system itself is kept.</source>
+        <translation>Das übernommene Dateisystem selbst bleibt erhalten.</translation>
+    </message>
+    <message>
+        <source>A final snapshot is kept.</source>
+        <translation>Ein letzter Snapshot bleibt erhalten.</translation>
+    </message>
+    <message>
+        <source>No copy is made; only earlier backups remain.</source>
+        <translation>Es wird keine Kopie erstellt; nur frühere Sicherungen bleiben erhalten.</translation>
+    </message>
+    <message>
+        <source>No copy of its data is made, so this cannot be undone.</source>
+        <translation>Von den Daten wird keine Kopie erstellt, daher lässt sich dies nicht rückgängig machen.</translation>
+    </message>
+    <message>
+        <source>A request names its ID.</source>
+        <translation>Eine Anforderung nennt die ID.</translation>
+    </message>
+    <message>
+        <source>With `explicit_removal`, a missing entry deletes nothing.</source>
+        <translation>Mit `explicit_removal` löscht ein fehlender Eintrag nichts.</translation>
+    </message>
+    <message>
+        <source>--undeclare names it.</source>
+        <translation>--undeclare nennt den Namen.</translation>
+    </message>
+    <message>
+        <source>Nothing shows that it was removed here on purpose. Its entry may be on another branch, in a stash, or in a checkout that has not pushed it.</source>
+        <translation>Nichts belegt, dass der Eintrag hier absichtlich entfernt wurde. Er kann in einem anderen Branch, in einem Stash oder in einer Arbeitskopie liegen, die ihn nicht gepusht hat.</translation>
+    </message>
+    <message>
+        <source>The %1 is protected. To delete it, first apply its entry with `protect: false`.</source>
+        <translation>%1 ist geschützt. Wenden Sie zum Löschen zuerst den Eintrag mit `protect: false` an.</translation>
+    </message>
+    <message>
+        <source>The %1 (%2) stays in AWS and will no longer be managed.</source>
+        <translation>%1 (%2) bleibt in AWS und wird nicht mehr verwaltet.</translation>
+    </message>
+    <message>
+        <source>The %1 (%2) will be deleted.</source>
+        <translation>%1 (%2) wird gelöscht.</translation>
     </message>
 </context>
 <context>
@@ -5469,10 +5676,6 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
         <translation>Nur EFS. Mit access-points müssen Clients TLS, einen Zugriffspunkt und gegebenenfalls die iam_role seiner Gruppe verwenden.</translation>
     </message>
     <message>
-        <source>EBS only. Takes a snapshot before the volume is destroyed, so that `undelete` can restore it.</source>
-        <translation>Nur EBS. Erstellt vor dem Löschen des Volumes einen Snapshot, damit `undelete` es wiederherstellen kann.</translation>
-    </message>
-    <message>
         <source>Stores no state. Each run finds the resources by their ownership tags.</source>
         <translation>Speichert keinen Zustand. Jeder Lauf findet die Ressourcen anhand ihrer Besitz-Tags.</translation>
     </message>
@@ -5788,6 +5991,54 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
         <source>Storage &apos;%1&apos;: the group ALL is no longer supported. List the groups, or set `public_read: true`.</source>
         <translation>Speicher &apos;%1&apos;: Die Gruppe ALL wird nicht mehr unterstützt. Führen Sie die Gruppen auf, oder setzen Sie `public_read: true`.</translation>
     </message>
+    <message>
+        <source>Takes a snapshot before an EBS volume, or an instance&apos;s root volume, is deleted. Defaults to `config.final_snapshots`.</source>
+        <translation>Erstellt einen Snapshot, bevor ein EBS-Volume oder das Root-Volume einer Instanz gelöscht wird. Standard ist `config.final_snapshots`.</translation>
+    </message>
+    <message>
+        <source>removal request</source>
+        <translation>Löschanforderung</translation>
+    </message>
+    <message>
+        <source>A request to delete one resource, or to stop managing it.</source>
+        <translation>Eine Anforderung, eine Ressource zu löschen oder nicht mehr zu verwalten.</translation>
+    </message>
+    <message>
+        <source>What the entry declared.</source>
+        <translation>Was der Eintrag deklariert hat.</translation>
+    </message>
+    <message>
+        <source>The name that the entry had.</source>
+        <translation>Der Name, den der Eintrag hatte.</translation>
+    </message>
+    <message>
+        <source>The resource. A later one with the same name is not affected.</source>
+        <translation>Die Ressource. Eine spätere mit demselben Namen ist nicht betroffen.</translation>
+    </message>
+    <message>
+        <source>Leaves the resource in AWS and stops managing it.</source>
+        <translation>Lässt die Ressource in AWS und verwaltet sie nicht mehr.</translation>
+    </message>
+    <message>
+        <source>Takes a final snapshot even if the last apply recorded none.</source>
+        <translation>Erstellt einen letzten Snapshot, auch wenn das letzte Anwenden keinen vermerkt hat.</translation>
+    </message>
+    <message>
+        <source>A missing entry deletes nothing. Use `remove` to request a deletion.</source>
+        <translation>Ein fehlender Eintrag löscht nichts. Fordern Sie eine Löschung mit `remove` an.</translation>
+    </message>
+    <message>
+        <source>The default of `final_snapshot` for volumes and instances.</source>
+        <translation>Der Standardwert von `final_snapshot` für Volumes und Instanzen.</translation>
+    </message>
+    <message>
+        <source>Earlier values of `id`, whose resources belong to this project. `project rename` adds them.</source>
+        <translation>Frühere Werte von `id`, deren Ressourcen zu diesem Projekt gehören. `project rename` trägt sie ein.</translation>
+    </message>
+    <message>
+        <source>The requests that `remove` records. You can delete one after it has been applied.</source>
+        <translation>Die Anforderungen, die `remove` einträgt. Nach dem Anwenden können Sie sie löschen.</translation>
+    </message>
 </context>
 <context>
     <name>csis::net</name>
@@ -5942,6 +6193,10 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
         <source>launch template %1 names it</source>
         <translation>die Startvorlage %1 nennt es</translation>
     </message>
+    <message>
+        <source>it belongs to project %1; if that was this project&apos;s name, add it to `former_ids`</source>
+        <translation>es gehört zum Projekt %1; wenn dieses Projekt früher so hieß, tragen Sie den Namen in `former_ids` ein</translation>
+    </message>
 </context>
 <context>
     <name>csis::operations::EffectResolver</name>
@@ -6005,6 +6260,14 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
         <source>Instance &apos;%1&apos; is not replaced, because AMI %2 is not available and no new instance could be launched. Give its image an available AMI, then run `upgrade instance %1`.</source>
         <translation>Instanz &apos;%1&apos; wird nicht ersetzt, weil AMI %2 nicht verfügbar ist und keine neue Instanz starten könnte. Geben Sie ihrem Image ein verfügbares AMI und führen Sie dann `upgrade instance %1` aus.</translation>
     </message>
+    <message>
+        <source>Instance &apos;%1&apos; has no EBS root volume to take a snapshot of. To go on without one, first apply its entry with `final_snapshot: false`.</source>
+        <translation>Die Instanz „%1“ hat kein EBS-Root-Volume für einen Snapshot. Um ohne Snapshot fortzufahren, wenden Sie zuerst ihren Eintrag mit `final_snapshot: false` an.</translation>
+    </message>
+    <message>
+        <source>Take a final snapshot of the root volume of %1 (%2)</source>
+        <translation>Letzten Snapshot des Root-Volumes von %1 (%2) erstellen</translation>
+    </message>
 </context>
 <context>
     <name>csis::operations::PlanChecks</name>
@@ -6035,6 +6298,14 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
     <message>
         <source>Storage &apos;%1&apos; is still mounted on %2. Apply instance-image first, or in the same run.</source>
         <translation>Speicher „%1“ ist noch auf %2 eingehängt. Wenden Sie instance-image vorher oder im selben Lauf an.</translation>
+    </message>
+    <message>
+        <source>The plan deletes %1, which meta-state does not record for %2. Pull the latest commit. To delete it, run `%3`.</source>
+        <translation>Der Plan löscht %1, was der Meta-Zustand nicht für %2 verzeichnet. Holen Sie den neuesten Commit. Zum Löschen führen Sie `%3` aus.</translation>
+    </message>
+    <message>
+        <source>Delete %1</source>
+        <translation>%1 löschen</translation>
     </message>
 </context>
 <context>
@@ -7154,6 +7425,14 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
         <source>implied; `write-defaults` makes it editable</source>
         <translation>implizit; `write-defaults` macht es bearbeitbar</translation>
     </message>
+    <message>
+        <source>Require removal requests and take final snapshots</source>
+        <translation>Löschanforderungen verlangen und letzte Snapshots erstellen</translation>
+    </message>
+    <message>
+        <source>Change it back to %1</source>
+        <translation>Auf %1 zurücksetzen</translation>
+    </message>
 </context>
 <context>
     <name>csis::rules::Explain</name>
@@ -8075,10 +8354,6 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
         <translation>„%1“ lässt sich nicht umbenennen: %2</translation>
     </message>
     <message>
-        <source>Storage &apos;%1&apos; is declared again. The next apply restores it from snapshot %2 of %3.</source>
-        <translation>Speicher „%1“ ist wieder deklariert. Das nächste Anwenden stellt ihn aus Snapshot %2 von %3 wieder her.</translation>
-    </message>
-    <message>
         <source>runtime &apos;%1&apos; has no session_mechanism, so its instances cannot be reached</source>
         <translation>Laufzeit „%1“ hat keinen session_mechanism, daher sind ihre Instanzen nicht erreichbar</translation>
     </message>
@@ -8459,10 +8734,6 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
         <translation>Die Rolle %1 kann den ganzen Parameter Store lesen. Dieser Plan beschränkt sie auf /csis/%1/; verschieben Sie die Parameter, die ihre Instanzen benötigen, zuerst dorthin.</translation>
     </message>
     <message>
-        <source>Nothing was removed: %1 has no state with resources. Only the checkout that ran bootstrap has one.</source>
-        <translation>Nichts wurde entfernt: %1 hat keinen State mit Ressourcen. Nur der Checkout, in dem bootstrap ausgeführt wurde, hat einen.</translation>
-    </message>
-    <message>
         <source>Remove %1 from addl_security_groups in %2 yourself: %3</source>
         <translation>Entfernen Sie %1 selbst aus addl_security_groups in %2: %3</translation>
     </message>
@@ -8671,24 +8942,12 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
         <translation>Die Konten der Instanz „%1“ wurden nicht geprüft: %2</translation>
     </message>
     <message>
-        <source>Meta-state has no destroyed storage named &apos;%1&apos;. Check the name and --target. To get the data of an earlier volume back beside the current one, use `snapshot list` and `snapshot restore`.</source>
-        <translation>Der Meta-Zustand enthält keinen gelöschten Speicher namens „%1“. Prüfen Sie den Namen und --target. Mit `snapshot list` und `snapshot restore` holen Sie die Daten eines früheren Volumes neben das aktuelle zurück.</translation>
-    </message>
-    <message>
-        <source>Storage &apos;%1&apos; was destroyed without `final_snapshot: true`, so there is no snapshot to restore. If `snapshot list %1` shows a backup, pass it with --snapshot.</source>
-        <translation>Der Speicher „%1“ wurde ohne `final_snapshot: true` gelöscht, daher gibt es keinen Snapshot zum Wiederherstellen. Wenn `snapshot list %1` eine Sicherung zeigt, übergeben Sie sie mit --snapshot.</translation>
-    </message>
-    <message>
         <source>Whether the role %1 exists was not checked: %2</source>
         <translation>Ob die Rolle %1 existiert, wurde nicht geprüft: %2</translation>
     </message>
     <message>
         <source>%1 needs the role %2. Run `bootstrap` to create it, and apply again.</source>
         <translation>%1 benötigt die Rolle %2. Legen Sie sie mit `bootstrap` an, und wenden Sie erneut an.</translation>
-    </message>
-    <message>
-        <source>Nothing was changed, because the entry would not be valid: %1</source>
-        <translation>Es wurde nichts geändert, weil der Eintrag ungültig wäre: %1</translation>
     </message>
     <message>
         <source>no running instance needs an update</source>
@@ -8733,14 +8992,6 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
     <message>
         <source>Storage &apos;%1&apos; is declared. The next apply restores it from %2. To read it, add it to an instance&apos;s `storages`.</source>
         <translation>Der Speicher „%1“ ist deklariert. Das nächste Anwenden stellt ihn aus %2 wieder her. Um ihn zu lesen, tragen Sie ihn in `storages` einer Instanz ein.</translation>
-    </message>
-    <message>
-        <source>Meta-state has no destroyed storage named &apos;%1&apos;. To restore the snapshot beside the current volume, run `snapshot restore %2 --as NAME`.</source>
-        <translation>Der Meta-Zustand enthält keinen gelöschten Speicher namens „%1“. Mit `snapshot restore %2 --as NAME` stellen Sie den Snapshot neben dem aktuellen Volume wieder her.</translation>
-    </message>
-    <message>
-        <source>Storage &apos;%1&apos; is declared again. The next apply restores it from snapshot %2.</source>
-        <translation>Der Speicher „%1“ ist wieder deklariert. Das nächste Anwenden stellt ihn aus dem Snapshot %2 wieder her.</translation>
     </message>
     <message>
         <source>Storage &apos;%1&apos; exists already. Declare another storage for %2.</source>
@@ -9277,6 +9528,230 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
     <message>
         <source>%1 is not applied, because %2 is missing or damaged. Plan again.</source>
         <translation>%1 wird nicht angewendet, weil %2 fehlt oder beschädigt ist. Planen Sie erneut.</translation>
+    </message>
+    <message>
+        <source>Storage &apos;%1&apos; cannot be checked, because its builder &apos;%2&apos; is no longer declared.</source>
+        <translation>Der Speicher „%1“ kann nicht geprüft werden, weil sein Builder „%2“ nicht mehr deklariert ist.</translation>
+    </message>
+    <message>
+        <source>%1 has no tag of this project, so it may belong to another. Delete it in the AWS console.</source>
+        <translation>%1 hat kein Tag dieses Projekts und gehört vielleicht zu einem anderen. Löschen Sie den Snapshot in der AWS-Konsole.</translation>
+    </message>
+    <message>
+        <source>%1 holds the archived storage &apos;%2&apos;. Remove that storage first.</source>
+        <translation>%1 enthält den archivierten Speicher „%2“. Entfernen Sie zuerst diesen Speicher.</translation>
+    </message>
+    <message>
+        <source>Storage &apos;%2&apos; is to be restored from %1. Apply that first, or delete its `snapshot_id`.</source>
+        <translation>Der Speicher „%2“ soll aus %1 wiederhergestellt werden. Wenden Sie das zuerst an oder löschen Sie seine `snapshot_id`.</translation>
+    </message>
+    <message>
+        <source>The volume of storage &apos;%1&apos; no longer exists. To restore it, run `undelete storage %1 --snapshot %2`.</source>
+        <translation>Das Volume des Speichers „%1“ existiert nicht mehr. Stellen Sie es mit `undelete storage %1 --snapshot %2` wieder her.</translation>
+    </message>
+    <message>
+        <source>Storage &apos;%1&apos; is declared. The next apply restores it from %2. A root volume has partitions, so attach it in the EC2 console and mount it yourself.</source>
+        <translation>Der Speicher „%1“ ist deklariert. Das nächste Anwenden stellt ihn aus %2 wieder her. Ein Root-Volume hat Partitionen; schließen Sie es daher in der EC2-Konsole an und binden Sie es selbst ein.</translation>
+    </message>
+    <message>
+        <source>%1 is not among the snapshots that `snapshot list` shows. Nothing was deleted.</source>
+        <translation>%1 gehört nicht zu den Snapshots, die `snapshot list` zeigt. Es wurde nichts gelöscht.</translation>
+    </message>
+    <message>
+        <source>The volume of storage &apos;%1&apos; no longer exists, so %2 may be its only copy. Run `state sync`, or restore or remove the storage first.</source>
+        <translation>Das Volume des Speichers „%1“ existiert nicht mehr, daher ist %2 vielleicht die einzige Kopie. Führen Sie `state sync` aus, oder stellen Sie den Speicher zuerst wieder her oder entfernen Sie ihn.</translation>
+    </message>
+    <message>
+        <source>Delete %1? This cannot be undone.</source>
+        <translation>%1 löschen? Das lässt sich nicht rückgängig machen.</translation>
+    </message>
+    <message>
+        <source>Nothing was deleted. Use --yes to skip the prompt.</source>
+        <translation>Es wurde nichts gelöscht. Mit --yes entfällt die Rückfrage.</translation>
+    </message>
+    <message>
+        <source>Deleted snapshot %1.</source>
+        <translation>Snapshot %1 wurde gelöscht.</translation>
+    </message>
+    <message>
+        <source>No commit has its entry, so it was rebuilt from meta-state, which lacks some keys, such as `backup` and `schedule`. Add those that it had.</source>
+        <translation>Kein Commit enthält den Eintrag. Er wurde aus dem Meta-Zustand erstellt, dem einige Schlüssel fehlen, etwa `backup` und `schedule`. Ergänzen Sie die, die er hatte.</translation>
+    </message>
+    <message>
+        <source>There is no final snapshot of storage &apos;%1&apos;. If `snapshot list %1` shows a backup, pass it with --snapshot.</source>
+        <translation>Vom Speicher „%1“ gibt es keinen letzten Snapshot. Wenn `snapshot list %1` eine Sicherung zeigt, geben Sie sie mit --snapshot an.</translation>
+    </message>
+    <message>
+        <source>Storage &apos;%1&apos; is declared again. The next apply restores it from snapshot %2, taken at %3.</source>
+        <translation>Der Speicher „%1“ ist wieder deklariert. Das nächste Anwenden stellt ihn aus dem Snapshot %2 vom %3 wieder her.</translation>
+    </message>
+    <message>
+        <source>Storage &apos;%1&apos; exists. To get earlier data back beside it, use `snapshot list` and `snapshot restore`.</source>
+        <translation>Der Speicher „%1“ existiert. Frühere Daten holen Sie mit `snapshot list` und `snapshot restore` in einen zweiten Speicher.</translation>
+    </message>
+    <message>
+        <source>Restored &apos;%1&apos; in %2. Run `plan` to check that nothing changes.</source>
+        <translation>„%1“ wurde in %2 wiederhergestellt. Prüfen Sie mit `plan`, dass sich nichts ändert.</translation>
+    </message>
+    <message>
+        <source>No removal of instance &apos;%1&apos; is pending. If it was terminated, declare it again; `snapshot list %1` shows the snapshots of its root volume.</source>
+        <translation>Für die Instanz „%1“ steht keine Löschung aus. Wenn sie beendet wurde, deklarieren Sie sie erneut; `snapshot list %1` zeigt die Snapshots ihres Root-Volumes.</translation>
+    </message>
+    <message>
+        <source>Snapshots do not expire; `snapshot delete ID` deletes one. Their cost is an upper limit, because AWS bills only the blocks in use.</source>
+        <translation>Snapshots verfallen nicht; `snapshot delete ID` löscht einen. Ihre Kosten sind eine Obergrenze, weil AWS nur belegte Blöcke berechnet.</translation>
+    </message>
+    <message>
+        <source>Not checked: recovery points of file systems in AWS Backup.</source>
+        <translation>Nicht geprüft: Wiederherstellungspunkte von Dateisystemen in AWS Backup.</translation>
+    </message>
+    <message>
+        <source>Without `csis_config_tag`, an instance or a storage that meta-state does not record cannot be found.</source>
+        <translation>Ohne `csis_config_tag` lassen sich Instanzen und Speicher, die der Meta-Zustand nicht verzeichnet, nicht finden.</translation>
+    </message>
+    <message>
+        <source>The %1 (%2) is deployed, but no longer declared. %3
+Type its name to delete it, or press Enter for other choices:</source>
+        <translation>%1 (%2) ist bereitgestellt, aber nicht mehr deklariert. %3
+Geben Sie zum Löschen den Namen ein, oder drücken Sie die Eingabetaste für weitere Möglichkeiten:</translation>
+    </message>
+    <message>
+        <source>The AMI %1 of image &apos;%2&apos; will be deleted, unless it is released or in use.</source>
+        <translation>Das AMI %1 des Images „%2“ wird gelöscht, sofern es nicht freigegeben ist oder verwendet wird.</translation>
+    </message>
+    <message>
+        <source>Type the project&apos;s name, %1, to shut it down:</source>
+        <translation>Geben Sie den Namen des Projekts, %1, ein, um es stillzulegen:</translation>
+    </message>
+    <message>
+        <source>That is not the project&apos;s name. Nothing was deleted.</source>
+        <translation>Das ist nicht der Name des Projekts. Es wurde nichts gelöscht.</translation>
+    </message>
+    <message>
+        <source>Cannot look for the final snapshot of storage &apos;%1&apos;: %2
+To create the volume without its data, run again with --allow-change %3=recreate.</source>
+        <translation>Der letzte Snapshot des Speichers „%1“ kann nicht gesucht werden: %2
+Um das Volume ohne seine Daten zu erstellen, starten Sie erneut mit --allow-change %3=recreate.</translation>
+    </message>
+    <message>
+        <source>warning: the configuration has uncommitted changes, which --commit does not include. Commit them before you push, or other checkouts will lack them.</source>
+        <translation>Warnung: Die Konfiguration hat Änderungen ohne Commit, die --commit nicht einschließt. Committen Sie sie vor dem Push, sonst fehlen sie in anderen Arbeitskopien.</translation>
+    </message>
+    <message>
+        <source>This also removes what `bootstrap` created, including the state bucket and the states in it.</source>
+        <translation>Dabei wird auch entfernt, was `bootstrap` erstellt hat, einschließlich des Zustands-Buckets und der Zustände darin.</translation>
+    </message>
+    <message>
+        <source>This also removes what `bootstrap` created. States and snapshots are kept.</source>
+        <translation>Dabei wird auch entfernt, was `bootstrap` erstellt hat. Zustände und Snapshots bleiben erhalten.</translation>
+    </message>
+    <message>
+        <source>Not deleted: %1. Check that `apply_storage` and `apply_instances` allow their builders.</source>
+        <translation>Nicht gelöscht: %1. Prüfen Sie, ob `apply_storage` und `apply_instances` die Builder zulassen.</translation>
+    </message>
+    <message>
+        <source>Removing what bootstrap created for runtime &apos;%1&apos;…</source>
+        <translation>Was bootstrap für die Laufzeitumgebung „%1“ erstellt hat, wird entfernt …</translation>
+    </message>
+    <message>
+        <source>Logs: %1</source>
+        <translation>Protokolle: %1</translation>
+    </message>
+    <message>
+        <source>The state bucket %1 is kept, because it lacks the tags of this project&apos;s bootstrap. Leave out --delete-state.</source>
+        <translation>Der Zustands-Bucket %1 bleibt erhalten, weil ihm die Bootstrap-Tags dieses Projekts fehlen. Lassen Sie --delete-state weg.</translation>
+    </message>
+    <message>
+        <source>The state bucket %1 is kept, because it also holds %2. Leave out --delete-state.</source>
+        <translation>Der Zustands-Bucket %1 bleibt erhalten, weil er auch %2 enthält. Lassen Sie --delete-state weg.</translation>
+    </message>
+    <message>
+        <source>What bootstrap created is kept. %1</source>
+        <translation>Was bootstrap erstellt hat, bleibt erhalten. %1</translation>
+    </message>
+    <message>
+        <source>Nothing was removed: no resource has the tags of this project&apos;s bootstrap, and %1 has no state with resources.</source>
+        <translation>Es wurde nichts entfernt: Keine Ressource hat die Bootstrap-Tags dieses Projekts, und %1 enthält keinen Zustand mit Ressourcen.</translation>
+    </message>
+    <message>
+        <source>Before you deploy this project again, remove %1 from addl_security_groups in %2.</source>
+        <translation>Bevor Sie dieses Projekt erneut bereitstellen, entfernen Sie %1 aus addl_security_groups in %2.</translation>
+    </message>
+    <message>
+        <source>What bootstrap created was removed, except: %1.</source>
+        <translation>Was bootstrap erstellt hat, wurde entfernt, außer: %1.</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos; is neither declared nor deployed. Check the name and --target.</source>
+        <translation>„%1“ ist weder deklariert noch bereitgestellt. Prüfen Sie den Namen und --target.</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos; is both a storage and an instance. Run `remove storage %1` or `remove instance %1`.</source>
+        <translation>„%1“ ist sowohl ein Speicher als auch eine Instanz. Führen Sie `remove storage %1` oder `remove instance %1` aus.</translation>
+    </message>
+    <message>
+        <source>Meta-state has no resource to keep for %1. Check --target. If another checkout applied it, run `state sync` first.</source>
+        <translation>Der Meta-Zustand kennt für %1 keine Ressource, die erhalten bleiben könnte. Prüfen Sie --target. Wenn eine andere Arbeitskopie sie erstellt hat, führen Sie zuerst `state sync` aus.</translation>
+    </message>
+    <message>
+        <source>Removed %1 in %2.</source>
+        <translation>%1 wurde in %2 entfernt.</translation>
+    </message>
+    <message>
+        <source>The next apply stops managing %1, which stays in AWS.</source>
+        <translation>Nach dem nächsten Anwenden wird %1 nicht mehr verwaltet und bleibt in AWS.</translation>
+    </message>
+    <message>
+        <source>The next apply deletes %1.</source>
+        <translation>Das nächste Anwenden löscht %1.</translation>
+    </message>
+    <message>
+        <source>Meta-state has no resource for it. If another checkout applied it, run `state sync` and then this command again.</source>
+        <translation>Der Meta-Zustand kennt dafür keine Ressource. Wenn eine andere Arbeitskopie sie erstellt hat, führen Sie `state sync` und dann diesen Befehl erneut aus.</translation>
+    </message>
+    <message>
+        <source>Until then, `undelete %1 %2` takes this back.</source>
+        <translation>Bis dahin nimmt `undelete %1 %2` dies zurück.</translation>
+    </message>
+    <message>
+        <source>The project&apos;s ID is %1 already. Pass a new one.</source>
+        <translation>Die ID des Projekts ist bereits %1. Geben Sie eine neue an.</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos; cannot be an ID. Use up to 24 lowercase letters, digits and hyphens, starting with a letter.</source>
+        <translation>„%1“ ist keine gültige ID. Verwenden Sie bis zu 24 Kleinbuchstaben, Ziffern und Bindestriche, beginnend mit einem Buchstaben.</translation>
+    </message>
+    <message>
+        <source>Cannot move %1 to %2. Check the permissions.</source>
+        <translation>%1 kann nicht nach %2 verschoben werden. Prüfen Sie die Berechtigungen.</translation>
+    </message>
+    <message>
+        <source>Project &apos;%1&apos; is now &apos;%2&apos;. Role names contain the ID, so run `bootstrap` if you have used it. The next apply updates the tags.</source>
+        <translation>Das Projekt „%1“ heißt jetzt „%2“. Rollennamen enthalten die ID; führen Sie daher `bootstrap` aus, falls Sie es verwendet haben. Das nächste Anwenden aktualisiert die Tags.</translation>
+    </message>
+    <message>
+        <source>Project &apos;%1&apos; uses the name &apos;%2&apos;, too. Choose another ID.</source>
+        <translation>Auch das Projekt „%1“ verwendet den Namen „%2“. Wählen Sie eine andere ID.</translation>
+    </message>
+    <message>
+        <source>This directory is now the project &apos;%1&apos;, which has no resources yet. Nothing in AWS was changed.</source>
+        <translation>Dieses Verzeichnis ist jetzt das Projekt „%1“, das noch keine Ressourcen hat. In AWS wurde nichts geändert.</translation>
+    </message>
+    <message>
+        <source>The meta-state and local states of &apos;%1&apos; are in %2. Keep them if no other directory has them.</source>
+        <translation>Der Meta-Zustand und die lokalen Zustände von „%1“ liegen in %2. Bewahren Sie sie auf, wenn kein anderes Verzeichnis sie enthält.</translation>
+    </message>
+    <message>
+        <source>Edited: %1</source>
+        <translation>Geändert: %1</translation>
+    </message>
+    <message>
+        <source>Nothing was changed, because the project would not be valid: %1</source>
+        <translation>Es wurde nichts geändert, weil das Projekt ungültig wäre: %1</translation>
+    </message>
+    <message>
+        <source>This is a shallow clone, and its history could not be fetched. Run `git fetch --unshallow`, and try again.</source>
+        <translation>Dies ist ein flacher Klon, und sein Verlauf konnte nicht geholt werden. Führen Sie `git fetch --unshallow` aus und versuchen Sie es erneut.</translation>
     </message>
 </context>
 <context>
@@ -11198,16 +11673,8 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
         <translation>Der Name %1 ist vergeben</translation>
     </message>
     <message>
-        <source>%1 is no longer in the project</source>
-        <translation>%1 ist nicht mehr im Projekt</translation>
-    </message>
-    <message>
         <source>Enter a name</source>
         <translation>Geben Sie einen Namen ein</translation>
-    </message>
-    <message>
-        <source>%1 requires its %2. Choose another one, or delete that item first</source>
-        <translation>%1 braucht die Angabe %2. Wählen Sie etwas anderes oder löschen Sie zuerst diesen Eintrag</translation>
     </message>
     <message>
         <source>%1 has no entry of its own that mounts %2</source>
@@ -11224,10 +11691,6 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
     <message>
         <source>%1 is required</source>
         <translation>%1 ist erforderlich</translation>
-    </message>
-    <message>
-        <source>%1 is implied. Run `cs-image-system write-defaults` to edit it.</source>
-        <translation>%1 ist implizit. Führen Sie `cs-image-system write-defaults` aus, um es zu bearbeiten.</translation>
     </message>
 </context>
 <context>
@@ -11440,6 +11903,14 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
     <message>
         <source>A single-file project has only users, storages and instances. To add more, run “cs-image-system write-defaults”.</source>
         <translation>Ein Projekt aus einer Datei hat nur Benutzer, Speicher und Instanzen. Um mehr hinzuzufügen, führen Sie „cs-image-system write-defaults“ aus.</translation>
+    </message>
+    <message>
+        <source>The next apply stops managing %1, which stays in AWS.</source>
+        <translation>Nach dem nächsten Anwenden wird %1 nicht mehr verwaltet und bleibt in AWS.</translation>
+    </message>
+    <message>
+        <source>The next apply deletes %1. You review the plan first.</source>
+        <translation>Das nächste Anwenden löscht %1. Vorher prüfen Sie den Plan.</translation>
     </message>
 </context>
 <context>
@@ -12630,6 +13101,18 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
     <message>
         <source>Include at least one lifecycle on the Runs page</source>
         <translation>Beziehen Sie auf der Seite „Läufe“ mindestens einen Lebenszyklus ein</translation>
+    </message>
+    <message>
+        <source>This edits the project&apos;s files. Nothing changes in AWS until you apply.</source>
+        <translation>Dies ändert die Dateien des Projekts. In AWS ändert sich erst beim Anwenden etwas.</translation>
+    </message>
+    <message>
+        <source>Edit the project</source>
+        <translation>Projekt ändern</translation>
+    </message>
+    <message>
+        <source>The project is ready for a new plan.</source>
+        <translation>Das Projekt ist bereit für einen neuen Plan.</translation>
     </message>
 </context>
 <context>
