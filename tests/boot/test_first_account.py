@@ -44,27 +44,26 @@ class FirstAccount(StrictAccount):
 
         self.requests.clear()
         self.edit(STORAGES, "protect: true", "protect: false")
-        self.write(INSTANCES, "instances: []\n")
         self.follow(cleanup[0])
-        self.write(STORAGES, "storages: []\n")
         faults = self.once("s3:DeleteObjects", (200, {}, KEY_ERROR)), self.once("ec2:DescribeSnapshots", error("RequestExpired"))
-        self.follow(cleanup[1])
+        self.cli("destroy", "--keep-bootstrap", "--yes")
         self.assertEqual(faults, ([], []))
         self.assertEqual(denied_by(everyday, self.requests), [])
-        self.assertIn("is kept because it is not empty", self.follow(cleanup[2]).text)
+        self.assertIn("is kept because it is not empty", self.cli("bootstrap", "--remove", answers="yes\n").text)
         self.assertNotIn("addl_security_groups:", self.read("cfg/aws.yml"))
-        self.empty_state_bucket()
-        self.assertIn("Everything that bootstrap created was removed", self.follow(cleanup[2]).text)
+        snapshots = set(re.findall(r"snap-\w+", self.follow(cleanup[1], "lab\n").stdout))
+        self.assertEqual(len(snapshots), 3)
+        self.follow(cleanup[2].replace("SNAPSHOT_IDS", " ".join(snapshots)))
         self.assertEqual(denied_by(administrator, self.requests), [])
         self.assert_account_is_empty()
         self.assertEqual(self.rejected, [])
 
-    def follow(self, commands):
+    def follow(self, commands, answers="yes\n" * 5):
         for program, *arguments in map(shlex.split, commands.splitlines()):
             if program == "cd":
                 self.project /= arguments[0]
                 continue
-            result = self.cli(*arguments, answers="yes\n" * 5)
+            result = self.cli(*arguments, answers=answers)
             print("$", *arguments, "\n", result.stderr[-700:], flush=True)
         return result
 
@@ -99,7 +98,7 @@ class FirstAccount(StrictAccount):
         self.check_bootstrap_state()
         (lab / "_bootstrap").rename(self.home / "first-checkout")
         self.assertIn("Not checked: whether the existing instance profile", self.cli("bootstrap").stdout)
-        self.assertIn("Nothing was removed", self.cli("bootstrap", "--remove", "--yes").stdout)
+        self.assertIn("still used by i-", self.cli("bootstrap", "--remove", "--yes", code=1).text)
         (lab / "_bootstrap").rename(self.home / "second-checkout")
         (self.home / "first-checkout").rename(lab / "_bootstrap")
         self.init_project("neighbor")
@@ -123,13 +122,6 @@ class FirstAccount(StrictAccount):
         self.assertIn("still used by i-", self.cli("bootstrap", "--remove", "--yes", code=1).text)
         del self.env["TF_ENCRYPTION"]
         state.write_bytes(plain)
-
-    def empty_state_bucket(self):
-        s3 = self.aws("s3")
-        (bucket,) = (one["Name"] for one in s3.list_buckets()["Buckets"])
-        listing = s3.list_object_versions(Bucket=bucket)
-        for one in listing["Versions"] + listing.get("DeleteMarkers", []):
-            s3.delete_object(Bucket=bucket, Key=one["Key"], VersionId=one["VersionId"])
 
 
 main(emulator=EMULATOR, tofu=TOFU, provider_mirror=os.environ.get("CSIS_PROVIDER_MIRROR"))

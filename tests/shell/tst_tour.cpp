@@ -75,9 +75,9 @@ class TestTour : public QObject
         QVERIFY(m_studio->settle());
     }
 
-    void save()
+    void save(Qt::KeyboardModifiers modifiers = Qt::ControlModifier)
     {
-        press(window(), Qt::Key_S, Qt::ControlModifier);
+        press(window(), Qt::Key_S, modifiers);
         QTRY_VERIFY(m_studio->session().modifiedFiles().isEmpty());
         QVERIFY(m_studio->settle());
     }
@@ -310,14 +310,15 @@ private Q_SLOTS:
     void deleteOnPurpose()
     {
         readmeSays("8. **Delete on purpose.** Click `scratch` in the outline, press `Delete` and confirm. "
-                   "Save and press `Ctrl+F5`. You requested this deletion, so the gate allows it. Because it "
+                   "Save both files with `Ctrl+Shift+S` and press `Ctrl+F5`. You requested this deletion, so "
+                   "the gate allows it. Because it "
                    "destroys data, type `scratch` before you click **Apply**.");
         choose(*m_studio, {u"storages"_s, u"scratch"_s});
         press(window(), Qt::Key_Delete);
         QVERIFY(sheetOf(*m_studio));
         test::apply(sheetOf(*m_studio));
         activate(window());
-        save();
+        save(Qt::ControlModifier | Qt::ShiftModifier);
         press(window(), Qt::Key_F5, Qt::ControlModifier);
         awaitStatus(Status::AwaitingApproval);
         QCOMPARE(review().approvable.keys(), QStringList{u"disks"_s});
