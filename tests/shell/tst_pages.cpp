@@ -100,13 +100,6 @@ void crashWhileTyping(Studio &next)
     QVERIFY(writeBytes(next.path(u".csis/recovery/killed/a.journal"_s), fileBytes(journal())));
 }
 
-void openActive(Studio &studio)
-{
-    studio.controller().setSurveying(false);
-    QVERIFY(studio.open());
-    activate(studio.window());
-}
-
 } // namespace
 
 class TestPages : public QObject

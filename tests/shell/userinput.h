@@ -155,6 +155,13 @@ inline QString deployedCell(Studio &studio, const QString &name, shell::Deployed
     return {};
 }
 
+inline void openActive(Studio &studio)
+{
+    studio.controller().setSurveying(false);
+    QVERIFY(studio.open());
+    activate(studio.window());
+}
+
 inline void acceptQuickFix(Studio &studio)
 {
     press(studio.window(), Qt::Key_Period, Qt::ControlModifier);
