@@ -49,7 +49,7 @@ CASES = {
     "connect": [Case("web", "aws ssm start-session")],
     "cost": [Case("", "Total")],
     "decrypt": [rejected("--file groups/people.yaml --field last_name")],
-    "destroy": [Case("--yes", "will be destroyed")],
+    "destroy": [Case("--yes", "will be deleted")],
     "dispose": [Case("image --all --no-dry-run", "would dispose")],
     "encrypt": [rejected("--file groups/people.yaml --field email"), Case("secret", "ENC[age:")],
     "explain": [Case("results")],

@@ -99,9 +99,9 @@ class Team(Checkout):
         cls.git("remote", "add", "origin", str(cls.origin))
 
     @classmethod
-    def clone(cls):
+    def clone(cls, *options):
         root = pathlib.Path(tempfile.mkdtemp(dir=cls.root.parent))
-        cls.git("clone", str(cls.origin), str(root))
+        cls.git("clone", *options, f"file://{cls.origin}", str(root))
         return type("Clone", (Checkout,), {"root": root, "environment": cls.environment})()
 
 

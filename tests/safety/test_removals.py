@@ -216,7 +216,9 @@ class OneFile(Lab):
         volume = self.id_of("logs")
         self.cli("remove", "logs")
         self.edit("csis.yaml", "{name: data}\n", "{name: data}\n  - {name: logs}\n")
-        self.follow(self.blocked("requested"), "Withdraw")
+        run, copy = self.blocked("requested"), self.copy()
+        self.assertEqual(copy.plan(*copy.follow(run, "Delete it")).count("destroy"), 1)
+        self.follow(run, "Withdraw")
         self.edit("csis.yaml", "  - {name: logs}\n", "")
         self.assertIn("removed in this directory", self.apply().text)
         (snapshot,) = self.snapshots(volume)
@@ -301,8 +303,20 @@ instances:
         self.apply()
         resources = self.ec2.describe_volumes()["Volumes"] + self.endpoints()
         self.assertEqual(sum({"Key": "csis_config", "Value": "lab"} in one.get("Tags", []) for one in resources), 4 + 3)
+        self.check_restored_entries()
         self.git("init", "--initial-branch=main")
         self.commit()
+
+    def check_restored_entries(self):
+        """Without git, entries and mounts are rebuilt from meta-state."""
+        copy = self.copy()
+        for kind, name in (("storage", "data"), ("storage", "files"), ("instance", "web")):
+            copy.cli("remove", name)
+            self.assertIn("rebuilt from meta-state", copy.cli("undelete", kind, name).stdout)
+        copy.cli("replace", "night")
+        run = copy.plan()
+        self.assertEqual((run.count("replace"), run.count("create", "update", "destroy")), (2, 0))  # with its account list
+        self.assertIn("snapshot", dict(run.effects()))
 
     def test_02_the_advice_for_a_migration_names_every_root_module(self):
         with self.edited("cfg/state.yml", "key: team", "key: elsewhere"):

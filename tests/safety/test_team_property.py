@@ -4,6 +4,7 @@
 
 The model is that of tst_teamproperty.cpp, and looks only at the emulator's volumes. Each name has a version that an apply
 increases. A checkout knows a version if it applied it, found nothing to change in it, or descends from a commit that did.
+A volume may be deleted only if somebody removed its entry, which a switch, a stash, a reset or a copy does not do.
 """
 
 import collections
@@ -19,16 +20,22 @@ from team import GROUPS, OnS3, OnStateServer, Team, kill_with_children
 NAMES = "abcd"
 
 
+def declared(clone):
+    return {entry["name"]: entry for entry in yaml.safe_load((clone.root / "storages/storages.yaml").read_text())["storages"] or []}
+
+
 class RandomWork:
     def test_nothing_is_lost_ignored_or_duplicated(self):
         self.versions = collections.Counter()
         self.known = collections.defaultdict(set)  # by commit, and by the directory of a checkout
         self.protected = set()
+        self.meant = set()  # volume IDs, and the names of entries that were removed before they had a volume
         self.counts = collections.Counter()
         for name in "ab":
             self.set("storages", name, groups=GROUPS)
         self.attempt(self, "apply")
         self.share(self)
+        self.first_commit = self.head(self)
         clones = [self.clone() for _ in range(3)]
         first = int(os.environ.get("CSIS_FIRST_SEED", "0"))
         for seed in range(first, first + int(os.environ.get("CSIS_SEEDS", "3"))):
@@ -45,23 +52,65 @@ class RandomWork:
     def step(self, clone):
         if self.chance(3):
             self.merge(clone)
-        if self.chance(10):
-            self.save(clone)
-            clone.git("revert", "--no-edit", "HEAD", check=False)
-            clone.git("reset", "--hard")
-        else:
+        if self.chance(2):
+            self.use_git(clone)
+        if not self.chance(3):
             self.edit(clone)
         how = self.random.choice(["apply"] * 4 + ["decline", "kill"])
         options = ["--sync"] * self.chance(2)
         if self.chance(4):
             self.share(clone)
-            job = self.clone()
+            job = self.clone(*["--depth=1"] * self.chance(2))
             self.attempt(job, how, *options)
             shutil.rmtree(job.root)
+        elif self.chance(8):
+            self.run_copy(clone, options)
         else:
             self.attempt(clone, how, *options)
             if self.chance(2):
                 self.share(clone)
+
+    def use_git(self, clone):
+        command = self.random.choice(["switch", "stash", "reset", "commit some", "revert"])
+        self.counts[command] += 1
+        if command == "switch":
+            self.save(clone)
+            branch = "other" if clone.git("branch", "--show-current").stdout == "main\n" else "main"
+            clone.git("branch", branch, "origin/main", check=False)
+            clone.git("switch", branch)
+        elif command == "stash":
+            clone.git("stash", "push", "--", self.random.choice([".", "storages"]))
+        elif command == "reset":
+            clone.git("reset", "--hard", self.random.choice(["HEAD", "HEAD~", "origin/main"]), check=False)
+        elif command == "commit some":
+            clone.git("commit", "--allow-empty", "--message", "Some files", self.random.choice(["meta-state", "storages"]))
+            self.known[self.head(clone)] |= self.known[clone.root]
+            clone.git("push", "origin", "HEAD:main", check=False)
+        elif self.head(clone) != self.first_commit:
+            self.save(clone)
+            before = declared(clone)
+            clone.git("revert", "--no-edit", "HEAD", check=False)
+            clone.git("reset", "--hard")
+            for name in before.keys() - declared(clone).keys():
+                self.mean(name, before[name])
+
+    def mean(self, name, entry):
+        volumes = self.cloud()
+        self.meant |= {volumes[one][0] if one in volumes else one for one in [name, *entry.get("moved_from", [])]}
+
+    def run_copy(self, clone, options):
+        self.counts["copy"] += 1
+        copy = self.clone()
+        shutil.rmtree(copy.root)
+        shutil.copytree(clone.root, copy.root, symlinks=True)
+        self.known[copy.root] |= self.known[clone.root]
+        if self.chance(2):
+            settings = copy.root / "cfg/_config.yml"
+            settings.write_text(settings.read_text().replace("id: quickstart", "id: staging"))
+            with copy.entries("storages") as entries:
+                entries.pop(self.random.choice(NAMES), None)
+        self.attempt(copy, "apply", *options)
+        shutil.rmtree(copy.root)
 
     def edit(self, clone):
         name, other = self.random.sample(NAMES, 2)
@@ -70,7 +119,7 @@ class RandomWork:
             if name not in entries:
                 entries[name] = {"groups": list(GROUPS)}
             elif kind == "remove" and len(entries) > 1:
-                del entries[name]
+                self.mean(name, entries.pop(name))
             elif kind == "rename" and other not in entries:
                 entries[other] = entries.pop(name) | {"moved_from": [name]}
             elif kind == "protect":
@@ -103,7 +152,7 @@ class RandomWork:
         clone.git("push", "origin", "HEAD:main")
 
     def agree(self, clones):
-        """Between two sequences, the team declares what is recorded and deletes the rest."""
+        """Between two sequences, the team declares what is recorded, and deletes what somebody meant to delete."""
         self.pull()
         self.cli("state", "sync")
         existing = {volume for volume, _ in self.cloud().values()}
@@ -114,7 +163,15 @@ class RandomWork:
             entries.clear()
             entries.update({name: {"groups": list(GROUPS)} for name, volume in recorded.items() if volume in existing})
         self.apply("--yes", "--no-move", "--allow-change", "module=overwrite")
+        unwanted = [name for name, (volume, _) in self.cloud().items() if volume in self.meant]
+        for name in unwanted:
+            self.cli("remove", name)
+        if unwanted:
+            self.apply("storage", "--yes")
+        self.assertFalse(self.cloud().keys() & unwanted, "an intended deletion is not possible")
+        self.counts["deleted on request"] += len(unwanted)
         self.protected.clear()
+        self.meant -= set(NAMES)
         self.known[self.root] |= set(self.versions.items())
         self.share(self)
         for clone in clones:
@@ -150,13 +207,16 @@ class RandomWork:
         is_committed = not clone.git("status", "--porcelain", "storages").stdout
         code = self.execute(clone, how, options, before)
         after = self.cloud()
-        entries = {entry["name"]: entry for entry in yaml.safe_load((clone.root / "storages/storages.yaml").read_text())["storages"]}
+        entries = declared(clone)
         protects = {after[name][0]: name for name, entry in entries.items() if entry.get("protect") and name in after}
         changed = {name for name in before | after if before.get(name) != after.get(name)}
         self.counts["killed" if code < 0 else "stopped" if code else "changed" if changed else "unchanged"] += 1
+        self.meant |= {volume for name, (volume, _) in after.items() if name in self.meant}
         remaining = {volume for volume, _ in after.values()}
         for name, (volume, _) in before.items():
             self.assertFalse(volume not in remaining and (volume in self.protected or name in entries), f"{name} was lost")
+            self.assertTrue(volume in remaining or volume in self.meant, f"nobody meant to delete {name}")
+            self.counts["deleted"] += volume not in remaining
             if code == 0 and volume in self.protected and volume not in protects:
                 changed.add(name)
         self.assertFalse(how == "decline" and after != before, "a declined plan was applied")

@@ -85,7 +85,7 @@ class UpgradeFromFormat2(OldProject):
         self.assertIn("create unencrypted root volumes", run.text)
         self.cli("upgrade-modules", "--write")
         run = self.plan("instance-image")
-        self.assertEqual([gate["unchanged"] for gate in run.named("gate")], [True])
+        self.assertEqual((run.count("update"), run.count("create", "replace", "destroy")), (1, 0))  # the root volume's tag
         self.assertIn("have an unencrypted root volume: analysis", run.text)
         self.assertTrue(self.shared_records("disks")["resources.yaml"]["storages"]["ledger"]["protect"])
 
