@@ -30,6 +30,7 @@ QList<Rule> aliasRules();
 QList<Rule> releaseRules();
 QList<Rule> reportRules();
 QList<Rule> projectRules();
+QList<Rule> mountRules();
 // Without a judgement: what is said while a tree is read.
 QList<Rule> readingRules();
 QList<Rule> namingRules();

@@ -56,7 +56,7 @@ const QList<Rule> &allRules()
         + releaseRules() + reportRules() + readingRules() + namingRules() + itemRules() + templateRules() + collectorRules() + silenceRules()
         + executableRules() + accountRules() + stockImageRules() + awsLimitRules() + volumeRules() + moduleCopyRules()
         + operationRules() + machineTypeRules() + pendingUpdateRules() + unusedKeyRules() + unbuiltRules() + statelessRules()
-        + singleFileRules() + projectRules();
+        + singleFileRules() + projectRules() + mountRules();
     return rules;
 }
 

@@ -170,16 +170,23 @@ private:
     void checkAccounts(const model::Group &group, const model::OsBuilder &os)
     {
         static const QStringList systemGroups =
-            u"root bin daemon sys adm tty disk mail games users nobody"_s.split(u' ');
+            u"root bin daemon sys adm tty disk mail games users nobody lp kmem man dialout cdrom floppy tape audio video utmp input kvm render systemd-journal"_s
+                .split(u' ');
         static const QStringList systemUsers =
-            u"root bin daemon sync mail games nobody sshd ssm-user"_s.split(u' ');
+            u"root bin daemon sync mail games nobody sshd ssm-user lp"_s.split(u' ');
         const bool debian = os.type == "debian"_L1 || os.type == "ubuntu"_L1;
         const QString vendorUser = os.type == "debian"_L1                             ? u"admin"_s
                                    : os.type == "ubuntu"_L1 || os.type == "fedora"_L1 ? os.type
                                                                                       : u"ec2-user"_s;
         const QStringList groups =
-            (debian ? u"admin staff sudo operator backup www-data"_s : u"wheel"_s).split(u' ');
-        const QStringList users = (debian ? u"backup www-data"_s : u"adm operator"_s).split(u' ');
+            (debian
+                 ? u"admin staff sudo operator backup www-data news uucp proxy fax voice dip list irc src shadow sasl plugdev netdev nogroup"_s
+                 : u"wheel mem ftp lock dbus sshd chrony"_s)
+                .split(u' ');
+        const QStringList users =
+            (debian ? u"backup www-data sys man news uucp proxy list irc _apt messagebus"_s
+                    : u"adm operator shutdown halt ftp dbus chrony"_s)
+                .split(u' ');
         const QString taken =
             u"%1 '%2' already exists on %3 instances with another ID; choose another name"_s;
         if (!group.unmanaged &&

@@ -39,6 +39,8 @@ CASES = [
     ("cfg/aws.yml", "123456789012", "210987654321", "error", "image.first-boot", "public_keys"),
     ("cfg/aws.yml", "- sg-0a1b2c3d4e5f60011", "[sg-1, sg-2, sg-3, sg-4, sg-5]", "warning", "limits.security-groups", "addl_"),
     (INSTANCES, MOTD, "echo " + "x" * 14000, "error", "limits.userdata-size", "userdata"),
+    *[(INSTANCES, "/mnt/results", path, "error", "storage.mount-hides", "mount_point") for path in ("/", "/var/", "/x/../etc", "/run/a")],
+    *[(INSTANCES, "/mnt/results", path, "error", "storage.mount-hides", "/mnt/homes") for path in ("/mnt/homes/db", "/mnt/homes/")],
     (INSTANCES, MOTD, "#cloud-config", "warning", "instance.userdata-format", "userdata"),
 ]
 
@@ -90,6 +92,22 @@ class Validation(ProjectTest):
         text = self.generate("*.tf*")
         for expected in [shell.replace("${", "$${") + " 2 mkdir", "raw (old), cold", "AFTER_30_DAYS"]:
             self.assertIn(expected, text)
+
+    def test_a_deployed_mount_point_gets_a_warning(self):
+        self.edit(INSTANCES, "/mnt/results", "/var/lib/docker")
+        self.assertEqual(self.warnings("storage.mount-hides"), [])
+        self.generate()
+        self.mark_launched()
+        for file in (INSTANCES, "meta-state/launch-params.yaml"):
+            self.edit(file, "/var/lib/docker", "/var/lib")
+        self.assertEqual(self.diagnostic("storage.mount-hides", 0)["severity"], "warning")
+
+    def test_the_names_of_system_accounts(self):
+        for path in self.project.glob("[gis]*/*.yaml"):
+            path.write_text(path.read_text().replace("research", "video").replace("bob", "lp"))
+        text = self.cli("validate", code=1).text
+        for name in ("group 'video'", "user 'lp'"):
+            self.assertIn(f"{name} already exists", text)
 
     def test_launched_instances_survive_the_new_checks(self):
         self.edit(INSTANCES, MOTD, 'echo "$" PADDING')

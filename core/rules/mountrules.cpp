@@ -1,0 +1,99 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+// Mount points that would hide files.
+#include "core/rules/areas.h"
+#include "core/rules/findings.h"
+
+#include <QDir>
+
+#include <algorithm>
+
+using namespace Qt::StringLiterals;
+
+namespace csis::rules {
+namespace {
+
+bool isAtOrBelow(const QString &path, const QString &directory)
+{
+    return path == directory || path.startsWith(directory + u'/');
+}
+
+bool isSystemDirectory(const QString &path)
+{
+    static const QStringList directories =
+        u"/ /etc /lib /lib64 /opt /tmp /usr /usr/lib /usr/lib64 /usr/libexec /usr/local /usr/share /var /var/lib /var/log /var/tmp"_s
+            .split(u' ');
+    static const QStringList trees =
+        u"/bin /boot /dev /etc/ssh /etc/sudoers.d /etc/systemd /proc /run /sbin /sys /usr/bin /usr/local/sbin /usr/sbin /var/lib/amazon /var/lib/cloud /var/lib/csis /var/lib/dpkg /var/lib/rpm /var/run"_s
+            .split(u' ');
+    return directories.contains(path) || std::ranges::any_of(trees, std::bind_front(isAtOrBelow, path));
+}
+
+bool isMountedStorage(const config::Configuration &configuration, const model::StorageMapping &mount)
+{
+    const model::Storage *storage = configuration.storage(mount.storage);
+    return storage && mount.mountPoint.startsWith(u'/') &&
+           !configuration.builderAs<model::S3Builder>(config::BuilderClass::Storage, storage->type);
+}
+
+bool isLaunchedWith(const Subject &subject, const model::Instance &instance,
+                    const model::StorageMapping &mount)
+{
+    const meta::LaunchParameters launch = subject.meta.launchParams.value(instance.name);
+    const auto &opened = subject.configuration.opened;
+    return launch.launched && std::ranges::any_of(launch.mounts, [&](const meta::LaunchMount &recorded) {
+               return (opened ? opened->clear(recorded.mountPoint) : recorded.mountPoint) == mount.mountPoint;
+           });
+}
+
+void checkMountsOf(const Subject &subject, const model::Instance &instance, Findings &findings)
+{
+    QList<const model::StorageMapping *> earlier;
+    for (const model::StorageMapping &mount : instance.storages) {
+        if (!isMountedStorage(subject.configuration, mount))
+            continue;
+        const auto report = [&](const model::StorageMapping &hidden, const QString &consequence) {
+            const yaml::Node key = mount.node.find(u"mount_point");
+            Diagnostic &found =
+                findings.add(instance, key.isMissing() ? mount.node : key,
+                             u"instance '%1': mounting '%2' at '%3' %4"_s.arg(instance.name, mount.storage,
+                                                                              mount.mountPoint, consequence));
+            if (isLaunchedWith(subject, instance, mount) && isLaunchedWith(subject, instance, hidden))
+                found.severity = Severity::Warning;
+        };
+        const QString path = QDir::cleanPath(mount.mountPoint);
+        if (isSystemDirectory(path))
+            report(mount, u"hides files that the system needs; use a directory of its own, such as /data"_s);
+        for (const model::StorageMapping *other : std::as_const(earlier)) {
+            const QString otherPath = QDir::cleanPath(other->mountPoint);
+            // storage.mount-point reports those that are spelled alike.
+            if (other->mountPoint != mount.mountPoint && isAtOrBelow(otherPath, path))
+                report(*other, (otherPath == path ? u"hides '%1'; give each its own directory"_s
+                                                  : u"hides '%1'; list it before '%1'"_s)
+                                   .arg(other->storage));
+        }
+        earlier.append(&mount);
+    }
+}
+
+void checkHiddenFiles(const Subject &subject, Findings &findings)
+{
+    for (const model::Instance &instance : subject.configuration.instances)
+        checkMountsOf(subject, instance, findings);
+}
+
+} // namespace
+
+QList<Rule> mountRules()
+{
+    // clang-format off
+    return {
+        {u"storage.mount-hides"_s, u"A mount hides no system directory and no other mount"_s, Severity::Error, checkHiddenFiles,
+         u"A storage at `/var` hides the package database and the list of managed accounts. Storages are mounted in the order "
+         "written, so one at `/data` hides an earlier one at `/data/db`. For mounts that are already deployed, this is a warning."_s,
+         u"Use a directory of its own, such as `/data` or `/var/lib/docker`, and list a mount before those inside it."_s},
+    };
+    // clang-format on
+}
+
+} // namespace csis::rules
