@@ -3,6 +3,7 @@
 #include "app/cli/terminalview.h"
 
 #include "app/cli/console.h"
+#include "core/base/printable.h"
 
 #include <QRegularExpression>
 
@@ -15,13 +16,6 @@ namespace csis::cli {
 namespace {
 
 constexpr auto clearLine = "\r\x1b[K"_L1;
-
-// Text from OpenTofu or from the project must not control the terminal.
-QString printable(QString text)
-{
-    static const QRegularExpression controls(uR"(\x1b\[[0-9;]*m|[\x00-\x09\x0b-\x1f\x7f-\x9f])"_s);
-    return text.remove(controls);
-}
 
 int terminalWidth()
 {

@@ -54,14 +54,14 @@ public:
 
     void addInstances()
     {
-        allowInRegion(
-            "Instances",
-            "ec2:AssociateIamInstanceProfile ec2:AttachVolume ec2:DetachVolume "
-            "ec2:DisassociateIamInstanceProfile "
-            "ec2:ModifyInstanceAttribute ec2:ModifyInstanceMetadataOptions "
-            "ec2:ModifyNetworkInterfaceAttribute "
-            "ec2:ModifyVolume ec2:ReplaceIamInstanceProfileAssociation ec2:RunInstances ec2:StartInstances "
-            "ec2:StopInstances ec2:TerminateInstances");
+        allowInRegion("Instances",
+                      "ec2:AssociateIamInstanceProfile ec2:AttachVolume ec2:DetachVolume "
+                      "ec2:DisassociateIamInstanceProfile ec2:GetConsoleOutput "
+                      "ec2:ModifyInstanceAttribute ec2:ModifyInstanceMetadataOptions "
+                      "ec2:ModifyNetworkInterfaceAttribute "
+                      "ec2:ModifyVolume ec2:RebootInstances ec2:ReplaceIamInstanceProfileAssociation "
+                      "ec2:RunInstances ec2:StartInstances "
+                      "ec2:StopInstances ec2:TerminateInstances");
         if (!m_scope.hasVolumes)
             allowInRegion("RootSnapshots", "ec2:CreateSnapshot ec2:DeleteSnapshot");
         allow("PassRoles", "iam:PassRole", iamArns(u"role/"_s),
@@ -80,7 +80,7 @@ public:
               arns(u"ssm:%1:%2:parameter/csis/"_s.arg(m_scope.region, m_scope.account), m_scope.roles,
                    u"/accounts/*"_s));
         allowInRegion("DescribeParameters", "ssm:DescribeParameters");
-        allowInRegion("Verify", "ssm:GetCommandInvocation ssm:SendCommand");
+        allowInRegion("Verify", "ssm:CancelCommand ssm:GetCommandInvocation ssm:SendCommand");
         allowInRegion("Connect",
                       "ssm:ResumeSession ssm:StartSession ssm:TerminateSession ssmmessages:OpenDataChannel");
     }

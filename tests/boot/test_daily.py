@@ -1,7 +1,11 @@
 # SPDX-FileCopyrightText: CSIS Studio contributors
 # SPDX-License-Identifier: Apache-2.0
-"""`status`, `stop`, `start`, `ssh-config` and `connect --forward`, against the emulator. The AWS CLI is simulated."""
+"""`status`, `stop`, `start`, `reboot`, `console-log`, `ssh-config` and `connect --forward`, against the emulator.
 
+The AWS CLI is simulated.
+"""
+
+import base64
 import json
 import shutil
 import subprocess
@@ -70,6 +74,27 @@ class Power(LaunchedInstance):
         self.assertEqual(self.status(code=1), {"analysis": "missing", "planned": "not-launched"})
         self.assertIn("state sync", self.cli("stop", "analysis", "--yes", code=1).text)
         self.assertEqual(self.state(self.namesake), "running")
+
+    def test_reboot_and_the_console_log(self):
+        reboots, logs = [], [b"", b"\x1b[2Jpanic\x07\r\nhalted\r\n"]
+
+        def respond(request):
+            if "RebootInstances" in request:
+                reboots.append(request)
+            if "Latest=true" in request:
+                return 400, "<Response><Errors><Error><Code>UnsupportedOperation</Code></Error></Errors></Response>"
+            output = "GetConsoleOutput" in request and f"<output>{base64.b64encode(logs.pop()).decode()}</output>"
+            return output and (200, f"<GetConsoleOutputResponse>{output}</GetConsoleOutputResponse>")
+
+        self.assertIn("Linux version", self.cli("console-log", "analysis").stdout)
+        self.intercept(respond)
+        self.assertEqual(self.cli("console-log", "analysis").stdout, "panic\nhalted\n")
+        self.assertIn("no console output", self.cli("console-log", "analysis", code=1).text)
+        self.assertIn("Not approved", self.cli("reboot", "analysis", answers="n\n", code=1).text)
+        self.assertIn("Requested a reboot", self.cli("reboot", "analysis", answers="y\n").stdout)
+        self.ec2.stop_instances(InstanceIds=[self.instance])
+        self.assertIn("Use `start`", self.cli("reboot", "analysis", "--yes", code=1).text)
+        self.assertEqual([self.instance in request for request in reboots], [True])
 
     def test_what_was_not_checked_is_unknown(self):
         self.edit("cfg/aws.yml", "123456789012", "210987654321")

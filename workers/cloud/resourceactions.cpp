@@ -6,6 +6,7 @@
 #include "workers/cloud/say.h"
 
 #include <QCryptographicHash>
+#include <QDateTime>
 #include <QDeadlineTimer>
 #include <QUrl>
 
@@ -55,6 +56,7 @@ struct InstanceState
 {
     QString name;
     QString reason; ///< for the last stop
+    QDateTime started;
 };
 
 Result<InstanceState> pollInstance(const AwsClient &client, const QString &instance, const Progress &progress)
@@ -63,7 +65,8 @@ Result<InstanceState> pollInstance(const AwsClient &client, const QString &insta
         .transform([](const live::Element &answer) {
             const live::Element &item = answer["reservationSet"_L1]["item"_L1]["instancesSet"_L1]["item"_L1];
             return InstanceState{item["instanceState"_L1]["name"_L1].text,
-                                 item["stateReason"_L1]["message"_L1].text};
+                                 item["stateReason"_L1]["message"_L1].text,
+                                 QDateTime::fromString(item["launchTime"_L1].text, Qt::ISODate)};
         });
 }
 
@@ -244,6 +247,33 @@ Result<void> startInstance(const AwsClient &client, const QString &instance, con
     return failure(
         u"instance.timeout"_s,
         tr("Instance %1 did not start within 15 minutes. Check it in the AWS console.").arg(instance));
+}
+
+Result<void> rebootInstance(const AwsClient &client, const QString &instance)
+{
+    return askEc2(client, u"RebootInstances"_s, {{u"InstanceId.1"_s, instance}})
+        .transform([](const live::Element &) {});
+}
+
+Result<bool> hasJustStarted(const AwsClient &client, const QString &instance)
+{
+    return pollInstance(client, instance, [](const QString &) {}).transform([](const InstanceState &state) {
+        return (state.name == "pending"_L1 || state.name == "running"_L1) && state.started.isValid() &&
+               std::chrono::abs(QDateTime::currentDateTimeUtc() - state.started) < 3min;
+    });
+}
+
+Result<QString> consoleOutputOf(const AwsClient &client, const QString &instance)
+{
+    const auto read = [&](const QString &latest) {
+        return askEc2(client, u"GetConsoleOutput"_s, {{u"InstanceId"_s, instance}, {u"Latest"_s, latest}})
+            .transform([](const live::Element &answer) {
+                return QString::fromUtf8(QByteArray::fromBase64(answer["output"_L1].text.toLatin1()));
+            });
+    };
+    // Only Nitro instances have the latest output. EC2 saves that of the others after a change of state.
+    const Result<QString> latest = read(u"true"_s);
+    return latest && !latest->isEmpty() ? latest : read(u"false"_s);
 }
 
 Result<QString> launchScriptOf(const AwsClient &client, const QString &instance)

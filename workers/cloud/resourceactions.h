@@ -26,6 +26,12 @@ Result<void> deleteSnapshot(const AwsClient &client, const QString &snapshot);
 Result<bool> stopInstance(const AwsClient &client, const QString &instance, const Progress &progress);
 /// Starts an instance and waits up to 15 minutes until it runs.
 Result<void> startInstance(const AwsClient &client, const QString &instance, const Progress &progress);
+/// Only requests the reboot, because EC2 reports no progress of one.
+Result<void> rebootInstance(const AwsClient &client, const QString &instance);
+/// Whether the instance started so recently that its SSM agent may not have registered yet.
+Result<bool> hasJustStarted(const AwsClient &client, const QString &instance);
+/// Up to 64 KB of what the instance wrote to its serial console.
+Result<QString> consoleOutputOf(const AwsClient &client, const QString &instance);
 /// The user data of an instance.
 Result<QString> launchScriptOf(const AwsClient &client, const QString &instance);
 

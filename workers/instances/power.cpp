@@ -36,16 +36,54 @@ Result<void> stop(const FoundInstance &found, const cloud::Progress &progress)
         });
 }
 
+Result<void> start(const FoundInstance &found, const cloud::Progress &progress)
+{
+    return cloud::startInstance(found.access.client, found.machine.id, progress);
+}
+
+Result<void> reboot(const FoundInstance &found, const cloud::Progress &)
+{
+    return cloud::rebootInstance(found.access.client, found.machine.id);
+}
+
+/// What differs between the actions.
+struct PowerChange
+{
+    QString command;
+    QString goal; ///< the state in which there is nothing to do
+    QString done;
+    QString planned;
+    Result<void> (*perform)(const FoundInstance &, const cloud::Progress &);
+};
+
+PowerChange changeFor(PowerRequest::Action action)
+{
+    if (action == PowerRequest::Action::Start)
+        return {u"start"_s, u"running"_s, tr("Instance %1 is running."), tr("Would start instance %1."),
+                start};
+    if (action == PowerRequest::Action::Stop)
+        return {u"stop"_s, u"stopped"_s, tr("Instance %1 is stopped. AWS still bills for its volumes."),
+                tr("Would stop instance %1."), stop};
+    return {u"reboot"_s,
+            {},
+            tr("Requested a reboot of instance %1. `console-log` shows its progress."),
+            tr("Would reboot instance %1."),
+            reboot};
+}
+
 QString labelOf(const FoundInstance &found)
 {
     return u"'%1' (%2)"_s.arg(found.access.instance->name, found.machine.id);
 }
 
-QString stopQuestion(const QList<FoundInstance> &instances)
+QString question(PowerRequest::Action action, const QList<FoundInstance> &instances)
 {
     QStringList labels;
     for (const FoundInstance &found : instances)
         labels.append(labelOf(found));
+    if (action == PowerRequest::Action::Reboot)
+        return tr("Reboot %1? This ends every session and program. All disks are kept.")
+            .arg(labels.join(u", "_s));
     return (labels.size() == 1
                 ? tr("Stop instance %1? This ends every session and program on it, and erases "
                      "instance store disks. EBS volumes are kept.")
@@ -89,14 +127,10 @@ operations::StatusReport instanceStatus(const LoadedTree &tree, const QStringLis
 
 CommandAnswer changePower(const PowerRequest &request)
 {
-    const bool stops = request.action == PowerRequest::Action::Stop;
-    const QString command = stops ? u"stop"_s : u"start"_s;
+    const auto [command, goal, done, planned, perform] = changeFor(request.action);
     const Result<LoadedTree> tree = loadTree(request.tree, files::SystemClock().now());
     if (const auto failed = loadFailure(tree))
         return *failed;
-    const QString done = stops ? tr("Instance %1 is stopped. AWS still bills for its volumes.")
-                               : tr("Instance %1 is running.");
-    const QString planned = stops ? tr("Would stop instance %1.") : tr("Would start instance %1.");
     InstanceFinder finder(command, *tree, SessionUse::None);
     CommandAnswer answer;
     QList<FoundInstance> changing;
@@ -110,7 +144,10 @@ CommandAnswer changePower(const PowerRequest &request)
         if (seen.contains(found->machine.id))
             continue;
         seen.insert(found->machine.id);
-        if (found->machine.state == (stops ? "stopped"_L1 : "running"_L1))
+        if (request.action == PowerRequest::Action::Reboot && found->machine.state != "running"_L1)
+            answer.err.append(tr("Instance %1 is %2, so it cannot reboot. Use `start`.")
+                                  .arg(labelOf(*found), found->machine.state));
+        else if (found->machine.state == goal)
             answer.out.append(done.arg(labelOf(*found)));
         else if (request.dryRun)
             answer.out.append(planned.arg(labelOf(*found)));
@@ -118,14 +155,13 @@ CommandAnswer changePower(const PowerRequest &request)
             changing.append(*found);
     }
     answer.err.removeDuplicates();
-    if (stops && !changing.isEmpty() && !request.approves(stopQuestion(changing))) {
+    if (request.action != PowerRequest::Action::Start && !changing.isEmpty() &&
+        !request.approves(question(request.action, changing))) {
         answer.err.append(tr("Not approved; nothing was changed. Use --yes to skip the prompt."));
         changing.clear();
     }
     for (const FoundInstance &found : std::as_const(changing)) {
-        const Result<void> changed =
-            stops ? stop(found, request.progress)
-                  : cloud::startInstance(found.access.client, found.machine.id, request.progress);
+        const Result<void> changed = perform(found, request.progress);
         const QString prefix = request.instances.size() == 1 ? command : command + u' ' + labelOf(found);
         if (changed)
             answer.out.append(done.arg(labelOf(found)));

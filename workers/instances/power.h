@@ -13,18 +13,18 @@ operations::StatusReport instanceStatus(const LoadedTree &tree, const QStringLis
 
 struct PowerRequest
 {
-    enum class Action { Start, Stop };
+    enum class Action { Start, Stop, Reboot };
 
     TreeOptions tree;
     Action action = Action::Start;
     QStringList instances;
     bool dryRun = false;
-    std::function<bool(const QString &question)> approves; ///< asked once, before the first stop
+    std::function<bool(const QString &question)> approves; ///< asked once, before the first stop or reboot
     cloud::Progress progress;
 };
 
-/// Starts or stops the instances in turn, and waits until EC2 reports each new state. A failure of one does
-/// not keep the others from changing.
+/// Handles the instances in turn, and waits until EC2 reports each start or stop. A failure of one does not
+/// keep the others from changing.
 CommandAnswer changePower(const PowerRequest &request);
 
 } // namespace csis::runs

@@ -10,7 +10,7 @@ using namespace Qt::StringLiterals;
 namespace csis::cli {
 namespace {
 
-/// What `start` and `stop` share.
+/// What `start`, `stop` and `reboot` share.
 class PowerCommand : public Command
 {
 public:
@@ -85,6 +85,35 @@ private:
     bool m_yes = false;
 };
 
+class RebootCommand : public PowerCommand
+{
+public:
+    CommandInfo info() const override
+    {
+        return {"reboot",
+                "Restart instances, even if they do not answer",
+                CommandGroup::Resources,
+                DryRun::supported(tr("Only names the instance.")),
+                {Globals::Project | Globals::Json},
+                "reboot db"};
+    }
+
+    void declare(OptionSet &options) override
+    {
+        PowerCommand::declare(options);
+        options.flag("--yes", m_yes, "Reboot without prompting");
+    }
+
+    int execute(const GlobalOptions &global) override
+    {
+        return change(global, runs::PowerRequest::Action::Reboot, m_yes);
+    }
+
+private:
+    bool m_yes = false;
+};
+
+const RegisterCommand<RebootCommand> registerReboot;
 const RegisterCommand<StartCommand> registerStart;
 const RegisterCommand<StopCommand> registerStop;
 

@@ -1,0 +1,12 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "workers/runs/machines.h"
+
+namespace csis::runs {
+
+/// An instance's serial console, without decrypted values. It needs neither the agent nor a network there.
+CommandAnswer readConsoleLog(const TreeOptions &options, const QString &instance);
+
+} // namespace csis::runs
