@@ -8,8 +8,6 @@
 #include <QJsonDocument>
 #include <QJsonObject>
 
-#include <algorithm>
-
 using namespace Qt::StringLiterals;
 
 namespace csis::live {
@@ -21,13 +19,12 @@ bool Invocation::isOver() const
 
 QByteArray sendCommandBody(const QString &machine, const QString &script, int seconds, const QString &comment)
 {
-    constexpr int shortest = 30; // that the service takes for the delivery
     constexpr int longestComment = 100;
     const QJsonObject parameters{{u"commands"_s, QJsonArray{script}}, {u"executionTimeout"_s, QJsonArray{QString::number(seconds)}}};
     const QJsonObject body{{u"DocumentName"_s, u"AWS-RunShellScript"_s},
                            {u"InstanceIds"_s, QJsonArray{machine}},
                            {u"Comment"_s, comment.left(longestComment)},
-                           {u"TimeoutSeconds"_s, std::max(seconds, shortest)},
+                           {u"TimeoutSeconds"_s, deliverySeconds},
                            {u"Parameters"_s, parameters}};
     return QJsonDocument(body).toJson(QJsonDocument::Compact);
 }
@@ -38,6 +35,11 @@ Result<QString> readCommandId(const QByteArray &json)
     if (id.isEmpty())
         return failure(u"aws.answer"_s, tr("the response has no command ID"));
     return id;
+}
+
+QByteArray cancelCommandBody(const QString &command)
+{
+    return QJsonDocument(QJsonObject{{u"CommandId"_s, command}}).toJson(QJsonDocument::Compact);
 }
 
 QByteArray invocationBody(const QString &command, const QString &machine)

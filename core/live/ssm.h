@@ -25,6 +25,10 @@ struct Invocation {
 QByteArray sendCommandBody(const QString &machine, const QString &script, int seconds, const QString &comment);
 /// The command's id. Errors: "aws.answer".
 Result<QString> readCommandId(const QByteArray &json);
+/// SSM drops a command that has not ended within its own time plus this, so callers wait just as long.
+constexpr int deliverySeconds = 60;
+/// The body of CancelCommand.
+QByteArray cancelCommandBody(const QString &command);
 /// The body of GetCommandInvocation.
 QByteArray invocationBody(const QString &command, const QString &machine);
 /// Errors: "aws.answer".

@@ -126,6 +126,15 @@ class Verify(ProjectTest):
         self.assertIn("SSM reports TimedOut", text)
         self.assertNotIn("not mounted", text)
 
+    def test_an_abandoned_command_is_cancelled(self):
+        answers = {"AmazonSSM.SendCommand": (200, {"Command": {"CommandId": "c"}}), "AmazonSSM.CancelCommand": (200, {})}
+        self.assertNotIn("may still run", self.verify(lambda target: answers.pop(target, (400, {"__type": "AccessDenied"}))))
+        self.assertEqual(answers, {})
+
+    def test_a_command_that_cannot_be_cancelled_is_named(self):
+        answers = {"AmazonSSM.SendCommand": (200, {"Command": {"CommandId": "c"}})}
+        self.assertIn("Command c may still run", self.verify(lambda target: answers.get(target, (400, {"__type": "AccessDenied"}))))
+
     def test_the_launch_script_says_why_it_failed(self):
         output = "csis-launch: missing\ncsis-launch: FAILED: cannot mount /mnt/homes\n"
         self.assertIn("cannot mount /mnt/homes", self.answering(Status="Success", ResponseCode=0, StandardOutputContent=output))

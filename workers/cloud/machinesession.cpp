@@ -15,10 +15,30 @@ namespace {
 
 // A command that was sent may not be known at once where its answer is asked for.
 constexpr int unknownMs = 15000;
-// What the service needs beside the script's own time.
-constexpr int deliveryMs = 30000;
 constexpr std::chrono::milliseconds firstPause{250};
 constexpr std::chrono::milliseconds longestPause{3000};
+
+Result<live::Invocation> awaitCommand(const AwsClient &client, const QString &machine, const QString &command, int seconds,
+                                      const std::stop_token &stop)
+{
+    QElapsedTimer clock;
+    clock.start();
+    std::chrono::milliseconds pause = firstPause;
+    while (clock.elapsed() < (qint64(seconds) + live::deliverySeconds) * 1000) {
+        const Result<QByteArray> body =
+            client.call(u"ssm"_s, u"AmazonSSM.GetCommandInvocation"_s, live::invocationBody(command, machine), stop);
+        const bool unknown = !body && body.error().code == "InvocationDoesNotExist"_L1 && clock.elapsed() < unknownMs;
+        if (!unknown) {
+            const Result<live::Invocation> answer = body ? live::readInvocation(*body) : std::unexpected(body.error());
+            if (!answer || answer->isOver())
+                return answer;
+        }
+        if (!waitFor(pause, stop))
+            return failure(u"http.cancelled"_s, tr("cancelled"));
+        pause = std::min(pause * 2, longestPause);
+    }
+    return failure(u"machine.timeout"_s, tr("the command on %1 did not end within %2 s").arg(machine).arg(seconds));
+}
 
 } // namespace
 
@@ -57,23 +77,14 @@ Result<live::Invocation> runOnMachine(const AwsClient &client, const QString &ma
     if (!command)
         return std::unexpected(command.error());
 
-    QElapsedTimer clock;
-    clock.start();
-    std::chrono::milliseconds pause = firstPause;
-    while (clock.elapsed() < qint64(seconds) * 1000 + deliveryMs) {
-        const Result<QByteArray> body =
-            client.call(u"ssm"_s, u"AmazonSSM.GetCommandInvocation"_s, live::invocationBody(*command, machine), stop);
-        const bool unknown = !body && body.error().code == "InvocationDoesNotExist"_L1 && clock.elapsed() < unknownMs;
-        if (!unknown) {
-            const Result<live::Invocation> answer = body ? live::readInvocation(*body) : std::unexpected(body.error());
-            if (!answer || answer->isOver())
-                return answer;
-        }
-        if (!waitFor(pause, stop))
-            return failure(u"http.cancelled"_s, tr("cancelled"));
-        pause = std::min(pause * 2, longestPause);
-    }
-    return failure(u"machine.timeout"_s, tr("the command on %1 did not end within %2 s").arg(machine).arg(seconds));
+    Result<live::Invocation> answer = awaitCommand(client, machine, *command, seconds, stop);
+    if (answer)
+        return answer;
+    // An agent that reconnects would otherwise run a command that was reported as failed.
+    if (const auto cancelled = client.call(u"ssm"_s, u"AmazonSSM.CancelCommand"_s, live::cancelCommandBody(*command)); !cancelled)
+        answer.error().message =
+            tr("%1. Command %2 may still run, because cancelling it failed: %3").arg(answer.error().message, *command, cancelled.error().message);
+    return answer;
 }
 
 } // namespace csis::cloud

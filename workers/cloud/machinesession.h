@@ -15,6 +15,7 @@ Result<live::Machine> machineNamed(const AwsClient &client, const QString &name,
 
 /// Runs a shell script on a machine through Systems Manager, as root, and waits for its end. Errors: "machine.unreachable"
 /// (no agent answers for it, now), "machine.timeout" (it went on for longer than `seconds`), those of AwsClient.
+/// After any error, it cancels a command that it has sent.
 Result<live::Invocation> runOnMachine(const AwsClient &client, const QString &machine, const QString &script, int seconds,
                                       const QString &comment, const std::stop_token &stop = {});
 
