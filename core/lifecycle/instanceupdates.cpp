@@ -218,6 +218,29 @@ PendingUpdate InstanceUpdates::compare(const aws::InstanceView &view, const Inst
     return update;
 }
 
+QString InstanceUpdates::uidConflict(const QString &name, const QString &id,
+                                     const QMap<QString, QString> &launchScripts)
+{
+    const std::optional<aws::InstanceView> view = viewOf(*m_configuration.instance(name));
+    const std::optional<InstanceContents> contents = known(name, id, launchScripts);
+    if (!view || !view->isLive || !contents)
+        return {};
+    const aws::AccountList list = declaredAccounts(*view, *contents).value_or(aws::AccountList());
+    const QMap<QString, meta::AccountRecord> wanted = accountRecords(list);
+    for (const auto &[former, account] : contents->accounts.asKeyValueRange()) {
+        for (const aws::Login &login : list.logins) {
+            // Meta-state has the uid only in a digest, together with the group and the shell.
+            if (login.name != former && !login.uid.isEmpty() &&
+                wanted[login.name].settings == account.settings)
+                return tr("User '%1' has the uid that '%2' has on instance '%3', so neither could log in. An "
+                          "account on an instance cannot be renamed. Keep the name '%2', or give '%1' "
+                          "another uid to create a new account.")
+                    .arg(login.name, former, name);
+        }
+    }
+    return {};
+}
+
 InstanceContents InstanceUpdates::afterApply(const aws::InstanceView &view, InstanceContents known,
                                              bool isComplete)
 {

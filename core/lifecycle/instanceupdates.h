@@ -58,6 +58,9 @@ public:
     QList<PendingUpdate> pending(const QMap<QString, QString> &launchScripts = {});
     static QString describe(const PendingUpdate &update);
 
+    /// Says why an update would lock out a user who takes over the uid of a removed one. Empty if none does.
+    QString uidConflict(const QString &name, const QString &id, const QMap<QString, QString> &launchScripts);
+
 private:
     static void compareAccount(const QString &name, const meta::AccountRecord &known,
                                const meta::AccountRecord &declared, PendingUpdate &update);

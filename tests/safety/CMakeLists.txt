@@ -49,6 +49,7 @@ foreach(story Accounts Volumes Drift Import Undelete)
   string(TOLOWER ${story} name)
   csis_story(everyday_${name} test_everyday.${story} long)
 endforeach()
+csis_story(everyday_delivery test_live_delivery.Delivery long)
 csis_story(everyday_stateless test_everyday.StatelessSchedules long)
 csis_story(run_speed bench_unchanged.Unchanged bench)
 set_tests_properties(safety_attached safety_snapshots safety_upgrade safety_upgrade_format2 team_volumes team_instances

@@ -10,6 +10,9 @@
 #include "workers/runs/say.h"
 #include "workers/runs/target.h"
 
+#include <QMutex>
+#include <QThreadPool>
+
 using namespace Qt::StringLiterals;
 
 namespace csis::runs {
@@ -43,7 +46,38 @@ QHash<QString, PlannedInstance> plannedInstances(const gate::DetailedPlan &plan)
     return byModule;
 }
 
+// EC2 reports an instance as running before its agent has registered.
+Result<live::Invocation> sendUpdate(const cloud::AwsClient &client, const QString &name, const QString &id,
+                                    const QString &script, const cloud::Progress &progress)
+{
+    constexpr int timeoutSeconds = 300;
+    constexpr std::chrono::seconds pause{3};
+    progress(tr("Updating instance %1 (%2)").arg(name, id));
+    for (bool isFirst = true;; isFirst = false) {
+        Result<live::Invocation> answer =
+            cloud::runOnMachine(client, id, script, timeoutSeconds, u"update "_s + name);
+        if (answer || answer.error().id != "machine.unreachable"_L1 ||
+            !cloud::hasJustStarted(client, id).value_or(false))
+            return answer;
+        if (isFirst)
+            progress(tr("Instance %1 has just started. Waiting for its SSM agent.").arg(name));
+        cloud::waitFor(pause, {});
+    }
+}
+
 } // namespace
+
+/// The update of one instance, and its answer.
+struct InstanceUpdater::Job
+{
+    QString name;
+    QString id;
+    operations::LiveUpdate update;
+    bool revokesAccess = false;
+    bool shouldFetch = false; ///< its accounts, at boot
+    QString profile;
+    Result<live::Invocation> answer = {};
+};
 
 InstanceUpdater::InstanceUpdater(LoadedTree &tree, QString root, QProcessEnvironment environment,
                                  cloud::Progress progress)
@@ -55,11 +89,13 @@ InstanceUpdater::InstanceUpdater(LoadedTree &tree, QString root, QProcessEnviron
 Result<QList<operations::SideEffect>> InstanceUpdater::list(const gate::DetailedPlan &plan) const
 {
     const QHash<QString, PlannedInstance> planned = plannedInstances(plan);
+    QMap<QString, QString> kept;
     QMap<QString, QString> running;
     for (const model::Instance &instance : m_configuration->instances) {
         const PlannedInstance change = planned.value(aws::moduleAddress(instance.ref()));
         if (instance.type != m_root || change.id.isEmpty())
             continue;
+        kept.insert(instance.name, change.id);
         if (!change.state.startsWith("stop"_L1)) {
             running.insert(instance.name, change.id);
             continue;
@@ -79,6 +115,10 @@ Result<QList<operations::SideEffect>> InstanceUpdater::list(const gate::Detailed
         return failure(u"live.unknown"_s, scripts.problems.join(u'\n'));
 
     lifecycle::InstanceUpdates updates(*m_configuration, m_tree.meta);
+    for (const auto &[name, id] : kept.asKeyValueRange()) {
+        if (const QString conflict = updates.uidConflict(name, id, scripts.byId); !conflict.isEmpty())
+            return failure(u"side-effect.unsafe"_s, conflict);
+    }
     QList<operations::SideEffect> effects;
     for (const auto &[name, id] : running.asKeyValueRange()) {
         const std::optional<aws::InstanceView> view = updates.viewOf(*m_configuration->instance(name));
@@ -98,11 +138,36 @@ Result<QList<operations::SideEffect>> InstanceUpdater::list(const gate::Detailed
 
 Result<void> InstanceUpdater::perform(const cloud::AwsClient &client, const QMap<QString, QString> &instances)
 {
+    constexpr int parallelUpdates = 8;
     QStringList problems;
+    const auto report = [&](const QString &name, const Error &error) {
+        problems.append(
+            tr("Instance %1 (%2) is not up to date: %3").arg(name, instances.value(name), error.message));
+    };
+    std::vector<Job> jobs;
     for (const auto &[name, id] : instances.asKeyValueRange()) {
-        if (const Result<void> updated = update(client, name, id); !updated)
-            problems.append(
-                tr("Instance %1 (%2) is not up to date: %3").arg(name, id, updated.error().message));
+        if (Result<Job> job = prepare(client, name, id))
+            jobs.push_back(std::move(*job));
+        else
+            report(name, job.error());
+    }
+    QMutex printing;
+    const cloud::Progress progress = [&](const QString &line) {
+        const QMutexLocker lock(&printing);
+        m_progress(line);
+    };
+    // The threads only talk to AWS. The project and its meta-state stay with this one.
+    QThreadPool pool;
+    pool.setMaxThreadCount(parallelUpdates);
+    for (Job &job : jobs) {
+        pool.start([&job, &progress, client, script = job.update.script()] {
+            job.answer = sendUpdate(client, job.name, job.id, script, progress);
+        });
+    }
+    pool.waitForDone();
+    for (const Job &job : jobs) {
+        if (const Result<void> finished = finish(job); !finished)
+            report(job.name, finished.error());
     }
     if (problems.isEmpty())
         return {};
@@ -110,9 +175,9 @@ Result<void> InstanceUpdater::perform(const cloud::AwsClient &client, const QMap
                                          tr("The plan was applied. Fix the cause, and apply again."));
 }
 
-Result<void> InstanceUpdater::update(const cloud::AwsClient &client, const QString &name, const QString &id)
+Result<InstanceUpdater::Job> InstanceUpdater::prepare(const cloud::AwsClient &client, const QString &name,
+                                                      const QString &id) const
 {
-    constexpr int timeoutSeconds = 300;
     const Result<QString> launchScript = cloud::launchScriptOf(client, id);
     if (!launchScript)
         return std::unexpected(launchScript.error());
@@ -123,17 +188,25 @@ Result<void> InstanceUpdater::update(const cloud::AwsClient &client, const QStri
     if (!view || !known)
         return failure(u"live.undeclared"_s, tr("it is no longer declared"));
 
-    m_progress(tr("Updating instance %1 (%2)").arg(name, id));
-    const operations::LiveUpdate update(*m_configuration, m_tree.meta, *view, *known, *launchScript);
-    const Result<live::Invocation> answer =
-        cloud::runOnMachine(client, id, update.script(), timeoutSeconds, u"update "_s + name);
+    return Job{.name = name,
+               .id = id,
+               .update = {*m_configuration, m_tree.meta, *view, *known, *launchScript},
+               .revokesAccess = !updates.compare(*view, *known).revoked.isEmpty(),
+               .shouldFetch = known->managesAccounts && view->fetchesAccounts(),
+               .profile = view->profile};
+}
+
+Result<void> InstanceUpdater::finish(const Job &job)
+{
+    const QString &name = job.name;
+    const Result<live::Invocation> &answer = job.answer;
     const bool isUnreachable =
         answer ? answer->exit < 0 && answer->out.isEmpty()
                : answer.error().id == "machine.unreachable"_L1 || answer.error().id == "machine.timeout"_L1;
     if (isUnreachable) {
         const QString cause =
             answer ? tr("Systems Manager reports %1").arg(answer->status) : answer.error().message;
-        if (!updates.compare(*view, *known).revoked.isEmpty())
+        if (job.revokesAccess)
             return failure(u"machine.unreachable"_s, cause);
         m_progress(tr("Instance %1 stays pending: %2").arg(name, cause));
         return {};
@@ -141,16 +214,16 @@ Result<void> InstanceUpdater::update(const cloud::AwsClient &client, const QStri
     if (!answer)
         return std::unexpected(answer.error());
 
-    const operations::LiveUpdate::Outcome outcome = update.outcome(answer->out);
+    const operations::LiveUpdate::Outcome outcome = job.update.outcome(answer->out);
     if (Result<void> recorded = record(name, outcome.contents); !recorded)
         return recorded;
     if (outcome.hasFailed)
         return failure(u"live.failed"_s,
                        answer->err.trimmed().isEmpty() ? answer->status : answer->err.trimmed());
-    if (known->managesAccounts && view->fetchesAccounts() && !outcome.contents.fetchesAccounts)
+    if (job.shouldFetch && !outcome.contents.fetchesAccounts)
         m_progress(tr("warning: instance %1 cannot fetch its accounts at boot. Its role must be allowed to "
                       "read the parameters under /csis/%2/. %3")
-                       .arg(name, view->profile, answer->err.trimmed()));
+                       .arg(name, job.profile, answer->err.trimmed()));
     m_progress(
         (m_tree.target == Target::Sandbox ? tr("Updated instance %1 (simulated)") : tr("Updated instance %1"))
             .arg(name));

@@ -17,15 +17,19 @@ public:
                     cloud::Progress progress);
 
     /// One side effect for each running instance that the plan keeps and that has something to catch up on.
-    /// Error "side-effect.unsafe" if the plan attaches a restored volume to a stopped instance.
+    /// Error "side-effect.unsafe" if the plan attaches a restored volume to a stopped instance, or would lock
+    /// out a renamed user.
     Result<QList<operations::SideEffect>> list(const gate::DetailedPlan &plan) const;
 
-    /// Tries every instance, given as IDs by name, and records what succeeded. An unreachable instance stays
-    /// pending, and is an error only if it keeps access that should be revoked.
+    /// Updates the instances, given as IDs by name, in parallel, and records what succeeded. An unreachable
+    /// instance stays pending, and is an error only if it keeps access that should be revoked.
     Result<void> perform(const cloud::AwsClient &client, const QMap<QString, QString> &instances);
 
 private:
-    Result<void> update(const cloud::AwsClient &client, const QString &name, const QString &id);
+    struct Job;
+
+    Result<Job> prepare(const cloud::AwsClient &client, const QString &name, const QString &id) const;
+    Result<void> finish(const Job &job);
     Result<void> record(const QString &name, const meta::InstanceContents &contents);
 
     LoadedTree &m_tree;
