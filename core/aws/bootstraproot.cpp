@@ -95,7 +95,7 @@ BootstrapInputs bootstrapNeeds(const config::Configuration &configuration, const
 {
     const RuntimeView view = viewOf(runtime);
     BootstrapInputs needs;
-    needs.name = u"csis-"_s + superSafeName(configuration.settings.id).replace(u'_', u'-');
+    needs.name = u"csis-"_s + superSafeName(configuration.settings.lastingId()).replace(u'_', u'-');
     needs.subnet = view.subnet;
     needs.project = configuration.settings.id;
     // A single-file project has no EFS, and no place for the group's ID.

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/aws/place.h"
 
+#include "core/aws/projecttag.h"
 #include "core/base/names.h"
 #include "core/identity/serverregistry.h"
 
@@ -80,15 +81,7 @@ const model::AwsRuntime *runtimeOf(const config::Configuration &configuration, c
 
 QString configTag(const model::GlobalSettings &settings)
 {
-    if (!settings.config.csisConfigTag)
-        return {};
-    QString tag = settings.id.toLower();
-    for (QChar &c : tag) {
-        const bool kept = (c >= u'a' && c <= u'z') || (c >= u'0' && c <= u'9') || c == u'_' || c == u'-';
-        if (!kept)
-            c = u'-';
-    }
-    return tag.left(63);
+    return settings.config.csisConfigTag ? projectTagValue(settings.id) : QString();
 }
 
 SourceList configTagSources()

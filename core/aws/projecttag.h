@@ -8,11 +8,11 @@ namespace csis::aws {
 
 inline constexpr QLatin1StringView projectTag{"csis_config"};
 
-/// Whether `id` is the project's, or was before a rename.
-inline bool isProjectId(const model::GlobalSettings &settings, const QString &id)
-{
-    return !id.isEmpty() && (id == settings.id || settings.formerIds.contains(id));
-}
+/// An ID as the tags of instances and storages spell it.
+QString projectTagValue(const QString &id);
+
+/// Whether `id` is the project's, or was before a rename, in either spelling.
+bool isProjectId(const model::GlobalSettings &settings, const QString &id);
 
 // A resource without the tag is neither own nor foreign.
 

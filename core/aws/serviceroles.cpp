@@ -15,7 +15,7 @@ QString serviceRoleName(const model::GlobalSettings &settings, const model::AwsR
 {
     constexpr qsizetype longestProject = 32; // IAM allows 64 characters
     constexpr qsizetype digestLength = 6;
-    QString project = superSafeName(settings.id).replace(u'_', u'-');
+    QString project = superSafeName(settings.lastingId()).replace(u'_', u'-');
     if (project.size() > longestProject)
         project =
             project.left(longestProject - digestLength) + sha256Hex(project.toUtf8()).left(digestLength);

@@ -140,7 +140,11 @@ QString impliedRuntime(const yaml::Node &written)
     static const QRegularExpression notInRoleNames(u"[^a-z0-9]+"_s);
     const model::SingleFileKeys keys = validKeys(written);
     const QString region = keys.region.isEmpty() ? u"us-east-1"_s : keys.region;
-    const QString id = written.find(u"id").text().toLower().replace(notInRoleNames, u"-"_s).left(24);
+    const QString original = written.find(u"original_id").text();
+    const QString id = (original.isEmpty() ? written.find(u"id").text() : original)
+                           .toLower()
+                           .replace(notInRoleNames, u"-"_s)
+                           .left(24);
     QString zone = keys.availabilityZone;
     if (zone.isEmpty() && keys.subnetId.isEmpty())
         zone = region + u'a';

@@ -28,6 +28,11 @@ public:
 
     void addFormerId()
     {
+        if (m_loaded.configuration->settings.originalId.isEmpty())
+            edit(m_loaded.configuration->settings.file,
+                 [this](const yaml::Source &source, const yaml::Node &root) {
+                     return yaml::setKey(source, root, {}, u"original_id"_s, m_former, yaml::Writing::Text);
+                 });
         const QString key = u"former_ids"_s;
         if (!m_loaded.configuration->settings.formerIds.contains(m_former))
             edit(settingsFileOf(m_loaded, key), [&](const yaml::Source &source, const yaml::Node &root) {
@@ -106,6 +111,7 @@ Result<EditedFiles> separateProject(const Loaded &loaded, const EditedFiles &tex
     const Configuration &configuration = *loaded.configuration;
     ProjectIdEditor editor(loaded, texts, former, id);
     editor.dropSetting(u"former_ids"_s);
+    editor.dropSetting(u"original_id"_s);
     editor.dropSetting(u"removed"_s);
     const auto distinguishIfSet = [&](const model::Item &item, const QString &key) {
         if (item.node.entry(key))

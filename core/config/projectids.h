@@ -9,7 +9,7 @@ namespace csis::config {
 /// The edited files by path. `texts` are those that `loaded` was read from.
 using EditedFiles = QMap<QString, QByteArray>;
 
-/// Sets `id`, and lists `former` in `former_ids`.
+/// Sets `id`, lists `former` in `former_ids`, and keeps the first ID in `original_id`.
 Result<EditedFiles> renameProject(const Loaded &loaded, const EditedFiles &texts, const QString &former,
                                   const QString &id);
 

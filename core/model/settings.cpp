@@ -180,6 +180,8 @@ const Kind &globalSettingsKind()
                   .doc = Say::tr("Ignored.")})
             .add(&GlobalSettings::formerIds, {.name = u"former_ids"_s, .type = FieldType::TextList, .effect = Effect::Gate,
                                               .doc = Say::tr("Earlier values of `id`, whose resources belong to this project. `project rename` adds them.")})
+            .add(&GlobalSettings::originalId, {.name = u"original_id"_s, .type = FieldType::Text,
+                                               .doc = Say::tr("Takes the place of `id` in the names of roles, endpoints and states. `project rename` sets it.")})
             .object(&GlobalSettings::removed, {.name = u"removed"_s, .type = FieldType::ObjectList, .effect = Effect::Gate,
                                                .doc = Say::tr("The requests that `remove` records. You can delete one after it has been applied.")},
                     removalRequestKind)

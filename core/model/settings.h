@@ -55,6 +55,7 @@ struct GlobalSettings {
     QStringList recipients;
     QStringList publicSafeAllow;
     QStringList formerIds;
+    QString originalId;
     QList<RemovalRequest> removed;
     ConfigMap config;
     QString file;           ///< the file that declares `id`
@@ -62,6 +63,9 @@ struct GlobalSettings {
     yaml::Node configNode;  ///< the `config:` mapping in force
     QString configFile;
     OverlaidNodes overlaid; ///< what of `config:` does not stand in `configFile`
+
+    /// The ID in names that AWS and the backends cannot change.
+    const QString &lastingId() const { return originalId.isEmpty() ? id : originalId; }
 };
 
 struct Executable : Item {

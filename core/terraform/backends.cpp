@@ -93,7 +93,7 @@ Binding Backends::bindingOf(const config::Configuration &configuration, const mo
                             const model::Builder *runtime) const
 {
     Binding binding;
-    binding.treeId = configuration.settings.id;
+    binding.treeId = configuration.settings.lastingId();
     binding.sources.append({settingsRef(), u"use_state_backends"_s});
     binding.sources.append({builder.ref(), u"state_configuration"_s});
     QStringList candidates{builder.stateConfiguration};

@@ -94,7 +94,7 @@ void compareLocations(const QList<Workspace> &workspaces, QList<Conflict> &confl
 
 Collector::Collector(const config::Configuration &configuration)
     : m_backends(Backends::declaredIn(configuration)), m_backendsEnabled(configuration.settings.config.useStateBackends),
-      m_treeId(configuration.settings.id)
+      m_treeId(configuration.settings.lastingId())
 {
 }
 

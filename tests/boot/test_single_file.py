@@ -73,6 +73,11 @@ class Offline(ProjectTest):
         self.edit(FILE, "{name: bob}", f"{{name: bob, uid: {uid}}}")
         self.assertIn("groups.posix-id", [one["id"] for one in self.problems()])
 
+    def test_a_renamed_project_keeps_its_role_and_a_new_one_does_not(self):
+        for action, name, role in (("rename", "two", "demo"), ("rename", "three", "demo"), ("new", "four", "four")):
+            self.cli("project", action, name)
+            self.assertEqual(self.values("aws")["session_instance_profile"]["value"], f"csis-{role}-us-east-2")
+
     def test_each_mistake_is_one_error_in_the_file(self):
         original = self.read(FILE)
         for old, new, rule, says in [

@@ -3,6 +3,7 @@
 #include "workers/instances/storageimport.h"
 
 #include "core/aws/place.h"
+#include "core/aws/projecttag.h"
 #include "core/meta/resources.h"
 #include "workers/files/system.h"
 #include "workers/instances/statequery.h"
@@ -92,7 +93,7 @@ CommandAnswer importStorage(const TreeOptions &options, const QString &name, con
     for (const auto &[key, value] : *keys)
         lines.append(tr("Added `%1` to its entry in %2.").arg(key, storage->file));
     const QString owner = found->tags.value(u"csis_config"_s);
-    if (!owner.isEmpty() && owner != aws::configTag(tree->configuration->settings))
+    if (aws::isForeign(tree->configuration->settings, found->tags))
         lines.append(tr("warning: it has the tag of project %1. Make sure that project no longer manages it.")
                          .arg(owner));
     return changeRecords(

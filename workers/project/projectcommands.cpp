@@ -81,11 +81,11 @@ CommandAnswer renameProject(const TreeOptions &options, const QString &id)
             });
     if (!saved)
         return refusal(saved.error().message);
-    return {0,
-            {tr("Project '%1' is now '%2'. Role names contain the ID, so run `bootstrap` if you have used "
-                "it. The next apply updates the tags.")
-                 .arg(change->former, change->id)},
-            {}};
+    return {
+        0,
+        {tr("Project '%1' is now '%2'. Roles and states keep their names. The next apply updates the tags.")
+             .arg(change->former, change->id)},
+        {}};
 }
 
 CommandAnswer startNewProject(const TreeOptions &options, const QString &id)
