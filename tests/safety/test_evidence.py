@@ -193,6 +193,23 @@ class Evidence(Checkout):
         self.cli("undelete", "storage", "old")
         self.assertEqual(self.changed_files(), [])
 
+    def test_undelete_keeps_uncommitted_edits(self):
+        self.set("storages", "old", size=60)
+        self.cli("remove", "old")
+        self.cli("undelete", "storage", "old")
+        self.assertEqual(self.remove("storages", "old")["size"], 60)
+        self.assertIn("newest commit", self.cli("undelete", "storage", "old").stdout)
+
+    def test_an_id_that_tags_spell_differently(self):
+        with (
+            self.edited("cfg/_config.yml", "id: quickstart", "id: Lab.One"),
+            self.edited("meta-state/applied.yaml", "project: quickstart", "serial: 1"),
+            self.edited("meta-state/resources.yaml", "id: vol-old", "id: vol-old\n    tags: {csis_config: lab-one}"),
+        ):
+            self.assertNotIn("project.changed", self.cli("validate", "--json").stdout)
+            with self.edited("cfg/_config.yml", "Lab.One", "Lab.Two"):
+                self.assertIn("project.changed", self.cli("validate", "--json", code=1).stdout)
+
     def test_remove_rejects_bad_input_and_changes_nothing(self):
         self.set("storages", "old", protect=True)
         self.set("instances", "data", image="workbench")

@@ -10,11 +10,14 @@
 #include "workers/files/system.h"
 #include "workers/instances/snapshots.h"
 #include "workers/project/projectedits.h"
+#include "workers/project/removedentries.h"
+#include "workers/runs/planinputs.h"
 #include "workers/runs/recordchanges.h"
 #include "workers/runs/say.h"
 #include "workers/team/gitlineofwork.h"
 
 #include <map>
+#include <QFile>
 
 using namespace Qt::StringLiterals;
 
@@ -42,13 +45,7 @@ public:
             return file.take(yaml::setKey(file.source, file.root(), config::entryPath(file.root(), m_item),
                                           u"state"_s, m_tree.meta.storageState.value(m_item.name).state));
         }
-        QString lines = GitLineOfWork({m_tree.configuration->root}, m_tree.texts, {u"--all"_s, u"--reflog"_s})
-                            .lastEntryOf(m_item);
-        if (lines.isEmpty()) {
-            lines = operations::recordedEntry(m_tree.meta, m_item);
-            notes.append(tr("No commit has its entry, so it was rebuilt from meta-state, which lacks some "
-                            "keys, such as `backup` and `schedule`. Add those that it had."));
-        }
+        const QString lines = lastEntry();
         const yaml::Source source = fileForEntry(m_tree, m_item);
         config::FileDraft &file = draft(source.file);
         file.source = source;
@@ -70,6 +67,24 @@ public:
     QStringList notes;
 
 private:
+    QString lastEntry()
+    {
+        QString lines;
+        if (aws::requestFor(*m_tree.configuration, m_item.kind, aws::resourceId(m_tree.meta, m_item)))
+            lines = QString::fromUtf8(contentsOf(removedEntryFile(m_tree, m_item)));
+        if (!lines.isEmpty())
+            return lines;
+        lines = GitLineOfWork({m_tree.configuration->root}, m_tree.texts, {u"--all"_s, u"--reflog"_s})
+                    .lastEntryOf(m_item);
+        if (!lines.isEmpty()) {
+            notes.append(tr("Its entry was taken from the newest commit that has it."));
+            return lines;
+        }
+        notes.append(tr("No commit has its entry, so it was rebuilt from meta-state, which lacks some "
+                        "keys, such as `backup` and `schedule`. Add those that it had."));
+        return operations::recordedEntry(m_tree.meta, m_item);
+    }
+
     config::FileDraft &draft(const QString &file)
     {
         return m_drafts.try_emplace(file, file, m_tree.texts.value(file)).first->second;
@@ -114,8 +129,8 @@ Result<StorageSnapshot> snapshotToRestore(const LoadedTree &tree, const QString 
                     return one;
             }
             return failure(u"undelete.refused"_s,
-                           tr("There is no final snapshot of storage '%1'. If `snapshot list %1` shows a "
-                              "backup, pass it with --snapshot.")
+                           tr("The last volume of storage '%1' has no final snapshot. If `snapshot list %1` "
+                              "shows another, pass it with --snapshot.")
                                .arg(name));
         });
 }
@@ -192,11 +207,12 @@ CommandAnswer undeleteItem(const TreeOptions &options, const model::ItemRef &ite
             });
         if (!saved)
             return refusal(saved.error().message);
+        QFile::remove(removedEntryFile(*tree, item));
+        const QString done = meta::Resources(tree->meta).find(item.kind, item.name).retained
+                                 ? tr("Restored '%1' in %2. The next apply imports its resource.")
+                                 : tr("Restored '%1' in %2. Run `plan` to check that nothing changes.");
         if (const QStringList files = restorer.files().keys(); !files.isEmpty())
-            return {0,
-                    restorer.notes << tr("Restored '%1' in %2. Run `plan` to check that nothing changes.")
-                                          .arg(item.name, files.join(u", "_s)),
-                    {}};
+            return {0, restorer.notes << done.arg(item.name, files.join(u", "_s)), {}};
     }
     if (item.kind == aws::storagesKind)
         return restoreVolume(options, *tree, item.name, snapshot);

@@ -5,11 +5,13 @@
 #include "core/aws/addresses.h"
 #include "core/config/itemdeletion.h"
 #include "core/config/resourceedits.h"
+#include "core/lifecycle/intent.h"
 #include "core/lifecycle/moves.h"
 #include "core/lifecycle/removals.h"
 #include "core/meta/resources.h"
 #include "workers/files/system.h"
 #include "workers/project/projectedits.h"
+#include "workers/project/removedentries.h"
 #include "workers/runs/say.h"
 
 using namespace Qt::StringLiterals;
@@ -103,6 +105,13 @@ CommandAnswer removeResource(const TreeOptions &options, const Removal &removal)
     if (!requests)
         return refusal(requests.error().message);
     const bool isDeployed = !requests->isEmpty();
+    const QString undelete =
+        lifecycle::commandText(*tree->configuration, {u"undelete"_s, item->kind.chopped(1), item->name});
+    if (!isDeployed && !tree->configuration->item(*item) &&
+        meta::Resources(tree->meta).find(item->kind, item->name).retained)
+        return refusal(
+            tr("The %1 was kept in AWS, and is no longer managed. To delete it, first run `%2` and apply.")
+                .arg(lifecycle::describeItem(*item), undelete));
     if (!isDeployed && removal.keep)
         return refusal(tr("Meta-state has no resource to keep for %1. Check --target. If another checkout "
                           "applied it, run `state sync` first.")
@@ -114,6 +123,8 @@ CommandAnswer removeResource(const TreeOptions &options, const Removal &removal)
         *requests +=
             requestsFor(sandbox, *item, {.keep = removal.keep}).value_or(QList<model::RemovalRequest>());
     }
+    if (const Result<void> kept = keepRemovedEntry(*tree, *item); !kept)
+        return refusal(kept.error().message);
     const config::Loaded loaded = tree->loaded();
     const auto edited = config::deleteItem(
                             loaded, *item, [&](const QString &file) { return tree->texts.value(file); },
@@ -131,8 +142,7 @@ CommandAnswer removeResource(const TreeOptions &options, const Removal &removal)
         answer.out.append(tr("Meta-state has no resource for it. If another checkout applied it, run `state "
                              "sync` and then this command again."));
     else
-        answer.out.append(
-            tr("Until then, `undelete %1 %2` takes this back.").arg(item->kind.chopped(1), item->name));
+        answer.out.append(tr("Until then, `%1` takes this back.").arg(undelete));
     return answer;
 }
 
