@@ -1824,6 +1824,10 @@
         <source>The endpoints are kept, because another project has instances in %1. `bootstrap --remove` removes them anyway.</source>
         <translation>Die Endpunkte bleiben erhalten, weil ein anderes Projekt Instanzen in %1 hat. `bootstrap --remove` entfernt sie trotzdem.</translation>
     </message>
+    <message>
+        <source>%1. Command %2 may still run, because cancelling it failed: %3</source>
+        <translation>%1. Der Befehl %2 kann noch laufen, weil der Abbruch fehlschlug: %3</translation>
+    </message>
 </context>
 <context>
     <name>csis::config</name>
@@ -3704,6 +3708,10 @@
         <source>An apply does this only with `config.live_updates: true` and `session_mechanism: ssm`. Set them, or run `replace %1`.</source>
         <translation>Das Anwenden erledigt dies nur mit `config.live_updates: true` und `session_mechanism: ssm`. Setzen Sie beides, oder führen Sie `replace %1` aus.</translation>
     </message>
+    <message>
+        <source>User &apos;%1&apos; has the uid that &apos;%2&apos; has on instance &apos;%3&apos;, so neither could log in. An account on an instance cannot be renamed. Keep the name &apos;%2&apos;, or give &apos;%1&apos; another uid to create a new account.</source>
+        <translation>Der Benutzer „%1“ hat die UID, die „%2“ auf der Instanz „%3“ hat; keiner von beiden könnte sich anmelden. Ein Konto auf einer Instanz lässt sich nicht umbenennen. Behalten Sie den Namen „%2“, oder geben Sie „%1“ eine andere UID, um ein neues Konto anzulegen.</translation>
+    </message>
 </context>
 <context>
     <name>csis::lifecycle::IntentReviewer</name>
@@ -3966,10 +3974,6 @@
         <translation>Von den Daten wird keine Kopie erstellt, daher lässt sich dies nicht rückgängig machen.</translation>
     </message>
     <message>
-        <source>A request names its ID.</source>
-        <translation>Eine Anforderung nennt die ID.</translation>
-    </message>
-    <message>
         <source>With `explicit_removal`, a missing entry deletes nothing.</source>
         <translation>Mit `explicit_removal` löscht ein fehlender Eintrag nichts.</translation>
     </message>
@@ -3992,6 +3996,10 @@
     <message>
         <source>The %1 (%2) will be deleted.</source>
         <translation>%1 (%2) wird gelöscht.</translation>
+    </message>
+    <message>
+        <source>Its deletion was requested.</source>
+        <translation>Die Löschung wurde angefordert.</translation>
     </message>
 </context>
 <context>
@@ -6038,6 +6046,10 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
     <message>
         <source>The requests that `remove` records. You can delete one after it has been applied.</source>
         <translation>Die Anforderungen, die `remove` einträgt. Nach dem Anwenden können Sie sie löschen.</translation>
+    </message>
+    <message>
+        <source>Takes the place of `id` in the names of roles, endpoints and states. `project rename` sets it.</source>
+        <translation>Ersetzt `id` in den Namen von Rollen, Endpunkten und Zuständen. `project rename` setzt den Wert.</translation>
     </message>
 </context>
 <context>
@@ -9538,10 +9550,6 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
         <translation>%1 hat kein Tag dieses Projekts und gehört vielleicht zu einem anderen. Löschen Sie den Snapshot in der AWS-Konsole.</translation>
     </message>
     <message>
-        <source>%1 holds the archived storage &apos;%2&apos;. Remove that storage first.</source>
-        <translation>%1 enthält den archivierten Speicher „%2“. Entfernen Sie zuerst diesen Speicher.</translation>
-    </message>
-    <message>
         <source>Storage &apos;%2&apos; is to be restored from %1. Apply that first, or delete its `snapshot_id`.</source>
         <translation>Der Speicher „%2“ soll aus %1 wiederhergestellt werden. Wenden Sie das zuerst an oder löschen Sie seine `snapshot_id`.</translation>
     </message>
@@ -9576,10 +9584,6 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
     <message>
         <source>No commit has its entry, so it was rebuilt from meta-state, which lacks some keys, such as `backup` and `schedule`. Add those that it had.</source>
         <translation>Kein Commit enthält den Eintrag. Er wurde aus dem Meta-Zustand erstellt, dem einige Schlüssel fehlen, etwa `backup` und `schedule`. Ergänzen Sie die, die er hatte.</translation>
-    </message>
-    <message>
-        <source>There is no final snapshot of storage &apos;%1&apos;. If `snapshot list %1` shows a backup, pass it with --snapshot.</source>
-        <translation>Vom Speicher „%1“ gibt es keinen letzten Snapshot. Wenn `snapshot list %1` eine Sicherung zeigt, geben Sie sie mit --snapshot an.</translation>
     </message>
     <message>
         <source>Storage &apos;%1&apos; is declared again. The next apply restores it from snapshot %2, taken at %3.</source>
@@ -9710,10 +9714,6 @@ Um das Volume ohne seine Daten zu erstellen, starten Sie erneut mit --allow-chan
         <translation>Der Meta-Zustand kennt dafür keine Ressource. Wenn eine andere Arbeitskopie sie erstellt hat, führen Sie `state sync` und dann diesen Befehl erneut aus.</translation>
     </message>
     <message>
-        <source>Until then, `undelete %1 %2` takes this back.</source>
-        <translation>Bis dahin nimmt `undelete %1 %2` dies zurück.</translation>
-    </message>
-    <message>
         <source>The project&apos;s ID is %1 already. Pass a new one.</source>
         <translation>Die ID des Projekts ist bereits %1. Geben Sie eine neue an.</translation>
     </message>
@@ -9724,10 +9724,6 @@ Um das Volume ohne seine Daten zu erstellen, starten Sie erneut mit --allow-chan
     <message>
         <source>Cannot move %1 to %2. Check the permissions.</source>
         <translation>%1 kann nicht nach %2 verschoben werden. Prüfen Sie die Berechtigungen.</translation>
-    </message>
-    <message>
-        <source>Project &apos;%1&apos; is now &apos;%2&apos;. Role names contain the ID, so run `bootstrap` if you have used it. The next apply updates the tags.</source>
-        <translation>Das Projekt „%1“ heißt jetzt „%2“. Rollennamen enthalten die ID; führen Sie daher `bootstrap` aus, falls Sie es verwendet haben. Das nächste Anwenden aktualisiert die Tags.</translation>
     </message>
     <message>
         <source>Project &apos;%1&apos; uses the name &apos;%2&apos;, too. Choose another ID.</source>
@@ -9752,6 +9748,66 @@ Um das Volume ohne seine Daten zu erstellen, starten Sie erneut mit --allow-chan
     <message>
         <source>This is a shallow clone, and its history could not be fetched. Run `git fetch --unshallow`, and try again.</source>
         <translation>Dies ist ein flacher Klon, und sein Verlauf konnte nicht geholt werden. Führen Sie `git fetch --unshallow` aus und versuchen Sie es erneut.</translation>
+    </message>
+    <message>
+        <source>EC2 has no console output of instance &apos;%1&apos;. After a start, that can take a few minutes.</source>
+        <translation>EC2 hat keine Konsolenausgabe der Instanz „%1“. Nach einem Start kann das einige Minuten dauern.</translation>
+    </message>
+    <message>
+        <source>This log is simulated, because no instance runs in the sandbox.</source>
+        <translation>Dieses Protokoll ist simuliert, weil in der Sandbox keine Instanz läuft.</translation>
+    </message>
+    <message>
+        <source>Instance %1 has just started. Waiting for its SSM agent.</source>
+        <translation>Die Instanz %1 wurde gerade gestartet. Es wird auf ihren SSM-Agenten gewartet.</translation>
+    </message>
+    <message>
+        <source>Requested a reboot of instance %1. `console-log` shows its progress.</source>
+        <translation>Ein Neustart der Instanz %1 wurde angefordert. `console-log` zeigt den Fortschritt.</translation>
+    </message>
+    <message>
+        <source>Would reboot instance %1.</source>
+        <translation>Die Instanz %1 würde neu gestartet.</translation>
+    </message>
+    <message>
+        <source>Reboot %1? This ends every session and program. All disks are kept.</source>
+        <translation>%1 neu starten? Das beendet alle Sitzungen und Programme. Alle Datenträger bleiben erhalten.</translation>
+    </message>
+    <message>
+        <source>Instance %1 is %2, so it cannot reboot. Use `start`.</source>
+        <translation>Die Instanz %1 ist %2 und kann daher nicht neu starten. Verwenden Sie `start`.</translation>
+    </message>
+    <message>
+        <source>%1 holds the data of storage &apos;%2&apos;, which has no volume now. Restore or remove that storage first.</source>
+        <translation>%1 enthält die Daten des Speichers „%2“, der derzeit kein Volume hat. Stellen Sie diesen Speicher zuerst wieder her oder entfernen Sie ihn.</translation>
+    </message>
+    <message>
+        <source>Its entry was taken from the newest commit that has it.</source>
+        <translation>Der Eintrag stammt aus dem neuesten Commit, der ihn enthält.</translation>
+    </message>
+    <message>
+        <source>The last volume of storage &apos;%1&apos; has no final snapshot. If `snapshot list %1` shows another, pass it with --snapshot.</source>
+        <translation>Vom letzten Volume des Speichers „%1“ gibt es keinen abschließenden Snapshot. Wenn `snapshot list %1` einen anderen zeigt, geben Sie ihn mit --snapshot an.</translation>
+    </message>
+    <message>
+        <source>Restored &apos;%1&apos; in %2. The next apply imports its resource.</source>
+        <translation>„%1“ wurde in %2 wiederhergestellt. Das nächste Anwenden importiert die Ressource.</translation>
+    </message>
+    <message>
+        <source>Instance &apos;%1&apos; is no longer managed, so it stays, with its storages and what `bootstrap` created. To include it, first run `undelete instance %1` and apply.</source>
+        <translation>Die Instanz „%1“ wird nicht mehr verwaltet und bleibt daher erhalten, mit ihren Speichern und dem, was `bootstrap` erstellt hat. Um sie einzuschließen, führen Sie zuerst `undelete instance %1` aus und wenden Sie an.</translation>
+    </message>
+    <message>
+        <source>The %1 was kept in AWS, and is no longer managed. To delete it, first run `%2` and apply.</source>
+        <translation>%1 blieb in AWS erhalten und wird nicht mehr verwaltet. Führen Sie zum Löschen zuerst `%2` aus und wenden Sie an.</translation>
+    </message>
+    <message>
+        <source>Until then, `%1` takes this back.</source>
+        <translation>Bis dahin nimmt `%1` dies zurück.</translation>
+    </message>
+    <message>
+        <source>Project &apos;%1&apos; is now &apos;%2&apos;. Roles and states keep their names. The next apply updates the tags.</source>
+        <translation>Das Projekt „%1“ heißt jetzt „%2“. Rollen und Zustände behalten ihre Namen. Das nächste Anwenden aktualisiert die Tags.</translation>
     </message>
 </context>
 <context>

@@ -345,7 +345,7 @@ std::optional<InstanceRoot> instanceRoot(const Scope &scope, const InstanceOwner
         const meta::ResourceRecord record = recordAtRemoval(scope.configuration, scope.meta, item);
         addMoves(changes, name, record);
         if (record.retain) {
-            changes.forget(moduleAddress(item), u"instance %1 has on_remove: retain"_s.arg(name), {item, u"name"_s});
+            changes.forget(moduleAddress(item), u"instance %1 is retained"_s.arg(name), {item, u"name"_s});
             continue;
         }
         gated.sanctions.append(Sanction{moduleAddress(item), u"instance %1 is no longer declared"_s.arg(name), {{item, u"name"_s}}});

@@ -88,7 +88,7 @@ void addStateChanges(terraform::StateChanges &changes, const StorageRootView &ro
     changes.move(earlier, module, source);
 
     if (!storage.declared && storage.recorded.retain)
-        changes.forget(module, u"storage %1 has on_remove: retain"_s.arg(storage.name), source);
+        changes.forget(module, u"storage %1 is retained"_s.arg(storage.name), source);
     if (!storage.recorded.retained || !isLive(root, storage))
         return;
     QMap<QString, QString> parts;

@@ -283,7 +283,9 @@ QString ReviewText::markdown(const Review &review)
         QStringList advice = block.advice;
         for (const Remedy &remedy : block.remedies) {
             if (remedy.kind == gate::Remedy::Kind::Command)
-                advice.append(u"%1: cs-image-system %2"_s.arg(remedy.title, remedy.arguments.join(u' ')));
+                advice.append(
+                    u"%1: cs-image-system %2%3"_s.arg(remedy.title, remedy.arguments.join(u' '),
+                                                      review.sandbox ? u" --target sandbox"_s : QString()));
             else if (!remedy.arguments.isEmpty())
                 advice.append(tr("%1: run again with %2").arg(remedy.title, remedy.arguments.join(u' ')));
         }

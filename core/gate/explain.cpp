@@ -72,7 +72,7 @@ QString explain(const Change &change)
         words.append(destroyWords(change));
     for (const Loss &loss : change.losses) {
         if (loss.lossClass >= LossClass::Exposure && loss.sanctionedBy.isEmpty()) {
-            words.append(u"Risk of %1: %2. Revert the change, or allow it with `run --allow-change '%3=%4'`."_s
+            words.append(u"Risk of %1: %2. Revert the change, or run again with `--allow-change '%3=%4'`."_s
                              .arg(lossClassName(loss.lossClass), loss.text, change.address, loss.rule));
         }
     }

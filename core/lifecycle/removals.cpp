@@ -99,7 +99,7 @@ RemovalDecision decideRemoval(const config::Configuration &configuration, const 
     if (isMissing && aws::recordAtRemoval(configuration, meta, item).retain)
         return {item, id, Keep, {}, request || isUndeclared};
     if (request && !request->keep)
-        return {item, id, Destroy, RemovalText::tr("A request names its ID."), true};
+        return {item, id, Destroy, RemovalText::tr("Its deletion was requested."), true};
     // The setting outlives its key, which an older branch may lack.
     if (isMissing && (configuration.settings.config.explicitRemoval ||
                       meta::appliedRoots(meta).value(recordedRoot(meta, item)).explicitRemoval))

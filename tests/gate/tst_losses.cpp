@@ -176,7 +176,7 @@ private Q_SLOTS:
         QVERIFY2(refused.errors()[0].endsWith(u"(rule %1)"_s.arg(rule)), qPrintable(refused.errors()[0]));
         QVERIFY(refused.notes.isEmpty());
         QCOMPARE(int(judgedChange.lossClass()), lossClass);
-        QVERIFY2(gate::explain(judgedChange).contains(u"`run --allow-change '%1=%2'`"_s.arg(judgedChange.address, rule)), qPrintable(gate::explain(judgedChange)));
+        QVERIFY2(gate::explain(judgedChange).contains(u"`--allow-change '%1=%2'`"_s.arg(judgedChange.address, rule)), qPrintable(gate::explain(judgedChange)));
 
         // Its own sanction, at the address or above it, and no other rule's or place's.
         for (const QString &address : {judgedChange.address, u"module.storage_a"_s}) {

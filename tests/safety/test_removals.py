@@ -223,7 +223,7 @@ class OneFile(Lab):
         self.assertIn("removed in this directory", self.apply().text)
         (snapshot,) = self.snapshots(volume)
         self.assertIn(snapshot, self.cli("undelete", "storage", "logs").stdout)
-        self.assertIn("holds the archived storage", self.cli("snapshot", "delete", snapshot, "--yes", code=1).stderr)
+        self.assertIn("has no volume now", self.cli("snapshot", "delete", snapshot, "--yes", code=1).stderr)
 
     def test_06_a_volume_that_was_deleted_in_the_console(self):
         self.cli("snapshot", "create", "data")
@@ -312,6 +312,7 @@ instances:
         copy = self.copy()
         for kind, name in (("storage", "data"), ("storage", "files"), ("instance", "web")):
             copy.cli("remove", name)
+            shutil.rmtree(copy.root / ".csis/removed")
             self.assertIn("rebuilt from meta-state", copy.cli("undelete", kind, name).stdout)
         copy.cli("replace", "night")
         run = copy.plan()
@@ -332,10 +333,13 @@ instances:
         self.assertIn("Put the builder back", self.blocked("builder").text)
         self.assertIn("lab-files", self.cli("status", "--all", code=1).stdout)
 
-    def test_04_a_renamed_project_needs_its_roles(self):
+    def test_04_a_renamed_project_keeps_its_roles(self):
         self.addCleanup(self.git, "reset", "--hard")
         self.edit("cfg/_config.yml", "id: lab", "id: lab2")
         self.follow(self.blocked("project"), "Rename the project")
+        self.assertRegex(self.cli("bootstrap", "--plan").stderr, r"0 to add, \d+ to change, 0 to destroy")
+        self.assertEqual(self.plan().count("create", "replace", "destroy"), 0)
+        self.edit("cfg/_config.yml", "original_id: lab\n", "")
         self.assertIn("csis-lab2-us-east-2-backups. Run `bootstrap`", self.plan("storage", code=1).text)
 
     def test_05_a_volume_moves_in_two_applies_and_an_instance_leaves_a_snapshot(self):

@@ -84,7 +84,9 @@ QString reasonToKeepSnapshot(const LoadedTree &tree, const StorageSnapshot &one)
             .arg(id);
     if (tree.meta.storageState.value(one.storage).state == "archived"_L1 &&
         (record.snapshot.id == id || record.snapshot.id.isEmpty()))
-        return tr("%1 holds the archived storage '%2'. Remove that storage first.").arg(id, one.storage);
+        return tr("%1 holds the data of storage '%2', which has no volume now. Restore or remove that "
+                  "storage first.")
+            .arg(id, one.storage);
     for (const model::Storage &storage : tree.configuration->storages) {
         if (storage.snapshotId == id &&
             tree.meta.storageState.value(storage.name).facts.value(u"snapshot_id"_s) != id)

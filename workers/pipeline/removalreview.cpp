@@ -134,6 +134,12 @@ bool RemovalReview::confirmShutdown()
         decision.reason.clear();
         m_run.note(lifecycle::describeRemoval(*m_run.emitted, meta, decision));
     }
+    for (const QString &name : meta.launchParams.keys()) {
+        if (meta::Resources(meta).find(aws::instancesKind, name).retained)
+            m_run.note(tr("Instance '%1' is no longer managed, so it stays, with its storages and what "
+                          "`bootstrap` created. To include it, first run `undelete instance %1` and apply.")
+                           .arg(name));
+    }
     for (const meta::BuildRecord &build : meta.lineage) {
         if (!build.raw[u"external"_s].boolean())
             m_run.note(tr("The AMI %1 of image '%2' will be deleted, unless it is released or in use.")

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/gate/guards.h"
 #include "workers/pipeline/remains.h"
 #include "workers/runs/machines.h"
 #include "workers/runs/runsession.h"

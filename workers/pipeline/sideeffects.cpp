@@ -155,7 +155,9 @@ private:
                 effects.append(effect);
         }
         if (effects.isEmpty()) {
-            m_progress(tr("This plan does not need '%1' for %2.").arg(m_request.action, m_item));
+            // That step only deletes an archive. The plan itself restores the volume.
+            if (step.kind != EffectKind::Restore)
+                m_progress(tr("This plan does not need '%1' for %2.").arg(m_request.action, m_item));
             return {};
         }
         const bool updatesInstances = step.kind == EffectKind::UpdateInstances;
