@@ -45,21 +45,21 @@ class Offline(ProjectTest):
 
     def test_version_1_implies_what_it_always_did(self):
         """Do not update the golden file. Other values need another version."""
-        self.write(FILE, re.sub(r"config:\n(  .*\n)+", "", self.read(FILE)))
+        self.write(FILE, re.sub(r"config:.*\n", "", self.read(FILE)))
         self.assertEqual(self.cli("write-defaults", "--dry-run").stdout, GOLDEN.read_text())
         self.assertFalse((self.project / "cfg").exists())
 
     def test_explain_tells_implied_from_written(self):
-        self.edit(FILE, "config:\n", "config:\n  live_updates: false\n")
+        self.edit(FILE, "config: {", "config: {live_updates: false, ")
         for item, key, value, line in [
             ("web", "image", "linux", None),
             ("data", "groups", "team", None),
-            ("data", "size", "20", 13),
+            ("data", "size", "20", 10),
             ("aws", "region", "us-east-2", 3),
             ("aws", "default_machine_type", "t3.micro", None),
             ("team", "admins", "alice", None),
             ("config", "apply_storage", "true", None),
-            ("config", "live_updates", "false", 5),
+            ("config", "live_updates", "false", 4),
         ]:
             with self.subTest(item=item, key=key):
                 found = self.values(item)[key]
@@ -121,7 +121,7 @@ class Offline(ProjectTest):
         self.edit(FILE, "\nstorages:\n", "\n\n# Disks.\nstorages:\n  - {name: logs, on_remove: retain} # kept\n")
         self.edit(FILE, "  - name: alice\n", "  - name: alice\n    email: alice@example.org\n")
         self.append("    tags: {Owner: '{{ config.owner }}'}\n")
-        self.edit(FILE, "config:\n", "config:\n  owner: lab # ours\n")
+        self.edit(FILE, "config: {", "config: {owner: lab, ")
         self.append("encryption:\n  recipients: [age17rxgruwuwh59qsn4ghlt8jkgau4eftkhtlsqgg7p2dfhtkjs4qfsjmfe5n]\n")
         self.cli("encrypt", "--file", FILE, "--field", "email")
         comments = re.findall(r"# .*", self.read(FILE))[1:]
