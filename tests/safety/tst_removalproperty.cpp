@@ -94,7 +94,8 @@ private:
             return stop(review.blocks.value(0, {u"declined"_s}).reason);
         for (const lifecycle::RemovalDecision &removal : std::as_const(review.removals)) {
             m_log.append(u"delete %1 %2: %3"_s.arg(removal.item.name, removal.id, removal.reason));
-            ++m_counts[u"deleted: "_s + removal.reason.section(u' ', 0, 0)];
+            ++m_counts[u"deleted: "_s +
+                       (removal.isNamed ? u"on request"_s : removal.reason.section(u' ', 0, 0))];
             noteDeleted(removal.item.name, m_ids.take(removal.item.name));
         }
         for (const lifecycle::Move &move : moves)
@@ -151,7 +152,7 @@ private Q_SLOTS:
         qInfo().noquote() << counts << violation;
         QVERIFY(violation.isEmpty());
         for (const char *outcome :
-             {"missing", "project", "deleted: A", "deleted: An", "deleted: Commit", "deleted: Its"})
+             {"missing", "project", "deleted: on request", "deleted: An", "deleted: Commit", "deleted: Its"})
             QVERIFY2(counts.value(QString::fromLatin1(outcome)) > 0, outcome);
     }
 
