@@ -75,7 +75,7 @@ Result<void> addRequest(FileDraft &file, const model::RemovalRequest &request)
                                                         yaml::writeScalar(request.id));
     if (request.keep)
         lines += u"\nkeep: true"_s;
-    else if (request.finalSnapshot)
+    if (request.finalSnapshot)
         lines += u"\nfinal_snapshot: true"_s;
     return withdrawRequests(file, request.id).and_then([&] {
         return file.take(yaml::appendItem(file.source, file.root(), {{u"removed"_s}}, lines));

@@ -121,6 +121,9 @@ Result<model::RemovalRequest> requestRemoval(const config::Configuration &config
     const meta::ResourceRecord record = meta::Resources(meta).find(item.kind, item.name);
     model::RemovalRequest request{item.kind.chopped(1), item.name, aws::resourceId(meta, item),
                                   keep || record.retain};
+    // Once the entry is gone, only the earlier request knows that it asked for a snapshot.
+    if (const model::RemovalRequest *earlier = aws::requestFor(configuration, item.kind, request.id))
+        request.finalSnapshot = earlier->finalSnapshot;
     bool isProtected = record.protect;
     const auto addPolicies = [&](const auto *entry) {
         if (!entry)

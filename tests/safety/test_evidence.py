@@ -193,6 +193,13 @@ class Evidence(Checkout):
         self.cli("undelete", "storage", "old")
         self.assertEqual(self.changed_files(), [])
 
+    def test_a_second_request_keeps_the_final_snapshot(self):
+        self.set("storages", "old", final_snapshot=True)
+        for options in ([], [], ["--keep"], []):
+            self.cli("remove", "old", *options)
+        self.assertEqual(self.deleted(), ["old"])
+        self.assertIn("final-snapshot", (self.root / "generated/storage/run-storage.sh").read_text())
+
     def test_undelete_keeps_uncommitted_edits(self):
         self.set("storages", "old", size=60)
         self.cli("remove", "old")
