@@ -14,33 +14,38 @@ namespace {
 class PowerCommand : public Command
 {
 public:
+    explicit PowerCommand(runs::PowerRequest::Action action) : m_action(action) {}
+
     void declare(OptionSet &options) override
     {
         options.list("instance", m_instances, "One or more names, host names or aliases").isRequired = true;
+        if (m_action != runs::PowerRequest::Action::Start)
+            options.flag("--yes", m_yes, "Do not prompt");
     }
 
-protected:
-    int change(const GlobalOptions &global, runs::PowerRequest::Action action, bool isApproved) const
+    int execute(const GlobalOptions &global) override
     {
         QString shown;
         const auto progress = [&shown](const QString &line) {
             if (std::exchange(shown, line) != line)
                 complain(line);
         };
-        const auto approves = [isApproved](const QString &question) {
-            return isApproved || confirm(question);
-        };
-        return tell(global, runs::changePower({treeOptions(global), action, m_instances, global.dryRun,
+        const auto approves = [this](const QString &question) { return m_yes || confirm(question); };
+        return tell(global, runs::changePower({treeOptions(global), m_action, m_instances, global.dryRun,
                                                approves, progress}));
     }
 
 private:
+    runs::PowerRequest::Action m_action;
     QStringList m_instances;
+    bool m_yes = false;
 };
 
 class StartCommand : public PowerCommand
 {
 public:
+    StartCommand() : PowerCommand(runs::PowerRequest::Action::Start) {}
+
     CommandInfo info() const override
     {
         return {"start",
@@ -50,16 +55,13 @@ public:
                 {Globals::Project | Globals::Json},
                 "start db"};
     }
-
-    int execute(const GlobalOptions &global) override
-    {
-        return change(global, runs::PowerRequest::Action::Start, true);
-    }
 };
 
 class StopCommand : public PowerCommand
 {
 public:
+    StopCommand() : PowerCommand(runs::PowerRequest::Action::Stop) {}
+
     CommandInfo info() const override
     {
         return {"stop",
@@ -69,25 +71,13 @@ public:
                 {Globals::Project | Globals::Json},
                 "stop db web"};
     }
-
-    void declare(OptionSet &options) override
-    {
-        PowerCommand::declare(options);
-        options.flag("--yes", m_yes, "Stop without prompting");
-    }
-
-    int execute(const GlobalOptions &global) override
-    {
-        return change(global, runs::PowerRequest::Action::Stop, m_yes);
-    }
-
-private:
-    bool m_yes = false;
 };
 
 class RebootCommand : public PowerCommand
 {
 public:
+    RebootCommand() : PowerCommand(runs::PowerRequest::Action::Reboot) {}
+
     CommandInfo info() const override
     {
         return {"reboot",
@@ -97,20 +87,6 @@ public:
                 {Globals::Project | Globals::Json},
                 "reboot db"};
     }
-
-    void declare(OptionSet &options) override
-    {
-        PowerCommand::declare(options);
-        options.flag("--yes", m_yes, "Reboot without prompting");
-    }
-
-    int execute(const GlobalOptions &global) override
-    {
-        return change(global, runs::PowerRequest::Action::Reboot, m_yes);
-    }
-
-private:
-    bool m_yes = false;
 };
 
 const RegisterCommand<RebootCommand> registerReboot;
