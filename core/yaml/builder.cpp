@@ -274,7 +274,7 @@ Builder::Step Builder::takeAlias(const yaml_event_t &event)
             range);
         data->kind = NodeKind::Scalar;
     } else {
-        *data = *static_cast<const Node::Data *>(target->identity());
+        *data = *target->data();
         m_aliased += data->weight;
         if (++m_aliases > m_budget.aliases || m_aliased > 100 * m_budget.aliases) {
             report(u"yaml.budget"_s, Building::tr("the aliases of this file expand to too many values: write them out"), range);
@@ -366,7 +366,7 @@ void Builder::finish(Frame &frame)
 {
     Node::Data &data = *frame.data;
     const auto weigh = [&](const Node &node) {
-        const auto *child = static_cast<const Node::Data *>(node.identity());
+        const auto *child = node.data();
         data.height = std::max(data.height, child->height + 1);
         data.weight += child->weight;
     };

@@ -144,6 +144,20 @@ Edits setScalar(const Source &source, const Node &root, const Path &path, const 
     return replaceScalar(editor, path, node, value, writing);
 }
 
+Edits replaceWithCollection(const Source &source, const Node &root, const Path &path, const Node &value)
+{
+    const Editor editor(source, root);
+    if (auto refusal = editor.refusal(path))
+        return std::unexpected(*refusal);
+    const Node node = at(root, path);
+    if (node.isMissing())
+        return std::unexpected(missingPlace(path));
+    if (!node.isScalar() || !node.alias().isEmpty() || !node.tag().isEmpty() || node.style() == Style::Literal || node.style() == Style::Folded)
+        return std::unexpected(unsupportedPlace(path));
+    return editor.finish({editor.replace(node.range().begin.offset, node.range().end.offset, flowText(value))}, path,
+                         [&](const Node &, const Node &after) { return after.sameValue(value); });
+}
+
 Edits removeKey(const Source &source, const Node &root, const Path &mapping, const QString &key)
 {
     const Editor editor(source, root);

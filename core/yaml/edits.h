@@ -30,6 +30,8 @@ Path pathAt(const Node &root, int line, int column);
 /// line ends and every other byte. What they give is read back and compared: an edit that would change anything else
 /// is refused. A key that is added counts as text unless `writing` says otherwise. Errors: "edit.missing" (no such place), "edit.unsupported".
 Result<QList<TextEdit>> setScalar(const Source &source, const Node &root, const Path &path, const QString &value, Writing writing = Writing::Keep);
+/// Replaces the scalar at `path` with a list or mapping, written on one line.
+Result<QList<TextEdit>> replaceWithCollection(const Source &source, const Node &root, const Path &path, const Node &value);
 /// Sets a key that may be absent: replaces its scalar or inserts `key: value` as the last entry of the mapping at `path`.
 Result<QList<TextEdit>> setKey(const Source &source, const Node &root, const Path &mapping, const QString &key, const QString &value,
                                Writing writing = Writing::Keep);
@@ -42,7 +44,7 @@ Result<QList<TextEdit>> insertAt(const Source &source, const Node &root, const P
 Result<QList<TextEdit>> removeKey(const Source &source, const Node &root, const Path &mapping, const QString &key);
 Result<QList<TextEdit>> renameKey(const Source &source, const Node &root, const Path &mapping, const QString &key, const QString &newKey);
 /// Appends an entry to the list at `list` (which may be an absent or empty key of a block mapping), in the file's own style. `lines` is the entry as block YAML without indent
-/// ("name: x\ngroups:\n  - a" or "x"); comment lines in front of it come to stand above its dash.
+/// ("name: x\ngroups:\n  - a" or "x"); comment lines in front of it come to stand above its dash. A scalar at `list` becomes the list's other entry.
 Result<QList<TextEdit>> appendItem(const Source &source, const Node &root, const Path &list, const QString &lines);
 /// The same in front of the item that is at `index` now; the list's size means the end.
 Result<QList<TextEdit>> insertItem(const Source &source, const Node &root, const Path &list, qsizetype index, const QString &lines);
@@ -58,6 +60,7 @@ Result<QList<TextEdit>> reorder(const Source &source, const Node &root, const Pa
 Result<QList<TextEdit>> move(const Source &source, const Node &root, const Path &entry, qsizetype to);
 
 /// The scalar as it must be written in `style` to mean the text `value`: quoted when the plain form would change type.
+/// With Style::Flow it can be put between brackets.
 QString writeScalar(const QString &value, Style style = Style::Plain);
 
 /// The bytes after the edits; edits are in ascending order and address the source's bytes.

@@ -3,6 +3,7 @@
 #include "core/yaml/edits.h"
 
 #include "core/yaml/comments.h"
+#include "core/yaml/derived.h"
 #include "core/yaml/editor.h"
 
 #include <algorithm>
@@ -189,7 +190,7 @@ Edits insertAt(const Source &source, const Node &root, const Path &path, const Q
 
 Edits appendItem(const Source &source, const Node &root, const Path &list, const QString &lines)
 {
-    return insertItem(source, root, list, at(root, list).items().size(), lines);
+    return insertItem(source, root, list, asList(at(root, list)).size(), lines);
 }
 
 Edits insertItem(const Source &source, const Node &root, const Path &list, qsizetype index, const QString &lines)
@@ -200,9 +201,9 @@ Edits insertItem(const Source &source, const Node &root, const Path &list, qsize
     const Node node = at(root, list);
     const Node item = read({{}, lines.toUtf8()}).root;
     const bool absent = node.isMissing() && !list.isEmpty() && at(root, parentOf(list)).isMapping() && list.last().index < 0;
-    if ((node.isMissing() && !absent) || index < 0 || index > node.items().size())
+    if ((node.isMissing() && !absent) || index < 0 || index > asList(node).size())
         return std::unexpected(missingPlace(list));
-    if (item.isMissing() || !node.alias().isEmpty() || (!node.isSequence() && !node.isNull() && !absent))
+    if (item.isMissing() || !node.alias().isEmpty() || node.isMapping())
         return std::unexpected(unsupportedPlace(list));
     // Comments in front of the entry stand above its dash.
     QStringList below = lines.trimmed().split(u'\n');
@@ -221,6 +222,11 @@ Edits insertItem(const Source &source, const Node &root, const Path &list, qsize
             return commented ? Edits(std::unexpected(unsupportedPlace(list)))
                              : insertKey(source, root, parentOf(list), list.last().key, u'[' + flowText(item) + u']');
         return insertKey(source, root, parentOf(list), list.last().key, block(0));
+    }
+    if (node.isScalar() && !node.isNull()) {
+        QList<Node> items{node};
+        items.insert(index, item);
+        return commented ? Edits(std::unexpected(unsupportedPlace(list))) : replaceWithCollection(source, root, list, derivedList(node, items));
     }
     const bool flow = node.style() == Style::Flow || editor.insideFlow(list);
     QList<TextEdit> edits;

@@ -136,7 +136,13 @@ bool Node::sameValue(const Node &other) const
 
 const void *Node::identity() const
 {
-    return m_data.get();
+    const bool isDerived = m_data && m_data->marks && m_data->marks->written.m_data;
+    return isDerived ? m_data->marks->written.m_data.get() : m_data.get();
+}
+
+QList<Node> asList(const Node &node)
+{
+    return node.isScalar() && !node.isNull() ? QList{node} : node.items();
 }
 
 namespace {
@@ -144,7 +150,7 @@ namespace {
 const NodeMarks &marksOf(const Node &node)
 {
     static const NodeMarks none;
-    const auto *data = static_cast<const Node::Data *>(node.identity());
+    const auto *data = node.data();
     return data && data->marks ? *data->marks : none;
 }
 

@@ -64,7 +64,8 @@ public:
 
     struct Data;
     explicit Node(std::shared_ptr<const Data> data);
-    /// Address of the shared value: equal for two Nodes of one parse of the same place.
+    const Data *data() const { return m_data.get(); }
+    /// Equal for two Nodes of one parse of the same place, and for the nodes that are derived from them (core/yaml/derived.h).
     const void *identity() const;
 
 private:
@@ -75,5 +76,8 @@ struct Entry {
     Node key;
     Node value;
 };
+
+/// The items of a sequence. A scalar that is not null counts as a list of one.
+QList<Node> asList(const Node &node);
 
 } // namespace csis::yaml

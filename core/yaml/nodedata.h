@@ -13,6 +13,7 @@ struct NodeMarks {
     QString anchor;
     qsizetype begin = -1; ///< where anchor and tag begin; -1 without
     QList<qsizetype> merged; ///< entries that are written elsewhere and taken over by `<<`
+    Node written; ///< of a derived node, the one in the file; never derived itself
 };
 
 struct Node::Data {

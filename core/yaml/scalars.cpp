@@ -120,7 +120,7 @@ QString flowText(const Node &node)
 
 QString writeScalar(const QString &value, Style style)
 {
-    return scalarText(value, style, Writing::Text, false);
+    return scalarText(value, style, Writing::Text, style == Style::Flow);
 }
 
 } // namespace csis::yaml

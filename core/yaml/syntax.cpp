@@ -92,6 +92,22 @@ qsizetype valueBegin(QByteArrayView line)
     return at;
 }
 
+// The lines of a Markdown code fence that are indented like `line`; none if that line is not one of them.
+QList<TextEdit> fenceRemovals(const CheckedText &text, int line)
+{
+    const TextMap &map = *text.map;
+    const auto isFence = [&](int number) {
+        const qsizetype begin = map.lineBegin(number);
+        return QByteArrayView(text.bytes).sliced(begin, map.lineEnd(number) - begin).trimmed().startsWith("```");
+    };
+    QList<TextEdit> removals;
+    for (int i = 0; isFence(line) && i < map.lineCount(); ++i) {
+        if (isFence(i) && map.indentOf(i) == map.indentOf(line))
+            removals.append({map.range(map.lineBegin(i), i + 1 < map.lineCount() ? map.lineBegin(i + 1) : map.lineEnd(i)), {}});
+    }
+    return removals;
+}
+
 } // namespace
 
 std::optional<Fix> quoteValueFix(const Source &source, const CheckedText &text, int line)
@@ -162,6 +178,12 @@ Diagnostic explain(const Source &source, const CheckedText &text, const Complain
         place(complaint.contextAt, complaint.contextAt + 1);
         if (auto fix = closeQuoteFix(source, text, complaint.contextAt))
             diagnostic.fixes.append(*fix);
+        return diagnostic;
+    }
+    if (const QList<TextEdit> removals = fenceRemovals(text, line); !removals.isEmpty()) {
+        diagnostic.message = Syntax::tr("this line is a Markdown code fence, not YAML: remove the lines that begin with three backticks");
+        place(map.lineBegin(line), map.lineEnd(line));
+        diagnostic.fixes.append({Syntax::tr("Remove the code fence"), {{source.file, removals}}});
         return diagnostic;
     }
     if (quoted.begin >= 0 && line == map.lineOf(quoted.end) && at >= quoted.end) {
