@@ -8,6 +8,8 @@
 #include "core/model/registry.h"
 #include "core/yaml/rewrite.h"
 #include "core/config/say.h"
+#include "core/config/singlefileloader.h"
+#include "core/schema/shorthand.h"
 
 
 #include <algorithm>
@@ -79,7 +81,7 @@ void readExecutables(LoadState &state, const QString &file, const yaml::Node &li
         executable.kind = u"executables"_s;
         executable.name = entryName(entry);
         executable.file = file;
-        executable.node = entry;
+        executable.node = schema::longForm(model::executableKind(), entry);
         if (executable.binary.isEmpty())
             executable.binary = executable.displayName.trimmed();
         state.configuration.executables.append(std::move(executable));
@@ -132,14 +134,15 @@ void readBuilderList(LoadState &state, const QString &file, const QString &key, 
         schema::Binder binder(file, found);
         const model::OverlaidNodes origins = state.isSingleFile ? state.origins : nullptr;
         binder.setForeign(origins.get());
-        const std::shared_ptr<model::Builder> builder = builderModel.read(entry, binder);
+        const yaml::Node node = schema::longForm(builderModel.kind(), entry);
+        const std::shared_ptr<model::Builder> builder = builderModel.read(node, binder);
         // The type's absence was said above, in the contract's words.
         found.removeIf([&](const Diagnostic &finding) { return builder->type.isEmpty() && finding.id == "schema.missing-key"_L1 && finding.arguments.value(u"key"_s) == "type"_L1; });
         state.diagnostics += found;
         builder->kind = key;
         builder->name = entryName(entry);
         builder->file = file;
-        builder->node = entry;
+        builder->node = node;
         builder->overlaid = origins;
         state.builders[key].append(builder);
     }
@@ -245,7 +248,7 @@ void readSettings(LoadState &state)
         }
         binder.bind(one, &settings, yaml::withEntries(yaml::Node(), {entry}));
     }
-    if (!places.contains(u"id"_s) && !state.cfgFiles.isEmpty())
+    if (!places.contains(u"id"_s) && !state.cfgFiles.isEmpty() && !misnamedKey(state, u"id"_s))
         state.error(u"schema.missing-key"_s, Say::tr("`id` is missing: set it to a name for the project"), home);
 }
 

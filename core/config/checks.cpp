@@ -221,7 +221,7 @@ QList<Diagnostic> strayKeys(const CachedFile &file)
         const QString &key = entry.key.text();
         if (kind->field(key))
             continue;
-        const QStringList near = didYouMean(key, kind->fieldNames());
+        const QStringList near = kind->keysLike(key);
         QList<Fix> fixes;
         QString message = Say::tr("`%1` is not read in %2/").arg(key, file.folder);
         if (!near.isEmpty()) {

@@ -53,7 +53,7 @@ void FileEditor::remove(const QString &path)
 
 void FileEditor::setList(const QString &path, const QStringList &entries)
 {
-    const qsizetype old = at(path).items().size();
+    const qsizetype old = yaml::asList(at(path)).size();
     for (const QString &entry : entries)
         apply(yaml::appendItem(m_source, m_root, parseDottedPath(path), entry));
     for (qsizetype i = 0; i < old; ++i)

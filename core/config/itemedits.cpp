@@ -6,6 +6,7 @@
 #include "core/config/say.h"
 #include "core/model/registry.h"
 #include "core/model/singlefile.h"
+#include "core/schema/shorthand.h"
 #include "core/yaml/edits.h"
 
 #include <algorithm>
@@ -41,8 +42,12 @@ Result<QList<FileEdit>> renameItem(const Loaded &loaded, const model::ItemRef &r
         const yaml::Node root = loaded.documents.value(mention.where.file).root;
         const Position at = mention.where.range.begin;
         const yaml::Node scalar = yaml::at(root, yaml::pathAt(root, at.line, at.column));
-        if (safeName(scalar.text()) == ref.name)
-            edits[mention.where.file].append({mention.where.range, yaml::writeScalar(name, mention.style)});
+        if (safeName(scalar.text()) != ref.name)
+            continue;
+        const QString text = yaml::writeScalar(name, mention.style == yaml::Style::Plain ? yaml::Style::Flow : mention.style);
+        // One word can stand for a list, but a name with spaces cannot.
+        const bool needsBrackets = mention.isWholeList && !schema::isOneEntry(name);
+        edits[mention.where.file].append({mention.where.range, needsBrackets ? u"[%1]"_s.arg(text) : text});
     }
     QList<FileEdit> files;
     for (auto it = edits.begin(); it != edits.end(); ++it) {

@@ -9,6 +9,8 @@
 #include "core/model/registry.h"
 #include "core/schema/binder.h"
 #include "core/config/say.h"
+#include "core/schema/shorthand.h"
+#include "core/yaml/derived.h"
 
 #include <algorithm>
 #include <functional>
@@ -101,11 +103,11 @@ void bindEntry(const QString &key, const RawEntry &entry, const LoadState &state
     schema::Binder binder(entry.file, out);
     item.overlaid = overlaidNodes(entry);
     binder.setForeign(item.overlaid.get());
-    binder.bind(*model::itemKind(key), &item, entry.node);
+    item.node = schema::longForm(*model::itemKind(key), entry.node);
+    binder.bind(*model::itemKind(key), &item, item.node);
     item.kind = key;
     item.name = canonical;
     item.file = entry.file;
-    item.node = entry.node;
     item.transient = entry.transient;
 }
 
@@ -144,7 +146,7 @@ template<class T> void claimNames(LoadState &state, const QString &key, QList<T>
 /// Tells an item that its text stands elsewhere now.
 void moveTo(model::Item &item, const yaml::Node &node)
 {
-    item.node = node;
+    item.node = yaml::isDerived(item.node) ? schema::longForm(*model::itemKind(item.kind), node) : node;
     if (!item.config.isMissing())
         item.config = node.find(u"config");
 }
@@ -159,7 +161,7 @@ void moveTo(model::Instance &instance, const yaml::Node &node)
     moveTo(static_cast<model::Item &>(instance), node);
     if (instance.storages.isEmpty())
         return;
-    const yaml::Node list = node.find(u"storages");
+    const yaml::Node list = instance.node.find(u"storages");
     for (qsizetype i = 0; i < instance.storages.size(); ++i)
         instance.storages[i].node = list.items().at(i);
 }
@@ -246,7 +248,7 @@ private:
                     || textOf(m_file.before.bytes, old) != textOf(m_file.bytes, stretch))
                     continue;
                 if constexpr (std::is_same_v<T, model::Instance>) {
-                    const qsizetype mounts = node.find(u"storages").items().size();
+                    const qsizetype mounts = yaml::asList(node.find(u"storages")).size();
                     if (mounts != m_before->items.at(i).storages.size()
                         || (!m_before->settled.isEmpty() && mounts != m_before->settled.at(i).storages.size()))
                         continue;

@@ -3,6 +3,7 @@
 #include "core/config/loader.h"
 
 #include "core/base/names.h"
+#include "core/base/plainmessage.h"
 #include "core/config/impliedvalues.h"
 #include "core/config/loadstate.h"
 #include "core/config/singlefileloader.h"
@@ -205,6 +206,23 @@ void takeBuilders(LoadState &state)
     }
 }
 
+void reportNoSettings(LoadState &state)
+{
+    const SourceTree &tree = state.tree;
+    const QString message = u"Failed to read configuration from %1/cfg"_s.arg(tree.root);
+    QString cause;
+    if (!tree.misnamedFile.isEmpty())
+        cause = Say::tr("A project's file must be named %1. Rename %2.").arg(model::singleFile, tree.misnamedFile);
+    else if (!tree.enclosingProject.isEmpty())
+        cause = Say::tr("This directory is inside the project %1. Run the command there, or pass `--root-dir %1`.").arg(tree.enclosingProject);
+    state.error(u"tree.no-cfg"_s, cause.isEmpty() ? message : u"%1. %2"_s.arg(message, cause),
+                {tree.misnamedFile.isEmpty() ? u"cfg"_s : tree.misnamedFile, {}});
+    setPlainMessage(state.diagnostics.last(),
+                    cause.isEmpty() ? Say::tr("%1 has neither %2 nor files in cfg/. Create a project with `init-config`, or select one with --root-dir.")
+                                          .arg(tree.root, model::singleFile)
+                                    : cause);
+}
+
 /// Everything between the documents and the configuration.
 void readAll(LoadState &state)
 {
@@ -346,7 +364,7 @@ Loaded Loader::load(const SourceTree &written, const LoadOptions &options)
     if (tree.files.contains(model::singleFile) && !options.overlays.contains(model::singleFile))
         checkSingleFile(state);
     if (state.cfgFiles.isEmpty())
-        state.error(u"tree.no-cfg"_s, u"Failed to read configuration from %1/cfg"_s.arg(tree.root), {u"cfg"_s, {}});
+        reportNoSettings(state);
 
     const auto opened = openMarkers(state);
     const auto begin = [&](LoadState &one) {

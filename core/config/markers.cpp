@@ -8,6 +8,8 @@
 #include "core/config/say.h"
 #include "core/model/registry.h"
 #include "core/schema/scalars.h"
+#include "core/schema/shorthand.h"
+#include "core/yaml/derived.h"
 #include "core/secrets/markers.h"
 #include "core/yaml/rewrite.h"
 
@@ -75,7 +77,10 @@ private:
             return {node, node};
         const yaml::Node opened = yaml::withText(node, *plain);
         m_values.insert(opened.identity(), {publicity, text});
-        if (publicity == Publicity::Shape)
+        // Generated files have the long form, and no place for the marker of the short one.
+        if (field && field->shorthand && field->type != schema::FieldType::Any && yaml::isDerived(field->shorthand->expand(opened).value_or(yaml::Node())))
+            m_odd.append({node.range(), key, *plain, {}, true});
+        else if (publicity == Publicity::Shape)
             keepShaped(path, key, properForm(*field, *plain).value_or(QString()), *plain, node);
         return {opened, publicity == Publicity::Hidden ? node : opened};
     }
@@ -130,7 +135,8 @@ private:
     const schema::Field *fieldAt(const QList<schema::PathPart> &path, const QString &key) const
     {
         const schema::Kind *kind = m_document ? schema::kindAt(*m_document, m_root, path) : nullptr;
-        return kind ? kind->field(key) : nullptr;
+        const schema::Field *field = kind ? kind->field(key) : nullptr;
+        return field ? &schema::scalarField(*field) : nullptr;
     }
 
     static Publicity publicityOf(const schema::Field *field, const QString &key)
@@ -206,7 +212,13 @@ public:
     /// What stands in the place of a number and is none may be anything, so no message shows it.
     void judge(const OddValue &odd)
     {
-        if (!odd.proper.isEmpty()) {
+        if (odd.isShorthand) {
+            m_state.error(u"secrets.spelling"_s,
+                          Say::tr("`%1` is encrypted in a short form, which generated files do not have; write the long form, such as a number "
+                                  "without a unit, or do not encrypt it")
+                              .arg(odd.key),
+                          {m_file, odd.range});
+        } else if (!odd.proper.isEmpty()) {
             m_state.error(u"secrets.spelling"_s,
                           Say::tr("`%1` is encrypted in a form that generated files do not have; write a plain number, true or false, or the "
                                   "choice as it is listed, and encrypt that")

@@ -35,6 +35,7 @@ struct OddValue {
     QString key;
     QString plain;
     QString proper; ///< as it has to be written; empty when it is none
+    bool isShorthand = false;
 };
 
 /// The two faces of a document with encrypted values.

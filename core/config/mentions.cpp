@@ -4,6 +4,7 @@
 
 #include "core/base/names.h"
 #include "core/model/registry.h"
+#include "core/schema/shorthand.h"
 #include "core/template/syntax.h"
 
 #include <algorithm>
@@ -67,11 +68,12 @@ private:
     void value(const schema::Field &field, const yaml::Node &node, const QString &key)
     {
         if ((field.isReference() && mayName(field.refersTo)) || switchNames(key)) {
-            check(node, key);
+            check(node, key, field.isList());
             for (const yaml::Node &one : node.items())
                 check(one, key);
         } else if (field.type == schema::FieldType::ObjectList) {
-            for (const yaml::Node &one : node.items()) {
+            const yaml::Node list = schema::longForm(field, node);
+            for (const yaml::Node &one : list.items()) {
                 if (const schema::Kind *inner = schema::entryKind(field, one))
                     mapping(*inner, one, key + u'.');
             }
@@ -94,13 +96,13 @@ private:
         return key.startsWith("config.apply_"_L1) && m_item.kind.endsWith("_builders"_L1);
     }
 
-    void check(const yaml::Node &scalar, const QString &key)
+    void check(const yaml::Node &scalar, const QString &key, bool isWholeList = false)
     {
         if (!scalar.isScalar())
             return;
         const bool isWritten = names(scalar.text());
         if (isWritten || (templates::isTemplate(scalar.text()) && becomesName(scalar)))
-            m_found.append({{m_file, scalar.range()}, scalar.style(), m_from, key, !isWritten});
+            m_found.append({{m_file, scalar.range()}, scalar.style(), m_from, key, !isWritten, isWholeList});
     }
 
     bool names(const QString &text) const { return m_names.contains(safeName(text)); }

@@ -13,6 +13,7 @@ struct Mention {
     model::ItemRef from; ///< the item that refers; no name for global settings
     QString key;         ///< its key, dotted below the first level
     bool byTemplate = false; ///< the text there is a template that becomes the name: no place to write another name at
+    bool isWholeList = false; ///< the scalar stands for a list of one
 };
 
 /// Every reference to an item, in the order of files and lines, config.apply_… and overlays included; the item's own name

@@ -117,7 +117,7 @@ auto named(QList<RawEntry> &entries, const QString &name)
     if (same != entries.end())
         return same;
     return std::ranges::find_if(entries, [&](const RawEntry &entry) {
-        return std::ranges::any_of(entry.node.find(u"aliases").items(), [&](const yaml::Node &alias) { return safeName(alias.text()) == safe; });
+        return std::ranges::any_of(yaml::asList(entry.node.find(u"aliases")), [&](const yaml::Node &alias) { return safeName(alias.text()) == safe; });
     });
 }
 

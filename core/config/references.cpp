@@ -5,9 +5,11 @@
 #include "core/config/loadstate.h"
 
 #include "core/base/names.h"
+#include "core/config/misplacedtype.h"
 #include "core/model/registry.h"
 #include "core/schema/binder.h"
 #include "core/config/say.h"
+#include "core/config/singlefileloader.h"
 
 
 #include <QVarLengthArray>
@@ -90,6 +92,8 @@ void Resolver::unresolved(const model::Item &item, const QString &field, const Q
 {
     if (value.startsWith("ENC[age:"_L1, Qt::CaseInsensitive) || mayBeLost(kind, value))
         return; // it could not be opened, or read, which was said
+    if (const yaml::Entry *list = misnamedKey(m_state, kind); list && std::ranges::contains(list->value.items(), safeName(value), entryName))
+        return; // it is declared, in a list whose key was reported
     auto hint = m_hints.find(kind + u'\n' + value);
     if (hint == m_hints.end()) {
         QStringList names;
@@ -157,6 +161,10 @@ QString Resolver::owner(const model::Item &item, const QString &value, const QSt
                       {item.file, namePlace(item.node)});
         setPlainMessage(m_state.diagnostics.last(), Say::tr("'%1' has no `type`, and `%2` has no default.").arg(item.name, kind));
         return {};
+    }
+    if (std::optional<Diagnostic> misplaced = misplacedType(item, value)) {
+        m_state.diagnostics.append(std::move(*misplaced));
+        return value;
     }
     return reference(item, u"type"_s, kind, value,
                      [&] { return u"%1 builder '%2' specified for '%3' not configured"_s.arg(singular, value, item.name); });

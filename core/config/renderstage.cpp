@@ -102,7 +102,7 @@ void LoadState::setUnread(const QString &list, const QList<RawEntry> &entries)
             world.unread.insert(name, one);
     }
     for (const RawEntry &entry : entries) {
-        const QList<yaml::Node> aliases = entry.node.find(u"aliases").items();
+        const QList<yaml::Node> aliases = yaml::asList(entry.node.find(u"aliases"));
         for (const yaml::Node &alias : aliases) {
             if (const QString name = safeName(alias.text()); !name.isEmpty() && !world.unread.contains(name))
                 world.unread.insert(name, world.unread.value(entryName(entry.node)));

@@ -29,7 +29,7 @@ Result<QList<FileEdit>> renameKeepingResource(const Loaded &loaded, const QMap<Q
     const model::Item &declared = *loaded.configuration->item(item);
     const QString key = u"moved_from"_s;
     const yaml::Node earlier = declared.node.find(key);
-    if (std::ranges::any_of(earlier.items(),
+    if (std::ranges::any_of(yaml::asList(earlier),
                             [&](const yaml::Node &node) { return safeName(node.text()) == item.name; }))
         return edits;
 

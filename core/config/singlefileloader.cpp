@@ -59,12 +59,15 @@ yaml::Node withWrittenKeys(const yaml::Node &implied, const yaml::Node &written,
     return yaml::withEntries(implied, entries);
 }
 
-void reportForeignKey(LoadState &state, const yaml::Node &key)
+bool needsDirectories(const QString &key)
 {
-    const bool needsDirectories =
-        model::itemKeys().contains(key.text()) || model::documentKind(u"cfg")->field(key.text());
+    return model::itemKeys().contains(key) || model::documentKind(u"cfg")->field(key);
+}
+
+void reportForeignKey(LoadState &state, const yaml::Node &written, const yaml::Node &key)
+{
     const Location where{model::singleFile, key.range()};
-    if (needsDirectories) {
+    if (needsDirectories(key.text())) {
         state.error(u"project.implied"_s,
                     Say::tr("A single-file project cannot declare `%1`. Remove it, run `cs-image-system "
                             "write-defaults`, and declare it in the files that this creates.")
@@ -72,9 +75,9 @@ void reportForeignKey(LoadState &state, const yaml::Node &key)
                     where);
         return;
     }
-    const QStringList near = didYouMean(key.text(), model::singleFileKind().fieldNames());
+    const QStringList near = model::singleFileKind().keysLike(key.text());
     QList<Fix> fixes;
-    if (!near.isEmpty())
+    if (!near.isEmpty() && !written.entry(near.first()))
         fixes.append(schema::replaceFix(Say::tr("Rename to '%1'").arg(near.first()), where.file, where.range,
                                         near.first()));
     state.report(u"schema.unknown-key"_s, Severity::Error,
@@ -114,17 +117,32 @@ void checkSingleFile(LoadState &state)
         return;
     }
     const yaml::Node &written = state.file(model::singleFile).document.root;
-    const schema::Kind &own = model::singleFileKeysKind();
+    schema::Kind own = model::singleFileKeysKind();
+    for (schema::Field &field : own.fields)
+        field.required = field.required && !misnamedKey(state, field.name);
     schema::Binder binder(model::singleFile, state.diagnostics);
     binder.bind(own, nullptr, entriesWhere(written, [&](const QString &key) { return own.field(key); }));
     for (const yaml::Entry &entry : written.entries()) {
         const QString &key = entry.key.text();
         if (!model::singleFileKind().field(key))
-            reportForeignKey(state, entry.key);
+            reportForeignKey(state, written, entry.key);
         else if (model::singleFileLists().contains(key) && !entry.value.isNull() && !entry.value.isSequence())
             state.error(u"items.shape"_s, Say::tr("`%1` must be a list of entries").arg(key),
                         {model::singleFile, entry.value.range()});
     }
+}
+
+const yaml::Entry *misnamedKey(const LoadState &state, const QString &key)
+{
+    if (!state.isSingleFile)
+        return nullptr;
+    const schema::Kind &kind = model::singleFileKind();
+    for (const yaml::Entry &entry : state.document(model::singleFile).entries()) {
+        const QString &written = entry.key.text();
+        if (!kind.field(written) && !needsDirectories(written) && kind.keysLike(written).value(0) == key)
+            return &entry;
+    }
+    return nullptr;
 }
 
 yaml::Node singleFileSettings(LoadState &state, const QString &file)

@@ -19,6 +19,9 @@ bool declaresDefaults(const QByteArray &bytes);
 
 /// Reports unknown and invalid keys of the single file, or that it exists beside configuration directories.
 void checkSingleFile(LoadState &state);
+/// The entry of the single file that is reported as a misnamed `key`, or null. Its absence needs no other
+/// error.
+const yaml::Entry *misnamedKey(const LoadState &state, const QString &key);
 /// What the single file or its implied values contribute to the settings and builders.
 yaml::Node singleFileSettings(LoadState &state, const QString &file);
 /// The entries of a list, with their implied keys.

@@ -9,6 +9,9 @@
 #include "core/model/singlefile.h"
 
 #include <QCryptographicHash>
+#include <QRegularExpression>
+
+#include <algorithm>
 
 using namespace Qt::StringLiterals;
 
@@ -22,6 +25,25 @@ void readInto(SourceTree &tree, const Files &files, const QString &path, const Q
         tree.files.insert(key, std::move(*bytes));
     else
         tree.unreadable.insert(key, bytes.error());
+}
+
+bool hasSettings(const Files &files, const QString &root)
+{
+    const QString cfg = root + u"/cfg"_s;
+    return files.isFile(root + u'/' + model::singleFile)
+        || (files.isFolder(cfg) && std::ranges::any_of(files.list(cfg, false).value_or(QStringList()), isYaml));
+}
+
+void findMeantProject(SourceTree &tree, const Files &files)
+{
+    static const QRegularExpression similar(uR"(/(\.?csis(\.ya?ml)(\.txt)?)\z)"_s, QRegularExpression::CaseInsensitiveOption);
+    const QStringList found = files.list(tree.root, false).value_or(QStringList()).filter(similar);
+    tree.misnamedFile = similar.match(found.value(0)).captured(1);
+    for (QString above = tree.root; tree.enclosingProject.isEmpty() && above.lastIndexOf(u'/') > 0;) {
+        above.truncate(above.lastIndexOf(u'/'));
+        if (hasSettings(files, above))
+            tree.enclosingProject = above;
+    }
 }
 
 } // namespace
@@ -109,6 +131,8 @@ Result<SourceTree> readTree(const Files &files, const QString &root, const QStri
         if (!hasDirectories || (bytes && declaresDefaults(*bytes)))
             readInto(tree, files, base + model::singleFile, model::singleFile);
     }
+    if (!hasSettings(files, tree.root))
+        findMeantProject(tree, files);
     readFolder(u"meta-state"_s, true, false);
     if (files.isFile(base + stateReportFile))
         readInto(tree, files, base + stateReportFile, stateReportFile);

@@ -101,6 +101,8 @@ private:
             if (kind == yaml::NodeKind::Scalar) {
                 if (key == "name"_L1)
                     checkName(entry.value);
+                if (key == "aliases"_L1 && isItemName() && !entry.value.isNull())
+                    checkAlias(entry.value);
                 visitScalar(entry.value);
             } else {
                 if (kind == yaml::NodeKind::Missing && key == "name"_L1)

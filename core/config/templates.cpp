@@ -111,7 +111,7 @@ bool Templates::mayBeEncrypted(const At &at) const
 {
     using enum schema::FieldType;
     return !at.field || !(at.field->isReference() || at.field->type == Integer || at.field->type == Boolean
-        || at.field->type == Choice);
+        || at.field->type == Choice || (at.field->shorthand && at.field->object));
 }
 
 yaml::Node Templates::sequence(const yaml::Node &node, const At &at)

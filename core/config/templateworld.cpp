@@ -7,6 +7,7 @@
 #include "core/config/naming.h"
 #include "core/model/registry.h"
 #include "core/schema/scalars.h"
+#include "core/schema/shorthand.h"
 #include "core/secrets/markers.h"
 
 #include <algorithm>
@@ -256,11 +257,12 @@ Value TemplateWorld::valueOf(const yaml::Node &node, const TemplatePlace &place,
         own.file = *other;
         return valueOf(node, own, field);
     }
-    if (node.isScalar())
-        return scalar(node, place, field);
-    if (node.isMissing())
+    const yaml::Node meant = field && !isTemplate(node) ? schema::longForm(*field, node) : node;
+    if (meant.isScalar())
+        return scalar(meant, place, field);
+    if (meant.isMissing())
         return Value::None();
-    Value value(templates::ThingPtr(std::make_shared<NodeThing>(*this, node, place, field)));
+    Value value(templates::ThingPtr(std::make_shared<NodeThing>(*this, meant, place, field)));
     value.origins = {{Origin::Kind::File, {}, {place.file, node.range()}}};
     return value;
 }
@@ -290,7 +292,8 @@ Value TemplateWorld::reference(const schema::Field &field, const QString &writte
 
 Value TemplateWorld::reference(const schema::Field &field, const yaml::Node &written, const TemplatePlace &place) const
 {
-    const Value name = valueOf(written, place, &field);
+    static const schema::Field text; // `field` may be a list, of which this is one entry
+    const Value name = valueOf(written, place, &text);
     if (!name.text() && !name.isNone())
         return Missing{Absence::Key, field.name, {}};
     Value target = reference(field, name.text() ? *name.text() : QString());

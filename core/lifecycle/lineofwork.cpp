@@ -22,7 +22,7 @@ Declarations declarationsIn(const QMap<QString, QByteArray> &files)
             for (qsizetype i = 0; i < entries.size(); ++i) {
                 Declaration declaration{file, i};
                 for (const yaml::Node &name :
-                     entries[i].find(u"moved_from").items() + entries[i].find(u"aliases").items())
+                     yaml::asList(entries[i].find(u"moved_from")) + yaml::asList(entries[i].find(u"aliases")))
                     declaration.earlierNames.append(safeName(name.text()));
                 if (entries[i].find(u"state").text().toLower() != "destroyed"_L1)
                     found.insert({kind, safeName(entries[i].find(u"name").text())}, declaration);

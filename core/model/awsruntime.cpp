@@ -55,7 +55,7 @@ const Kind &awsCredentialsKind()
         Describe<AwsCredentials>({.key = u"credentials"_s, .singular = Say::tr("AWS credentials"),
                                   .doc = Say::tr("How to sign in to AWS. Prefer a profile to storing keys in the project.")})
             .add(&AwsCredentials::profileName,
-                 {.name = u"profile_name"_s, .mayBeEncrypted = false, .doc = Say::tr("Profile of the AWS configuration.")})
+                 {.name = u"profile_name"_s, .mayBeEncrypted = false, .doc = Say::tr("Profile of the AWS configuration."), .synonyms = {u"profile"_s}})
             .add(&AwsCredentials::accessKeyId, {.name = u"aws_access_key_id"_s, .secret = true, .doc = Say::tr("Static access key.")})
             .add(&AwsCredentials::secretAccessKey,
                  {.name = u"aws_secret_access_key"_s, .secret = true, .doc = Say::tr("Static secret key.")})
@@ -102,7 +102,8 @@ const Kind &awsNetworkingKind()
                                  .doc = Say::tr("The network that instances and mount targets join.")})
             .add(&AwsNetworking::name, {.name = u"name"_s, .effect = Effect::Documentation, .doc = Say::tr("Display name. Defaults to the VPC ID.")})
             .add(&AwsNetworking::network, {.name = u"network"_s, .defaultText = u"default"_s,
-                                           .doc = Say::tr("ID of the VPC. With `default`, the VPC of the default subnet is used.")})
+                                           .doc = Say::tr("ID of the VPC. With `default`, the VPC of the default subnet is used."),
+                                           .synonyms = {u"vpc"_s, u"vpc_id"_s}})
             .object(&AwsNetworking::subnets,
                     {.name = u"subnets"_s, .type = FieldType::ObjectList,
                      .doc = Say::tr("At least one subnet, one of them the default.")},
@@ -131,7 +132,8 @@ const Kind &awsRuntimeKind()
                .doc = Say::tr("Default EC2 instance type."),
                .check = [](const QString &name, const QString &value) {
                    return value.trimmed().isEmpty() ? Say::tr("runtime '%1': default_machine_type must not be empty").arg(name) : QString();
-               }})
+               },
+               .synonyms = {u"machine_type"_s, u"instance_type"_s, u"default_instance_type"_s}})
             .add(&AwsRuntime::region, {.name = u"region"_s, .required = true, .doc = Say::tr("AWS region.")})
             .add(&AwsRuntime::accountId, {.name = u"account_id"_s, .effect = Effect::Gate,
                                           .doc = Say::tr("AWS account ID. Credentials for any other account are rejected.")})

@@ -42,7 +42,8 @@ const Kind &backupKind()
                   .defaultText = u"14"_s,
                   .doc = Say::tr(
                       "How long EBS keeps a snapshot, and S3 an old version. EFS keeps backups for 35 days."),
-                  .check = checkKeepDays})
+                  .check = checkKeepDays,
+                  .synonyms = {u"retention"_s, u"retention_days"_s, u"keep"_s, u"days"_s}})
             .add(&Backup::everyHours,
                  {.name = u"every_hours"_s,
                   .type = FieldType::Integer,

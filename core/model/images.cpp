@@ -3,6 +3,7 @@
 #include "core/model/images.h"
 
 #include "core/model/describecommon.h"
+#include "core/model/shorthands.h"
 
 using namespace Qt::StringLiterals;
 
@@ -53,8 +54,10 @@ Describe<ImageRuntime> imageRuntime(bool ofBase)
         .checked(bakeValue(u"tags"_s, Say::tr("More tags of the baked AMI.")))
         .checked(bakeValue(u"tests"_s, Say::tr("Tests in the bake, which replace the image's on this runtime.")));
     if (ofBase) {
+        Field diskSize = bakeValue(u"default_primary_disk_size"_s, Say::tr("Size in GiB of the baked root volume."));
+        diskSize.shorthand = sizeShorthand();
         d.checked(bakeValue(u"image_id"_s, Say::tr("The AMI that a bake starts from.")))
-            .checked(bakeValue(u"default_primary_disk_size"_s, Say::tr("Size in GiB of the baked root volume.")));
+            .checked(diskSize);
     }
     return d;
 }
@@ -167,7 +170,8 @@ const Kind &osBuilderKind()
                       .doc = Say::tr("Finds the AMI that a bake starts from, by the EC2 filters under `filters`. Replaces stock_image for bakes.")})
             .checked({.name = u"config_username"_s, .effect = Effect::Build, .doc = Say::tr("The SSH user of the AMI that a bake starts from.")})
             .checked({.name = u"default_primary_disk_size"_s, .type = FieldType::Any, .effect = Effect::Build,
-                      .doc = Say::tr("Size in GiB of the baked root volume. The default is that of the source AMI.")})
+                      .doc = Say::tr("Size in GiB of the baked root volume. The default is that of the source AMI."),
+                      .shorthand = sizeShorthand()})
             .checked({.name = u"auto_update"_s, .type = FieldType::Any, .effect = Effect::Build,
                       .doc = Say::tr("If true, the default of update.policy is full.")})
             .checked(testsField(Effect::Build))
@@ -263,7 +267,8 @@ const Kind &imageKind()
             .add(&Image::architecture,
                  {.name = u"architecture"_s, .effect = Effect::Gate, .doc = Say::tr("x86_64 or arm64. Validation compares it with the instance types.")})
             .add(&Image::primaryDiskSize, {.name = u"primary_disk_size"_s, .type = FieldType::Integer,
-                                           .doc = Say::tr("Size in GiB of the root volume of its bakes, and of instances that are launched from a stock image.")})
+                                           .doc = Say::tr("Size in GiB of the root volume of its bakes, and of instances that are launched from a stock image."),
+                                           .shorthand = sizeShorthand(), .synonyms = {u"disk_size"_s, u"root_volume_size"_s}})
             .add(&Image::retention, {.name = u"retention"_s, .type = FieldType::Any, .effect = Effect::Gate,
                                      .doc = Say::tr("How many builds are kept: {keep: number}.")})
             .add(&Image::release, {.name = u"release"_s, .type = FieldType::Any, .effect = Effect::Gate,

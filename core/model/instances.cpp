@@ -3,6 +3,7 @@
 #include "core/model/instances.h"
 
 #include "core/model/describeremoval.h"
+#include "core/model/shorthands.h"
 
 using namespace Qt::StringLiterals;
 
@@ -26,11 +27,13 @@ const Kind &storageMappingKind()
         Describe<StorageMapping>({.key = u"storages"_s, .singular = Say::tr("attachment"),
                                   .doc = Say::tr("A storage on an instance, and where it is mounted.")})
             .add(&StorageMapping::storage, {.name = u"name"_s, .type = FieldType::Reference, .required = true,
-                                            .refersTo = u"storages"_s, .doc = Say::tr("The storage.")})
+                                            .refersTo = u"storages"_s, .doc = Say::tr("The storage."),
+                                            .synonyms = {u"storage"_s, u"volume"_s, u"disk"_s}})
             .add(&StorageMapping::type, {.name = u"type"_s, .type = FieldType::Reference, .defaultText = u"default"_s,
                                          .refersTo = u"storage_builders"_s, .doc = Say::tr("Follows the storage's builder.")})
             .add(&StorageMapping::mountPoint, {.name = u"mount_point"_s, .defaultText = u"/mnt/storage"_s,
-                                               .doc = Say::tr("Absolute path on the instance.")})
+                                               .doc = Say::tr("Absolute path on the instance."),
+                                               .synonyms = {u"mount"_s, u"path"_s, u"mount_path"_s, u"mount_at"_s, u"target"_s}})
             .add(&StorageMapping::minSize, {.name = u"min_size"_s, .type = FieldType::Integer, .defaultText = u"100"_s,
                                             .effect = Effect::None, .doc = Say::tr("Accepted; the roots do not read it."),
                                             .governedBy = Say::tr("a disk's size is its `size:` or its builder's")})
@@ -85,15 +88,19 @@ const Kind &instanceKind()
             .add(&Instance::runtime, {.name = u"runtime"_s, .type = FieldType::Reference, .defaultText = u"default"_s,
                                       .refersTo = u"runtime_builders"_s, .doc = Say::tr("The runtime of its builder. Only the builder's `runtime` decides where it is launched.")})
             .add(&Instance::machineType, {.name = u"machine_type"_s,
-                                          .doc = Say::tr("EC2 instance type; by default the runtime's.")})
+                                          .doc = Say::tr("EC2 instance type; by default the runtime's."),
+                                          .synonyms = {u"instance_type"_s, u"instance_size"_s, u"machine_size"_s, u"flavor"_s}})
             .add(&Instance::rootVolumeSize,
                  {.name = u"root_volume_size"_s, .type = FieldType::Integer,
-                  .doc = Say::tr("Size of the root volume in GiB; by default the image's. It can grow, but not shrink.")})
+                  .doc = Say::tr("Size of the root volume in GiB; by default the image's. It can grow, but not shrink."),
+                  .shorthand = sizeShorthand(), .synonyms = {u"disk_size"_s, u"root_size"_s, u"root_disk_size"_s, u"volume_size"_s, u"root_volume"_s}})
             .custom({.name = u"storages"_s, .type = FieldType::ObjectList, .doc = Say::tr("What is attached, and where."),
+                     .shorthand = attachmentShorthand(), .synonyms = {u"volumes"_s, u"volume"_s, u"disks"_s, u"mounts"_s},
                      .object = [] { return &storageMappingKind(); }},
                     readStorages)
             .add(&Instance::availabilityZone, {.name = u"availability_zone"_s, .effect = Effect::Gate,
-                                               .doc = Say::tr("Checked against the runtime's subnet and the storages; not passed on.")})
+                                               .doc = Say::tr("Checked against the runtime's subnet and the storages; not passed on."),
+                                               .synonyms = {u"zone"_s, u"az"_s}})
             .add(&Instance::ephemeral, {.name = u"ephemeral"_s, .type = FieldType::Boolean, .defaultText = u"false"_s,
                                         .doc = Say::tr("Launched, checked and destroyed within one run.")})
             .add(&Instance::onFailure, {.name = u"on_failure"_s, .type = FieldType::Choice, .choices = {u"keep"_s, u"teardown"_s},
@@ -109,7 +116,8 @@ const Kind &instanceKind()
                                                          "exists.")})
             .object(&Instance::schedule, {.name = u"schedule"_s, .type = FieldType::Object,
                                           .doc = Say::tr("When AWS starts and stops the instance.")}, scheduleKind)
-            .add(&Instance::userdata, {.name = u"userdata"_s, .doc = Say::tr("Shell lines at the end of the launch script.")})
+            .add(&Instance::userdata, {.name = u"userdata"_s, .doc = Say::tr("Shell lines at the end of the launch script."),
+                                      .synonyms = {u"script"_s, u"startup_script"_s}})
             .checked({.name = u"groups"_s, .type = FieldType::TextList,
                       .retired = u"Instance '%1' declares 'groups'; V2 removed per-instance groups (and the ALL magic value): the "
                                  "owning group lives on the instance image (DESIGN \u00a73F2, rev 12). Set 'group:' on the image "

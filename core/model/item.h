@@ -50,7 +50,7 @@ struct Item {
     Tags tags;
     yaml::Node config;
     QString file;         ///< where it was declared, relative to the root
-    yaml::Node node;      ///< its mapping, with ranges
+    yaml::Node node;      ///< its mapping, with ranges; shorthands are in their long form
     bool transient = false; ///< declared by an overlay only
     OverlaidNodes overlaid; ///< what does not stand in `file`
     /// Of the text that it was read from: the same in two items says that no other text was read between them, wherever it

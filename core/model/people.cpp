@@ -3,6 +3,7 @@
 #include "core/model/people.h"
 
 #include "core/model/describecommon.h"
+#include "core/model/shorthands.h"
 #include "core/schema/scalars.h"
 
 using namespace Qt::StringLiterals;
@@ -92,7 +93,8 @@ const Kind &groupKind()
             .add(&Group::isDefault, {.name = u"is_default"_s, .type = FieldType::Boolean, .defaultText = u"false"_s,
                                      .effect = Effect::Load, .doc = Say::tr("What a reference to the default group means.")})
             .add(&Group::members, {.name = u"members"_s, .type = FieldType::ReferenceList, .refersTo = u"users"_s,
-                                   .effect = Effect::Identity, .doc = Say::tr("Users that belong to it.")})
+                                   .effect = Effect::Identity, .doc = Say::tr("Users that belong to it."),
+                                   .synonyms = {u"users"_s}})
             .add(&Group::admins, {.name = u"admins"_s, .type = FieldType::ReferenceList, .refersTo = u"users"_s,
                                   .effect = Effect::Identity, .doc = Say::tr("Users who administer its instances.")})
             .add(&Group::inBoth, {.name = u"in_both"_s, .type = FieldType::Boolean, .effect = Effect::Identity,
@@ -147,7 +149,9 @@ const Kind &userKind()
                      .doc = Say::tr("User ID on every instance, at least 1024. Required for a posix user.")},
                     readUid)
             .add(&User::publicKeys, {.name = u"public_keys"_s, .type = FieldType::TextList, .effect = Effect::Identity,
-                                     .doc = Say::tr("OpenSSH public keys, installed on the instances of a stock image.")})
+                                     .doc = Say::tr("OpenSSH public keys, installed on the instances of a stock image."),
+                                     .shorthand = publicKeyShorthand(),
+                                     .synonyms = {u"ssh_keys"_s, u"ssh_key"_s, u"keys"_s, u"key"_s, u"authorized_keys"_s, u"ssh_authorized_keys"_s, u"ssh_public_key"_s}})
             .add(&User::movedFrom, {.name = u"moved_from"_s, .type = FieldType::TextList, .effect = Effect::Identity,
                                     .doc = Say::tr("Earlier names. The account and its home are renamed, and keep their files.")})
             .add(&User::isServiceAccount, {.name = u"is_service_account"_s, .type = FieldType::Boolean, .defaultText = u"false"_s,

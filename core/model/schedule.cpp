@@ -3,6 +3,7 @@
 #include "core/model/schedule.h"
 
 #include "core/model/describecommon.h"
+#include "core/model/shorthands.h"
 
 #include <QRegularExpression>
 
@@ -16,7 +17,8 @@ QString checkTimeOfDay(const QString &name, const QString &value)
     static const QRegularExpression time(uR"(\A([01]?[0-9]|2[0-3]):[0-5][0-9]\z)"_s);
     if (time.match(value).hasMatch())
         return {};
-    return Say::tr("instance '%1': '%2' is not a time of day; write hours and minutes, such as \"19:00\"")
+    return Say::tr(
+               "instance '%1': '%2' is not a time of day; write hours and minutes, such as \"19:00\" or 7pm")
         .arg(name, value);
 }
 
@@ -38,21 +40,24 @@ const Kind &scheduleKind()
             .add(&Schedule::start, {.name = u"start"_s,
                                     .mayBeEncrypted = false,
                                     .doc = Say::tr("Time of day to start it, such as \"08:00\"."),
-                                    .check = checkTimeOfDay})
+                                    .check = checkTimeOfDay,
+                                    .shorthand = timeShorthand()})
             .add(&Schedule::stop,
                  {.name = u"stop"_s,
                   .mayBeEncrypted = false,
                   .doc = Say::tr("Time of day to stop it. A time before `start` means the next day."),
-                  .check = checkTimeOfDay})
-            .add(&Schedule::days,
-                 {.name = u"days"_s,
-                  .type = FieldType::TextList,
-                  .choices = weekdays(),
-                  .mayBeEncrypted = false,
-                  .doc = Say::tr("Days of the week, from mon to sun; by default every day.")})
+                  .check = checkTimeOfDay,
+                  .shorthand = timeShorthand()})
+            .add(&Schedule::days, {.name = u"days"_s,
+                                   .type = FieldType::TextList,
+                                   .choices = weekdays(),
+                                   .mayBeEncrypted = false,
+                                   .doc = Say::tr("Days of the week, from mon to sun; by default every day."),
+                                   .shorthand = daysShorthand()})
             .add(&Schedule::timeZone, {.name = u"time_zone"_s,
                                        .required = true,
-                                       .doc = Say::tr("IANA time zone, such as Europe/Berlin or UTC.")})
+                                       .doc = Say::tr("IANA time zone, such as Europe/Berlin or UTC."),
+                                       .synonyms = {u"tz"_s, u"zone"_s}})
             .done();
     return kind;
 }

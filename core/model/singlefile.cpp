@@ -8,6 +8,8 @@
 
 #include <QRegularExpression>
 
+#include <algorithm>
+
 using namespace Qt::StringLiterals;
 
 namespace csis::model {
@@ -22,6 +24,15 @@ schema::Check looksLike(const QString &pattern, const QString &example)
                    ? QString()
                    : Say::tr("'%1' is not valid here; write a plain value such as %2").arg(value, example);
     };
+}
+
+QString checkRegion(const QString &name, const QString &value)
+{
+    if (const QString region = regionOfZone(value); !region.isEmpty())
+        return Say::
+            tr("'%1' is an availability zone, not a region; write `region: %2` and `availability_zone: %1`")
+                .arg(value, region);
+    return looksLike(u"[a-z]+(-[a-z]+)+-\\d+"_s, u"us-east-1"_s)(name, value);
 }
 
 QString checkDefaultsVersion(const QString &, const QString &value)
@@ -47,6 +58,12 @@ schema::Field withImpliedKeys(schema::Field list)
 
 } // namespace
 
+QString regionOfZone(const QString &zone)
+{
+    static const QRegularExpression name(uR"(\A([a-z]+(?:-[a-z]+)+-\d+)(?:-[a-z]+-\d+)?[a-z]\z)"_s);
+    return name.match(zone).captured(1);
+}
+
 const schema::Kind &singleFileKeysKind()
 {
     static const schema::Kind kind =
@@ -63,34 +80,40 @@ const schema::Kind &singleFileKeysKind()
                                            .required = true,
                                            .mayBeEncrypted = false,
                                            .doc = Say::tr("AWS region."),
-                                           .check = looksLike(u"[a-z]+(-[a-z]+)+-\\d+"_s, u"us-east-1"_s)})
+                                           .check = checkRegion,
+                                           .synonyms = {u"aws_region"_s, u"location"_s}})
             .add(&SingleFileKeys::profile, {.name = u"profile"_s,
                                             .mayBeEncrypted = false,
                                             .doc = Say::tr("Profile of the AWS configuration."),
-                                            .check = looksLike(u"[^{}\\[\\]\\p{C}]+"_s, u"lab"_s)})
+                                            .check = looksLike(u"[^{}\\[\\]\\p{C}]+"_s, u"lab"_s),
+                                            .synonyms = {u"aws_profile"_s, u"profile_name"_s}})
             .add(&SingleFileKeys::accountId,
                  {.name = u"account_id"_s,
                   .mayBeEncrypted = false,
                   .effect = schema::Effect::Gate,
                   .doc = Say::tr("AWS account ID. Credentials for any other account are rejected."),
-                  .check = looksLike(u"\\d{12}"_s, u"\"123456789012\""_s)})
+                  .check = looksLike(u"\\d{12}"_s, u"\"123456789012\""_s),
+                  .synonyms = {u"account"_s, u"aws_account_id"_s}})
             .add(&SingleFileKeys::availabilityZone,
                  {.name = u"availability_zone"_s,
                   .mayBeEncrypted = false,
                   .doc = Say::tr("Zone of the instances and volumes. Defaults to the region's zone a, or to "
                                  "the zone of `subnet_id`."),
-                  .check = looksLike(u"[a-z0-9-]+"_s, u"us-east-1b"_s)})
+                  .check = looksLike(u"[a-z0-9-]+"_s, u"us-east-1b"_s),
+                  .synonyms = {u"zone"_s, u"az"_s}})
             .add(
                 &SingleFileKeys::subnetId,
                 {.name = u"subnet_id"_s,
                  .mayBeEncrypted = false,
                  .doc = Say::tr("Subnet of the instances. Defaults to the zone's subnet in the default VPC."),
-                 .check = looksLike(u"subnet-[0-9a-z]+"_s, u"subnet-0a1b2c3d"_s)})
+                 .check = looksLike(u"subnet-[0-9a-z]+"_s, u"subnet-0a1b2c3d"_s),
+                 .synonyms = {u"subnet"_s}})
             .add(&SingleFileKeys::network,
                  {.name = u"network"_s,
                   .mayBeEncrypted = false,
                   .doc = Say::tr("The VPC of `subnet_id`, unless it is the default VPC."),
-                  .check = looksLike(u"vpc-[0-9a-z]+"_s, u"vpc-0a1b2c3d"_s)})
+                  .check = looksLike(u"vpc-[0-9a-z]+"_s, u"vpc-0a1b2c3d"_s),
+                  .synonyms = {u"vpc"_s, u"vpc_id"_s}})
             .done();
     return kind;
 }
@@ -106,6 +129,7 @@ const schema::Kind &singleFileKind()
     static const schema::Kind kind = [] {
         schema::Kind whole = singleFileKeysKind();
         whole.fields += globalSettingsKind().fields;
+        std::ranges::find(whole.fields, u"id"_s, &schema::Field::name)->synonyms = {u"name"_s, u"project"_s};
         for (const QString &list : singleFileLists())
             whole.fields.append(withImpliedKeys(*documentKind(itemFolder(list))->field(list)));
         return whole;

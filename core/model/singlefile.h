@@ -26,6 +26,9 @@ struct SingleFileKeys
     QString availabilityZone;
 };
 
+/// us-east-1 for us-east-1a; empty if `zone` is not the name of an availability zone or a local zone.
+QString regionOfZone(const QString &zone);
+
 const schema::Kind &singleFileKeysKind();
 /// The lists that a single-file project can contain.
 const QStringList &singleFileLists();

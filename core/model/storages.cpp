@@ -3,6 +3,7 @@
 #include "core/model/storages.h"
 
 #include "core/model/describeremoval.h"
+#include "core/model/shorthands.h"
 
 #include <algorithm>
 
@@ -127,7 +128,8 @@ const Kind &ebsBuilderKind()
         auto d = awsStorage<EbsBuilder>(u"tf-aws-ebs"_s, Say::tr("Block volumes: each attached to one instance at a time."));
         d.add(&EbsBuilder::size, {.name = u"size"_s, .type = FieldType::Integer, .defaultText = u"100"_s,
                                   .doc = Say::tr("Size in GiB of the volumes that have no `size` of their own."),
-                                  .check = atLeast(1, Say::tr("storage builder '%1': size must be positive, got %2"))});
+                                  .check = atLeast(1, Say::tr("storage builder '%1': size must be positive, got %2")),
+                                  .shorthand = sizeShorthand()});
         addVariables(d, ebsVariablesKind);
         return d.done();
     }();
@@ -183,11 +185,14 @@ const Kind &storageKind()
                                    .doc = Say::tr("The desired state. Archived and destroyed storages cannot be attached."),
                                    .refusal = u"Storage '%1' has unknown state '%2'; expected one of %3"_s})
             .add(&Storage::availabilityZone, {.name = u"availability_zone"_s,
-                                              .doc = Say::tr("Zone of a volume; by default the runtime's.")})
+                                              .doc = Say::tr("Zone of a volume; by default the runtime's."),
+                                              .synonyms = {u"zone"_s, u"az"_s}})
             .add(&Storage::size, {.name = u"size"_s, .type = FieldType::Integer,
-                                  .doc = Say::tr("EBS only. Size in GiB; by default the builder's. It can grow, but not shrink.")})
+                                  .doc = Say::tr("EBS only. Size in GiB; by default the builder's. It can grow, but not shrink."),
+                                  .shorthand = sizeShorthand(), .synonyms = {u"size_gb"_s, u"size_gib"_s, u"volume_size"_s, u"disk_size"_s, u"capacity"_s}})
             .add(&Storage::volumeType, {.name = u"volume_type"_s, .choices = volumeTypes,
-                                        .doc = Say::tr("EBS only. Type of volume; by default the builder's.")})
+                                        .doc = Say::tr("EBS only. Type of volume; by default the builder's."),
+                                        .synonyms = {u"disk_type"_s, u"ebs_type"_s}})
             .add(&Storage::iops, {.name = u"iops"_s, .type = FieldType::Integer,
                                   .doc = Say::tr("EBS only. Provisioned operations per second, for gp3, io1 and io2.")})
             .add(&Storage::throughput, {.name = u"throughput"_s, .type = FieldType::Integer,
@@ -197,7 +202,8 @@ const Kind &storageKind()
             .add(&Storage::snapshotId, {.name = u"snapshot_id"_s, .mayBeEncrypted = false,
                                         .doc = Say::tr("EBS only. The snapshot that a new volume is restored from.")})
             .object(&Storage::backup, {.name = u"backup"_s, .type = FieldType::Object,
-                                       .doc = Say::tr("Scheduled snapshots for EBS, automatic backups for EFS, and versioning for S3.")},
+                                       .doc = Say::tr("Scheduled snapshots for EBS, automatic backups for EFS, and versioning for S3."),
+                                       .shorthand = backupShorthand(), .synonyms = {u"snapshots"_s}},
                     backupKind)
             .add(&Storage::bucketName, {.name = u"bucket_name"_s,
                                         .doc = Say::tr("Bucket; by default the builder's, else the storage's name.")})

@@ -5,9 +5,11 @@
 #include "core/base/names.h"
 #include "core/model/registry.h"
 #include "core/model/singlefile.h"
+#include "core/schema/shorthand.h"
 #include "core/secrets/markers.h"
 #include "core/template/syntax.h"
 #include "core/terraform/sources.h"
+#include "core/yaml/derived.h"
 
 #include <QCoreApplication>
 #include <QRegularExpression>
@@ -96,7 +98,8 @@ public:
         for (const yaml::Entry &entry : mapping.entries()) {
             const QString name = entry.key.text();
             const schema::Field *field = kind ? kind->field(name) : nullptr;
-            value(entry.value, raw.find(name), field, prefix + name, secret || (field && field->secret));
+            // A shorthand is what was written for each key of its long form.
+            value(entry.value, raw.isScalar() ? raw : raw.find(name), field, prefix + name, secret || (field && field->secret));
         }
         for (const schema::Field &field : kind ? kind->fields : QList<schema::Field>()) {
             const bool wanted = m_asked.isEmpty() ? prefix.isEmpty() && tells(field) : m_asked == prefix + field.name;
@@ -117,7 +120,7 @@ private:
         const QList<yaml::Node> &items = node.items();
         if (std::ranges::any_of(items, &yaml::Node::isMapping)) {
             for (qsizetype i = 0; i < items.size(); ++i)
-                value(items[i], raw.items().value(i), field, u"%1[%2]"_s.arg(key).arg(i), secret);
+                value(items[i], yaml::asList(raw).value(i), field, u"%1[%2]"_s.arg(key).arg(i), secret);
             return;
         }
         if (m_asked.isEmpty() || isWithin(key, m_asked))
@@ -129,7 +132,7 @@ private:
         ExplainedValue value;
         value.key = key;
         value.where = m_configuration.locate(m_item, key);
-        value.doc = field ? field->doc : QString();
+        value.doc = field ? schema::fullDoc(*field) : QString();
         const bool overlaid = m_configuration.overlays.contains(value.where.file);
         value.source = overlaid ? Source::Overlay : Source::File;
         if (value.where.file == model::impliedFile)
@@ -149,6 +152,8 @@ private:
             value.written = valueText(raw);
         }
         value.value = valueText(node);
+        if (const QString typed = valueText(yaml::writtenForm(node)); value.written.isEmpty() && typed != value.value)
+            value.written = typed;
         if (field && field->type == schema::FieldType::Reference && meansDefault(value.value)) {
             if (const ExplainedValue meant = standard(*field, key.first(key.size() - field->name.size())); !meansDefault(meant.value)) {
                 value.written = value.value;
@@ -180,7 +185,7 @@ private:
         ExplainedValue value = fallback(field, prefix);
         value.key = prefix + field.name;
         value.source = Source::Default;
-        value.doc = field.doc;
+        value.doc = schema::fullDoc(field);
         if (value.value.isEmpty())
             value.value = field.defaultText;
         return value;

@@ -4,9 +4,12 @@
 
 #include "core/base/names.h"
 #include "core/config/filedraft.h"
+#include "core/config/fileeditor.h"
 #include "core/config/itemedits.h"
+#include "core/model/registry.h"
 #include "core/model/singlefile.h"
 #include "core/rules/recordnames.h"
+#include "core/schema/shorthand.h"
 #include "core/secrets/markers.h"
 
 #include <algorithm>
@@ -23,11 +26,17 @@ Mending::Mending(const Ground &ground, const Diagnostic &one, Batch &batch)
     m_path = yaml::pathAt(root(), at.line, at.column);
 }
 
-const yaml::Node &Mending::root(const QString &file) const
+const schema::Kind &Mending::kindOf(const QString &file) const
 {
-    static const yaml::Document none;
-    const auto found = m_loaded.documents.constFind(file);
-    return found == m_loaded.documents.cend() ? none.root : found->root;
+    const schema::Kind *kind = configuration.overlays.contains(file) ? nullptr : model::documentKindOf(file);
+    return kind ? *kind : *model::documentKind(u"overlays");
+}
+
+yaml::Node Mending::root(const QString &file) const
+{
+    if (!m_roots.contains(file))
+        m_roots.insert(file, schema::longForm(kindOf(file), m_loaded.documents.value(file).root));
+    return m_roots.value(file);
 }
 
 yaml::Path Mending::entryPath() const
@@ -56,6 +65,11 @@ void Mending::offer(const QString &title, const QString &file, const Result<QLis
         fixes.append({title, {{file, *edits}}});
 }
 
+void Mending::offer(const QString &title, const QString &file, const yaml::Path &collection, const schema::MakeEdits &edit)
+{
+    offer(title, file, schema::editLongForm(source(file), m_loaded.documents.value(file).root, kindOf(file), 0, collection, edit));
+}
+
 /// What is encrypted is its author's to write anew: nothing takes its place, and nothing is made from it.
 bool Mending::touchesSecret(const QString &file, const QList<TextEdit> &edits) const
 {
@@ -72,7 +86,17 @@ void Mending::setKey(const QString &title, const yaml::Path &mapping, const QStr
 {
     const QString &at = other.isEmpty() ? file() : other;
     if (!mapping.isEmpty())
-        offer(title, at, yaml::setKey(source(at), root(at), mapping, key, value, writing));
+        offer(title, at, mapping, [&](const yaml::Source &text, const yaml::Node &tree) { return yaml::setKey(text, tree, mapping, key, value, writing); });
+}
+
+void Mending::moveValue(const QString &title, const QString &from, const QString &to, const QString &value)
+{
+    config::FileDraft draft(file(), m_texts.value(file()));
+    config::FileEditor editor(file(), draft.before);
+    editor.addAfter(from, to, editor.at(from).text());
+    editor.set(from, value);
+    draft.source.bytes = editor.result().value_or(draft.before);
+    offer(title, file(), draft.edit().edits);
 }
 
 void Mending::enableSettings(const QString &title, const QStringList &keys)
@@ -90,25 +114,26 @@ void Mending::enableSettings(const QString &title, const QStringList &keys)
 void Mending::setScalar(const QString &title, const yaml::Path &path, const QString &value, yaml::Writing writing)
 {
     if (!path.isEmpty())
-        offer(title, file(), yaml::setScalar(source(file()), root(), path, value, writing));
+        offer(title, file(), path.first(path.size() - 1),
+              [&](const yaml::Source &text, const yaml::Node &tree) { return yaml::setScalar(text, tree, path, value, writing); });
 }
 
 void Mending::removeKey(const QString &title, const yaml::Path &mapping, const QString &key)
 {
-    offer(title, file(), yaml::removeKey(source(file()), root(), mapping, key));
+    offer(title, file(), mapping, [&](const yaml::Source &text, const yaml::Node &tree) { return yaml::removeKey(text, tree, mapping, key); });
 }
 
 void Mending::removeItem(const QString &title, const yaml::Path &item)
 {
     if (!item.isEmpty())
-        offer(title, file(), yaml::removeItem(source(file()), root(), item));
+        offer(title, file(), item.first(item.size() - 1), [&](const yaml::Source &text, const yaml::Node &tree) { return yaml::removeItem(text, tree, item); });
 }
 
 void Mending::appendItem(const QString &title, const yaml::Path &list, const QString &lines, const QString &other)
 {
     const QString &at = other.isEmpty() ? file() : other;
     if (!list.isEmpty())
-        offer(title, at, yaml::appendItem(source(at), root(at), list, lines));
+        offer(title, at, list, [&](const yaml::Source &text, const yaml::Node &tree) { return yaml::appendItem(text, tree, list, lines); });
 }
 
 void Mending::replace(const QString &title, const yaml::Node &node, const QString &text)

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/rules/fixes.h"
+#include "core/schema/shorthandedit.h"
 #include "core/yaml/edits.h"
 
 #include <QCoreApplication>
@@ -37,8 +38,9 @@ public:
 
     QString argument(const QString &name) const { return finding.arguments.value(name); }
     const QString &file() const { return finding.where.file; }
-    const yaml::Node &root(const QString &file) const;
-    const yaml::Node &root() const { return root(file()); }
+    /// With shorthands in their long form. All paths lead through that; an edit rewrites the shorthand that it changes.
+    yaml::Node root(const QString &file) const;
+    yaml::Node root() const { return root(file()); }
     /// The way to where the finding begins; empty outside of everything.
     const yaml::Path &path() const { return m_path; }
     /// The same up to the innermost entry of a list: an attachment, a subnet, the item itself.
@@ -63,6 +65,8 @@ public:
     void removeKey(const QString &title, const yaml::Path &mapping, const QString &key);
     void removeItem(const QString &title, const yaml::Path &item);
     void appendItem(const QString &title, const yaml::Path &list, const QString &lines, const QString &file = {});
+    /// Moves the text of the top-level key `from` to a new key below it, and writes `value` in its place.
+    void moveValue(const QString &title, const QString &from, const QString &to, const QString &value);
     /// Adds keys under `config`, as true.
     void enableSettings(const QString &title, const QStringList &keys);
     /// Writes `text` in the place of what stands at a node of the finding's file.
@@ -90,6 +94,9 @@ private:
     }
     yaml::Source source(const QString &file) const { return {file, m_texts.value(file)}; }
     void offer(const QString &title, const QString &file, const Result<QList<TextEdit>> &edits);
+    /// Offers an edit of the list or mapping at `collection`.
+    void offer(const QString &title, const QString &file, const yaml::Path &collection, const schema::MakeEdits &edit);
+    const schema::Kind &kindOf(const QString &file) const;
     bool touchesSecret(const QString &file, const QList<TextEdit> &edits) const;
 
     const config::Loaded &m_loaded;
@@ -97,6 +104,7 @@ private:
     const meta::MetaState &m_meta;
     Batch &m_batch;
     yaml::Path m_path;
+    mutable QHash<QString, yaml::Node> m_roots;
 };
 
 using Mend = void (*)(Mending &mending);

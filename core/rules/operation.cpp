@@ -29,7 +29,8 @@ void checkSchedule(Findings &findings, const model::Instance &instance, const mo
         add(u"schedule"_s, u"a schedule needs `start`, `stop`, or both with different times"_s);
     for (const QString &day : schedule.days) {
         if (!model::weekdays().contains(day))
-            add(u"schedule.days"_s, u"'%1' is not a day; use %2"_s.arg(day, model::weekdays().join(u", "_s)));
+            add(u"schedule.days"_s, u"'%1' is not a day; use %2, or a range such as mon-fri"_s.arg(
+                                        day, model::weekdays().join(u", "_s)));
     }
     if (schedule.days.isEmpty() && instance.node.find(u"schedule").find(u"days").isSequence())
         add(u"schedule.days"_s, u"`days` is empty; name a day, or remove the key for every day"_s);

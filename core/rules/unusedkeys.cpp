@@ -33,9 +33,8 @@ constexpr QStringView needsBaking = u"it is used for baking, which requires `bak
 // The loader reports an unknown key where it is rejected, or where it looks like a misspelled one.
 bool isAcceptedSilently(const schema::Kind &kind, const QString &key)
 {
-    return key != "<<"_L1 &&
-           (kind.unknown == schema::UnknownKeys::Keep ||
-            (kind.unknown == schema::UnknownKeys::Warn && didYouMean(key, kind.fieldNames()).isEmpty()));
+    return key != "<<"_L1 && (kind.unknown == schema::UnknownKeys::Keep ||
+                              (kind.unknown == schema::UnknownKeys::Warn && kind.keysLike(key).isEmpty()));
 }
 
 /// Reports unknown keys, and the keys of a bake unless the project `bakes`.

@@ -7,6 +7,8 @@
 #include "core/base/suggest.h"
 #include "core/schema/scalars.h"
 #include "core/schema/say.h"
+#include "core/schema/shorthand.h"
+#include "core/yaml/edits.h"
 
 #include <QRegularExpression>
 #include <QVarLengthArray>
@@ -49,6 +51,24 @@ bool isSealed(const yaml::Node &node)
     return node.isScalar() && node.text().startsWith("ENC[age:"_L1);
 }
 
+// A text with commas is split there. Only the user knows whether spaces separate entries too.
+QList<Fix> listFixes(const QString &file, const yaml::Node &node)
+{
+    const QString text = node.text().trimmed();
+    if (text.isEmpty() || node.style() == yaml::Style::Literal || node.style() == yaml::Style::Folded)
+        return {};
+    const auto fix = [&](QStringList entries) {
+        for (QString &entry : entries)
+            entry = yaml::writeScalar(entry.trimmed(), yaml::Style::Flow);
+        const QString list = u"[%1]"_s.arg(entries.join(u", "_s));
+        return replaceFix(Say::tr("Write %1").arg(list), file, node.range(), list);
+    };
+    QList<Fix> fixes{fix(text.split(text.contains(u',') ? u',' : u' ', Qt::SkipEmptyParts))};
+    if (!text.contains(u',') && text.contains(u' '))
+        fixes.append(fix({text}));
+    return fixes;
+}
+
 } // namespace
 
 Fix replaceFix(const QString &title, const QString &file, const SourceRange &range, const QString &text)
@@ -78,15 +98,11 @@ void Binder::bind(const Kind &kind, void *target, const yaml::Node &node)
         m_name = node.find(u"name").text();
     }
     QVarLengthArray<bool, 64> seen(kind.fields.size(), false);
+    QStringList misnamed;
     for (const yaml::Entry &entry : node.entries()) {
         const Field *field = kind.field(entry.key.text());
         if (!field) {
-            const qsizetype said = m_out.size();
-            unknownKey(kind, entry.key);
-            // A rename to a key that is there already would make it stand twice.
-            if (m_out.size() > said && !m_out.last().fixes.isEmpty()
-                && node.entry(m_out.last().fixes.first().edits.first().edits.first().text))
-                m_out.last().fixes.clear();
+            misnamed.append(unknownKey(kind, node, entry.key));
             continue;
         }
         bool &before = seen[field - kind.fields.constData()];
@@ -108,34 +124,55 @@ void Binder::bind(const Kind &kind, void *target, const yaml::Node &node)
                        + (field->governedBy.isEmpty() ? QString() : u"; "_s + field->governedBy),
                    entry.key);
         const Inside inside(*this, *field);
+        if (!checkShorthand(entry.value, *field))
+            continue;
+        const yaml::Node value = longForm(*field, entry.value);
         if (target && field->store)
-            field->store(target, entry.value, *field, *this);
+            field->store(target, value, *field, *this);
         else
-            checkOnly(entry.value, *field);
+            checkOnly(value, *field);
     }
     for (qsizetype i = 0; i < kind.fields.size(); ++i) {
-        if (kind.fields[i].required && !seen[i])
+        if (kind.fields[i].required && !seen[i] && !misnamed.contains(kind.fields[i].name))
             missingKey(kind, kind.fields[i], node);
     }
 }
 
-void Binder::unknownKey(const Kind &kind, const yaml::Node &key)
+QString Binder::unknownKey(const Kind &kind, const yaml::Node &mapping, const yaml::Node &key)
 {
     if (kind.unknown == UnknownKeys::Keep || key.text() == u"<<"_s)
-        return;
-    const QStringList near = didYouMean(key.text(), kind.fieldNames());
+        return {};
+    const QStringList near = kind.keysLike(key.text());
     if (kind.unknown == UnknownKeys::Warn && near.isEmpty())
-        return;
+        return {};
     QString message = Say::tr("%1: unknown key '%2'").arg(subject(), key.text());
     QList<Fix> fixes;
     if (!near.isEmpty()) {
         message += didYouMeanText(near);
-        fixes.append(replaceFix(Say::tr("Rename to '%1'").arg(near.first()), fileOf(key), key.range(), near.first()));
+        // A rename to a key that this file has already would make it stand twice.
+        if (const yaml::Entry *there = mapping.entry(near.first()); !there || fileOf(there->value) != fileOf(key))
+            fixes.append(replaceFix(Say::tr("Rename to '%1'").arg(near.first()), fileOf(key), key.range(), near.first()));
     } else {
         message += Say::tr(" (known here: %1)").arg(kind.fieldNames().join(u", "_s));
     }
     report(u"schema.unknown-key"_s, kind.unknown == UnknownKeys::Warn ? Severity::Warning : Severity::Error, message, key,
            std::move(fixes));
+    return kind.unknown == UnknownKeys::Warn ? QString() : near.value(0);
+}
+
+bool Binder::checkShorthand(const yaml::Node &node, const Field &field)
+{
+    if (!field.shorthand || field.isList() || field.type == FieldType::Any || !node.isScalar())
+        return true;
+    const Expansion expansion = field.shorthand->expand(node);
+    if (expansion)
+        return true;
+    QList<Fix> fixes;
+    if (const QString &text = expansion.error().replacement; !text.isEmpty())
+        fixes.append(replaceFix(Say::tr("Write %1").arg(text), fileOf(node), node.range(), text));
+    if (!isSealed(node))
+        wrongType(node, field, expansion.error().wanted, std::move(fixes));
+    return false;
 }
 
 void Binder::missingKey(const Kind &kind, const Field &field, const yaml::Node &node)
@@ -331,11 +368,7 @@ void Binder::read(QStringList &value, const yaml::Node &node, const Field &field
         return;
     }
     if (!node.isSequence()) {
-        QList<Fix> fixes;
-        if (node.isScalar() && !node.text().contains(u'\n'))
-            fixes.append(replaceFix(Say::tr("Make it a list"), fileOf(node), node.range(),
-                                    u"[%1]"_s.arg(isPlainWord(node) && !node.text().contains(u',') ? node.text() : quoted(node.text()))));
-        wrongType(node, field, Say::tr("a list"), std::move(fixes));
+        wrongType(node, field, Say::tr("a list"), listFixes(fileOf(node), node));
         return;
     }
     QStringList texts;
@@ -437,7 +470,7 @@ bool Binder::isMapping(const yaml::Node &node, const Field &field)
 void Binder::eachMapping(const yaml::Node &node, const Field &field, const std::function<void(const yaml::Node &)> &each)
 {
     if (!node.isSequence()) {
-        wrongType(node, field, Say::tr("a list"));
+        wrongType(node, field, Say::tr("a list"), field.shorthand ? listFixes(fileOf(node), node) : QList<Fix>());
         return;
     }
     for (qsizetype i = 0; i < node.items().size(); ++i) {

@@ -61,7 +61,10 @@ private:
     class Inside;
 
     QString fileOf(const yaml::Node &node) const;
-    void unknownKey(const Kind &kind, const yaml::Node &key);
+    /// Returns the key that the error suggests instead; empty without one.
+    QString unknownKey(const Kind &kind, const yaml::Node &mapping, const yaml::Node &key);
+    /// False, with an error, when the value is a shorthand that is not valid.
+    bool checkShorthand(const yaml::Node &node, const Field &field);
     void missingKey(const Kind &kind, const Field &field, const yaml::Node &node);
     void wrongType(const yaml::Node &node, const Field &field, const QString &wanted, QList<Fix> fixes = {});
     std::optional<QString> textOf(const yaml::Node &node, const Field &field);

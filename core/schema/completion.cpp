@@ -4,6 +4,7 @@
 
 #include "core/schema/textcontext.h"
 #include "core/schema/say.h"
+#include "core/schema/shorthand.h"
 
 
 using namespace Qt::StringLiterals;
@@ -38,7 +39,7 @@ void addKeys(const TextContext &context, QList<Completion> &items)
             QString detail = typeText(field);
             if (field.required)
                 detail += u" · "_s + Say::tr("required");
-            items.append({Completion::Kind::Key, field.name, keyInsert(field, context), detail, field.doc});
+            items.append({Completion::Kind::Key, field.name, keyInsert(field, context), detail, fullDoc(field)});
         }
     }
 }
@@ -46,7 +47,7 @@ void addKeys(const TextContext &context, QList<Completion> &items)
 void addValues(const Field &field, const Names &names, QList<Completion> &items)
 {
     const auto value = [&](const QString &text, const QString &detail) {
-        items.append({Completion::Kind::Value, text, text, detail, field.doc});
+        items.append({Completion::Kind::Value, text, text, detail, fullDoc(field)});
     };
     if (field.type == FieldType::Boolean) {
         for (const QString &word : {u"true"_s, u"false"_s})
@@ -55,6 +56,8 @@ void addValues(const Field &field, const Names &names, QList<Completion> &items)
     }
     for (const QString &choice : field.choices)
         value(choice, field.defaultText == choice ? Say::tr("default") : QString());
+    for (const QString &word : field.shorthand ? field.shorthand->words : QStringList())
+        value(word, {});
     if (!field.isReference() || !names)
         return;
     for (const QString &name : names(field.refersTo))
@@ -72,7 +75,7 @@ Completions complete(const Kind &document, QStringView text, int line, int colum
     result.from = context.from;
     if (context.where == TextContext::Where::Key)
         addKeys(context, result.items);
-    else if (context.where == TextContext::Where::Value)
+    if (context.where != TextContext::Where::None && context.field)
         addValues(*context.field, names, result.items);
     return result;
 }
@@ -114,7 +117,7 @@ Hover describe(const Field &field)
 {
     Hover hover;
     hover.title = field.name + u" · "_s + typeText(field);
-    hover.doc = field.retired.isEmpty() ? field.doc : Say::tr("Retired; no longer accepted.");
+    hover.doc = field.retired.isEmpty() ? fullDoc(field) : Say::tr("Retired; no longer accepted.");
     QStringList facts;
     if (field.required)
         facts.append(Say::tr("Required"));

@@ -2,6 +2,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/schema/field.h"
 
+#include "core/base/names.h"
+
+#include <algorithm>
+
 using namespace Qt::StringLiterals;
 
 namespace csis::schema {
@@ -23,6 +27,18 @@ QStringList Kind::fieldNames() const
             names.append(field.name);
     }
     return names;
+}
+
+QStringList Kind::keysLike(const QString &key) const
+{
+    // instanceType, instance-type and instance_type are the same mistake.
+    const auto bare = [](const QString &text) { return text.toLower().remove(u'_').remove(u'-').remove(u' '); };
+    const QString wanted = bare(key);
+    for (const Field &field : fields) {
+        if (field.retired.isEmpty() && std::ranges::contains(QStringList{field.name} + field.synonyms, wanted, bare))
+            return {field.name};
+    }
+    return didYouMean(key, fieldNames());
 }
 
 const Kind *entryKind(const Field &field, const yaml::Node &node)

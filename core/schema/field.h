@@ -25,6 +25,7 @@ enum class Effect {
 
 struct Kind;
 struct Field;
+struct Shorthand;
 class Binder;
 
 /// Says what is wrong with a value, as a sentence; empty when nothing is. `name` is the item's.
@@ -42,7 +43,7 @@ struct Field {
     QString refersTo;             ///< key of the kind or builder class that a reference names: "groups", "runtime_builders", …
     bool secret = false;          ///< masked in forms, previews and messages
     bool mayBeEncrypted = true;
-    bool oneTextForList = false;  ///< of a list: a single text is read as a list of one
+    bool oneTextForList = false;  ///< of a list: any text, not only one word, is a list of one, and its node stays a scalar
     bool foldCase = false;        ///< of a Choice: surrounding space and case do not matter
     Effect effect = Effect::Emission;
     QString doc;                  ///< a sentence or two, shown in hover, form and manual
@@ -51,6 +52,8 @@ struct Field {
     QString whenMissing;          ///< of a required key of an item, what is said where it is not there: %1 item; empty: a general sentence
     QString governedBy;           ///< of a key without effect, what decides in its stead: "a disk's size is its builder's `size:`"
     Check check;                  ///< a further condition on a scalar's text
+    const Shorthand *shorthand = nullptr; ///< other ways to write the value (core/schema/shorthand.h)
+    QStringList synonyms;         ///< keys that people write instead; they are not accepted, but lead to a suggestion
     std::function<const Kind *()> object; ///< of Object and ObjectList
     /// Of a list whose entries say by `type:` what they are; falls back to `object`.
     std::function<const Kind *(const QString &type)> variant;
@@ -83,6 +86,8 @@ struct Kind {
     const Field *field(QStringView name) const;
     /// Names of the keys that may be written, retired ones left out.
     QStringList fieldNames() const;
+    /// The keys that an unknown one may mean, best first: by synonym, else by spelling.
+    QStringList keysLike(const QString &key) const;
 };
 
 /// The Kind that entry `node` of a list field has: by its `type:` where the field has variants.

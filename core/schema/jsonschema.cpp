@@ -4,6 +4,7 @@
 
 #include "core/schema/completion.h"
 #include "core/schema/say.h"
+#include "core/schema/shorthand.h"
 
 #include <QHash>
 #include <QJsonArray>
@@ -72,8 +73,25 @@ QJsonObject scalarDefinitions()
                 QJsonObject{{u"type"_s, u"string"_s}, {u"pattern"_s, u"^(?:%1)$"_s.arg(truths.join(u'|'))}},
                 QJsonObject{{u"type"_s, u"integer"_s}, {u"minimum"_s, 0}, {u"maximum"_s, 1}}, late})},
         {u"texts"_s, QJsonObject{{u"type"_s, u"array"_s}, {u"items"_s, reference(u"text"_s)}}},
+        {u"oneEntry"_s, QJsonObject{{u"type"_s, QJsonArray{u"string"_s, u"number"_s}}, {u"pattern"_s, oneEntryPattern()}}},
         {u"textMap"_s, QJsonObject{{u"type"_s, u"object"_s}, {u"additionalProperties"_s, reference(u"text"_s)}}},
     };
+}
+
+QJsonObject withShorthand(const QJsonObject &longForm, const Shorthand &shorthand)
+{
+    QJsonArray forms{longForm, reference(u"late"_s)};
+    if (shorthand.words.contains(u"true"_s))
+        forms.append(reference(u"boolean"_s));
+    QStringList words = shorthand.words;
+    words.removeIf([](const QString &word) { return word == "true"_L1 || word == "false"_L1; });
+    if (!words.isEmpty()) {
+        forms.append(QJsonObject{{u"enum"_s, QJsonArray::fromStringList(words)}});
+        forms.append(QJsonObject{{u"type"_s, u"string"_s}, {u"pattern"_s, foldedPattern(words)}});
+    }
+    if (!shorthand.pattern.isEmpty())
+        forms.append(QJsonObject{{u"type"_s, u"string"_s}, {u"pattern"_s, shorthand.pattern}});
+    return anyOf(forms);
 }
 
 class Writer
@@ -167,9 +185,9 @@ private:
         case FieldType::ReferenceList:
             if (field.oneTextForList && field.choices.contains(u"true"_s))
                 return anyOf({reference(u"texts"_s), reference(u"text"_s), reference(u"boolean"_s)});
-            if (field.oneTextForList)
+            if (field.oneTextForList || field.shorthand)
                 return anyOf({reference(u"texts"_s), reference(u"text"_s)});
-            return anyOf({reference(u"texts"_s), reference(u"late"_s)});
+            return anyOf({reference(u"texts"_s), reference(u"oneEntry"_s), reference(u"late"_s)});
         case FieldType::TextMap:
             return anyOf({reference(u"textMap"_s), reference(u"late"_s)});
         case FieldType::Object:
@@ -177,6 +195,10 @@ private:
                 return reference(define(*kind, owner.isEmpty() ? field.name : owner + u'.' + field.name));
             return {{u"type"_s, u"object"_s}};
         case FieldType::ObjectList:
+            if (field.shorthand) {
+                const QJsonObject entry = anyOf({entries(field, owner), reference(u"text"_s)});
+                return anyOf({QJsonObject{{u"type"_s, u"array"_s}, {u"items"_s, entry}}, reference(u"text"_s)});
+            }
             return {{u"type"_s, u"array"_s}, {u"items"_s, entries(field, owner)}};
         case FieldType::Any:
             return {};
@@ -188,10 +210,12 @@ private:
     {
         QJsonObject schema = value(field, owner);
         const bool open = schema.isEmpty();
+        if (field.shorthand && !open && !field.isList() && field.type != FieldType::Text)
+            schema = withShorthand(schema, *field.shorthand);
         // an empty value counts as a key that is not written
         if (!field.required && !open)
             schema = anyOf({schema, nothing});
-        QStringList doc{field.doc};
+        QStringList doc{fullDoc(field)};
         if (!field.defaultText.isEmpty())
             doc.append(Say::tr("Default: %1").arg(field.defaultText));
         doc.append(effectText(field.effect) + u'.');

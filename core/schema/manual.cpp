@@ -4,6 +4,7 @@
 
 #include "core/schema/completion.h"
 #include "core/schema/say.h"
+#include "core/schema/shorthand.h"
 
 #include <QMap>
 #include <QSet>
@@ -74,7 +75,7 @@ private:
                 m_ignored[field.name].append(heading);
                 continue;
             }
-            QStringList doc{cell(field.doc)};
+            QStringList doc{cell(fullDoc(field))};
             if (field.type != FieldType::Choice && !field.choices.isEmpty())
                 doc.append(Say::tr("Usual values: %1").arg(field.choices.join(u", "_s)) + u'.');
             if (!field.mayBeEncrypted)
@@ -112,7 +113,7 @@ QString manualPage(const Kind &document, const QString &title, const TypesOf &ty
 {
     Page page(typesOf);
     page.section(document, title, 1);
-    return u"# %1\n\n%2\n%3"_s.arg(title, Say::tr("Generated from the schema. Keys marked * are required."),
+    return u"# %1\n\n%2\n%3"_s.arg(title, Say::tr("Generated from the schema. Keys marked * are required. A list of one word needs no brackets."),
                                    page.text());
 }
 

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/schema/textcontext.h"
 
+#include "core/schema/shorthand.h"
+
 #include <algorithm>
 
 using namespace Qt::StringLiterals;
@@ -255,7 +257,7 @@ void enterFlow(TextContext &context, QStringView text, int column)
         context.presentKeys = level.keys;
     } else {
         context.where = level.field ? TextContext::Where::Value : TextContext::Where::None;
-        context.field = level.field;
+        context.field = level.field ? &scalarField(*level.field) : nullptr;
     }
 }
 
@@ -293,6 +295,8 @@ TextContext contextAt(const Kind &document, QStringView text, int line, int colu
         context.typed = own.sliced(from, column - from).toString();
         if (inFlow)
             enterFlow(context, own, column);
+        else if (context.field)
+            context.field = &scalarField(*context.field);
         return context;
     }
     context.from = parsed.content;
@@ -311,6 +315,8 @@ TextContext contextAt(const Kind &document, QStringView text, int line, int colu
             context.field = field;
             return context;
         }
+        if (field && &scalarField(*field) != field && context.presentKeys.isEmpty())
+            context.field = &scalarField(*field);
     }
     context.kind = kind;
     context.where = kind ? TextContext::Where::Key : TextContext::Where::None;

@@ -15,7 +15,7 @@ struct TextContext {
     };
     Where where = Where::None;
     const Kind *kind = nullptr;
-    const Field *field = nullptr;
+    const Field *field = nullptr; ///< with Key: set if a value of this field can stand there too
     QStringList presentKeys; ///< keys of the mapping that are written already, the typed one left out
     QString typed;           ///< from `from` to the caret
     int from = 0;            ///< column where the word begins

@@ -243,7 +243,7 @@ class Operation(ProjectTest):
             "stop: '24:00', time_zone: UTC": "not a time of day",
             "stop: '19:00'": "time_zone",
             "stop: '19:00', time_zone: Berlin": "not a known time zone",
-            "stop: '19:00', time_zone: UTC, days: [monday]": "'monday' is not a day",
+            "stop: '19:00', time_zone: UTC, days: [someday]": "'someday' is not a day",
             "stop: '19:00', time_zone: UTC, days: []": "`days` is empty",
         }.items():
             self.assertIn(problem, self.problems(INSTANCES, "    image:", f"    schedule: {{{keys}}}\n    image:"))

@@ -145,7 +145,7 @@ private Q_SLOTS:
         QCOMPARE(loaded.configuration->storage(u"data_vol"_s)->groups, QStringList{u"devs"_s});
         const config::Loaded wrong = loadTemplates({{u"cfg/more.yml"_s, "storage_builders:\n  - {name: small, type: tf-aws-ebs, size: '{{ config.team }}', variables: {volume_type: gp3, encrypted: true}}\n"}});
         QVERIFY(!wrong.loads);
-        QVERIFY2(std::ranges::any_of(wrong.diagnostics, [](const Diagnostic &one) { return one.id == "schema.type"_L1 && one.message.contains(u"whole number, not 'blue'"_s); }),
+        QVERIFY2(std::ranges::any_of(wrong.diagnostics, [](const Diagnostic &one) { return one.id == "schema.type"_L1 && one.message.contains(u"or 1.5TB, not 'blue'"_s); }),
                  listed(wrong.diagnostics));
     }
 

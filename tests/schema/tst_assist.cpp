@@ -75,6 +75,11 @@ private Q_SLOTS:
                                                  << QStringList{u"devs"_s} << QStringList{};
         QTest::newRow("nested list") << u"instances"_s << u"instances:\n  - name: w\n    storages:\n      - name: data\n        mo|"_s
                                      << QStringList{u"mount_point"_s} << QStringList{u"image"_s, u"name"_s};
+        for (const QString &text : {u" |"_s, u" [|]"_s, u"\n      - |"_s})
+            QTest::newRow(qPrintable(u"name of a storage:"_s + text.simplified()))
+                << u"instances"_s << u"instances:\n  - name: w\n    storages:"_s + text << QStringList{u"data"_s} << QStringList{u"webimg"_s};
+        QTest::newRow("words of a shorthand") << u"storages"_s << u"storages:\n  - name: a\n    backup: |"_s
+                                              << QStringList{u"true"_s, u"daily"_s, u"hourly"_s} << QStringList{u"keep_days"_s};
         QTest::newRow("builder by its type") << u"cfg"_s << u"storage_builders:\n  - name: e\n    type: tf-aws-ebs\n    |"_s
                                              << QStringList{u"size"_s, u"variables"_s} << QStringList{u"bucket_name"_s, u"parameters"_s};
         QTest::newRow("type below the caret") << u"cfg"_s << u"storage_builders:\n  - name: e\n    b|\n    type: tf-aws-s3\n"_s

@@ -163,8 +163,8 @@ private Q_SLOTS:
             u"thing 'a': `tags.b` must be a string, but true without quotes is a boolean; quote it"_s, "name: a\ntags: {b: 'true'}\n");
         row("tag without value", "name: a\ntags: {b: null}\n", u"schema.type"_s,
             u"thing 'a': `tags.b` has no value; write a string, or '' for an empty one"_s, "name: a\ntags: {b: ''}\n");
-        row("text for a list", "name: a\nwords: one\n", u"schema.type"_s, u"thing 'a': `words` must be a list, not 'one'"_s,
-            "name: a\nwords: [one]\n");
+        row("text for a list", "name: a\nwords: one, two\n", u"schema.type"_s, u"thing 'a': `words` must be a list, not 'one, two'"_s,
+            "name: a\nwords: [one, two]\n");
         row("list for a text", "name: [a]\n", u"schema.type"_s, u"thing: `name` must be a text, not a list"_s);
         row("choice", "name: a\ncolour: gren\n", u"schema.choice"_s, u"thing 'a': colour 'gren' is not one of ('red', 'green')"_s,
             "name: a\ncolour: green\n");
@@ -183,7 +183,7 @@ private Q_SLOTS:
     void allAtOnce()
     {
         const Read r = read("nam: a\ncount: x\nflag: 3\n");
-        QCOMPARE(r.findings.size(), 4);
+        QCOMPARE(r.findings.size(), 3); // `name` is misspelled, not also missing
         QCOMPARE(r.thing.count, 7);
     }
     void looks_data()

@@ -7,6 +7,7 @@
 #include "core/model/registry.h"
 #include "core/model/singlefile.h"
 #include "core/rules/verdict.h"
+#include "core/yaml/derived.h"
 #include "core/yaml/rewrite.h"
 #include "widgets/editor/editordocument.h"
 #include "widgets/editor/editorview.h"
@@ -92,8 +93,9 @@ void FormBinding::refreshForm()
             content.file = file;
             // The configuration holds decrypted values, but the form shows what is in the file.
             const bool hasImplied = verdict->loaded.documents.contains(model::impliedFile);
-            content.item = verdict->loaded.configuration->opened || hasImplied ? yaml::at(document.root, path)
-                                                                               : item->node;
+            content.item = verdict->loaded.configuration->opened || hasImplied
+                               ? yaml::at(document.root, path)
+                               : yaml::writtenForm(item->node);
             if (hasImplied && file == model::singleFile)
                 content.implied = impliedKeysOf(*item);
             content.path = path;

@@ -103,11 +103,13 @@ Reference TreeAssist::referenceAt(const QString &path, const QString &text, int 
     if (!document)
         return {};
     const schema::TextContext context = schema::contextAt(*document, text, line, column);
-    if (context.where != schema::TextContext::Where::Value || !context.field || !context.field->isReference())
+    if (context.where == schema::TextContext::Where::None || !context.field || !context.field->isReference())
         return {};
     const yaml::Node root = yaml::read({path, text.toUtf8()}).root;
-    const yaml::Node value = yaml::at(root, yaml::pathAt(root, line, column));
-    return value.isScalar() ? Reference{context.field->refersTo, value.text()} : Reference();
+    const yaml::Path at = yaml::pathAt(root, line, column);
+    const yaml::Node value = yaml::at(root, at);
+    const bool isOnKey = context.where == schema::TextContext::Where::Key && !at.isEmpty() && at.last().index < 0;
+    return value.isScalar() && !isOnKey ? Reference{context.field->refersTo, value.text()} : Reference();
 }
 
 Location TreeAssist::locate(const Reference &reference) const

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "widgets/forms/entriespanel.h"
 
+#include "core/schema/shorthand.h"
 #include "widgets/forms/fieldeditor.h"
 #include "widgets/forms/fieldspanel.h"
 #include "widgets/forms/scalareditors.h"
@@ -215,7 +216,7 @@ void EntriesPanel::open(qsizetype index, bool open)
 void EntriesPanel::show(const FormContent &content)
 {
     m_content = content;
-    const yaml::Node value = content.item.find(m_field.name);
+    const yaml::Node value = schema::longForm(m_field, content.item.find(m_field.name));
     const bool list = value.isSequence() || value.isMissing() || value.isNull();
     const bool editable = !content.readOnly && value.alias().isEmpty();
     m_other->setVisible(!list);

@@ -3,6 +3,7 @@
 #include "widgets/forms/fieldspanel.h"
 
 #include "core/schema/completion.h"
+#include "core/schema/shorthand.h"
 #include "widgets/forms/entriespanel.h"
 #include "widgets/forms/fieldeditor.h"
 #include "widgets/look/icons.h"
@@ -240,6 +241,9 @@ QString FieldsPanel::noteOf(const Row &row) const
                 notes.append(u"<span style=\"color:%1\"><b>%2</b> %3</span>"_s.arg(
                     severityColour(diagnostic.severity), severityWord(diagnostic.severity),
                     diagnostic.message.toHtmlEscaped()));
+        if (row.panel && row.field->shorthand && entry->value.isScalar() && !entry->value.isNull())
+            notes.append(u"<span style=\"color:%1\">%2</span>"_s.arg(Look::instance().colour(Role::Muted).name(),
+                                                                     tr("Written as: %1").arg(lineText(entry->value)).toHtmlEscaped()));
         if (!row.field->retired.isEmpty() && notes.isEmpty()) {
             const QString sentence = row.field->retired.contains(u"%1"_s) ? row.field->retired.arg(m_content.title)
                                                                           : row.field->retired;
@@ -268,10 +272,11 @@ void FieldsPanel::update(Row &row)
         FormContent inner = m_content;
         inner.kind = row.field->object();
         inner.implied = {};
-        inner.item = value.isMapping() ? value : yaml::Node();
+        const yaml::Node mapping = schema::longForm(*row.field, value);
+        inner.item = mapping.isMapping() ? mapping : yaml::Node();
         inner.path.append({row.field->name, -1});
         row.panel->show(inner, false);
-        row.panel->setEnabled(value.isMissing() || value.isNull() || (value.isMapping() && value.alias().isEmpty()));
+        row.panel->setEnabled(value.isMissing() || value.isNull() || (mapping.isMapping() && value.alias().isEmpty() && (value.isMapping() || isEditable(value))));
     } else if (row.entries) {
         row.entries->show(m_content);
     } else {
@@ -281,7 +286,7 @@ void FieldsPanel::update(Row &row)
                           m_content.suggestions ? m_content.suggestions(*row.field) : nullptr});
     }
     row.reset->setVisible(entry != nullptr && !row.field->required && !m_content.readOnly);
-    const QString note = row.panel && entry ? QString() : noteOf(row);
+    const QString note = row.panel && entry && !value.isScalar() ? QString() : noteOf(row);
     if (row.note->text() != note)
         row.note->setText(note);
     row.note->setVisible(!note.isEmpty());

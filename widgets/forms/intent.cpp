@@ -2,6 +2,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "widgets/forms/intent.h"
 
+#include "core/schema/shorthand.h"
+#include "core/schema/shorthandedit.h"
+#include "core/yaml/derived.h"
+
 #include <QCoreApplication>
 
 using namespace Qt::StringLiterals;
@@ -69,18 +73,26 @@ Result<QList<TextEdit>> setEntry(const yaml::Source &source, const yaml::Node &r
     return yaml::setKey(source, root, path, intent.entry, intent.value, writing(intent));
 }
 
-} // namespace
+Result<QList<TextEdit>> setItem(const yaml::Source &source, const yaml::Node &root, const Intent &intent)
+{
+    const yaml::Path path = join(intent.path, intent.key);
+    const yaml::Node list = yaml::at(root, path);
+    if (!list.isScalar())
+        return yaml::setScalar(source, root, join(path, intent.index), intent.value, writing(intent));
+    if (schema::isOneEntry(intent.value))
+        return yaml::setScalar(source, root, path, intent.value, writing(intent));
+    const yaml::Node entry = yaml::read({{}, yaml::writeScalar(intent.value).toUtf8()}).root;
+    return yaml::replaceWithCollection(source, root, path, yaml::derivedList(list, {entry}));
+}
 
-Result<QList<TextEdit>> editsFor(const yaml::Source &source, const yaml::Node &root, const Intent &intent)
+Result<QList<TextEdit>> editsOfMapping(const yaml::Source &source, const yaml::Node &root, const Intent &intent)
 {
     switch (intent.action) {
     case Intent::Action::Set: return set(source, root, intent);
     case Intent::Action::Remove: return yaml::removeKey(source, root, intent.path, intent.key);
     case Intent::Action::RenameKey: return yaml::renameKey(source, root, intent.path, intent.key, intent.value);
     case Intent::Action::Append: return append(source, root, intent, written(intent.value, intent.plain));
-    case Intent::Action::SetItem:
-        return yaml::setScalar(source, root, join(join(intent.path, intent.key), intent.index), intent.value,
-                               writing(intent));
+    case Intent::Action::SetItem: return setItem(source, root, intent);
     case Intent::Action::RemoveItem: {
         const yaml::Path list = join(intent.path, intent.key);
         if (yaml::at(root, list).size() <= 1)
@@ -99,6 +111,14 @@ Result<QList<TextEdit>> editsFor(const yaml::Source &source, const yaml::Node &r
     }
     }
     return missing(intent.key);
+}
+
+} // namespace
+
+Result<QList<TextEdit>> editsFor(const yaml::Source &source, const yaml::Node &root, const Intent &intent)
+{
+    const auto edit = [&](const yaml::Source &text, const yaml::Node &tree) { return editsOfMapping(text, tree, intent); };
+    return intent.itemKind ? schema::editLongForm(source, root, *intent.itemKind, intent.itemDepth, intent.path, edit) : edit(source, root);
 }
 
 } // namespace csis::forms

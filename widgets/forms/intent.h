@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/schema/field.h"
 #include "core/yaml/edits.h"
 
 namespace csis::forms {
@@ -29,6 +30,9 @@ struct Intent {
     QString value;
     bool plain = false; ///< the value is a number or a truth value, written without quotes
     QString undoText; ///< "set size of aws-ebs"
+    /// The form's item, at the first `itemDepth` steps of `path`. The other steps may lead into a shorthand's long form.
+    const schema::Kind *itemKind = nullptr;
+    qsizetype itemDepth = 0;
 };
 
 /// The edits of the text (ascending) that carry out an intent. Errors as in core/yaml/edits.h.

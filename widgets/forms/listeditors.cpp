@@ -134,12 +134,12 @@ void ListEditor::commit(QWidget *widget, const QString &text)
 void ListEditor::show(const yaml::Node &value, const EditorContext &context)
 {
     m_context = context;
-    const bool list = value.isSequence() || value.isMissing() || value.isNull();
-    // One text stands for a list of one; it is kept as written and changed in the text.
+    const bool list = !value.isMapping();
+    const QList<yaml::Node> items = yaml::asList(value);
     m_other->setVisible(!list);
     m_other->setText(list ? QString() : summaryOf(value));
     const qsizetype before = m_written;
-    m_written = value.isSequence() ? value.size() : 0;
+    m_written = items.size();
     // A row that was being added and has now arrived keeps its widget, and with it the focus.
     const qsizetype pending = m_list.size() > before && m_written <= before ? m_list.size() - before : 0;
     while (m_list.size() > m_written + pending)
@@ -152,7 +152,7 @@ void ListEditor::show(const yaml::Node &value, const EditorContext &context)
     for (qsizetype i = 0; i < m_list.size(); ++i) {
         Row &row = m_list[i];
         const bool written = i < m_written;
-        const yaml::Node item = written ? value.items().at(i) : yaml::Node();
+        const yaml::Node item = written ? items.at(i) : yaml::Node();
         const bool editable = !context.readOnly && isEditable(item);
         if (row.box) {
             row.box->setNames(names);

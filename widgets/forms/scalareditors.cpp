@@ -42,7 +42,7 @@ LineEditor::LineEditor(const schema::Field &field, QWidget *parent) : FieldEdito
     m_edit = new QLineEdit(this);
     m_edit->setAccessibleName(field.name);
     m_edit->setPlaceholderText(field.defaultText);
-    if (field.type == schema::FieldType::Integer)
+    if (field.type == schema::FieldType::Integer && !field.shorthand)
         m_edit->setValidator(new QRegularExpressionValidator(QRegularExpression(u"-?[0-9]{0,18}"_s), m_edit));
     rowOf(this)->addWidget(m_edit);
     if (field.secret) {

@@ -319,7 +319,7 @@ EditSheet::Row EditSheet::fieldRow(const FormField &wanted, const QString &value
     } else {
         auto *line = new QLineEdit(value);
         line->setPlaceholderText(field.defaultText.isEmpty() ? QString() : defaultWord(field));
-        if (field.type == FieldType::Integer)
+        if (field.type == FieldType::Integer && !field.shorthand)
             line->setValidator(new QRegularExpressionValidator(QRegularExpression(u"-?[0-9]{0,18}"_s), line));
         if (field.secret)
             line->setEchoMode(QLineEdit::PasswordEchoOnEdit);

@@ -5,6 +5,7 @@
 #include "core/base/names.h"
 #include "core/config/filedraft.h"
 #include "core/model/registry.h"
+#include "core/schema/shorthand.h"
 
 #include <QCoreApplication>
 #include <QSet>
@@ -56,7 +57,7 @@ QStringList linesOfEntry(const yaml::Source &source, const yaml::Node &entry, co
 QString written(const schema::Field &field, const QString &value)
 {
     if (field.type == schema::FieldType::Integer || field.type == schema::FieldType::Boolean)
-        return value;
+        return yaml::scalarText(value.trimmed(), yaml::Style::Plain, yaml::Writing::Plain, false);
     if (!field.isList())
         return yaml::writeScalar(value);
     QStringList entries;
@@ -119,7 +120,7 @@ Result<QList<FileEdit>> detachStorage(const config::Loaded &loaded, const QStrin
         Draft &own = drafts.try_emplace(item->file, item->file, text(item->file)).first->second;
         const yaml::Node root = own.root();
         const yaml::Path mounts = entryPath(root, ref) + yaml::Path{{u"storages"_s, -1}};
-        const yaml::Node list = yaml::at(root, mounts);
+        const yaml::Node list = schema::longForm(*model::instanceKind().field(u"storages"), yaml::at(root, mounts));
         const QList<yaml::Node> &entries = list.items();
         const auto mounted = std::ranges::find_if(entries, [&](const yaml::Node &entry) {
             const model::Storage *named = loaded.configuration->storage(entry.find(u"name").text());

@@ -76,7 +76,7 @@ Result<QStringList> allowedIn(const QString &path)
     if (hasErrors(document.diagnostics))
         return failure(u"public-safe.config"_s, document.diagnostics.first().message);
     QStringList allowed;
-    const QList<yaml::Node> entries = document.root.find(u"public_safe").find(u"allow").items();
+    const QList<yaml::Node> entries = yaml::asList(document.root.find(u"public_safe").find(u"allow"));
     for (const yaml::Node &entry : entries)
         allowed.append(entry.text());
     return allowed;
