@@ -79,6 +79,18 @@ QString endpointVariable(const QString &service)
            serviceEntry(service)["variable"_L1].toString(service.toUpper().replace(u'-', u'_'));
 }
 
+const QStringList &knownRegions()
+{
+    static const QStringList regions = [] {
+        QStringList names;
+        const QJsonArray partitions = awsTables()["partitions"_L1].toArray();
+        for (const QJsonValue &partition : partitions)
+            names += partition["names"_L1].toVariant().toStringList();
+        return names;
+    }();
+    return regions;
+}
+
 QString partitionOf(const QString &region)
 {
     return partitionEntry(region)["id"_L1].toString();

@@ -21,6 +21,8 @@ QString signingName(const QString &service);
 /// The environment variable that replaces the service's endpoint.
 QString endpointVariable(const QString &service);
 
+/// The regions of all partitions. AWS may have opened more since.
+const QStringList &knownRegions();
 /// "aws", "aws-cn", "aws-us-gov" and so on.
 QString partitionOf(const QString &region);
 /// True if botocore does not list the service in the region's partition. AWS may have added it since.

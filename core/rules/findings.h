@@ -32,9 +32,6 @@ private:
 /// Names as a list in a message: ['a', 'b'].
 QString listText(const QStringList &names);
 
-/// Why a string is not one OpenSSH public key; empty if it is.
-QString publicKeyFault(const QString &key);
-
 /// What keeps a text from being a host name label; empty when nothing does.
 QString hostnameFault(const QString &hostname);
 

@@ -6,6 +6,7 @@
 #include "core/rules/areas.h"
 #include "core/rules/facts.h"
 #include "core/rules/findings.h"
+#include "core/rules/publickeys.h"
 #include "core/terraform/sources.h"
 
 #include <QHash>
@@ -284,23 +285,6 @@ void judgeRuntimeNames(const Subject &subject, Findings &findings)
 }
 
 } // namespace
-
-QString publicKeyFault(const QString &key)
-{
-    const QString text = key.trimmed();
-    if (text.isEmpty())
-        return u"empty key"_s;
-    if (text.contains("PRIVATE KEY"_L1))
-        return u"PRIVATE key material (never allowed; the config repo is public)"_s;
-    if (text.contains(u'\n'))
-        return u"multi-line value is not a public key"_s;
-    const QString type = text.section(u' ', 0, 0);
-    const bool known = type == "ssh-ed25519"_L1 || type == "ssh-rsa"_L1 || type.startsWith("ecdsa-sha2-"_L1)
-        || type.startsWith("sk-ssh-ed25519"_L1) || type.startsWith("sk-ecdsa-sha2-"_L1);
-    if (!known || !text.section(u' ', 1, 1).startsWith("AAAA"_L1))
-        return u"not an OpenSSH public key line (ssh-ed25519/ssh-rsa/ecdsa-sha2-* AAAA...)"_s;
-    return {};
-}
 
 QList<Rule> imageRules()
 {

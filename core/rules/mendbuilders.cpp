@@ -2,7 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Cures for what is found at settings and builders.
 #include "core/model/registry.h"
+#include "core/model/singlefile.h"
 #include "core/rules/mending.h"
+#include "core/rules/regions.h"
 
 #include <algorithm>
 
@@ -121,6 +123,22 @@ void mendStray(Mending &m)
         m.removeKey(FixWords::tr("Remove `%1`").arg(m.path().last().key), {}, m.path().last().key);
 }
 
+void fixRegion(Mending &m)
+{
+    if (m.path().isEmpty() || m.path().last().key != "region"_L1)
+        return;
+    const yaml::Node written = yaml::at(m.root(), m.path());
+    const QString region = regionLike(written.text());
+    if (region.isEmpty())
+        return;
+    // In a single file the zone has a key beside the region.
+    const bool keepsZone = m.file() == model::singleFile && model::regionOfZone(written.text()) == region && !m.root().entry(u"availability_zone");
+    if (keepsZone)
+        m.moveValue(FixWords::tr("Write '%1' and keep the zone").arg(region), u"region"_s, u"availability_zone"_s, region);
+    else
+        m.setScalar(FixWords::tr("Write '%1'").arg(region), m.path(), region);
+}
+
 } // namespace
 
 const QHash<QString, Mend> &builderMends()
@@ -139,6 +157,8 @@ const QHash<QString, Mend> &builderMends()
         {u"backend.plain-http"_s, mendPlainHttp},
         {u"runtime.no-default-subnet"_s, mendDefaultSubnet},
         {u"items.stray-key"_s, mendStray},
+        {u"runtime.unknown-region"_s, fixRegion},
+        {u"schema.value"_s, fixRegion},
     };
     return mends;
 }

@@ -5,6 +5,8 @@
 #include "core/rules/areas.h"
 #include "core/rules/facts.h"
 #include "core/rules/findings.h"
+#include "core/rules/publickeys.h"
+#include "core/rules/regions.h"
 #include "core/rules/singlefilerules.h"
 
 #include <QHash>
@@ -56,7 +58,7 @@ const QList<Rule> &allRules()
         + releaseRules() + reportRules() + readingRules() + namingRules() + itemRules() + templateRules() + collectorRules() + silenceRules()
         + executableRules() + accountRules() + stockImageRules() + awsLimitRules() + volumeRules() + moduleCopyRules()
         + operationRules() + machineTypeRules() + pendingUpdateRules() + uidHistoryRules() + unusedKeyRules() + unbuiltRules() + statelessRules()
-        + singleFileRules() + projectRules() + mountRules();
+        + singleFileRules() + projectRules() + mountRules() + regionRules() + publicKeyRules();
     return rules;
 }
 

@@ -10,6 +10,7 @@
 #include "core/rules/areas.h"
 #include "core/rules/facts.h"
 #include "core/rules/findings.h"
+#include "core/rules/publickeys.h"
 #include "core/secrets/markers.h"
 
 #include <QRegularExpression>
@@ -199,9 +200,10 @@ private:
                 user.name == vendorUser || user.name == os.adminUser)
                 report(user.ref(), u"name"_s, taken.arg(u"user"_s, user.name, os.type));
             rejectExampleKeys(user.ref(), u"public_keys"_s, user.publicKeys);
-            for (const QString &key : user.publicKeys) {
+            for (qsizetype i = 0; i < user.publicKeys.size(); ++i) {
+                const QString &key = user.publicKeys.at(i);
                 if (const QString fault = publicKeyFault(key); !fault.isEmpty() && !secrets::isMarker(key))
-                    report(user.ref(), u"public_keys"_s,
+                    report(user.ref(), u"public_keys[%1]"_s.arg(i),
                            u"user '%1': public key rejected: %2"_s.arg(user.name, fault));
             }
         }

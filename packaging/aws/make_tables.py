@@ -115,7 +115,8 @@ def write_instance_types() -> None:
 
 def main() -> None:
     partitions = [
-        {"id": one["id"], "regions": one["regionRegex"], "domain": one["outputs"]["dnsSuffix"]} for one in PARTITIONS["partitions"]
+        {"id": one["id"], "regions": one["regionRegex"], "domain": one["outputs"]["dnsSuffix"], "names": regions_of(one)[1:]}
+        for one in PARTITIONS["partitions"]
     ]
     head = {
         "botocore": BOTOCORE.__version__,

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The judging side of a session: jobs, their outcomes, and what the computer is asked for them.
 #include "core/base/plainmessage.h"
+#include "core/rules/publickeys.h"
 #include "workers/live/sessionjob.h"
 
 using namespace Qt::StringLiterals;
@@ -35,6 +36,7 @@ Session::Outcome Session::Job::judge()
     run.dryRun = true;
     auto verdict = std::make_shared<rules::Verdict>(memory->judge(tree, load, run, outside));
     verdict->number = number;
+    rules::addKeyFileFixes(verdict->diagnostics, {verdict->loaded, tree.files, verdict->meta}, files::DiskFiles(), environment);
     // The command line's fixed wording names cfg/executables.yml, whichever file declares the executable.
     for (qsizetype i = 0; i < verdict->diagnostics.size(); ++i) {
         if (hasPlainMessage(verdict->diagnostics.at(i)))

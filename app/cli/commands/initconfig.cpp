@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/cli/commands/answers.h"
 #include "app/cli/console.h"
-#include "core/rules/findings.h"
+#include "core/rules/publickeys.h"
 #include "workers/cloud/discovery.h"
 #include "workers/files/diskfiles.h"
 #include "workers/files/treetemplate.h"

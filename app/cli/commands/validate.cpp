@@ -5,8 +5,10 @@
 #include "core/events/codec.h"
 #include "app/cli/usagecheck.h"
 #include "core/rules/fixes.h"
+#include "core/rules/publickeys.h"
 #include "core/rules/report.h"
 #include "workers/cloud/accounts.h"
+#include "workers/files/diskfiles.h"
 #include "workers/files/system.h"
 #include "workers/runs/events.h"
 #include "workers/runs/tree.h"
@@ -97,6 +99,8 @@ public:
         if (global.json || format() == "json"_L1) {
             QJsonArray list;
             const config::Loaded loaded = tree ? tree->loaded() : config::Loaded();
+            if (tree)
+                rules::addKeyFileFixes(found, {loaded, tree->texts, tree->meta}, files::DiskFiles(), files::SystemEnvironment());
             for (Diagnostic &one : found) {
                 if (tree)
                     one.fixes = rules::fixesOf({loaded, tree->texts, tree->meta}, one);

@@ -1,0 +1,140 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "core/rules/publickeys.h"
+
+#include "core/rules/findings.h"
+#include "core/rules/mending.h"
+#include "core/terraform/sources.h"
+
+#include <QDir>
+#include <QRegularExpression>
+#include <QtEndian>
+
+using namespace Qt::StringLiterals;
+
+namespace csis::rules {
+namespace {
+
+bool isKeyPath(const QString &text)
+{
+    static const QRegularExpression path(
+        uR"(\A(?!.* AAAA)(?:(?:~|\$HOME|\$\{HOME\}|\.{0,2})/.+|.+\.pub|.*\.ssh[/\\].+|id_\w+)\z)"_s);
+    return path.match(text).hasMatch();
+}
+
+QString publicFileOf(const QString &path)
+{
+    return path.endsWith(".pub"_L1) ? path : QString(path + u".pub"_s);
+}
+
+// The encoded part of a key is a series of fields, each after its length, and the first repeats the type.
+bool isCompleteKey(const QString &key)
+{
+    const QString type = key.simplified().section(u' ', 0, 0);
+    if (type.contains("-cert-"_L1))
+        return true; // a certificate has fields of other kinds
+    const auto decoded = QByteArray::fromBase64Encoding(key.simplified().section(u' ', 1, 1).toLatin1(),
+                                                        QByteArray::AbortOnBase64DecodingErrors);
+    QByteArrayView rest = decoded.decoded;
+    QList<QByteArrayView> fields;
+    while (rest.size() >= 4) {
+        const qsizetype length = qFromBigEndian<quint32>(rest.data());
+        if (length > rest.size() - 4)
+            return false;
+        fields.append(rest.sliced(4, length));
+        rest = rest.sliced(4 + length);
+    }
+    const qsizetype count = (type.contains("ed25519"_L1) ? 2 : 3) + (type.startsWith("sk-"_L1) ? 1 : 0);
+    return rest.isEmpty() && fields.size() == count && fields.first() == type.toLatin1();
+}
+
+void checkKeysAreComplete(const Subject &subject, Findings &findings)
+{
+    const auto check = [&](const model::ItemRef &item, const QString &list, const QStringList &keys) {
+        for (qsizetype i = 0; i < keys.size(); ++i) {
+            if (publicKeyFault(keys[i]).isEmpty() && !isCompleteKey(keys[i]))
+                findings.add(
+                    item, item == terraform::settingsRef() ? list : u"%1[%2]"_s.arg(list).arg(i),
+                    u"key %1 of `%2` is cut off or damaged, so nobody can log in with it; paste the whole line of the .pub file"_s
+                        .arg(i + 1)
+                        .arg(list));
+        }
+    };
+    const config::Configuration &configuration = subject.configuration;
+    for (const model::User &user : configuration.users)
+        check(user.ref(), u"public_keys"_s, user.publicKeys);
+    check(terraform::settingsRef(), u"admin_public_keys"_s, configuration.settings.config.adminPublicKeys);
+    for (const config::BuilderPtr &builder : configuration.builders.value(config::BuilderClass::Os)) {
+        if (const auto *os = dynamic_cast<const model::OsBuilder *>(builder.get()))
+            check(os->ref(), u"admin_public_keys"_s, os->adminPublicKeys);
+    }
+}
+
+// Without the key's comment, which is usually an email address. Empty unless the file is one public key.
+QString readPublicKey(QString path, const QString &project, const Files &files,
+                      const Environment &environment)
+{
+    static const QRegularExpression home(uR"(\A(?:~|\$HOME|\$\{HOME\})/)"_s);
+    if (const QRegularExpressionMatch match = home.match(path); match.hasMatch())
+        path = environment.value(u"HOME"_s).value_or(QString()) + u'/' + path.sliced(match.capturedLength());
+    const Result<QByteArray> bytes =
+        files.read(QDir::cleanPath(path.startsWith(u'/') ? path : project + u'/' + path));
+    const QString key = QString::fromUtf8(bytes.value_or(QByteArray())).trimmed();
+    return publicKeyFault(key).isEmpty() && isCompleteKey(key) ? key.simplified().section(u' ', 0, 1)
+                                                               : QString();
+}
+
+} // namespace
+
+QString publicKeyFault(const QString &key)
+{
+    const QString text = key.trimmed();
+    if (text.isEmpty())
+        return u"empty key"_s;
+    if (text.contains("PRIVATE KEY"_L1))
+        return u"PRIVATE key material (never allowed; the config repo is public)"_s;
+    if (text.contains(u'\n'))
+        return u"multi-line value is not a public key"_s;
+    if (isKeyPath(text))
+        return u"'%1' is a file path, not a key; paste the contents of %2"_s.arg(text, publicFileOf(text));
+    const QString type = text.section(u' ', 0, 0);
+    const bool known = type == "ssh-ed25519"_L1 || type == "ssh-rsa"_L1 ||
+                       type.startsWith("ecdsa-sha2-"_L1) || type.startsWith("sk-ssh-ed25519"_L1) ||
+                       type.startsWith("sk-ecdsa-sha2-"_L1);
+    if (!known || !text.section(u' ', 1, 1).startsWith("AAAA"_L1))
+        return u"not an OpenSSH public key line (ssh-ed25519/ssh-rsa/ecdsa-sha2-* AAAA...)"_s;
+    return {};
+}
+
+void addKeyFileFixes(QList<Diagnostic> &problems, const Ground &ground, const Files &files,
+                     const Environment &environment)
+{
+    for (Diagnostic &problem : problems) {
+        if (problem.id != "image.first-boot"_L1 && problem.id != "image.way-in"_L1)
+            continue;
+        Batch batch;
+        Mending mending(ground, problem, batch);
+        const yaml::Node written = yaml::at(mending.root(), mending.path());
+        const QString path = written.text().trimmed();
+        if (written.range() != problem.where.range || !isKeyPath(path))
+            continue;
+        const QString key = readPublicKey(publicFileOf(path), mending.configuration.root, files, environment);
+        if (!key.isEmpty())
+            mending.replace(FixWords::tr("Insert the key from %1").arg(publicFileOf(path)), written,
+                            yaml::writeScalar(key, yaml::Style::Flow));
+        problem.fixes += mending.fixes;
+    }
+}
+
+QList<Rule> publicKeyRules()
+{
+    // clang-format off
+    return {
+        {u"user.damaged-key"_s, u"A public key is complete"_s, Severity::Warning, checkKeysAreComplete,
+         u"SSH ignores a key that was cut off when it was copied, so the login fails only after the instance is launched."_s,
+         u"Paste the whole line of the .pub file."_s},
+    };
+    // clang-format on
+}
+
+} // namespace csis::rules

@@ -1,0 +1,66 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "core/rules/regions.h"
+
+#include "core/base/names.h"
+#include "core/base/suggest.h"
+#include "core/config/runtimes.h"
+#include "core/live/awstables.h"
+#include "core/model/backends.h"
+#include "core/model/singlefile.h"
+#include "core/rules/findings.h"
+#include "core/secrets/markers.h"
+
+using namespace Qt::StringLiterals;
+
+namespace csis::rules {
+namespace {
+
+void checkRegionName(const Subject &subject, Findings &findings, const model::Item &item,
+                     const QString &region)
+{
+    if (region.isEmpty() || secrets::isMarker(region) || live::knownRegions().contains(region))
+        return;
+    // A suggestion would reveal an encrypted value.
+    const auto &opened = subject.configuration.opened;
+    const QString suggestion = opened && opened->hidden.contains(region) ? QString() : regionLike(region);
+    const QString problem = model::regionOfZone(region).isEmpty() ? u"not a known AWS region"_s
+                                                                  : u"an availability zone, not a region"_s;
+    findings.add(item.ref(), u"region"_s,
+                 u"'%1' is %2"_s.arg(region, problem) + (suggestion.isEmpty()
+                                                             ? u"; use a name such as us-east-1"_s
+                                                             : didYouMeanText({suggestion})));
+}
+
+void checkRegionNames(const Subject &subject, Findings &findings)
+{
+    for (const model::AwsRuntime *runtime : config::awsRuntimes(subject.configuration))
+        checkRegionName(subject, findings, *runtime, runtime->region);
+    for (const config::BuilderPtr &builder :
+         subject.configuration.builders.value(config::BuilderClass::StateBackend)) {
+        if (const auto *s3 = dynamic_cast<const model::S3Backend *>(builder.get());
+            s3 && !s3->skipRegionValidation)
+            checkRegionName(subject, findings, *s3, s3->region);
+    }
+}
+
+} // namespace
+
+QString regionLike(const QString &text)
+{
+    const QString ofZone = model::regionOfZone(text);
+    return didYouMean(ofZone.isEmpty() ? text : ofZone, live::knownRegions()).value(0);
+}
+
+QList<Rule> regionRules()
+{
+    // clang-format off
+    return {
+        {u"runtime.unknown-region"_s, u"A region is spelled correctly"_s, Severity::Warning, checkRegionNames,
+         u"Requests to a region that does not exist fail with a network error. The list of regions is botocore's, so a very new region can be reported too."_s,
+         u"Correct the name, or suppress the warning."_s, u"region: us-esat-1"_s, u"region: us-east-1"_s},
+    };
+    // clang-format on
+}
+
+} // namespace csis::rules
