@@ -84,20 +84,27 @@ def without_spaces(line: str) -> str:
 def pack(entry: Path, omitted: set[Path]) -> str:
     module = ast.Module(statements(entry, omitted), [])
     shorten(module)
-    imports = sorted({ast.unparse(node) for node in module.body if isinstance(node, ast.Import | ast.ImportFrom)})
-    source = "\n".join(dict.fromkeys([*imports, *map(ast.unparse, module.body)]))
+    imported = sorted({alias.name for node in module.body if isinstance(node, ast.Import) for alias in node.names})
+    others = [ast.unparse(node) for node in module.body if not isinstance(node, ast.Import)]
+    source = "\n".join(dict.fromkeys(["import " + ",".join(imported), *others]))
     compact = "".join(without_spaces(line) + "\n" for line in source.split("\n") if line)
+    # A block of one simple statement goes on the line of its header.
+    compact = re.sub(r"(?m)^( *)(\S.*:)\n\1 (\S.*(?<!:))\n(?!\1 )", r"\1\2\3\n", compact)
     if ast.dump(ast.parse(compact, feature_version=(3, 6))) != ast.dump(ast.parse(source)):
         sys.exit("removing spaces changed the reconciler")
-    packed = lzma.compress(compact.encode(), lzma.FORMAT_ALONE, filters=[{"id": lzma.FILTER_LZMA1, "lc": 0, "pb": 0, "dict_size": 1 << 16}])
+    tuning = {"id": lzma.FILTER_LZMA1, "lc": 3, "pb": 0, "dict_size": 1 << 16, "mf": lzma.MF_BT2}
+    packed = lzma.compress(compact.encode(), lzma.FORMAT_ALONE, filters=[tuning])
     return base64.b85encode(packed).decode().replace("{", ".")  # OpenTofu and Systems Manager would expand braces
 
 
 def main(directory: Path, output: Path) -> None:
+    optional = {directory / "nfs.py", directory / "packagenames.py"}
     programs = {
-        "fetching": pack(directory / "boot.py", set()),
-        "offline": pack(directory / "boot.py", {directory / "fetch.py"}),
+        "complete": pack(directory / "boot.py", set()),
+        "fetching": pack(directory / "boot.py", set(optional)),
+        "offline": pack(directory / "boot.py", optional | {directory / "fetch.py"}),
         "request": pack(directory / "request.py", set()),
+        "upkeep": pack(directory / "upkeep.py", set()),
     }
     lines = [f'const QLatin1StringView csis::aws::{name}Program(R"({text})");' for name, text in programs.items()]
     output.write_text("\n".join(['#include "core/aws/reconciler.h"', *lines, ""]))

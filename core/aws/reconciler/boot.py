@@ -64,6 +64,8 @@ def main(arguments: list[str]) -> int:
     os.write(2, os.fsencode(describe(state)))
     if state.problems and "launch" in arguments:
         try_run("systemctl", "start", "--no-block", "csis-reconcile")
+    if "reconcile" in arguments and {problem["kind"] for problem in state.problems} == {"package"}:
+        time.sleep(int(os.environ.get("CSIS_MOUNT_WAIT", 900)))  # constant retries would look like work to idle stop
     code = None if state.first_boot else run_userdata(state.gid)
     if code is not None:
         state = reconcile()  # it may have replaced the configuration of sshd

@@ -17,7 +17,7 @@ class User:
 
 
 class Mount:
-    """A declared storage. `via` is the device name of a volume, or the access point of a file system."""
+    """A declared storage. `via` is the device name of a volume, or the access point or directory of a file system."""
 
     def __init__(self, kind: str, source: str, via: str, mode: str, flag: str, name: str) -> None:
         self.kind, self.source, self.via, self.mode, self.flag, self.name = kind, source, via, mode, flag, name

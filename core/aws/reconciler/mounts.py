@@ -2,7 +2,6 @@
 # SPDX-License-Identifier: Apache-2.0
 """Mounts the declared storages."""
 
-import grp
 import os
 import re
 import struct
@@ -12,6 +11,7 @@ from .declaration import Declaration, Mount
 from .disks import find_file_system, grow, make_uuid_unique, probe
 from .homes import prepare_mount_in_home
 from .mounttable import fstab_line, has_efs_line, is_mounted, mounted_at, set_fstab_line
+from .nfs import set_up_nfs
 from .state import State
 from .system import Problem, Waiting, is_within, run, try_run
 
@@ -46,14 +46,16 @@ def attach(state: State, declaration: Declaration, mount: Mount) -> None:
     found = mounted_at(path)
     if found:
         # Our own line shows that this is an earlier storage, or a volume that was detached while it was mounted.
-        if not re.search("accesspoint=|nofail,x-systemd.growfs", fstab_line(path)):
+        if not re.search("accesspoint=|noresvport,nosuid|nofail,x-systemd.growfs", fstab_line(path)):
             raise Problem("something else is mounted there; unmount it or choose another mount_point")
         run("umount", path)
     prepare_mount_in_home(state, declaration, path)
     seal(path)
     if mount.kind == "efs":
         clear_mount_point(state, mount)
-        if not has_efs_line(mount):
+        if mount.via[0] == "/":
+            set_up_nfs(state, declaration, mount)
+        elif not has_efs_line(mount):
             iam = ",iam" if mount.flag == "iam" else ""
             set_fstab_line(path, mount.source + ":/", f"efs _netdev,tls,accesspoint={mount.via},nosuid,nodev,nofail{iam} 0 0")
         command = ["timeout", "60", "mount", path]
@@ -117,7 +119,7 @@ def set_up(state: State, declaration: Declaration, mount: Mount) -> None:
             continue
         if volume.get("mounted") or not os.path.exists(directory):
             os.makedirs(directory, exist_ok=True)
-            os.chown(directory, -1, int(gid.strip("-") or state.gid or grp.getgrnam(group).gr_gid))
+            os.chown(directory, -1, state.gid_of(group, gid))
             os.chmod(directory, int(mount.mode, 8))
         share(directory)
 

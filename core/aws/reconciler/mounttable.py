@@ -49,7 +49,8 @@ def set_fstab_line(path: str, source: str = "", rest: str = "") -> None:
 
 
 def has_efs_line(mount: Mount) -> bool:
-    return {mount.source + ":/", "accesspoint=" + mount.via} <= set(re.split(r"[\s,]", fstab_line(mount.path)))
+    words = set(re.split(r"[\s,]", fstab_line(mount.path)))
+    return {mount.source + ":/", "accesspoint=" + mount.via} <= words or f"{mount.source}.{mount.flag}:{mount.via}" in words
 
 
 def is_mounted(mount: Mount) -> bool:

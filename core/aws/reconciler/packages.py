@@ -1,23 +1,26 @@
 # SPDX-FileCopyrightText: CSIS Studio contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Installs the programs that a stock image lacks."""
+"""Installs the declared packages, and the programs that a stock image lacks."""
 
 import os
 import shutil
 import tempfile
 import urllib.request
 
+from .packagenames import check_available, has_package
 from .system import Waiting, run, try_run
 
 AGENT = "amazon-ssm-agent"
 
 
-def is_installed(command: str) -> bool:
-    return bool(shutil.which(command)) or os.path.exists("/snap/" + command)
+def is_installed(name: str, source: str) -> bool:
+    """The name is that of a command or, if the source is `-`, of a package."""
+    return has_package(name) if source == "-" else bool(shutil.which(name)) or os.path.exists("/snap/" + name)
 
 
-def install(command: str, source: str) -> None:
-    """`source` is the name of a package, or the URL of a package or of the AWS CLI's archive."""
+def install(command: str, origin: str) -> None:
+    """`origin` is `-`, the name of a package, or the URL of a package or of the AWS CLI's archive."""
+    source = check_available(command) if origin == "-" else origin
     with tempfile.TemporaryDirectory(dir="/root") as directory:
         if "://" in source:
             machine = os.uname().machine
@@ -31,8 +34,8 @@ def install(command: str, source: str) -> None:
         elif shutil.which("apt-get"):
             try_run("dpkg", "--force-confold", "--configure", "-a")  # after an interruption
             try_run("apt-get", "-qq", "update")
-            run("apt-get", "-qq", "-o", "DPkg::Lock::Timeout=120", "install", source, error=Waiting)
+            run("apt-get", "-qq", "--no-remove", "-o", "DPkg::Lock::Timeout=120", "install", source, error=Waiting)
         else:
             run("yum", "-qy", "install", source, error=Waiting)
-    if not is_installed(command):
+    if not is_installed(command, origin):
         raise Waiting(f"{source} does not provide it")

@@ -93,7 +93,7 @@ def reconcile(sent: tuple[str, float] | None = None) -> State:
         if AGENT in packages and state.first_boot:
             try_run("systemctl", "enable", "--now", "--no-block", AGENT)
         converge(state)
-        missing = [command for command in packages if not is_installed(command)]
+        missing = [command for command in packages if not is_installed(command, packages[command])]
         if not missing:
             return finish(state)
         state.save()
@@ -101,7 +101,7 @@ def reconcile(sent: tuple[str, float] | None = None) -> State:
     state.problems = outside
     for command in missing:
         with state.step("package", command), lock("packages"):
-            if not is_installed(command):
+            if not is_installed(command, packages[command]):
                 install(command, packages[command])
             if command == AGENT:
                 run("systemctl", "enable", "--now", "--no-block", AGENT)

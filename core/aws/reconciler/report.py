@@ -13,6 +13,7 @@ from .declaration import Declaration, Mount, User
 from .mounttable import is_mounted, mounted_at
 from .state import State
 from .system import STATE, Problem, digest, lock, read
+from .upkeepunits import describe_upkeep
 
 DESCRIBED = 20  # SSM returns 24,000 characters of output
 
@@ -85,6 +86,7 @@ def make_report(state: State, mounts: list[Mount]) -> dict[str, Any]:
             if not (mounted_at(mount.path) if "-" in (mount.source, mount.via) else is_mounted(mount)):
                 raise Problem("another file system is mounted there" if mounted_at(mount.path) else "it is not mounted")
             found[mount.name] = disk_use(state, mount.source, mount.path) if mount.kind == "ebs" else {}
+    upkeep = describe_upkeep(state, declaration)
     # The first problem of an item is its cause.
     causes: dict[tuple[str, str], dict[str, Any]] = {}
     for problem in state.problems:
@@ -100,4 +102,5 @@ def make_report(state: State, mounts: list[Mount]) -> dict[str, Any]:
         "problems": [one for index, one in enumerate(problems) if index < DESCRIBED or one["kind"] != "user"],
         "notices": notices[:DESCRIBED],
         "userdata": userdata_result(),
+        "upkeep": upkeep,
     }

@@ -18,11 +18,17 @@ from .declaration import Declaration
 from .disks import grow
 from .mounttable import mounted_at
 from .reconcile import install_units, reconcile
+from .rehome import move_homes
 from .report import make_report
 from .state import State
 from .system import PROGRAM, STATE, Problem, lock, prepare_process, read, try_run, write
 from .unmount import unmount
 from .upgrade import move_agent_account, remove_old_scripts, take_over
+from .upkeepunits import install_upkeep, start_first_update
+
+
+def unpack(program: str) -> str:
+    return f"#!{sys.executable} -I\n" + lzma.decompress(base64.b85decode(program.replace(".", "{"))).decode()
 
 
 def update_instance(request: dict[str, Any]) -> list[dict[str, Any]]:
@@ -35,7 +41,7 @@ def update_instance(request: dict[str, Any]) -> list[dict[str, Any]]:
             if request["grows_root"]:
                 grow(state, "/", "/", mounted_at("/")[0])
         with state.step("installation"):
-            program = f"#!{sys.executable} -I\n" + lzma.decompress(base64.b85decode(request["program"].replace(".", "{"))).decode()
+            program = unpack(request["program"])
             is_enabled = os.path.lexists("/etc/systemd/system/multi-user.target.wants/csis-reconcile.service")
             if read(PROGRAM) != program or not is_enabled:
                 write(PROGRAM, program, 0o700)
@@ -51,9 +57,17 @@ def update_instance(request: dict[str, Any]) -> list[dict[str, Any]]:
     state = reconcile(sent)
     if move_agent_account(Declaration(state.text)):
         state = reconcile()
-    if state.problems or read(STATE + "userdata.result") == "waiting":
+    count = len(state.problems)
+    with state.step("mount", "/home"):
+        if request.get("moves_homes"):
+            move_homes()
+    with state.step("installation"):
+        if request.get("upkeep"):
+            install_upkeep(unpack(request["upkeep"]))
+            start_first_update(Declaration(state.text))
+    if State().problems or read(STATE + "userdata.result") == "waiting":
         try_run("systemctl", "start", "--no-block", "csis-reconcile")
-    return problems
+    return problems + state.problems[count:]
 
 
 def answer(request: dict[str, Any]) -> None:
@@ -69,7 +83,7 @@ def answer(request: dict[str, Any]) -> None:
         problems = update_instance(request) if request["action"] == "update" else []
         with lock("state"):
             state = State()
-            state.problems += problems
+            state.problems[:0] = problems  # they are the causes of the others
             report = make_report(state, mounts)
     sys.stdout.buffer.write(os.fsencode("csis-report: " + json.dumps(report, ensure_ascii=False, separators=(",", ":")) + "\n"))
 

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """What the reconciler remembers between its passes."""
 
+import grp
 import json
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -37,6 +38,9 @@ class State:
     def has_fixed_accounts(self) -> bool:
         """Without live updates, access is revoked by hand, and a reboot must not restore it."""
         return not (self.fetches or self.time or self.first_boot)
+
+    def gid_of(self, group: str, declared: str) -> int:
+        return int(declared.strip("-") or self.gid or grp.getgrnam(group).gr_gid)
 
     def offer(self, text: str, time: float) -> None:
         if time >= self.time:

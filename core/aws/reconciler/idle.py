@@ -1,0 +1,80 @@
+# SPDX-FileCopyrightText: CSIS Studio contributors
+# SPDX-License-Identifier: Apache-2.0
+"""Powers the instance off when it has been idle for the declared time."""
+
+import json
+import os
+import time
+from contextlib import suppress
+
+from .activity import Sample, is_being_maintained, machine_load, terminals, work_of_people
+from .declaration import Declaration
+from .hold import IDLE, held_until, utc
+from .state import State
+from .system import run, write
+
+WARNING_MINUTES = 5
+HOLD_ADVICE = "`csis-hold 8h` keeps it running."
+
+
+def idle_limit(declaration: Declaration) -> int:
+    """In minutes. 0 means never."""
+    return max([int(words[0]) for words in declaration.entries("idle")], default=0)
+
+
+def write_to(devices: list[str], text: str) -> None:
+    """Unlike `wall`, this also reaches shells without a login record. A terminal that is paused is skipped."""
+    for path in devices:
+        with suppress(OSError), open(os.open(path, os.O_WRONLY | os.O_NONBLOCK | os.O_NOCTTY), "wb", 0) as device:
+            device.write(f"\r\n{text}\r\n".encode())
+
+
+class IdleWatch:
+    """Counts idle minutes from its own start, so a boot or a crash resets the clock."""
+
+    def __init__(self) -> None:
+        self.sample: Sample | None = None
+        self.loads: list[str] = []  # of the last five minutes
+        self.idle = 0
+        self.warned = 0  # minutes since the warning, plus one
+
+    def observe(self) -> tuple[str, bool]:
+        """What keeps the instance running now, and whether that is work, which resets the clock."""
+        before, self.sample = self.sample, Sample()
+        if not before:
+            return "start", True
+        load = machine_load(before, self.sample)
+        self.loads = [*self.loads[-4:], load]
+        work = "hold" if held_until() else work_of_people(before, self.sample)
+        if work or (load and self.loads.count("") <= 2):
+            return work or load, True
+        # The system's timers would otherwise keep it on forever, so these only postpone the stop.
+        return "maintenance" if is_being_maintained(self.sample) else load, False
+
+    def check(self) -> None:
+        status: dict[str, object] = {}
+        limit = 0
+        try:
+            limit = idle_limit(Declaration(State().text))
+            busy, is_work = self.observe()
+        except Exception as error:
+            busy, is_work, status["error"] = "error", True, str(error)
+        self.idle = 0 if is_work or not limit else self.idle + 1
+        self.warned = self.warned + 1 if self.idle and self.idle >= limit - WARNING_MINUTES else 0
+        write(IDLE + "status", json.dumps(dict(status, minutes=limit, idle=self.idle, busy=busy)))
+        write(IDLE + "notice", f"This instance stops after {limit} idle minutes. {HOLD_ADVICE}\n" if limit else "")
+        if self.warned == 1:
+            write_to(terminals(), f"\aThis instance is idle and stops in {WARNING_MINUTES} minutes. Type something, or {HOLD_ADVICE}")
+        if self.warned > WARNING_MINUTES and not busy:
+            # EC2 keeps the console's output while the instance is stopped, and `status` reads it there.
+            write_to(["/dev/console"], "csis-idle-stop: " + json.dumps({"time": utc(time.time()), "minutes": self.idle}))
+            run("systemctl", "poweroff")
+
+
+def watch_idle() -> None:
+    os.makedirs(IDLE + "holds", exist_ok=True)
+    os.chmod(IDLE + "holds", 0o1777)
+    watch = IdleWatch()
+    while True:
+        watch.check()
+        time.sleep(float(os.environ.get("CSIS_IDLE_MINUTE", 60)))

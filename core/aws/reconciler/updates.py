@@ -1,0 +1,56 @@
+# SPDX-FileCopyrightText: CSIS Studio contributors
+# SPDX-License-Identifier: Apache-2.0
+"""Installs security updates. It never reboots."""
+
+import glob
+import json
+import os
+import shutil
+import time
+
+from .declaration import Declaration
+from .hold import utc
+from .state import State
+from .system import STATE, Problem, lock, read, run, try_run, write
+
+# A driver works only with the kernel that it was built for, and its libraries only with the loaded driver.
+GPU_PACKAGES = ("kernel", "kmod-nvidia", "linux-", "nvidia", "libnvidia", "cuda")
+GPU_HOLD = "/etc/apt/apt.conf.d/51csis-gpu"
+
+
+def install_security_updates() -> None:
+    held = GPU_PACKAGES if shutil.which("nvidia-smi") else ()
+    if shutil.which("apt-get"):
+        if held:
+            write(GPU_HOLD, "".join(f'Unattended-Upgrade::Package-Blacklist:: "{name}";\n' for name in held))
+        try_run("dpkg", "--force-confold", "--configure", "-a")
+        run("apt-get", "-qq", "-o", "APT::Update::Error-Mode=any", "update")
+        run("unattended-upgrade")
+        return
+    # Amazon Linux is locked to the release of its image, which never gets an update.
+    release = ["--releasever=latest"] if "platform:al20" in read("/etc/os-release") else []
+    run("yum", "-qy", *release, *[f"--exclude={name}*" for name in held], "upgrade", "--security")
+
+
+def needs_reboot() -> bool:
+    """`needs-restarting` misses the kernels of Amazon Linux, and Debian does not always create the marker."""
+    started = time.time() - float(read("/proc/uptime").split()[0])
+    return os.path.exists("/run/reboot-required") or any(os.stat(path).st_ctime > started for path in glob.glob("/boot/vmlinuz-*"))
+
+
+def last_update() -> dict[str, str]:
+    """`time` is that of the last success, and `error` says why a later attempt failed."""
+    return dict(json.loads(read(STATE + "updates.json") or "{}"))
+
+
+def update_system() -> int:
+    if not Declaration(State().text).entries("updates"):
+        return 0
+    with lock("packages"):
+        try:
+            install_security_updates()
+            result = {"time": utc(time.time())}
+        except (Problem, OSError) as error:
+            result = dict(last_update(), error=str(error))
+    write(STATE + "updates.json", json.dumps(result))
+    return int("error" in result)
