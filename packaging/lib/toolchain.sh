@@ -2,13 +2,14 @@
 # SPDX-FileCopyrightText: CSIS Studio contributors
 # SPDX-License-Identifier: Apache-2.0
 #
-# The versions of OpenTofu, Terraform, the providers and Vault that ./run and ./test use.
+# The versions of OpenTofu, Terraform, the providers, Vault and Node.js that ./run and ./test use.
 
 CSIS_TESTED_OPENTOFU=1.11.5
 CSIS_AWS_PROVIDER_VERSION=6.46.0
 CSIS_PROVIDERS=("aws=$CSIS_AWS_PROVIDER_VERSION" archive=2.8.0 external=2.4.0 local=2.9.0 null=3.3.0 random=3.9.0)
 CSIS_CURRENT_TOOLS=(terraform=1.15.5 vault=2.0.1)
 CSIS_OLDEST_TOOLS=(terraform=1.11.2 terraform-provider-aws=5.100.0)
+CSIS_NODE=nodejs=24.16.0
 CSIS_KUBERNETES=(kubernetes-server=1.34.3 etcd terraform-provider-kubernetes=3.1.0)
 
 # csis_ensure_toolchain PURPOSE PROJECT
@@ -114,7 +115,7 @@ csis_write_provider_launchers() {
 csis_ensure_test_tools() {
     local name
     if ! csis_has_micromamba; then
-        csis_say "micromamba is not installed, so the tests that need Terraform or Vault will be skipped"
+        csis_say "micromamba is not installed, so the tests that need Terraform, Vault or Node.js will be skipped"
         return 0
     fi
     name=tools-$(csis_hash <<<"${CSIS_CURRENT_TOOLS[*]}")
@@ -129,6 +130,18 @@ csis_ensure_test_tools() {
     else
         csis_say "cannot install ${CSIS_OLDEST_TOOLS[*]}; their tests will be skipped"
     fi
+    name=node-$({ echo "$CSIS_NODE"; cat "$CSIS_TOP/packaging/test-tools/package-lock.json"; } | csis_hash)
+    if csis_install_once "$name" "$CSIS_NODE and the packages of packaging/test-tools" csis_fetch_node_tools; then
+        export CSIS_NODE_TOOLS=$CSIS_CACHE/$name
+    else
+        csis_say "cannot install $CSIS_NODE and its packages; their tests will be skipped"
+    fi
+}
+
+# csis_fetch_node_tools FOLDER: Node.js in FOLDER/bin, and the locked packages in FOLDER/node_modules.
+csis_fetch_node_tools() {
+    csis_conda_create "$1" "$CSIS_NODE" && cp -- "$CSIS_TOP"/packaging/test-tools/package{,-lock}.json "$1" &&
+        PATH=$1/bin:$PATH env -C "$1" npm ci --ignore-scripts --omit=optional --no-audit --no-fund --no-update-notifier
 }
 
 # Packer 1.9.5 is the last release that has the amazon and ansible plugins built in.

@@ -2,9 +2,9 @@
 # SPDX-License-Identifier: Apache-2.0
 """A loopback proxy in front of the emulator that checks keys and signatures as AWS does, and records the IAM actions."""
 
-import fnmatch
 import http.client
 import http.server
+import json
 import re
 import ssl
 import sys
@@ -16,6 +16,7 @@ from urllib.parse import parse_qs, unquote, urlsplit
 from botocore.auth import S3SigV4Auth, SigV4Auth
 from botocore.awsrequest import AWSRequest
 from botocore.credentials import Credentials
+from policies import Check
 from support import SOURCE, ProjectTest
 
 sys.path.insert(0, str(SOURCE / "packaging/sandbox"))
@@ -27,6 +28,12 @@ ISSUE_KEY = f"""end=$(($(date +%s) + {KEY_LIFE}))
 printf '{{"Version": 1, "AccessKeyId": "ASIAEXPIRES%s", "SecretAccessKey": "mocksecret", "SessionToken": "mocktoken", "Expiration": "%s"}}' \\
     $end "$(date -u -d @$end +%FT%TZ)"
 """
+ACCOUNT = "123456789012"
+IAM = f"arn:aws:iam::{ACCOUNT}:"
+INSTANCE_ACTIONS = {
+    *("ec2:" + name for name in "StartInstances StopInstances TerminateInstances ModifyInstanceAttribute CreateTags DeleteTags".split()),
+    *("ssm:" + name for name in "StartSession SendCommand GetConnectionStatus".split()),
+}
 # The operations whose IAM action has another name, and the actions that AWS checks besides an operation's own.
 PERMISSIONS = {
     "sts:GetCallerIdentity": [],
@@ -35,6 +42,12 @@ PERMISSIONS = {
     "s3:ListObjectsV2": ["s3:ListBucket"],
     "s3:ListObjectVersions": ["s3:ListBucketVersions"],
     "s3:DeleteObjects": ["s3:DeleteObject", "s3:DeleteObjectVersion"],
+    "s3:GetBucketAccelerateConfiguration": ["s3:GetAccelerateConfiguration"],
+    "s3:GetBucketEncryption": ["s3:GetEncryptionConfiguration"],
+    "s3:GetBucketLifecycleConfiguration": ["s3:GetLifecycleConfiguration"],
+    "s3:GetBucketReplication": ["s3:GetReplicationConfiguration"],
+    "s3:GetObjectLockConfiguration": ["s3:GetBucketObjectLockConfiguration"],
+    "s3:GetPublicAccessBlock": ["s3:GetBucketPublicAccessBlock"],
     "s3:PutPublicAccessBlock": ["s3:PutBucketPublicAccessBlock"],
     "s3:DeletePublicAccessBlock": ["s3:PutBucketPublicAccessBlock"],
     "s3:DeleteBucketOwnershipControls": ["s3:PutBucketOwnershipControls"],
@@ -57,42 +70,48 @@ class Request(typing.NamedTuple):
     path: str
     query: str
     body: bytes
+    region: str = "us-east-2"
 
-    def permissions(self):
-        """Pairs of IAM action and resource. The resource is `*` where the policy does not narrow it."""
-        form = {name: values[0] for name, values in parse_qs(self.body.decode(errors="replace")).items()}
-        iam, resource = "arn:aws:iam::123456789012:", "*"
+    def resources(self, text, form):
+        """The ARNs that the request names, or `*` for a kind of resource that no policy narrows."""
+        ssm = f"arn:aws:ssm:{self.region}:{ACCOUNT}:"
         if self.action.startswith("s3:"):
-            resource = "arn:aws:s3:::" + unquote(self.path).strip("/").removeprefix("v20180820/tags/arn:aws:s3:::")
-        elif self.action.startswith("iam:"):
-            resource = iam + (
-                "instance-profile/" + form["InstanceProfileName"] if "InstanceProfileName" in form else "role/" + form["RoleName"]
-            )
-        elif self.action.startswith("ssm:") and (name := re.search(r'"(?:Name|ResourceId)": ?"(/[^"]*)', self.body.decode())):
-            resource = f"arn:aws:ssm:us-east-2:{'' if name[1].startswith('/aws/') else '123456789012'}:parameter{name[1]}"
-        elif self.action.startswith("scheduler:"):
-            resource = "arn:aws:scheduler:us-east-2:123456789012:schedule/default/" + self.path.rpartition("/")[2]
-        needed = {(action, resource) for action in PERMISSIONS.get(self.action, [self.action])}
+            target = "arn:aws:s3:::" + unquote(self.path).strip("/").removeprefix("v20180820/tags/arn:aws:s3:::")
+            return [f"{target}/{key}" for key in re.findall("<Key>(.*?)</Key>", text)] if self.action == "s3:DeleteObjects" else [target]
+        if self.action.startswith("iam:"):
+            return [IAM + ("instance-profile/" + form["InstanceProfileName"] if "InstanceProfileName" in form else "role/" + form["RoleName"])]
+        if self.action.startswith("scheduler:"):
+            return [f"arn:aws:scheduler:{self.region}:{ACCOUNT}:schedule/default/" + self.path.rpartition("/")[2]]
+        # AWS's public parameters have no account in their ARN, but the evaluator requires one.
+        if self.action.startswith("ssm:") and (name := re.search(r'"(?:Name|ResourceId)": ?"(/[^"]*)', text)):
+            return [f"{ssm}parameter{name[1]}"]
+        if self.action not in INSTANCE_ACTIONS:
+            return ["*"]
+        named = form.values() if self.action.startswith("ec2:") else re.findall(r'"(?:Target|InstanceIds)": ?\[?"([^"]*)', text)
+        found = [f"arn:aws:ec2:{self.region}:{ACCOUNT}:instance/{one}" for one in named if one.startswith("i-")]
+        if self.action in ("ssm:StartSession", "ssm:SendCommand"):
+            document = json.loads(text).get("DocumentName", "SSM-SessionManagerRunShell")
+            found.append(f"{ssm}document/{document}")
+        return found or ["*"]
+
+    def checks(self, tags):
+        """What AWS checks for this request. `tags` has the tags of instances by ID."""
+        text = self.body.decode(errors="replace")
+        form = {name: values[0] for name, values in parse_qs(text).items()}
+        context = {"aws:RequestedRegion": self.region, "iam:AWSServiceName": self.action.partition(":")[0] + ".amazonaws.com"}
+        needed = {(action, one) for action in PERMISSIONS.get(self.action, [self.action]) for one in self.resources(text, form)}
         if role := form.get("IamInstanceProfile.Name") or (self.action == "iam:AddRoleToInstanceProfile" and form["RoleName"]):
-            needed.add(("iam:PassRole", iam + "role/" + role))
-        needed |= {("iam:PassRole", role) for role in re.findall(r'RoleArn": ?"([^"]*)', self.body.decode(errors="replace"))}
+            needed.add(("iam:PassRole", IAM + "role/" + role))
+            context["iam:PassedToService"] = "ec2.amazonaws.com"
+        needed |= {("iam:PassRole", role) for role in re.findall(r'RoleArn": ?"([^"]*)', text)}
         if "TagSpecification.1.ResourceType" in form:
             needed.add(("ec2:CreateTags", "*"))
-        return needed
 
+        def tag_keys(resource):
+            own = tags.get(resource.partition(":instance/")[2], {})
+            return {prefix + key: value for key, value in own.items() for prefix in ("aws:ResourceTag/", "ssm:resourceTag/")}
 
-def denied_by(policy, requests):
-    """Simulates IAM's matching of actions and resources. Conditions are not evaluated."""
-
-    def matches(text, patterns):
-        return any(fnmatch.fnmatchcase(text, pattern) for pattern in patterns)
-
-    needed = set().union(*(request.permissions() for request in requests))
-    return sorted(
-        (action, resource)
-        for action, resource in needed
-        if not any(matches(action, one["Action"]) and matches(resource, one["Resource"]) for one in policy["Statement"])
-    )
+        return {Check(action, resource, tuple((context | tag_keys(resource)).items())) for action, resource in needed}
 
 
 def error(code, status=400):
@@ -142,7 +161,8 @@ class StrictAccount(ProjectTest):
     def respond(self, method, target, headers, body):
         url = urlsplit(target)
         action = action_of(method, url.path, url.query, {name.lower(): value for name, value in headers.items()}, body)
-        request = Request(action, re.search(r"Credential=(\w+)", headers["Authorization"])[1], url.path, url.query, body)
+        key, region = re.search(r"Credential=(\w+)/\d+/([^/]*)", headers["Authorization"]).groups()
+        request = Request(action, key, url.path, url.query, body, region)
         self.requests.append(request)
         if int(request.key.removeprefix("ASIAEXPIRES")) + GRACE < time.time():
             self.rejected.append(request)
@@ -176,7 +196,7 @@ class StrictAccount(ProjectTest):
                 self.end_headers()
                 self.wfile.write(body)
 
-            do_GET = do_HEAD = do_POST = do_PUT = do_DELETE = forward
+            do_GET = do_HEAD = do_POST = do_PUT = do_PATCH = do_DELETE = forward
 
         server = self.enterContext(http.server.ThreadingHTTPServer(("127.0.0.1", 0), Handler))
         server.handle_error = lambda *_: print("proxy:", repr(sys.exception()), file=sys.stderr)
@@ -187,6 +207,11 @@ class StrictAccount(ProjectTest):
         threading.Thread(target=server.serve_forever, args=(0.02,), daemon=True).start()
         self.addCleanup(server.shutdown)
         return f"{'https' if certificate else 'http'}://127.0.0.1:{server.server_port}"
+
+    def instance_tags(self):
+        """For `denied_by`: the tags that the instances have now."""
+        instances = [one for reservation in self.aws("ec2").describe_instances()["Reservations"] for one in reservation["Instances"]]
+        return {one["InstanceId"]: {tag["Key"]: tag["Value"] for tag in one.get("Tags", [])} for one in instances}
 
     def assert_account_is_empty(self):
         ec2, iam = self.aws("ec2"), self.aws("iam")

@@ -9,7 +9,8 @@ import re
 import shlex
 import subprocess
 
-from strictaws import StrictAccount, denied_by, error
+from policies import NODE_TOOLS, denied_by
+from strictaws import StrictAccount, error
 from support import EMULATOR, INSTANCES, KEY, SOURCE, STORAGES, TOFU, main
 
 KEY_ERROR = "<DeleteResult><Error><Key>a</Key><Code>InternalError</Code><Message>Try again</Message></Error></DeleteResult>"
@@ -124,4 +125,4 @@ class FirstAccount(StrictAccount):
         state.write_bytes(plain)
 
 
-main(emulator=EMULATOR, tofu=TOFU, provider_mirror=os.environ.get("CSIS_PROVIDER_MIRROR"))
+main(emulator=EMULATOR, tofu=TOFU, node=NODE_TOOLS, provider_mirror=os.environ.get("CSIS_PROVIDER_MIRROR"))

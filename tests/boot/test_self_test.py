@@ -6,7 +6,8 @@ import json
 import os
 import re
 
-from strictaws import StrictAccount, denied_by, error
+from policies import NODE_TOOLS, denied_by
+from strictaws import StrictAccount, error
 from support import EMULATOR, TOFU, main
 
 START = ("self-test", "--profile", "expiring")
@@ -62,4 +63,4 @@ class Failing(StrictAccount):
         self.assert_account_is_empty()
 
 
-main(emulator=EMULATOR, tofu=TOFU, provider_mirror=os.environ.get("CSIS_PROVIDER_MIRROR"))
+main(emulator=EMULATOR, tofu=TOFU, node=NODE_TOOLS, provider_mirror=os.environ.get("CSIS_PROVIDER_MIRROR"))

@@ -7,7 +7,7 @@
 source "$(dirname -- "${BASH_SOURCE[0]}")/harness.sh"
 mkdir -p "$work"/checkout/{packaging/lint,examples/quickstart} "$work/bin" \
     "$work"/shared/data/{age-vectors,hcl-specsuite,reference-errors,reference-trees}/case
-(cd "$source_dir" && cp -r --parents run test .ci CMakePresets.json packaging/{lib,cmake,main-job,compare_plans.py,debian-packages.txt} \
+(cd "$source_dir" && cp -r --parents run test .ci CMakePresets.json packaging/{lib,cmake,test-tools,main-job,compare_plans.py,debian-packages.txt} \
     tests/{support/skips.py,expected-skips.txt,boot/make-guest.sh} "$work/checkout/")
 export CSIS_STUDIO_MODE=native CSIS_SANDBOX_PYTHON=/bin/true CSIS_STUDIO_ROOT=$work/cache/debian13 TMPDIR=$work WORK=$work
 export CSIS_PROVIDER_MIRROR=$work CSIS_QEMU_GUEST=$work CSIS_PACKER_TOOLS=$work CSIS_KUBERNETES_TOOLS=$work
@@ -22,6 +22,7 @@ cat >"$work/bin/micromamba" <<'FAKE'
 while [ "$1" != --prefix ]; do shift; done
 mkdir -p "$2/bin" && printf '#!/bin/sh\necho %s\n' "$3" >"$2/bin/tofu" && chmod +x "$2/bin/tofu"
 FAKE
+printf '#!/bin/sh\n' >"$work/bin/npm"
 cat >"$work/bin/fake-compiler" <<'FAKE'
 #!/bin/sh
 echo "${PWD##*/}/$1" >>"$WORK/built"
