@@ -4,6 +4,7 @@
 
 #include "core/aws/bootstraproot.h"
 #include "core/aws/instanceroot.h"
+#include "core/aws/policydocument.h"
 #include "core/aws/serviceroles.h"
 #include "core/terraform/backends.h"
 
@@ -20,7 +21,7 @@ class PolicyWriter
 public:
     explicit PolicyWriter(const PolicyScope &scope) : m_scope(scope) {}
 
-    QJsonObject document() const { return {{u"Version"_s, u"2012-10-17"_s}, {u"Statement"_s, m_statements}}; }
+    QList<QJsonObject> policies() const { return policiesOf(m_statements); }
 
     void addReading()
     {
@@ -165,16 +166,8 @@ private:
     void allow(const char *id, const char *actions, const QStringList &resources,
                const QJsonObject &condition = {})
     {
-        if (resources.isEmpty())
-            return;
-        QJsonObject statement{
-            {u"Sid"_s, QLatin1StringView(id)},
-            {u"Effect"_s, u"Allow"_s},
-            {u"Action"_s, QJsonArray::fromStringList(QString::fromLatin1(actions).split(u' '))},
-            {u"Resource"_s, QJsonArray::fromStringList(resources)}};
-        if (!condition.isEmpty())
-            statement.insert(u"Condition"_s, condition);
-        m_statements.append(statement);
+        if (!resources.isEmpty())
+            m_statements.append(policyStatement(id, actions, resources, condition));
     }
 
     void allowInRegion(const char *id, const char *actions)
@@ -271,7 +264,7 @@ PolicyScope policyScopeOf(const config::Configuration &configuration, const mode
     return scope;
 }
 
-QJsonObject iamPolicy(const PolicyScope &scope, bool withBootstrap)
+QList<QJsonObject> iamPolicies(const PolicyScope &scope, bool withBootstrap)
 {
     PolicyWriter writer(scope);
     writer.addReading();
@@ -282,9 +275,15 @@ QJsonObject iamPolicy(const PolicyScope &scope, bool withBootstrap)
     writer.addStorages();
     if (scope.bakes)
         writer.addBakes();
-    if (withBootstrap)
-        writer.addBootstrap();
-    return writer.document();
+    QList<QJsonObject> everyday = writer.policies();
+    if (!withBootstrap)
+        return everyday;
+    writer.addBootstrap();
+    if (QList<QJsonObject> all = writer.policies(); all.size() == 1)
+        return all;
+    PolicyWriter bootstrap(scope);
+    bootstrap.addBootstrap();
+    return everyday + bootstrap.policies();
 }
 
 } // namespace csis::aws

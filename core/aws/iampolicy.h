@@ -32,7 +32,8 @@ PolicyScope policyScopeOf(const config::Configuration &configuration, const mode
                           const QString &partition);
 
 /// The permissions to plan, apply, verify, connect and remove. `withBootstrap` adds those to create and
-/// remove what `bootstrap` manages.
-QJsonObject iamPolicy(const PolicyScope &scope, bool withBootstrap);
+/// remove what `bootstrap` manages. If they exceed one policy, those of `bootstrap` get policies of their
+/// own.
+QList<QJsonObject> iamPolicies(const PolicyScope &scope, bool withBootstrap);
 
 } // namespace csis::aws

@@ -54,7 +54,8 @@ class Templates(ProjectTest):
         self.edit("cfg/_config.yml", "\nconfig:\n", "\nconfig:\n  bake_images: true\n")
         runtime = next(path for path in self.project.glob("cfg/*") if "    session_mechanism: ssm" in path.read_text())
         self.edit(f"cfg/{runtime.name}", "    session_mechanism: ssm", "    iam_instance_profile: Bake\n    session_mechanism: ssm")
-        printed = {one["Sid"]: one["Action"] for one in json.loads(self.cli("iam-policy", "--bootstrap").stdout)["Statement"]}
+        policies = json.loads(self.cli("iam-policy", "--bootstrap").stdout)
+        printed = {one["Sid"]: one["Action"] for policy in policies for one in policy["Statement"]}
         rows = re.findall(r"^\| `(\w+)` \|[^|]*\|(.*)\|$", (SOURCE / "docs/reference/iam-permissions.md").read_text(), re.MULTILINE)
         self.assertEqual({name: re.findall("`(.*?)`", actions) for name, actions in rows}, printed)
 

@@ -3,11 +3,10 @@
 #include "core/aws/iampolicy.h"
 #include "app/cli/commands/answers.h"
 #include "app/cli/console.h"
+#include "app/cli/policyoutput.h"
 #include "core/live/awstables.h"
 #include "core/model/statelessbackend.h"
 #include "workers/files/system.h"
-
-#include <QJsonDocument>
 
 using namespace Qt::StringLiterals;
 
@@ -32,6 +31,7 @@ public:
         options.text("--runtime", m_runtime, "The runtime (default: the default runtime)");
         options.flag("--bootstrap", m_bootstrap,
                      "Add the permissions of `bootstrap`, which can create any role's policy");
+        m_output.declare(options);
     }
 
     int execute(const GlobalOptions &global) override
@@ -54,13 +54,13 @@ public:
         }
         const aws::PolicyScope scope =
             aws::policyScopeOf(configuration, *runtime, live::partitionOf(runtime->region));
-        print(QString::fromUtf8(QJsonDocument(aws::iamPolicy(scope, m_bootstrap)).toJson()));
-        return 0;
+        return m_output.print(global, aws::iamPolicies(scope, m_bootstrap));
     }
 
 private:
     QString m_runtime;
     bool m_bootstrap = false;
+    PolicyOutput m_output;
 };
 
 const RegisterCommand<IamPolicyCommand> registerIamPolicy;

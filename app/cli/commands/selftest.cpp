@@ -3,9 +3,8 @@
 #include "workers/project/selftest.h"
 #include "app/cli/commands/answers.h"
 #include "app/cli/console.h"
+#include "app/cli/policyoutput.h"
 #include "app/cli/runconsole.h"
-
-#include <QJsonDocument>
 
 using namespace Qt::StringLiterals;
 
@@ -36,6 +35,7 @@ public:
         options.number("--timeout", m_options.verifySeconds,
                        "Seconds to wait for the first boot (default: 600)", 1, 86400);
         options.flag("--iam-policy", m_printsPolicy, "Only print the IAM policy that the test needs");
+        m_policies.declare(options).needs("--iam-policy");
         options.flag("--yes", m_yes, "Start without prompting");
     }
 
@@ -48,11 +48,8 @@ public:
         runs::SelfTest test(m_options, [](const QString &text) { complainRaw(text); });
         if (const Result<void> prepared = test.prepare(); !prepared)
             return tell(global, runs::refusal(u"self-test: "_s + prepared.error().message));
-        if (m_printsPolicy) {
-            print(QString::fromUtf8(
-                QJsonDocument(aws::iamPolicy(test.project().policyScope(), true)).toJson()));
-            return 0;
-        }
+        if (m_printsPolicy)
+            return m_policies.print(global, aws::iamPolicies(test.project().policyScope(), true));
         announce(test);
         if (global.dryRun)
             return 0;
@@ -85,6 +82,7 @@ private:
     }
 
     runs::SelfTest::Options m_options{.folder = u"csis-self-test"_s, .instanceType = u"t3.micro"_s};
+    PolicyOutput m_policies;
     bool m_printsPolicy = false;
     bool m_yes = false;
 };

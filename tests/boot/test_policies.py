@@ -1,0 +1,44 @@
+# SPDX-FileCopyrightText: CSIS Studio contributors
+# SPDX-License-Identifier: Apache-2.0
+"""The policies that `iam-policy` prints. IAM is simulated."""
+
+import json
+
+from policies import NODE_TOOLS, Check, denied_by
+from support import STORAGES, ProjectTest, main
+
+
+class Size(ProjectTest):
+    def policies(self, *options):
+        return json.loads(self.cli("iam-policy", *options).stdout)
+
+    def test_bootstrap_gets_a_second_policy_only_if_it_needs_one(self):
+        self.cli("init-config", "posix", "--from", "standard-aws-posix")
+        self.cli("init-config", "one", "--from", "minimal")
+        self.assertEqual(self.policies("--bootstrap", "--root-dir", "one")["Version"], "2012-10-17")
+        self.project /= "posix"
+        result = self.cli("iam-policy", "--bootstrap")
+        self.assertIn("--part 1 to --part 2", result.stderr)
+        parts = json.loads(result.stdout)
+        self.assertEqual(parts, [self.policies(), self.policies("--bootstrap", "--part", "2")])
+        self.assertEqual(denied_by(parts, [Check("route53:AssociateVPCWithHostedZone", "*")]), [])
+        self.assertIn("the last is --part 2", self.cli("iam-policy", "--bootstrap", "--part", "3", code=1).stderr)
+
+    def test_many_buckets_divide_a_statement(self):
+        buckets = [f"bucket-{number}-{'x' * 50}" for number in range(60)]
+        entries = "".join(f"  - {{name: b{i}, type: buckets, bucket_name: {name}, groups: [research]}}\n" for i, name in enumerate(buckets))
+        self.write(STORAGES, self.read(STORAGES) + entries)
+        parts = self.policies()
+        for policy in parts:
+            self.assertEqual(len({one["Sid"] for one in policy["Statement"]}), len(policy["Statement"]))
+        checks = [Check("s3:CreateBucket", f"arn:aws:s3:::{name}") for name in [*buckets, "other"]]
+        checks += [Check("s3:PutObject", f"arn:aws:s3:::{name}/key") for name in buckets]
+        self.assertEqual(denied_by(parts, checks), [("s3:CreateBucket", "arn:aws:s3:::other")])
+
+    def test_conditions_and_resources_count(self):
+        elsewhere = Check("ec2:StopInstances", "*", (("aws:RequestedRegion", "eu-west-1"),))
+        checks = [elsewhere, Check("ec2:StartInstances", "*"), Check("s3:PutObject", "*")]
+        self.assertEqual(denied_by(self.policies(), checks), [("ec2:StopInstances", "*"), ("s3:PutObject", "*")])
+
+
+main(node=NODE_TOOLS)
