@@ -33,6 +33,7 @@ public:
         allow("ReadStockImages", "ssm:GetParameter",
               arns(u"ssm:%1:*:parameter"_s.arg(m_scope.region), m_scope.imageParameters));
         allow("ReadPrices", "pricing:GetProducts", {u"*"_s});
+        allowInRegion("ReadQuotas", "servicequotas:GetServiceQuota");
     }
 
     void addState()
