@@ -3,6 +3,7 @@
 #include "core/aws/instanceviews.h"
 
 #include "core/aws/hostname.h"
+#include "core/aws/membertags.h"
 #include "core/aws/policytag.h"
 #include "core/aws/removalrecords.h"
 #include "core/aws/serviceroles.h"
@@ -116,6 +117,7 @@ InstanceRootView viewOf(const Scope &scope, const model::TofuInstanceBuilder &bu
     view.alias = superSafeName(builder.name);
     view.configTag = configTag(settings);
     view.scheduleRole = serviceRoleName(settings, runtime, schedulesPurpose);
+    view.hasMemberTags = settings.config.memberTags;
     return view;
 }
 
@@ -248,6 +250,8 @@ model::Tags declaredTags(const InstanceRootView &root, const InstanceView &insta
     model::Tags tags = instance.tags;
     if (!root.configTag.isEmpty())
         tags.insert(u"csis_config"_s, root.configTag);
+    if (root.hasMemberTags && instance.firstBoot)
+        tags.insert(memberTagsOf(instance.firstBoot->accounts));
     return tags;
 }
 

@@ -17,6 +17,7 @@ struct InstanceRootView {
     QString alias;
     QString configTag; ///< empty when the tag is off
     QString scheduleRole;
+    bool hasMemberTags = false;
 
     friend bool operator==(const InstanceRootView &, const InstanceRootView &) = default;
 };
@@ -128,7 +129,7 @@ private:
 /// The same for a single instance.
 InstanceView viewOf(const Scope &scope, const model::Instance &instance, const model::AwsRuntime &runtime);
 
-/// The tags of the instance and the project.
+/// The tags of the instance, the project and the members.
 model::Tags declaredTags(const InstanceRootView &root, const InstanceView &instance);
 
 /// The launch parameters as declared now.

@@ -104,6 +104,17 @@ SourceList profileKeys(const InstanceCall &c)
            runtimeKey(c, u"session_instance_profile"_s);
 }
 
+SourceList instanceTagKeys(const InstanceCall &c)
+{
+    SourceList keys = configTagSources();
+    if (c.root.hasMemberTags && c.item.firstBoot) {
+        keys += groupSources(c.item) << terraform::Source{terraform::settingsRef(), u"member_tags"_s};
+        for (const Login &login : c.item.firstBoot->accounts.logins)
+            keys += login.uid.isEmpty() ? SourceList() : login.sources;
+    }
+    return keys << c.item.key(u"tags"_s);
+}
+
 Value userDataArgument(const InstanceCall &c)
 {
     const Expression path("\"${path.module}/user-data-" + c.item.label.toUtf8() + ".sh.tftpl\"");
@@ -259,8 +270,7 @@ const QList<Setting<InstanceCall>> &instanceSettings()
          [](auto &c) { return c.root.runtime.subnet == "default"_L1 ? Expression("data.aws_subnet.csis_instances.id")
                                                                     : ifSet(c.root.runtime.subnet); }, networkKeys},
         {u"session_instance_profile"_s, "iam_instance_profile", [](auto &c) { return ifSet(c.item.profile); }, profileKeys},
-        {u"tags"_s, "tags", [](auto &c) { return ifSet(tagsValue(declaredTags(c.root, c.item))); },
-         [](auto &c) { return configTagSources() << c.item.key(u"tags"_s); }},
+        {u"tags"_s, "tags", [](auto &c) { return ifSet(tagsValue(declaredTags(c.root, c.item))); }, instanceTagKeys},
         {u"userdata"_s, "user_data", [](auto &c) { return onlyIf(!c.isCompressed, userDataArgument(c)); },
          [](auto &c) { return groupSources(c.item) << c.item.key(u"name"_s) << mountKeys(c); }},
         {u"userdata"_s, "user_data_base64",

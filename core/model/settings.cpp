@@ -132,6 +132,9 @@ const Kind &configMapKind()
             .add(&ConfigMap::csisConfigTag,
                  {.name = u"csis_config_tag"_s, .type = FieldType::Boolean, .defaultText = u"false"_s,
                   .doc = Say::tr("Every AWS resource carries a tag with the configuration's id.")})
+            .add(&ConfigMap::memberTags,
+                 {.name = u"member_tags"_s, .type = FieldType::Boolean, .defaultText = u"false"_s, .mayBeEncrypted = false,
+                  .doc = Say::tr("Instances carry tags with the uids of their accounts, which `iam-policy --member` relies on.")})
             .add(&ConfigMap::liveUpdates,
                  {.name = u"live_updates"_s, .type = FieldType::Boolean, .defaultText = u"false"_s,
                   .doc = Say::tr("An apply updates the accounts, mounts and file systems of running instances through SSM.")})

@@ -36,6 +36,7 @@ struct ConfigMap {
     bool requireReleasedBuilds = false;
     int expectedRunMinutes = 30;
     bool csisConfigTag = false;
+    bool memberTags = false;
     bool gateGuards = true;
     bool liveUpdates = false;
     bool bakeImages = false;

@@ -3,8 +3,10 @@
 // Values that AWS or OpenTofu would reject partway through a run.
 #include "core/aws/instanceroot.h"
 #include "core/aws/launchscript.h"
+#include "core/aws/membertags.h"
 #include "core/aws/reconciler.h"
 #include "core/config/runtimes.h"
+#include "core/model/statelessbackend.h"
 #include "core/rules/areas.h"
 #include "core/rules/facts.h"
 #include "core/rules/findings.h"
@@ -17,6 +19,9 @@ using namespace Qt::StringLiterals;
 
 namespace csis::rules {
 namespace {
+
+constexpr qsizetype maxTags = 50;
+constexpr qsizetype longestTagValue = 256;
 
 QString bucketNameProblem(const QString &name)
 {
@@ -66,7 +71,7 @@ QString tagProblem(const QString &key, const QString &value, bool ec2)
         return u"the prefix aws: is reserved"_s;
     if (secrets::isMarker(value))
         return {};
-    if (exceeds(value, 256))
+    if (exceeds(value, longestTagValue))
         return u"the value must have at most 256 characters"_s;
     return !ec2 && forbidden.match(key + value).hasMatch()
                ? u"S3 and EFS allow only letters, digits, spaces and _ . : / = + - @"_s
@@ -75,7 +80,6 @@ QString tagProblem(const QString &key, const QString &value, bool ec2)
 
 void checkTags(const Subject &subject, Findings &findings)
 {
-    constexpr qsizetype maxTags = 50;
     const auto checkEach = [&](const model::Item &item, const model::Tags &tags, const yaml::Node &parent,
                                bool ec2) {
         for (const auto &[key, value] : tags.asKeyValueRange()) {
@@ -116,6 +120,80 @@ void checkTags(const Subject &subject, Findings &findings)
             checkItem(*storage,
                       storage->backup && type == "ebs"_L1 ? added + QStringList{u"csis_backup"_s} : added,
                       type == "ebs"_L1);
+    }
+}
+
+void checkMemberTagSettings(const Subject &subject, Findings &findings)
+{
+    const config::Configuration &configuration = subject.configuration;
+    if (!configuration.settings.config.memberTags)
+        return;
+    if (!configuration.settings.config.csisConfigTag)
+        findings.add(
+            terraform::settingsRef(), u"member_tags"_s,
+            u"`member_tags` needs `csis_config_tag: true`, which limits a member's policy to this project"_s);
+    for (const model::AwsRuntime *runtime : config::awsRuntimes(configuration)) {
+        for (int uid = 0; uid < aws::memberTagCount; ++uid) {
+            if (!aws::ignoresTag(*runtime, aws::memberTagKey(uid)))
+                continue;
+            findings.add(
+                runtime->ref(), u"ignore_tags"_s,
+                u"runtime '%1': `ignore_tags` covers the tag %2, so removing a member would not revoke their access; use a longer prefix or exact keys"_s
+                    .arg(runtime->name, aws::memberTagKey(uid)));
+            break;
+        }
+    }
+    for (const model::Instance &instance : configuration.instances) {
+        for (const QString &key : instance.tags.keys()) {
+            // IAM ignores the case of a tag's key.
+            if (key.startsWith(aws::memberTagPrefix, Qt::CaseInsensitive))
+                findings.add(
+                    instance.ref(), u"tags"_s,
+                    u"instance '%1': the tag %2 is generated from its accounts; remove it from `tags`"_s.arg(
+                        instance.name, key));
+        }
+    }
+}
+
+void checkMemberTagsOf(Findings &findings, const aws::InstanceRootView &root, const aws::InstanceView &view,
+                       qsizetype ownershipTags)
+{
+    const model::Tags members = view.firstBoot ? aws::memberTagsOf(view.firstBoot->accounts) : model::Tags();
+    for (const auto &[key, value] : members.asKeyValueRange()) {
+        if (value.size() > longestTagValue)
+            findings.add(
+                view.ref(), u"image"_s,
+                u"instance '%1': the tag %2 would list %3 uids in %4 characters, and AWS allows 256; give the instance fewer accounts, or set `config.member_tags: false`"_s
+                    .arg(view.name, key, QString::number(value.count(u':') - 1),
+                         QString::number(value.size())));
+    }
+    model::Tags all = aws::declaredTags(root, view);
+    all.insert(u"Name"_s, view.name);
+    const qsizetype count = all.size() + (view.schedule ? 1 : 0) + ownershipTags;
+    if (count > maxTags && !members.isEmpty())
+        findings.add(
+            view.ref(), u"tags"_s,
+            u"instance '%1' would have %2 tags, %3 of them for its members, and AWS allows 50; remove some from `tags`"_s
+                .arg(view.name, QString::number(count), QString::number(members.size())));
+}
+
+void checkMemberTagLimits(const Subject &subject, Findings &findings)
+{
+    constexpr qsizetype statelessTags = 4; // tofu-estate, tofu-address, tofu-revision and tofu-arguments
+    const config::Configuration &configuration = subject.configuration;
+    if (!configuration.settings.config.memberTags)
+        return;
+    const aws::Scope scope{.configuration = configuration, .meta = subject.meta};
+    for (const aws::InstanceOwner &owner : aws::instanceOwners(configuration)) {
+        const model::AwsRuntime *runtime = aws::runtimeOf(configuration, *owner.builder);
+        if (!runtime)
+            continue;
+        const auto *stateless = dynamic_cast<const model::StatelessBackend *>(
+            terraform::bindWorkspace(configuration, *owner.builder, runtime).backend);
+        const aws::InstanceRootView root = aws::viewOf(scope, *owner.builder, *runtime);
+        aws::InstanceViews views(scope, *runtime);
+        for (const model::Instance *instance : owner.instances)
+            checkMemberTagsOf(findings, root, views.of(*instance), stateless ? statelessTags : 0);
     }
 }
 
@@ -225,6 +303,14 @@ QList<Rule> awsLimitRules()
          u"A resource can have 50 tags, with keys of up to 128 characters and values of up to 256. The prefix `aws:` is "
          "reserved. S3 and EFS also restrict punctuation."_s,
          u"Shorten, rename or remove the tag."_s, u"tags: {Note: \"raw (old), cold\"}"_s, u"tags: {Note: raw - old - cold}"_s},
+        {u"config.member-tags"_s, u"Only the accounts decide the member tags"_s, Severity::Error, checkMemberTagSettings,
+         u"A member's IAM policy matches the tags `csis_config` and `csis_users_0` to `csis_users_7`. A tag that is declared by hand, "
+         "or that the provider ignores, would keep access that the project has revoked."_s,
+         u"Set `csis_config_tag: true`, and keep those keys out of `tags` and `ignore_tags`."_s},
+        {u"limits.member-tags"_s, u"The member tags are within AWS's limits"_s, Severity::Error, checkMemberTagLimits,
+         u"With `member_tags`, an instance has up to eight more tags. Each holds 42 uids of five digits, chosen by the remainder "
+         "of the uid divided by eight."_s,
+         u"Give the instance fewer accounts or fewer tags of its own, or turn `member_tags` off."_s},
         {u"limits.security-groups"_s, u"Security groups exceed the default quota"_s, Severity::Warning, checkGroupQuota,
          u"By default a network interface can have five security groups, and one is generated."_s,
          u"List at most four under `addl_security_groups`, or have AWS raise the quota."_s},
