@@ -9,11 +9,6 @@ using namespace Qt::StringLiterals;
 namespace csis::aws {
 namespace {
 
-QJsonObject policyDocument(const QJsonArray &statements)
-{
-    return {{u"Version"_s, u"2012-10-17"_s}, {u"Statement"_s, statements}};
-}
-
 bool fitsInOnePolicy(const QJsonArray &statements)
 {
     return QJsonDocument(policyDocument(statements)).toJson(QJsonDocument::Compact).size() <= largestPolicy;
@@ -51,6 +46,11 @@ QJsonObject policyStatement(const char *id, const char *actions, const QStringLi
     if (!condition.isEmpty())
         statement.insert(u"Condition"_s, condition);
     return statement;
+}
+
+QJsonObject policyDocument(const QJsonArray &statements)
+{
+    return {{u"Version"_s, u"2012-10-17"_s}, {u"Statement"_s, statements}};
 }
 
 QList<QJsonObject> policiesOf(const QJsonArray &statements)

@@ -14,6 +14,7 @@ inline constexpr qsizetype largestPolicy = 6144;
 QJsonObject policyStatement(const char *id, const char *actions, const QStringList &resources,
                             const QJsonObject &condition = {});
 
+QJsonObject policyDocument(const QJsonArray &statements);
 /// As many policies as the statements need to stay within `largestPolicy`, in their order.
 QList<QJsonObject> policiesOf(const QJsonArray &statements);
 

@@ -4,6 +4,8 @@
 #include "app/cli/commands/answers.h"
 #include "app/cli/console.h"
 #include "app/cli/policyoutput.h"
+#include "core/aws/memberaccess.h"
+#include "core/aws/place.h"
 #include "core/live/awstables.h"
 #include "core/model/statelessbackend.h"
 #include "workers/files/system.h"
@@ -19,11 +21,11 @@ public:
     CommandInfo info() const override
     {
         return {"iam-policy",
-                "Print the IAM policy that deploying this project needs",
+                "Print the IAM policy that deploying this project, or one of its members, needs",
                 CommandGroup::Reference,
                 DryRun::readOnly(),
                 {Globals::Project | Globals::Json},
-                "iam-policy\niam-policy --bootstrap"};
+                "iam-policy\niam-policy --bootstrap\niam-policy --member NAME"};
     }
 
     void declare(OptionSet &options) override
@@ -31,6 +33,9 @@ public:
         options.text("--runtime", m_runtime, "The runtime (default: the default runtime)");
         options.flag("--bootstrap", m_bootstrap,
                      "Add the permissions of `bootstrap`, which can create any role's policy");
+        options
+            .text("--member", m_member, "Print the policy to start, stop and log in to this user's instances")
+            .excludes("--bootstrap");
         m_output.declare(options);
     }
 
@@ -46,18 +51,48 @@ public:
                                 : configuration.builder(Runtime, m_runtime));
         if (!runtime)
             return tell(global, runs::refusal(tr("iam-policy: select an AWS runtime with --runtime")));
+        const aws::PolicyScope scope =
+            aws::policyScopeOf(configuration, *runtime, live::partitionOf(runtime->region));
+        // An empty name, as from an unset shell variable, must not select the administrator's policy.
+        if (!m_member.isNull())
+            return printMemberPolicy(global, *tree, *runtime, scope);
         for (const config::BuilderPtr &backend : configuration.builders.value(StateBackend)) {
             if (dynamic_cast<const model::StatelessBackend *>(backend.get()))
                 complain(tr("The policy does not cover the discovery and the lease store of stateless "
                             "backend '%1'.")
                              .arg(backend->name));
         }
-        const aws::PolicyScope scope =
-            aws::policyScopeOf(configuration, *runtime, live::partitionOf(runtime->region));
         return m_output.print(global, aws::iamPolicies(scope, m_bootstrap));
     }
 
 private:
+    int printMemberPolicy(const GlobalOptions &global, const runs::LoadedTree &tree,
+                          const model::AwsRuntime &runtime, const aws::PolicyScope &scope) const
+    {
+        const config::Configuration &configuration = *tree.configuration;
+        const Result<aws::MemberAccess> access = aws::MemberAccess::of(configuration, tree.meta, m_member);
+        if (!access)
+            return tell(global, runs::refusal(u"iam-policy: "_s + access.error().message));
+        QMap<QString, QStringList> byRuntime;
+        for (const model::Instance *instance : access->instances) {
+            const model::Builder *builder =
+                configuration.builder(config::BuilderClass::Instance, instance->type);
+            byRuntime[aws::runtimeOf(configuration, *builder)->name].append(instance->name);
+        }
+        const QStringList covered = byRuntime.take(runtime.name);
+        complain(
+            covered.isEmpty()
+                ? tr("'%1' has no account on an instance of this runtime, so the policy covers none yet.")
+                      .arg(m_member)
+                : tr("Once the project is applied, the policy covers: %1").arg(covered.join(u", "_s)));
+        for (const auto &[name, instances] : byRuntime.asKeyValueRange())
+            complain(tr("Print another policy with --runtime %1 for: %2").arg(name, instances.join(u", "_s)));
+        for (const QString &note : access->notes())
+            complain(note);
+        return m_output.print(global, {access->policy(scope)});
+    }
+
+    QString m_member;
     QString m_runtime;
     bool m_bootstrap = false;
     PolicyOutput m_output;
