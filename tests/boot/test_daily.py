@@ -137,6 +137,7 @@ class Ssh(LaunchedInstance):
         self.assertEqual(
             [settings[key] for key in ("hostname", "user", "identityfile")], [self.instance, "bob", str(self.project / "my key")]
         )
+        self.assertEqual(settings["serveraliveinterval"], "60")
         subprocess.run(["ssh", "-F", "config", "lab-analysis"], cwd=self.project, env=self.env, input=b"", capture_output=True, check=False)
         arguments = (self.home / "arguments").read_text().splitlines()
         self.assertEqual(arguments[:8], ["ssm", "start-session", "--target", self.instance, "--region", "us-east-2", "--profile", profile])
@@ -163,6 +164,7 @@ class Ssh(LaunchedInstance):
         for line in ("[127.0.0.1]:8888 [localhost]:8888", "[127.0.0.1]:9000 [localhost]:80"):
             self.assertIn("localforward " + line, printed)
         self.assertIn("exitonforwardfailure yes", printed)
+        self.assertIn("serveraliveinterval 60", printed)
         self.assertIn("require --user", self.cli("connect", "analysis", "--forward", "8888", code=2).text)
         for port in ("0", "65536", "80:host:80", "80:", "http"):
             self.assertIn("PORT", self.cli("connect", "analysis", "--user", "bob", "--forward", port, code=2).text)

@@ -34,6 +34,8 @@ process::Command sessionCommand(const ConnectRequest &request, const model::AwsR
         return command;
     command.program = u"ssh"_s;
     command.arguments = {u"-o"_s, u"ProxyCommand="_s + sshProxyCommand(runtime, id), u"-l"_s, request.user};
+    // Session Manager ends a session after 20 idle minutes.
+    command.arguments << u"-o"_s << u"ServerAliveInterval=60"_s;
     if (!request.identityFile.isEmpty())
         command.arguments << u"-i"_s << request.identityFile;
     for (const PortForward &forward : request.forwards)

@@ -40,6 +40,7 @@ Result<QString> hostEntry(const SshConfigRequest &request, const FoundInstance &
     }
     QString entry = u"\nHost %1\n    HostName %2\n    User %3\n    ProxyCommand %4"_s.arg(
         host, found.machine.id, request.user, proxy);
+    entry += u"\n    ServerAliveInterval 60"_s;
     if (!request.identityFile.isEmpty())
         entry += u"\n    IdentityFile \"%1\"\n    IdentitiesOnly yes"_s.arg(
             QString(request.identityFile).replace(u'%', u"%%"_s));
