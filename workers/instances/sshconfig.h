@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/aws/sshentries.h"
 #include "workers/runs/machines.h"
 
 namespace csis::runs {
@@ -13,10 +14,16 @@ struct SshConfigRequest
     QString identityFile;
     QString prefix; ///< of each host's name
     QString file;   ///< empty: only print the entries
+    /// If set, the entries look up their instances by tag, and AWS is not contacted now.
+    std::optional<aws::ClientSystem> portableTo;
+    std::optional<QString> profile; ///< for portable entries, instead of the runtime's
+    std::optional<QString> member;  ///< replaces `user`, and selects the instances; needs `portableTo`
+    QString kitFolder;              ///< needs `member`
+    bool isDryRun = false;
 };
 
-/// Writes a `Host` entry for each launched instance. A file that this command did not write is never
-/// replaced.
+/// Writes a `Host` entry for each instance, or a member's kit. A file that this command did not write is
+/// never replaced.
 CommandAnswer writeSshConfig(const SshConfigRequest &request);
 
 } // namespace csis::runs
