@@ -95,7 +95,8 @@ public:
                 "ec2:CreateSnapshot ec2:CreateVolume ec2:DeleteSnapshot ec2:DeleteVolume ec2:ModifyVolume");
             allowInRegion(
                 "Backups",
-                "dlm:CreateLifecyclePolicy dlm:DeleteLifecyclePolicy dlm:GetLifecyclePolicy "
+                "dlm:CreateLifecyclePolicy dlm:DeleteLifecyclePolicy dlm:GetLifecyclePolicies "
+                "dlm:GetLifecyclePolicy "
                 "dlm:ListTagsForResource dlm:TagResource dlm:UntagResource dlm:UpdateLifecyclePolicy");
         }
         allow("PassServiceRoles", "iam:PassRole", serviceRoleArns());

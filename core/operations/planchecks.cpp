@@ -208,6 +208,24 @@ QStringList PlanChecks::unencryptedInstances() const
     return names;
 }
 
+QStringList PlanChecks::backupNotes() const
+{
+    const auto declared = itemsByAddress(aws::storagesKind, configuration.names(aws::storagesKind));
+    QStringList notes;
+    for (const gate::ResourceChange &change : plan.resources) {
+        const QString storage = declared.value(moduleCallOf(change.address)).name;
+        if (change.type != "aws_dlm_lifecycle_policy"_L1 || storage.isEmpty())
+            continue;
+        if (change.before["state"_L1] == "ERROR"_L1)
+            notes.append(
+                tr("warning: the backup policy of storage '%1' is in error, so it takes and deletes no "
+                   "snapshots. `status --all` shows the cause. Snapshots that came due meanwhile "
+                   "stay until you delete them.")
+                    .arg(storage));
+    }
+    return notes;
+}
+
 QStringList mountedStoragesToDestroy(const lifecycle::Root &root, const meta::MetaState &meta)
 {
     QStringList storages = root.sanctions.isEmpty() ? QStringList() : meta.storageState.keys();

@@ -37,6 +37,8 @@ struct PlanChecks
     gate::PlanTerms policyChanges() const;
     /// The instances that the plan leaves with an unencrypted root volume.
     QStringList unencryptedInstances() const;
+    /// What the reviewer should know about the backup policies, which the changes alone do not show.
+    QStringList backupNotes() const;
 
     Q_DECLARE_TR_FUNCTIONS(csis::operations::PlanChecks)
 };

@@ -29,6 +29,15 @@ class PlanChecksTest : public QObject
         return {m_plan, m_tree.emission.roots.last(), *m_tree.loaded.configuration, m_tree.meta, m_allowed};
     }
 
+    QString backupNotes(const QByteArray &before, const QByteArray &after)
+    {
+        return checks(test::changeOf("module.storage_results.aws_dlm_lifecycle_policy.this[0]",
+                                     "[\"update\"]", ",\"before\":" + before + ",\"after\":" + after, {},
+                                     "aws_dlm_lifecycle_policy"))
+            .backupNotes()
+            .join(u'\n');
+    }
+
     test::EmittedTree m_tree = test::emitSource(test::treeFrom(test::treeFolder(u"quickstart"_s)).value());
     gate::DetailedPlan m_plan;
     QList<gate::GuardSanction> m_allowed;
@@ -50,6 +59,13 @@ private Q_SLOTS:
         QCOMPARE(checks(change("[\"no-op\"]", values, values)).unencryptedInstances(),
                  QStringList{u"notebook"_s});
         QVERIFY(m_plan.summary.changes.isEmpty() && m_plan.terms.isEmpty());
+    }
+
+    void aBackupPolicyInErrorIsNamed()
+    {
+        const QByteArray enabled = R"({"state":"ENABLED"})";
+        QCOMPARE(backupNotes(enabled, enabled), QString());
+        QVERIFY(backupNotes(R"({"state":"ERROR"})", enabled).contains(u"'results' is in error"));
     }
 
     void aNewTypeMustNotStartAnInstance()

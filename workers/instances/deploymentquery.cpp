@@ -7,6 +7,7 @@
 #include "core/lifecycle/removals.h"
 #include "workers/files/system.h"
 #include "workers/instances/power.h"
+#include "workers/instances/scheduledwork.h"
 #include "workers/instances/snapshots.h"
 #include "workers/instances/statequery.h"
 #include "workers/runs/accountcheck.h"
@@ -171,6 +172,8 @@ operations::DeploymentStatus queryDeployment(const TreeOptions &options)
     status.instances = instances.instances;
     status.problems = instances.problems;
     StorageQuery(*tree, status).run();
+    for (const QString &problem : scheduledWorkProblems(*tree))
+        status.problems.append(u"status: "_s + problem);
     const BackendComparison backends = compareWithBackends(*tree, options);
     status.appliedElsewhere = backends.missed;
     status.problems += backends.problems;

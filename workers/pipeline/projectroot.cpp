@@ -131,6 +131,8 @@ QList<gate::Block> ProjectRoot::reviewPlan()
             tr("These instances have an unencrypted root volume: %1. `replace NAME` launches a new instance "
                "with an encrypted one; the files on the old one are lost.")
                 .arg(names.join(u", "_s)));
+    for (const QString &note : checks().backupNotes())
+        m_context.note(note);
     QList<gate::Block> blocks;
     if (hasChanges() && terraform::estateAt(m_root.location).isEmpty())
         blocks = duplicates();
