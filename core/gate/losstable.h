@@ -37,7 +37,7 @@ inline constexpr LossRule lossRules[] = {
     {"aws_ebs_volume", "final-snapshot", loss, "final_snapshot", Test::TurnsOff, "", "no snapshot would be taken before it is deleted"},
     {"aws_ebs_volume", "volume-size", loss, "size", Test::Shrinks, "", "it might be too small for its data; if it was enlarged elsewhere, raise `size` to match"},
     {"aws_ebs_volume", "volume-speed", outage, "iops", Test::Shrinks, "", "it would be slower"},
-    {"aws_dlm_lifecycle_policy", "backup-retention", loss, "policy_details[].schedule[].retain_rule[].interval", Test::Shrinks, "", "its snapshots would be deleted sooner"},
+    {"aws_dlm_lifecycle_policy", "backup-retention", loss, "policy_details[].schedule[].retain_rule[].interval", Test::Shrinks, "", "its new snapshots would be deleted sooner"},
     {"aws_efs_file_system", "overwrite-protection", loss, "protection[].replication_overwrite", Test::Leaves, "ENABLED", "a replication could overwrite it"},
     {"aws_efs_file_system", "throughput", outage, "provisioned_throughput_in_mibps", Test::Shrinks, "", "it would be slower"},
     {"aws_efs_mount_target", "security-groups", exposure, "security_groups", Test::Gains, "", "another security group would open it to others"},

@@ -222,6 +222,16 @@ QStringList PlanChecks::backupNotes() const
                    "snapshots. `status --all` shows the cause. Snapshots that came due meanwhile "
                    "stay until you delete them.")
                     .arg(storage));
+        const auto keptDays = [](const QJsonValue &policy) {
+            return policy["policy_details"_L1][0]["schedule"_L1][0]["retain_rule"_L1][0]["interval"_L1]
+                .toInt();
+        };
+        if (const int before = keptDays(change.before); before > 0 && before < keptDays(change.after))
+            notes.append(
+                tr("The higher `keep_days` of storage '%1' applies only to new snapshots. `snapshot list` "
+                   "shows when the existing ones expire. To keep one, copy it with `aws ec2 "
+                   "copy-snapshot`, or use `snapshot restore`.")
+                    .arg(storage));
     }
     return notes;
 }

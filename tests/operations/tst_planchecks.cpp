@@ -68,6 +68,16 @@ private Q_SLOTS:
         QVERIFY(backupNotes(R"({"state":"ERROR"})", enabled).contains(u"'results' is in error"));
     }
 
+    void aLongerRetentionSparesNoExistingSnapshot()
+    {
+        const auto keeping = [](const char *days) {
+            return R"({"policy_details":[{"schedule":[{"retain_rule":[{"interval":?}]}]}]})"_ba.replace('?',
+                                                                                                        days);
+        };
+        QVERIFY(backupNotes(keeping("7"), keeping("90")).contains(u"only to new snapshots"));
+        QCOMPARE(backupNotes(keeping("7"), keeping("7")), QString());
+    }
+
     void aNewTypeMustNotStartAnInstance()
     {
         for (const QByteArray &state : {"running"_ba, "stopping"_ba, "stopped"_ba}) {

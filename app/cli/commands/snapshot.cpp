@@ -101,15 +101,16 @@ private:
         const auto found = runs::listSnapshots(*tree, safeName(m_names.value(0)));
         if (!found)
             return tell(global, runs::refusal(found.error().message));
-        QList<QStringList> rows{
-            {u"STORAGE"_s, u"ID"_s, u"STARTED"_s, u"STATE"_s, u"GIB"_s, u"VOLUME"_s, u"NAME"_s}};
+        QList<QStringList> rows{{u"STORAGE"_s, u"ID"_s, u"STARTED"_s, u"STATE"_s, u"GIB"_s, u"VOLUME"_s,
+                                 u"NAME"_s, u"EXPIRES"_s}};
         QJsonArray entries;
         for (const auto &[storage, snapshot, instance, builder] : *found) {
             const QString started = snapshot.settings.value(u"started"_s);
             const QString volume = snapshot.settings.value(u"volume"_s);
             const QString name = snapshot.tags.value(u"Name"_s);
+            const QString expires = snapshot.tags.value(u"aws:dlm:expirationTime"_s);
             rows.append({instance.isEmpty() ? storage : tr("%1 (root)").arg(instance), snapshot.id, started,
-                         snapshot.state, QString::number(snapshot.size), volume, name});
+                         snapshot.state, QString::number(snapshot.size), volume, name, expires});
             entries.append(QJsonObject{{u"storage"_s, storage},
                                        {u"instance"_s, instance},
                                        {u"id"_s, snapshot.id},
@@ -117,7 +118,8 @@ private:
                                        {u"state"_s, snapshot.state},
                                        {u"size"_s, snapshot.size},
                                        {u"volume"_s, volume},
-                                       {u"name"_s, name}});
+                                       {u"name"_s, name},
+                                       {u"expires"_s, expires}});
         }
         if (!global.json)
             return tell(
