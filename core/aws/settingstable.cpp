@@ -226,6 +226,22 @@ SourceList groupRoleKeys(const StorageCall &c)
     return keys << c.item.key(u"groups"_s);
 }
 
+// When the type changes, the provider sends the volume's old IOPS unless the module sets some. For one apply,
+// this replaces a value that gp3 does not allow. Otherwise it stays unset, which leaves a volume as it is.
+Value iopsArgument(const StorageCall &c)
+{
+    constexpr int baseline = 3000;
+    const VolumeSettings &volume = c.item.volume;
+    const QMap<QString, QString> &applied = c.item.recorded.settings;
+    const QString before = applied.value(u"volume_type"_s);
+    const QString after = volume.effectiveType();
+    if (volume.iops || after != "gp3"_L1 || before.isEmpty() || before == after)
+        return ifSet(volume.iops);
+    const int old =
+        before == "gp2"_L1 ? 3 * applied.value(u"size"_s).toInt() : applied.value(u"iops"_s).toInt();
+    return onlyIf(old < baseline || old > std::min<qint64>(80000, qint64(500) * volume.size), baseline);
+}
+
 bool hasMountTargets(const StorageCall &c)
 {
     return c.item.efs.createsMountTargets && !c.root.runtime.privateSubnets.isEmpty() &&
@@ -301,7 +317,8 @@ const QList<Setting<StorageCall>> &storageSettings(model::StorageKind kind)
         encrypted,
         {u"name"_s, "name", [](auto &c) { return c.item.name; }},
         {u"size"_s, "size", [](auto &c) { return c.item.volume.size; }, fromBuilder(u"size"_s, {u"size"_s}), Tracking::Compared},
-        {u"iops"_s, "iops", [](auto &c) { return ifSet(c.item.volume.iops); }, {}, Tracking::Compared},
+        {u"iops"_s, "iops", iopsArgument,
+         fromBuilder(u"variables.volume_type"_s, {u"volume_type"_s, u"size"_s, u"iops"_s}), Tracking::Compared},
         {u"throughput"_s, "throughput", [](auto &c) { return ifSet(c.item.volume.throughput); }, {}, Tracking::Compared},
         {u"state"_s, "snapshot_name", [](auto &c) { return c.item.current == u"archived"_s ? archiveName(c.item) : Value(); }},
         {u"snapshot_id"_s, "snapshot_id", [](auto &c) { return onlyIf(c.item.current != u"archived"_s, ifSet(c.item.snapshotId)); }},

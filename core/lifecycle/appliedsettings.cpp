@@ -57,7 +57,8 @@ void recordSettings(meta::ResourceRecord &record, const aws::Scope &scope, const
     const model::AwsRuntime *runtime = builder ? aws::runtimeOf(configuration, *builder) : nullptr;
     record.settings.clear();
     record.tags.clear();
-    const aws::StorageView view = aws::viewOf(scope, storage, {});
+    aws::StorageView view = aws::viewOf(scope, storage, {});
+    view.recorded.settings.clear(); // what only a change of type needed is not a setting
     if (!runtime || storage.state != "active"_L1 || !view.fileSystemId.isEmpty())
         return;
     const aws::StorageRootView root = aws::viewOf(scope, *builder, *runtime);

@@ -10,6 +10,7 @@ from typing import Any
 
 FREE_PLAN_TYPES = {"t3.micro", "t3.small", "t4g.micro", "t4g.small", "c7i-flex.large", "m7i-flex.large"}
 STOCK_ROOT_SIZE = 8
+GP3_IOPS = range(3000, 80001)
 
 # A journal from an earlier version can hold requests that are rejected today. Its resources must come back.
 rules = SimpleNamespace(enforced=False, free_plan=False)
@@ -68,6 +69,12 @@ def check_endpoint(response: Any) -> None:
             reject("InvalidParameter", f"private-dns-enabled cannot be set because there is already a conflicting DNS domain for {service}")
 
 
+def check_volume(response: Any) -> None:
+    iops = response._get_param("Iops")
+    if response._get_param("VolumeType") == "gp3" and iops is not None and int(iops) not in GP3_IOPS:
+        reject("InvalidParameterValue", f"Volume iops of {iops} is outside the range of gp3, 3000 to 80000.")
+
+
 def check_command(response: Any) -> None:
     ec2 = importlib.import_module("moto.ec2.models").ec2_backends[response.current_account][response.region]
     running = {instance.id for instance in ec2.all_instances() if instance.state == "running"}
@@ -82,6 +89,8 @@ def reject_like_aws() -> None:
     before(instances, "modify_instance_attribute", lambda response: check_instance_type(response._get_param("InstanceType.Value")))
     before(importlib.import_module("moto.ec2.responses.vpcs").VPCs, "create_vpc_endpoint", check_endpoint)
     before(importlib.import_module("moto.ssm.responses").SimpleSystemManagerResponse, "send_command", check_command)
+    for method in ("create_volume", "modify_volume"):
+        before(importlib.import_module("moto.ec2.responses.elastic_block_store").ElasticBlockStore, method, check_volume)
     parse = instances._parse_block_device_mapping
 
     def with_root_defaults(response: Any) -> Any:

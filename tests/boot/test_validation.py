@@ -162,6 +162,18 @@ class Validation(ProjectTest):
         self.assertNotIn("existing_file_system_id", self.generate())
         self.assertIn("already has its own file system", self.cli("validate").text)
 
+    def test_a_change_to_gp3_gets_valid_iops(self):
+        self.write("meta-state/storage-state.yaml", json.dumps({"storages": {"results": {"state": "active", "facts": {"builder": "disks"}}}}))
+        for applied, expected in [
+            ({"volume_type": "st1"}, ["3000"]),
+            ({"volume_type": "gp2", "size": "20"}, ["3000"]),
+            ({"volume_type": "io2", "iops": "20000"}, ["3000"]),
+            ({"volume_type": "io2", "iops": "5000"}, []),
+            ({"volume_type": "gp3"}, []),
+        ]:
+            self.write("meta-state/resources.yaml", json.dumps({"storages": {"results": {"root": "disks", "settings": applied}}}))
+            self.assertEqual(re.findall(r"iops = (\d+)", self.generate("*results.tf")), expected, applied)
+
     def test_a_listed_group_can_write_to_a_public_share(self):
         self.edit(STORAGES, "type: shares", "type: shares\n    public_read: true")
         self.assertIn('access_point_ids["research"]', self.generate("*notebook.tf"))
