@@ -38,16 +38,18 @@ struct VolumeLimits
     int leastSize = 1;
     int mostSize = 0;
     int leastIops = 0;
-    int mostIops = 0; ///< 0 if IOPS cannot be provisioned
-    int iopsPerGib = 0;
+    int mostIops = 0;   ///< 0 if IOPS cannot be provisioned
+    int iopsPerGib = 0; ///< 0 if only AWS checks the ratio
 };
 
 const QMap<QString, VolumeLimits> &volumeLimits()
 {
     static const QMap<QString, VolumeLimits> limits{{u"gp2"_s, {1, 16384}},
                                                     {u"gp3"_s, {1, 65536, 3000, 80000, 500}},
+                                                    {u"gp3a"_s, {1, 65536, 1000, 80000, 0}},
                                                     {u"io1"_s, {4, 16384, 100, 64000, 50}},
                                                     {u"io2"_s, {4, 65536, 100, 256000, 1000}},
+                                                    {u"io2a"_s, {4, 65536, 100, 256000, 0}},
                                                     {u"st1"_s, {125, 16384}},
                                                     {u"sc1"_s, {125, 16384}},
                                                     {u"standard"_s, {1, 1024}}};
@@ -90,15 +92,24 @@ void checkSpeed(Findings &findings, const model::Storage &storage, const aws::Vo
                              storage.name, key, QString::number(least), QString::number(most), type,
                              key == "iops"_L1 ? u"size"_s : u"`iops`"_s));
     };
+    const qint64 bySize = limit.iopsPerGib > 0 ? qint64(volume.size) * limit.iopsPerGib : limit.mostIops;
     if (volume.iops)
-        check(
-            u"iops"_s, *volume.iops, limit.leastIops,
-            int(std::clamp<qint64>(qint64(volume.size) * limit.iopsPerGib, limit.leastIops, limit.mostIops)));
+        check(u"iops"_s, *volume.iops, limit.leastIops,
+              int(std::clamp<qint64>(bySize, limit.leastIops, limit.mostIops)));
     if (volume.throughput)
         check(u"throughput"_s, *volume.throughput, leastThroughput,
               type == "gp3"_L1
                   ? std::clamp(volume.iops.value_or(limit.leastIops) / 4, leastThroughput, mostThroughput)
-                  : 0);
+              : type == "gp3a"_L1 ? mostThroughput
+                                  : 0);
+}
+
+// A copy of the module lists the types that it accepts.
+bool isTooNewForModules(const Subject &subject, const QString &type)
+{
+    const QByteArray text = subject.moduleVariables.value(u"aws_storage_ebs"_s);
+    return (type == "gp3a"_L1 || type == "io2a"_L1) && text.contains("\"sc1\"") &&
+           !text.contains(type.toUtf8());
 }
 
 void checkVolumes(const Subject &subject, Findings &findings)
@@ -117,6 +128,11 @@ void checkVolumes(const Subject &subject, Findings &findings)
                                  storage->name, storage->snapshotId));
             if (secrets::isMarker(volume.type))
                 continue;
+            if (isTooNewForModules(subject, volume.type))
+                findings.add(
+                    storage->ref(), u"volume_type"_s,
+                    u"storage '%1': the project's modules do not support %2; run `upgrade-modules --write`"_s
+                        .arg(storage->name, volume.type));
             if (storage->size || !storage->volumeType.isEmpty())
                 checkTypeAndSize(findings, *storage, u"volume_type"_s, volume);
             if ((volume.iops || volume.throughput) && volumeLimits().contains(volume.effectiveType()))

@@ -174,6 +174,16 @@ class Validation(ProjectTest):
             self.write("meta-state/resources.yaml", json.dumps({"storages": {"results": {"root": "disks", "settings": applied}}}))
             self.assertEqual(re.findall(r"iops = (\d+)", self.generate("*results.tf")), expected, applied)
 
+    def test_adaptive_volume_types(self):
+        self.edit(STORAGES, "  - name: results\n", "  - name: results\n    volume_type: gp3a\n    iops: 1000\n    throughput: 500\n")
+        self.edit(STORAGES, "  - name: scratch\n", "  - name: scratch\n    volume_type: io2a\n")
+        self.assertRegex(self.generate(), 'volume_type = "gp3a".*iops = 1000.*volume_type = "io2a"')
+        for file in ("tfmodules/aws_storage_ebs/variables.tf", "tfmodules/aws_storage_ebs/main.tf"):
+            self.write(file, self.read(file).replace("io2a", "io2"))
+        self.assertIn("modules do not support io2a", self.cli("validate", code=1).text)
+        self.edit(STORAGES, "iops: 1000", "iops: 999")
+        self.assertIn("from 1000 to 80000", self.cli("validate", code=1).text)
+
     def test_a_listed_group_can_write_to_a_public_share(self):
         self.edit(STORAGES, "type: shares", "type: shares\n    public_read: true")
         self.assertIn('access_point_ids["research"]', self.generate("*notebook.tf"))

@@ -45,7 +45,7 @@ REFUSED = [
     ("aws_instance", "user_data", f'"{"x" * 16385}"', "user_data must not be larger than 16384 bytes"),
     ("aws_storage_ebs", "size", "0", "size must be a whole number of GiB from 1 to 65536."),
     ("aws_storage_ebs", "size", "1.5", "size must be a whole number of GiB from 1 to 65536."),
-    ("aws_storage_ebs", "volume_type", '"gp4"', "volume_type must be one of gp2, gp3, io1, io2, sc1, st1, standard."),
+    ("aws_storage_ebs", "volume_type", '"gp4"', "volume_type must be one of gp2, gp3, gp3a, io1, io2, io2a, sc1, st1, standard."),
     ("aws_storage_ebs", "iops", "7", "iops must be a whole number from 100 to 256000."),
     ("aws_storage_ebs", "subnet_id", '"sub-1"', "subnet_id must be a subnet id that begins with 'subnet-'."),
     ("aws_storage_efs", "existing_file_system_id", '"share"', "existing_file_system_id must be a file system id"),

@@ -8,8 +8,8 @@ locals {
 
   restored = var.snapshot_name != null && var.snapshot_name != ""
 
-  # EC2 has a default for gp3 but demands a number for io1 and io2.
-  provisioned = contains(["io1", "io2"], var.volume_type)
+  # EC2 has a default for gp3 but demands a number for io1, io2 and io2a.
+  provisioned = contains(["io1", "io2", "io2a"], var.volume_type)
   iops        = var.iops == null && local.provisioned ? min(max(50 * var.size, 100), 3000) : var.iops
 
   backup_tags = var.backup == null ? {} : { csis_backup = "${var.backup.role}/${var.name}" }

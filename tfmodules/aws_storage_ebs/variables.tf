@@ -34,8 +34,8 @@ variable "volume_type" {
   nullable    = false
 
   validation {
-    condition     = contains(["gp2", "gp3", "io1", "io2", "sc1", "st1", "standard"], var.volume_type) || startswith(var.volume_type, "ENC[")
-    error_message = "volume_type must be one of gp2, gp3, io1, io2, sc1, st1, standard."
+    condition     = contains(["gp2", "gp3", "gp3a", "io1", "io2", "io2a", "sc1", "st1", "standard"], var.volume_type) || startswith(var.volume_type, "ENC[")
+    error_message = "volume_type must be one of gp2, gp3, gp3a, io1, io2, io2a, sc1, st1, standard."
   }
 }
 
