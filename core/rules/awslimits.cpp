@@ -6,6 +6,7 @@
 #include "core/aws/membertags.h"
 #include "core/aws/reconciler.h"
 #include "core/config/runtimes.h"
+#include "core/identity/accounts.h"
 #include "core/model/statelessbackend.h"
 #include "core/rules/areas.h"
 #include "core/rules/facts.h"
@@ -208,6 +209,50 @@ void checkGroupQuota(const Subject &subject, Findings &findings)
     }
 }
 
+void checkBackupQuota(const Subject &subject, Findings &findings)
+{
+    constexpr int maxPolicies = 100;
+    QHash<QString, int> policies; // by account and region
+    for (const Facts::Owner &owner : subject.facts->owners()) {
+        const auto *builder = dynamic_cast<const model::EbsBuilder *>(owner.builder);
+        const model::AwsRuntime *runtime =
+            builder ? aws::runtimeOf(subject.configuration, *builder) : nullptr;
+        if (!runtime)
+            continue;
+        int &count = policies[runtime->accountId + runtime->region];
+        for (const model::Storage *storage : owner.storages) {
+            if (!storage->backup || !storage->backup->enabled || storage->state != "active"_L1)
+                continue;
+            if (++count == maxPolicies + 1)
+                findings.add(
+                    storage->ref(), u"backup"_s,
+                    u"storage '%1': more than 100 volumes in %2 have a `backup`, and AWS allows 100 lifecycle policies in a region by default; remove some or raise the quota"_s
+                        .arg(storage->name, runtime->region));
+        }
+    }
+}
+
+void checkProfileNames(const Subject &subject, Findings &findings)
+{
+    static const QRegularExpression notInParameters(u"[+=,@]"_s);
+    const config::Configuration &configuration = subject.configuration;
+    if (!configuration.settings.config.liveUpdates)
+        return;
+    const auto check = [&](const model::Item &item, const QString &key, const QString &name) {
+        if (name.contains(notInParameters) && !secrets::isMarker(name))
+            findings.add(
+                item.ref(), key,
+                u"'%1': Parameter Store does not allow + = , @ in a name, so instances with the profile '%2' cannot fetch their accounts at boot; use a profile without these characters"_s
+                    .arg(item.name, name));
+    };
+    for (const model::AwsRuntime *runtime : config::awsRuntimes(configuration)) {
+        if (!runtime->sessionMechanism.isEmpty())
+            check(*runtime, u"session_instance_profile"_s, runtime->sessionInstanceProfile);
+    }
+    for (const model::Group &group : configuration.groups)
+        check(group, u"iam_role"_s, identity::iamRoleOf(group));
+}
+
 void checkUserDataSize(const Subject &subject, Findings &findings)
 {
     // Generating every script would be slow, so only those that could be too large are generated.
@@ -314,6 +359,15 @@ QList<Rule> awsLimitRules()
         {u"limits.security-groups"_s, u"Security groups exceed the default quota"_s, Severity::Warning, checkGroupQuota,
          u"By default a network interface can have five security groups, and one is generated."_s,
          u"List at most four under `addl_security_groups`, or have AWS raise the quota."_s},
+        {u"limits.backup-policies"_s, u"Backups exceed the default quota"_s, Severity::Warning, checkBackupQuota,
+         u"Each EBS storage with `backup` has a lifecycle policy of its own. Other projects in the account count toward the same "
+         "quota, which this rule cannot see."_s,
+         u"Back up at most 100 volumes in a region, or have AWS raise the quota."_s},
+        {u"limits.profile-name"_s, u"An instance profile's name cannot be part of a parameter's"_s, Severity::Warning, checkProfileNames,
+         u"With live updates, an instance fetches its accounts from `/csis/PROFILE/` at boot. With such a name nothing is stored there, "
+         "so a stopped instance misses changes until an apply finds it running."_s,
+         u"Use a profile whose name has only letters, digits and _ . -"_s,
+         u"session_instance_profile: lab+ssm"_s, u"session_instance_profile: lab-ssm"_s},
         {u"limits.userdata-size"_s, u"The launch script fits in 16 KB"_s, Severity::Error, checkUserDataSize,
          u"EC2 limits user data to 16,384 bytes, after compression. The reconciler takes about 9,000 of them. For a running "
          "instance this is a warning until the instance is replaced."_s,

@@ -13,6 +13,7 @@ NOISE = random.Random(0).randbytes(9000).hex()
 MOTD = 'echo "welcome to $(hostname)" > /etc/motd'
 BAD_BUCKETS = ["lab_data", "LabData", "ab", "a" * 64, "10.1.2.3", "a..b", "xn--abc"]
 BAD_TAGS = [{"Note": "raw (old), cold"}, {"aws:team": "x"}, {"k": "v" * 257}, {"k" * 129: "v"}, {f"k{i}": "v" for i in range(50)}]
+BACKED_UP = "".join(f"  - {{name: v{i}, groups: [research], backup: {{keep_days: 7}}}}\n" for i in range(101))
 # file, old text, new text, severity, rule, text of the reported line
 CASES = [
     *[(STORAGES, BUCKET, f"bucket_name: {name}", "error", "limits.bucket-name", name) for name in BAD_BUCKETS],
@@ -41,6 +42,8 @@ CASES = [
     (PEOPLE, "uid: 6002", "uid: 6002\n    public_keys: [nonsense]", "error", "image.first-boot", "nonsense"),
     ("cfg/aws.yml", "123456789012", "210987654321", "error", "image.first-boot", "public_keys"),
     ("cfg/aws.yml", "- sg-0a1b2c3d4e5f60011", "[sg-1, sg-2, sg-3, sg-4, sg-5]", "warning", "limits.security-groups", "addl_"),
+    ("cfg/aws.yml", "QuickstartSession", "lab+ssm", "warning", "limits.profile-name", "lab+ssm"),
+    (STORAGES, "storages:\n", "storages:\n" + BACKED_UP, "warning", "limits.backup-policies", "v100,"),
     (INSTANCES, MOTD, "echo " + NOISE, "error", "limits.userdata-size", "userdata"),
     *[(INSTANCES, "/mnt/results", path, "error", "storage.mount-hides", "mount_point") for path in ("/", "/var/", "/x/../etc", "/run/a")],
     (INSTANCES, "/mnt/results", "/mnt/homes/", "error", "storage.mount-hides", "/mnt/homes"),
