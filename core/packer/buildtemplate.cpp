@@ -138,6 +138,7 @@ private:
         disk.attribute("device_name", Expression("var.root_device"));
         disk.attribute("volume_type", u"gp3"_s);
         disk.attribute("delete_on_termination", true);
+        disk.attribute("encrypted", true);
         if (const QString size = m_series.diskSize(); !size.isEmpty())
             disk.attribute("volume_size", Value::decimal(size.toUtf8()),
                            ownKey(m_series.image ? u"primary_disk_size"_s : u"default_primary_disk_size"_s));
@@ -158,6 +159,7 @@ private:
         source.attribute("ssh_username", m_series.sshUser());
         source.attribute("ssh_timeout", u"15m"_s);
         source.attribute("ssh_clear_authorized_keys", true);
+        source.attribute("ssh_disable_agent_forwarding", true);
         source.attribute("temporary_key_pair_type", u"ed25519"_s);
         const QString session = m_series.sessionProfile();
         if (const QString profile = session.isEmpty() ? m_runtime.iamInstanceProfile : session;

@@ -80,6 +80,12 @@ class Plans(BakingProject):
         self.edit(str(runtime), "          is_default: true\n", "          is_default: true\n          public: true\n")
         self.assertIn("temporary_security_group_source_public_ip = true", self.template("base-image"))
 
+    def test_a_build_gets_no_agent_and_an_encrypted_volume(self):
+        self.turn_on()
+        text = self.template("base-image")
+        self.assertIn("ssh_disable_agent_forwarding = true", text)
+        self.assertRegex(text, r"launch_block_device_mappings {[^}]* encrypted = true")
+
     def test_mistakes(self):
         self.turn_on()
         self.add_modifications()
