@@ -6,13 +6,14 @@ using namespace Qt::StringLiterals;
 
 namespace csis::live {
 
-QStringList profilesNeedingCli(const AwsSettings &settings)
+QStringList profilesNeedingCli(const AwsSettings &settings, SsoSessions sessions)
 {
     QStringList names;
     for (const auto &[name, section] : settings.profiles.asKeyValueRange()) {
         const bool hasKeys = !settings.value(name, u"aws_access_key_id"_s).isEmpty();
-        if (section.contains(u"role_arn"_s) ? section.contains(u"mfa_serial"_s)
-                                            : section.contains(u"login_session"_s) && !hasKeys)
+        const bool hasSession = section.contains(u"login_session"_s) ||
+                                (sessions == SsoSessions::Unsupported && section.contains(u"sso_session"_s));
+        if (section.contains(u"role_arn"_s) ? section.contains(u"mfa_serial"_s) : hasSession && !hasKeys)
             names.append(name);
     }
     return names;
@@ -29,7 +30,8 @@ QByteArray withCredentialProcesses(const QByteArray &config, const QMap<QString,
         const bool isHeading = line.trimmed().startsWith('[');
         if (isHeading)
             command = commandByProfile.value(readAwsSettings(line, {}).profiles.keys().value(0));
-        if (command.isEmpty() || !signInKeys.contains(line.left(line.indexOf('=')).trimmed().toLower()))
+        const QByteArray key = line.left(line.indexOf('=')).trimmed().toLower();
+        if (command.isEmpty() || !(signInKeys.contains(key) || key.startsWith("sso_")))
             lines.append(line);
         if (isHeading && !command.isEmpty())
             lines.append("credential_process = " + command.toUtf8());

@@ -6,8 +6,11 @@
 
 namespace csis::live {
 
+/// Whether a tool can read the `sso_session` that `aws configure sso` writes.
+enum class SsoSessions { Supported, Unsupported };
+
 /// The profiles that only the AWS CLI can sign in with: those of `aws login`, and roles that need MFA.
-QStringList profilesNeedingCli(const AwsSettings &settings);
+QStringList profilesNeedingCli(const AwsSettings &settings, SsoSessions sessions);
 
 /// An AWS config file in which the given profiles get their keys from a `credential_process`. All other
 /// settings are kept.

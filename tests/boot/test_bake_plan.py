@@ -108,5 +108,18 @@ class Plans(BakingProject):
         self.env["AWS_ENDPOINT_URL_EC2"] = "https://ec2.example.invalid"  # Packer is looked for before any request
         self.assertIn("Install it from", self.cli("bake", "--yes", code=1).text)
 
+    def test_packer_gets_an_sso_profile_through_the_aws_cli(self):
+        """Packer and the AWS CLI are simulated."""
+        self.turn_on()
+        session = "[sso-session team]\nsso_region = us-east-2\nsso_start_url = https://sso.example.invalid\n"
+        self.write("../.aws/config", "[profile quickstart]\nsso_session = team\nsso_account_id = 123456789012\nsso_role_name = a\n" + session)
+        self.program("aws", 'echo "$@"; grep sso_session "$AWS_CONFIG_FILE"')
+        config = '"${AWS_CONFIG_FILE:-$HOME/.aws/config}"'
+        self.program("packer", f"cp {config} seen; sed -n 's/^credential_process = //p' seen | sh >asked; exit 1")
+        self.env["AWS_ENDPOINT_URL_EC2"] = "https://ec2.example.invalid"
+        self.cli("bake", "--yes", code=1)
+        self.assertNotIn("sso_", self.read("seen").partition("[sso-session")[0])
+        self.assertEqual(self.read("asked"), "configure export-credentials --format process --profile=quickstart\nsso_session = team\n")
+
 
 main()

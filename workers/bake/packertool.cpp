@@ -54,8 +54,14 @@ Result<void> pointPackerAtTarget(PackerTool &tool, const model::AwsRuntime &runt
             isLocal ? tr("The EC2 endpoint is on this computer, so Packer would connect to an invented "
                          "address. Use --target sandbox.")
                     : tr("The sandbox has no endpoint on this computer. Restart it with `sandbox stop`."));
-    if (!tool.site.isSandbox)
-        environment = cloud::environmentFor(runtime, environment);
+    if (!tool.site.isSandbox) {
+        // The amazon plugin reads `sso_session` from 1.2.7 on, and Packer 1.9 contains 1.2.1.
+        const Result<QProcessEnvironment> signedIn = cloud::withCliProfiles(
+            cloud::environmentFor(runtime, environment), live::SsoSessions::Unsupported);
+        if (!signedIn)
+            return std::unexpected(signedIn.error());
+        environment = *signedIn;
+    }
     // Packer's debug log would show decrypted values.
     for (const QString &name : {u"PACKER_LOG"_s, u"PACKER_LOG_PATH"_s})
         environment.remove(name);

@@ -3,7 +3,6 @@
 #include "workers/cloud/toolsignin.h"
 
 #include "core/base/text.h"
-#include "core/live/delegatedprofiles.h"
 #include "workers/cloud/credentials.h"
 #include "workers/cloud/say.h"
 #include "workers/files/atomic.h"
@@ -58,14 +57,15 @@ QProcessEnvironment environmentFor(const model::AwsRuntime &runtime, QProcessEnv
     return environment;
 }
 
-Result<QProcessEnvironment> withCliProfiles(QProcessEnvironment environment)
+Result<QProcessEnvironment> withCliProfiles(QProcessEnvironment environment, live::SsoSessions sessions)
 {
     nameAwsFiles(environment);
     const QString original = QFileInfo(awsHome(environment).config).absoluteFilePath();
     const Result<UserSettings> user = readSettings(awsHome(environment));
     const Result<QString> cli = process::resolveProgram(u"aws"_s, environment);
     // Signing in reports an unreadable file or a missing CLI.
-    const QStringList profiles = user && cli ? live::profilesNeedingCli(user->settings) : QStringList();
+    const QStringList profiles =
+        user && cli ? live::profilesNeedingCli(user->settings, sessions) : QStringList();
     if (profiles.isEmpty())
         return environment;
     QMap<QString, QString> commands;

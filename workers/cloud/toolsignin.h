@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/base/result.h"
+#include "core/live/delegatedprofiles.h"
 #include "core/model/awsruntime.h"
 
 #include <QProcessEnvironment>
@@ -17,6 +18,7 @@ QProcessEnvironment environmentFor(const model::AwsRuntime &runtime, QProcessEnv
 /// Lets OpenTofu and its providers use profiles that only the AWS CLI can sign in with. They get a private
 /// copy of the config file in which those profiles call the CLI, again whenever the keys expire. The copy
 /// is deleted when this process ends.
-Result<QProcessEnvironment> withCliProfiles(QProcessEnvironment environment);
+Result<QProcessEnvironment> withCliProfiles(QProcessEnvironment environment,
+                                            live::SsoSessions sessions = live::SsoSessions::Supported);
 
 } // namespace csis::cloud
