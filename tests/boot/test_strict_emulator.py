@@ -17,7 +17,7 @@ BROAD, NARROW = "AmazonSSMManagedInstanceCore", "AmazonSSMManagedEC2InstanceDefa
 class StrictEmulator(StrictAccount):
     def test_all(self):
         """One emulator serves all of them, because it takes seconds to start."""
-        for check in (self.ca_bundle, self.aws_login, self.discovery, self.dns_settings, self.instance_roles):
+        for check in (self.ca_bundle, self.aws_login, self.discovery, self.dns_settings, self.neighbors, self.instance_roles):
             with self.subTest(check.__name__):
                 self.project, self.intercept = self.home, lambda request: None
                 check()
@@ -101,6 +101,24 @@ class StrictEmulator(StrictAccount):
             self.assertEqual(text.count("--private-dns-enabled"), 2)
         ec2.modify_vpc_attribute(VpcId=vpc, EnableDnsHostnames={"Value": True})
         self.assertNotIn("dns-hostnames", self.cli("validate", "--account").text)
+
+    def neighbors(self):
+        ec2 = self.aws("ec2")
+        vpc = ec2.create_vpc(CidrBlock="10.8.0.0/16")["Vpc"]["VpcId"]
+        ec2.modify_vpc_attribute(VpcId=vpc, EnableDnsHostnames={"Value": True})
+        subnets = [
+            ec2.create_subnet(VpcId=vpc, CidrBlock=f"10.8.{i}.0/24", AvailabilityZone=f"us-east-2{zone}")["Subnet"]["SubnetId"]
+            for i, zone in enumerate("abc")
+        ]
+        ec2.associate_route_table(RouteTableId=ec2.create_route_table(VpcId=vpc)["RouteTable"]["RouteTableId"], SubnetId=subnets[2])
+        options = {"ImageId": ec2.register_image(Name="other")["ImageId"], "InstanceType": "t3.micro", "MinCount": 1, "MaxCount": 1}
+        sharing, _ = (ec2.run_instances(SubnetId=one, **options)["Instances"][0]["InstanceId"] for one in subnets[1:])
+        warning = f"which other instances use: {sharing}. Their"
+        self.assertIn(warning, self.cli("self-test", "--profile", "expiring", "--vpc", vpc, "--dry-run").stderr)
+        self.init_project("shared", "--vpc", vpc)
+        # The warning comes before the plan, which this file prevents.
+        self.write("_bootstrap", "")
+        self.assertIn(warning, self.cli("bootstrap", code=1).text)
 
     def instance_roles(self):
         iam, role = self.aws("iam"), "csis-roles-us-east-2"

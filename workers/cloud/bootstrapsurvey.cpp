@@ -3,7 +3,6 @@
 #include "workers/cloud/bootstrapsurvey.h"
 
 #include "core/aws/projecttag.h"
-#include "workers/cloud/lookups.h"
 #include "workers/cloud/say.h"
 
 #include <QUrl>
@@ -78,6 +77,11 @@ Result<void> dropExistingRoutes(const AwsClient &client, aws::BootstrapInputs &n
             reused.append(
                 u"%1 (%2)"_s.arg(endpoint.id, endpoint.name.isEmpty() ? endpoint.service : endpoint.name));
     }
+    const Result<QString> warning = s3EndpointWarning(client, *network, needs.project);
+    if (!warning)
+        return std::unexpected(warning.error());
+    if (!warning->isEmpty())
+        needs.notes.append(*warning);
     if (!reused.isEmpty())
         needs.notes.append(
             tr("This project uses endpoints that it did not create: %1. If their owner removes them, "
@@ -165,6 +169,45 @@ Result<void> checkUnused(const AwsClient &client, const aws::BootstrapInputs &ma
 }
 
 } // namespace
+
+Result<QString> s3EndpointWarning(const AwsClient &client, const SubnetNetwork &network,
+                                  const QString &project)
+{
+    const QString &table = network.routes.table;
+    const auto servesS3 = [&](const VpcEndpoint &one) {
+        return one.service == "s3"_L1 && one.routeTables.contains(table);
+    };
+    if (network.routes.egress == Egress::Nat || std::ranges::any_of(network.endpoints, servesS3))
+        return QString();
+    const QueryParameters inVpc = ec2Filters({{u"vpc-id"_s, network.vpc}});
+    const auto tables = describe(client, u"DescribeRouteTables"_s, "routeTableSet"_L1, inVpc);
+    const auto reservations = describe(client, u"DescribeInstances"_s, "reservationSet"_L1, inVpc);
+    if (!tables || !reservations)
+        return std::unexpected(tables ? reservations.error() : tables.error());
+    const auto usesTable = [&](const live::Element &attached) {
+        return routesOf(*tables, attached["subnetId"_L1].text).table == table;
+    };
+    QStringList others;
+    for (const live::Element &reservation : *reservations) {
+        for (const live::Element &instance : reservation["instancesSet"_L1].children) {
+            const live::AwsTags tags = instance["tagSet"_L1].tags();
+            if (instance["instanceState"_L1]["name"_L1].text == "terminated"_L1 ||
+                tags.value(aws::projectTag) == aws::projectTagValue(project) ||
+                (!usesTable(instance) &&
+                 std::ranges::none_of(instance["networkInterfaceSet"_L1].children, usesTable)))
+                continue;
+            const QString &id = instance["instanceId"_L1].text;
+            others.append(tags.contains(u"Name"_s) ? u"%1 (%2)"_s.arg(id, tags.value(u"Name"_s).simplified())
+                                                   : id);
+        }
+    }
+    if (others.isEmpty())
+        return QString();
+    return tr("The S3 endpoint changes the route table %1, which other instances use: %2. Their open "
+              "connections "
+              "to S3 will break, and bucket policies that allow their public addresses will no longer match.")
+        .arg(table, others.join(u", "_s));
+}
 
 Result<bool> roleExists(const AwsClient &client, const QString &name)
 {

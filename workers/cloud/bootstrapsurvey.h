@@ -3,12 +3,17 @@
 #pragma once
 
 #include "core/aws/bootstraproot.h"
-#include "workers/cloud/awsclient.h"
+#include "workers/cloud/lookups.h"
 
 namespace csis::cloud {
 
 /// Reduces `needs` to what the account lacks. A request that fails is an error, never an absence.
 Result<aws::BootstrapInputs> findMissing(const AwsClient &client, aws::BootstrapInputs needs);
+
+/// Names the instances of others whose S3 traffic a new endpoint for this subnet would take over. Empty if
+/// there are none, or if the subnet needs no endpoint.
+Result<QString> s3EndpointWarning(const AwsClient &client, const SubnetNetwork &network,
+                                  const QString &project);
 
 /// What stays when the resources that bootstrap manages are removed: a state bucket that is not empty, the
 /// roles of backups and schedules that remain, and with `sharesEndpoints` the endpoints that another project

@@ -5,6 +5,7 @@
 #include "core/gate/reviewedplans.h"
 #include "core/operations/verification.h"
 #include "workers/cloud/accounts.h"
+#include "workers/cloud/bootstrapsurvey.h"
 #include "workers/cloud/discovery.h"
 #include "workers/cloud/leftovers.h"
 #include "workers/cloud/resourceactions.h"
@@ -90,6 +91,17 @@ Result<void> SelfTest::prepare()
     const QString host = QUrl(cloud::configuredEndpoint(u"ec2"_s, settings)).host();
     m_isEmulated = !host.isEmpty() && !host.contains(".amazonaws."_L1) && !host.endsWith(".aws"_L1);
     return {};
+}
+
+Result<QString> SelfTest::networkWarning() const
+{
+    const live::StarterValues &values = m_progress.values;
+    return client().and_then([&](const cloud::AwsClient &aws) {
+        return cloud::networkOfSubnet(aws, values.subnets.first().id)
+            .and_then([&](const cloud::SubnetNetwork &network) {
+                return cloud::s3EndpointWarning(aws, network, values.project);
+            });
+    });
 }
 
 Result<void> SelfTest::createProject()

@@ -35,6 +35,8 @@ public:
     /// True if only the cleanup of an earlier test is left.
     bool resumes() const { return !m_progress.started.isEmpty(); }
     const operations::SelfTestProject &project() const { return m_project; }
+    /// Names the other instances that the test would disturb; empty if there are none.
+    Result<QString> networkWarning() const;
 
     /// Exits with 0 only if every check passed and nothing is left in the account.
     CommandAnswer run();

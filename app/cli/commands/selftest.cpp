@@ -50,7 +50,12 @@ public:
             return tell(global, runs::refusal(u"self-test: "_s + prepared.error().message));
         if (m_printsPolicy)
             return m_policies.print(global, aws::iamPolicies(test.project().policyScope(), true));
+        const Result<QString> warning = test.resumes() ? QString() : test.networkWarning();
+        if (!warning)
+            return tell(global, runs::refusal(u"self-test: "_s + warning.error().message));
         announce(test);
+        if (!warning->isEmpty())
+            complain(*warning + u' ' + tr("To avoid that, choose another VPC with --vpc."));
         if (global.dryRun)
             return 0;
         RunConsole console;
