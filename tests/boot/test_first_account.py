@@ -9,7 +9,7 @@ import re
 import shlex
 import subprocess
 
-from policies import NODE_TOOLS, denied_by
+from policies import NODE_TOOLS, Check, denied_by
 from strictaws import StrictAccount, error
 from support import EMULATOR, INSTANCES, KEY, SOURCE, STORAGES, TOFU, main
 
@@ -91,6 +91,15 @@ class FirstAccount(StrictAccount):
         endpoints = ec2.describe_vpc_endpoints()["VpcEndpoints"]
         self.assertEqual({one["ServiceName"].split(".")[-1] for one in endpoints}, {"s3", "ssm", "ssmmessages"})
         self.cli("state", "query", "--strict")
+        self.check_old_versions()
+
+    def check_old_versions(self):
+        """An instance can restore its own group's objects from a bucket's backup, but cannot destroy the backup."""
+        policy = self.aws("iam").get_role_policy(RoleName="csis-lab-us-east-2", PolicyName="csis-buckets")["PolicyDocument"]
+        bucket, group = policy["Statement"][0]["Resource"].split("/")[:2]
+        allowed = [Check("s3:GetObjectVersion", f"{bucket}/{group}/a"), Check("s3:ListBucketVersions", bucket, (("s3:prefix", f"{group}/"),))]
+        denied = [Check("s3:DeleteObjectVersion", f"{bucket}/{group}/a"), Check("s3:GetObjectVersion", f"{bucket}/other/a")]
+        self.assertEqual(denied_by(policy, allowed + denied), [one[:2] for one in denied])
 
     def check_bootstrap_again(self):
         lab = self.project
