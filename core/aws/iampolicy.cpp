@@ -142,7 +142,8 @@ public:
     {
         allow("BootstrapStateBucket",
               "s3:CreateBucket s3:DeleteBucket s3:DeleteObject s3:DeleteObjectVersion s3:Get* s3:List* "
-              "s3:PutBucketPublicAccessBlock s3:PutBucketTagging s3:PutBucketVersioning s3:TagResource",
+              "s3:PutBucketPublicAccessBlock s3:PutBucketTagging s3:PutBucketVersioning "
+              "s3:PutLifecycleConfiguration s3:TagResource",
               withObjects(stateBuckets()));
         allow("BootstrapRoles",
               "iam:AddRoleToInstanceProfile iam:AttachRolePolicy iam:CreateInstanceProfile iam:CreateRole "

@@ -91,6 +91,9 @@ class FirstAccount(StrictAccount):
         endpoints = ec2.describe_vpc_endpoints()["VpcEndpoints"]
         self.assertEqual({one["ServiceName"].split(".")[-1] for one in endpoints}, {"s3", "ssm", "ssmmessages"})
         self.cli("state", "query", "--strict")
+        (rule,) = self.aws("s3").get_bucket_lifecycle_configuration(Bucket="lab-123456789012-us-east-2-state")["Rules"]
+        self.assertEqual(rule["NoncurrentVersionExpiration"], {"NoncurrentDays": 90})
+        self.assertEqual(rule["Expiration"], {"ExpiredObjectDeleteMarker": True})
         self.check_old_versions()
 
     def check_old_versions(self):
