@@ -9,6 +9,7 @@ import pathlib
 import subprocess
 import tempfile
 import threading
+import time
 import urllib.parse
 
 import yaml
@@ -28,6 +29,8 @@ class Okta(http.server.BaseHTTPRequestHandler):
         self.send_response(status)
         for link in links:
             self.send_header("Link", link)
+        if status == 429:
+            self.send_header("X-RateLimit-Retry-At", str(int(time.time())))
         self.send_header("Content-Length", str(len(data)))
         self.end_headers()
         self.wfile.write(data)
@@ -51,6 +54,9 @@ class Okta(http.server.BaseHTTPRequestHandler):
             lists[f"{TEAM}/groups/{group}/attributes"] = [{"attribute_name": k, "attribute_value": v} for k, v in attributes.items()]
         if self.headers["Authorization"] != "Bearer token":
             return self.answer(401)
+        if self.server.is_rate_limited:
+            self.server.is_rate_limited = False
+            return self.answer(429)
         if url.path not in lists:
             return self.answer(404)
         entries, offset = lists[url.path], int(url.query.removeprefix("offset=") or 0)
@@ -76,7 +82,7 @@ class OktaProject(ProjectTest):
         super().setUpClass()
         cls.okta = http.server.ThreadingHTTPServer(("127.0.0.1", 0), Okta)
         cls.okta.address, cls.okta.servers, cls.okta.denies_delete = f"http://127.0.0.1:{cls.okta.server_port}", {}, False
-        cls.okta.gids = {}
+        cls.okta.gids, cls.okta.is_rate_limited = {}, False
         threading.Thread(target=cls.okta.serve_forever, daemon=True).start()
         cls.addClassCleanup(cls.okta.server_close)
         cls.addClassCleanup(cls.okta.shutdown)
@@ -108,6 +114,7 @@ class Registrations(OktaProject):
         self.set("instances", "web", image="workbench")
         self.enroll("unrelated", "other-001", "i-0123")
         self.enroll("stale", "WEB-001")
+        self.okta.is_rate_limited = True
         self.assertIn("'web-001' is already registered to 1 server(s) in Okta (stale)", self.apply("instance-image", code=1).text)
         del self.okta.servers["stale"]
 

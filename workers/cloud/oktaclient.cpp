@@ -2,8 +2,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/cloud/oktaclient.h"
 
+#include "workers/cloud/awsconnection.h"
 #include "workers/cloud/say.h"
 
+#include <QDateTime>
 #include <QJsonDocument>
 #include <QJsonObject>
 #include <QRegularExpression>
@@ -22,6 +24,15 @@ QString pathSegment(const QString &text)
 std::unexpected<Error> oktaError(const QString &message, int status = 0)
 {
     return std::unexpected(Error{u"okta.request"_s, message, QString::number(status)});
+}
+
+// Okta names the second at which the limit ends. The bounds guard against a wrong clock.
+std::chrono::seconds rateLimitPause(const net::Response &response)
+{
+    bool isNamed = false;
+    const qint64 end = response.headers.value("x-ratelimit-retry-at").toLongLong(&isNamed);
+    const qint64 now = QDateTime::currentSecsSinceEpoch();
+    return std::chrono::seconds(isNamed ? std::clamp(end, now, now + 60) - now + 1 : 5);
 }
 
 } // namespace
@@ -58,6 +69,13 @@ Result<net::Response> OktaClient::send(const QByteArray &method, const QString &
     if (!m_token.isEmpty())
         request.headers.append("Authorization: Bearer " + m_token);
     Result<net::Response> response = net::transfer(request, m_stop);
+    constexpr int maxAttempts = 6;
+    for (int attempt = 1; response && response->status == 429 && attempt < maxAttempts; ++attempt) {
+        const std::chrono::seconds pause = rateLimitPause(*response);
+        if (!waitFor(pause, m_stop))
+            return failure(u"http.cancelled"_s, tr("cancelled"));
+        response = net::transfer(request, m_stop);
+    }
     if (!response || response->status / 100 == 2)
         return response;
     const bool isDenied = response->status == 401 || response->status == 403;
