@@ -8,6 +8,7 @@
 #include "workers/files/system.h"
 #include "workers/files/treetemplate.h"
 #include "workers/pipeline/projectrun.h"
+#include "workers/team/backendclient.h"
 
 #include <QDirIterator>
 #include <QTemporaryDir>
@@ -222,6 +223,18 @@ private Q_SLOTS:
             std::numeric_limits<int>::max());
         QCOMPARE(ended.exit, 1);
         QVERIFY2(ended.error.contains(u" was applied but not recorded: "_s), qPrintable(ended.error));
+    }
+
+    // OpenTofu and GCS are simulated.
+    void onlyARateLimitedPushIsRepeated()
+    {
+        const QTemporaryDir folder;
+        const auto pushAfter = [&](const QString &error) {
+            const QString script = u"if [ -e tried ]; then rm tried; else touch tried; echo \"$0\" >&2; exit 1; fi"_s;
+            return runs::BackendClient({u"/bin/sh"_s, {u"-c"_s, script, error}, folder.path()}).push("{}", 0);
+        };
+        QVERIFY(pushAfter(u"Failed to upload state: googleapi: Error\n429: rateLimitExceeded"_s));
+        QVERIFY(!pushAfter(u"googleapi: Error 403"_s));
     }
 };
 

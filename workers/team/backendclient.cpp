@@ -3,6 +3,7 @@
 #include "workers/team/backendclient.h"
 
 #include "core/gate/storedvalue.h"
+#include "workers/cloud/awsconnection.h"
 #include "workers/files/atomic.h"
 #include "workers/runs/planinputs.h"
 #include "workers/runs/say.h"
@@ -56,9 +57,16 @@ Result<QByteArray> BackendClient::pull(const std::stop_token &stop) const
 
 Result<void> BackendClient::push(const QByteArray &state, int lockTimeoutSeconds) const
 {
-    return run({u"state"_s, u"push"_s, u"-no-color"_s, u"-lock-timeout=%1s"_s.arg(lockTimeoutSeconds)},
-               lockTimeoutSeconds, {}, state)
-        .transform([](const QByteArray &) {});
+    using namespace std::chrono_literals;
+    for (std::chrono::seconds pause = 1s;; pause *= 2) {
+        const Result<QByteArray> pushed =
+            run({u"state"_s, u"push"_s, u"-no-color"_s, u"-lock-timeout=%1s"_s.arg(lockTimeoutSeconds)},
+                lockTimeoutSeconds, {}, state);
+        // GCS allows one write to an object in a second, and a lease can be taken and released faster.
+        if (pushed || pause > 4s || !pushed.error().message.simplified().contains("googleapi: Error 429"_L1))
+            return pushed.transform([](const QByteArray &) {});
+        cloud::waitFor(pause, {});
+    }
 }
 
 // No command only takes the lock. This one does nothing else for an address that does not exist.
