@@ -2,8 +2,9 @@
 # SPDX-License-Identifier: Apache-2.0
 # Disk, processes, sockets and threads. Built on core alone.
 csis_room(workers files USES csis_core_lifecycle)
-csis_room(workers process MOC USES csis_core_base)
-csis_room(workers net USES csis_core_base CURL::libcurl)
+csis_room(workers logging USES csis_core_base)
+csis_room(workers process MOC USES csis_workers_logging)
+csis_room(workers net USES csis_workers_logging CURL::libcurl)
 csis_room(workers tools USES csis_workers_process csis_workers_files csis_core_live)
 csis_room(workers providers MOC USES csis_core_providers csis_workers_process csis_workers_files Qt6::Network PkgConfig::libnghttp2)
 csis_room(workers cloud USES csis_workers_process csis_workers_files csis_workers_net csis_core_rules)

@@ -3,6 +3,7 @@
 #include "app/cli/commandline.h"
 #include "app/cli/commands/completion.h"
 #include "app/cli/console.h"
+#include "workers/logging/diagnosticlog.h"
 #include "workers/runs/targetkind.h"
 #include "workers/providers/applyhost.h"
 #include "workers/tools/cachelock.h"
@@ -39,6 +40,7 @@ int main(int argc, char **argv)
     std::signal(SIGPIPE, SIG_IGN);
     useUtf8();
     QCoreApplication app(argc, argv);
+    csis::logging::startFromEnvironment();
     csis::tools::addInstalledToolsToPath();
     QCoreApplication::setApplicationName(QStringLiteral("cs-image-system"));
     QCoreApplication::setApplicationVersion(QStringLiteral(CSIS_VERSION));

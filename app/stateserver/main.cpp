@@ -1,12 +1,14 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
 #include "app/stateserver/commands.h"
+#include "workers/logging/diagnosticlog.h"
 
 #include <QCoreApplication>
 
 int main(int argc, char **argv)
 {
     const QCoreApplication app(argc, argv);
+    csis::logging::startFromEnvironment();
     csis::stateserver::CommandLine commandLine;
     addServerCommands(commandLine);
     addStateCommands(commandLine);

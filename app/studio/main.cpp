@@ -5,6 +5,7 @@
 
 #include "widgets/look/icons.h"
 #include "widgets/look/look.h"
+#include "workers/logging/diagnosticlog.h"
 #include "workers/tools/installer.h"
 
 #include <QApplication>
@@ -15,6 +16,7 @@ using namespace Qt::StringLiterals;
 int main(int argc, char **argv)
 {
     QApplication app(argc, argv);
+    csis::logging::startFromEnvironment();
     csis::tools::addInstalledToolsToPath();
     QApplication::setApplicationName(u"cs-image-studio"_s);
     QApplication::setApplicationDisplayName(u"CSIS Studio"_s);

@@ -4,6 +4,7 @@
 
 #include "workers/cloud/say.h"
 #include "workers/cloud/toolsignin.h"
+#include "workers/logging/diagnosticlog.h"
 #include "workers/process/command.h"
 
 #include <QDir>
@@ -21,6 +22,7 @@ Result<live::AwsKeys> exportCredentials(const QString &profile, const QString &r
                                         const QProcessEnvironment &environment, const std::stop_token &stop)
 {
     constexpr int timeoutMs = 60000;
+    qCDebug(logging::cloud, "credentials: asking the AWS CLI");
     process::Command command{u"aws"_s,
                              {u"configure"_s, u"export-credentials"_s, u"--format"_s, u"process"_s},
                              QDir::rootPath(),

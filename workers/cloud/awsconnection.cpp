@@ -6,6 +6,7 @@
 #include "core/live/awstables.h"
 #include "core/live/signature.h"
 #include "workers/cloud/say.h"
+#include "workers/logging/diagnosticlog.h"
 
 #include <QIODevice>
 #include <QRandomGenerator>
@@ -42,6 +43,16 @@ Failure classify(const Result<net::Response> &response)
         return Failure::Throttled;
     return live::isTransientStatus(response->status) || live::isTransientCode(fault.code) ? Failure::Transient
                                                                                           : Failure::None;
+}
+
+QByteArray loggedOutcome(const Result<net::Response> &response)
+{
+    if (!response)
+        return logging::identifier(response.error().id);
+    QByteArray text = "HTTP " + QByteArray::number(response->status);
+    if (response->status >= 300)
+        text += ' ' + logging::identifier(live::readFault(response->body, response->headers).code);
+    return text;
 }
 
 // S3's FIPS endpoints need the bucket in the host name. A name with dots would not match the certificate.
@@ -133,6 +144,7 @@ Result<live::AwsKeys> AwsConnection::currentKeys(bool mustRenew, const std::stop
     const bool expiresSoon =
         expires > 0 && expires - renewalMarginSeconds < QDateTime::currentSecsSinceEpoch();
     if (m_keys->renew && (mustRenew || expiresSoon)) {
+        qCDebug(logging::cloud, "renewing the keys, which %s", mustRenew ? "AWS rejected" : "expire soon");
         Result<live::AwsKeys> renewed = m_keys->renew(stop);
         if (renewed)
             m_keys->current = *renewed;
@@ -183,6 +195,10 @@ Result<net::Response> AwsConnection::send(const live::AwsCall &call, const std::
     for (int attempt = 1; keys;) {
         Result<net::Response> response = sendOnce(call, *keys, stop, sink);
         const Failure kind = classify(response);
+        qCDebug(logging::cloud, "%s %s in %s, attempt %d: %s", qPrintable(call.service),
+                logging::identifier(call.name).constData(),
+                logging::name(call.region.isEmpty() ? m_region : call.region).constData(), attempt,
+                loggedOutcome(response).constData());
         if (kind == Failure::Expired) {
             const Error expired = errorIn(*response, call.name);
             const live::AwsKeys old = *keys;
@@ -200,7 +216,10 @@ Result<net::Response> AwsConnection::send(const live::AwsCall &call, const std::
                 return Error{error.id, call.name + u": "_s + withoutKeys(error.message)};
             });
         // The random part keeps clients that were throttled together from returning together.
-        if (!waitFor(pause * QRandomGenerator::global()->bounded(50, 101) / 100, stop))
+        const std::chrono::milliseconds wait = pause * QRandomGenerator::global()->bounded(50, 101) / 100;
+        qCDebug(logging::cloud, "%s; retrying in %d ms",
+                kind == Failure::Throttled ? "throttled" : "transient failure", int(wait.count()));
+        if (!waitFor(wait, stop))
             return failure(u"http.cancelled"_s, tr("cancelled"));
         pause = std::min(pause * 2, m_retries.longestPause);
         isRenewed = false;

@@ -7,6 +7,7 @@
 #include "workers/cloud/awscli.h"
 #include "workers/cloud/say.h"
 #include "workers/cloud/toolsignin.h"
+#include "workers/logging/diagnosticlog.h"
 #include "workers/process/command.h"
 
 #include <QDateTime>
@@ -94,6 +95,17 @@ QString selectedProfile(const QProcessEnvironment &environment)
     return u"default"_s;
 }
 
+const char *loggedWay(const live::SignIn &way)
+{
+    switch (way.way) {
+    case live::SignIn::Way::Keys: return "has keys";
+    case live::SignIn::Way::Process: return "has a credential_process";
+    case live::SignIn::Way::Role: return "assumes a role";
+    case live::SignIn::Way::Sso: return "uses SSO";
+    }
+    std::unreachable();
+}
+
 /// Follows a profile to its keys.
 class Path
 {
@@ -110,6 +122,8 @@ public:
         const Result<QList<live::SignIn>> ways = live::signInsOf(m_settings, profile);
         if (!ways)
             return std::unexpected(ways.error());
+        for (const live::SignIn &way : *ways)
+            qCDebug(logging::cloud, "credentials: profile %s %s", logging::name(way.profile).constData(), loggedWay(way));
         Result<live::AwsKeys> keys = firstKeys(ways->last());
         for (auto way = ways->crbegin(); keys && way != ways->crend(); ++way) {
             if (way->way == live::SignIn::Way::Role)
@@ -280,11 +294,17 @@ Result<Access> accessOf(const model::AwsRuntime &runtime, const QProcessEnvironm
 {
     if (const Result<void> opened = isOpened(runtime); !opened)
         return std::unexpected(opened.error());
-    if (runtime.credentials.profileName.isEmpty() && !runtime.credentials.accessKeyId.isEmpty())
+    if (runtime.credentials.profileName.isEmpty() && !runtime.credentials.accessKeyId.isEmpty()) {
+        qCDebug(logging::cloud, "credentials: the keys that the runtime declares");
         return Access{{runtime.credentials.accessKeyId, runtime.credentials.secretAccessKey, runtime.credentials.sessionToken}, withProfileSettings(runtime, environment)};
+    }
     const QString profile = profileOf(runtime, environment);
-    if (profile.isEmpty())
+    if (profile.isEmpty()) {
+        qCDebug(logging::cloud, "credentials: the keys in the environment");
         return Access{environmentKeys(environment), withProfileSettings(runtime, environment)};
+    }
+    qCDebug(logging::cloud, "credentials: profile %s, chosen by %s", logging::name(profile).constData(),
+            runtime.credentials.profileName.isEmpty() ? "the environment or as the default" : "the project");
     const AwsHome home = awsHome(environment);
     const Result<UserSettings> user = readSettings(home);
     if (!user)
@@ -298,8 +318,10 @@ Result<Access> accessOf(const model::AwsRuntime &runtime, const QProcessEnvironm
         keys = exportCredentials(declared, runtime.region, environment, stop);
     else if (!keys && ambient && !webIdentity)
         keys.error().message += tr("; container and instance roles require the AWS CLI 2.9 or later");
-    if (!keys)
+    if (!keys) {
+        qCDebug(logging::cloud, "credentials: none (%s)", logging::identifier(keys.error().id).constData());
         return std::unexpected(keys.error());
+    }
     const auto renew = [runtime, environment, retries](const std::stop_token &token) {
         return accessOf(runtime, environment, retries, token).transform([](const Access &access) { return access.keys; });
     };

@@ -4,6 +4,7 @@
 
 #include "workers/cloud/awsconnection.h"
 #include "workers/cloud/say.h"
+#include "workers/logging/diagnosticlog.h"
 
 #include <QDateTime>
 #include <QJsonDocument>
@@ -72,6 +73,7 @@ Result<net::Response> OktaClient::send(const QByteArray &method, const QString &
     constexpr int maxAttempts = 6;
     for (int attempt = 1; response && response->status == 429 && attempt < maxAttempts; ++attempt) {
         const std::chrono::seconds pause = rateLimitPause(*response);
+        qCDebug(logging::cloud, "Okta's rate limit; retrying in %d s", int(pause.count()));
         if (!waitFor(pause, m_stop))
             return failure(u"http.cancelled"_s, tr("cancelled"));
         response = net::transfer(request, m_stop);

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/net/transfer.h"
 
+#include "workers/logging/diagnosticlog.h"
+
 #include <QCoreApplication>
 #include <QFile>
 #include <QUrl>
@@ -105,6 +107,23 @@ QHash<QByteArray, QByteArray> responseHeaders(CURL *curl)
     return headers;
 }
 
+// The path and the query are left out, because they can hold names and signatures.
+void logTransfer(const Request &request, CURL *curl, CURLcode code)
+{
+    if (!logging::net().isDebugEnabled())
+        return;
+    curl_off_t microseconds = 0;
+    long isProxied = 0;
+    curl_easy_getinfo(curl, CURLINFO_TOTAL_TIME_T, &microseconds);
+    curl_easy_getinfo(curl, CURLINFO_USED_PROXY, &isProxied);
+    const QString host = QUrl(request.url).adjusted(QUrl::RemoveUserInfo).authority();
+    const QByteArray outcome = code == CURLE_OK ? QByteArray("HTTP " + QByteArray::number(statusCode(curl)))
+                                                : QByteArray(curl_easy_strerror(code));
+    qCDebug(logging::net, "%s %s%s: %s after %d ms", request.method.constData(),
+            logging::name(host).constData(), isProxied != 0 ? " through a proxy" : "", outcome.constData(),
+            int(microseconds / 1000));
+}
+
 } // namespace
 
 Result<QByteArray> readWholeFile(const QString &path)
@@ -192,6 +211,7 @@ Result<Response> transfer(const Request &request, const std::stop_token &stop)
     if (code != CURLE_OK)
         return errors.notSent(QString::fromUtf8(curl_easy_strerror(code)));
     code = curl_easy_perform(curl.get());
+    logTransfer(request, curl.get(), code);
     if (code != CURLE_OK)
         return errors.failed(code, state,
                              QString::fromUtf8(detail.front() ? detail.data() : curl_easy_strerror(code)));

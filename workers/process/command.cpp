@@ -3,6 +3,7 @@
 #include "workers/process/command.h"
 
 #include "core/base/text.h"
+#include "workers/process/commandlog.h"
 
 #include <QCoreApplication>
 #include <QDir>
@@ -73,13 +74,16 @@ Result<Captured> capture(const Command &command, int timeoutMs, const std::stop_
     QElapsedTimer clock;
     clock.start();
     const Result<QString> program = resolveProgram(command.program, command.environment);
-    if (!program)
+    if (!program) {
+        logMissing(command);
         return std::unexpected(program.error());
+    }
     QProcess process;
     process.setProcessEnvironment(command.environment);
     process.setWorkingDirectory(command.folder);
     if (input.isEmpty())
         process.setStandardInputFile(QProcess::nullDevice());
+    logLifetime(process, command);
     process.start(*program, command.arguments);
     if (!process.waitForStarted(timeoutMs))
         return failure(u"process.start"_s, tr("%1 could not be started: %2").arg(*program, process.errorString()));

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/process/job.h"
 
+#include "workers/process/commandlog.h"
+
 #include <csignal>
 
 using namespace Qt::StringLiterals;
@@ -63,6 +65,7 @@ void Job::start(const Command &command)
     m_clock.start();
     const Result<QString> program = resolveProgram(command.program, command.environment);
     if (!program) {
+        logMissing(command);
         QMetaObject::invokeMethod(this, [this, message = program.error().message] { failToStart(message); }, Qt::QueuedConnection);
         return;
     }
@@ -72,6 +75,7 @@ void Job::start(const Command &command)
     m_process->setStandardInputFile(QProcess::nullDevice());
     m_process->setUnixProcessParameters(QProcess::UnixProcessFlag::ResetSignalHandlers);
     m_process->setChildProcessModifier(m_guardian->childPart(m_afterInterrupt == unlimitedPatience ? 600 : m_afterInterrupt == noPatience ? 0 : 5));
+    logLifetime(*m_process, command);
     m_process->start(*program, command.arguments);
 }
 
