@@ -11,6 +11,7 @@ csis_test(boot_daily PYTHON test_daily.py NEEDS cs-image-system TIMEOUT 300 LABE
 csis_test(boot_policies PYTHON test_policies.py NEEDS cs-image-system TIMEOUT 300 LABELS slow)
 csis_test(boot_logging PYTHON test_logging.py NEEDS cs-image-system TIMEOUT 300)
 csis_test(boot_members PYTHON test_members.py NEEDS cs-image-system TIMEOUT 600 LABELS slow)
+csis_test(boot_backups PYTHON test_backups.py NEEDS cs-image-system TIMEOUT 300)
 csis_test(boot_bake_plan PYTHON test_bake_plan.py NEEDS cs-image-system TIMEOUT 300)
 csis_test(boot_messages PYTHON test_messages.py NEEDS cs-image-system TIMEOUT 300 LABELS slow)
 csis_test(boot_first_account PYTHON test_first_account.py NEEDS cs-image-system LABELS long TIMEOUT 1800 COST 300)

@@ -189,7 +189,7 @@ class Drift(Everyday):
         self.set("storages", "results", groups=GROUPS, tags={"Project": "lab"}, backup={"keep_days": 7, "every_hours": 12})
         self.set("storages", "archive", type="buckets", bucket_name="everyday-archive", groups=GROUPS, backup={})
         self.set("instances", "web", image="workbench", schedule=SCHEDULE)
-        self.change("cfg/_config.yml", "  live_updates:", "  monthly_budget: 1\n  live_updates:")
+        self.change("cfg/_config.yml", "  live_updates:", "  monthly_budget: 1\n  member_tags: true\n  live_updates:")
         run = self.apply()
         self.assertIn("exceeds the monthly budget of $1.00", run.text)
         self.assertIn("exceeds the monthly budget", self.review())
@@ -213,12 +213,14 @@ class Drift(Everyday):
             self.assertEqual(self.drift(), [])
         (instance,) = self.running()
         self.ec2.modify_instance_attribute(InstanceId=instance, InstanceType={"Value": "m5.4xlarge"})
+        self.ec2.create_tags(Resources=[instance], Tags=[{"Key": "csis_users_2", "Value": ":6002:6010:"}])
         self.ec2.create_tags(Resources=[self.volume("results")["VolumeId"]], Tags=[{"Key": "Project", "Value": "other"}])
         self.s3.delete_public_access_block(Bucket="everyday-archive")
         expected = [
             ("archive", "public_access is 'not blocked' in AWS, but 'blocked' was applied"),
             ("results", "tag Project is 'other' in AWS, but 'lab' was applied"),
             ("web", "machine_type is 'm5.4xlarge' in AWS, but 't3.medium' was applied"),
+            ("web", "tag csis_users_2 is ':6002:6010:' in AWS, but ':6002:' was applied"),
         ]
         self.assertEqual(self.drift(), expected)
         self.ec2.modify_instance_attribute(InstanceId=instance, InstanceType={"Value": "t3.medium"})
@@ -229,12 +231,14 @@ class Drift(Everyday):
         self.assertIn("ignore_tags", dict(self.drift())["web"])
         self.change("cfg/aws.yml", "    region: us-east-2\n", '    region: us-east-2\n    ignore_tags: [BackupPlan, "finops:*"]\n')
         self.set("instances", "web", tags={"Role": "web"})
-        self.apply()
+        self.set("storages", "results", backup={"keep_days": 9, "every_hours": 12})
+        self.assertIn("applies only to new snapshots", self.apply().text)
+        self.assertIn("applies only to new snapshots", self.review())
         self.assertEqual([tag for tag in self.instance()["Tags"] if tag in foreign], foreign)
         self.assertEqual(self.drift(), [])
 
     def test_04_a_shorter_retention_needs_a_decision(self):
-        with self.edited("storages/storages.yaml", "keep_days: 7", "keep_days: 1"):
+        with self.edited("storages/storages.yaml", "keep_days: 9", "keep_days: 1"):
             self.assertIn("backup-retention", self.plan("storage", code=1).text)
 
     def test_05_a_replacement_takes_its_schedule_along_and_backups_end(self):
@@ -252,12 +256,16 @@ class StatelessSchedules(WithoutState, Everyday):
     def test_schedules_and_backups_are_found_again_and_removed(self):
         self.set("storages", "results", groups=GROUPS, backup={})
         self.set("instances", "web", image="workbench", schedule=SCHEDULE, userdata="# long enough to be compressed\n" * 600)
+        self.change("cfg/_config.yml", "  live_updates:", "  member_tags: true\n  live_updates:")
         self.apply()
         self.assertEqual(len(self.client("dlm").get_lifecycle_policies()["Policies"]), 1)
         self.set("storages", "results", backup={"enabled": False})
+        self.assertIn({"Key": "csis_users_2", "Value": ":6002:"}, self.instance()["Tags"])
+        self.change("groups/people.yaml", "[bob, carol]", "[carol]")
         self.set("instances", "web", schedule={key: value for key, value in SCHEDULE.items() if key != "start"})
         run = self.apply()
         self.assertEqual((run.count("create", "replace"), run.count("destroy")), (0, 2))
+        self.assertNotIn("csis_users_2", [tag["Key"] for tag in self.instance()["Tags"]])
         self.assertEqual(list(self.schedules()), [f"csis-{self.running()[0]}-stop"])
 
 
