@@ -68,6 +68,14 @@ QJsonObject restorableArguments(const TypeRow &row, const PlannedInstance &insta
         if (isSafe || (live.isNull() && isDefault))
             restorable.insert(name, wanted);
     }
+    // With `ignore_changes`, the plan shows no value to copy. The provider then reads gzip data into
+    // `user_data`, which holds only text, and every update fails. Given any value here, it reads the data
+    // into this instead.
+    const QString encoded = u"user_data_base64"_s;
+    const QJsonValue text = instance.before["user_data"_L1];
+    if (row.evidence.contains(encoded) && !restorable.contains(encoded) &&
+        text.toString().startsWith(u'\x1f') && text == instance.after["user_data"_L1])
+        restorable.insert(encoded, u"H4sI"_s);
     return restorable;
 }
 
