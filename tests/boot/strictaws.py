@@ -79,7 +79,9 @@ class Request(typing.NamedTuple):
             target = "arn:aws:s3:::" + unquote(self.path).strip("/").removeprefix("v20180820/tags/arn:aws:s3:::")
             return [f"{target}/{key}" for key in re.findall("<Key>(.*?)</Key>", text)] if self.action == "s3:DeleteObjects" else [target]
         if self.action.startswith("iam:"):
-            return [IAM + ("instance-profile/" + form["InstanceProfileName"] if "InstanceProfileName" in form else "role/" + form["RoleName"])]
+            return [
+                IAM + ("instance-profile/" + form["InstanceProfileName"] if "InstanceProfileName" in form else "role/" + form["RoleName"])
+            ]
         if self.action.startswith("scheduler:"):
             return [f"arn:aws:scheduler:{self.region}:{ACCOUNT}:schedule/default/" + self.path.rpartition("/")[2]]
         # AWS's public parameters have no account in their ARN, but the evaluator requires one.

@@ -19,7 +19,9 @@ def fault(code):
 class Backups(ProjectTest):
     def setUp(self):
         super().setUp()
-        self.write("meta-state/storage-state.yaml", json.dumps({"storages": {"results": {"state": "active", "facts": {"builder": "disks"}}}}))
+        self.write(
+            "meta-state/storage-state.yaml", json.dumps({"storages": {"results": {"state": "active", "facts": {"builder": "disks"}}}})
+        )
         record = {"root": "disks", "id": "vol-1", "tags": {"csis_backup": f"{ROLE}/results"}}
         self.write("meta-state/resources.yaml", json.dumps({"storages": {"results": record}}))
         self.answers = {

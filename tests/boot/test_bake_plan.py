@@ -112,7 +112,9 @@ class Plans(BakingProject):
         """Packer and the AWS CLI are simulated."""
         self.turn_on()
         session = "[sso-session team]\nsso_region = us-east-2\nsso_start_url = https://sso.example.invalid\n"
-        self.write("../.aws/config", "[profile quickstart]\nsso_session = team\nsso_account_id = 123456789012\nsso_role_name = a\n" + session)
+        self.write(
+            "../.aws/config", "[profile quickstart]\nsso_session = team\nsso_account_id = 123456789012\nsso_role_name = a\n" + session
+        )
         self.program("aws", 'echo "$@"; grep sso_session "$AWS_CONFIG_FILE"')
         config = '"${AWS_CONFIG_FILE:-$HOME/.aws/config}"'
         self.program("packer", f"cp {config} seen; sed -n 's/^credential_process = //p' seen | sh >asked; exit 1")

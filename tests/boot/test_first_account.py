@@ -100,7 +100,10 @@ class FirstAccount(StrictAccount):
         """An instance can restore its own group's objects from a bucket's backup, but cannot destroy the backup."""
         policy = self.aws("iam").get_role_policy(RoleName="csis-lab-us-east-2", PolicyName="csis-buckets")["PolicyDocument"]
         bucket, group = policy["Statement"][0]["Resource"].split("/")[:2]
-        allowed = [Check("s3:GetObjectVersion", f"{bucket}/{group}/a"), Check("s3:ListBucketVersions", bucket, (("s3:prefix", f"{group}/"),))]
+        allowed = [
+            Check("s3:GetObjectVersion", f"{bucket}/{group}/a"),
+            Check("s3:ListBucketVersions", bucket, (("s3:prefix", f"{group}/"),)),
+        ]
         denied = [Check("s3:DeleteObjectVersion", f"{bucket}/{group}/a"), Check("s3:GetObjectVersion", f"{bucket}/other/a")]
         self.assertEqual(denied_by(policy, allowed + denied), [one[:2] for one in denied])
 

@@ -71,14 +71,18 @@ class Policy(MemberProject):
     def test_a_root_shell_is_denied_despite_other_permissions(self):
         everything = {"Version": "2012-10-17", "Statement": [{"Effect": "Allow", "Action": "*", "Resource": "*"}]}
         requests = [ec2(action, "i-analysis") for action in ("CreateTags", "DeleteTags", "ModifyInstanceAttribute")]
-        requests += [ssm("SendCommand", InstanceIds=["i-analysis"], DocumentName="AWS-RunShellScript"), ssm("StartSession", Target="i-analysis")]
+        requests += [
+            ssm("SendCommand", InstanceIds=["i-analysis"], DocumentName="AWS-RunShellScript"),
+            ssm("StartSession", Target="i-analysis"),
+        ]
         documents = ["AWS-StartInteractiveCommand", "AWS-StartPortForwardingSession", "Custom"]
         requests += [ssm("StartSession", Target="i-analysis", DocumentName=name) for name in documents]
         denied = denied_by([self.policy(), everything], requests, self.tags())
         actions = ["ec2:CreateTags", "ec2:DeleteTags", "ec2:ModifyInstanceAttribute", "ssm:SendCommand"]
         self.assertEqual(
             [(action, resource.rpartition("/")[2]) for action, resource in denied],
-            [(action, "i-analysis") for action in actions] + [("ssm:StartSession", one) for one in [*documents, "SSM-SessionManagerRunShell"]],
+            [(action, "i-analysis") for action in actions]
+            + [("ssm:StartSession", one) for one in [*documents, "SSM-SessionManagerRunShell"]],
         )
 
     def test_sessions_and_keys(self):
@@ -157,7 +161,12 @@ class Entries(MemberProject):
         windows = self.cli("ssh-config", "--member", "bob", "--os", "windows", "--profile", "it's ‘mine’").stdout
         self.assertRegex(windows, r"""ProxyCommand powershell.exe -NoProfile -Command "[^"]*'--profile=it''s ‘‘mine’’'[^"]*"\n""")
         self.assertNotIn("--profile", self.cli("ssh-config", "--member", "bob", "--profile", "").stdout)
-        for options in ([], ["--user", "bob", "--os", "windows"], ["--user", "bob", "--export", "kit"], ["--member", "bob", "--export", ""]):
+        for options in (
+            [],
+            ["--user", "bob", "--os", "windows"],
+            ["--user", "bob", "--export", "kit"],
+            ["--member", "bob", "--export", ""],
+        ):
             self.cli("ssh-config", *options, code=2)
 
     def test_values_that_a_lookup_cannot_use(self):

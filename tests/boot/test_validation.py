@@ -166,7 +166,9 @@ class Validation(ProjectTest):
         self.assertIn("already has its own file system", self.cli("validate").text)
 
     def test_a_change_to_gp3_gets_valid_iops(self):
-        self.write("meta-state/storage-state.yaml", json.dumps({"storages": {"results": {"state": "active", "facts": {"builder": "disks"}}}}))
+        self.write(
+            "meta-state/storage-state.yaml", json.dumps({"storages": {"results": {"state": "active", "facts": {"builder": "disks"}}}})
+        )
         for applied, expected in [
             ({"volume_type": "st1"}, ["3000"]),
             ({"volume_type": "gp2", "size": "20"}, ["3000"]),
