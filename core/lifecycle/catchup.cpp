@@ -32,7 +32,6 @@ QString localName(const Record &resources, const QString &name)
     return renamed == resources.map().end() ? name : renamed->first;
 }
 
-// A partial revert or a merge can leave a current applied.yaml beside other files that are older.
 bool contradicts(const meta::MetaState &meta, const Root &root, const BackendView &backend)
 {
     const QString kind = itemKindOf(root);
@@ -442,6 +441,11 @@ private:
 
 } // namespace
 
+bool isInconsistent(const meta::MetaState &meta, const Root &root, const BackendView &backend)
+{
+    return backend.records && contradicts(meta, root, backend);
+}
+
 Position positionOf(const meta::MetaState &meta, const Root &root, const BackendView &backend)
 {
     const meta::AppliedRoot applied = meta::appliedRoots(meta).value(root.name);
@@ -458,7 +462,7 @@ Position positionOf(const meta::MetaState &meta, const Root &root, const Backend
     if (backend.revision() < applied.revision)
         return Position::RolledBack;
     return serial > applied.serial || backend.revision() > applied.revision ||
-                   (backend.records && contradicts(meta, root, backend))
+                   isInconsistent(meta, root, backend)
                ? Position::Behind
                : Position::Current;
 }

@@ -15,6 +15,8 @@ enum class Position {
 };
 
 Position positionOf(const meta::MetaState &meta, const Root &root, const BackendView &backend);
+/// Whether a partial revert or a merge has left files in meta-state that are older than its applied.yaml.
+bool isInconsistent(const meta::MetaState &meta, const Root &root, const BackendView &backend);
 
 /// Meta-state, brought up to date with one backend.
 struct CatchUp

@@ -188,7 +188,8 @@ private:
         for (const lifecycle::Root &root : roots) {
             if (const QString killed = checkout.unfinished.take(root.name);
                 !killed.isEmpty() && killed == m_lastLease.value(root.name) &&
-                view(root).revision() <= meta::appliedRoots(m_meta).value(root.name).revision) {
+                view(root).revision() <= meta::appliedRoots(m_meta).value(root.name).revision &&
+                !lifecycle::isInconsistent(m_meta, root, view(root))) {
                 record(lifecycle::emitTree(*m_configuration, m_meta, options), root, true);
                 publish(root, {});
             }
@@ -489,6 +490,7 @@ private Q_SLOTS:
         QTest::newRow("a replacement that was requested before the launch") << 185U;
         QTest::newRow("protection for what a killed apply deleted") << 12830U;
         QTest::newRow("meta-state on an older branch") << 16295U;
+        QTest::newRow("a merge mixes meta-state after a killed apply") << 35181U;
     }
 
     void rareSequences()

@@ -4,6 +4,7 @@
 
 #include "core/aws/addresses.h"
 #include "core/gate/planfile.h"
+#include "core/lifecycle/catchup.h"
 #include "core/meta/applied.h"
 #include "core/terraform/backendstateless.h"
 #include "workers/files/atomic.h"
@@ -87,8 +88,11 @@ Result<void> ApplyRecorder::recover()
         m_context.console.say(
             tr("%1: saved the state that the last apply could not write.").arg(m_root.name));
     }
-    // The state may have changes of another checkout, which this one must not record as its own.
-    if (m_backend.followsAnotherCheckout()) {
+    // The state may have changes of another checkout, which this one must not record as its own. Nor may it
+    // share meta-state that a merge has mixed since. In both cases the update from the backend takes over.
+    if (m_backend.followsAnotherCheckout() ||
+        (m_backend.refresh() && m_backend.view() &&
+         lifecycle::isInconsistent(m_context.tree.meta, m_root, *m_backend.view()))) {
         QFile::remove(m_folder + applyMarker);
         return {};
     }
