@@ -45,6 +45,15 @@ def fix_ec2() -> None:
     responses.describe_placement_groups = lambda _: result({"PlacementGroups": []})
     responses.describe_vpc_block_public_access_exclusions = lambda _: result({"VpcBlockPublicAccessExclusions": []})
 
+    @wraps("ec2.responses.instances.InstanceResponse")
+    def modify_instance_attribute(original: Any, response: Any) -> Any:
+        behavior = response._get_param("InstanceInitiatedShutdownBehavior.Value")
+        if not behavior:
+            return original(response)
+        # moto takes an attribute that it does not know for an empty list of security groups.
+        response.ec2_backend.get_instance(response._get_param("InstanceId")).instance_initiated_shutdown_behavior = behavior
+        return action_result({})
+
     @wraps("ec2.responses.dhcp_options.DHCPOptions")
     def create_dhcp_options(original: Any, response: Any) -> Any:
         created = original(response)

@@ -27,6 +27,7 @@ import traceback
 sys.dont_write_bytecode = True  # what is installed, or checked out, stays as it is
 
 from actions import action_of  # noqa: E402
+from addresses import support_public_addresses  # noqa: E402
 from caching import cache_lookups  # noqa: E402
 from discovery_fixes import support_discovery  # noqa: E402
 from mending import mend_moto, profiles_on_demand, steady_backends  # noqa: E402
@@ -349,6 +350,7 @@ def serve(options, say):
 
     cache_lookups()
     mend_moto()
+    support_public_addresses()
     keep_creation_tags()
     steady_backends()
     support_discovery()

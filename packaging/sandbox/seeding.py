@@ -8,6 +8,8 @@ import ipaddress
 import json
 import re
 
+from addresses import route_to_internet
+
 DEFAULT_ACCOUNT = "123456789012"
 DEFAULT_REGION = "us-east-1"
 
@@ -22,6 +24,9 @@ SHAPES = {
     "security_groups": {"id"},
     "images": {"name"},
     "file_systems": {"id"},
+    "roles": {"name"},
+    "endpoints": {"id"},
+    "gateways": {"vpc"},
     "buckets": set(),
     "instance_profiles": set(),
 }
@@ -95,6 +100,8 @@ class Seeder:
             self._networks()
             self._images()
             self._file_systems()
+            self._endpoints()
+            self._gateways()
             self._profiles()
             self._buckets()
         finally:
@@ -131,6 +138,7 @@ class Seeder:
             vpc.enable_dns_hostnames = True
             if entry.get("default"):
                 ec2.default_vpc = vpc
+                route_to_internet(ec2, vpc)
         for entry in self.seed["subnets"]:
             ec2 = self._ec2(entry)
             if any(subnet.id == entry["id"] for subnet in ec2.describe_subnets()):
@@ -242,11 +250,25 @@ class Seeder:
                 with fixed(mock_random, "get_random_hex", entry["id"].removeprefix("fs-")):
                     efs.create_file_system(entry["id"], "generalPurpose", True, None, "bursting", None, None, False, [])
 
+    def _endpoints(self) -> None:
+        for entry in self.seed["endpoints"]:
+            ec2 = self._ec2(entry)
+            vpc, service = self._vpc(ec2, entry), f"com.amazonaws.{ec2.region_name}.{entry['id']}"
+            if all((one.vpc_id, one.service_name) != (vpc.id, service) for one in ec2.vpc_end_points.values()):
+                self._begin(vpc.id + service)
+                ec2.create_vpc_endpoint(vpc.id, service, "Interface", None, [], subnet_ids=[], private_dns_enabled=True)
+
+    def _gateways(self) -> None:
+        for entry in self.seed["gateways"]:
+            ec2 = self._ec2(entry)
+            self._begin("gateway/" + entry["vpc"])
+            route_to_internet(ec2, self._vpc(ec2, {"id": "gateway"} | entry))
+
     def _profiles(self):
         from moto.iam.models import iam_backends
 
         iam = iam_backends[self.account]["aws"]
-        for name in self.seed["instance_profiles"] or []:
+        for name in (self.seed["instance_profiles"] or []) + [role["name"] for role in self.seed["roles"]]:
             self._begin(name)
             make_instance_profile(iam, name)
 
