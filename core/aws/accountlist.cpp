@@ -42,7 +42,8 @@ Login memberLogin(const identity::Account &account, const model::Group &group,
                 SourceList{{group.ref(), u"in_both"_s}, {builder.ref(), u"shell"_s}, {user.ref(), u"uid"_s}},
             why + SourceList{{builder.ref(), u"admin_sudo"_s}},
             why + SourceList{{user.ref(), u"public_keys"_s}},
-            user.movedFrom};
+            user.movedFrom,
+            account.admin};
 }
 
 // The inverse of shellQuote(), for the words that account commands have.
@@ -122,6 +123,15 @@ void AccountList::addFormerNames(const UsageHistory &history)
         names.sort();
         names.removeDuplicates();
     }
+}
+
+void AccountList::limitTo(const std::optional<QStringList> &users, const model::ItemRef &instance)
+{
+    if (!users)
+        return;
+    logins.removeIf([&](const Login &login) { return !login.isAdmin && !users->contains(login.name); });
+    for (Login &login : logins)
+        login.sources.append({instance, u"users"_s});
 }
 
 QList<ScriptPart> AccountList::entries() const

@@ -22,6 +22,7 @@ struct Login
     terraform::SourceList sudoSources = {};
     terraform::SourceList keySources = {};
     QStringList formerNames = {};
+    bool isAdmin = true; ///< it has an account whatever an instance's `users` says
 
     friend bool operator==(const Login &, const Login &) = default;
 };
@@ -41,6 +42,8 @@ struct AccountList
     /// Adds the names under which the uids were applied, so that a rename also reaches an instance that
     /// missed it.
     void addFormerNames(const UsageHistory &history);
+    /// Applies the `users` of an instance.
+    void limitTo(const std::optional<QStringList> &users, const model::ItemRef &instance);
     /// The lines of the declaration.
     QList<ScriptPart> entries() const;
     /// What an instance reports if it has this list.

@@ -7,6 +7,7 @@
 #include "core/aws/serviceroles.h"
 #include "core/base/names.h"
 #include "core/config/singlefileloader.h"
+#include "core/model/singlefile.h"
 #include "core/terraform/backends.h"
 
 #include <QCoreApplication>
@@ -64,6 +65,8 @@ void addInstanceProfiles(BootstrapInputs &needs, const config::Configuration &co
             const InstanceView view = views.of(*instance);
             const QString profile =
                 view.identity && !view.identity->iamRole.isEmpty() ? view.identity->iamRole : shared;
+            needs.instances.append({QStringList{view.name, view.tags.value(u"Name"_s, view.name)} + instance->movedFrom,
+                                    view.machineType, profile, view.internet});
             QStringList &locations = needs.instanceProfiles[profile];
             for (const MountView &mount : view.mounts) {
                 needs.usesEfs = needs.usesEfs || mount.type == "efs"_L1;
@@ -86,9 +89,18 @@ void addInstanceProfiles(BootstrapInputs &needs, const config::Configuration &co
 
 } // namespace
 
-QStringList interfaceEndpointsOf(const model::AwsRuntime &runtime)
+QStringList interfaceEndpointsOf(const config::Configuration &configuration, const model::AwsRuntime &runtime)
 {
-    return runtime.sessionMechanism.isEmpty() ? QStringList() : QStringList{u"ssm"_s, u"ssmmessages"_s};
+    bool hasPublic = configuration.defaultsVersion >= 2; // as its first instance will be
+    bool hasPrivate = configuration.settings.config.bakeImages;
+    for (const model::Instance &instance : configuration.instances) {
+        const model::Builder *builder = configuration.builder(config::BuilderClass::Instance, instance.type);
+        if (builder && runtimeOf(configuration, *builder) == &runtime)
+            (instance.internet ? hasPublic : hasPrivate) = true;
+    }
+    return runtime.sessionMechanism.isEmpty() || (hasPublic && !hasPrivate)
+               ? QStringList()
+               : QStringList{u"ssm"_s, u"ssmmessages"_s};
 }
 
 BootstrapInputs bootstrapNeeds(const config::Configuration &configuration, const model::AwsRuntime &runtime)
@@ -98,12 +110,21 @@ BootstrapInputs bootstrapNeeds(const config::Configuration &configuration, const
     needs.name = u"csis-"_s + superSafeName(configuration.settings.lastingId()).replace(u'_', u'-');
     needs.subnet = view.subnet;
     needs.project = configuration.settings.id;
-    // A single-file project has no EFS, and no place for the group's ID.
+    // The file systems of a single-file project have groups of their own.
     needs.clientGroup = view.additionalGroups.isEmpty() && !config::isSingleFile(configuration);
-    needs.interfaceEndpoints = interfaceEndpointsOf(runtime);
+    needs.interfaceEndpoints = interfaceEndpointsOf(configuration, runtime);
     needs.serviceRoles = serviceRolesOf(configuration, runtime);
     addStateBuckets(needs, configuration, runtime);
     addInstanceProfiles(needs, configuration, runtime);
+    for (const QString &id : configuration.settings.formerIds + QStringList{configuration.settings.id})
+        needs.projectTags.append(projectTagValue(id));
+    QStringList buckets = needs.stateBuckets;
+    for (const model::Storage &storage : configuration.storages)
+        buckets.append(storage.bucketName);
+    needs.lacksAccountId = config::isSingleFile(configuration) && runtime.accountId.isEmpty() &&
+                           std::ranges::any_of(buckets, [](const QString &name) {
+                               return name.startsWith(model::placeholderBucketPrefix);
+                           });
     return needs;
 }
 
@@ -215,7 +236,8 @@ QByteArray bootstrapRoot(const BootstrapInputs &inputs, const model::AwsRuntime 
 }
 
 QList<terraform::SourcedStep> bootstrapSteps(const config::Configuration &configuration,
-                                             const model::AwsRuntime &runtime, bool applies, bool removes)
+                                             const model::AwsRuntime &runtime, bool applies, bool removes,
+                                             bool dropsEndpoints)
 {
     terraform::GatedRoot root;
     const model::Builder *builder = configuration.defaultBuilder(config::BuilderClass::Instance);
@@ -226,6 +248,8 @@ QList<terraform::SourcedStep> bootstrapSteps(const config::Configuration &config
         {u"module.bootstrap.aws_iam_role_policy_attachment.instance"_s,
          u"a policy that cannot read all of Parameter Store replaces it"_s,
          {}}};
+    for (const QString &part : dropsEndpoints ? QStringList{u"aws_vpc_endpoint.interface"_s, u"aws_vpc_endpoint.s3"_s, u"aws_security_group.endpoints"_s} : QStringList())
+        root.sanctions.append({u"module.bootstrap."_s + part, u"every instance has internet access"_s, {}});
     if (removes)
         root.sanctions = {{u"module.bootstrap"_s, u"bootstrap --remove"_s, {}}};
     root.guards = true;

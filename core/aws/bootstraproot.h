@@ -12,6 +12,15 @@ namespace csis::aws {
 /// Marks what bootstrap created, with the name of its runtime.
 inline constexpr QLatin1StringView bootstrapTag{"csis_bootstrap"};
 
+/// What the account must allow for one instance.
+struct InstanceNeeds
+{
+    QStringList names; ///< the current one first, and whatever else its Name tag may be
+    QString machineType;
+    QString profile;
+    bool internet = false;
+};
+
 /// The inputs of tfmodules/aws_bootstrap for one runtime.
 struct BootstrapInputs
 {
@@ -24,6 +33,10 @@ struct BootstrapInputs
         instanceProfiles; ///< each with the `bucket/prefix` locations that its instances use
     QMap<QString, QStringList> readableBuckets; ///< by instance profile: the `public_read` buckets
     QMap<QString, QString> serviceRoles;        ///< purposes by role name
+    QList<InstanceNeeds> instances;
+    QStringList projectTags;     ///< the values that mark the project's resources
+    bool lacksAccountId = false; ///< a bucket of a single-file project has only a placeholder for its name
+    bool dropsEndpoints = false; ///< nothing needs those that an earlier run created
     bool usesEfs = false;
     bool clientGroup = false;
     QStringList interfaceEndpoints;
@@ -39,7 +52,8 @@ struct BootstrapInputs
 };
 
 /// The services for which the runtime's instances need an interface endpoint or a NAT gateway.
-QStringList interfaceEndpointsOf(const model::AwsRuntime &runtime);
+/// There are none if every instance has `internet`.
+QStringList interfaceEndpointsOf(const config::Configuration &configuration, const model::AwsRuntime &runtime);
 
 /// Everything that the runtime's root modules rely on, whether or not it exists.
 BootstrapInputs bootstrapNeeds(const config::Configuration &configuration, const model::AwsRuntime &runtime);
@@ -65,7 +79,8 @@ QByteArray bootstrapRoot(const BootstrapInputs &inputs, const model::AwsRuntime 
 
 /// The commands of the root module, up to the gate or the apply.
 QList<terraform::SourcedStep> bootstrapSteps(const config::Configuration &configuration,
-                                             const model::AwsRuntime &runtime, bool applies, bool removes);
+                                             const model::AwsRuntime &runtime, bool applies, bool removes,
+                                             bool dropsEndpoints = false);
 gate::Guards bootstrapGuards(const BootstrapInputs &inputs, const QList<gate::GuardSanction> &allowed);
 
 } // namespace csis::aws

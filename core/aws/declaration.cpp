@@ -28,8 +28,7 @@ QString endOfEntry(const InstanceView &instance, const MountView &mount)
 hcl::Expression idExpression(const InstanceView &instance, const MountView &mount,
                              const MountVariable &variable)
 {
-    const hcl::Expression output("data.terraform_remote_state." + superSafeName(mount.builder).toUtf8() +
-                                 ".outputs.storage_" + mount.label.toUtf8());
+    const hcl::Expression output = storageOutput(mount);
     if (variable.attribute != "access_point_id"_L1)
         return output.dot(variable.attribute.toUtf8());
     return usesPublicAccessPoint(instance, mount) ? output.dot("public_read_access_point_id")
@@ -57,6 +56,29 @@ hcl::Value enrollmentToken(const InstanceView &instance)
 
 } // namespace
 
+hcl::Expression storageOutput(const MountView &mount)
+{
+    return hcl::Expression("data.terraform_remote_state." + superSafeName(mount.builder).toUtf8() +
+                           ".outputs.storage_" + mount.label.toUtf8());
+}
+
+QString packageEntry(const QString &name)
+{
+    return u"package %1 -"_s.arg(name).simplified();
+}
+
+QList<ScriptPart> upkeepEntries(const InstanceView &instance)
+{
+    QList<ScriptPart> entries;
+    for (const QString &name : instance.packages)
+        entries.append({packageEntry(name), {instance.key(u"packages"_s)}});
+    if (instance.securityUpdates)
+        entries.append({updatesEntry, {instance.key(u"updates"_s)}});
+    if (instance.idleMinutes > 0)
+        entries.append({idleEntry + QString::number(instance.idleMinutes), {instance.key(u"idle_stop"_s)}});
+    return entries;
+}
+
 QList<ScriptPart> settingEntries(const InstanceView &instance)
 {
     QList<ScriptPart> entries{{u"mounts 1"_s, {instance.key(u"storages"_s)}}};
@@ -67,18 +89,20 @@ QList<ScriptPart> settingEntries(const InstanceView &instance)
         entries.append({u"owner %1 %2"_s.arg(instance.group, gid).simplified(), groupSources(instance)});
     }
     if (!instance.firstBoot)
-        return entries;
+        return entries + upkeepEntries(instance);
     QStringList types;
     terraform::SourceList why =
         instance.firstBoot->sources + terraform::SourceList{instance.key(u"storages"_s)};
     for (const MountView &mount : instance.mounts) {
-        types.append(mount.type);
+        types.append(mount.isPlainNfs() ? u"nfs"_s : mount.type);
         why += mountSources(instance, mount);
     }
     for (const Prerequisite &program :
          prerequisites(instance.firstBoot->osType, types, instance.firstBoot->agentRegion))
         entries.append({u"package %1 %2"_s.arg(program.command, program.source).simplified(), why});
-    return entries;
+    if (instance.securityUpdates && usesApt(instance.firstBoot->osType))
+        entries.append({u"package unattended-upgrade unattended-upgrades"_s, why << instance.key(u"updates"_s)});
+    return entries + upkeepEntries(instance);
 }
 
 QList<ScriptPart> mountTemplates(const InstanceView &instance)

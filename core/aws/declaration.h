@@ -13,8 +13,16 @@ namespace csis::aws {
 /// The entries that need no ID of a storage, other than the accounts.
 QList<ScriptPart> settingEntries(const InstanceView &instance);
 
+inline constexpr QLatin1StringView updatesEntry{"updates security"};
+inline constexpr QLatin1StringView idleEntry{"idle "}; ///< followed by the minutes
+QString packageEntry(const QString &name);
+/// Those that come from `packages`, `updates` and `idle_stop`. A report lists the ones in effect.
+QList<ScriptPart> upkeepEntries(const InstanceView &instance);
+
 /// The `mount` entries, as lines of the launch script's template.
 QList<ScriptPart> mountTemplates(const InstanceView &instance);
+/// The outputs of a storage's module, as the instances' root module reads them.
+hcl::Expression storageOutput(const MountView &mount);
 /// The template's variables.
 hcl::Value launchVariables(const InstanceView &instance);
 /// The IDs of the storages of one type, by storage name.

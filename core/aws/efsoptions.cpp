@@ -18,8 +18,8 @@ QString adoptedFileSystem(const model::Storage &storage, const meta::MetaState &
 EfsOptions efsOptionsOf(const model::Storage &storage, bool adopted)
 {
     const QString targets = storage.node.find(u"mount_targets").text();
-    return {adopted ? targets == "create"_L1 : targets != "existing"_L1,
-            storage.node.find(u"mount_policy").text() == "access-points"_L1};
+    return {adopted ? targets == "create"_L1 || targets == "attached"_L1 : targets != "existing"_L1,
+            storage.node.find(u"mount_policy").text() == "access-points"_L1, targets == "attached"_L1};
 }
 
 } // namespace csis::aws

@@ -12,6 +12,7 @@ struct EfsOptions
 {
     bool createsMountTargets = true;
     bool requiresAccessPoints = false;
+    bool admitsAttachedOnly = false; ///< its clients are the members of its own security group
 
     friend bool operator==(const EfsOptions &, const EfsOptions &) = default;
 };

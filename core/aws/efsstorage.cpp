@@ -15,14 +15,18 @@ public:
 
     QList<MountVariable> mountVariables(const InstanceView &instance, const MountView &mount) const override
     {
+        if (mount.isPlainNfs())
+            return {{u"file_system_id"_s, dataAddress()}};
         const QString point = usesPublicAccessPoint(instance, mount)
                                   ? u"aws_efs_access_point.public_read[0]"_s
                                   : accessPointOf(instance.group);
         return {{u"file_system_id"_s, dataAddress()}, {u"access_point_id"_s, point}};
     }
 
-    QStringList mountOptions(const InstanceView &instance, const MountView &) const override
+    QStringList mountOptions(const InstanceView &instance, const MountView &mount) const override
     {
+        if (mount.isPlainNfs())
+            return {u'/' + instance.group, mount.shareMode, mount.nfsDomain};
         return {u"-"_s, instance.identity && !instance.identity->iamRole.isEmpty() ? u"iam"_s : u"-"_s};
     }
 

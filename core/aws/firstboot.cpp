@@ -59,13 +59,15 @@ QList<Prerequisite> prerequisites(const QString &osType, const QStringList &stor
     programs.append({u"sudo"_s, u"sudo"_s});
     const bool ebs = storageTypes.contains("ebs"_L1);
     const bool efs = storageTypes.contains("efs"_L1);
-    if (ebs || efs)
+    const bool nfs = efs || storageTypes.contains("nfs"_L1);
+    if (ebs || nfs)
         programs << Prerequisite{u"chattr"_s, u"e2fsprogs"_s} << Prerequisite{u"fuser"_s, u"psmisc"_s};
     if (ebs)
         programs.append({u"mkfs.xfs"_s, u"xfsprogs"_s});
+    if (nfs)
+        programs.append({u"mount.nfs4"_s, usesApt(osType) ? u"nfs-common"_s : u"nfs-utils"_s});
     if (efs)
-        programs << Prerequisite{u"mount.nfs4"_s, usesApt(osType) ? u"nfs-common"_s : u"nfs-utils"_s}
-                 << Prerequisite{u"mount.efs"_s, u"amazon-efs-utils"_s};
+        programs.append({u"mount.efs"_s, u"amazon-efs-utils"_s});
     if (!storageTypes.contains("s3"_L1))
         return programs;
     if (osType == "amazon"_L1 || osType == "debian"_L1)
@@ -75,9 +77,9 @@ QList<Prerequisite> prerequisites(const QString &osType, const QStringList &stor
                                     u"https://awscli.amazonaws.com/awscli-exe-linux-{machine}.zip"_s};
 }
 
-bool packagesEfsHelper(const QString &osType)
+bool lacksEfsHelper(const QString &osType, const StockImage &stock)
 {
-    return osType == "amazon"_L1;
+    return osType != "amazon"_L1 && stock != StockImage() && !stock.preinstalled.contains("efs"_L1);
 }
 
 QString prerequisiteScript(const QString &osType, const QStringList &storageTypes, const QString &agentRegion)

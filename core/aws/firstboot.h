@@ -32,7 +32,7 @@ struct Prerequisite
     QString source; ///< a package, or a URL in which `{arch}` and `{machine}` stand for the architecture
 };
 
-/// The programs for the storage types ("ebs", "efs", "s3"), after the SSM agent if `agentRegion` is set.
+/// The programs for the storage types ("ebs", "efs", "s3", or "nfs" for EFS without its helper), after the SSM agent if `agentRegion` is set.
 QList<Prerequisite> prerequisites(const QString &osType, const QStringList &storageTypes,
                                   const QString &agentRegion);
 
@@ -43,7 +43,7 @@ QString prerequisiteScript(const QString &osType, const QStringList &storageType
 
 bool usesApt(const QString &osType);
 
-/// Whether the distribution's own repositories have the EFS mount helper, which access points require.
-bool packagesEfsHelper(const QString &osType);
+/// Whether a stock image neither has nor can install the EFS mount helper, which access points require.
+bool lacksEfsHelper(const QString &osType, const StockImage &stock);
 
 } // namespace csis::aws

@@ -252,7 +252,7 @@ PolicyScope policyScopeOf(const config::Configuration &configuration, const mode
         scope.serviceRoles.append(serviceRoleName(configuration.settings, runtime, purpose));
     scope.bakes = configuration.settings.config.bakeImages;
     scope.bakeRole = runtime.iamInstanceProfile;
-    scope.usesSsm = !needs.interfaceEndpoints.isEmpty();
+    scope.usesSsm = !runtime.sessionMechanism.isEmpty();
     for (const config::BuilderPtr &builder :
          configuration.builders.value(Storage) + configuration.builders.value(Instance)) {
         if (runtimeOf(configuration, *builder) == &runtime)

@@ -179,6 +179,30 @@ void detach(terraform::GatedRoot &gated, terraform::RootResult &result, const Sc
     }
 }
 
+// What the provider cannot change on an existing instance without harm.
+void addInPlaceChanges(terraform::GatedRoot &gated, terraform::RootResult &result, const Scope &scope, const InstanceRootView &root,
+                       const InstanceView &instance, const meta::ResourceRecord &record)
+{
+    const auto add = [&](terraform::EffectKind kind, const QString &key) {
+        auto effect = std::ranges::find(gated.effects, kind, &terraform::SideEffect::kind);
+        if (effect == gated.effects.end())
+            effect = gated.effects.insert(effect, {kind, gated.root, {}});
+        effect->sources.append(instance.key(key));
+    };
+    if (!instance.stoppedType.isEmpty())
+        add(terraform::EffectKind::SetTypes, u"machine_type"_s);
+    if (instance.internet)
+        add(terraform::EffectKind::AssignAddresses, u"internet"_s);
+    else if (record.tags.contains(internetTag))
+        add(terraform::EffectKind::ReleaseAddresses, u"internet"_s);
+    // Without further groups, the only one that it can gain is that of the file system.
+    for (const MountView &mount : instance.mounts) {
+        if (mount.joinsSecurityGroup && root.runtime.additionalGroups.isEmpty()
+            && !std::ranges::contains(scope.meta.launchParams.value(instance.name).mounts, mount.storage, &meta::LaunchMount::storage))
+            result.allowed.append({instance.module(), u"security-groups"_s, u"instance %1 mounts %2"_s.arg(instance.name, mount.storage)});
+    }
+}
+
 void replace(terraform::GatedRoot &gated, terraform::RootResult &result, const Scope &scope, const InstanceView &instance)
 {
     const QString reason = u"instance %1 is replaced by one of build %2"_s.arg(instance.name, instance.replacedBy);
@@ -329,6 +353,7 @@ std::optional<InstanceRoot> instanceRoot(const Scope &scope, const InstanceOwner
                 addMoves(changes, instance->name, record);
             if (!record.retained)
                 gated.sanctions += droppedParts(scope, made->view, record, !made->view.isKept());
+            addInPlaceChanges(gated, result, scope, root.view, made->view, record);
             if (made->view.replaced)
                 replace(gated, result, scope, made->view);
             else

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/aws/instanceviews.h"
 
+#include "core/aws/efsoptions.h"
 #include "core/aws/hostname.h"
 #include "core/aws/membertags.h"
 #include "core/aws/policytag.h"
@@ -139,7 +140,7 @@ const InstanceViews::Launched &InstanceViews::launched(const QString &name)
         made.firstBoot = firstBootOf(m_scope.configuration, *image, m_runtime, newestBuild(m_scope.meta, made.image, m_runtime.name));
         if (made.firstBoot) {
             made.firstBoot->accounts.addFormerNames(m_history);
-            made.rootVolumeSize = image->primaryDiskSize;
+            made.rootVolumeSize = launchRootSize(m_scope.meta, *image, m_runtime.name);
             made.accountText = textOf(made.firstBoot->accounts.entries());
         }
     }
@@ -177,6 +178,7 @@ QList<MountView> InstanceViews::mountsOf(const model::Instance &instance, const 
         mounts.append({storage->name, hclLabel(storage->name), owner.capability, owner.builder->name, mapping.mountPoint,
                        storage->shareMode, storage->publicRead, owner.capability == "ebs"_L1 ? deviceName(devices++) : QString(),
                        storage->groups.contains(group)});
+        mounts.last().joinsSecurityGroup = owner.capability == "efs"_L1 && efsOptionsOf(*storage, false).admitsAttachedOnly;
     }
     return mounts;
 }
@@ -202,6 +204,8 @@ InstanceView InstanceViews::of(const model::Instance &instance)
     if (view.identity)
         view.identityType = view.identity->type;
     view.firstBoot = image.firstBoot;
+    if (view.firstBoot)
+        view.firstBoot->accounts.limitTo(instance.users, instance.ref());
     // Adding a stock or registered image must not replace an instance whose AMI was found by name. `upgrade instance` does that.
     const auto record = m_scope.meta.launchParams.constFind(instance.name);
     const bool foundByName = record != m_scope.meta.launchParams.constEnd() && record->launched && record->build == "unbound"_L1
@@ -229,7 +233,11 @@ InstanceView InstanceViews::of(const model::Instance &instance)
     view.finalSnapshot = takesFinalSnapshot(m_scope.configuration, instance);
     setRecord(view, m_scope);
     view.recreated = !m_scope.recreated.isEmpty() && m_scope.recreated.contains(view.module());
+    if (view.isKept())
+        view.stoppedType = m_scope.stoppedTypes.value(view.name);
     for (MountView &mount : view.mounts) {
+        if (mount.type == "efs"_L1 && view.firstBoot && lacksEfsHelper(view.firstBoot->osType, view.firstBoot->image))
+            mount.nfsDomain = u"efs.%1.amazonaws.com%2"_s.arg(m_runtime.region, m_runtime.region.startsWith("cn-"_L1) ? u".cn"_s : QString());
         mount.mayFormat = mount.type == "ebs"_L1
             && m_history.mayFormat(m_scope, *m_scope.configuration.storage(mount.storage),
                                    view.isKept() ? meta::instanceId(m_scope.meta, view.name) : QString());
@@ -245,11 +253,20 @@ InstanceView viewOf(const Scope &scope, const model::Instance &instance, const m
     return InstanceViews(scope, runtime).of(instance);
 }
 
+QString machineTypeOf(const config::Configuration &configuration, const model::Instance &instance)
+{
+    const model::Builder *builder = configuration.builder(config::BuilderClass::Instance, instance.type);
+    const model::AwsRuntime *runtime = builder ? runtimeOf(configuration, *builder) : nullptr;
+    return instance.machineType.isEmpty() && runtime ? runtime->defaultMachineType : instance.machineType;
+}
+
 model::Tags declaredTags(const InstanceRootView &root, const InstanceView &instance)
 {
     model::Tags tags = instance.tags;
     if (!root.configTag.isEmpty())
         tags.insert(u"csis_config"_s, root.configTag);
+    if (instance.internet)
+        tags.insert(internetTag, u"outbound"_s);
     if (root.hasMemberTags && instance.firstBoot)
         tags.insert(memberTagsOf(instance.firstBoot->accounts));
     return tags;
@@ -323,7 +340,12 @@ bool usesPublicAccessPoint(const InstanceView &instance, const MountView &mount)
 terraform::SourceList mountSources(const InstanceView &instance, const MountView &mount)
 {
     const model::ItemRef storage{u"storages"_s, mount.storage};
-    return {instance.key(u"storages"_s), {storage, u"type"_s}, {storage, u"name"_s}};
+    terraform::SourceList sources{instance.key(u"storages"_s), {storage, u"type"_s}, {storage, u"name"_s}};
+    if (mount.mountPoint == "/home"_L1)
+        sources.append(instance.key(u"home"_s));
+    if (mount.mountPoint.endsWith(u'/' + mount.storage))
+        sources.append(instance.key(u"mount_root"_s));
+    return sources;
 }
 
 } // namespace csis::aws

@@ -8,6 +8,9 @@
 
 namespace csis::aws {
 
+/// Marks an instance that has `internet`. The provider cannot switch a public address, so this tag is what a plan shows.
+inline constexpr QLatin1StringView internetTag{"csis_internet"};
+
 /// Everything of an instance builder, its runtime and the settings that the text of one of its instances depends on.
 struct InstanceRootView {
     Place place;
@@ -34,7 +37,10 @@ struct MountView {
     QString device;  ///< ebs only
     bool groupAllowed = false; ///< the storage lists the instance's group
     bool mayFormat = false;    ///< see UsageHistory
+    bool joinsSecurityGroup = false; ///< efs only: that of the mount target
+    QString nfsDomain = {};    ///< efs only: what follows the ID in its host name, if it is mounted without the helper
 
+    bool isPlainNfs() const { return !nfsDomain.isEmpty(); }
     friend bool operator==(const MountView &, const MountView &) = default;
 };
 
@@ -70,6 +76,7 @@ struct InstanceView : model::InstanceOptions {
     bool recreated = false; ///< it has vanished, and the run may create it again
     bool finalSnapshot = false;
     QString replacedBy;    ///< the build that replaces it
+    QString stoppedType;   ///< the module keeps this type, because the provider would start the instance to change it
     QList<meta::LaunchMount> detached; ///< recorded mounts that the declaration dropped
 
     /// Whether the run leaves it the instance that it is.
@@ -128,6 +135,9 @@ private:
 
 /// The same for a single instance.
 InstanceView viewOf(const Scope &scope, const model::Instance &instance, const model::AwsRuntime &runtime);
+
+/// The instance's own `machine_type`, or else its runtime's default.
+QString machineTypeOf(const config::Configuration &configuration, const model::Instance &instance);
 
 /// The tags of the instance, the project and the members.
 model::Tags declaredTags(const InstanceRootView &root, const InstanceView &instance);

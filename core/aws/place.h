@@ -22,6 +22,7 @@ struct Scope {
     QMap<QString, QString> aliases = {}; ///< drawn from the pool for machines that this run launches, by instance
     QStringList givenUp = {}; ///< ephemeral machines that are torn down without being verified again
     QStringList recreated = {}; ///< module calls whose vanished resources the user allows to be created again
+    QMap<QString, QString> stoppedTypes = {}; ///< by instance: the type that it has in AWS, if it is stopped and another is declared
 
     /// The one runtime whose roots are emitted, empty for all.
     QString runtimeScope() const { return onlyRuntime.isEmpty() ? applyRuntime : onlyRuntime; }

@@ -18,19 +18,12 @@ QString withUnpacked(QLatin1StringView function, QLatin1StringView program)
         .arg(guestPython, function, program);
 }
 
-QString installerOf(QLatin1StringView program)
+} // namespace
+
+QString reconcilerInstaller(QLatin1StringView program)
 {
     return u"install -D -m 700 /dev/null %1\n{ echo \"#!%2 -I\"; %3; } >%1"_s.arg(
         reconcilerPath, guestPython, withUnpacked("sys.stdout.buffer.write"_L1, program));
-}
-
-} // namespace
-
-const QString &reconcilerInstaller(bool fetches)
-{
-    static const QString fetching = installerOf(fetchingProgram);
-    static const QString offline = installerOf(offlineProgram);
-    return fetches ? fetching : offline;
 }
 
 QString reconcilerCommand(QJsonObject request, const QDateTime &deadline)

@@ -93,7 +93,21 @@ Value securityGroupsArgument(const InstanceCall &c)
     QList<Value> groups{Expression("aws_security_group.csis_instances.id")};
     for (const QString &group : c.root.runtime.additionalGroups)
         groups.append(group);
+    for (const MountView &mount : c.item.mounts) {
+        if (mount.joinsSecurityGroup)
+            groups.append(storageOutput(mount).dot("security_group_id"));
+    }
     return onlyIf(!c.root.runtime.vpc.isEmpty(), Value::list(std::move(groups)));
+}
+
+SourceList securityGroupKeys(const InstanceCall &c)
+{
+    SourceList keys;
+    for (const MountView &mount : c.item.mounts) {
+        if (mount.joinsSecurityGroup)
+            keys += mountSources(c.item, mount) << terraform::Source{{u"storages"_s, mount.storage}, u"mount_targets"_s};
+    }
+    return keys + networkKeys(c);
 }
 
 SourceList profileKeys(const InstanceCall &c)
@@ -112,6 +126,8 @@ SourceList instanceTagKeys(const InstanceCall &c)
         for (const Login &login : c.item.firstBoot->accounts.logins)
             keys += login.uid.isEmpty() ? SourceList() : login.sources;
     }
+    if (c.item.internet)
+        keys.append(c.item.key(u"internet"_s));
     return keys << c.item.key(u"tags"_s);
 }
 
@@ -131,6 +147,8 @@ SourceList mountKeys(const InstanceCall &c)
         keys += SourceList{{storage, u"type"_s}, {storage, u"name"_s}, {storage, u"public_read"_s}};
         if (mount.publicRead)
             keys.append({storage, u"groups"_s});
+        if (mount.mountPoint == "/home"_L1)
+            keys.append(c.item.key(u"home"_s));
     }
     return keys << c.item.key(u"storages"_s);
 }
@@ -139,6 +157,8 @@ SourceList declarationKeys(const InstanceCall &c)
 {
     SourceList keys = mountKeys(c);
     for (const ScriptPart &entry : mountTemplates(c.item))
+        keys += entry.sources;
+    for (const ScriptPart &entry : upkeepEntries(c.item))
         keys += entry.sources;
     return keys + groupSources(c.item) + firstBootSources(c.item);
 }
@@ -244,8 +264,25 @@ Value iopsArgument(const StorageCall &c)
 
 bool hasMountTargets(const StorageCall &c)
 {
-    return c.item.efs.createsMountTargets && !c.root.runtime.privateSubnets.isEmpty() &&
-           !c.root.runtime.additionalGroups.isEmpty();
+    return c.item.efs.createsMountTargets && !c.item.efs.admitsAttachedOnly &&
+           !c.root.runtime.privateSubnets.isEmpty() && !c.root.runtime.additionalGroups.isEmpty();
+}
+
+bool isInDefaultSubnet(const StorageCall &c)
+{
+    return c.item.efs.admitsAttachedOnly && c.root.runtime.subnet == "default"_L1;
+}
+
+Value mountTargetSubnetsArgument(const StorageCall &c)
+{
+    if (c.item.efs.admitsAttachedOnly)
+        return onlyIf(!isInDefaultSubnet(c), Value::texts({c.root.runtime.subnet}));
+    return onlyIf(hasMountTargets(c), Value::texts(c.root.runtime.privateSubnets));
+}
+
+SourceList mountTargetKeys(const StorageCall &c)
+{
+    return SourceList{c.item.key(u"mount_targets"_s)} + networkKeys(c);
 }
 
 Value bucketRulesArgument(const StorageCall &c)
@@ -275,13 +312,15 @@ const QList<Setting<InstanceCall>> &instanceSettings()
         {u"image"_s, "ami_name_pattern", amiPatternArgument, imageKeys},
         {u"image"_s, "ami_owners",
          [](auto &c) { return amiArgument(c).isNull() ? Value::texts({c.item.firstBoot->image.owner}) : Value(); }, imageKeys},
-        {u"machine_type"_s, "instance_type", [](auto &c) { return c.item.machineType; },
+        {u"machine_type"_s, "instance_type", [](auto &c) { return c.item.stoppedType.isEmpty() ? c.item.machineType : c.item.stoppedType; },
          [](auto &c) { return runtimeKey(c, u"default_machine_type"_s) << c.item.key(u"machine_type"_s); }, Tracking::Compared},
         {u"root_volume_size"_s, "root_volume_size", [](auto &c) { return ifSet(c.item.rootVolumeSize); },
          [](auto &c) { return SourceList{c.item.key(u"root_volume_size"_s), c.item.key(u"image"_s),
                                          {{u"images"_s, c.item.image}, u"primary_disk_size"_s}}; }, Tracking::Recorded},
-        {u"name"_s, "associate_public_ip_address", [](auto &) { return false; }},
-        {u"networking"_s, "vpc_security_group_ids", securityGroupsArgument, networkKeys},
+        {u"internet"_s, "associate_public_ip_address", [](auto &c) { return c.item.internet; },
+         [](auto &c) { return SourceList{c.item.key(u"name"_s), c.item.key(u"internet"_s)}; }},
+        {u"idle_stop"_s, "shutdown_behavior", [](auto &c) { return onlyIf(c.item.idleMinutes > 0, u"stop"_s); }},
+        {u"networking"_s, "vpc_security_group_ids", securityGroupsArgument, securityGroupKeys},
         {u"networking"_s, "subnet_id",
          [](auto &c) { return c.root.runtime.subnet == "default"_L1 ? Expression("data.aws_subnet.csis_instances.id")
                                                                     : ifSet(c.root.runtime.subnet); }, networkKeys},
@@ -348,8 +387,9 @@ const QList<Setting<StorageCall>> &storageSettings(model::StorageKind kind)
         {u"backup"_s, "backup", [](auto &c) { return onlyIf(c.item.backup.has_value()); }},
         {u"mount_targets"_s, "vpc_id", // by default the module uses the VPC of the first subnet
          [](auto &c) { return onlyIf(hasMountTargets(c) && c.root.runtime.vpc != "default"_L1, c.root.runtime.vpc); }, networkKeys},
-        {u"mount_targets"_s, "mount_target_subnet_ids",
-         [](auto &c) { return onlyIf(hasMountTargets(c), Value::texts(c.root.runtime.privateSubnets)); }, networkKeys},
+        {u"mount_targets"_s, "mount_target_subnet_ids", mountTargetSubnetsArgument, mountTargetKeys},
+        {u"mount_targets"_s, "default_subnet_zone", [](auto &c) { return onlyIf(isInDefaultSubnet(c), c.root.runtime.zone); }, mountTargetKeys},
+        {u"mount_targets"_s, "admit_own_group", [](auto &c) { return onlyIf(c.item.efs.admitsAttachedOnly); }},
         {u"mount_targets"_s, "client_security_group_ids",
          [](auto &c) { return onlyIf(hasMountTargets(c), Value::texts(c.root.runtime.additionalGroups)); }, networkKeys},
         tags,

@@ -3,6 +3,8 @@
 #include "core/aws/stockimage.h"
 
 #include "core/aws/place.h"
+#include "core/model/distributions.h"
+#include "core/model/instancekeys.h"
 
 #include <algorithm>
 #include <ranges>
@@ -35,6 +37,20 @@ yaml::Node stockNode(const config::Configuration &configuration, const model::It
     return item.node.find(u"stock_image");
 }
 
+// Without `architecture`, the instances decide. The rule instance.architecture reports a mixture.
+bool needsArm(const config::Configuration &configuration, const model::Image &image, const QString &runtime)
+{
+    for (const model::Image *step : ancestry(configuration, image)) {
+        if (!step->architecture.isEmpty())
+            return step->architecture == "arm64"_L1 || step->architecture == "aarch64"_L1;
+    }
+    const auto *target = configuration.builderAs<model::AwsRuntime>(config::BuilderClass::Runtime, runtime);
+    const auto first = std::ranges::find(configuration.instances, image.name, &model::Instance::image);
+    if (!target || first == configuration.instances.end())
+        return false;
+    return model::isArmType(first->machineType.isEmpty() ? target->defaultMachineType : first->machineType);
+}
+
 } // namespace
 
 QString StockImage::description() const
@@ -44,12 +60,16 @@ QString StockImage::description() const
     return ssmParameter.isEmpty() ? u"owner %1, name %2"_s.arg(owner, name) : ssmParameter;
 }
 
-StockImage readStockImage(const yaml::Node &node)
+StockImage readStockImage(const yaml::Node &node, bool isArm)
 {
     const auto text = [&](QStringView key) {
         return node.find(key).isNull() ? QString() : node.find(key).text();
     };
     StockImage stock{text(u"ami_id"), text(u"ssm_parameter"), text(u"owner"), text(u"name"), {}, {}};
+    if (const model::Distribution *named = model::distribution(text(u"distribution"))) {
+        stock.distribution = named->name;
+        stock.ssmParameter = named->parameterFor(isArm);
+    }
     const yaml::Node preinstalled = node.find(u"preinstalled");
     for (const yaml::Node &item : preinstalled.items())
         stock.preinstalled.append(item.text());
@@ -70,8 +90,10 @@ std::optional<StockImage> stockImageOf(const config::Configuration &configuratio
         const yaml::Node node = stockNode(configuration, item, item.runtimes, runtime);
         if (!node.isMapping())
             return std::nullopt;
-        StockImage stock = readStockImage(node);
+        StockImage stock = readStockImage(node, node.entry(u"distribution") && needsArm(configuration, image, runtime));
         stock.sources = sources;
+        if (!stock.distribution.isEmpty())
+            stock.sources.append({image.ref(), u"architecture"_s});
         stock.sources.append({item.ref(), node.identity() == item.node.find(u"stock_image").identity()
                                               ? u"stock_image"_s
                                               : u"runtimes"_s});
@@ -103,6 +125,19 @@ QList<meta::BuildRecord>::const_iterator findBuild(const meta::MetaState &meta, 
         return std::tuple(build.buildId == id, build.series == image, build.runtime == runtime);
     });
     return best != meta.lineage.end() && best->buildId == id ? best : meta.lineage.end();
+}
+
+int amiRootSize(const meta::MetaState &meta, const QString &image, const QString &runtime)
+{
+    const meta::BuildRecord *newest = newestBuild(meta, image, runtime);
+    return newest ? int(newest->raw[u"root_size"_s].integer()) : 0;
+}
+
+std::optional<int> launchRootSize(const meta::MetaState &meta, const model::Image &image,
+                                  const QString &runtime)
+{
+    return image.primaryDiskSize.transform(
+        [&](int size) { return std::max(size, amiRootSize(meta, image.name, runtime)); });
 }
 
 QString originOf(const meta::BuildRecord &build)

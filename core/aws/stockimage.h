@@ -17,6 +17,7 @@ struct StockImage
     QString name;
     QStringList preinstalled;
     terraform::SourceList sources; ///< the keys that select this value
+    QString distribution = {};     ///< if it is set, `ssmParameter` follows from it
 
     /// Identifies the lookup in lineage.yaml and in messages.
     QString description() const;
@@ -24,7 +25,7 @@ struct StockImage
     friend bool operator==(const StockImage &, const StockImage &) = default;
 };
 
-StockImage readStockImage(const yaml::Node &node);
+StockImage readStockImage(const yaml::Node &node, bool isArm = false);
 
 /// The nearest `stock_image:` on the way from an image through its parents to its OS builder. At each step,
 /// the `runtimes:` entry for `runtime` takes precedence.
@@ -41,6 +42,13 @@ const meta::BuildRecord *newestBuild(const meta::MetaState &meta, const QString 
 /// Several images can use one AMI. Prefers the record of `image` on `runtime`, then any record of `image`.
 QList<meta::BuildRecord>::const_iterator findBuild(const meta::MetaState &meta, const QString &id,
                                                    const QString &image, const QString &runtime);
+
+/// The size in GiB of the root volume of a new instance of a stock image: the image's `primary_disk_size`, but
+/// no less than its AMI needs. Nothing leaves it to the AMI.
+std::optional<int> launchRootSize(const meta::MetaState &meta, const model::Image &image,
+                                  const QString &runtime);
+/// As recorded for the newest build; 0 if it is not known.
+int amiRootSize(const meta::MetaState &meta, const QString &image, const QString &runtime);
 
 /// "stock" or "registered"; empty for a build that a bake recorded.
 QString originOf(const meta::BuildRecord &build);

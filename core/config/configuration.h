@@ -66,6 +66,7 @@ struct Configuration {
     /// With `bake_images`: the scripts and playbooks that modifications name, and their roles, by path in the project.
     QMap<QString, QByteArray> modificationFiles;
 
+    int defaultsVersion = 0; ///< of a single-file project; otherwise 0
     QStringList overlays;   ///< as given
     QStringList undeclared; ///< kind:name
     /// What was encrypted in the tree; null when nothing was. This configuration holds the plaintext.

@@ -35,6 +35,11 @@ void FileEditor::set(const QString &path, const QString &text)
     apply(yaml::setScalar(m_source, m_root, parseDottedPath(path), text, yaml::Writing::Text));
 }
 
+void FileEditor::add(const QString &path, const QString &lines)
+{
+    apply(yaml::insertAt(m_source, m_root, parseDottedPath(path), lines));
+}
+
 void FileEditor::addAfter(const QString &previous, const QString &key, const QString &text)
 {
     apply(yaml::setKey(m_source, m_root, {}, key, text, yaml::Writing::Text));

@@ -15,6 +15,8 @@ public:
 
     yaml::Node at(const QString &path) const;
     void set(const QString &path, const QString &text);
+    /// Adds a key that is absent, with block YAML as its value.
+    void add(const QString &path, const QString &lines);
     /// Adds a top-level key directly below the top-level key `previous`.
     void addAfter(const QString &previous, const QString &key, const QString &text);
     void remove(const QString &path);

@@ -1,34 +1,32 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
-// Version 1 of the implied values. Deployed projects depend on every value here, so none may change.
+// The implied settings, builders and images. Deployed projects depend on every value here, so none may change.
 #include "core/config/impliedvalues.h"
 
-#include "core/base/names.h"
+#include "core/config/impliedentries.h"
+#include "core/model/distributions.h"
 #include "core/model/singlefile.h"
 #include "core/schema/binder.h"
-#include "core/secrets/markers.h"
-#include "core/template/syntax.h"
 #include "core/yaml/edits.h"
 #include "core/yaml/rewrite.h"
 
-#include <QCryptographicHash>
 #include <QRegularExpression>
-#include <QtEndian>
 
 using namespace Qt::StringLiterals;
 
 namespace csis::config {
 namespace {
 
-using ImpliedKeys = QList<std::pair<QString, QString>>;
-
-constexpr auto impliedBuilders = R"(
+constexpr auto impliedLocalBackend = R"(
 state_backends:
   - name: local-state
     type: local
     is_default: true
     path: state
+)"_L1;
 
+// %1: storage types. %2: more OS builders. %3: more storage builders.
+constexpr auto impliedBuilders = R"(
 executables:
   - name: tofu
     type: tofu
@@ -56,11 +54,11 @@ os_builders:
     stock_image:
       ssm_parameter: /aws/service/ami-amazon-linux-latest/al2023-ami-kernel-default-x86_64
     identity_types: [posix]
-    storage_types: [ebs]
+    storage_types: [%1]
     runtimes:
       - name: aws-amazon-linux
         image_builder: stock
-
+%2
 image_builders:
   - name: stock
     type: packer-ebs
@@ -85,7 +83,9 @@ storage_builders:
     variables:
       volume_type: gp3
       encrypted: true
+%3)"_L1;
 
+constexpr auto firstImpliedImages = R"(
 images:
   - name: linux
     source_image: amazon-linux
@@ -94,26 +94,54 @@ images:
       - image_builder: stock
 )"_L1;
 
-QString missingKeys(const yaml::Node &written, const ImpliedKeys &keys, const QString &indent)
-{
-    QString lines;
-    for (const auto &[key, value] : keys) {
-        if (written.find(key).isMissing())
-            lines += u"%1%2: %3\n"_s.arg(indent, key, value);
-    }
-    return lines;
-}
+constexpr auto impliedOsBuilder = R"(  - name: %1-base
+    type: %1
+    family: %1
+    family_version: "%2"
+    identity_types: [posix]
+    storage_types: [ebs, efs, s3]
+    runtimes:
+      - name: aws-%1
+        image_builder: stock
+)"_L1;
 
-QString impliedSettings(const yaml::Node &written)
+// It continues the builder `disks`.
+constexpr auto impliedSharedStorageBuilders = R"(    aliases: [ebs]
+  - name: efs
+    type: tf-aws-efs
+    executable: tofu
+    required_plugins:
+      - {name: aws, source: hashicorp/aws, version: ">= 5.0, < 7.0"}
+    variables:
+      encrypted: true
+  - name: s3
+    type: tf-aws-s3
+    executable: tofu
+    required_plugins:
+      - {name: aws, source: hashicorp/aws, version: ">= 5.0, < 7.0"}
+    bucket_name: %1
+)"_L1;
+
+constexpr auto impliedImage = R"(  - name: %1
+    source_image: %2
+    stock_image: {distribution: %3}
+    architecture: %4
+    primary_disk_size: %5
+    group: team
+    runtimes:
+      - image_builder: stock
+)"_L1;
+
+QString impliedSettings(const ImpliedProject &project)
 {
-    const QString lines = missingKeys(written.find(u"config"),
-                                      {{u"apply_storage"_s, u"true"_s},
-                                       {u"apply_instances"_s, u"true"_s},
-                                       {u"use_state_backends"_s, u"true"_s},
-                                       {u"module_source_base"_s, u"tfmodules"_s},
-                                       {u"csis_config_tag"_s, u"true"_s},
-                                       {u"live_updates"_s, u"true"_s}},
-                                      u"  "_s);
+    ImpliedKeys keys{{u"apply_storage"_s, u"true"_s},      {u"apply_instances"_s, u"true"_s},
+                     {u"use_state_backends"_s, u"true"_s}, {u"module_source_base"_s, u"tfmodules"_s},
+                     {u"csis_config_tag"_s, u"true"_s},    {u"live_updates"_s, u"true"_s}};
+    if (project.version >= 2) {
+        for (const QString &key : {u"explicit_removal"_s, u"final_snapshots"_s, u"member_tags"_s})
+            keys.append({key, u"true"_s});
+    }
+    const QString lines = missingKeys(project.written.find(u"config"), keys, u"  "_s);
     return lines.isEmpty() ? lines : u"\nconfig:\n"_s + lines;
 }
 
@@ -135,97 +163,109 @@ model::SingleFileKeys validKeys(const yaml::Node &written)
     return keys;
 }
 
-QString impliedRuntime(const yaml::Node &written)
+ImpliedProject projectOf(const yaml::Node &written)
 {
     static const QRegularExpression notInRoleNames(u"[^a-z0-9]+"_s);
-    const model::SingleFileKeys keys = validKeys(written);
-    const QString region = keys.region.isEmpty() ? u"us-east-1"_s : keys.region;
+    ImpliedProject project{written, validKeys(written), defaultsVersionOf(written), {}};
+    if (project.keys.region.isEmpty())
+        project.keys.region = u"us-east-1"_s;
     const QString original = written.find(u"original_id").text();
-    const QString id = (original.isEmpty() ? written.find(u"id").text() : original)
-                           .toLower()
-                           .replace(notInRoleNames, u"-"_s)
-                           .left(24);
+    project.id = (original.isEmpty() ? written.find(u"id").text() : original)
+                     .toLower()
+                     .replace(notInRoleNames, u"-"_s)
+                     .left(24);
+    return project;
+}
+
+QString lineIfSet(const QString &start, const QString &value)
+{
+    return value.isEmpty() ? QString() : QString(start + yaml::writeScalar(value) + u'\n');
+}
+
+QString impliedRuntime(const ImpliedProject &project)
+{
+    const model::SingleFileKeys &keys = project.keys;
+    const QString &region = keys.region;
     QString zone = keys.availabilityZone;
     if (zone.isEmpty() && keys.subnetId.isEmpty())
         zone = region + u'a';
-    const auto line = [](const QString &start, const QString &value) {
-        return value.isEmpty() ? QString() : QString(start + yaml::writeScalar(value) + u'\n');
-    };
+    const auto line = lineIfSet;
     return u"\nruntime_builders:\n  - name: aws\n    type: aws\n    is_default: true\n"_s +
            line(u"    region: "_s, region) + line(u"    account_id: "_s, keys.accountId) +
            line(u"    credentials:\n      profile_name: "_s, keys.profile) +
            u"    default_machine_type: t3.micro\n    session_mechanism: ssm\n"_s +
-           line(u"    session_instance_profile: "_s, u"csis-%1-%2"_s.arg(id, region)) +
+           line(u"    session_instance_profile: "_s, u"csis-%1-%2"_s.arg(project.id, region)) +
            line(u"    networking:\n      network: "_s, keys.network.isEmpty() ? u"default"_s : keys.network) +
            line(u"      subnets:\n        - subnet_id: "_s,
                 keys.subnetId.isEmpty() ? u"default"_s : keys.subnetId) +
            line(u"          availability_zone: "_s, zone) + u"          is_default: true\n"_s;
 }
 
-// The entries of a list that have a usable name.
-QList<yaml::Node> namedEntries(const yaml::Node &list)
+QString impliedBackend(const ImpliedProject &project)
 {
-    QList<yaml::Node> entries = list.items();
-    entries.removeIf([](const yaml::Node &entry) {
-        const QString name = entry.find(u"name").text();
-        return safeName(name).isEmpty() || isReservedWord(name) || templates::isTemplate(name) ||
-               secrets::isMarker(name);
-    });
-    return entries;
+    const model::SingleFileKeys &keys = project.keys;
+    if (keys.state != "s3"_L1)
+        return impliedLocalBackend;
+    return u"\nstate_backends:\n  - name: shared-state\n    type: s3\n    is_default: true\n"_s +
+           lineIfSet(u"    bucket: "_s,
+                     keys.stateBucket.isEmpty() ? project.bucketName(u"state"_s) : keys.stateBucket) +
+           lineIfSet(u"    key: "_s, project.id) + lineIfSet(u"    region: "_s, keys.region) +
+           lineIfSet(u"    profile: "_s, keys.profile) + u"    encrypt: true\n    use_lockfile: true\n"_s;
 }
 
-// Files belong to IDs, so a user's ID must not depend on who else is listed, or in what order.
-quint32 impliedUid(const QString &name)
+QString impliedBuildersAndImages(const ImpliedProject &project)
 {
-    constexpr quint32 first = 20000;
-    constexpr quint32 count = 40000;
-    const QByteArray digest = QCryptographicHash::hash(safeName(name).toUtf8(), QCryptographicHash::Sha256);
-    return first + (qFromBigEndian<quint32>(digest.constData()) % count);
-}
-
-ImpliedKeys impliedKeysOf(const QString &list, const yaml::Node &entry)
-{
-    const QString name = entry.find(u"name").text();
-    if (list == "users"_L1)
-        return {{u"uid"_s, QString::number(impliedUid(name))},
-                {u"first_name"_s, yaml::writeScalar(name)},
-                {u"last_name"_s, u"\"-\""_s}};
-    if (list == "instances"_L1)
-        return {{u"image"_s, u"linux"_s}, {u"machine_type"_s, u"t3.micro"_s}};
-    ImpliedKeys keys{{u"groups"_s, u"[team]"_s}};
-    if (entry.find(u"on_remove").text() != "retain"_L1)
-        keys.append({u"final_snapshot"_s, u"true"_s});
-    return keys;
-}
-
-QString impliedEntries(const yaml::Node &written, const QString &list)
-{
-    QString lines;
-    for (const yaml::Node &entry : namedEntries(written.find(list))) {
-        if (const QString keys = missingKeys(entry, impliedKeysOf(list, entry), u"    "_s); !keys.isEmpty())
-            lines += u"  - name: %1\n%2"_s.arg(yaml::writeScalar(entry.find(u"name").text()), keys);
+    if (project.version < 2)
+        return impliedBuilders.arg(u"ebs"_s, QString(), QString()) + firstImpliedImages;
+    QString text = impliedBuilders.arg(u"ebs, efs, s3"_s,
+                                       impliedOsBuilder.arg(u"ubuntu"_s, u"24.04"_s) +
+                                           impliedOsBuilder.arg(u"debian"_s, u"13"_s),
+                                       impliedSharedStorageBuilders.arg(project.bucketName(u"files"_s))) +
+                   u"\nimages:\n"_s;
+    if (project.keys.state == "s3"_L1) // for `use_lockfile`
+        text.replace(">=1.6,"_L1, ">=1.10,"_L1);
+    const QStringList armImages = armImagesOf(project);
+    for (const auto &[name, source] : impliedImageSources()) {
+        const model::Distribution &distribution = *model::distribution(source);
+        const QString base =
+            distribution.osType == "amazon"_L1 ? u"amazon-linux"_s : distribution.osType + u"-base"_s;
+        const QString size = distribution.hasGpuDriver ? u"100"_s : u"30"_s;
+        text += impliedImage.arg(name, base, source, u"x86_64"_s, size);
+        if (name != source)
+            text += u"    aliases: [%1]\n"_s.arg(source);
+        if (const QString arm = name + armImageSuffix; armImages.contains(arm))
+            text += impliedImage.arg(arm, base, source, u"arm64"_s, size);
     }
-    return lines.isEmpty() ? lines : u"\n%1:\n%2"_s.arg(list, lines);
-}
-
-QString impliedGroup(const yaml::Node &written)
-{
-    QStringList admins;
-    for (const yaml::Node &user : namedEntries(written.find(u"users")))
-        admins.append(yaml::writeScalar(user.find(u"name").text(), yaml::Style::Flow));
-    return u"\ngroups:\n  - name: team\n    is_root: true\n    gid: 5001\n    admins: [%1]\n"_s.arg(
-        admins.join(u", "_s));
+    return text;
 }
 
 } // namespace
 
+int defaultsVersionOf(const yaml::Node &written)
+{
+    return validKeys(written).defaults == 1 ? 1 : model::newestDefaults;
+}
+
 QByteArray impliedText(const yaml::Node &written)
 {
-    QString text = u"# The values that csis.yaml implies.\n"_s + impliedSettings(written) +
-                   impliedRuntime(written) + impliedBuilders + impliedGroup(written);
-    for (const QString &list : model::singleFileLists())
-        text += impliedEntries(written, list);
-    return text.toUtf8();
+    const ImpliedProject project = projectOf(written);
+    return QString(u"# The values that csis.yaml implies.\n"_s + impliedSettings(project) +
+                   impliedRuntime(project) + impliedBackend(project) + impliedBuildersAndImages(project) +
+                   impliedEntries(project))
+        .toUtf8();
+}
+
+QList<yaml::Node> impliedHomes(const yaml::Node &written)
+{
+    const ImpliedProject project = projectOf(written);
+    if (project.version < 2)
+        return {};
+    QList<yaml::Node> homes =
+        yaml::read({model::impliedFile, impliedEntries(project).toUtf8()}).root.find(u"storages").items();
+    const QList<yaml::Node> declared = written.find(u"storages").items();
+    const auto nameOf = [](const yaml::Node &entry) { return entry.find(u"name").text(); };
+    homes.removeIf([&](const yaml::Node &one) { return std::ranges::contains(declared, nameOf(one), nameOf); });
+    return homes;
 }
 
 QByteArray impliedText(const QByteArray &written)

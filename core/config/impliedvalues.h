@@ -8,10 +8,15 @@
 
 namespace csis::config {
 
+/// The version of the implied values that a single file gets. It is the newest if `defaults` is not valid.
+int defaultsVersionOf(const yaml::Node &written);
+
 /// Everything that a single-file project with this content leaves unsaid, as YAML: settings, builders, the
-/// group and the image, and for each of its entries the keys that it lacks. `written` may be invalid.
+/// group, the images and home volumes, and for each of its entries the keys that it lacks. `written` may be invalid.
 QByteArray impliedText(const yaml::Node &written);
 /// The same from the bytes of the file.
 QByteArray impliedText(const QByteArray &written);
+/// The entries of the home volumes that its instances imply.
+QList<yaml::Node> impliedHomes(const yaml::Node &written);
 
 } // namespace csis::config

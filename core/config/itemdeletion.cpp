@@ -22,6 +22,27 @@ std::unexpected<Error> requiredReference(const yaml::Node &root, const yaml::Pat
                        .arg(holder.find(u"name").text(), path.last().key));
 }
 
+// Without that key, the whole group would get accounts.
+bool isInstanceUsers(const yaml::Path &path)
+{
+    return path.size() == 3 && path.first().key == "instances"_L1 && path.last().key == "users"_L1;
+}
+
+Result<void> requireNoHome(const Configuration &configuration, const model::ItemRef &ref)
+{
+    for (const model::Instance &instance : configuration.instances) {
+        const bool isHome = std::ranges::any_of(instance.storages, [&](const model::StorageMapping &mount) {
+            return mount.isHome && mount.storage == ref.name;
+        });
+        if (isHome && ref.kind == "storages"_L1)
+            return failure(u"edit.required"_s,
+                           Say::tr("%1 holds the home directories of instance %2. Remove that instance, or "
+                                   "first give it `home: none`.")
+                               .arg(ref.name, instance.name));
+    }
+    return {};
+}
+
 Result<QList<TextEdit>> removeMention(const yaml::Source &source, const yaml::Node &root,
                                       const yaml::Path &path)
 {
@@ -29,6 +50,8 @@ Result<QList<TextEdit>> removeMention(const yaml::Source &source, const yaml::No
         return QList<TextEdit>();
     if (path.last().index >= 0)
         return removeEntry(source, root, path);
+    if (isInstanceUsers(path))
+        return QList<TextEdit>{{yaml::at(root, path).range(), u"[]"_s}};
     const yaml::Path holder = path.first(path.size() - 1);
     // A mount, or an overlay's entry for the item, is deleted as a whole.
     if (holder.size() >= 2 && holder.last().index >= 0 && path.last().key == "name"_L1)
@@ -99,7 +122,7 @@ Result<QList<TextEdit>> removeEntry(const yaml::Source &source, const yaml::Node
                                     const yaml::Path &path)
 {
     const yaml::Path list = path.first(path.size() - 1);
-    if (yaml::at(root, list).size() <= 1 && list.size() > 1)
+    if (yaml::at(root, list).size() <= 1 && list.size() > 1 && !isInstanceUsers(list))
         return yaml::removeKey(source, root, list.first(list.size() - 1), list.last().key);
     return yaml::removeItem(source, root, path);
 }
@@ -162,6 +185,8 @@ Result<QList<FileEdit>> deleteItem(const Loaded &loaded, const model::ItemRef &r
     const model::Item *item = loaded.configuration ? loaded.configuration->item(ref) : nullptr;
     if (!item && requests.isEmpty())
         return missingItem(loaded, ref);
+    if (const Result<void> unused = item ? requireNoHome(*loaded.configuration, ref) : Result<void>(); !unused)
+        return std::unexpected(unused.error());
     std::map<QString, FileDraft> drafts;
     const auto draft = [&](const QString &file) -> FileDraft & {
         return drafts.try_emplace(file, file, text(file)).first->second;

@@ -3,6 +3,7 @@
 #include "core/config/itemedits.h"
 
 #include "core/base/names.h"
+#include "core/config/namedvalues.h"
 #include "core/config/say.h"
 #include "core/model/registry.h"
 #include "core/model/singlefile.h"
@@ -31,13 +32,7 @@ Result<QList<FileEdit>> renameItem(const Loaded &loaded, const model::ItemRef &r
         return failure(u"edit.name-taken"_s, Say::tr("The name %1 is taken").arg(name));
     QMap<QString, QList<TextEdit>> edits;
     edits[item->file].append({own.range(), yaml::writeScalar(name, own.style())});
-    // An implied ID follows the name, but the user's files keep the old one.
-    if (const yaml::Node uid = item->node.find(u"uid"); item->placeOf(uid).file == model::impliedFile) {
-        const bool isFlow = item->node.style() == yaml::Style::Flow;
-        const QString separator = isFlow ? u", "_s : QString(u'\n' + QString(item->node.entry(u"name")->key.range().begin.column, u' '));
-        const Position key = item->node.entry(u"name")->key.range().begin;
-        edits[item->file].append({{key, key}, u"uid: "_s + uid.text() + separator});
-    }
+    edits[item->file] += keepImpliedValues(*item);
     for (const Mention &mention : mentions) {
         const yaml::Node root = loaded.documents.value(mention.where.file).root;
         const Position at = mention.where.range.begin;
@@ -45,6 +40,10 @@ Result<QList<FileEdit>> renameItem(const Loaded &loaded, const model::ItemRef &r
         if (safeName(scalar.text()) != ref.name)
             continue;
         const QString text = yaml::writeScalar(name, mention.style == yaml::Style::Plain ? yaml::Style::Flow : mention.style);
+        if (const QList<TextEdit> kept = renameKeepingMountPoint(*loaded.configuration, mention, ref.name, text); !kept.isEmpty()) {
+            edits[mention.where.file] += kept;
+            continue;
+        }
         // One word can stand for a list, but a name with spaces cannot.
         const bool needsBrackets = mention.isWholeList && !schema::isOneEntry(name);
         edits[mention.where.file].append({mention.where.range, needsBrackets ? u"[%1]"_s.arg(text) : text});

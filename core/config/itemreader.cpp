@@ -6,6 +6,7 @@
 
 #include "core/base/names.h"
 #include "core/config/singlefileloader.h"
+#include "core/model/instancekeys.h"
 #include "core/model/registry.h"
 #include "core/schema/binder.h"
 #include "core/config/say.h"
@@ -105,6 +106,8 @@ void bindEntry(const QString &key, const RawEntry &entry, const LoadState &state
     binder.setForeign(item.overlaid.get());
     item.node = schema::longForm(*model::itemKind(key), entry.node);
     binder.bind(*model::itemKind(key), &item, item.node);
+    if constexpr (std::is_same_v<T, model::Instance>)
+        model::addImpliedMounts(item);
     item.kind = key;
     item.name = canonical;
     item.file = entry.file;
@@ -163,7 +166,7 @@ void moveTo(model::Instance &instance, const yaml::Node &node)
         return;
     const yaml::Node list = instance.node.find(u"storages");
     for (qsizetype i = 0; i < instance.storages.size(); ++i)
-        instance.storages[i].node = list.items().at(i);
+        instance.storages[i].node = instance.storages[i].isHome ? model::homeAttachment(instance) : list.items().at(i);
 }
 
 template<class T> constexpr bool canMove = std::is_same_v<T, model::Storage> || std::is_same_v<T, model::Instance>;

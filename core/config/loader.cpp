@@ -370,6 +370,7 @@ Loaded Loader::load(const SourceTree &written, const LoadOptions &options)
     const auto begin = [&](LoadState &one) {
         one.configuration.root = tree.root;
         one.configuration.overlays = options.overlays;
+        one.configuration.defaultsVersion = single ? defaultsVersionOf(one.file(model::singleFile).document.root) : 0;
         one.configuration.undeclared = options.undeclare;
         one.configuration.opened = opened;
         one.configuration.modificationFiles = tree.modificationFiles;

@@ -3,6 +3,7 @@
 #include "core/config/projectids.h"
 
 #include "core/config/itemdeletion.h"
+#include "core/model/singlefile.h"
 #include "core/secrets/markers.h"
 
 #include <QRegularExpression>
@@ -114,11 +115,13 @@ Result<EditedFiles> separateProject(const Loaded &loaded, const EditedFiles &tex
     editor.dropSetting(u"original_id"_s);
     editor.dropSetting(u"removed"_s);
     const auto distinguishIfSet = [&](const model::Item &item, const QString &key) {
-        if (item.node.entry(key))
+        // What a single file implies follows its ID.
+        if (item.node.entry(key) && item.placeOf(item.node.find(key)).file != model::impliedFile)
             editor.distinguish(item, key, u'-');
     };
     for (const BuilderPtr &backend : configuration.builders.value(BuilderClass::StateBackend)) {
-        if (pathKeys.contains(backend->type) && !ownStates.contains(backend->name))
+        if (pathKeys.contains(backend->type) && !ownStates.contains(backend->name) &&
+            backend->file != model::impliedFile)
             editor.distinguish(*backend, pathKeys.value(backend->type), u'/');
         distinguishIfSet(*backend, u"project"_s);
         distinguishIfSet(*backend, u"estate_prefix"_s);

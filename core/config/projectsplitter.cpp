@@ -67,7 +67,7 @@ QString fileOfKey(const QString &key)
         {u"instances"_s, u"instances/instances.yaml"_s}, {u"executables"_s, u"cfg/tools.yml"_s},
         {u"runtime_builders"_s, u"cfg/aws.yml"_s},       {u"state_backends"_s, u"cfg/state.yml"_s}};
     if (model::singleFileKeysKind().field(key))
-        return u"cfg/aws.yml"_s;
+        return key.startsWith("state"_L1) ? u"cfg/state.yml"_s : u"cfg/aws.yml"_s;
     return files.value(key, model::builderClassKeys().contains(key) ? u"cfg/builders.yml"_s
                                                                     : u"cfg/_config.yml"_s);
 }
@@ -92,24 +92,52 @@ Result<void> addKeys(yaml::Source &file, const yaml::Path &path, const yaml::Nod
     return {};
 }
 
+Result<void> applyTo(yaml::Source &file, const Result<QList<TextEdit>> &edits)
+{
+    return edits.transform([&](const QList<TextEdit> &list) { file.bytes = yaml::apply(file, list); });
+}
+
+// `added` is an entry of the implied list.
+Result<void> completeEntry(yaml::Source &file, const QString &list, const yaml::Node &added,
+                           const QByteArray &impliedBytes)
+{
+    const yaml::Node root = yaml::read(file).root;
+    const QString name = added.find(u"name").text();
+    const QList<yaml::Node> entries = root.find(list).items();
+    const auto entry =
+        std::ranges::find(entries, name, [](const yaml::Node &one) { return one.find(u"name").text(); });
+    const yaml::Path path{{list}, {{}, entry - entries.begin()}};
+    Result<void> status;
+    if (entry == entries.end())
+        status = applyTo(file, yaml::appendItem(file, root, {{list}}, u"name: "_s + yaml::writeScalar(name)));
+    else if (entry->entry(u"image") && added.entry(u"image"))
+        status = applyTo(file, yaml::setKey(file, root, path, u"image"_s, added.find(u"image").text()));
+    return status.and_then([&] { return addKeys(file, path, added, impliedBytes); });
+}
+
+// The written group takes over from the users' `admin` keys.
+Result<void> dropAdminKeys(yaml::Source &file)
+{
+    Result<void> status;
+    for (qsizetype i = 0; status && i < yaml::read(file).root.find(u"users").items().size(); ++i) {
+        const yaml::Node root = yaml::read(file).root;
+        if (const yaml::Path user{{u"users"_s}, {{}, i}}; yaml::at(root, user).entry(u"admin"))
+            status = applyTo(file, yaml::removeKey(file, root, user, u"admin"_s));
+    }
+    return status;
+}
+
 Result<QByteArray> withImpliedKeys(const QByteArray &written, const QByteArray &impliedBytes)
 {
     const yaml::Node implied = yaml::read({model::impliedFile, impliedBytes}).root;
     yaml::Source file{model::singleFile, written};
-    const yaml::Node root = yaml::read(file).root;
     Result<void> status = addKeys(file, {{u"config"_s}}, implied.find(u"config"), impliedBytes);
     for (const QString &list : model::singleFileLists()) {
-        const QList<yaml::Node> entries = root.find(list).items();
         const QList<yaml::Node> additions = implied.find(list).items();
-        for (const yaml::Node &added : additions) {
-            const auto entry =
-                std::ranges::find(entries, added.find(u"name").text(),
-                                  [](const yaml::Node &one) { return one.find(u"name").text(); });
-            status = status.and_then(
-                [&] { return addKeys(file, {{list}, {{}, entry - entries.begin()}}, added, impliedBytes); });
-        }
+        for (const yaml::Node &added : additions)
+            status = status.and_then([&] { return completeEntry(file, list, added, impliedBytes); });
     }
-    return status.transform([&] { return file.bytes; });
+    return status.and_then([&] { return dropAdminKeys(file); }).transform([&] { return file.bytes; });
 }
 
 } // namespace

@@ -424,6 +424,8 @@ void Resolver::instances()
         if (!instance.image.isEmpty())
             instance.image = reference(instance, u"image"_s, u"images"_s, instance.image);
         attachments(instance);
+        if (instance.users)
+            list(instance, u"users"_s, u"users"_s, *instance.users, [](const QString &) { return QString(); });
         if (instance.description.isEmpty())
             instance.description = u"Instance from "_s + instance.image;
     });

@@ -32,6 +32,16 @@ template<class Predicate> yaml::Node entriesWhere(const yaml::Node &mapping, Pre
     return yaml::withEntries(mapping, entries);
 }
 
+yaml::Node withValueText(const yaml::Node &mapping, QStringView key, const QString &text)
+{
+    QList<yaml::Entry> entries = mapping.entries();
+    for (yaml::Entry &entry : entries) {
+        if (entry.key.text() == key)
+            entry.value = yaml::withText(entry.value, text);
+    }
+    return yaml::withEntries(mapping, entries);
+}
+
 // Replaces the copies in the implied runtime with the user's own nodes, so that messages point to those.
 yaml::Node withWrittenKeys(const yaml::Node &implied, const yaml::Node &written,
                            QHash<const void *, QString> &origins)
@@ -97,6 +107,14 @@ bool isSingleFile(const SourceTree &tree, const QStringList &overlays)
 {
     return tree.files.contains(model::singleFile) && !overlays.contains(model::singleFile) &&
            firstFileInDirectories(tree).isEmpty();
+}
+
+const model::Storage *impliedHomeOf(const Configuration &configuration, const model::ItemRef &instance)
+{
+    const model::Instance *entry =
+        instance.kind == "instances"_L1 ? configuration.instance(instance.name) : nullptr;
+    const model::Storage *home = entry ? configuration.storage(entry->home) : nullptr;
+    return home && home->file == model::impliedFile ? home : nullptr;
 }
 
 bool declaresDefaults(const QByteArray &bytes)
@@ -191,6 +209,16 @@ QList<RawEntry> singleFileEntries(const LoadState &state, const QString &list)
             entry.foreign.insert(key.value.identity(), model::impliedFile);
         if (!entry.foreign.isEmpty())
             entry.node = yaml::overlaid(node, added);
+        const yaml::Node image = impliedByName.value(entryName(node)).find(u"image");
+        if (image.isScalar() && node.entry(u"image"))
+            entry.node = withValueText(entry.node, u"image", image.text());
+    }
+    // A home volume has no written entry.
+    for (const yaml::Node &node : written)
+        impliedByName.remove(entryName(node));
+    for (const yaml::Node &node : implied) {
+        if (impliedByName.contains(entryName(node)))
+            entries.append({model::impliedFile, node});
     }
     return entries;
 }

@@ -14,6 +14,8 @@ bool isSingleFile(const Configuration &configuration);
 /// True if the project consists of the single file. A project with configuration directories never does, so
 /// nothing that is missing from it is implied.
 bool isSingleFile(const SourceTree &tree, const QStringList &overlays);
+/// The home volume that an instance implies, and that is removed with it. Null if it has none.
+const model::Storage *impliedHomeOf(const Configuration &configuration, const model::ItemRef &instance);
 /// True if the text is meant as a single-file project, and is not some other file of that name.
 bool declaresDefaults(const QByteArray &bytes);
 

@@ -15,6 +15,7 @@ struct CostLine
         Plain,
         Scheduled,
         StartedByHand,
+        StopsWhenIdle,
         Ephemeral,
         RootVolume,
         AssumedRootVolume, ///< the size is the AMI's, which is not known yet

@@ -63,6 +63,8 @@ QString CostText::label(const CostLine &line)
         return tr("%1 on a schedule").arg(line.variant);
     case StartedByHand:
         return tr("%1, started manually").arg(line.variant);
+    case StopsWhenIdle:
+        return tr("%1, if it is never idle").arg(line.variant);
     case Ephemeral:
         return tr("%1, ephemeral").arg(line.variant);
     case RootVolume:
@@ -97,6 +99,8 @@ QString CostText::label(const CostLine &line)
         return tr("SSM endpoints, if bootstrap creates them");
     case Meter::EndpointData:
         return tr("Data through the endpoints");
+    case Meter::PublicAddress:
+        return tr("Public IPv4 address");
     }
     return line.variant;
 }
@@ -106,7 +110,7 @@ QString CostText::charge(const CostLine &line)
     if (!line.rate)
         return tr("price unknown");
     const QString rate = u'$' + number(*line.rate, 2, 6);
-    const bool isHourly = line.meter == Meter::Instance || line.meter == Meter::Endpoint;
+    const bool isHourly = line.meter == Meter::Instance || line.meter == Meter::Endpoint || line.meter == Meter::PublicAddress;
     if (!line.quantity) {
         if (line.meter == Meter::EndpointData)
             return tr("%1 per GiB").arg(rate);

@@ -30,7 +30,8 @@ CostLine runningLine(const model::Instance &instance, const QString &type)
     if (instance.ephemeral)
         return {Meter::Instance, type, std::nullopt, Purpose::Ephemeral};
     if (!instance.schedule || instance.schedule->stop.isEmpty())
-        return {Meter::Instance, type, hoursPerMonth};
+        return {Meter::Instance, type, hoursPerMonth,
+                instance.idleMinutes > 0 ? Purpose::StopsWhenIdle : Purpose::Plain};
     const model::Schedule &schedule = *instance.schedule;
     if (schedule.start.isEmpty())
         return {Meter::Instance, type, std::nullopt, Purpose::StartedByHand};
@@ -97,7 +98,7 @@ public:
                     storageLines(storage, *builder, aws::takesFinalSnapshot(m_configuration, storage)));
         }
         for (const model::AwsRuntime *runtime : config::awsRuntimes(m_configuration)) {
-            if (const qsizetype count = aws::interfaceEndpointsOf(*runtime).size(); count > 0)
+            if (const qsizetype count = aws::interfaceEndpointsOf(m_configuration, *runtime).size(); count > 0)
                 add(*runtime, *runtime,
                     {{Meter::Endpoint, {}, double(count) * hoursPerMonth}, {Meter::EndpointData}});
         }
@@ -129,8 +130,8 @@ private:
             return recorded;
         const model::Image *image = m_configuration.image(instance.image);
         if (image && image->primaryDiskSize && aws::stockImageOf(m_configuration, *image, runtime.name))
-            return *image->primaryDiskSize;
-        return 0;
+            return aws::launchRootSize(m_meta, *image, runtime.name).value_or(0);
+        return aws::amiRootSize(m_meta, instance.image, runtime.name);
     }
 
     QList<CostLine> instanceLines(const model::Instance &instance, const model::AwsRuntime &runtime) const
@@ -140,7 +141,10 @@ private:
         CostLine root = rootVolumeLine(rootVolumeSize(instance, runtime));
         if (instance.ephemeral)
             root.quantity.reset();
-        return {runningLine(instance, type), root};
+        QList<CostLine> lines{runningLine(instance, type), root};
+        if (instance.internet)
+            lines.append({Meter::PublicAddress, {}, lines.first().quantity});
+        return lines;
     }
 
     void add(const model::Item &item, const model::AwsRuntime &runtime, QList<CostLine> lines)

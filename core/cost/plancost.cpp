@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/cost/plancost.h"
 
+#include "core/aws/instanceviews.h"
 #include "core/cost/costtext.h"
 
 #include <QJsonArray>
@@ -72,6 +73,8 @@ QList<CostLine> instanceLinesIn(const ResourceChange &entry, const QJsonValue &v
     QList<CostLine> lines{
         {Meter::Instance, values["instance_type"_L1].toString(), hoursOf(schedules.value(module))},
         rootVolumeLine(rootValue("volume_size"_L1).toInt(), rootValue("volume_type"_L1).toString())};
+    if (values["tags"_L1][aws::internetTag].isString())
+        lines.append({Meter::PublicAddress, {}, lines.first().quantity});
     // Only the module of an ephemeral instance has a `count`.
     if (module.startsWith("module.instance_"_L1) && module.endsWith("[0]"_L1)) {
         for (CostLine &line : lines)

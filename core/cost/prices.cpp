@@ -32,6 +32,7 @@ const QMap<Meter, QString> &meterNames()
         {Meter::Bucket, u"bucket"_s},
         {Meter::Endpoint, u"endpoint"_s},
         {Meter::EndpointData, u"endpoint_data"_s},
+        {Meter::PublicAddress, u"public_address"_s},
     };
     return names;
 }

@@ -25,6 +25,7 @@ enum class Meter {
     Bucket,           ///< per GiB and month
     Endpoint,         ///< per hour
     EndpointData,     ///< per GiB
+    PublicAddress,    ///< per hour
 };
 
 /// The meter's name in price tables and in the output of `cost --json`.

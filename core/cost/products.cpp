@@ -44,6 +44,7 @@ std::optional<MeterVariant> meterOf(const QString &service, const QJsonValue &at
         {u"AmazonS3 TimedStorage-ByteHrs"_s, Meter::Bucket},
         {u"AmazonVPC VpcEndpoint-Hours"_s, Meter::Endpoint},
         {u"AmazonVPC VpcEndpoint-Bytes"_s, Meter::EndpointData},
+        {u"AmazonVPC PublicIPv4:InUseAddress"_s, Meter::PublicAddress},
     };
     // Outposts have the code of their region, and other prices.
     if (attributes["locationType"_L1].toString(u"AWS Region"_s) != "AWS Region"_L1)
@@ -104,6 +105,7 @@ const QList<ProductQuery> &productQueries()
         family(u"AWSBackup"_s, u"AWS Backup Storage"_s),
         family(u"AmazonS3"_s, u"Storage"_s),
         family(u"AmazonVPC"_s, u"VpcEndpoint"_s),
+        {u"AmazonVPC"_s, {{u"group"_s, u"VPCPublicIPv4Address"_s}}},
     };
     return queries;
 }

@@ -21,6 +21,7 @@ enum class Test {
     TurnsOn,  ///< true, and was not
     TurnsOff, ///< was true, and is not
     Becomes,  ///< takes the value `word`
+    IsSetTo,  ///< the same, but only if the plan knows the value
     Leaves,   ///< had the value `word`
     Shrinks,  ///< a smaller number, or none
     Shorter,  ///< a smaller number, where none and 0 mean for ever

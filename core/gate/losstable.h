@@ -23,6 +23,7 @@ inline constexpr LossRule lossRules[] = {
     {"aws_instance", "instance-metadata", exposure, "metadata_options[].http_tokens", Test::Leaves, "required", "its metadata, including credentials, would be readable without a token"},
     {"aws_instance", "metadata-hops", exposure, "metadata_options[].http_put_response_hop_limit", Test::Grows, "", "its metadata would be readable over more hops"},
     {"aws_instance", "security-groups", exposure, "vpc_security_group_ids", Test::Gains, "", "another security group would open it to others"},
+    {"aws_instance", "public-address", exposure, "tags.csis_internet", Test::IsSetTo, "outbound", "it would get a public address, so it could reach the internet, and every port that its security groups open to all could be reached"},
     {"aws_instance", "instance-profile", exposure, "iam_instance_profile", Test::Changes, "", "its IAM permissions would change"},
     {"aws_instance", "source-dest-check", exposure, "source_dest_check", Test::TurnsOff, "", "it would accept traffic for other addresses"},
     {"aws_instance", "machine-type", outage, "instance_type", Test::Changes, "", "it would be stopped and started"},

@@ -222,6 +222,7 @@ bool isOdd(Test test, const Element &value)
     case Test::TurnsOn:
     case Test::TurnsOff: return !value->is_bool();
     case Test::Becomes:
+    case Test::IsSetTo:
     case Test::Leaves:
     case Test::OpensToAll:
     case Test::OtherPolicy: return !value->is_string();
@@ -255,6 +256,7 @@ bool holds(const LossRule &rule, const Values &values)
     case Test::TurnsOn: return !json::isTrue(values.before) && (values.unknown || json::isTrue(values.after));
     case Test::TurnsOff: return json::isTrue(values.before) && (values.unknown || !json::isTrue(values.after));
     case Test::Becomes: return !has(values.before, rule.word) && (values.unknown || has(values.after, rule.word));
+    case Test::IsSetTo: return !has(values.before, rule.word) && has(values.after, rule.word);
     case Test::Leaves: return has(values.before, rule.word) && (values.unknown || !has(values.after, rule.word));
     case Test::Shrinks: return values.unknown || shrinks(values);
     case Test::Shorter: return values.unknown || shortens(values);

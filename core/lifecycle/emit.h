@@ -37,6 +37,7 @@ struct RunOptions {
     QList<gate::GuardSanction> allowedChanges; ///< --allow-change
     QMap<QString, QString> aliases; ///< drawn from the pool for machines that this run launches, by instance
     QStringList givenUp;      ///< ephemeral machines that are torn down without being verified again
+    QMap<QString, QString> stoppedTypes; ///< see aws::Scope
     bool noMove = false;      ///< --no-move
     int allowRemovals = 0;    ///< --allow-removals
     bool redeploy = false;    ///< --redeploy

@@ -301,7 +301,7 @@ Emission Emitter::emit(const config::Configuration &configuration, const meta::M
             recreated.append(allowed.address.section(u'.', 0, 1));
     }
     const aws::Scope scope{tree, meta, options.runId, options.dryRun, options.onlyRuntime, options.applyRuntime, options.overlays,
-                           options.migrateState, options.aliases, options.givenUp, recreated};
+                           options.migrateState, options.aliases, options.givenUp, recreated, options.stoppedTypes};
     std::optional<Emission> made = m_memory->amended(scope, now);
     if (!made) {
         made = Generation(*m_memory, scope, now).take();

@@ -3,10 +3,12 @@
 #include "core/lifecycle/instanceupdates.h"
 
 #include "core/aws/addresses.h"
+#include "core/aws/declaration.h"
 #include "core/aws/reconciler.h"
 #include "core/aws/volumesettings.h"
 #include "core/base/text.h"
 #include "core/lifecycle/appliedsettings.h"
+#include "core/model/instancekeys.h"
 
 #include <QRegularExpression>
 
@@ -120,6 +122,7 @@ std::optional<aws::AccountList> InstanceUpdates::declaredAccounts(const aws::Ins
         return std::nullopt;
     aws::AccountList accounts = aws::AccountList::declared(m_configuration, *image, *os);
     accounts.addFormerNames(aws::UsageHistory(m_meta));
+    accounts.limitTo(view.users, view.ref());
     return accounts;
 }
 
@@ -152,10 +155,12 @@ InstanceContents InstanceUpdates::declared(const aws::InstanceView &view, const 
                               known.managesAccounts && view.fetchesAccounts(),
                               known.managesAccounts};
     if (const std::optional<aws::AccountList> accounts = declaredAccounts(view, known)) {
-        if (!m_accountsByImage.contains(view.image))
+        if (!view.users && !m_accountsByImage.contains(view.image))
             m_accountsByImage.insert(view.image, accountRecords(*accounts));
-        contents.accounts = m_accountsByImage.value(view.image);
+        contents.accounts = view.users ? accountRecords(*accounts) : m_accountsByImage.value(view.image);
     }
+    for (const aws::ScriptPart &entry : aws::upkeepEntries(view))
+        contents.upkeep.append(entry.text);
     for (const aws::MountView &mount : view.mounts)
         contents.fileSystems.insert(mount.storage, fileSystem(view, mount.storage));
     if (declaredSize(view, InstanceContents::rootVolume) > 0)
@@ -215,6 +220,23 @@ void InstanceUpdates::compareAccounts(const aws::InstanceView &view, InstanceCon
     }
 }
 
+QStringList InstanceUpdates::upkeepChanges(const aws::InstanceView &view, const QStringList &known)
+{
+    QStringList changes;
+    QStringList packages = view.packages;
+    packages.removeIf([&](const QString &name) { return known.contains(aws::packageEntry(name)); });
+    if (!packages.isEmpty())
+        changes.append(tr("install %1").arg(packages.join(u", "_s)));
+    if (view.securityUpdates != known.contains(aws::updatesEntry))
+        changes.append(view.securityUpdates ? tr("turn on security updates") : tr("turn off security updates"));
+    if (view.idleMinutes > 0 && !known.contains(aws::idleEntry + QString::number(view.idleMinutes)))
+        changes.append(tr("stop it after %1 idle minutes").arg(view.idleMinutes));
+    else if (view.idleMinutes == 0 &&
+             std::ranges::any_of(known, [](const QString &one) { return one.startsWith(aws::idleEntry); }))
+        changes.append(tr("turn off idle stop"));
+    return changes;
+}
+
 PendingUpdate InstanceUpdates::compare(const aws::InstanceView &view, const InstanceContents &known)
 {
     const InstanceContents wanted = declared(view, known);
@@ -237,9 +259,15 @@ PendingUpdate InstanceUpdates::compare(const aws::InstanceView &view, const Inst
             update.changes.append(tr("grow the root file system to %1 GiB").arg(size));
         else if (isMounted && (present->volume.isEmpty() || present->volume == record.volume))
             update.changes.append(tr("grow the file system of %1 to %2 GiB").arg(name, size));
+        else if (std::ranges::any_of(view.mounts, [&](const aws::MountView &mount) {
+                     return mount.storage == name && mount.type == "ebs"_L1 && mount.mayFormat &&
+                            mount.mountPoint == model::homeMountPoint;
+                 }))
+            update.changes.append(tr("move the homes to %1, with logins closed meanwhile").arg(name));
         else
             update.changes.append(tr("mount %1").arg(name));
     }
+    update.changes += upkeepChanges(view, known.upkeep);
     if (wanted.fetchesAccounts && !known.fetchesAccounts)
         update.changes.append(tr("set up fetching the accounts at boot"));
     if (!known.hasReconciler)

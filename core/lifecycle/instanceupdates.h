@@ -49,6 +49,8 @@ public:
     int declaredSize(const aws::InstanceView &view, const QString &storage) const;
 
     PendingUpdate compare(const aws::InstanceView &view, const meta::InstanceContents &known);
+    /// What differs in packages, security updates and idle stop. `known` are the entries in effect.
+    static QStringList upkeepChanges(const aws::InstanceView &view, const QStringList &known);
     /// What to record after an apply, which may have detached storages and published the account list.
     meta::InstanceContents afterApply(const aws::InstanceView &view, meta::InstanceContents known,
                                       bool isComplete);

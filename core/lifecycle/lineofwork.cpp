@@ -3,6 +3,7 @@
 #include "core/lifecycle/lineofwork.h"
 
 #include "core/aws/addresses.h"
+#include "core/config/impliedvalues.h"
 #include "core/config/sourcetree.h"
 #include "core/model/singlefile.h"
 #include "core/yaml/reader.h"
@@ -18,9 +19,13 @@ Declarations declarationsIn(const QMap<QString, QByteArray> &files)
         for (const QString kind : {aws::storagesKind, aws::instancesKind}) {
             if (file != model::singleFile && !(file.startsWith(kind + u'/') && config::isYaml(file)))
                 continue;
-            const QList<yaml::Node> entries = yaml::read({file, bytes}).root.find(kind).items();
+            const yaml::Node root = yaml::read({file, bytes}).root;
+            QList<yaml::Node> entries = root.find(kind).items();
+            const qsizetype written = entries.size();
+            if (file == model::singleFile && kind == aws::storagesKind)
+                entries += config::impliedHomes(root);
             for (qsizetype i = 0; i < entries.size(); ++i) {
-                Declaration declaration{file, i};
+                Declaration declaration{file, i < written ? i : -1};
                 for (const yaml::Node &name :
                      yaml::asList(entries[i].find(u"moved_from")) + yaml::asList(entries[i].find(u"aliases")))
                     declaration.earlierNames.append(safeName(name.text()));

@@ -4,6 +4,7 @@
 
 #include "core/base/result.h"
 #include "core/live/obstacle.h"
+#include "core/live/readiness.h"
 
 #include <QByteArray>
 #include <QList>
@@ -63,6 +64,7 @@ struct AccountFacts {
     // Never cached unless both are empty.
     Result<QList<Obstacle>> networkObstacles = QList<Obstacle>();
     Result<QList<Obstacle>> roleObstacles = QList<Obstacle>();
+    Readiness readiness; ///< never cached with a shortfall
 
     /// True when every question was answered.
     bool isComplete() const { return identity && vpcs && subnets && groups && zones; }

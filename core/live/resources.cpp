@@ -48,7 +48,8 @@ Result<Page<Machine>> readMachines(const QByteArray &xml)
             if (item["instanceId"_L1].text.isEmpty())
                 return noId("instanceId"_L1);
             page.items.append({item["instanceId"_L1].text, item["imageId"_L1].text, item["instanceState"_L1]["name"_L1].text,
-                               item["privateDnsName"_L1].text, item["tagSet"_L1].tags(), settingsIn(item, {{"machine_type"_L1, "instanceType"_L1}, {"address"_L1, "privateIpAddress"_L1}})});
+                               item["privateDnsName"_L1].text, item["tagSet"_L1].tags(), settingsIn(item, {{"machine_type"_L1, "instanceType"_L1}, {"address"_L1, "privateIpAddress"_L1}}),
+                               item["stateReason"_L1]["code"_L1].text, item["launchTime"_L1].text, item["instanceLifecycle"_L1].text == "spot"_L1});
         }
     }
     page.next = (*answer)["nextToken"_L1].text;

@@ -18,6 +18,9 @@ struct Machine {
     QString hostname; ///< the provider's private name
     AwsTags tags;
     QMap<QString, QString> settings = {}; ///< machine_type
+    QString stateReason = {}; ///< EC2's code for the last change of state
+    QString started = {};     ///< the time of the last start
+    bool isSpot = false;
 
     QString name() const { return tags.value(QStringLiteral("Name")); }
     /// Neither gone nor on its way out.

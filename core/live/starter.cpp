@@ -65,6 +65,8 @@ void fillSingleFile(const StarterValues &values, config::FileEditor &file)
     if (!values.isDefaultVpc) {
         file.addAfter(u"region"_s, u"subnet_id"_s, first.id);
         file.addAfter(u"region"_s, u"network"_s, first.vpc);
+        if (values.hasInternetGateway)
+            file.add(u"instances.0.internet"_s, u"true"_s);
     } else if (first.zone != values.region + u'a') {
         file.addAfter(u"region"_s, u"availability_zone"_s, first.zone);
     }

@@ -19,6 +19,8 @@ struct StarterValues
     QString user;
     QString publicKey;
     bool isDefaultVpc = true; ///< false if the user chose the VPC
+    bool hasInternetGateway = false; ///< of the first subnet
+    bool hasNatGateway = false;
 };
 
 /// Bucket names are global, so they include the account and the region.

@@ -13,6 +13,8 @@ InstanceContents InstanceContents::decode(const yaml::Record &record)
     contents.fetchesAccounts = record[u"fetches_accounts"_s].boolean();
     contents.hasReconciler = record[u"reconciler"_s].boolean();
     contents.report = InstanceReport::decode(record[u"report"_s]);
+    for (const yaml::Record &entry : record[u"upkeep"_s].list())
+        contents.upkeep.append(entry.text());
     contents.managesAccounts = record[u"accounts"_s].isMap();
     for (const auto &[name, entry] : record[u"accounts"_s].map()) {
         AccountRecord account{entry[u"settings"_s].text(), entry[u"sudo"_s].boolean(), {}};
@@ -46,6 +48,8 @@ yaml::Record InstanceContents::encode() const
         record.emplace(u"accounts"_s, accountEntries);
     if (hasReconciler)
         record.emplace(u"reconciler"_s, true);
+    if (!upkeep.isEmpty())
+        record.emplace(u"upkeep"_s, yaml::Record::List(upkeep.begin(), upkeep.end()));
     if (!report.time.isEmpty())
         record.emplace(u"report"_s, report.encode());
     return record;

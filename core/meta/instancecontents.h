@@ -42,6 +42,7 @@ struct InstanceContents
     bool managesAccounts = false;                ///< false if its accounts came with a baked image
     bool hasReconciler = false;
     InstanceReport report = {};
+    QStringList upkeep = {}; ///< the entries for packages, updates and idle stop that are in effect
 
     static InstanceContents decode(const yaml::Record &record);
     yaml::Record encode() const;

@@ -36,7 +36,7 @@ QStringList InstanceReport::lines() const
         lines.append(tr("Disk %1: %2 of %3 used")
                          .arg(name, QLocale::c().formattedDataSize(disk.used, 1),
                               QLocale::c().formattedDataSize(disk.total, 1)));
-    return lines;
+    return lines + upkeep.lines();
 }
 
 InstanceReport InstanceReport::decode(const yaml::Record &record)
@@ -52,6 +52,7 @@ InstanceReport InstanceReport::decode(const yaml::Record &record)
         report.notices.append(notice.text());
     for (const auto &[name, disk] : record[u"disks"_s].map())
         report.disks.insert(name, {disk[u"used"_s].integer(), disk[u"total"_s].integer()});
+    report.upkeep = UpkeepReport::decode(record);
     return report;
 }
 
@@ -71,13 +72,15 @@ QJsonObject InstanceReport::toJson() const
     QJsonObject entries;
     for (const auto &[name, disk] : disks.asKeyValueRange())
         entries.insert(name, QJsonObject{{u"used"_s, disk.used}, {u"total"_s, disk.total}});
-    return {{u"time"_s, time},
+    QJsonObject json{{u"time"_s, time},
             {u"confirmed"_s, confirmed},
             {u"simulated"_s, simulated},
             {u"userdata"_s, userdata},
             {u"problems"_s, QJsonArray::fromStringList(problems)},
             {u"notices"_s, QJsonArray::fromStringList(notices)},
             {u"disks"_s, entries}};
+    upkeep.addTo(json);
+    return json;
 }
 
 } // namespace csis::meta

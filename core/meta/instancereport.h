@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/yaml/record.h"
+#include "core/meta/upkeepreport.h"
 
 #include <QCoreApplication>
 #include <QJsonObject>
@@ -29,6 +29,7 @@ struct InstanceReport
     QStringList problems;
     QStringList notices;
     QMap<QString, DiskUse> disks; ///< by storage name, or "/"
+    UpkeepReport upkeep = {};
 
     bool hasUserdataFailed() const
     {

@@ -3,6 +3,7 @@
 #include "core/model/images.h"
 
 #include "core/model/describecommon.h"
+#include "core/model/distributions.h"
 #include "core/model/shorthands.h"
 
 using namespace Qt::StringLiterals;
@@ -25,8 +26,10 @@ Field stockImageField()
 {
     static const Kind kind{
         .key = u"stock_image"_s, .singular = Say::tr("stock image"),
-        .doc = Say::tr("An existing AMI to boot. Set ami_id, or ssm_parameter, or owner and name. Accounts and packages are set up at first boot."),
-        .fields = {{.name = u"ami_id"_s, .doc = Say::tr("ID of an AMI in the runtime's region.")},
+        .doc = Say::tr("An existing AMI to boot. Set distribution, or ami_id, or ssm_parameter, or owner and name. Accounts and packages are set up at first boot."),
+        .fields = {{.name = u"distribution"_s, .type = FieldType::Choice, .choices = distributionNames(), .mayBeEncrypted = false,
+                    .doc = Say::tr("The vendor's current AMI, in the image's architecture, or else in that of its instances. gpu is Amazon Linux 2023 with NVIDIA's driver.")},
+                   {.name = u"ami_id"_s, .doc = Say::tr("ID of an AMI in the runtime's region.")},
                    {.name = u"ssm_parameter"_s, .doc = Say::tr("Name of an SSM parameter whose value is an AMI ID.")},
                    {.name = u"owner"_s, .doc = Say::tr("Account ID of the AMI's owner, or amazon or self. Requires name.")},
                    {.name = u"name"_s, .doc = Say::tr("AMI name, with * and ? as wildcards. The newest match is used. Requires owner.")},

@@ -3,6 +3,7 @@
 #include "core/model/instances.h"
 
 #include "core/model/describeremoval.h"
+#include "core/model/instancekeys.h"
 #include "core/model/shorthands.h"
 
 using namespace Qt::StringLiterals;
@@ -32,7 +33,7 @@ const Kind &storageMappingKind()
             .add(&StorageMapping::type, {.name = u"type"_s, .type = FieldType::Reference, .defaultText = u"default"_s,
                                          .refersTo = u"storage_builders"_s, .doc = Say::tr("Follows the storage's builder.")})
             .add(&StorageMapping::mountPoint, {.name = u"mount_point"_s, .defaultText = u"/mnt/storage"_s,
-                                               .doc = Say::tr("Absolute path on the instance."),
+                                               .doc = Say::tr("Absolute path on the instance. The instance's `mount_root` changes the default."),
                                                .synonyms = {u"mount"_s, u"path"_s, u"mount_path"_s, u"mount_at"_s, u"target"_s}})
             .add(&StorageMapping::minSize, {.name = u"min_size"_s, .type = FieldType::Integer, .defaultText = u"100"_s,
                                             .effect = Effect::None, .doc = Say::tr("Accepted; the roots do not read it."),
@@ -97,8 +98,9 @@ const Kind &instanceKind()
             .custom({.name = u"storages"_s, .type = FieldType::ObjectList, .doc = Say::tr("What is attached, and where."),
                      .shorthand = attachmentShorthand(), .synonyms = {u"volumes"_s, u"volume"_s, u"disks"_s, u"mounts"_s},
                      .object = [] { return &storageMappingKind(); }},
-                    readStorages)
-            .add(&Instance::availabilityZone, {.name = u"availability_zone"_s, .effect = Effect::Gate,
+                    readStorages);
+        describeDailyUse(d);
+        d.add(&Instance::availabilityZone, {.name = u"availability_zone"_s, .effect = Effect::Gate,
                                                .doc = Say::tr("Checked against the runtime's subnet and the storages; not passed on."),
                                                .synonyms = {u"zone"_s, u"az"_s}})
             .add(&Instance::ephemeral, {.name = u"ephemeral"_s, .type = FieldType::Boolean, .defaultText = u"false"_s,

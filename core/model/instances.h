@@ -21,6 +21,7 @@ struct StorageMapping {
     QString description;
     Tags tags;
     yaml::Node node;
+    bool isHome = false; ///< it stands for the instance's `home`, and is not in its `storages`
 };
 
 /// The keys that `aws::InstanceView` copies as a whole, so that the table of settings can read them.
@@ -30,6 +31,11 @@ struct InstanceOptions {
     bool ephemeral = false;
     QString userdata;
     std::optional<Schedule> schedule;
+    bool internet = false;
+    std::optional<QStringList> users; ///< canonical; unset: the whole group
+    QStringList packages;
+    bool securityUpdates = false;
+    int idleMinutes = 0; ///< 0: it never stops by itself
 
     bool operator==(const InstanceOptions &) const = default;
 };
@@ -39,6 +45,8 @@ struct Instance : Item, RemovalPolicy, InstanceOptions {
     QString type;    ///< canonical instance builder
     QString runtime; ///< canonical
     QList<StorageMapping> storages; ///< one a storage; a later mapping of the same storage has replaced the earlier
+    QString home;      ///< as written; see addImpliedMounts()
+    QString mountRoot;
     QString availabilityZone;
     QString onFailure;
     QString teardownAfter;

@@ -152,6 +152,11 @@ const Kind &userKind()
                                      .doc = Say::tr("OpenSSH public keys, installed on the instances of a stock image."),
                                      .shorthand = publicKeyShorthand(),
                                      .synonyms = {u"ssh_keys"_s, u"ssh_key"_s, u"keys"_s, u"key"_s, u"authorized_keys"_s, u"ssh_authorized_keys"_s, u"ssh_public_key"_s}})
+            // Earlier versions ignored this key, so no value is an error here and it grants nothing by itself.
+            .custom({.name = u"admin"_s, .type = FieldType::Boolean, .defaultText = u"false"_s, .mayBeEncrypted = false, .effect = Effect::Identity,
+                     .doc = Say::tr("With `defaults: 2`, gives sudo and an account on every instance. Other projects list the `admins` of a group."),
+                     .synonyms = {u"sudo"_s, u"is_admin"_s, u"administrator"_s}},
+                    [](User &user, const yaml::Node &node, const Field &, schema::Binder &) { user.admin = node; })
             .add(&User::movedFrom, {.name = u"moved_from"_s, .type = FieldType::TextList, .effect = Effect::Identity,
                                     .doc = Say::tr("Earlier names. The account and its home are renamed, and keep their files.")})
             .add(&User::isServiceAccount, {.name = u"is_service_account"_s, .type = FieldType::Boolean, .defaultText = u"false"_s,

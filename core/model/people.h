@@ -40,6 +40,7 @@ struct User : Item {
     std::optional<int> uid;
     QStringList publicKeys;
     QStringList movedFrom;
+    yaml::Node admin; ///< only the implied group of a single-file project reads it
     bool isServiceAccount = false;
     bool isEnabled = true;
     std::optional<bool> managed;

@@ -114,6 +114,21 @@ const schema::Kind &singleFileKeysKind()
                   .doc = Say::tr("The VPC of `subnet_id`, unless it is the default VPC."),
                   .check = looksLike(u"vpc-[0-9a-z]+"_s, u"vpc-0a1b2c3d"_s),
                   .synonyms = {u"vpc"_s, u"vpc_id"_s}})
+            .add(&SingleFileKeys::state,
+                 {.name = u"state"_s,
+                  .type = schema::FieldType::Choice,
+                  .defaultText = u"local"_s,
+                  .choices = {u"local"_s, u"s3"_s},
+                  .mayBeEncrypted = false,
+                  .doc = Say::tr("Where the state is stored: in the directory `state`, or in a bucket that "
+                                 "`bootstrap` creates and a team can share."),
+                  .synonyms = {u"backend"_s, u"state_backend"_s}})
+            .add(&SingleFileKeys::stateBucket,
+                 {.name = u"state_bucket"_s,
+                  .mayBeEncrypted = false,
+                  .doc = Say::tr("The bucket of `state: s3`. By default it is named after the project, the "
+                                 "account and the region."),
+                  .check = looksLike(u"[a-z0-9][a-z0-9.-]{1,61}[a-z0-9]"_s, u"lab-state"_s)})
             .done();
     return kind;
 }

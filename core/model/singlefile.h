@@ -12,9 +12,12 @@ inline constexpr QLatin1StringView singleFile("csis.yaml");
 inline constexpr QLatin1StringView impliedFile("csis.implied.yaml");
 
 /// The newest set of implied values. A released set never changes; other values need a new number.
-inline constexpr int newestDefaults = 1;
+inline constexpr int newestDefaults = 2;
 
-/// The keys that only a single-file project has. All but `defaults` describe its implied runtime.
+/// Starts the name of an implied bucket until `account_id` is set. AWS lets nobody create such a bucket.
+inline constexpr QLatin1StringView placeholderBucketPrefix("amzn-s3-demo-");
+
+/// The keys that only a single-file project has. All but `defaults` describe its runtime and backend.
 struct SingleFileKeys
 {
     int defaults = 0;
@@ -24,6 +27,8 @@ struct SingleFileKeys
     QString network;
     QString subnetId;
     QString availabilityZone;
+    QString state;
+    QString stateBucket;
 };
 
 /// us-east-1 for us-east-1a; empty if `zone` is not the name of an availability zone or a local zone.

@@ -209,8 +209,8 @@ const Kind &storageKind()
                                         .doc = Say::tr("Bucket; by default the builder's, else the storage's name.")})
             .add(&Storage::lifecycle, {.name = u"lifecycle"_s, .type = FieldType::Any,
                                        .doc = Say::tr("When data changes storage class or expires. EFS: ia_days, archive_days. S3: transition_days, storage_class, expire_days, prefix.")})
-            .checked({.name = u"mount_targets"_s, .type = FieldType::Choice, .choices = {u"create"_s, u"existing"_s},
-                      .doc = Say::tr("EFS only. Whether to create mount targets. The default is existing with config.file_system_id, otherwise create.")})
+            .checked({.name = u"mount_targets"_s, .type = FieldType::Choice, .choices = {u"create"_s, u"existing"_s, u"attached"_s},
+                      .doc = Say::tr("EFS only. Whether to create mount targets. The default is existing with config.file_system_id, otherwise create. With attached, one is created in the instances' subnet, and only the instances that attach the storage can reach it.")})
             .checked({.name = u"mount_policy"_s, .type = FieldType::Choice, .defaultText = u"open"_s, .choices = {u"open"_s, u"access-points"_s},
                       .doc = Say::tr("EFS only. With access-points, clients must use TLS and an access point, and the iam_role of its group if that has one.")})
             .checked(unread(u"mount_point"_s, FieldType::Text))

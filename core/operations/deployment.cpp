@@ -40,12 +40,15 @@ QDateTime decodeTime(const QJsonValue &value)
 
 QJsonObject encodeInstance(const InstanceStatus &one)
 {
-    return {{u"name"_s, one.name},
+    QJsonObject object{{u"name"_s, one.name},
             {u"state"_s, one.state},
             {u"id"_s, one.id},
             {u"hostname"_s, one.hostname},
             {u"pending"_s, QJsonArray::fromStringList(one.pending)},
             {u"report"_s, one.report.toJson()}};
+    if (!one.stopReason.kind.isEmpty())
+        object.insert("stop_reason"_L1, one.stopReason.toJson());
+    return object;
 }
 
 QJsonObject encodeInstanceWithAddress(const InstanceStatus &one)
@@ -63,7 +66,8 @@ InstanceStatus decodeInstance(const QJsonValue &one)
             one["hostname"_L1].toString(),
             one["pending"_L1].toVariant().toStringList(),
             one["address"_L1].toString(),
-            meta::InstanceReport::fromJson(one["report"_L1].toObject())};
+            meta::InstanceReport::fromJson(one["report"_L1].toObject()),
+            StopReason::fromJson(one["stop_reason"_L1].toObject())};
 }
 
 QJsonObject encodeSnapshot(const SnapshotStatus &one)
@@ -110,6 +114,7 @@ QJsonObject toJson(const DeploymentStatus &status)
             {u"storages"_s, arrayOf(status.storages, encodeStorage)},
             {u"applied_elsewhere"_s, QJsonArray::fromStringList(status.appliedElsewhere)},
             {u"problems"_s, QJsonArray::fromStringList(status.problems)},
+            {u"warnings"_s, QJsonArray::fromStringList(status.warnings)},
             {u"read"_s, encodeTime(status.read)}};
 }
 
@@ -123,7 +128,8 @@ Result<DeploymentStatus> deploymentStatusFromJson(const QByteArray &json)
     return DeploymentStatus{listOf(object["instances"_L1], decodeInstance),
                             listOf(object["storages"_L1], decodeStorage),
                             object["applied_elsewhere"_L1].toVariant().toStringList(),
-                            object["problems"_L1].toVariant().toStringList(), read};
+                            object["problems"_L1].toVariant().toStringList(), read,
+                            object["warnings"_L1].toVariant().toStringList()};
 }
 
 } // namespace csis::operations

@@ -4,6 +4,7 @@
 
 #include "core/base/result.h"
 #include "core/meta/instancereport.h"
+#include "core/operations/stopreason.h"
 
 #include <QDateTime>
 #include <QJsonObject>
@@ -20,6 +21,7 @@ struct InstanceStatus
     QStringList pending; ///< as far as meta-state knows
     QString address;     ///< the IP address
     meta::InstanceReport report = {};
+    StopReason stopReason = {};
 
     bool operator==(const InstanceStatus &) const = default;
 };
@@ -60,6 +62,7 @@ struct DeploymentStatus
     QStringList appliedElsewhere;  ///< what other checkouts applied and this one lacks
     QStringList problems;          ///< why something is missing or unknown
     QDateTime read;
+    QStringList warnings = {}; ///< what could not be checked
 
     bool operator==(const DeploymentStatus &) const = default;
 };

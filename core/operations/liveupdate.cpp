@@ -47,7 +47,9 @@ LiveUpdate::LiveUpdate(Action action, const config::Configuration &configuration
     m_request.insert("declaration"_L1, normalized(declaration + mounts.text));
     m_request.insert("fetches"_L1, m_declared.fetchesAccounts);
     m_request.insert("grows_root"_L1, m_expected[root].size > 0);
-    m_request.insert("program"_L1, m_declared.fetchesAccounts ? aws::fetchingProgram : aws::offlineProgram);
+    m_request.insert("program"_L1, aws::completeProgram);
+    if (view.idleMinutes > 0 || view.securityUpdates)
+        m_request.insert("upkeep"_L1, aws::upkeepProgram);
     m_request.insert("launched"_L1, aws::textOf(aws::AccountList::fromLaunchScript(launchScript).entries()));
 }
 
@@ -83,6 +85,7 @@ LiveUpdate::Outcome LiveUpdate::outcome(const QString &output, const QDateTime &
     outcome.contents.hasReconciler = json.value("installed"_L1).toBool();
     readProblems(json, outcome);
     readAccounts(json, outcome);
+    readUpkeep(json.value("upkeep"_L1).toObject(), outcome);
     outcome.contents.fileSystems.clear();
     for (const auto &[name, expected] : m_expected.asKeyValueRange())
         readFileSystem(name, json.value("mounts"_L1)[expected.path], outcome);
@@ -160,6 +163,29 @@ void LiveUpdate::readAccounts(const QJsonObject &report, Outcome &outcome) const
     for (const QString &name : std::as_const(failed))
         accounts.insert(aws::oneLine(name), lifecycle::InstanceUpdates::unconfirmed(
                                                 m_known.accounts.value(name), accounts.value(name)));
+}
+
+void LiveUpdate::readUpkeep(QJsonObject upkeep, Outcome &outcome) const
+{
+    meta::InstanceContents &contents = outcome.contents;
+    contents.upkeep = upkeep.take("entries"_L1).toVariant().toStringList();
+    for (QString &entry : contents.upkeep)
+        entry = printable(entry);
+    for (QJsonValueRef part : upkeep) {
+        QJsonObject values = part.toObject();
+        for (QJsonValueRef value : values) {
+            if (value.isString())
+                value = printable(value.toString());
+        }
+        part = values;
+    }
+    contents.report.upkeep = meta::InstanceReport::fromJson(upkeep).upkeep;
+    // Until an update has delivered them, they are pending.
+    for (const QString &entry : m_declared.upkeep) {
+        const bool isExpected = m_action == Action::Update || m_known.upkeep.contains(entry);
+        if (isExpected && !contents.upkeep.contains(entry) && contents.report.problems.isEmpty())
+            contents.report.problems.append(tr("the entry `%1` is not in effect").arg(entry));
+    }
 }
 
 void LiveUpdate::readFileSystem(const QString &name, const QJsonValue &found, Outcome &outcome) const

@@ -47,6 +47,7 @@ private:
     Outcome simulated(const QDateTime &now) const;
     void readProblems(const QJsonObject &report, Outcome &outcome) const;
     void readAccounts(const QJsonObject &report, Outcome &outcome) const;
+    void readUpkeep(QJsonObject upkeep, Outcome &outcome) const;
     void readFileSystem(const QString &name, const QJsonValue &found, Outcome &outcome) const;
     QString printable(const QString &text) const;
 

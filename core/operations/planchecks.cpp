@@ -153,12 +153,41 @@ QList<gate::Block> PlanChecks::startBlocks() const
             before["instance_state"_L1].toString().startsWith("stop"_L1) &&
             before["instance_type"_L1] != change.after["instance_type"_L1])
             blocks.append({u"stopped"_s,
-                           tr("Instance '%1' is stopped, and changing its type would start "
-                              "it. Run `start %1` and apply again, "
-                              "or set its `machine_type` to %2.")
+                           tr("Instance '%1' has just stopped, and this plan would start it to change its "
+                              "type from %2. Apply again, and it stays stopped.")
                                .arg(declared.value(moduleCallOf(change.address)).name,
                                     before["instance_type"_L1].toString()),
                            change.address});
+    }
+    return blocks;
+}
+
+QList<gate::Block> PlanChecks::homeBlocks() const
+{
+    const QString rule = u"root-volume"_s;
+    const auto declared = itemsByAddress(aws::instancesKind, configuration.names(aws::instancesKind));
+    QList<gate::Block> blocks;
+    for (const gate::ResourceChange &change : plan.resources) {
+        const model::Instance *instance =
+            configuration.instance(declared.value(moduleCallOf(change.address)).name);
+        if (!instance || change.type != "aws_instance"_L1 || !change.destroys() ||
+            gate::isAllowed(allowed, change.address, rule))
+            continue;
+        const auto home = std::ranges::find(instance->storages, true, &model::StorageMapping::isHome);
+        if (home == instance->storages.end())
+            continue;
+        const meta::InstanceContents contents =
+            meta::Resources(meta).find(instance->kind, instance->name).contents;
+        const bool hasMoved = contents.report.time.isEmpty()
+                                  ? lifecycle::instancesMounting(meta, home->storage).contains(instance->name)
+                                  : contents.fileSystems.contains(home->storage);
+        if (!hasMoved)
+            blocks.append(gate::allowableBlock(
+                u"loss"_s,
+                tr("The homes of instance '%1' are not on '%2' yet, so the replacement would lose them. Run "
+                   "`replace %1 --cancel` and apply first. To go on without them, pass --allow-change %3=%4.")
+                    .arg(instance->name, home->storage, change.address, rule),
+                change.address, rule));
     }
     return blocks;
 }

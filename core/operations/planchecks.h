@@ -26,8 +26,11 @@ struct PlanChecks
     QList<gate::Block> policyTagBlocks() const;
     /// Blocks the deletion of a resource that has an item's address, but is not the one that was decided on.
     QList<gate::Block> otherResourceBlocks(const QList<lifecycle::RemovalDecision> &removals) const;
-    /// Blocks each change of type that would start a stopped instance, as the provider does.
+    /// Blocks each change of type that would start a stopped instance, as the provider does. A run
+    /// avoids that change unless the instance stopped in the meantime.
     QList<gate::Block> startBlocks() const;
+    /// Blocks the replacement of an instance whose homes have not moved to their storage yet.
+    QList<gate::Block> homeBlocks() const;
     /// The storages whose volumes the plan creates from no snapshot.
     QStringList emptyVolumes() const;
     /// Blocks attaching a volume that was expected to be new when the files were generated, and is not.

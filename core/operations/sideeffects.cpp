@@ -3,6 +3,7 @@
 #include "core/operations/sideeffects.h"
 
 #include "core/aws/addresses.h"
+#include "core/aws/instanceviews.h"
 #include "core/aws/storageviews.h"
 #include "core/lifecycle/intent.h"
 
@@ -63,6 +64,10 @@ public:
                 tr("Unmount %1 on instance %2 (%3), ending the processes that use it")
                     .arg(step.item.section(u':', 1), m_item, id));
             break;
+        case SetTypes:
+        case ReleaseAddresses:
+        case AssignAddresses:
+            return changeInPlace(step.kind, step.item);
         case UpdateInstances: // the caller lists these, because that needs the instances
             break;
         }
@@ -131,6 +136,51 @@ private:
         add(u"snapshot"_s, volume,
             tr("Take a final snapshot of the root volume of %1 (%2)").arg(m_item, volume));
         return {};
+    }
+
+    Result<void> changeInPlace(terraform::EffectKind kind, const QString &root)
+    {
+        for (const model::Instance &instance : m_configuration.instances) {
+            m_item = instance.name;
+            const gate::ResourceChange change = instanceChange();
+            if (instance.type != root || change.priorId().isEmpty() || change.destroys())
+                continue;
+            if (kind != terraform::EffectKind::SetTypes)
+                switchAddress(kind == terraform::EffectKind::AssignAddresses, instance, change);
+            else if (Result<void> listed = setType(instance, change); !listed)
+                return listed;
+        }
+        return {};
+    }
+
+    Result<void> setType(const model::Instance &instance, const gate::ResourceChange &change)
+    {
+        const QString type = aws::machineTypeOf(m_configuration, instance);
+        if (change.after["instance_type"_L1] == type)
+            return {};
+        if (change.before["instance_state"_L1] != "stopped"_L1)
+            return unsafe(tr("Instance '%1' is %2, so this plan cannot change its type. Apply again.")
+                              .arg(m_item, change.before["instance_state"_L1].toString()));
+        add(u"set-type"_s, change.priorId(),
+            tr("Change the type of instance %1 (%2) from %3 to %4. It stays stopped.")
+                .arg(m_item, change.priorId(), change.before["instance_type"_L1].toString(), type));
+        return {};
+    }
+
+    // An address is assigned after the apply sets the tag, and released before it removes the tag. Whatever
+    // fails in between, no instance has an address that its tags deny.
+    void switchAddress(bool assigns, const model::Instance &instance, const gate::ResourceChange &change)
+    {
+        const bool hadTag = change.before["tags"_L1][aws::internetTag].isString();
+        const bool lacksAddress = change.before["instance_state"_L1] == "running"_L1 &&
+                                  change.before["public_ip"_L1].toString().isEmpty();
+        if (assigns && instance.internet && (!hadTag || lacksAddress))
+            add(u"assign-address"_s, change.priorId(),
+                tr("Give instance %1 (%2) a public address").arg(m_item, change.priorId()));
+        if (!assigns && !instance.internet && hadTag)
+            add(u"release-address"_s, change.priorId(),
+                tr("Release the public address of instance %1 (%2), ending its connections to the internet")
+                    .arg(m_item, change.priorId()));
     }
 
     Result<void> checkImage() const

@@ -15,8 +15,8 @@ namespace csis::operations {
 struct SideEffect
 {
     QString step; ///< as the runner script names it: "final-snapshot:results"
-    QString kind; ///< "unmount", "stop", "snapshot", "empty", "delete-snapshot", "update", or "check",
-                  ///< which changes nothing
+    QString kind; ///< "unmount", "stop", "snapshot", "empty", "delete-snapshot", "update", "set-type",
+                  ///< "release-address", "assign-address", or "check", which changes nothing
     QString item;
     QString id;
     QString text;

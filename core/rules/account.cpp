@@ -219,6 +219,16 @@ void checkRoles(const Subject &subject, Findings &findings)
     });
 }
 
+void checkReadiness(const Subject &subject, Findings &findings)
+{
+    eachAccount(subject, [&](const model::AwsRuntime &runtime, const AccountFacts &facts) {
+        for (const live::Shortfall &shortfall : facts.readiness.shortfalls)
+            findings.add(runtime.ref(), u"region"_s, shortfall.message).severity = shortfall.isWarning ? Severity::Warning : Severity::Error;
+        for (const QString &what : facts.readiness.unchecked)
+            findings.add(runtime.ref(), u"region"_s, u"Not checked: %1"_s.arg(what)).severity = Severity::Info;
+    });
+}
+
 void judgeAnswers(const Subject &subject, Findings &findings)
 {
     eachRuntime(subject, [&](const model::AwsRuntime &runtime, const AccountFacts *answered) {
@@ -304,6 +314,10 @@ QList<Rule> accountRules()
          u"Every user of an instance can use its role, with or without sudo. `validate --account` looks for AWS's managed SSM policies "
          "that allow this. It does not evaluate your own policies."_s,
          u"Move the parameters that the instances need below `/csis/ROLE/`, then run `bootstrap`."_s},
+        {u"account.not-ready"_s, u"The account cannot take the instances yet"_s, Severity::Error, checkReadiness,
+         u"The state bucket, the roles and a route to Systems Manager must exist, the zone must offer each instance type, and the vCPU "
+         "quotas must have room. Checked by `validate --account`, and before an apply that launches or changes an instance."_s,
+         u"Run `bootstrap`, or do what the message says."_s, {}, {}, true},
         {u"account.unavailable"_s, u"The account could not be queried"_s, Severity::Warning, judgeAnswers,
          u"The affected checks were skipped. This does not mean that a resource is missing."_s,
          u"Renew the session, add the permission or restore the connection, then try again."_s},

@@ -19,6 +19,7 @@ QList<Rule> volumeRules();
 QList<Rule> moduleCopyRules();
 QList<Rule> operationRules();
 QList<Rule> machineTypeRules();
+QList<Rule> dailyUseRules();
 QList<Rule> pendingUpdateRules();
 QList<Rule> uidHistoryRules();
 QList<Rule> unusedKeyRules();

@@ -8,6 +8,7 @@
 #include "core/config/runtimes.h"
 #include "core/identity/accounts.h"
 #include "core/model/statelessbackend.h"
+#include "core/model/singlefile.h"
 #include "core/rules/areas.h"
 #include "core/rules/facts.h"
 #include "core/rules/findings.h"
@@ -51,8 +52,10 @@ void checkBucketNames(const Subject &subject, Findings &findings)
         for (const model::Storage *storage : owner.storages) {
             const bool own = !storage->bucketName.isEmpty();
             const QString &name = own ? storage->bucketName : builder->bucketName;
+            const bool isPlaceholder =
+                storage->placeOf(storage->node.find(u"bucket_name")).file == model::impliedFile;
             if (const QString problem = bucketNameProblem(name);
-                !problem.isEmpty() && !name.isEmpty() && !secrets::isMarker(name))
+                !problem.isEmpty() && !name.isEmpty() && !secrets::isMarker(name) && !isPlaceholder)
                 findings.add(own ? storage->ref() : builder->ref(), u"bucket_name"_s,
                              u"storage '%1': bucket name '%2' %3"_s.arg(storage->name, name, problem));
         }
@@ -256,7 +259,7 @@ void checkProfileNames(const Subject &subject, Findings &findings)
 void checkUserDataSize(const Subject &subject, Findings &findings)
 {
     // Generating every script would be slow, so only those that could be too large are generated.
-    const qsizetype fixedText = aws::reconcilerInstaller(true).size() + 2000;
+    const qsizetype fixedText = aws::reconcilerInstaller(aws::completeProgram).size() + 2000;
     constexpr qsizetype perItem = 100;
     const QByteArray variable = "\"user_data_base64\"";
     const bool canCompress = subject.moduleVariables.value(u"aws_instance"_s, variable).contains(variable);

@@ -58,7 +58,7 @@ const QList<Rule> &allRules()
         + releaseRules() + reportRules() + readingRules() + namingRules() + itemRules() + templateRules() + collectorRules() + silenceRules()
         + executableRules() + accountRules() + stockImageRules() + awsLimitRules() + volumeRules() + moduleCopyRules()
         + operationRules() + machineTypeRules() + pendingUpdateRules() + uidHistoryRules() + unusedKeyRules() + unbuiltRules() + statelessRules()
-        + singleFileRules() + projectRules() + mountRules() + regionRules() + publicKeyRules();
+        + singleFileRules() + projectRules() + mountRules() + regionRules() + publicKeyRules() + dailyUseRules();
     return rules;
 }
 

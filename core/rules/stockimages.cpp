@@ -1,11 +1,13 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
 // Every image needs an AMI, and first boot must be able to set up a stock image.
+#include "core/aws/efsoptions.h"
 #include "core/aws/firstboot.h"
 #include "core/aws/place.h"
 #include "core/config/runtimes.h"
 #include "core/identity/accounts.h"
 #include "core/lifecycle/bakeplan.h"
+#include "core/model/distributions.h"
 #include "core/packer/problems.h"
 #include "core/rules/areas.h"
 #include "core/rules/facts.h"
@@ -73,12 +75,14 @@ void checkStockKeys(const Subject &subject, Findings &findings)
             return;
         static const QRegularExpression id(u"^ami-[0-9a-f]{8}([0-9a-f]{9})?\\z"_s);
         const aws::StockImage stock = aws::readStockImage(node);
-        const int lookups =
+        const int lookups = int(node.entry(u"distribution") && node.entry(u"ssm_parameter")) +
             int(!stock.amiId.isEmpty()) + int(!stock.ssmParameter.isEmpty()) + int(!stock.name.isEmpty());
+        if (node.entry(u"distribution") && stock.distribution.isEmpty())
+            return; // the loader reports it
         if (lookups != 1 || stock.owner.isEmpty() != stock.name.isEmpty())
             findings.add(
                 item, node,
-                u"'%1': stock_image needs exactly one of `ami_id`, `ssm_parameter`, or `owner` with `name`"_s
+                u"'%1': stock_image needs exactly one of `distribution`, `ami_id`, `ssm_parameter`, or `owner` with `name`"_s
                     .arg(item.name));
         else if (!stock.amiId.isEmpty() && !id.match(stock.amiId).hasMatch())
             findings.add(
@@ -116,9 +120,14 @@ public:
                 image.ref(), u"source_image"_s,
                 u"image '%1': the launch script needs bash and systemd, which stock Alpine lacks; use another OS"_s
                     .arg(image.name));
-        if (!aws::packagesEfsHelper(os->type) && !stock->preinstalled.contains("efs"_L1)) {
+        if (const model::Distribution *named = model::distribution(stock->distribution);
+            named && named->osType != os->type)
+            report(image.ref(), u"source_image"_s,
+                   u"image '%1': %2 needs an OS builder of type %3, but '%4' has the type %5"_s.arg(
+                       image.name, named->name, named->osType, os->name, os->type));
+        if (aws::lacksEfsHelper(os->type, *stock)) {
             for (const model::Instance *instance : instances)
-                rejectShares(*instance, *os);
+                rejectShares(*instance, *os, image.group);
         }
         m_exampleAccount = runtime.accountId == "123456789012"_L1;
         rejectExampleKeys(terraform::settingsRef(), u"admin_public_keys"_s,
@@ -144,15 +153,19 @@ private:
             m_findings.add(item, key, message);
     }
 
-    void rejectShares(const model::Instance &instance, const model::OsBuilder &os)
+    // Plain NFS can mount a group's directory, but not an access point.
+    void rejectShares(const model::Instance &instance, const model::OsBuilder &os, const QString &group)
     {
         for (const model::StorageMapping &mapping : instance.storages) {
             const model::Storage *storage = m_subject.configuration.storage(mapping.storage);
-            if (storage && dynamic_cast<const model::EfsBuilder *>(m_subject.facts->of(*storage).builder))
+            if (!storage || !dynamic_cast<const model::EfsBuilder *>(m_subject.facts->of(*storage).builder))
+                continue;
+            const bool hasPolicy = aws::efsOptionsOf(*storage, false).requiresAccessPoints;
+            if (hasPolicy || (storage->publicRead && !storage->groups.contains(group)))
                 m_findings.add(
                     instance, mapping.node,
-                    u"instance '%1' cannot mount EFS storage '%2': %3 has no amazon-efs-utils package; use Amazon Linux, or an AMI that has it and `preinstalled: [efs]`"_s
-                        .arg(instance.name, storage->name, os.type));
+                    u"instance '%1' cannot mount EFS storage '%2': `%4` needs an access point, and %3 has no amazon-efs-utils package; use Amazon Linux, or an AMI that has it and `preinstalled: [efs]`"_s
+                        .arg(instance.name, storage->name, os.type, hasPolicy ? u"mount_policy"_s : u"public_read"_s));
         }
     }
 
@@ -250,11 +263,11 @@ QList<Rule> stockImageRules()
          u"Correct the key that the message names, then run `bake`."_s},
         {u"image.stock"_s, u"A stock image names one AMI"_s, Severity::Error, checkStockKeys,
          u"The lookup must be unambiguous. A name needs an owner because anyone can publish an AMI under any name."_s,
-         u"Set `ami_id`, or `ssm_parameter`, or both `owner` and `name`."_s,
+         u"Set `distribution`, or `ami_id`, or `ssm_parameter`, or both `owner` and `name`."_s,
          u"stock_image: {name: debian-13-amd64-*}"_s, u"stock_image: {owner: \"136693071363\", name: debian-13-amd64-*}"_s},
         {u"image.first-boot"_s, u"First boot can set up the stock image"_s, Severity::Error, checkFirstBoot,
          u"The launch script creates accounts and installs packages from the distribution. It cannot reuse a system "
-         "account's name, and only Amazon Linux packages the EFS mount helper."_s,
+         "account's name, and only Amazon Linux packages the EFS mount helper, which `mount_policy` and `public_read` need."_s,
          u"Rename the user or group, replace the key, or use an AMI that has the software and list it under `preinstalled`."_s},
     };
     // clang-format on

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
 #include "core/base/plainmessage.h"
+#include "core/aws/efsoptions.h"
 #include "core/rules/areas.h"
 #include "core/rules/facts.h"
 #include "core/rules/findings.h"
@@ -188,7 +189,9 @@ void judgeMountTargets(const Subject &subject, Findings &findings)
     QSet<QString> told;
     for (const Facts::Owner &owner : subject.facts->owners()) {
         const auto *builder = dynamic_cast<const model::EfsBuilder *>(owner.builder);
-        if (!builder || told.contains(builder->name))
+        const auto hasOwnTarget = [](const model::Storage *storage) { return aws::efsOptionsOf(*storage, false).admitsAttachedOnly; };
+        if (!builder || told.contains(builder->name) || (subject.configuration.defaultsVersion > 0 && owner.storages.empty())
+            || (!owner.storages.empty() && std::ranges::all_of(owner.storages, hasOwnTarget)))
             continue;
         const auto *runtime = subject.configuration.builderAs<model::AwsRuntime>(BuilderClass::Runtime, builder->runtime);
         if (!runtime)
@@ -203,7 +206,7 @@ void judgeMountTargets(const Subject &subject, Findings &findings)
         told.insert(builder->name);
         findings.add(builder->ref(), {},
                      u"storage builder '%1': its file systems get no mount target, so nothing can mount them; runtime '%2' "
-                     "needs a private subnet and `addl_security_groups:` under `networking:`"_s.arg(builder->name, runtime->name));
+                     "needs a private subnet and `addl_security_groups:` under `networking:`, or its storages `mount_targets: attached`"_s.arg(builder->name, runtime->name));
     }
 }
 

@@ -227,11 +227,11 @@ QList<SourcedStep> gatedSequence(const GatedRoot &root)
         steps.append(receiptCheck(root));
     using enum EffectKind;
     // Checks come first and deletions last, so that a failure leaves as much as possible.
-    appendEffects(root, {CheckDetached, Stop, RootSnapshot, Snapshot, FinalSnapshot, Empty, DeleteSnapshot}, steps);
+    appendEffects(root, {CheckDetached, SetTypes, ReleaseAddresses, Stop, RootSnapshot, Snapshot, FinalSnapshot, Empty, DeleteSnapshot}, steps);
     steps.append({toolStep(root, StepKind::Apply, u"apply"_s, {u"apply"_s, u"-input=false"_s, u"tfplan"_s},
                            say("Applies exactly the plan that passed the gate.")),
                   root.applySources + root.toolSources});
-    appendEffects(root, {Restore, UpdateInstances}, steps);
+    appendEffects(root, {Restore, AssignAddresses, UpdateInstances}, steps);
     for (SourcedStep step : root.afterApply) {
         step.sources += root.applySources;
         steps.append(step);

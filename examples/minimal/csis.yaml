@@ -1,9 +1,9 @@
-defaults: 1 # The rest is implied, including sudo for every user. See `cs-image-system explain`.
+defaults: 2 # The rest is implied: internet access, a home volume with backups, and more. See `cs-image-system explain`.
 id: minimal
 region: us-east-1
-config: {explicit_removal: true, final_snapshots: true} # Delete only on request, and keep a snapshot.
 users:
   - name: owner
+    admin: true
     public_keys: []
 storages:
   - name: data

@@ -73,6 +73,12 @@ variable "associate_public_ip_address" {
   nullable    = false
 }
 
+variable "shutdown_behavior" {
+  description = "What a shutdown from inside does: stop or terminate. Null: it stops, unless that was changed elsewhere."
+  type        = string
+  default     = null
+}
+
 variable "vpc_security_group_ids" {
   description = "Security groups the instance wears. Null: the VPC's default group."
   type        = list(string)

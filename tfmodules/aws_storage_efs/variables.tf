@@ -165,3 +165,16 @@ variable "backup" {
   default     = false
   nullable    = false
 }
+
+variable "default_subnet_zone" {
+  description = "A zone whose default subnet gets a mount target. Null: none."
+  type        = string
+  default     = null
+}
+
+variable "admit_own_group" {
+  description = "Whether members of the mount targets' own security group can mount the file system."
+  type        = bool
+  default     = false
+  nullable    = false
+}

@@ -91,11 +91,12 @@ EditSheet::Outcome deletion(const rules::VerdictPtr &verdict, const model::ItemR
     const config::Configuration &project = *verdict->loaded.configuration;
     const meta::MetaState records = lifecycle::withDeclaredMoves(project, verdict->meta);
     Result<QList<model::RemovalRequest>> requests;
-    if (lifecycle::deployedItems(records).contains(item))
-        requests =
-            lifecycle::requestRemoval(project, records, item).transform([](const model::RemovalRequest &one) {
-                return QList{one};
-            });
+    const model::Storage *home = config::impliedHomeOf(project, item);
+    for (const model::ItemRef &gone : home ? QList{item, home->ref()} : QList{item}) {
+        if (requests && lifecycle::deployedItems(records).contains(gone))
+            requests = lifecycle::requestRemoval(project, records, gone).transform(
+                [&](const model::RemovalRequest &one) { return *requests + QList{one}; });
+    }
     made.edits = requests.and_then([&](const QList<model::RemovalRequest> &list) {
         return config::deleteItem(verdict->loaded, item, made.text, mentions, referrers, list);
     });
@@ -112,11 +113,11 @@ EditSheet::Outcome deletion(const rules::VerdictPtr &verdict, const model::ItemR
         made.notes.append(ItemOperations::tr("References to it are kept and become errors."));
     made.notes += fallbackNotes(fallbacks, referrers);
     if (requests && !requests->isEmpty()) {
-        const model::RemovalRequest &request = requests->first();
+        for (const model::RemovalRequest &request : *requests)
         made.notes.append((request.keep
                                ? ItemOperations::tr("The next apply stops managing %1, which stays in AWS.")
                                : ItemOperations::tr("The next apply deletes %1. You review the plan first."))
-                              .arg(request.id));
+                              .arg(request.name == item.name ? request.id : u"%1 (%2)"_s.arg(request.id, request.name)));
         return made;
     }
     made.notes += recordNotes(

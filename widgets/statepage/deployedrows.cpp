@@ -40,6 +40,7 @@ QList<DeployedRow> deployedRows(const meta::MetaState &meta, const operations::D
         if (live != status.instances.end()) {
             addStatus(row, *live);
             row.pending = live->pending;
+            row.stopReason = live->stopReason.text();
             row.report.confirmed &= row.pending.isEmpty();
         }
     }

@@ -23,6 +23,7 @@ struct DeployedRow
         snapshots; ///< complete ones, newest first; unset if unknown
     bool archived = false;
     meta::InstanceReport report;
+    QString stopReason;
 
     bool isInstance() const { return type == QLatin1StringView("instance"); }
     bool isVolume() const { return type == QLatin1StringView("ebs"); }

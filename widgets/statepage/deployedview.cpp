@@ -277,6 +277,8 @@ void DeployedView::setStatus(const Result<operations::DeploymentStatus> &status)
             Error, tr("Cannot read the status: %1").arg(firstSentences(status.error().message.split(u'\n'))));
     else if (!status->problems.isEmpty())
         m_problems->showMessage(Warning, firstSentences(status->problems), remedies);
+    else if (!status->warnings.isEmpty())
+        m_problems->showMessage(Warning, firstSentences(status->warnings));
     else
         m_problems->dismiss();
     if (m_status.appliedElsewhere.isEmpty())
@@ -301,8 +303,11 @@ void DeployedView::refreshRows()
 void DeployedView::refreshReport()
 {
     const QList<DeployedRow> rows = selectedRows();
-    const QString text =
-        rows.size() == 1 && rows.first().isInstance() ? rows.first().report.lines().join(u'\n') : QString();
+    QStringList lines;
+    if (rows.size() == 1 && rows.first().isInstance())
+        lines << rows.first().stopReason << rows.first().report.lines();
+    lines.removeAll(QString());
+    const QString text = lines.join(u'\n');
     m_report->setVisible(!text.isEmpty());
     if (m_report->toPlainText() != text)
         m_report->setPlainText(text);

@@ -7,6 +7,7 @@
 #include "core/rules/rules.h"
 #include "workers/cloud/lookups.h"
 #include "workers/cloud/obstacles.h"
+#include "workers/cloud/readinesscheck.h"
 #include "workers/cloud/say.h"
 #include "workers/files/atomic.h"
 
@@ -38,7 +39,10 @@ Result<QString> keptFile(const model::AwsRuntime &runtime, const aws::BootstrapI
         user = std::move(*read);
     }
     const QString endpoint = AwsConnection({{}, withProfileSettings(runtime, environment)}, runtime.region).urlOf({.service = u"ec2"_s}).value_or(QString());
-    const QString whose = QStringList{runtime.region, profile, keyId + environment.value(u"AWS_ROLE_ARN"_s), user.digest, endpoint, needs.subnet,
+    QStringList launches = needs.stateBuckets + needs.serviceRoles.keys();
+    for (const aws::InstanceNeeds &instance : needs.instances)
+        launches.append(instance.machineType + (instance.internet ? u'+' : u'-'));
+    const QString whose = QStringList{launches.join(u' '), runtime.region, profile, keyId + environment.value(u"AWS_ROLE_ARN"_s), user.digest, endpoint, needs.subnet,
                                       needs.usesEfs ? u"efs"_s : QString(), (needs.interfaceEndpoints + needs.instanceProfiles.keys()).join(u' ')}.join(u'\n');
     const QString base =
         folder.isEmpty() ? QStandardPaths::writableLocation(QStandardPaths::GenericCacheLocation) + u"/csis-studio/accounts"_s : folder;
@@ -135,6 +139,7 @@ live::AccountFacts askAccount(const model::AwsRuntime &runtime, const QProcessEn
     if (!stop.stop_requested() && live::presenceOf(facts.subnets, located.subnet) == live::Presence::There) {
         facts.networkObstacles = networkObstacles(client, located);
         facts.roleObstacles = roleObstacles(client, needs);
+        facts.readiness = checkReadiness(client, located);
     }
     return facts;
 }
@@ -178,7 +183,7 @@ live::AccountLook lookAtAccounts(const config::Configuration &configuration, con
             facts = askAccount(*runtime, environment, own, stop, needs);
             // What cannot be kept is asked again, no more.
             const auto isClear = [](const Result<QList<live::Obstacle>> &obstacles) { return obstacles && obstacles->isEmpty(); };
-            if (facts->isComplete() && isClear(facts->networkObstacles) && isClear(facts->roleObstacles)) {
+            if (facts->isComplete() && isClear(facts->networkObstacles) && isClear(facts->roleObstacles) && facts->readiness.shortfalls.isEmpty()) {
                 static_cast<void>(files::replaceFile(path, live::encodeFacts(*facts), {.root = {}, .mode = ownerOnly}));
                 dropOld(QFileInfo(path).path(), own.oldest);
             }

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/cloud/bootstrapsurvey.h"
 
+#include "core/aws/instanceviews.h"
 #include "core/aws/projecttag.h"
 #include "workers/cloud/say.h"
 
@@ -13,46 +14,6 @@ using namespace Qt::StringLiterals;
 
 namespace csis::cloud {
 namespace {
-
-Result<void> dropExistingBuckets(const AwsClient &client, aws::BootstrapInputs &needs)
-{
-    for (const QString &bucket : std::exchange(needs.stateBuckets, {})) {
-        const auto found =
-            client.get(u"s3"_s, QString::fromLatin1(QUrl::toPercentEncoding(bucket)) + u"?location="_s);
-        if (!found && found.error().code == "NoSuchBucket"_L1)
-            needs.stateBuckets.append(bucket);
-        else if (!found)
-            return failure(found.error().id, tr("Cannot access the state bucket (%1). If another account "
-                                                "owns that name, choose a different one.")
-                                                 .arg(found.error().message));
-    }
-    return {};
-}
-
-Result<void> dropExistingProfiles(const AwsClient &client, aws::BootstrapInputs &needs)
-{
-    for (const QString &name : needs.instanceProfiles.keys()) {
-        const auto found =
-            client.ask({u"iam"_s, u"GetInstanceProfile"_s, {{u"InstanceProfileName"_s, name}}});
-        if (found)
-            needs.instanceProfiles.remove(name);
-        else if (found.error().code != "NoSuchEntity"_L1)
-            return std::unexpected(found.error());
-    }
-    return {};
-}
-
-Result<void> dropExistingServiceRoles(const AwsClient &client, aws::BootstrapInputs &needs)
-{
-    for (const QString &name : needs.serviceRoles.keys()) {
-        const Result<bool> exists = roleExists(client, name);
-        if (!exists)
-            return std::unexpected(exists.error());
-        if (*exists)
-            needs.serviceRoles.remove(name);
-    }
-    return {};
-}
 
 Result<void> dropExistingRoutes(const AwsClient &client, aws::BootstrapInputs &needs)
 {
@@ -87,7 +48,7 @@ Result<void> dropExistingRoutes(const AwsClient &client, aws::BootstrapInputs &n
             tr("This project uses endpoints that it did not create: %1. If their owner removes them, "
                "run bootstrap again.")
                 .arg(reused.join(u", "_s)));
-    needs.notes.append(tr("Instances in %1 have no internet access. Amazon Linux installs packages through "
+    needs.notes.append(tr("Instances in %1 have no internet access without `internet: true`. Amazon Linux installs packages through "
                           "the S3 endpoint; other distributions need a NAT gateway.")
                            .arg(needs.subnet));
     if (!needs.interfaceEndpoints.isEmpty())
@@ -207,6 +168,65 @@ Result<QString> s3EndpointWarning(const AwsClient &client, const SubnetNetwork &
               "connections "
               "to S3 will break, and bucket policies that allow their public addresses will no longer match.")
         .arg(table, others.join(u", "_s));
+}
+
+Result<void> dropExistingBuckets(const AwsClient &client, aws::BootstrapInputs &needs)
+{
+    for (const QString &bucket : std::exchange(needs.stateBuckets, {})) {
+        const auto found =
+            client.get(u"s3"_s, QString::fromLatin1(QUrl::toPercentEncoding(bucket)) + u"?location="_s);
+        if (!found && found.error().code == "NoSuchBucket"_L1)
+            needs.stateBuckets.append(bucket);
+        else if (!found)
+            return failure(found.error().id, tr("Cannot access the state bucket (%1). If another account "
+                                                "owns that name, choose a different one.")
+                                                 .arg(found.error().message));
+    }
+    return {};
+}
+
+Result<void> dropExistingProfiles(const AwsClient &client, aws::BootstrapInputs &needs)
+{
+    for (const QString &name : needs.instanceProfiles.keys()) {
+        const auto found =
+            client.ask({u"iam"_s, u"GetInstanceProfile"_s, {{u"InstanceProfileName"_s, name}}});
+        if (found)
+            needs.instanceProfiles.remove(name);
+        else if (found.error().code != "NoSuchEntity"_L1)
+            return std::unexpected(found.error());
+    }
+    return {};
+}
+
+Result<void> dropExistingServiceRoles(const AwsClient &client, aws::BootstrapInputs &needs)
+{
+    for (const QString &name : needs.serviceRoles.keys()) {
+        const Result<bool> exists = roleExists(client, name);
+        if (!exists)
+            return std::unexpected(exists.error());
+        if (*exists)
+            needs.serviceRoles.remove(name);
+    }
+    return {};
+}
+
+Result<QStringList> usersOfEndpoints(const AwsClient &client, const QString &subnet)
+{
+    return vpcOfSubnet(client, subnet)
+        .and_then([&](const QString &vpc) {
+            return describe(client, u"DescribeInstances"_s, "reservationSet"_L1, ec2Filters({{u"vpc-id"_s, vpc}}));
+        })
+        .transform([](const QList<live::Element> &reservations) {
+            QStringList ids;
+            for (const live::Element &reservation : reservations) {
+                for (const live::Element &instance : reservation["instancesSet"_L1].children) {
+                    if (instance["instanceState"_L1]["name"_L1].text != "terminated"_L1 &&
+                        !instance["tagSet"_L1].tags().contains(aws::internetTag))
+                        ids.append(instance["instanceId"_L1].text);
+                }
+            }
+            return ids;
+        });
 }
 
 Result<bool> roleExists(const AwsClient &client, const QString &name)

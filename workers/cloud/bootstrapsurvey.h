@@ -24,6 +24,14 @@ Result<aws::BootstrapInputs> findKept(const AwsClient &client, const aws::Bootst
 /// The ID of the security group that bootstrap creates, or an empty string if it does not exist.
 Result<QString> findClientGroup(const AwsClient &client, const aws::BootstrapInputs &inputs);
 
+// Each removes from `needs` what exists already.
+Result<void> dropExistingBuckets(const AwsClient &client, aws::BootstrapInputs &needs);
+Result<void> dropExistingProfiles(const AwsClient &client, aws::BootstrapInputs &needs);
+Result<void> dropExistingServiceRoles(const AwsClient &client, aws::BootstrapInputs &needs);
+
+/// The instances in the subnet's VPC that do not have `internet`.
+Result<QStringList> usersOfEndpoints(const AwsClient &client, const QString &subnet);
+
 Result<bool> roleExists(const AwsClient &client, const QString &name);
 
 } // namespace csis::cloud

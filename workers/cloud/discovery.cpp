@@ -87,11 +87,18 @@ Result<live::StarterValues> discoverAccount(const QString &profile, const QStrin
         selectVpc(*client, vpc).and_then([&](const QString &id) { return selectSubnets(*client, id); });
     if (!subnets)
         return std::unexpected(subnets.error());
+    const auto tables = describe(*client, u"DescribeRouteTables"_s, "routeTableSet"_L1,
+                                 ec2Filters({{u"vpc-id"_s, subnets->first().vpc}}));
+    if (!tables)
+        return std::unexpected(tables.error());
+    const Egress egress = routesOf(*tables, subnets->first().id).egress;
     return live::StarterValues{.profile = profile,
                                .account = caller->account,
                                .region = runtime.region,
                                .subnets = *subnets,
-                               .isDefaultVpc = vpc.isEmpty()};
+                               .isDefaultVpc = vpc.isEmpty(),
+                               .hasInternetGateway = egress == Egress::InternetGateway,
+                               .hasNatGateway = egress == Egress::Nat};
 }
 
 } // namespace csis::cloud

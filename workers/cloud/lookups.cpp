@@ -74,8 +74,13 @@ Result<Ami> findAmi(const AwsClient &client, const aws::StockImage &stock)
     const live::Element newest = std::ranges::max(*images, {}, [](const live::Element &image) {
         return std::pair(image["creationDate"_L1].text, image["name"_L1].text);
     });
+    int rootSize = 0;
+    for (const live::Element &device : newest["blockDeviceMapping"_L1].children) {
+        if (device["deviceName"_L1].text == newest["rootDeviceName"_L1].text)
+            rootSize = device["ebs"_L1]["volumeSize"_L1].text.toInt();
+    }
     return Ami{newest["imageId"_L1].text, newest["name"_L1].text, newest["imageOwnerId"_L1].text,
-               newest["architecture"_L1].text};
+               newest["architecture"_L1].text, rootSize};
 }
 
 SubnetRoutes routesOf(const QList<live::Element> &tables, const QString &subnet)

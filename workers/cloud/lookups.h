@@ -23,6 +23,7 @@ struct Ami
     QString name;
     QString owner;
     QString architecture = {};
+    int rootSize = 0; ///< in GiB; 0 if it is not known
 };
 
 /// The newest available AMI that matches. Errors: "image.not-found" and those of AwsClient.

@@ -172,8 +172,7 @@ operations::DeploymentStatus queryDeployment(const TreeOptions &options)
     status.instances = instances.instances;
     status.problems = instances.problems;
     StorageQuery(*tree, status).run();
-    for (const QString &problem : scheduledWorkProblems(*tree))
-        status.problems.append(u"status: "_s + problem);
+    checkScheduledWork(*tree, status);
     const BackendComparison backends = compareWithBackends(*tree, options);
     status.appliedElsewhere = backends.missed;
     status.problems += backends.problems;

@@ -4,6 +4,7 @@
 
 #include "core/aws/instanceroot.h"
 #include "core/lifecycle/bakeplan.h"
+#include "core/model/instancekeys.h"
 #include "workers/cloud/accounts.h"
 #include "workers/cloud/lookups.h"
 #include "workers/files/system.h"
@@ -100,6 +101,8 @@ private:
                                   build.raw.set(u"name"_s, ami.name);
                               if (!ami.architecture.isEmpty())
                                   build.raw.set(u"architecture"_s, ami.architecture);
+                              if (ami.rootSize > 0)
+                                  build.raw.set(u"root_size"_s, ami.rootSize);
                               lineage.append(build);
                               const QString file(meta::file::lineage);
                               return operations::RecordChange{
@@ -130,6 +133,18 @@ Result<const model::AwsRuntime *> selectImageRuntime(const config::Configuration
     return runtime;
 }
 
+// EC2 would reject the launch only after the storages have been created.
+Result<void> checkRootSize(const meta::MetaState &meta, const model::Instance &instance, const QString &runtime)
+{
+    const int needed = aws::amiRootSize(meta, instance.image, runtime);
+    if (instance.rootVolumeSize.value_or(needed) >= needed || meta.launchParams.value(instance.name).launched)
+        return {};
+    return failure(u"image.root-size"_s, tr("The AMI of instance '%1' needs a root volume of %2 GiB. Raise its "
+                                            "`root_volume_size`, or remove that key.")
+                                             .arg(instance.name)
+                                             .arg(needed));
+}
+
 } // namespace
 
 Result<void> resolveStockImages(LoadedTree &tree, const QString &scope,
@@ -152,6 +167,10 @@ Result<void> resolveStockImages(LoadedTree &tree, const QString &scope,
             if (resolved.exit != 0)
                 return failure(u"image.unresolved"_s, resolved.err.join(u'\n'));
             std::ranges::for_each(resolved.out, report);
+        }
+        for (const model::Instance *instance : owner.instances) {
+            if (Result<void> fits = checkRootSize(tree.meta, *instance, runtime->name); !fits)
+                return fits;
         }
     }
     return {};
@@ -235,7 +254,11 @@ CommandAnswer scheduleReplacement(const TreeOptions &options, const QString &nam
                 meta::requestReplacement(pins, tree.meta, instance->name, pin);
             pins.upgrades.append(lifecycle::historyEntry(
                 {u"instance"_s, instance->name, cancel ? u"keep"_s : u"replace"_s, pin, pin}, occasion.run));
-            const QString line = cancel ? tr("Instance %1 will not be replaced.")
+            const bool keepsHomes = std::ranges::contains(instance->storages, model::homeMountPoint,
+                                                          &model::StorageMapping::mountPoint);
+            const QString line = cancel       ? tr("Instance %1 will not be replaced.")
+                                 : keepsHomes ? tr("The next apply replaces instance %1. Its homes and "
+                                                   "storages are kept; its root volume is not.")
                                         : tr("The next apply replaces instance %1. Its storages are kept; "
                                              "its root volume, including home directories, is not.");
             return operations::RecordChange{{{QString(meta::file::pins), meta::encodePins(pins)}},

@@ -46,6 +46,16 @@ Result<void> reboot(const FoundInstance &found, const cloud::Progress &)
     return cloud::rebootInstance(found.access.client, found.machine.id);
 }
 
+// Without the console, the reason is only less exact.
+operations::StopReason stopReasonOf(const FoundInstance &found)
+{
+    const auto reason = operations::StopReason::of(found.machine);
+    if (reason.kind != "shutdown"_L1)
+        return reason;
+    return operations::StopReason::of(
+        found.machine, cloud::consoleOutputOf(found.access.client, found.machine.id).value_or(QString()));
+}
+
 /// What differs between the actions.
 struct PowerChange
 {
@@ -115,6 +125,7 @@ operations::StatusReport instanceStatus(const LoadedTree &tree, const QStringLis
             if (contents.instance == found->machine.id)
                 shown = contents.report;
             shown.confirmed &= !pending.contains(declared);
+            report.instances.last().stopReason = stopReasonOf(*found);
         } else if (found.error().id == "machine.not-launched"_L1) {
             report.instances.append({name, u"not-launched"_s, {}, {}, {}, {}});
         } else {

@@ -80,7 +80,7 @@ Result<void> addFailedPolicies(QStringList &problems, const cloud::AwsClient &cl
 
 } // namespace
 
-QStringList scheduledWorkProblems(const LoadedTree &tree)
+void checkScheduledWork(const LoadedTree &tree, operations::DeploymentStatus &status)
 {
     QStringList problems;
     const QMap<QString, ScheduledWork> byRuntime = scheduledWorkByRuntime(tree);
@@ -100,10 +100,11 @@ QStringList scheduledWorkProblems(const LoadedTree &tree)
             const Result<void> roles = addMissingRoles(problems, *client, work);
             checked = checked ? roles : checked;
         }
-        if (!checked)
-            problems.append(tr("Cannot check the backups and schedules: %1").arg(checked.error().message));
+        if (!checked) // a policy of an earlier version does not allow these requests
+            status.warnings.append(tr("Cannot check the backups and schedules: %1").arg(checked.error().message));
     }
-    return problems;
+    for (const QString &problem : std::as_const(problems))
+        status.problems.append(u"status: "_s + problem);
 }
 
 } // namespace csis::runs

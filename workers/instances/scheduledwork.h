@@ -2,12 +2,13 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/operations/deployment.h"
 #include "workers/runs/tree.h"
 
 namespace csis::runs {
 
-/// A sentence for each reason why AWS does not carry out an applied backup or schedule: a missing role, or a
-/// policy in error. What could not be checked gets a sentence too.
-QStringList scheduledWorkProblems(const LoadedTree &tree);
+/// Adds a problem for each reason why AWS does not carry out an applied backup or schedule: a missing role, or a
+/// policy in error. What could not be checked is a warning.
+void checkScheduledWork(const LoadedTree &tree, operations::DeploymentStatus &status);
 
 } // namespace csis::runs

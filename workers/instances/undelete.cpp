@@ -4,6 +4,8 @@
 
 #include "core/aws/addresses.h"
 #include "core/aws/removalrecords.h"
+#include "core/base/names.h"
+#include "core/config/impliedvalues.h"
 #include "core/config/itemdeletion.h"
 #include "core/lifecycle/moves.h"
 #include "core/operations/recordedentry.h"
@@ -32,8 +34,16 @@ public:
 
     Result<void> withdrawRequest()
     {
-        return config::withdrawRequests(draft(config::settingsFileOf(m_tree.loaded(), u"removed"_s)),
-                                        aws::resourceId(m_tree.meta, m_item));
+        config::FileDraft &file = draft(config::settingsFileOf(m_tree.loaded(), u"removed"_s));
+        Result<void> status = config::withdrawRequests(file, aws::resourceId(m_tree.meta, m_item));
+        // The entry of an instance brings its implied home volume back.
+        const bool impliesHomes = m_item.kind == aws::instancesKind && m_tree.configuration->defaultsVersion > 0;
+        for (const yaml::Node &home : impliesHomes ? config::impliedHomes(file.root()) : QList<yaml::Node>()) {
+            const model::ItemRef storage{aws::storagesKind, home.find(u"name").text()};
+            if (status && !m_tree.configuration->item(storage) && lifecycle::isRecorded(m_tree.meta, storage))
+                status = config::withdrawRequests(file, aws::resourceId(m_tree.meta, storage));
+        }
+        return status;
     }
 
     Result<void> declare()
@@ -95,7 +105,7 @@ private:
         for (const model::Instance &instance : m_tree.configuration->instances) {
             const meta::LaunchParameters launch = m_tree.meta.launchParams.value(instance.name);
             const auto mount = std::ranges::find(launch.mounts, m_item.name, &meta::LaunchMount::storage);
-            if (!launch.launched || mount == launch.mounts.end())
+            if (!launch.launched || mount == launch.mounts.end() || safeName(instance.home) == m_item.name)
                 continue;
             config::FileDraft &file = draft(instance.file);
             const yaml::Path list = config::entryPath(file.root(), instance.ref())

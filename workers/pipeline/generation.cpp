@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
+#include "workers/pipeline/preflight.h"
 #include "workers/pipeline/generation.h"
 
 #include "core/lifecycle/bakeplan.h"
@@ -43,6 +44,7 @@ QString executableName(const config::Configuration &configuration, const QString
 bool Generation::prepare()
 {
     lifecycle::RunOptions options = m_run.options();
+    options.stoppedTypes = typesOfStoppedInstances(m_run);
     Result<RecordStore> store = m_run.takeRecords();
     if (!store)
         return m_run.fail(store.error().message);

@@ -48,10 +48,14 @@ QString ProjectRoot::reasonToSkip(const PlannedStep &step) const
                        isInitialized(step.process, {request.root, request.project()})
                    ? tr("already initialized")
                    : QString();
-    if (step.kind == StepKind::Transition &&
-        step.process.arguments.contains(effectName(terraform::EffectKind::UpdateInstances)) &&
-        !std::ranges::contains(m_gate.sideEffects, u"update"_s, &events::SideEffect::kind))
+    const auto isUnneeded = [&](terraform::EffectKind effect, const QString &listed) {
+        return step.kind == StepKind::Transition && step.process.arguments.contains(effectName(effect)) &&
+               !std::ranges::contains(m_gate.sideEffects, listed, &events::SideEffect::kind);
+    };
+    if (isUnneeded(terraform::EffectKind::UpdateInstances, u"update"_s))
         return tr("no running instance needs an update");
+    if (isUnneeded(terraform::EffectKind::AssignAddresses, u"assign-address"_s))
+        return tr("no instance lacks its address");
     // The first apply creates the state, which other root modules read.
     return meta::appliedRoots(m_context.tree.meta).contains(name()) ? RootRun::reasonToSkip(step) : QString();
 }
@@ -139,7 +143,7 @@ QList<gate::Block> ProjectRoot::reviewPlan()
     else if (hasChanges() && !m_recorder.backend().isShared())
         blocks = checks().policyTagBlocks();
     blocks += checks().otherResourceBlocks(m_context.removals) + checks().startBlocks() +
-              checks().formatBlocks() + missingRoleBlocks(m_context.inputsOf(m_root), m_gatedPlan.resources);
+              checks().formatBlocks() + checks().homeBlocks() + missingRoleBlocks(m_context.inputsOf(m_root), m_gatedPlan.resources);
     for (gate::Block &block : blocks) {
         block.message = m_context.conceal(block.message);
         block.address = m_context.conceal(block.address);

@@ -10,6 +10,7 @@
 #include "workers/instances/images.h"
 #include "workers/instances/statequery.h"
 #include "workers/pipeline/buildlifecycles.h"
+#include "workers/pipeline/preflight.h"
 #include "workers/pipeline/removalreview.h"
 #include "workers/pipeline/restorecheck.h"
 #include "workers/pipeline/rootscheduler.h"
@@ -156,7 +157,7 @@ bool ProjectRun::connectTarget()
         return recordMoves(m_run);
     // This emission only names the root modules. The one that is written follows the recovery.
     m_run.emission = lifecycle::emitTree(*m_run.emitted, m_run.tree.meta, m_run.options());
-    if (!checkProject(m_run) || !checkAccounts(m_run))
+    if (!checkProject(m_run) || !checkAccounts(m_run) || !checkReadiness(m_run))
         return false;
     openBackends();
     if (!recoverApplies(m_run))

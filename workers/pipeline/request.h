@@ -31,6 +31,7 @@ struct RunRequest : events::RunSettings {
     int allowRemovals = 0;
     bool upgradeProviders = false;
     bool waitsForReports = true; ///< of new instances
+    bool skipsReadiness = false;
     bool redeploy = false;
     bool asksForNames = false; ///< a deletion can be confirmed by typing a name
     bool isShutdown = false;   ///< the run of `destroy`

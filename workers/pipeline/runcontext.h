@@ -41,6 +41,7 @@ struct RunContext : RunSession
     QMap<QString, lifecycle::SharedRecords> sharedRecords; ///< as the backends had them at the start
     QMap<model::ItemRef, QString> proofs;
     QList<lifecycle::RemovalDecision> removals;
+    bool needsBootstrap = false; ///< that is why the run was blocked
 
     bool blockFor(const lifecycle::Block &reason);
     /// Whether the run includes the lifecycle of a storage or an instance.

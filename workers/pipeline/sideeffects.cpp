@@ -11,6 +11,7 @@
 #include "core/meta/resources.h"
 #include "core/operations/sideeffects.h"
 #include "workers/cloud/accounts.h"
+#include "workers/cloud/instancechanges.h"
 #include "workers/cloud/lookups.h"
 #include "workers/files/atomic.h"
 #include "workers/files/system.h"
@@ -167,7 +168,8 @@ private:
                                                    {m_runtime.name},
                                                    m_request.tree.overlays,
                                                    m_request.applyRuntime,
-                                                   updatesInstances || step.kind == EffectKind::Restore});
+                                                   updatesInstances || step.kind == EffectKind::Restore ||
+                                                       step.kind == EffectKind::AssignAddresses});
         if (!check.allowed)
             return failure(u"side-effect.ungated"_s, check.text);
         const Result<QString> account = verifyAccount(m_tree, m_runtime, {m_request.root}, m_environment);
@@ -181,9 +183,13 @@ private:
                 instances.insert(effect["item"_L1].toString(), effect["id"_L1].toString());
             return updater().perform(*client, instances);
         }
-        const QJsonValue &effect = effects.first();
-        m_progress(effect["text"_L1].toString());
-        return act(*client, step.kind, effect["id"_L1].toString(), *account);
+        for (const QJsonValue &effect : std::as_const(effects)) {
+            m_item = effect["item"_L1].toString();
+            m_progress(effect["text"_L1].toString());
+            if (Result<void> done = act(*client, step.kind, effect["id"_L1].toString(), *account); !done)
+                return done;
+        }
+        return {};
     }
 
     Result<void> act(const cloud::AwsClient &client, EffectKind kind, const QString &id,
@@ -208,6 +214,13 @@ private:
             });
         case DeleteSnapshot:
             return cloud::deleteSnapshot(client, id).and_then([this] { return recordSnapshot({}); });
+        case SetTypes:
+            if (const model::Instance *instance = m_tree.configuration->instance(m_item))
+                return cloud::setInstanceType(client, id, aws::machineTypeOf(*m_tree.configuration, *instance));
+            break;
+        case ReleaseAddresses:
+        case AssignAddresses:
+            return cloud::setPublicAddress(client, id, kind == AssignAddresses);
         case UpdateInstances:
         case Unmount:
         case CheckImage:

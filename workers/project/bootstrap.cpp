@@ -7,6 +7,7 @@
 #include "core/base/text.h"
 #include "core/config/fileeditor.h"
 #include "core/lifecycle/projectchanges.h"
+#include "core/model/singlefile.h"
 #include "workers/cloud/accounts.h"
 #include "workers/cloud/bootstrapresources.h"
 #include "workers/cloud/bootstrapsurvey.h"
@@ -18,6 +19,7 @@
 #include "workers/files/system.h"
 #include "workers/files/treetemplate.h"
 #include "workers/process/aside.h"
+#include "workers/project/projectedits.h"
 #include "workers/runs/accountcheck.h"
 #include "workers/runs/rootrun.h"
 #include "workers/runs/say.h"
@@ -88,9 +90,9 @@ public:
                 tr("Cannot lock %1. Another bootstrap is running, or the directory is not writable.")
                     .arg(m_folder));
         const Result<bool> changes =
-            (m_request.remove ? m_managed : *inputs).isEmpty()
+            (m_request.remove ? m_managed : *inputs).isEmpty() && !inputs->dropsEndpoints
                 ? false
-                : generate(*inputs).and_then([&] { return runRoot(inputs->account); });
+                : generate(*inputs).and_then([&] { return runRoot(*inputs); });
         if (!changes)
             return std::unexpected(changes.error());
         if (m_request.remove)
@@ -168,10 +170,28 @@ private:
             messages.append(tr("If your own DNS points to the endpoints, use --no-endpoints."));
         if (!messages.isEmpty())
             return failure(u"bootstrap.network"_s, messages.join(u'\n'));
-        return cloud::findMissing(m_client, *all).transform([&](aws::BootstrapInputs missing) {
+        return cloud::findMissing(m_client, *all).and_then([&](aws::BootstrapInputs missing) {
             aws::keepManaged(missing, *all, m_state);
             reviewRoles(missing, *all);
-            return missing;
+            return dropUnusedEndpoints(missing).transform([&] { return missing; });
+        });
+    }
+
+    Result<void> dropUnusedEndpoints(aws::BootstrapInputs &planned) const
+    {
+        if (planned.interfaceEndpoints.isEmpty() || m_runtime.sessionMechanism.isEmpty() ||
+            !aws::interfaceEndpointsOf(*m_tree.configuration, m_runtime).isEmpty())
+            return {};
+        return cloud::usersOfEndpoints(m_client, planned.subnet).transform([&](const QStringList &users) {
+            planned.dropsEndpoints = users.isEmpty();
+            if (!users.isEmpty()) {
+                planned.notes.append(tr("The endpoints are kept, because these instances have no `internet` "
+                                        "yet and may use them: %1.")
+                                         .arg(users.join(u", "_s)));
+                return;
+            }
+            planned.interfaceEndpoints.clear();
+            planned.s3RouteTables.clear();
         });
     }
 
@@ -281,15 +301,15 @@ private:
     }
 
     /// Returns whether the plan changes anything.
-    Result<bool> runRoot(const QString &account) const
+    Result<bool> runRoot(const aws::BootstrapInputs &inputs) const
     {
         RootSteps steps(u"bootstrap"_s, m_runtime.name);
         for (const terraform::SourcedStep &one :
-             aws::bootstrapSteps(*m_tree.configuration, m_runtime, !m_request.planOnly, m_request.remove))
+             aws::bootstrapSteps(*m_tree.configuration, m_runtime, !m_request.planOnly, m_request.remove, inputs.dropsEndpoints))
             steps.steps.append(steps.describe(one.step, stepCommand(one.step, m_folder, m_environment)));
         BootstrapRoot root(m_session, steps, [&] {
             return checkUnedited(m_tree, m_request.tree.overlays, m_runtime.name).and_then([&] {
-                return checkAccount(account);
+                return checkAccount(inputs.account);
             });
         });
         root.announce();
@@ -369,6 +389,33 @@ private:
     QString m_removedGroup;
 };
 
+// The key stays only if the bootstrap succeeds, so that declining one for the wrong account leaves no trace.
+CommandAnswer bootstrapWithAccountId(const BootstrapRequest &request, RunSession &session, const LoadedTree &tree,
+                                     const model::AwsRuntime &runtime)
+{
+    const auto caller = cloud::askIdentity(runtime, QProcessEnvironment::systemEnvironment());
+    if (!caller)
+        return refusal(u"bootstrap: "_s + caller.error().message);
+    if (request.planOnly)
+        return refusal(tr("bootstrap: the project's buckets are named after its account. Add `account_id: "
+                          "\"%1\"` to csis.yaml, or run bootstrap without --plan, which adds it.")
+                           .arg(caller->account));
+    config::FileEditor file(model::singleFile, tree.texts.value(model::singleFile));
+    file.addAfter(u"region"_s, u"account_id"_s, caller->account);
+    std::optional<CommandAnswer> answer;
+    const Result<void> saved = file.result().and_then([&](const QByteArray &bytes) {
+        return saveFiles(tree, {{model::singleFile, bytes}}, [&] {
+            answer = bootstrapAccount(request, session);
+            return answer->exit == 0 ? Result<void>() : failure(u"bootstrap.run"_s, {});
+        });
+    });
+    if (!answer)
+        return refusal(u"bootstrap: "_s + saved.error().message);
+    if (saved)
+        answer->out.prepend(tr("Added `account_id` to csis.yaml, which names its buckets. Commit that."));
+    return *answer;
+}
+
 } // namespace
 
 CommandAnswer bootstrapAccount(const BootstrapRequest &request, RunSession &session)
@@ -391,6 +438,8 @@ CommandAnswer bootstrapAccount(const BootstrapRequest &request, RunSession &sess
         return refusal(tr("bootstrap: select an AWS runtime that has `networking` with --runtime"));
     if (const auto changes = lifecycle::projectChanges(configuration, tree->meta); !changes.isEmpty())
         return refusal(changes.first().block.message);
+    if (!request.remove && aws::bootstrapNeeds(configuration, *runtime).lacksAccountId)
+        return bootstrapWithAccountId(request, session, *tree, *runtime);
     session.id = runId(now);
     session.opened = configuration.opened;
     Result<RunFolder> folder = RunFolder::make(request.tree.root, session.id);

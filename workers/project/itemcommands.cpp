@@ -5,6 +5,7 @@
 #include "core/aws/addresses.h"
 #include "core/config/itemdeletion.h"
 #include "core/config/resourceedits.h"
+#include "core/config/singlefileloader.h"
 #include "core/lifecycle/intent.h"
 #include "core/lifecycle/moves.h"
 #include "core/lifecycle/removals.h"
@@ -53,6 +54,17 @@ Result<QList<model::RemovalRequest>> requestsFor(const LoadedTree &tree, const m
                 requests.append(request);
             return requests;
         });
+}
+
+// An implied home volume is removed with its instance.
+Result<QList<model::RemovalRequest>> requestsWithHome(const LoadedTree &tree, const model::ItemRef &item,
+                                                      const Removal &removal)
+{
+    const model::Storage *home = config::impliedHomeOf(*tree.configuration, item);
+    return requestsFor(tree, item, removal).and_then([&](const QList<model::RemovalRequest> &own) {
+        return (home ? requestsFor(tree, home->ref(), {.keep = removal.keep}) : QList<model::RemovalRequest>())
+            .transform([&](const QList<model::RemovalRequest> &more) { return own + more; });
+    });
 }
 
 } // namespace
@@ -104,7 +116,7 @@ CommandAnswer removeResource(const TreeOptions &options, const Removal &removal)
     const Result<model::ItemRef> item = itemToRemove(*tree, removal.item);
     if (!item)
         return {2, {}, {item.error().message}};
-    Result<QList<model::RemovalRequest>> requests = requestsFor(*tree, *item, removal);
+    Result<QList<model::RemovalRequest>> requests = requestsWithHome(*tree, *item, removal);
     if (!requests)
         return refusal(requests.error().message);
     const bool isDeployed = !requests->isEmpty();
@@ -124,7 +136,7 @@ CommandAnswer removeResource(const TreeOptions &options, const Removal &removal)
         LoadedTree sandbox = *tree;
         sandbox.meta = readRecords(options.root, tree->configuration, Target::Sandbox).state;
         *requests +=
-            requestsFor(sandbox, *item, {.keep = removal.keep}).value_or(QList<model::RemovalRequest>());
+            requestsWithHome(sandbox, *item, {.keep = removal.keep}).value_or(QList<model::RemovalRequest>());
     }
     if (const Result<void> kept = keepRemovedEntry(*tree, *item); !kept)
         return refusal(kept.error().message);
@@ -140,7 +152,7 @@ CommandAnswer removeResource(const TreeOptions &options, const Removal &removal)
     for (const model::RemovalRequest &request : *requests)
         answer.out.append((request.keep ? tr("The next apply stops managing %1, which stays in AWS.")
                                         : tr("The next apply deletes %1."))
-                              .arg(request.id));
+                              .arg(request.name == item->name ? request.id : u"%1 (%2)"_s.arg(request.id, request.name)));
     if (requests->isEmpty())
         answer.out.append(tr("Meta-state has no resource for it. If another checkout applied it, run `state "
                              "sync` and then this command again."));

@@ -104,6 +104,8 @@ Result<void> setStorageKeys(const LoadedTree &tree, const model::Storage &storag
 {
     if (keys.isEmpty())
         return {};
+    if (storage.file == model::impliedFile) // a home volume, which an entry of its name overrides
+        return appendStorageLike(tree, storage.name, storage.name, keys);
     const yaml::Path path = config::entryPath(tree.loaded(), storage);
     yaml::Source source{storage.file, tree.texts.value(storage.file)};
     for (const auto &[key, value] : keys) {

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/sandbox/seed.h"
 
+#include "core/aws/bootstraproot.h"
 #include "core/aws/place.h"
 #include "core/aws/stockimage.h"
 #include "core/base/names.h"
@@ -61,9 +62,23 @@ public:
             entry.insert(u"owner"_s, stock.owner.isEmpty() ? u"amazon"_s : stock.owner);
         if (!stock.amiId.isEmpty())
             entry.insert(u"id"_s, stock.amiId);
+        if (stock.description().contains("arm64"_L1))
+            entry.insert(u"architecture"_s, u"arm64"_s);
         if (!stock.ssmParameter.isEmpty())
             entry.insert(u"parameter"_s, stock.ssmParameter);
         add(u"images"_s, region + u'/' + stock.description(), entry);
+    }
+
+    // What `bootstrap` would create.
+    void prepared(const aws::BootstrapInputs &needs, const aws::RuntimeView &runtime)
+    {
+        for (const QString &name : needs.instanceProfiles.keys())
+            add(u"roles"_s, name, {{u"name"_s, name}});
+        const QString vpc = runtime.vpc == "default"_L1 ? QString() : runtime.vpc;
+        if (std::ranges::any_of(needs.instances, &aws::InstanceNeeds::internet))
+            add(u"gateways"_s, vpc, {{u"vpc"_s, vpc}, {u"region"_s, runtime.region}});
+        for (const QString &service : needs.interfaceEndpoints)
+            add(u"endpoints"_s, runtime.region + vpc + service, {{u"id"_s, service}, {u"vpc"_s, vpc}, {u"region"_s, runtime.region}});
     }
 
     void fileSystem(const QString &id, const QString &region) { add(u"file_systems"_s, id, {{u"id"_s, id}, {u"region"_s, region}}); }
@@ -119,6 +134,7 @@ QByteArray seedFor(const config::Configuration &configuration, const meta::MetaS
     const QList<const model::AwsRuntime *> all = config::awsRuntimes(configuration);
     for (const model::AwsRuntime *runtime : all) {
         seed.network(*runtime);
+        seed.prepared(aws::bootstrapNeeds(configuration, *runtime), aws::viewOf(*runtime));
         for (const model::Image &image : configuration.images) {
             if (const auto stock = aws::stockImageOf(configuration, image, runtime->name)) {
                 seed.stockImage(*stock, runtime->region);

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
-#include "workers/project/bootstrap.h"
+#include "app/cli/bootstraprun.h"
 #include "app/cli/commands/answers.h"
 #include "app/cli/console.h"
 #include "app/cli/runconsole.h"
@@ -9,21 +9,6 @@ using namespace Qt::StringLiterals;
 
 namespace csis::cli {
 namespace {
-
-/// Prints the question, which names the account.
-class BootstrapPrompt
-{
-public:
-    void take(const events::TargetChecked &target) { m_account = target.accounts.value(0); }
-    void take(const events::Ask &) const
-    {
-        complainRaw(tr("Apply this plan to account %1 in %2?").arg(m_account.account, m_account.region) +
-                    u" [y/N] "_s);
-    }
-
-private:
-    events::Account m_account;
-};
 
 class BootstrapCommand : public Command
 {
@@ -67,19 +52,7 @@ public:
                 return tell(global, runs::refusal(allowed.error().message));
             m_request.allowedChanges.append(*allowed);
         }
-        BootstrapPrompt prompt;
-        RunConsole console;
-        if (!console.open(m_events))
-            return 2;
-        console.answers.acceptShortAnswers();
-        if (!console.printsEvents())
-            console.events.add([&prompt](const events::Event &event) { events::deliver(event, prompt); });
-        runs::RunSession session{console.channels()};
-        console.onStop([&session] { session.stop(); });
-        runs::CommandAnswer answer = runs::bootstrapAccount(m_request, session);
-        if (console.printsEvents())
-            answer.err += std::exchange(answer.out, {});
-        return tell(global, answer);
+        return runBootstrap(m_request, global, m_events);
     }
 
 private:

@@ -6,6 +6,7 @@
 #include "app/cli/policyoutput.h"
 #include "core/aws/memberaccess.h"
 #include "core/aws/place.h"
+#include "core/aws/bootstraproot.h"
 #include "core/live/awstables.h"
 #include "core/model/statelessbackend.h"
 #include "workers/files/system.h"
@@ -51,6 +52,9 @@ public:
                                 : configuration.builder(Runtime, m_runtime));
         if (!runtime)
             return tell(global, runs::refusal(tr("iam-policy: select an AWS runtime with --runtime")));
+        if (aws::bootstrapNeeds(configuration, *runtime).lacksAccountId)
+            return tell(global, runs::refusal(tr("iam-policy: the project's buckets are named after its "
+                                                 "account. Add `account_id` to csis.yaml.")));
         const aws::PolicyScope scope =
             aws::policyScopeOf(configuration, *runtime, live::partitionOf(runtime->region));
         // An empty name, as from an unset shell variable, must not select the administrator's policy.

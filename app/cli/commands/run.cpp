@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
 #include "app/cli/commands/answers.h"
+#include "app/cli/bootstraprun.h"
 #include "app/cli/console.h"
 #include "app/cli/runconsole.h"
 #include "app/cli/terminalview.h"
@@ -54,6 +55,7 @@ struct RunArguments {
     bool noMove = false;
     bool upgradeProviders = false;
     bool noWait = false;
+    bool noReadinessCheck = false;
     bool sync = false;
     bool redeploy = false;
     bool speculative = false;
@@ -192,7 +194,7 @@ Result<void> prepareReviewFiles(const RunArguments &arguments, runs::RunRequest 
     });
 }
 
-int executeRun(const RunArguments &arguments, const GlobalOptions &global)
+int executeRun(const RunArguments &arguments, const GlobalOptions &global, bool &needsBootstrap)
 {
     const Clock::Instant started = files::SystemClock().now();
     runs::RunRequest request;
@@ -209,6 +211,7 @@ int executeRun(const RunArguments &arguments, const GlobalOptions &global)
     request.lockTimeoutSeconds = arguments.lockTimeoutSeconds;
     request.upgradeProviders = arguments.upgradeProviders;
     request.waitsForReports = !arguments.noWait;
+    request.skipsReadiness = arguments.noReadinessCheck;
     request.sync = arguments.sync;
     request.redeploy = arguments.redeploy;
     request.asksForNames = arguments.ask && arguments.events != u"-";
@@ -285,6 +288,7 @@ int executeRun(const RunArguments &arguments, const GlobalOptions &global)
         }
     }
     const int code = engine.emplace(request, std::move(*tree), started, channels).run();
+    needsBootstrap = engine->needsBootstrap();
 
     if (forPerson)
         return code;
@@ -360,6 +364,7 @@ public:
             return;
         if (a.kind != RunKind::Plan)
             options.flag("--no-wait", a.noWait, "Do not wait for the reports of new instances");
+        options.flag("--no-readiness-check", a.noReadinessCheck, "Do not check the account's roles, routes, zone and quotas first");
         options.list("--allow-change", a.allowChange, "ADDRESS=RULE: allow a change that this gate rule blocks");
         options.number("--lock-timeout", a.lockTimeoutSeconds, "Seconds to wait for another run's state lock (default: 120)", 0, 86400);
         options.flag("--redeploy", a.redeploy, "Create the resources again after `destroy`");
@@ -397,7 +402,17 @@ public:
         return contradiction(arguments);
     }
 
-    int execute(const GlobalOptions &global) override { return executeRun(withDefaults(global), global); }
+    int execute(const GlobalOptions &global) override
+    {
+        const RunArguments arguments = withDefaults(global);
+        bool needsBootstrap = false;
+        const int code = executeRun(arguments, global, needsBootstrap);
+        // A script's answers are meant for the root modules.
+        if (!needsBootstrap || !arguments.ask || !arguments.events.isEmpty() || global.json || !::isatty(STDIN_FILENO))
+            return code;
+        return offerBootstrap(global, arguments.onlyRuntime.isEmpty() ? arguments.applyRuntime : arguments.onlyRuntime)
+            ? executeRun(arguments, global, needsBootstrap) : code;
+    }
 
 private:
     static QStringList deployingLifecycles() { return {u"storage"_s, u"instance-image"_s}; }

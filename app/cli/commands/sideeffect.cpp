@@ -31,6 +31,9 @@ public:
                  step("root-snapshot", "Take the final snapshot of an instance's root volume"),
                  step("empty", "Delete all objects in a bucket"),
                  step("delete-snapshot", "Delete the snapshot of an archived storage"),
+                 step("set-types", "Change the types of a builder's stopped instances"),
+                 step("release-addresses", "Release the public addresses of a builder's instances"),
+                 step("assign-addresses", "Give a builder's instances their public addresses"),
                  step("update-instances",
                       "Update the accounts and file systems of a builder's running instances"),
                  step("restore", "Check a restored volume, and delete the snapshot that it came from")}};

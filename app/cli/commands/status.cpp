@@ -30,6 +30,8 @@ QStringList instanceTable(const QList<operations::InstanceStatus> &instances, bo
         if (one.id.isEmpty())
             continue;
         lines.append(QString());
+        if (const QString reason = one.stopReason.text(); !reason.isEmpty())
+            lines.append(one.name + u": "_s + reason);
         for (const QString &line : one.report.lines())
             lines.append(one.name + u": "_s + line);
     }
@@ -58,7 +60,7 @@ QStringList deploymentLines(const operations::DeploymentStatus &status)
         lines << tr("Applied from another checkout (pull, or run `state sync`):");
     for (const QString &change : status.appliedElsewhere)
         lines << u"  "_s + change;
-    lines << tr("Read at %1.").arg(status.read.toString(Qt::ISODate));
+    lines << status.warnings << tr("Read at %1.").arg(status.read.toString(Qt::ISODate));
     return lines;
 }
 

@@ -59,8 +59,7 @@ def update_instance(request: dict[str, Any]) -> list[dict[str, Any]]:
         state = reconcile()
     count = len(state.problems)
     with state.step("mount", "/home"):
-        if request.get("moves_homes"):
-            move_homes()
+        move_homes()
     with state.step("installation"):
         if request.get("upkeep"):
             install_upkeep(unpack(request["upkeep"]))

@@ -1,0 +1,260 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+// What the entries of a single file imply. Deployed projects depend on every value here, so none may change.
+#include "core/config/impliedentries.h"
+
+#include "core/base/names.h"
+#include "core/base/text.h"
+#include "core/model/instancekeys.h"
+#include "core/schema/scalars.h"
+#include "core/secrets/markers.h"
+#include "core/template/syntax.h"
+#include "core/yaml/derived.h"
+#include "core/yaml/edits.h"
+
+#include <QCryptographicHash>
+#include <QDir>
+#include <QRegularExpression>
+#include <QtEndian>
+
+#include <algorithm>
+
+using namespace Qt::StringLiterals;
+
+namespace csis::config {
+namespace {
+
+constexpr auto homeSuffix = "-home"_L1;
+
+// The entries of a list that have a usable name.
+QList<yaml::Node> namedEntries(const yaml::Node &list)
+{
+    QList<yaml::Node> entries = list.items();
+    entries.removeIf([](const yaml::Node &entry) {
+        const QString name = entry.find(u"name").text();
+        return safeName(name).isEmpty() || isReservedWord(name) || templates::isTemplate(name) ||
+               secrets::isMarker(name);
+    });
+    return entries;
+}
+
+std::optional<bool> booleanAt(const yaml::Node &entry, QStringView key)
+{
+    const QString text = entry.find(key).text();
+    return text == u'1' || text == u'0' ? text == u'1' : schema::booleanWord(text);
+}
+
+QString flowList(QStringList names)
+{
+    for (QString &name : names)
+        name = yaml::writeScalar(name, yaml::Style::Flow);
+    return u'[' + names.join(u", "_s) + u']';
+}
+
+// Files belong to IDs, so a user's ID must not depend on who else is listed, or in what order.
+quint32 impliedUid(const QString &name)
+{
+    constexpr quint32 first = 20000;
+    constexpr quint32 count = 40000;
+    const QByteArray digest = QCryptographicHash::hash(safeName(name).toUtf8(), QCryptographicHash::Sha256);
+    return first + (qFromBigEndian<quint32>(digest.constData()) % count);
+}
+
+// Empty unless the instance needs the arm64 variant of an implied image.
+QString armImageOf(const yaml::Node &instance)
+{
+    const yaml::Node image = instance.find(u"image");
+    const QString written = image.isMissing() ? u"linux"_s : safeName(image.text());
+    for (const auto &[name, source] : impliedImageSources()) {
+        if ((written == name || written == source) && model::isArmType(instance.find(u"machine_type").text()))
+            return name + armImageSuffix;
+    }
+    return {};
+}
+
+/// Writes the implied keys of each entry.
+class EntryWriter
+{
+public:
+    explicit EntryWriter(const ImpliedProject &project) : m_project(project)
+    {
+        for (const yaml::Node &storage : entries(u"storages"))
+            m_storages.insert(safeName(storage.find(u"name").text()));
+    }
+
+    QString text()
+    {
+        QString users;
+        QString storages;
+        QString instances;
+        for (const yaml::Node &user : entries(u"users"))
+            users += linesOf(user, userKeys(user));
+        for (const yaml::Node &storage : entries(u"storages"))
+            storages += linesOf(storage, storageKeys(storage));
+        for (const yaml::Node &instance : entries(u"instances"))
+            instances += instanceLines(instance);
+        return group() + section(u"users"_s, users) + section(u"storages"_s, storages + m_homes) +
+               section(u"instances"_s, instances);
+    }
+
+private:
+    QList<yaml::Node> entries(QStringView list) const { return namedEntries(m_project.written.find(list)); }
+
+    static QString section(const QString &list, const QString &lines)
+    {
+        return lines.isEmpty() ? lines : u"\n%1:\n%2"_s.arg(list, lines);
+    }
+
+    static QString entryLines(const QString &name, const QString &keys)
+    {
+        return keys.isEmpty() ? keys : u"  - name: %1\n%2"_s.arg(yaml::writeScalar(name), keys);
+    }
+
+    static QString linesOf(const yaml::Node &entry, const ImpliedKeys &keys, const QString &more = {})
+    {
+        return entryLines(entry.find(u"name").text(), more + missingKeys(entry, keys, u"    "_s));
+    }
+
+    QString group() const
+    {
+        QStringList admins;
+        QStringList members;
+        for (const yaml::Node &user : entries(u"users")) {
+            const bool isAdmin = m_project.version < 2 || booleanAt(user, u"admin").value_or(false);
+            (isAdmin ? admins : members).append(user.find(u"name").text());
+        }
+        return u"\ngroups:\n  - name: team\n    is_root: true\n    gid: 5001\n    admins: %1\n%2"_s.arg(
+            flowList(admins), members.isEmpty() ? QString() : u"    members: %1\n"_s.arg(flowList(members)));
+    }
+
+    static ImpliedKeys userKeys(const yaml::Node &user)
+    {
+        const QString name = user.find(u"name").text();
+        return {{u"uid"_s, QString::number(impliedUid(name))},
+                {u"first_name"_s, yaml::writeScalar(name)},
+                {u"last_name"_s, u"\"-\""_s}};
+    }
+
+    ImpliedKeys storageKeys(const yaml::Node &storage) const
+    {
+        const QString name = safeName(storage.find(u"name").text());
+        const QString type = m_project.version < 2 ? QString() : safeName(storage.find(u"type").text());
+        ImpliedKeys keys{{u"groups"_s, u"[team]"_s}};
+        if (type == "efs"_L1)
+            return keys << std::pair(u"mount_targets"_s, u"attached"_s);
+        if (type == "s3"_L1)
+            return keys << std::pair(u"bucket_name"_s, m_project.bucketName(name));
+        if (storage.find(u"on_remove").text() != "retain"_L1)
+            keys.append({u"final_snapshot"_s, u"true"_s});
+        // By its name, so that its backups go on when its instance is removed.
+        if (m_project.version >= 2 && name.endsWith(homeSuffix))
+            keys.append({u"backup"_s, u"true"_s});
+        return keys;
+    }
+
+    QString instanceLines(const yaml::Node &instance)
+    {
+        ImpliedKeys keys{{u"image"_s, u"linux"_s}, {u"machine_type"_s, u"t3.micro"_s}};
+        if (m_project.version < 2)
+            return linesOf(instance, keys);
+        const QString arm = armImageOf(instance);
+        if (!arm.isEmpty())
+            keys.removeFirst();
+        // Whether a subnet of the user's own has an internet gateway is not known.
+        if (m_project.keys.subnetId.isEmpty())
+            keys.append({u"internet"_s, u"true"_s});
+        keys.append({u"mount_root"_s, u"/mnt"_s});
+        if (needsHome(instance))
+            keys.append({u"home"_s, yaml::writeScalar(homeOf(instance))});
+        return linesOf(instance, keys, arm.isEmpty() ? arm : u"    image: %1\n"_s.arg(arm));
+    }
+
+    static bool needsHome(const yaml::Node &instance)
+    {
+        return instance.find(u"home").isMissing() && !booleanAt(instance, u"ephemeral").value_or(false) &&
+               std::ranges::none_of(instance.find(u"storages").items(), [](const yaml::Node &mount) {
+                   return QDir::cleanPath(mount.find(u"mount_point").text()) == model::homeMountPoint;
+               });
+    }
+
+    // The home volume follows its instance through a rename, and shares its removal policy.
+    QString homeOf(const yaml::Node &instance)
+    {
+        QStringList names{safeName(instance.find(u"name").text()) + homeSuffix};
+        for (const yaml::Node &former : yaml::asList(instance.find(u"moved_from")))
+            names.append(safeName(former.text()) + homeSuffix);
+        for (const QString &name : std::as_const(names)) {
+            if (m_storages.contains(name))
+                return name;
+        }
+        ImpliedKeys keys{{u"groups"_s, u"[team]"_s}, {u"backup"_s, u"true"_s}};
+        keys.append(instance.find(u"on_remove").text() == "retain"_L1
+                        ? std::pair(u"on_remove"_s, u"retain"_s)
+                        : std::pair(u"final_snapshot"_s, u"true"_s));
+        if (booleanAt(instance, u"protect").value_or(false))
+            keys.append({u"protect"_s, u"true"_s});
+        if (names.size() > 1)
+            keys.append({u"moved_from"_s, flowList(names.sliced(1))});
+        if (!m_impliedHomes.contains(names.first())) // or else the instance is declared twice
+            m_homes += entryLines(names.first(), missingKeys({}, keys, u"    "_s));
+        m_impliedHomes.insert(names.first());
+        return names.first();
+    }
+
+    const ImpliedProject &m_project;
+    QSet<QString> m_storages; ///< the written ones
+    QSet<QString> m_impliedHomes;
+    QString m_homes;
+};
+
+} // namespace
+
+QString ImpliedProject::bucketName(const QString &suffix) const
+{
+    constexpr qsizetype longest = 63;
+    constexpr qsizetype digestLength = 6;
+    static const QRegularExpression separators(u"[^a-z0-9]+"_s);
+    const QString start = keys.accountId.isEmpty() ? QString(model::placeholderBucketPrefix + id)
+                                                   : QStringList{id, keys.accountId, keys.region}.join(u'-');
+    const QString whole = start + u'-' + suffix;
+    const QString name = whole.split(separators, Qt::SkipEmptyParts).join(u'-');
+    return name == whole && name.size() <= longest
+               ? name
+               : QString(name.left(longest - digestLength) + sha256Hex(whole.toUtf8()).left(digestLength));
+}
+
+QString missingKeys(const yaml::Node &written, const ImpliedKeys &keys, const QString &indent)
+{
+    QString lines;
+    for (const auto &[key, value] : keys) {
+        if (written.find(key).isMissing())
+            lines += u"%1%2: %3\n"_s.arg(indent, key, value);
+    }
+    return lines;
+}
+
+const QList<std::pair<QString, QString>> &impliedImageSources()
+{
+    static const QList<std::pair<QString, QString>> images{{u"linux"_s, u"amazon-linux-2023"_s},
+                                                           {u"ubuntu-24.04"_s, u"ubuntu-24.04"_s},
+                                                           {u"debian-13"_s, u"debian-13"_s},
+                                                           {u"gpu"_s, u"gpu"_s}};
+    return images;
+}
+
+QStringList armImagesOf(const ImpliedProject &project)
+{
+    QStringList names;
+    for (const yaml::Node &instance : namedEntries(project.written.find(u"instances"))) {
+        const QString arm = armImageOf(instance);
+        names.append(arm.isEmpty() ? safeName(instance.find(u"image").text()) : arm);
+    }
+    return names;
+}
+
+QString impliedEntries(const ImpliedProject &project)
+{
+    return EntryWriter(project).text();
+}
+
+} // namespace csis::config

@@ -1,0 +1,34 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/model/singlefile.h"
+
+namespace csis::config {
+
+/// What the implied values of a single-file project are derived from.
+struct ImpliedProject
+{
+    yaml::Node written;
+    model::SingleFileKeys keys; ///< the valid ones
+    int version = 1;
+    QString id; ///< as it appears in the names of roles and buckets; a rename keeps it
+
+    QString bucketName(const QString &suffix) const;
+};
+
+using ImpliedKeys = QList<std::pair<QString, QString>>;
+/// A line of YAML for each key that `written` lacks.
+QString missingKeys(const yaml::Node &written, const ImpliedKeys &keys, const QString &indent);
+
+/// The names of the implied images from version 2 on, each with its distribution.
+const QList<std::pair<QString, QString>> &impliedImageSources();
+inline constexpr QLatin1StringView armImageSuffix("-arm64");
+/// The arm64 variants of those images that the instances need.
+QStringList armImagesOf(const ImpliedProject &project);
+
+/// The group, and the implied keys of users, storages and instances, as YAML. An instance's `image` is there
+/// even if it is written, when its arm64 variant takes its place.
+QString impliedEntries(const ImpliedProject &project);
+
+} // namespace csis::config

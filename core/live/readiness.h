@@ -1,0 +1,30 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <QStringList>
+
+namespace csis::live {
+
+/// Something that would make an apply fail halfway, or leave instances that nobody can reach.
+struct Shortfall
+{
+    enum class Kind { AccountId, StateBucket, Role, RouteToSsm, InternetGateway, Offering, Quota };
+
+    Kind kind = Kind::Role;
+    QString message;        ///< the cause and the fix
+    bool isWarning = false; ///< deployed instances suggest that it works anyway
+
+    bool needsBootstrap() const { return kind <= Kind::RouteToSsm; }
+    /// Without its state, no root module can even be planned.
+    bool stopsEveryPlan() const { return kind <= Kind::StateBucket; }
+};
+
+/// Whether an account can take a project's instances.
+struct Readiness
+{
+    QList<Shortfall> shortfalls;
+    QStringList unchecked; ///< what could not be read, and why; it blocks nothing
+};
+
+} // namespace csis::live

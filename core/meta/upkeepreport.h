@@ -1,0 +1,48 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/yaml/record.h"
+
+#include <QCoreApplication>
+#include <QJsonObject>
+#include <QStringList>
+
+#include <optional>
+
+namespace csis::meta {
+
+/// The part of an instance's report about idle stop and security updates.
+struct UpkeepReport
+{
+    struct Idle
+    {
+        int limit = 0;   ///< in minutes; 0 until the first check
+        int minutes = 0; ///< for which it has been idle
+        QString busy;    ///< what keeps it running; see reconciler/idle.py
+        QString hold;    ///< the end of the longest hold
+        QString error;   ///< of a check, which then counts as busy
+        friend bool operator==(const Idle &, const Idle &) = default;
+    };
+    struct Updates
+    {
+        QString time;  ///< of the last success
+        QString error; ///< of a later attempt
+        bool needsReboot = false;
+        friend bool operator==(const Updates &, const Updates &) = default;
+    };
+
+    std::optional<Idle> idle;
+    std::optional<Updates> updates;
+
+    QStringList lines() const;
+    /// Reads the keys `idle` and `updates`, as the instance sends them and as addTo() writes them.
+    static UpkeepReport decode(const yaml::Record &record);
+    void addTo(QJsonObject &report) const;
+
+    friend bool operator==(const UpkeepReport &, const UpkeepReport &) = default;
+
+    Q_DECLARE_TR_FUNCTIONS(csis::meta::UpkeepReport)
+};
+
+} // namespace csis::meta

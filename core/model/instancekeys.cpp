@@ -1,0 +1,180 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "core/model/instancekeys.h"
+
+#include "core/base/names.h"
+#include "core/model/describecommon.h"
+#include "core/schema/scalars.h"
+#include "core/schema/shorthand.h"
+#include "core/yaml/derived.h"
+
+#include <QDir>
+#include <QRegularExpression>
+
+using namespace Qt::StringLiterals;
+
+namespace csis::model {
+namespace {
+
+constexpr auto noneWord = "none"_L1;
+
+bool saysNone(const QString &text)
+{
+    return text.trimmed().toLower() == noneWord;
+}
+
+bool meansOff(const QString &text)
+{
+    return !schema::booleanWord(text).value_or(true) || text.trimmed().toLower() == "never"_L1;
+}
+
+schema::Expansion expandOff(const yaml::Node &scalar)
+{
+    return meansOff(scalar.text()) ? yaml::derivedScalar(scalar, noneWord) : yaml::Node();
+}
+
+schema::Expansion expandUpdates(const yaml::Node &scalar)
+{
+    return schema::booleanWord(scalar.text()).value_or(false) ? yaml::derivedScalar(scalar, u"security"_s)
+                                                              : expandOff(scalar);
+}
+
+// 0 if the text is not a duration.
+int minutesOf(const QString &text)
+{
+    static const QRegularExpression duration(
+        uR"(\A(?:(\d{1,3})\s*d(?:ays?)?)?\s*(?:(\d{1,4}(?:\.\d+)?)\s*h(?:ours?|rs?)?)?\s*(?:(\d{1,6})\s*m(?:in(?:ute)?s?)?)?\z)"_s);
+    const QRegularExpressionMatch match = duration.match(text.trimmed().toLower());
+    return (match.captured(1).toInt() * 24 * 60) + qRound(match.captured(2).toDouble() * 60) +
+           match.captured(3).toInt();
+}
+
+QString checkIdleStop(const QString &name, const QString &value)
+{
+    constexpr int shortest = 10;
+    constexpr int longest = 30 * 24 * 60;
+    if (saysNone(value) || (minutesOf(value) >= shortest && minutesOf(value) <= longest))
+        return {};
+    return Say::tr("instance '%1': idle_stop must be a time from 10m to 30d, such as 45m or 2h, but is '%2'")
+        .arg(name, value);
+}
+
+// apt takes a trailing `-` as a request to remove, and the reconciler takes a file extension as a download.
+QString checkPackage(const QString &name, const QString &value)
+{
+    static const QRegularExpression package(uR"(\A\w[\w.+-]{0,99}(?<!-|\.zip|\.deb|\.rpm)\z)"_s);
+    if (package.match(value).hasMatch())
+        return {};
+    return Say::tr("instance '%1': '%2' is not the name of one package. List each name by itself, without "
+                   "a version; use `userdata` for anything else.")
+        .arg(name, value);
+}
+
+QString checkMountRoot(const QString &name, const QString &value)
+{
+    return value.startsWith(u'/')
+               ? QString()
+               : Say::tr("instance '%1': mount_root must be an absolute path, such as /mnt").arg(name);
+}
+
+} // namespace
+
+void describeDailyUse(schema::Describe<Instance> &d)
+{
+    static const schema::Shorthand off{.expand = expandOff,
+                                       .doc = Say::tr("`none` or `false` turns it off."),
+                                       .words = {noneWord, u"false"_s}};
+    static const schema::Shorthand updates{.expand = expandUpdates,
+                                           .doc = Say::tr("`true` and `false` are accepted too."),
+                                           .words = {u"true"_s, u"false"_s}};
+    d.add(&Instance::mountRoot,
+          {.name = u"mount_root"_s,
+           .doc = Say::tr("A storage without a `mount_point` is mounted in this directory, under its name."),
+           .check = checkMountRoot})
+        .add(&Instance::home,
+             {.name = u"home"_s,
+              .type = FieldType::Reference,
+              .refersTo = u"storages"_s,
+              .doc = Say::tr("The storage that holds the home directories, so that they survive a "
+                             "replacement."),
+              .shorthand = &off,
+              .synonyms = {u"homes"_s, u"home_volume"_s}})
+        .custom({.name = u"users"_s,
+                 .type = FieldType::ReferenceList,
+                 .refersTo = u"users"_s,
+                 .doc = Say::tr("The members who get an account, besides the administrators. By default, "
+                                "the whole group."),
+                 .synonyms = {u"members"_s, u"owner"_s}},
+                [](Instance &instance, const yaml::Node &node, const Field &field, schema::Binder &binder) {
+                    binder.read(instance.users.emplace(), node, field);
+                })
+        .add(&Instance::internet,
+             {.name = u"internet"_s,
+              .type = FieldType::Boolean,
+              .defaultText = u"false"_s,
+              .mayBeEncrypted = false,
+              .doc = Say::tr("Gives it a public address for outbound traffic. No port is opened."),
+              .synonyms = {u"public_ip"_s, u"public_address"_s, u"associate_public_ip_address"_s}})
+        .add(&Instance::packages,
+             {.name = u"packages"_s,
+              .type = FieldType::TextList,
+              .mayBeEncrypted = false,
+              .doc = Say::tr("Packages of the distribution to install. None is ever uninstalled."),
+              .check = checkPackage,
+              .synonyms = {u"install"_s, u"software"_s}})
+        .custom({.name = u"updates"_s,
+                 .type = FieldType::Choice,
+                 .defaultText = noneWord,
+                 .choices = {noneWord, u"security"_s},
+                 .mayBeEncrypted = false,
+                 .doc = Say::tr("With security, it installs security updates after each start and daily. It "
+                                "never reboots for them."),
+                 .shorthand = &updates,
+                 .synonyms = {u"auto_update"_s, u"security_updates"_s}},
+                [](Instance &instance, const yaml::Node &node, const Field &field, schema::Binder &binder) {
+                    QString choice;
+                    binder.read(choice, node, field);
+                    instance.securityUpdates = choice == "security"_L1;
+                })
+        .custom({.name = u"idle_stop"_s,
+                 .mayBeEncrypted = false,
+                 .doc = Say::tr("It stops after this long without work, such as 45m or 2h."),
+                 .check = checkIdleStop,
+                 .shorthand = &off,
+                 .synonyms = {u"auto_stop"_s, u"autostop"_s, u"idle_timeout"_s, u"idle"_s}},
+                [](Instance &instance, const yaml::Node &node, const Field &field, schema::Binder &binder) {
+                    QString text;
+                    binder.read(text, node, field);
+                    instance.idleMinutes = minutesOf(text);
+                });
+}
+
+yaml::Node homeAttachment(const Instance &instance)
+{
+    const yaml::Node home = instance.node.find(u"home");
+    return yaml::derivedMapping(home, u"name"_s, home);
+}
+
+void addImpliedMounts(Instance &instance)
+{
+    // An emptied list must not open the instance to everyone.
+    if (!instance.users && instance.node.entry(u"users"))
+        instance.users.emplace();
+    for (StorageMapping &mount : instance.storages) {
+        if (!instance.mountRoot.isEmpty() && !mount.node.find(u"mount_point").isScalar())
+            mount.mountPoint = QDir::cleanPath(instance.mountRoot + u'/' + safeName(mount.storage));
+    }
+    if (!instance.home.isEmpty() && !saysNone(instance.home))
+        instance.storages.append({.storage = instance.home,
+                                  .mountPoint = homeMountPoint,
+                                  .node = homeAttachment(instance),
+                                  .isHome = true});
+}
+
+bool isArmType(const QString &machineType)
+{
+    static const QRegularExpression graviton(uR"(\A(a1\.|[a-z]+\d+g|p\d+e-gb))"_s);
+    return graviton.match(machineType).hasMatch();
+}
+
+} // namespace csis::model

@@ -1,0 +1,23 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/model/instances.h"
+#include "core/schema/describe.h"
+
+namespace csis::model {
+
+inline constexpr QLatin1StringView homeMountPoint{"/home"};
+
+/// `home`, `mount_root`, `users`, `internet`, `packages`, `updates` and `idle_stop`.
+void describeDailyUse(schema::Describe<Instance> &d);
+
+/// Applies `mount_root` and `home` to the attachments of an instance that has just been read.
+void addImpliedMounts(Instance &instance);
+/// What locates the attachment that `home` stands for.
+yaml::Node homeAttachment(const Instance &instance);
+
+/// Whether instances of this type need an arm64 image.
+bool isArmType(const QString &machineType);
+
+} // namespace csis::model

@@ -1,0 +1,209 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+// Keys of instances and users that would not have the effect that they promise.
+#include "core/aws/efsoptions.h"
+#include "core/aws/instanceroot.h"
+#include "core/cost/instancetypes.h"
+#include "core/model/distributions.h"
+#include "core/rules/areas.h"
+#include "core/rules/findings.h"
+#include "core/schema/scalars.h"
+
+#include <algorithm>
+
+using namespace Qt::StringLiterals;
+
+namespace csis::rules {
+namespace {
+
+// Views are made only for the instances that `selects` picks.
+void forEachView(const Subject &subject, const std::function<bool(const model::Instance &)> &selects,
+                 const std::function<void(const aws::InstanceView &, const model::AwsRuntime &)> &check)
+{
+    if (std::ranges::none_of(subject.configuration.instances, selects))
+        return;
+    const aws::Scope scope{.configuration = subject.configuration, .meta = subject.meta};
+    for (const aws::InstanceOwner &owner : aws::instanceOwners(subject.configuration)) {
+        const model::AwsRuntime *runtime = aws::runtimeOf(subject.configuration, *owner.builder);
+        if (!runtime)
+            continue;
+        aws::InstanceViews views(scope, *runtime);
+        for (const model::Instance *instance : owner.instances) {
+            if (selects(*instance) && subject.configuration.image(instance->image))
+                check(views.of(*instance), *runtime);
+        }
+    }
+}
+
+QString upkeepKeyOf(const model::InstanceOptions &instance)
+{
+    if (instance.idleMinutes > 0)
+        return u"idle_stop"_s;
+    if (instance.securityUpdates)
+        return u"updates"_s;
+    return instance.packages.isEmpty() || instance.ephemeral ? QString() : u"packages"_s;
+}
+
+void checkLiveUpdates(const Subject &subject, Findings &findings)
+{
+    forEachView(
+        subject, [](const model::Instance &instance) { return !upkeepKeyOf(instance).isEmpty(); },
+        [&](const aws::InstanceView &view, const model::AwsRuntime &) {
+            if (!view.isLive)
+                findings.add(
+                    view.ref(), upkeepKeyOf(view),
+                    (view.ephemeral
+                         ? u"instance '%1' is ephemeral, so it cannot have `%2`"_s
+                         : u"instance '%1': `%2` needs `config.live_updates: true` and `session_mechanism: ssm`"_s)
+                        .arg(view.name, upkeepKeyOf(view)));
+        });
+}
+
+void checkInstanceUsers(const Subject &subject, Findings &findings)
+{
+    forEachView(
+        subject, [](const model::Instance &instance) { return instance.users.has_value(); },
+        [&](const aws::InstanceView &view, const model::AwsRuntime &) {
+            if (!view.firstBoot || view.firstBoot->accounts.group.isEmpty()) {
+                findings.add(
+                    view.ref(), u"users"_s,
+                    u"instance '%1': `users` cannot limit accounts that this project does not manage; use a stock or baked image with a posix group, or remove the key"_s
+                        .arg(view.name));
+                return;
+            }
+            const model::Group &group = *subject.configuration.group(view.group);
+            for (const QString &name : view.users.value_or(QStringList())) {
+                if (subject.configuration.user(name) && !group.members.contains(name) &&
+                    !group.admins.contains(name) &&
+                    !std::ranges::contains(view.firstBoot->accounts.logins, name, &aws::Login::name))
+                    findings.add(view.ref(), u"users"_s,
+                                 u"instance '%1': user '%2' is not in its group; add them to the `members` of '%3'"_s
+                                     .arg(view.name, name, group.name));
+            }
+        });
+}
+
+void checkAdminKeys(const Subject &subject, Findings &findings)
+{
+    const int version = subject.configuration.defaultsVersion;
+    for (const model::User &user : subject.configuration.users) {
+        const QString text = user.admin.text();
+        if (user.admin.isMissing())
+            continue;
+        if (version >= 2 && !schema::booleanWord(text) && text != u'0' && text != u'1')
+            findings.add(user.ref(), u"admin"_s, u"user '%1': `admin` must be true or false"_s.arg(user.name));
+        else if (version < 2)
+            findings
+                .add(user.ref(), u"admin"_s,
+                     (version == 1
+                          ? u"user '%1': `admin` has no effect with `defaults: 1`, where everyone has sudo; run `upgrade-defaults`"_s
+                          : u"user '%1': `admin` has no effect in a project with separate files; list administrators under a group's `admins`"_s)
+                         .arg(user.name))
+                .severity = Severity::Warning;
+    }
+}
+
+// Nothing is known about other AMIs.
+bool lacksGpuDriver(const aws::StockImage &stock)
+{
+    return std::ranges::any_of(model::distributionNames(), [&](const QString &name) {
+        const model::Distribution &named = *model::distribution(name);
+        return !named.hasGpuDriver &&
+               (stock.ssmParameter == named.parameterFor(false) || stock.ssmParameter == named.parameterFor(true));
+    });
+}
+
+void checkGpuDrivers(const Subject &subject, Findings &findings)
+{
+    const config::Configuration &configuration = subject.configuration;
+    const auto hasGpu = [&](const model::Instance &instance) {
+        const cost::InstanceType *type = cost::instanceType(aws::machineTypeOf(configuration, instance));
+        return type && type->gpuModel.startsWith("NVIDIA"_L1);
+    };
+    forEachView(subject, hasGpu, [&](const aws::InstanceView &view, const model::AwsRuntime &runtime) {
+        const meta::BuildRecord *build = aws::newestBuild(subject.meta, view.image, runtime.name);
+        if (!view.firstBoot || !lacksGpuDriver(view.firstBoot->image) ||
+            (build && aws::originOf(*build) != "stock"_L1))
+            return;
+        const QString fix = configuration.defaultsVersion >= 2   ? u"set `image: gpu`"_s
+                            : configuration.defaultsVersion == 1 ? u"run `upgrade-defaults` and set `image: gpu`"_s
+                                                                 : u"use `stock_image: {distribution: gpu}`"_s;
+        findings.add(view.ref(), u"machine_type"_s,
+                     u"instance '%1': %2 has a GPU, but image '%3' has no driver for it; %4"_s.arg(
+                         view.name, view.machineType, view.image, fix));
+    });
+}
+
+// A default subnet has no NAT gateway, and only Amazon Linux gets its packages through the S3 endpoint.
+void checkRepositories(const Subject &subject, Findings &findings)
+{
+    const bool isSingleFile = subject.configuration.defaultsVersion > 0;
+    forEachView(
+        subject,
+        [&](const model::Instance &instance) {
+            return !instance.internet &&
+                   (isSingleFile || instance.securityUpdates || !instance.packages.isEmpty());
+        },
+        [&](const aws::InstanceView &view, const model::AwsRuntime &runtime) {
+            if (view.firstBoot && view.firstBoot->osType != "amazon"_L1 &&
+                aws::viewOf(runtime).subnet == "default"_L1)
+                findings.add(
+                    view.ref(), u"internet"_s,
+                    u"instance '%1' cannot install packages, because %2 needs the internet for that; set `internet: true`"_s
+                        .arg(view.name, view.firstBoot->osType));
+        });
+}
+
+void checkGroupCount(const Subject &subject, Findings &findings)
+{
+    constexpr qsizetype mostGroups = 5;
+    const auto joined = [&](const model::Instance &instance) {
+        return std::ranges::count_if(instance.storages, [&](const model::StorageMapping &mount) {
+            const model::Storage *storage = subject.configuration.storage(mount.storage);
+            return storage && aws::efsOptionsOf(*storage, false).admitsAttachedOnly;
+        });
+    };
+    forEachView(subject, joined, [&](const aws::InstanceView &view, const model::AwsRuntime &runtime) {
+        const aws::RuntimeView network = aws::viewOf(runtime);
+        const qsizetype count = 1 + network.additionalGroups.size() +
+                                std::ranges::count(view.mounts, true, &aws::MountView::joinsSecurityGroup);
+        if (count > mostGroups)
+            findings.add(
+                view.ref(), u"storages"_s,
+                u"instance '%1' needs %2 security groups, one of them for each file system, but AWS allows %3 by default; attach fewer file systems"_s
+                    .arg(view.name)
+                    .arg(count)
+                    .arg(mostGroups));
+    });
+}
+
+} // namespace
+
+QList<Rule> dailyUseRules()
+{
+    // clang-format off
+    return {
+        {u"instance.needs-live-updates"_s, u"Packages, updates or idle stop cannot reach an instance"_s, Severity::Error, checkLiveUpdates,
+         u"An apply delivers and confirms them through Systems Manager."_s,
+         u"Set `config.live_updates: true` and the runtime's `session_mechanism: ssm`, or remove the key."_s},
+        {u"instance.users"_s, u"An instance lists a user who cannot get an account"_s, Severity::Error, checkInstanceUsers,
+         u"`users` narrows the group of the instance's image. It cannot add anyone, or remove an account that another system creates."_s,
+         u"Add the user to that group, or remove the name."_s},
+        {u"user.admin"_s, u"`admin` is invalid or has no effect"_s, Severity::Error, checkAdminKeys,
+         u"Only a single-file project with `defaults: 2` reads it. Elsewhere this is a warning."_s,
+         u"Write true or false. With separate files, list the user under a group's `admins` instead."_s, {}, {}, true},
+        {u"instance.gpu-driver"_s, u"A GPU instance has an image without a driver"_s, Severity::Warning, checkGpuDrivers,
+         u"The GPU is billed, but programs silently use the CPU."_s,
+         u"Use the image `gpu`. If your `userdata` installs a driver, suppress the warning."_s,
+         u"machine_type: g5.xlarge"_s, u"machine_type: g5.xlarge\nimage: gpu"_s},
+        {u"instance.no-repositories"_s, u"An instance cannot reach its package repositories"_s, Severity::Warning, checkRepositories,
+         u"Mounting storages, `packages` and `updates` all install packages. In a default subnet, only Amazon Linux can do that without internet access."_s,
+         u"Set `internet: true`, or use Amazon Linux."_s},
+        {u"instance.security-group-count"_s, u"An instance has too many security groups"_s, Severity::Error, checkGroupCount,
+         u"Each file system with `mount_targets: attached` adds one, and the apply would fail after creating the file systems."_s,
+         u"Attach fewer file systems. If AWS has raised your quota, suppress the rule."_s},
+    };
+    // clang-format on
+}
+
+} // namespace csis::rules

@@ -1,0 +1,260 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "workers/cloud/readinesscheck.h"
+
+#include "core/aws/projecttag.h"
+#include "core/cost/instancetypes.h"
+#include "workers/cloud/bootstrapsurvey.h"
+#include "workers/cloud/lookups.h"
+#include "workers/cloud/say.h"
+
+#include <QJsonDocument>
+#include <QJsonObject>
+#include <QRegularExpression>
+
+#include <algorithm>
+
+using namespace Qt::StringLiterals;
+
+namespace csis::cloud {
+namespace {
+
+using ShortfallKind = live::Shortfall::Kind;
+
+// The quota of On-Demand vCPUs that a type counts against; empty for the rarer families.
+QString quotaCodeOf(const QString &type)
+{
+    static const QRegularExpression standard(uR"(\A([acdhimrtz]|im|is)\d)"_s);
+    static const QRegularExpression graphics(uR"(\A(g|gr|vt)\d)"_s);
+    static const QRegularExpression compute(uR"(\Ap\d)"_s);
+    if (standard.match(type).hasMatch())
+        return u"L-1216C47A"_s;
+    if (graphics.match(type).hasMatch())
+        return u"L-DB2E81BA"_s;
+    return compute.match(type).hasMatch() ? u"L-417A185B"_s : QString();
+}
+
+int cpusOf(const QString &type)
+{
+    const cost::InstanceType *known = cost::instanceType(type);
+    return known ? known->cpus : 0;
+}
+
+/// Each check adds shortfalls, or fails if AWS does not answer.
+class ReadinessCheck
+{
+public:
+    ReadinessCheck(const AwsClient &client, const aws::BootstrapInputs &needs)
+        : m_client(client), m_needs(needs)
+    {
+    }
+
+    live::Readiness run()
+    {
+        if (m_needs.lacksAccountId)
+            m_result.shortfalls.append(missingAccountId());
+        else
+            note(tr("the state bucket"), checkBuckets());
+        note(tr("the roles"), checkRoles());
+        if (m_needs.instances.isEmpty() || m_needs.subnet.isEmpty() ||
+            !note(tr("the instances, their routes and quotas"), readInstances()))
+            return m_result;
+        note(tr("the routes"), checkRoutes());
+        note(tr("the zone's instance types"), checkOfferings());
+        note(tr("the vCPU quotas"), checkQuotas());
+        return m_result;
+    }
+
+private:
+    bool note(const QString &what, const Result<void> &checked)
+    {
+        if (!checked)
+            m_result.unchecked.append(u"%1 (%2)"_s.arg(what, checked.error().message));
+        return checked.has_value();
+    }
+
+    void add(ShortfallKind kind, const QString &message, bool isWarning = false)
+    {
+        m_result.shortfalls.append({kind, message, isWarning});
+    }
+
+    Result<void> checkBuckets()
+    {
+        aws::BootstrapInputs missing = m_needs;
+        return dropExistingBuckets(m_client, missing).transform([&] {
+            for (const QString &bucket : std::as_const(missing.stateBuckets))
+                add(ShortfallKind::StateBucket,
+                    tr("The state bucket %1 does not exist. For a new project, run `cs-image-system bootstrap`. "
+                       "Otherwise check its name and the account.")
+                        .arg(bucket));
+        });
+    }
+
+    Result<void> checkRoles()
+    {
+        aws::BootstrapInputs missing = m_needs;
+        missing.instanceProfiles.removeIf([this](const auto &profile) {
+            return !std::ranges::contains(m_needs.instances, profile.key(), &aws::InstanceNeeds::profile);
+        });
+        return dropExistingProfiles(m_client, missing)
+            .and_then([&] { return dropExistingServiceRoles(m_client, missing); })
+            .transform([&] {
+                if (const QStringList names = missing.instanceProfiles.keys() + missing.serviceRoles.keys();
+                    !names.isEmpty())
+                    add(ShortfallKind::Role, tr("These roles do not exist: %1. Run `cs-image-system bootstrap`.")
+                                                 .arg(names.join(u", "_s)));
+            });
+    }
+
+    Result<void> readInstances()
+    {
+        return m_client.machinesNamed({}).transform([this](QList<live::Machine> machines) {
+            machines.removeIf([](const live::Machine &one) {
+                return one.state == "terminated"_L1 || one.state == "shutting-down"_L1;
+            });
+            for (const aws::InstanceNeeds &instance : m_needs.instances) {
+                const auto existing = std::ranges::find_if(machines, [&](const live::Machine &one) {
+                    const QString project = one.tags.value(aws::projectTag);
+                    return instance.names.contains(one.name()) &&
+                           (project.isEmpty() || m_needs.projectTags.contains(project));
+                });
+                m_isDeployed |= existing != machines.end();
+                if (existing != machines.end() && typeOf(*existing) == instance.machineType)
+                    continue;
+                m_changed.append(instance);
+                // A stopped instance stays stopped, and a running one gives up its old type.
+                if (existing == machines.end() || usesQuota(*existing))
+                    m_wanted[quotaCodeOf(instance.machineType)] += cpusOf(instance.machineType);
+                if (existing != machines.end())
+                    machines.erase(existing);
+            }
+            for (const live::Machine &one : std::as_const(machines))
+                m_used[quotaCodeOf(typeOf(one))] += usesQuota(one) ? cpusOf(typeOf(one)) : 0;
+        });
+    }
+
+    static QString typeOf(const live::Machine &one) { return one.settings.value(u"machine_type"_s); }
+    static bool usesQuota(const live::Machine &one) { return !one.state.startsWith("stop"_L1) && !one.isSpot; }
+
+    QString namesOf(bool internet) const
+    {
+        QStringList names;
+        for (const aws::InstanceNeeds &instance : m_needs.instances) {
+            if (instance.internet == internet)
+                names.append(instance.names.first());
+        }
+        return names.join(u", "_s);
+    }
+
+    Result<void> checkRoutes()
+    {
+        return networkOfSubnet(m_client, m_needs.subnet).transform([this](const SubnetNetwork &network) {
+            const Egress egress = network.routes.egress;
+            if (!namesOf(true).isEmpty() && egress != Egress::InternetGateway)
+                add(ShortfallKind::InternetGateway,
+                    tr("Subnet %1 has no route to an internet gateway, so a public address is of no use to %2. "
+                       "Choose another subnet, or set `internet: false`.")
+                        .arg(m_needs.subnet, namesOf(true)));
+            QStringList missing = m_needs.interfaceEndpoints;
+            for (const VpcEndpoint &endpoint : network.endpoints)
+                missing.removeAll(endpoint.service);
+            if (!namesOf(false).isEmpty() && !missing.isEmpty() && egress != Egress::Nat)
+                add(ShortfallKind::RouteToSsm,
+                    tr("Nobody could log in to %1, because subnet %2 has no route to Systems Manager. Run "
+                       "`cs-image-system bootstrap` to create endpoints, or set `internet: true`.")
+                        .arg(namesOf(false), m_needs.subnet),
+                    m_isDeployed);
+        });
+    }
+
+    Result<void> checkOfferings()
+    {
+        const auto subnet = m_changed.isEmpty() ? QList<live::Element>()
+                                                : describe(m_client, u"DescribeSubnets"_s, "subnetSet"_L1,
+                                                           {{u"SubnetId.1"_s, m_needs.subnet}});
+        if (!subnet)
+            return std::unexpected(subnet.error());
+        const QString zone = subnet->value(0)["availabilityZone"_L1].text;
+        QSet<QString> seen;
+        for (const aws::InstanceNeeds &instance : std::as_const(m_changed)) {
+            if (seen.contains(instance.machineType))
+                continue;
+            seen.insert(instance.machineType);
+            const auto offers =
+                describe(m_client, u"DescribeInstanceTypeOfferings"_s, "instanceTypeOfferingSet"_L1,
+                         ec2Filters({{u"instance-type"_s, instance.machineType}})
+                             << std::pair(u"LocationType"_s, u"availability-zone"_s));
+            if (!offers)
+                return std::unexpected(offers.error());
+            QStringList zones;
+            for (const live::Element &offer : *offers)
+                zones.append(offer["location"_L1].text);
+            zones.sort();
+            if (!zones.contains(zone))
+                add(ShortfallKind::Offering, notOffered(instance, zone, zones));
+        }
+        return {};
+    }
+
+    QString notOffered(const aws::InstanceNeeds &instance, const QString &zone, const QStringList &zones) const
+    {
+        const QString cause = tr("Instance '%1' has the type %2, which AWS does not offer in %3.")
+                                  .arg(instance.names.first(), instance.machineType,
+                                       zones.isEmpty() ? m_client.region() : zone);
+        return cause + u' ' +
+               (zones.isEmpty() || m_isDeployed
+                    ? tr("Choose another `machine_type`.")
+                    : tr("Choose another `machine_type`, or move the project to one of these zones before it "
+                         "has a volume: %1.")
+                          .arg(zones.join(u", "_s)));
+    }
+
+    Result<void> checkQuotas()
+    {
+        for (const auto &[code, wanted] : m_wanted.asKeyValueRange()) {
+            if (code.isEmpty() || wanted == 0)
+                continue;
+            const QJsonObject request{{u"ServiceCode"_s, u"ec2"_s}, {u"QuotaCode"_s, code}};
+            const auto body = m_client.call(u"service-quotas"_s, u"ServiceQuotasV20190624.GetServiceQuota"_s,
+                                            QJsonDocument(request).toJson());
+            if (!body)
+                return std::unexpected(body.error());
+            const QJsonValue quota = QJsonDocument::fromJson(*body)["Quota"_L1];
+            if (!quota["Value"_L1].isDouble())
+                return failure(u"aws.answer"_s, tr("the response has no quota"));
+            if (const int limit = quota["Value"_L1].toInt(); wanted + m_used.value(code) > limit)
+                add(ShortfallKind::Quota,
+                    tr("The instances need %1 more vCPUs of the quota \"%2\", but it allows %3 and %4 are in use. "
+                       "Stop other instances, or run `aws service-quotas request-service-quota-increase --region "
+                       "%5 --service-code ec2 --quota-code %6 --desired-value %7` and wait for the approval.")
+                        .arg(QString::number(wanted), quota["QuotaName"_L1].toString(), QString::number(limit),
+                             QString::number(m_used.value(code)), m_client.region(), code,
+                             QString::number(wanted + m_used.value(code))));
+        }
+        return {};
+    }
+
+    const AwsClient &m_client;
+    const aws::BootstrapInputs &m_needs;
+    live::Readiness m_result;
+    bool m_isDeployed = false;
+    QList<aws::InstanceNeeds> m_changed; ///< new, or with a new type
+    QMap<QString, int> m_wanted;         ///< vCPUs by quota code
+    QMap<QString, int> m_used;
+};
+
+} // namespace
+
+live::Readiness checkReadiness(const AwsClient &client, const aws::BootstrapInputs &needs)
+{
+    return ReadinessCheck(client, needs).run();
+}
+
+live::Shortfall missingAccountId()
+{
+    return {ShortfallKind::AccountId,
+            tr("The project's buckets are named after its account, but csis.yaml has no `account_id`. Add it, or "
+               "run `cs-image-system bootstrap`, which does.")};
+}
+
+} // namespace csis::cloud

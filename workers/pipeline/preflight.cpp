@@ -1,0 +1,134 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "workers/pipeline/preflight.h"
+
+#include "core/aws/instanceroot.h"
+#include "core/config/runtimes.h"
+#include "core/meta/applied.h"
+#include "core/meta/resources.h"
+#include "workers/cloud/accounts.h"
+#include "workers/cloud/lookups.h"
+#include "workers/cloud/readinesscheck.h"
+#include "workers/process/aside.h"
+#include "workers/runs/say.h"
+
+#include <algorithm>
+
+using namespace Qt::StringLiterals;
+
+namespace csis::runs {
+namespace {
+
+bool changesLaunches(const RunContext &context, const lifecycle::Root &root)
+{
+    const meta::MetaState &meta = context.tree.meta;
+    const meta::Resources resources(meta);
+    const auto isChanged = [&](const model::Instance &instance) {
+        const yaml::Record &record = resources.record()[instance.kind][instance.name];
+        return instance.type == root.name &&
+               (!meta.launchParams.value(instance.name).launched ||
+                meta.pins.pendingReplacements.contains(instance.name) ||
+                record[u"settings"_s][u"machine_type"_s].text() != aws::machineTypeOf(*context.emitted, instance) ||
+                record[u"tags"_s].has(aws::internetTag) != instance.internet);
+    };
+    return !meta::appliedRoots(meta).contains(root.name) ||
+           std::ranges::any_of(context.emitted->instances, isChanged);
+}
+
+live::Readiness readinessOf(const RunContext &context, const model::AwsRuntime &runtime, bool hasChanges)
+{
+    aws::BootstrapInputs needs = aws::bootstrapNeeds(*context.emitted, runtime);
+    // Without an answer from STS, which was reported, the other requests would only fail too.
+    if (!hasChanges || context.request.skipsReadiness || context.request.isSpeculative() ||
+        context.accounts.value(runtime.name).isEmpty())
+        return needs.lacksAccountId ? live::Readiness{{cloud::missingAccountId()}, {}} : live::Readiness();
+    return process::aside([&]() -> live::Readiness {
+        const auto client = cloud::clientOf(runtime, context.target.environment);
+        const Result<QString> subnet =
+            client.and_then([&](const cloud::AwsClient &one) { return cloud::defaultSubnetId(one, runtime); });
+        if (!client)
+            return {{}, {client.error().message}};
+        needs.subnet = subnet.value_or(QString());
+        live::Readiness readiness = cloud::checkReadiness(*client, needs);
+        if (!subnet)
+            readiness.unchecked.append(subnet.error().message);
+        return readiness;
+    });
+}
+
+} // namespace
+
+bool checkReadiness(RunContext &context)
+{
+    if (context.request.target != Target::Cloud || context.request.isShutdown)
+        return true;
+    QList<live::Shortfall> blocking;
+    for (const model::AwsRuntime *runtime : config::awsRuntimes(*context.emitted)) {
+        QList<lifecycle::Root> roots = context.emission.roots;
+        roots.removeIf([&](const lifecycle::Root &root) { return root.runtime != runtime->name; });
+        if (roots.isEmpty())
+            continue;
+        const bool launches =
+            context.request.applies() && std::ranges::any_of(roots, [](const lifecycle::Root &root) {
+                return root.lifecycle == "instance-image"_L1 && root.mayApply;
+            });
+        const live::Readiness readiness = readinessOf(
+            context, *runtime, std::ranges::any_of(roots, std::bind_front(changesLaunches, std::cref(context))));
+        for (const live::Shortfall &shortfall : readiness.shortfalls) {
+            if (shortfall.stopsEveryPlan() || (launches && !shortfall.isWarning))
+                blocking.append(shortfall);
+            else
+                context.note(tr("warning: %1").arg(shortfall.message));
+        }
+        if (!readiness.unchecked.isEmpty())
+            context.note(tr("Not checked: %1").arg(readiness.unchecked.join(u"; "_s)));
+    }
+    if (blocking.isEmpty())
+        return !context.stopped();
+    QStringList lines{tr("The account is not ready, so nothing was changed.")};
+    for (const live::Shortfall &shortfall : std::as_const(blocking))
+        lines.append(context.conceal(shortfall.message));
+    QList<gate::Remedy> remedies;
+    context.needsBootstrap = std::ranges::any_of(blocking, &live::Shortfall::needsBootstrap);
+    if (context.needsBootstrap)
+        remedies.append({gate::Remedy::Kind::Command, {u"bootstrap"_s}, tr("Prepare the account")});
+    if (std::ranges::none_of(blocking, &live::Shortfall::stopsEveryPlan)) {
+        lines.append(tr("If this check is wrong for your account, pass --no-readiness-check."));
+        remedies.append({gate::Remedy::Kind::RunAgain, {u"--no-readiness-check"_s}, tr("Continue anyway")});
+    }
+    return context.block({u"account"_s, lines.join(u'\n'), remedies});
+}
+
+QMap<QString, QString> typesOfStoppedInstances(const RunContext &context)
+{
+    QMap<QString, QString> types;
+    if (!context.request.plans() || context.request.isShutdown ||
+        !context.request.lifecycles.contains(lifecycle::Lifecycle::InstanceImage))
+        return types;
+    for (const aws::InstanceOwner &owner : aws::instanceOwners(*context.emitted)) {
+        const model::AwsRuntime *runtime = aws::runtimeOf(*context.emitted, *owner.builder);
+        QHash<QString, const model::Instance *> byId;
+        for (const model::Instance *instance : owner.instances)
+            byId.insert(meta::instanceId(context.tree.meta, instance->name), instance);
+        byId.remove(QString());
+        if (!runtime || byId.isEmpty() || context.accounts.value(runtime->name).isEmpty())
+            continue;
+        const auto stopped = process::aside([&] {
+            return cloud::clientOf(*runtime, context.target.environment).and_then([](const cloud::AwsClient &client) {
+                return cloud::describe(client, u"DescribeInstances"_s, "reservationSet"_L1,
+                                       cloud::ec2Filters({{u"instance-state-name"_s, u"stopped"_s}}));
+            });
+        });
+        for (const live::Element &reservation : stopped.value_or(QList<live::Element>())) {
+            for (const live::Element &found : reservation["instancesSet"_L1].children) {
+                const model::Instance *instance = byId.value(found["instanceId"_L1].text);
+                if (const QString &type = found["instanceType"_L1].text;
+                    instance && type != aws::machineTypeOf(*context.emitted, *instance))
+                    types.insert(instance->name, type);
+            }
+        }
+    }
+    return types;
+}
+
+} // namespace csis::runs

@@ -1,0 +1,17 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "workers/pipeline/runcontext.h"
+
+namespace csis::runs {
+
+/// Stops a run before its first root module if the account lacks something that a later one needs. A run that
+/// only plans gets warnings. Nothing is requested unless a root module or an instance is new or changed.
+bool checkReadiness(RunContext &context);
+
+/// The types that stopped instances have in AWS, where the project declares others. If the request fails,
+/// the plan's check blocks the change instead.
+QMap<QString, QString> typesOfStoppedInstances(const RunContext &context);
+
+} // namespace csis::runs
