@@ -128,6 +128,8 @@ private:
         if (!m_reusedAt.isEmpty() &&
             std::ranges::any_of(commits, [&](const QString &one) { return m_work.timeOf(one) < reused; }))
             return false;
+        if (belongedToAnotherVolume(commits))
+            return false;
         // The entry may have moved to a file that nobody committed.
         if (!m_record.file.isEmpty() && m_record.file != model::singleFile &&
             std::ranges::none_of(commits,
@@ -136,6 +138,21 @@ private:
         return wasApplied(commits) || std::ranges::any_of(commits, [this](const QString &one) {
                    return (m_isFromOlderVersion && !isNameReused()) || m_work.recordedId(one, m_item) == m_id;
                });
+    }
+
+    // Killed runs can keep an earlier volume of that name out of the backend's records, but not out of the
+    // commits. A restored archive and a replaced instance get a new ID under the same entry.
+    bool belongedToAnotherVolume(const QStringList &commits) const
+    {
+        if (m_item.kind != aws::storagesKind ||
+            std::ranges::contains(m_meta.storageState.value(m_item.name).history, u"archived"_s,
+                                  &meta::StorageTransition::to))
+            return false;
+        QSet<QString> ids;
+        for (const QString &commit : commits)
+            ids.insert(m_work.recordedId(commit, m_item));
+        ids.remove(QString());
+        return !ids.isEmpty() && !ids.contains(m_id);
     }
 
     // Whether a run has used the entry in a later version.

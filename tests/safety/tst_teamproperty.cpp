@@ -491,6 +491,7 @@ private Q_SLOTS:
         QTest::newRow("protection for what a killed apply deleted") << 12830U;
         QTest::newRow("meta-state on an older branch") << 16295U;
         QTest::newRow("a merge mixes meta-state after a killed apply") << 35181U;
+        QTest::newRow("an older commit creates what a killed apply deleted") << 42754U;
     }
 
     void rareSequences()
