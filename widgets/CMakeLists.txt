@@ -4,7 +4,7 @@
 csis_room(widgets look USES csis_core_base Qt6::Widgets Qt6::Svg)
 csis_room(widgets stateserver USES csis_widgets_look csis_core_statestore)
 csis_room(widgets editor USES csis_widgets_look csis_core_schema csis_core_secrets KF6::SyntaxHighlighting)
-csis_room(widgets forms USES csis_widgets_look csis_core_schema csis_core_secrets)
+csis_room(widgets forms USES csis_widgets_look csis_core_config csis_core_secrets)
 csis_room(widgets outline USES csis_widgets_look csis_core_config)
 csis_room(widgets problems USES csis_widgets_look csis_core_base)
 csis_room(widgets preview USES csis_widgets_editor csis_core_lifecycle)

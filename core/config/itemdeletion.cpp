@@ -22,12 +22,6 @@ std::unexpected<Error> requiredReference(const yaml::Node &root, const yaml::Pat
                        .arg(holder.find(u"name").text(), path.last().key));
 }
 
-// Without that key, the whole group would get accounts.
-bool isInstanceUsers(const yaml::Path &path)
-{
-    return path.size() == 3 && path.first().key == "instances"_L1 && path.last().key == "users"_L1;
-}
-
 Result<void> requireNoHome(const Configuration &configuration, const model::ItemRef &ref)
 {
     for (const model::Instance &instance : configuration.instances) {
@@ -50,7 +44,7 @@ Result<QList<TextEdit>> removeMention(const yaml::Source &source, const yaml::No
         return QList<TextEdit>();
     if (path.last().index >= 0)
         return removeEntry(source, root, path);
-    if (isInstanceUsers(path))
+    if (mustStayWhenEmpty(path))
         return QList<TextEdit>{{yaml::at(root, path).range(), u"[]"_s}};
     const yaml::Path holder = path.first(path.size() - 1);
     // A mount, or an overlay's entry for the item, is deleted as a whole.
@@ -107,6 +101,11 @@ Result<void> addRequest(FileDraft &file, const model::RemovalRequest &request)
 
 } // namespace
 
+bool mustStayWhenEmpty(const yaml::Path &list)
+{
+    return list.size() == 3 && list.first().key == "instances"_L1 && list.last().key == "users"_L1;
+}
+
 yaml::Path entryPath(const yaml::Node &root, const model::ItemRef &ref)
 {
     const yaml::Node list = root.find(ref.kind);
@@ -122,7 +121,7 @@ Result<QList<TextEdit>> removeEntry(const yaml::Source &source, const yaml::Node
                                     const yaml::Path &path)
 {
     const yaml::Path list = path.first(path.size() - 1);
-    if (yaml::at(root, list).size() <= 1 && list.size() > 1 && !isInstanceUsers(list))
+    if (yaml::at(root, list).size() <= 1 && list.size() > 1 && !mustStayWhenEmpty(list))
         return yaml::removeKey(source, root, list.first(list.size() - 1), list.last().key);
     return yaml::removeItem(source, root, path);
 }
@@ -185,7 +184,8 @@ Result<QList<FileEdit>> deleteItem(const Loaded &loaded, const model::ItemRef &r
     const model::Item *item = loaded.configuration ? loaded.configuration->item(ref) : nullptr;
     if (!item && requests.isEmpty())
         return missingItem(loaded, ref);
-    if (const Result<void> unused = item ? requireNoHome(*loaded.configuration, ref) : Result<void>(); !unused)
+    if (const Result<void> unused = item ? requireNoHome(*loaded.configuration, ref) : Result<void>();
+        !unused)
         return std::unexpected(unused.error());
     std::map<QString, FileDraft> drafts;
     const auto draft = [&](const QString &file) -> FileDraft & {

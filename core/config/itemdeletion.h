@@ -46,4 +46,8 @@ Result<QList<TextEdit>> removeEntry(const yaml::Source &source, const yaml::Node
 /// The error for an item that has no entry to edit.
 std::unexpected<Error> missingItem(const Loaded &loaded, const model::ItemRef &ref);
 
+/// Whether removing the list's last entry must leave `[]`. Without an instance's `users`, its whole group
+/// gets accounts.
+bool mustStayWhenEmpty(const yaml::Path &list);
+
 } // namespace csis::config

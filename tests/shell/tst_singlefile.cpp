@@ -5,6 +5,7 @@
 #include "tests/shell/userinput.h"
 #include "tests/support/testmain.h"
 #include "widgets/editor/editordocument.h"
+#include "widgets/forms/intent.h"
 #include "widgets/forms/itemform.h"
 #include "widgets/look/look.h"
 #include "widgets/workspace/editortabs.h"
@@ -83,6 +84,37 @@ private Q_SLOTS:
         QVERIFY(renamed);
         QCOMPARE(renamed->uid, uid);
         QCOMPARE(studio.session().verdict()->count(Severity::Error), 0);
+    }
+
+    void removingAnInstancesLastUserAdmitsNobodyElse_data()
+    {
+        QTest::addColumn<QByteArray>("users");
+        QTest::newRow("one word") << "    users: owner\n"_ba;
+        QTest::newRow("brackets") << "    users: [owner]\n"_ba;
+        QTest::newRow("lines") << "    users:\n      - owner\n"_ba;
+    }
+
+    void removingAnInstancesLastUserAdmitsNobodyElse()
+    {
+        QFETCH(QByteArray, users);
+        Studio studio(u"minimal"_s);
+        const yaml::Source source{single, studio.read(single) + users};
+        const auto inForm = forms::editsFor(source, yaml::read(source).root,
+                                            {.action = forms::Intent::Action::RemoveItem,
+                                             .path = {{u"instances"_s}, {{}, 0}},
+                                             .key = u"users"_s,
+                                             .index = 0});
+        QVERIFY(inForm);
+        QVERIFY(yaml::apply(source, *inForm).contains("    users: []\n"));
+
+        studio.write(single, source.bytes);
+        QVERIFY(studio.open());
+        choose(studio, {u"users"_s, u"owner"_s});
+        QTest::keyClick(studio.window().editPage()->outline()->tree(), Qt::Key_Delete);
+        QVERIFY(sheetOf(studio));
+        apply(sheetOf(studio));
+        QTRY_VERIFY2(textOf(studio, single).contains("    users: []\n"_L1),
+                     qPrintable(textOf(studio, single)));
     }
 
     void problemsArePlainSentences()

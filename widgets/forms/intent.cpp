@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "widgets/forms/intent.h"
 
+#include "core/config/itemdeletion.h"
 #include "core/schema/shorthand.h"
 #include "core/schema/shorthandedit.h"
 #include "core/yaml/derived.h"
@@ -95,7 +96,10 @@ Result<QList<TextEdit>> editsOfMapping(const yaml::Source &source, const yaml::N
     case Intent::Action::SetItem: return setItem(source, root, intent);
     case Intent::Action::RemoveItem: {
         const yaml::Path list = join(intent.path, intent.key);
-        if (yaml::at(root, list).size() <= 1)
+        if (yaml::at(root, list).size() <= 1 && config::mustStayWhenEmpty(list)) {
+            if (yaml::at(root, list).isScalar())
+                return QList<TextEdit>{{yaml::at(root, list).range(), QStringLiteral("[]")}};
+        } else if (yaml::at(root, list).size() <= 1)
             return yaml::removeKey(source, root, intent.path, intent.key);
         return yaml::removeItem(source, root, join(list, intent.index));
     }

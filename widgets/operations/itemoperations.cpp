@@ -94,8 +94,9 @@ EditSheet::Outcome deletion(const rules::VerdictPtr &verdict, const model::ItemR
     const model::Storage *home = config::impliedHomeOf(project, item);
     for (const model::ItemRef &gone : home ? QList{item, home->ref()} : QList{item}) {
         if (requests && lifecycle::deployedItems(records).contains(gone))
-            requests = lifecycle::requestRemoval(project, records, gone).transform(
-                [&](const model::RemovalRequest &one) { return *requests + QList{one}; });
+            requests =
+                lifecycle::requestRemoval(project, records, gone)
+                    .transform([&](const model::RemovalRequest &one) { return *requests + QList{one}; });
     }
     made.edits = requests.and_then([&](const QList<model::RemovalRequest> &list) {
         return config::deleteItem(verdict->loaded, item, made.text, mentions, referrers, list);
@@ -114,10 +115,11 @@ EditSheet::Outcome deletion(const rules::VerdictPtr &verdict, const model::ItemR
     made.notes += fallbackNotes(fallbacks, referrers);
     if (requests && !requests->isEmpty()) {
         for (const model::RemovalRequest &request : *requests)
-        made.notes.append((request.keep
-                               ? ItemOperations::tr("The next apply stops managing %1, which stays in AWS.")
-                               : ItemOperations::tr("The next apply deletes %1. You review the plan first."))
-                              .arg(request.name == item.name ? request.id : u"%1 (%2)"_s.arg(request.id, request.name)));
+            made.notes.append(
+                (request.keep ? ItemOperations::tr("The next apply stops managing %1, which stays in AWS.")
+                              : ItemOperations::tr("The next apply deletes %1. You review the plan first."))
+                    .arg(request.name == item.name ? request.id
+                                                   : u"%1 (%2)"_s.arg(request.id, request.name)));
         return made;
     }
     made.notes += recordNotes(
