@@ -48,7 +48,8 @@ QByteArray SelfTestProgress::encode() const
                                 {u"simulated"_s, one.simulated},
                                 {u"seconds"_s, one.seconds},
                                 {u"detail"_s, one.detail},
-                                {u"output"_s, one.output}});
+                                {u"output"_s, one.output},
+                                {u"untested"_s, one.isUntested}});
     return QJsonDocument(QJsonObject{{u"format"_s, selfTestFormat},
                                      {u"name"_s, values.project},
                                      {u"profile"_s, values.profile},
@@ -78,7 +79,8 @@ Result<SelfTestProgress> SelfTestProgress::decode(const QByteArray &bytes)
     for (const QJsonValue &one : results)
         progress.results.append({one["title"_L1].toString(), one["ok"_L1].toBool(),
                                  one["simulated"_L1].toBool(), one["seconds"_L1].toInt(),
-                                 one["detail"_L1].toString(), one["output"_L1].toString()});
+                                 one["detail"_L1].toString(), one["output"_L1].toString(),
+                                 one["untested"_L1].toBool()});
     return progress;
 }
 
@@ -89,10 +91,16 @@ QString SelfTestProgress::report(const QString &summary, const QMap<QString, QSt
         lines.append(u"- "_s + fact);
     lines << QString() << u"| Step | Result | Seconds | Detail |"_s << u"| --- | --- | --- | --- |"_s;
     for (const SelfTestResult &one : results) {
-        lines.append(u"| %1 | %2%3 | %4 | %5 |"_s.arg(
-            one.title, one.ok ? u"passed"_s : u"FAILED"_s, one.simulated ? u" (simulated)"_s : QString(),
-            QString::number(one.seconds), one.detail.simplified().replace(u'|', u"\\|"_s)));
+        const QString outcome = one.isUntested ? u"untested"_s
+                                               : (one.ok ? u"passed"_s : u"FAILED"_s) +
+                                                     (one.simulated ? u" (simulated)"_s : QString());
+        lines.append(u"| %1 | %2 | %3 | %4 |"_s.arg(one.title, outcome, QString::number(one.seconds),
+                                                    one.detail.simplified().replace(u'|', u"\\|"_s)));
     }
+    lines << QString()
+          << u"Never part of this test: that a backup policy takes a snapshot or expires one, a restore, a "
+             "scheduled start, waiting for an idle stop, a replacement, a member's policy, GPU, ARM and "
+             "Debian instances, and baking an image."_s;
     for (const SelfTestResult &one : results) {
         if (!one.output.isEmpty())
             lines << QString() << u"## "_s + one.title << QString()

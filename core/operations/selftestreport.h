@@ -16,8 +16,9 @@ struct SelfTestResult
     bool ok = false;
     bool simulated = false;
     int seconds = 0;
-    QString detail; ///< one line
-    QString output; ///< the end of the output of a step that failed
+    QString detail;          ///< one line
+    QString output;          ///< the end of the output of a step that failed
+    bool isUntested = false; ///< it could not be tried, and `detail` says why
 };
 
 /// What a self-test has done so far. It is saved before and after each step, so that the cleanup can be

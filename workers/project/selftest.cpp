@@ -13,6 +13,7 @@
 #include "workers/files/system.h"
 #include "workers/files/treetemplate.h"
 #include "workers/process/aside.h"
+#include "workers/project/selftestprobes.h"
 #include "workers/runs/planinputs.h"
 #include "workers/runs/say.h"
 #include "workers/tools/installer.h"
@@ -24,6 +25,7 @@
 #include <QElapsedTimer>
 #include <QRandomGenerator>
 #include <QRegularExpression>
+#include <QTimer>
 
 using namespace Qt::StringLiterals;
 
@@ -31,6 +33,7 @@ namespace csis::runs {
 namespace {
 
 constexpr auto selfTestProgressFile = "/self-test.json"_L1;
+constexpr auto selfTestKeyFile = "/.csis/id_ed25519"_L1;
 constexpr auto lastSelfTestStep = "leftovers"_L1;
 
 model::AwsRuntime signInOf(const live::StarterValues &values)
@@ -115,13 +118,28 @@ Result<void> SelfTest::createProject()
     if (m_isEmulated)
         m_progress.facts.append(
             u"A custom endpoint answered instead of AWS, so the results are simulated."_s);
+    // The first apply needs a schedule, so that `bootstrap` creates its role. It must not act yet.
+    m_project.stopTime = QDateTime::currentDateTimeUtc().time().addSecs(-60 * 60);
     return files::dataFolder()
         .and_then([this](const QString &data) {
             return files::copyTemplate(data, operations::SelfTestProject::templateName, m_options.folder,
                                        false,
                                        std::bind_front(&operations::SelfTestProject::file, &m_project));
         })
-        .transform([](const QStringList &) {});
+        .and_then([this](const QStringList &) {
+            QDir(m_options.folder).mkpath(u".csis"_s);
+            m_project.values.publicKey = createTestKey(m_options.folder + selfTestKeyFile);
+            return writeDeclarations();
+        });
+}
+
+Result<void> SelfTest::writeDeclarations() const
+{
+    for (const auto &[path, bytes] : m_project.declarations().asKeyValueRange()) {
+        if (Result<void> written = files::replaceFile(m_options.folder + u'/' + path, bytes); !written)
+            return written;
+    }
+    return {};
 }
 
 CommandAnswer SelfTest::run()
@@ -153,9 +171,26 @@ bool SelfTest::test()
     return step(u"bootstrap"_s, u"Prepare the account"_s, runs({u"bootstrap"_s, u"--yes"_s})) &&
            step(u"validate"_s, u"Validate against the account"_s,
                 runs({u"validate"_s, u"--account"_s, u"--refresh"_s})) &&
-           step(u"apply"_s, u"Create the storages and the instance"_s,
+           step(u"apply"_s, u"Create the storages and the instances"_s,
                 runs({u"apply"_s, u"--yes"_s, u"--no-wait"_s})) &&
-           step(u"verify"_s, u"Verify the instance"_s, [this] { return verify(); }) &&
+           step(u"verify"_s, u"Verify the instance"_s, [this] { return verify(m_project.values.project); }) &&
+           step(u"ubuntu"_s, u"Verify Ubuntu with packages, homes and EFS"_s,
+                [this] { return verifyUbuntu(); }) &&
+           step(u"login"_s, u"Log in with SSH"_s, [this] { return untestedIfEmulated(logIn()); }) &&
+           step(u"update"_s, u"Add a user and grow the volume"_s,
+                [this] {
+                    m_project.isUpdated = true;
+                    return applyChanges().and_then([this] { return verify(m_project.values.project); });
+                }) &&
+           step(u"upkeep"_s, u"Verify that idle stop and updates are active"_s,
+                [this] { return verifyUbuntu(); }) &&
+           step(u"backup"_s, u"Check the backup policy"_s, runs({u"status"_s, u"--all"_s})) &&
+           step(u"snapshot"_s, u"Take a snapshot"_s,
+                runs({u"snapshot"_s, u"create"_s, m_project.volume()})) &&
+           step(u"prices"_s, u"Fetch the prices"_s,
+                [this] { return untestedIfEmulated(command({u"cost"_s, u"--refresh"_s})); }) &&
+           step(u"schedule"_s, u"Stop the instance by its schedule"_s,
+                [this] { return awaitScheduledStop(); }) &&
            step(u"plan"_s, u"Plan again, without changes"_s, [this] { return planAgain(); });
 }
 
@@ -170,11 +205,19 @@ bool SelfTest::cleanUp()
             });
         });
     };
+    const auto deleteSnapshots = [this] {
+        return process::aside([this] {
+            return client().and_then([this](const cloud::AwsClient &aws) {
+                return deleteTestSnapshots(aws, m_progress.values.project);
+            });
+        });
+    };
     const bool isDeployed = m_progress.started.contains("apply"_L1);
-    return (!isDeployed || (step(u"instances"_s, u"Remove the instance"_s,
+    return (!isDeployed || (step(u"instances"_s, u"Remove the instances"_s,
                                  [this] { return removeAll(u"instances"_s, u"instance-image"_s); }) &&
                             step(u"storages"_s, u"Remove the storages"_s,
-                                 [this] { return removeAll(u"storages"_s, u"storage"_s); }))) &&
+                                 [this] { return removeAll(u"storages"_s, u"storage"_s); }) &&
+                            step(u"snapshots"_s, u"Delete the snapshots"_s, deleteSnapshots))) &&
            step(u"state"_s, u"Empty the state bucket"_s, emptyStateBucket) &&
            step(u"unbootstrap"_s, u"Remove what bootstrap created"_s,
                 [this] { return command({u"bootstrap"_s, u"--remove"_s, u"--yes"_s}); }) &&
@@ -199,9 +242,13 @@ bool SelfTest::step(const QString &id, const QString &title, const Work &work)
     const Result<void> done = save().and_then(work);
     operations::SelfTestResult &result = m_progress.results[index];
     result.ok = done.has_value();
+    result.isUntested = !done && done.error().id == untestedError;
     result.seconds = int(clock.elapsed() / 1000);
     result.detail = done ? QString() : done.error().message;
-    if (done) {
+    if (result.isUntested)
+        m_print(tr("Untested: %1").arg(result.detail) + u'\n');
+    const bool continues = done || result.isUntested;
+    if (continues) {
         m_progress.completed.append(id);
     } else {
         static const QRegularExpression colors(u"\x1b\\[[0-9;]*m"_s);
@@ -209,7 +256,7 @@ bool SelfTest::step(const QString &id, const QString &title, const Work &work)
         result.output = lines.last(std::min<qsizetype>(lines.size(), reportedLines)).join(u'\n');
         m_print(done.error().message + u'\n');
     }
-    return save() && done;
+    return save() && continues;
 }
 
 Result<void> SelfTest::command(const QStringList &arguments)
@@ -235,9 +282,65 @@ Result<void> SelfTest::command(const QStringList &arguments)
                              .trimmed());
 }
 
-Result<void> SelfTest::verify()
+Result<void> SelfTest::untestedIfEmulated(const Result<void> &result) const
 {
-    const QString &instance = m_progress.values.project;
+    return result.transform_error([this](const Error &error) {
+        return m_isEmulated && !m_isStopped ? Error{untestedError, error.message} : error;
+    });
+}
+
+Result<void> SelfTest::applyChanges()
+{
+    return writeDeclarations().and_then([this] { return command({u"apply"_s, u"--yes"_s}); });
+}
+
+Result<void> SelfTest::verifyUbuntu()
+{
+    if (!m_project.hasUbuntu())
+        return failure(untestedError, tr("the subnet has no route to the internet"));
+    return verify(m_project.ubuntuInstance());
+}
+
+Result<void> SelfTest::logIn()
+{
+    const QString config = m_options.folder + u"/.csis/ssh.conf"_s;
+    return requireLoginTools()
+        .and_then([&] {
+            return command({u"ssh-config"_s, u"--user"_s, u"tester"_s, u"--identity"_s,
+                            m_options.folder + selfTestKeyFile, u"--out"_s, config});
+        })
+        .and_then([&] {
+            return process::aside([&] { return logInAs(u"tester"_s, m_progress.values.project, config); });
+        });
+}
+
+Result<void> SelfTest::awaitScheduledStop()
+{
+    using namespace std::chrono_literals;
+    const QDateTime due = QDateTime::currentDateTimeUtc().addDuration(5min);
+    m_project.stopTime = due.time();
+    if (Result<void> applied = applyChanges(); !applied)
+        return applied;
+    m_print(tr("Waiting for the stop at %1 UTC.").arg(due.time().toString(u"HH:mm")) + u'\n');
+    while (!m_isStopped) {
+        const Result<bool> isDown = process::aside([this] {
+            return client().and_then([this](const cloud::AwsClient &aws) {
+                return isInstanceStopped(aws, m_progress.values.project);
+            });
+        });
+        if (!isDown || *isDown)
+            return isDown.transform([](bool) {});
+        if (m_isEmulated || QDateTime::currentDateTimeUtc() > due.addDuration(5min))
+            return untestedIfEmulated(failure(u"self-test.schedule"_s, tr("the instance did not stop")));
+        QEventLoop pause;
+        QTimer::singleShot(5s, &pause, &QEventLoop::quit);
+        pause.exec();
+    }
+    return failure(u"self-test.command"_s, tr("interrupted"));
+}
+
+Result<void> SelfTest::verify(const QString &instance)
+{
     Result<void> verified = command(
         {u"verify"_s, u"instance"_s, instance, u"--timeout"_s, QString::number(m_options.verifySeconds)});
     const yaml::Record last =
@@ -278,7 +381,8 @@ Result<void> SelfTest::removeAll(const QString &kind, const QString &lifecycle)
             const meta::MetaState records = readRecords(m_options.folder, nullptr, Target::Cloud).state;
             QStringList arguments{u"apply"_s, lifecycle, u"--yes"_s};
             for (const QString &name :
-                 kind == "storages"_L1 ? records.storageState.keys() : QStringList{m_progress.values.project})
+                 kind == "storages"_L1 ? records.storageState.keys()
+                                       : QStringList{m_progress.values.project, m_project.ubuntuInstance()})
                 arguments << u"--undeclare"_s << kind + u':' + name;
             return command(arguments);
         });
@@ -303,7 +407,7 @@ Result<void> SelfTest::checkNothingIsLeft() const
         return tags.values().join(u' ').contains(m_progress.values.project);
     };
     const cloud::LeftoverQuery query{
-        isOurs, {m_project.dataBucket(), m_project.stateBucket()}, {m_project.role()}, {m_project.role()}};
+        isOurs, {m_project.dataBucket(), m_project.stateBucket()}, m_project.roles(), {m_project.role()}};
     return process::aside([&] {
                return client().transform(
                    [&](const cloud::AwsClient &aws) { return cloud::findLeftovers(aws, query); });
@@ -330,11 +434,12 @@ CommandAnswer SelfTest::finish(bool isClean)
 {
     const bool passed = m_progress.completed.contains("plan"_L1);
     const bool simulated = std::ranges::any_of(m_progress.results, &operations::SelfTestResult::simulated);
+    const auto untested = std::ranges::count_if(m_progress.results, &operations::SelfTestResult::isUntested);
     const QString summary =
         (!passed     ? tr("The self-test FAILED.")
          : simulated ? tr("The self-test passed, but it was simulated and says nothing about AWS.")
                      : tr("The self-test passed.")) +
-        u' ' +
+        (untested > 0 ? u' ' + tr("Steps that could not be tested: %1.").arg(untested) : QString()) + u' ' +
         (isClean ? tr("Everything that it created was removed.")
                  : tr("The cleanup is NOT complete, and AWS bills for what is left. Run the same command "
                       "again to resume it."));

@@ -47,6 +47,7 @@ private:
     using Work = std::function<Result<void>()>;
 
     Result<void> createProject();
+    Result<void> writeDeclarations() const;
     bool test();
     bool cleanUp();
     CommandAnswer finish(bool isClean);
@@ -54,7 +55,13 @@ private:
     /// Skips a step that an earlier run completed.
     bool step(const QString &id, const QString &title, const Work &work);
     Result<void> command(const QStringList &arguments);
-    Result<void> verify();
+    /// An emulator is not expected to support everything.
+    Result<void> untestedIfEmulated(const Result<void> &result) const;
+    Result<void> applyChanges();
+    Result<void> verify(const QString &instance);
+    Result<void> verifyUbuntu();
+    Result<void> logIn();
+    Result<void> awaitScheduledStop();
     Result<void> planAgain();
     Result<void> removeAll(const QString &kind, const QString &lifecycle);
     Result<void> checkNothingIsLeft() const;
