@@ -28,7 +28,8 @@ private:
 
 } // namespace
 
-int runBootstrap(const runs::BootstrapRequest &request, const GlobalOptions &global, const QString &eventsFile)
+int runBootstrap(const runs::BootstrapRequest &request, const GlobalOptions &global,
+                 const QString &eventsFile)
 {
     BootstrapPrompt prompt;
     RunConsole console;

@@ -8,7 +8,8 @@
 namespace csis::cli {
 
 /// Runs `bootstrap` in this process and returns its exit code. `eventsFile` is the value of --events.
-int runBootstrap(const runs::BootstrapRequest &request, const GlobalOptions &global, const QString &eventsFile);
+int runBootstrap(const runs::BootstrapRequest &request, const GlobalOptions &global,
+                 const QString &eventsFile);
 
 /// Asks whether to run `bootstrap`, which then asks about its own plan. True if it succeeded.
 bool offerBootstrap(const GlobalOptions &global, const QString &runtime);

@@ -65,8 +65,9 @@ void addInstanceProfiles(BootstrapInputs &needs, const config::Configuration &co
             const InstanceView view = views.of(*instance);
             const QString profile =
                 view.identity && !view.identity->iamRole.isEmpty() ? view.identity->iamRole : shared;
-            needs.instances.append({QStringList{view.name, view.tags.value(u"Name"_s, view.name)} + instance->movedFrom,
-                                    view.machineType, profile, view.internet});
+            needs.instances.append(
+                {QStringList{view.name, view.tags.value(u"Name"_s, view.name)} + instance->movedFrom,
+                 view.machineType, profile, view.internet});
             QStringList &locations = needs.instanceProfiles[profile];
             for (const MountView &mount : view.mounts) {
                 needs.usesEfs = needs.usesEfs || mount.type == "efs"_L1;
@@ -248,7 +249,10 @@ QList<terraform::SourcedStep> bootstrapSteps(const config::Configuration &config
         {u"module.bootstrap.aws_iam_role_policy_attachment.instance"_s,
          u"a policy that cannot read all of Parameter Store replaces it"_s,
          {}}};
-    for (const QString &part : dropsEndpoints ? QStringList{u"aws_vpc_endpoint.interface"_s, u"aws_vpc_endpoint.s3"_s, u"aws_security_group.endpoints"_s} : QStringList())
+    for (const QString &part : dropsEndpoints
+                                   ? QStringList{u"aws_vpc_endpoint.interface"_s, u"aws_vpc_endpoint.s3"_s,
+                                                 u"aws_security_group.endpoints"_s}
+                                   : QStringList())
         root.sanctions.append({u"module.bootstrap."_s + part, u"every instance has internet access"_s, {}});
     if (removes)
         root.sanctions = {{u"module.bootstrap"_s, u"bootstrap --remove"_s, {}}};

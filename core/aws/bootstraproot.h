@@ -53,7 +53,8 @@ struct BootstrapInputs
 
 /// The services for which the runtime's instances need an interface endpoint or a NAT gateway.
 /// There are none if every instance has `internet`.
-QStringList interfaceEndpointsOf(const config::Configuration &configuration, const model::AwsRuntime &runtime);
+QStringList interfaceEndpointsOf(const config::Configuration &configuration,
+                                 const model::AwsRuntime &runtime);
 
 /// Everything that the runtime's root modules rely on, whether or not it exists.
 BootstrapInputs bootstrapNeeds(const config::Configuration &configuration, const model::AwsRuntime &runtime);

@@ -101,7 +101,8 @@ QList<ScriptPart> settingEntries(const InstanceView &instance)
          prerequisites(instance.firstBoot->osType, types, instance.firstBoot->agentRegion))
         entries.append({u"package %1 %2"_s.arg(program.command, program.source).simplified(), why});
     if (instance.securityUpdates && usesApt(instance.firstBoot->osType))
-        entries.append({u"package unattended-upgrade unattended-upgrades"_s, why << instance.key(u"updates"_s)});
+        entries.append(
+            {u"package unattended-upgrade unattended-upgrades"_s, why << instance.key(u"updates"_s)});
     return entries + upkeepEntries(instance);
 }
 

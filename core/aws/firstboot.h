@@ -32,7 +32,8 @@ struct Prerequisite
     QString source; ///< a package, or a URL in which `{arch}` and `{machine}` stand for the architecture
 };
 
-/// The programs for the storage types ("ebs", "efs", "s3", or "nfs" for EFS without its helper), after the SSM agent if `agentRegion` is set.
+/// The programs for the storage types ("ebs", "efs", "s3", or "nfs" for EFS without its helper), after the
+/// SSM agent if `agentRegion` is set.
 QList<Prerequisite> prerequisites(const QString &osType, const QStringList &storageTypes,
                                   const QString &agentRegion);
 

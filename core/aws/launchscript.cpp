@@ -33,10 +33,13 @@ public:
                                (m_instance.firstBoot ? m_instance.firstBoot->sources : SourceList());
         add(u"# The reconciler, compressed. It sets up what follows, and runs again at every boot."_s,
             m_self);
-        const bool needsAll = !m_instance.packages.isEmpty() ||
-                              std::ranges::any_of(m_instance.mounts, &MountView::isPlainNfs);
-        m_text.line(reconcilerInstaller(needsAll ? completeProgram : fetches ? fetchingProgram : offlineProgram),
-                    needsAll ? why + SourceList{m_instance.key(u"packages"_s), m_instance.key(u"storages"_s)} : why);
+        const bool needsAll =
+            !m_instance.packages.isEmpty() || std::ranges::any_of(m_instance.mounts, &MountView::isPlainNfs);
+        m_text.line(reconcilerInstaller(needsAll  ? completeProgram
+                                        : fetches ? fetchingProgram
+                                                  : offlineProgram),
+                    needsAll ? why + SourceList{m_instance.key(u"packages"_s), m_instance.key(u"storages"_s)}
+                             : why);
         add(u"exec %1 launch%2 <<'%3'"_s.arg(reconcilerPath, fetches ? u" fetch"_s : QString(), end), why);
         add(oneLine(u"# declaration of "_s + m_instance.hostname), m_self);
         writeAccounts(hasAllAccounts);

@@ -105,7 +105,8 @@ SourceList securityGroupKeys(const InstanceCall &c)
     SourceList keys;
     for (const MountView &mount : c.item.mounts) {
         if (mount.joinsSecurityGroup)
-            keys += mountSources(c.item, mount) << terraform::Source{{u"storages"_s, mount.storage}, u"mount_targets"_s};
+            keys += mountSources(c.item, mount)
+                    << terraform::Source{{u"storages"_s, mount.storage}, u"mount_targets"_s};
     }
     return keys + networkKeys(c);
 }

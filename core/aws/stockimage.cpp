@@ -90,7 +90,8 @@ std::optional<StockImage> stockImageOf(const config::Configuration &configuratio
         const yaml::Node node = stockNode(configuration, item, item.runtimes, runtime);
         if (!node.isMapping())
             return std::nullopt;
-        StockImage stock = readStockImage(node, node.entry(u"distribution") && needsArm(configuration, image, runtime));
+        StockImage stock =
+            readStockImage(node, node.entry(u"distribution") && needsArm(configuration, image, runtime));
         stock.sources = sources;
         if (!stock.distribution.isEmpty())
             stock.sources.append({image.ref(), u"architecture"_s});

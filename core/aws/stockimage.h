@@ -43,8 +43,8 @@ const meta::BuildRecord *newestBuild(const meta::MetaState &meta, const QString 
 QList<meta::BuildRecord>::const_iterator findBuild(const meta::MetaState &meta, const QString &id,
                                                    const QString &image, const QString &runtime);
 
-/// The size in GiB of the root volume of a new instance of a stock image: the image's `primary_disk_size`, but
-/// no less than its AMI needs. Nothing leaves it to the AMI.
+/// The size in GiB of the root volume of a new instance of a stock image: the image's `primary_disk_size`,
+/// but no less than its AMI needs. Nothing leaves it to the AMI.
 std::optional<int> launchRootSize(const meta::MetaState &meta, const model::Image &image,
                                   const QString &runtime);
 /// As recorded for the newest build; 0 if it is not known.

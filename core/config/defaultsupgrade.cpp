@@ -33,8 +33,8 @@ private:
     void set(const yaml::Path &mapping, const QString &key, const QString &value)
     {
         if (m_status)
-            m_status =
-                m_file.take(yaml::setKey(m_file.source, m_file.root(), mapping, key, value, yaml::Writing::Plain));
+            m_status = m_file.take(
+                yaml::setKey(m_file.source, m_file.root(), mapping, key, value, yaml::Writing::Plain));
     }
 
     void keepInstance(const yaml::Path &path)
@@ -49,11 +49,12 @@ private:
             if (mounts[i].find(u"mount_point").isScalar())
                 continue;
             const yaml::Path mount = path + yaml::Path{{u"storages"_s}, {{}, i}};
-            m_status = m_file.take(schema::editLongForm(
-                m_file.source, m_file.root(), model::instanceKind(), path.size(), mount,
-                [&](const yaml::Source &source, const yaml::Node &root) {
-                    return yaml::setKey(source, root, mount, u"mount_point"_s, model::StorageMapping().mountPoint);
-                }));
+            m_status = m_file.take(
+                schema::editLongForm(m_file.source, m_file.root(), model::instanceKind(), path.size(), mount,
+                                     [&](const yaml::Source &source, const yaml::Node &root) {
+                                         return yaml::setKey(source, root, mount, u"mount_point"_s,
+                                                             model::StorageMapping().mountPoint);
+                                     }));
         }
     }
 

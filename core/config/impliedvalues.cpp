@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
-// The implied settings, builders and images. Deployed projects depend on every value here, so none may change.
+// The implied settings, builders and images. Deployed projects depend on every value here, so none may
+// change.
 #include "core/config/impliedvalues.h"
 
 #include "core/config/impliedentries.h"
@@ -264,7 +265,8 @@ QList<yaml::Node> impliedHomes(const yaml::Node &written)
         yaml::read({model::impliedFile, impliedEntries(project).toUtf8()}).root.find(u"storages").items();
     const QList<yaml::Node> declared = written.find(u"storages").items();
     const auto nameOf = [](const yaml::Node &entry) { return entry.find(u"name").text(); };
-    homes.removeIf([&](const yaml::Node &one) { return std::ranges::contains(declared, nameOf(one), nameOf); });
+    homes.removeIf(
+        [&](const yaml::Node &one) { return std::ranges::contains(declared, nameOf(one), nameOf); });
     return homes;
 }
 

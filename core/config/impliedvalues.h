@@ -12,7 +12,8 @@ namespace csis::config {
 int defaultsVersionOf(const yaml::Node &written);
 
 /// Everything that a single-file project with this content leaves unsaid, as YAML: settings, builders, the
-/// group, the images and home volumes, and for each of its entries the keys that it lacks. `written` may be invalid.
+/// group, the images and home volumes, and for each of its entries the keys that it lacks. `written` may be
+/// invalid.
 QByteArray impliedText(const yaml::Node &written);
 /// The same from the bytes of the file.
 QByteArray impliedText(const QByteArray &written);

@@ -110,7 +110,8 @@ QString CostText::charge(const CostLine &line)
     if (!line.rate)
         return tr("price unknown");
     const QString rate = u'$' + number(*line.rate, 2, 6);
-    const bool isHourly = line.meter == Meter::Instance || line.meter == Meter::Endpoint || line.meter == Meter::PublicAddress;
+    const bool isHourly =
+        line.meter == Meter::Instance || line.meter == Meter::Endpoint || line.meter == Meter::PublicAddress;
     if (!line.quantity) {
         if (line.meter == Meter::EndpointData)
             return tr("%1 per GiB").arg(rate);

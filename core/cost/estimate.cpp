@@ -98,7 +98,8 @@ public:
                     storageLines(storage, *builder, aws::takesFinalSnapshot(m_configuration, storage)));
         }
         for (const model::AwsRuntime *runtime : config::awsRuntimes(m_configuration)) {
-            if (const qsizetype count = aws::interfaceEndpointsOf(m_configuration, *runtime).size(); count > 0)
+            if (const qsizetype count = aws::interfaceEndpointsOf(m_configuration, *runtime).size();
+                count > 0)
                 add(*runtime, *runtime,
                     {{Meter::Endpoint, {}, double(count) * hoursPerMonth}, {Meter::EndpointData}});
         }

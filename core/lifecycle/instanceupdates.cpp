@@ -228,7 +228,8 @@ QStringList InstanceUpdates::upkeepChanges(const aws::InstanceView &view, const 
     if (!packages.isEmpty())
         changes.append(tr("install %1").arg(packages.join(u", "_s)));
     if (view.securityUpdates != known.contains(aws::updatesEntry))
-        changes.append(view.securityUpdates ? tr("turn on security updates") : tr("turn off security updates"));
+        changes.append(view.securityUpdates ? tr("turn on security updates")
+                                            : tr("turn off security updates"));
     if (view.idleMinutes > 0 && !known.contains(aws::idleEntry + QString::number(view.idleMinutes)))
         changes.append(tr("stop it after %1 idle minutes").arg(view.idleMinutes));
     else if (view.idleMinutes == 0 &&

@@ -18,7 +18,7 @@ struct StarterValues
     QList<Subnet> subnets; ///< one per zone, all in one VPC; the first is the default
     QString user;
     QString publicKey;
-    bool isDefaultVpc = true; ///< false if the user chose the VPC
+    bool isDefaultVpc = true;        ///< false if the user chose the VPC
     bool hasInternetGateway = false; ///< of the first subnet
     bool hasNatGateway = false;
 };

@@ -73,12 +73,12 @@ QJsonObject InstanceReport::toJson() const
     for (const auto &[name, disk] : disks.asKeyValueRange())
         entries.insert(name, QJsonObject{{u"used"_s, disk.used}, {u"total"_s, disk.total}});
     QJsonObject json{{u"time"_s, time},
-            {u"confirmed"_s, confirmed},
-            {u"simulated"_s, simulated},
-            {u"userdata"_s, userdata},
-            {u"problems"_s, QJsonArray::fromStringList(problems)},
-            {u"notices"_s, QJsonArray::fromStringList(notices)},
-            {u"disks"_s, entries}};
+                     {u"confirmed"_s, confirmed},
+                     {u"simulated"_s, simulated},
+                     {u"userdata"_s, userdata},
+                     {u"problems"_s, QJsonArray::fromStringList(problems)},
+                     {u"notices"_s, QJsonArray::fromStringList(notices)},
+                     {u"disks"_s, entries}};
     upkeep.addTo(json);
     return json;
 }

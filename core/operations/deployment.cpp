@@ -41,11 +41,11 @@ QDateTime decodeTime(const QJsonValue &value)
 QJsonObject encodeInstance(const InstanceStatus &one)
 {
     QJsonObject object{{u"name"_s, one.name},
-            {u"state"_s, one.state},
-            {u"id"_s, one.id},
-            {u"hostname"_s, one.hostname},
-            {u"pending"_s, QJsonArray::fromStringList(one.pending)},
-            {u"report"_s, one.report.toJson()}};
+                       {u"state"_s, one.state},
+                       {u"id"_s, one.id},
+                       {u"hostname"_s, one.hostname},
+                       {u"pending"_s, QJsonArray::fromStringList(one.pending)},
+                       {u"report"_s, one.report.toJson()}};
     if (!one.stopReason.kind.isEmpty())
         object.insert("stop_reason"_L1, one.stopReason.toJson());
     return object;
@@ -128,7 +128,8 @@ Result<DeploymentStatus> deploymentStatusFromJson(const QByteArray &json)
     return DeploymentStatus{listOf(object["instances"_L1], decodeInstance),
                             listOf(object["storages"_L1], decodeStorage),
                             object["applied_elsewhere"_L1].toVariant().toStringList(),
-                            object["problems"_L1].toVariant().toStringList(), read,
+                            object["problems"_L1].toVariant().toStringList(),
+                            read,
                             object["warnings"_L1].toVariant().toStringList()};
 }
 

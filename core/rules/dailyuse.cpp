@@ -76,9 +76,10 @@ void checkInstanceUsers(const Subject &subject, Findings &findings)
                 if (subject.configuration.user(name) && !group.members.contains(name) &&
                     !group.admins.contains(name) &&
                     !std::ranges::contains(view.firstBoot->accounts.logins, name, &aws::Login::name))
-                    findings.add(view.ref(), u"users"_s,
-                                 u"instance '%1': user '%2' is not in its group; add them to the `members` of '%3'"_s
-                                     .arg(view.name, name, group.name));
+                    findings.add(
+                        view.ref(), u"users"_s,
+                        u"instance '%1': user '%2' is not in its group; add them to the `members` of '%3'"_s
+                            .arg(view.name, name, group.name));
             }
         });
 }
@@ -91,14 +92,16 @@ void checkAdminKeys(const Subject &subject, Findings &findings)
         if (user.admin.isMissing())
             continue;
         if (version >= 2 && !schema::booleanWord(text) && text != u'0' && text != u'1')
-            findings.add(user.ref(), u"admin"_s, u"user '%1': `admin` must be true or false"_s.arg(user.name));
+            findings.add(user.ref(), u"admin"_s,
+                         u"user '%1': `admin` must be true or false"_s.arg(user.name));
         else if (version < 2)
             findings
-                .add(user.ref(), u"admin"_s,
-                     (version == 1
-                          ? u"user '%1': `admin` has no effect with `defaults: 1`, where everyone has sudo; run `upgrade-defaults`"_s
-                          : u"user '%1': `admin` has no effect in a project with separate files; list administrators under a group's `admins`"_s)
-                         .arg(user.name))
+                .add(
+                    user.ref(), u"admin"_s,
+                    (version == 1
+                         ? u"user '%1': `admin` has no effect with `defaults: 1`, where everyone has sudo; run `upgrade-defaults`"_s
+                         : u"user '%1': `admin` has no effect in a project with separate files; list administrators under a group's `admins`"_s)
+                        .arg(user.name))
                 .severity = Severity::Warning;
     }
 }
@@ -108,8 +111,8 @@ bool lacksGpuDriver(const aws::StockImage &stock)
 {
     return std::ranges::any_of(model::distributionNames(), [&](const QString &name) {
         const model::Distribution &named = *model::distribution(name);
-        return !named.hasGpuDriver &&
-               (stock.ssmParameter == named.parameterFor(false) || stock.ssmParameter == named.parameterFor(true));
+        return !named.hasGpuDriver && (stock.ssmParameter == named.parameterFor(false) ||
+                                       stock.ssmParameter == named.parameterFor(true));
     });
 }
 
@@ -125,9 +128,10 @@ void checkGpuDrivers(const Subject &subject, Findings &findings)
         if (!view.firstBoot || !lacksGpuDriver(view.firstBoot->image) ||
             (build && aws::originOf(*build) != "stock"_L1))
             return;
-        const QString fix = configuration.defaultsVersion >= 2   ? u"set `image: gpu`"_s
-                            : configuration.defaultsVersion == 1 ? u"run `upgrade-defaults` and set `image: gpu`"_s
-                                                                 : u"use `stock_image: {distribution: gpu}`"_s;
+        const QString fix = configuration.defaultsVersion >= 2 ? u"set `image: gpu`"_s
+                            : configuration.defaultsVersion == 1
+                                ? u"run `upgrade-defaults` and set `image: gpu`"_s
+                                : u"use `stock_image: {distribution: gpu}`"_s;
         findings.add(view.ref(), u"machine_type"_s,
                      u"instance '%1': %2 has a GPU, but image '%3' has no driver for it; %4"_s.arg(
                          view.name, view.machineType, view.image, fix));

@@ -76,7 +76,8 @@ void checkStockKeys(const Subject &subject, Findings &findings)
         static const QRegularExpression id(u"^ami-[0-9a-f]{8}([0-9a-f]{9})?\\z"_s);
         const aws::StockImage stock = aws::readStockImage(node);
         const int lookups = int(node.entry(u"distribution") && node.entry(u"ssm_parameter")) +
-            int(!stock.amiId.isEmpty()) + int(!stock.ssmParameter.isEmpty()) + int(!stock.name.isEmpty());
+                            int(!stock.amiId.isEmpty()) + int(!stock.ssmParameter.isEmpty()) +
+                            int(!stock.name.isEmpty());
         if (node.entry(u"distribution") && stock.distribution.isEmpty())
             return; // the loader reports it
         if (lookups != 1 || stock.owner.isEmpty() != stock.name.isEmpty())
@@ -165,7 +166,8 @@ private:
                 m_findings.add(
                     instance, mapping.node,
                     u"instance '%1' cannot mount EFS storage '%2': `%4` needs an access point, and %3 has no amazon-efs-utils package; use Amazon Linux, or an AMI that has it and `preinstalled: [efs]`"_s
-                        .arg(instance.name, storage->name, os.type, hasPolicy ? u"mount_policy"_s : u"public_read"_s));
+                        .arg(instance.name, storage->name, os.type,
+                             hasPolicy ? u"mount_policy"_s : u"public_read"_s));
         }
     }
 

@@ -29,9 +29,9 @@ enum class EffectKind {
 
 /// As runner scripts spell them, in the order of the enumerators.
 inline constexpr std::array<QStringView, 14> effectNames{
-    u"check-detached",  u"stop",    u"snapshot",         u"final-snapshot", u"empty",
-    u"delete-snapshot", u"restore", u"update-instances", u"unmount",        u"check-image",
-    u"root-snapshot", u"set-types", u"release-addresses", u"assign-addresses"};
+    u"check-detached",  u"stop",      u"snapshot",          u"final-snapshot",  u"empty",
+    u"delete-snapshot", u"restore",   u"update-instances",  u"unmount",         u"check-image",
+    u"root-snapshot",   u"set-types", u"release-addresses", u"assign-addresses"};
 
 inline QString effectName(EffectKind kind)
 {

@@ -48,7 +48,8 @@ Result<void> dropExistingRoutes(const AwsClient &client, aws::BootstrapInputs &n
             tr("This project uses endpoints that it did not create: %1. If their owner removes them, "
                "run bootstrap again.")
                 .arg(reused.join(u", "_s)));
-    needs.notes.append(tr("Instances in %1 have no internet access without `internet: true`. Amazon Linux installs packages through "
+    needs.notes.append(tr("Instances in %1 have no internet access without `internet: true`. Amazon Linux "
+                          "installs packages through "
                           "the S3 endpoint; other distributions need a NAT gateway.")
                            .arg(needs.subnet));
     if (!needs.interfaceEndpoints.isEmpty())
@@ -214,7 +215,8 @@ Result<QStringList> usersOfEndpoints(const AwsClient &client, const QString &sub
 {
     return vpcOfSubnet(client, subnet)
         .and_then([&](const QString &vpc) {
-            return describe(client, u"DescribeInstances"_s, "reservationSet"_L1, ec2Filters({{u"vpc-id"_s, vpc}}));
+            return describe(client, u"DescribeInstances"_s, "reservationSet"_L1,
+                            ec2Filters({{u"vpc-id"_s, vpc}}));
         })
         .transform([](const QList<live::Element> &reservations) {
             QStringList ids;

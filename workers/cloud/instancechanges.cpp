@@ -20,7 +20,8 @@ struct PrimaryInterface
 
 Result<PrimaryInterface> primaryInterfaceOf(const AwsClient &client, const QString &id)
 {
-    const auto found = describe(client, u"DescribeInstances"_s, "reservationSet"_L1, {{u"InstanceId.1"_s, id}});
+    const auto found =
+        describe(client, u"DescribeInstances"_s, "reservationSet"_L1, {{u"InstanceId.1"_s, id}});
     if (!found)
         return std::unexpected(found.error());
     for (const live::Element &reservation : *found) {
@@ -30,7 +31,8 @@ Result<PrimaryInterface> primaryInterfaceOf(const AwsClient &client, const QStri
             const bool hasAddress = !association["publicIp"_L1].text.isEmpty();
             if (one["attachment"_L1]["deviceIndex"_L1].text == u'0')
                 return PrimaryInterface{one["networkInterfaceId"_L1].text,
-                                        instance["instanceState"_L1]["name"_L1].text == "running"_L1, hasAddress,
+                                        instance["instanceState"_L1]["name"_L1].text == "running"_L1,
+                                        hasAddress,
                                         hasAddress && association["ipOwnerId"_L1].text != "amazon"_L1};
         }
     }
@@ -65,8 +67,9 @@ Result<void> setPublicAddress(const AwsClient &client, const QString &instance, 
             return now.transform([](const PrimaryInterface &) {});
         waitFor(std::chrono::seconds(3), {});
     }
-    return failure(u"aws.timeout"_s,
-                   tr("EC2 has not switched the public address of %1 after two minutes. Apply again.").arg(instance));
+    return failure(
+        u"aws.timeout"_s,
+        tr("EC2 has not switched the public address of %1 after two minutes. Apply again.").arg(instance));
 }
 
 } // namespace csis::cloud

@@ -83,10 +83,10 @@ private:
         aws::BootstrapInputs missing = m_needs;
         return dropExistingBuckets(m_client, missing).transform([&] {
             for (const QString &bucket : std::as_const(missing.stateBuckets))
-                add(ShortfallKind::StateBucket,
-                    tr("The state bucket %1 does not exist. For a new project, run `cs-image-system bootstrap`. "
-                       "Otherwise check its name and the account.")
-                        .arg(bucket));
+                add(ShortfallKind::StateBucket, tr("The state bucket %1 does not exist. For a new project, "
+                                                   "run `cs-image-system bootstrap`. "
+                                                   "Otherwise check its name and the account.")
+                                                    .arg(bucket));
         });
     }
 
@@ -101,8 +101,9 @@ private:
             .transform([&] {
                 if (const QStringList names = missing.instanceProfiles.keys() + missing.serviceRoles.keys();
                     !names.isEmpty())
-                    add(ShortfallKind::Role, tr("These roles do not exist: %1. Run `cs-image-system bootstrap`.")
-                                                 .arg(names.join(u", "_s)));
+                    add(ShortfallKind::Role,
+                        tr("These roles do not exist: %1. Run `cs-image-system bootstrap`.")
+                            .arg(names.join(u", "_s)));
             });
     }
 
@@ -134,7 +135,10 @@ private:
     }
 
     static QString typeOf(const live::Machine &one) { return one.settings.value(u"machine_type"_s); }
-    static bool usesQuota(const live::Machine &one) { return !one.state.startsWith("stop"_L1) && !one.isSpot; }
+    static bool usesQuota(const live::Machine &one)
+    {
+        return !one.state.startsWith("stop"_L1) && !one.isSpot;
+    }
 
     QString namesOf(bool internet) const
     {
@@ -151,10 +155,10 @@ private:
         return networkOfSubnet(m_client, m_needs.subnet).transform([this](const SubnetNetwork &network) {
             const Egress egress = network.routes.egress;
             if (!namesOf(true).isEmpty() && egress != Egress::InternetGateway)
-                add(ShortfallKind::InternetGateway,
-                    tr("Subnet %1 has no route to an internet gateway, so a public address is of no use to %2. "
-                       "Choose another subnet, or set `internet: false`.")
-                        .arg(m_needs.subnet, namesOf(true)));
+                add(ShortfallKind::InternetGateway, tr("Subnet %1 has no route to an internet gateway, so a "
+                                                       "public address is of no use to %2. "
+                                                       "Choose another subnet, or set `internet: false`.")
+                                                        .arg(m_needs.subnet, namesOf(true)));
             QStringList missing = m_needs.interfaceEndpoints;
             for (const VpcEndpoint &endpoint : network.endpoints)
                 missing.removeAll(endpoint.service);
@@ -196,7 +200,8 @@ private:
         return {};
     }
 
-    QString notOffered(const aws::InstanceNeeds &instance, const QString &zone, const QStringList &zones) const
+    QString notOffered(const aws::InstanceNeeds &instance, const QString &zone,
+                       const QStringList &zones) const
     {
         const QString cause = tr("Instance '%1' has the type %2, which AWS does not offer in %3.")
                                   .arg(instance.names.first(), instance.machineType,
@@ -224,12 +229,14 @@ private:
                 return failure(u"aws.answer"_s, tr("the response has no quota"));
             if (const int limit = quota["Value"_L1].toInt(); wanted + m_used.value(code) > limit)
                 add(ShortfallKind::Quota,
-                    tr("The instances need %1 more vCPUs of the quota \"%2\", but it allows %3 and %4 are in use. "
-                       "Stop other instances, or run `aws service-quotas request-service-quota-increase --region "
+                    tr("The instances need %1 more vCPUs of the quota \"%2\", but it allows %3 and %4 are in "
+                       "use. "
+                       "Stop other instances, or run `aws service-quotas request-service-quota-increase "
+                       "--region "
                        "%5 --service-code ec2 --quota-code %6 --desired-value %7` and wait for the approval.")
-                        .arg(QString::number(wanted), quota["QuotaName"_L1].toString(), QString::number(limit),
-                             QString::number(m_used.value(code)), m_client.region(), code,
-                             QString::number(wanted + m_used.value(code))));
+                        .arg(QString::number(wanted), quota["QuotaName"_L1].toString(),
+                             QString::number(limit), QString::number(m_used.value(code)), m_client.region(),
+                             code, QString::number(wanted + m_used.value(code))));
         }
         return {};
     }
@@ -252,9 +259,10 @@ live::Readiness checkReadiness(const AwsClient &client, const aws::BootstrapInpu
 
 live::Shortfall missingAccountId()
 {
-    return {ShortfallKind::AccountId,
-            tr("The project's buckets are named after its account, but csis.yaml has no `account_id`. Add it, or "
-               "run `cs-image-system bootstrap`, which does.")};
+    return {
+        ShortfallKind::AccountId,
+        tr("The project's buckets are named after its account, but csis.yaml has no `account_id`. Add it, or "
+           "run `cs-image-system bootstrap`, which does.")};
 }
 
 } // namespace csis::cloud

@@ -134,15 +134,17 @@ Result<const model::AwsRuntime *> selectImageRuntime(const config::Configuration
 }
 
 // EC2 would reject the launch only after the storages have been created.
-Result<void> checkRootSize(const meta::MetaState &meta, const model::Instance &instance, const QString &runtime)
+Result<void> checkRootSize(const meta::MetaState &meta, const model::Instance &instance,
+                           const QString &runtime)
 {
     const int needed = aws::amiRootSize(meta, instance.image, runtime);
     if (instance.rootVolumeSize.value_or(needed) >= needed || meta.launchParams.value(instance.name).launched)
         return {};
-    return failure(u"image.root-size"_s, tr("The AMI of instance '%1' needs a root volume of %2 GiB. Raise its "
-                                            "`root_volume_size`, or remove that key.")
-                                             .arg(instance.name)
-                                             .arg(needed));
+    return failure(u"image.root-size"_s,
+                   tr("The AMI of instance '%1' needs a root volume of %2 GiB. Raise its "
+                      "`root_volume_size`, or remove that key.")
+                       .arg(instance.name)
+                       .arg(needed));
 }
 
 } // namespace
@@ -256,11 +258,12 @@ CommandAnswer scheduleReplacement(const TreeOptions &options, const QString &nam
                 {u"instance"_s, instance->name, cancel ? u"keep"_s : u"replace"_s, pin, pin}, occasion.run));
             const bool keepsHomes = std::ranges::contains(instance->storages, model::homeMountPoint,
                                                           &model::StorageMapping::mountPoint);
-            const QString line = cancel       ? tr("Instance %1 will not be replaced.")
-                                 : keepsHomes ? tr("The next apply replaces instance %1. Its homes and "
-                                                   "storages are kept; its root volume is not.")
-                                        : tr("The next apply replaces instance %1. Its storages are kept; "
-                                             "its root volume, including home directories, is not.");
+            const QString line = cancel ? tr("Instance %1 will not be replaced.")
+                                 : keepsHomes
+                                     ? tr("The next apply replaces instance %1. Its homes and "
+                                          "storages are kept; its root volume is not.")
+                                     : tr("The next apply replaces instance %1. Its storages are kept; "
+                                          "its root volume, including home directories, is not.");
             return operations::RecordChange{{{QString(meta::file::pins), meta::encodePins(pins)}},
                                             {line.arg(instance->name)}};
         });

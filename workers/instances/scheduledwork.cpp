@@ -101,7 +101,8 @@ void checkScheduledWork(const LoadedTree &tree, operations::DeploymentStatus &st
             checked = checked ? roles : checked;
         }
         if (!checked) // a policy of an earlier version does not allow these requests
-            status.warnings.append(tr("Cannot check the backups and schedules: %1").arg(checked.error().message));
+            status.warnings.append(
+                tr("Cannot check the backups and schedules: %1").arg(checked.error().message));
     }
     for (const QString &problem : std::as_const(problems))
         status.problems.append(u"status: "_s + problem);

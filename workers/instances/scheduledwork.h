@@ -7,8 +7,8 @@
 
 namespace csis::runs {
 
-/// Adds a problem for each reason why AWS does not carry out an applied backup or schedule: a missing role, or a
-/// policy in error. What could not be checked is a warning.
+/// Adds a problem for each reason why AWS does not carry out an applied backup or schedule: a missing role,
+/// or a policy in error. What could not be checked is a warning.
 void checkScheduledWork(const LoadedTree &tree, operations::DeploymentStatus &status);
 
 } // namespace csis::runs

@@ -37,8 +37,10 @@ public:
         config::FileDraft &file = draft(config::settingsFileOf(m_tree.loaded(), u"removed"_s));
         Result<void> status = config::withdrawRequests(file, aws::resourceId(m_tree.meta, m_item));
         // The entry of an instance brings its implied home volume back.
-        const bool impliesHomes = m_item.kind == aws::instancesKind && m_tree.configuration->defaultsVersion > 0;
-        for (const yaml::Node &home : impliesHomes ? config::impliedHomes(file.root()) : QList<yaml::Node>()) {
+        const bool impliesHomes =
+            m_item.kind == aws::instancesKind && m_tree.configuration->defaultsVersion > 0;
+        for (const yaml::Node &home :
+             impliesHomes ? config::impliedHomes(file.root()) : QList<yaml::Node>()) {
             const model::ItemRef storage{aws::storagesKind, home.find(u"name").text()};
             if (status && !m_tree.configuration->item(storage) && lifecycle::isRecorded(m_tree.meta, storage))
                 status = config::withdrawRequests(file, aws::resourceId(m_tree.meta, storage));

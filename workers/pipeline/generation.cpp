@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
-#include "workers/pipeline/preflight.h"
 #include "workers/pipeline/generation.h"
+#include "workers/pipeline/preflight.h"
 
 #include "core/lifecycle/bakeplan.h"
 #include "core/lifecycle/ondisk.h"

@@ -25,11 +25,11 @@ bool changesLaunches(const RunContext &context, const lifecycle::Root &root)
     const meta::Resources resources(meta);
     const auto isChanged = [&](const model::Instance &instance) {
         const yaml::Record &record = resources.record()[instance.kind][instance.name];
-        return instance.type == root.name &&
-               (!meta.launchParams.value(instance.name).launched ||
-                meta.pins.pendingReplacements.contains(instance.name) ||
-                record[u"settings"_s][u"machine_type"_s].text() != aws::machineTypeOf(*context.emitted, instance) ||
-                record[u"tags"_s].has(aws::internetTag) != instance.internet);
+        return instance.type == root.name && (!meta.launchParams.value(instance.name).launched ||
+                                              meta.pins.pendingReplacements.contains(instance.name) ||
+                                              record[u"settings"_s][u"machine_type"_s].text() !=
+                                                  aws::machineTypeOf(*context.emitted, instance) ||
+                                              record[u"tags"_s].has(aws::internetTag) != instance.internet);
     };
     return !meta::appliedRoots(meta).contains(root.name) ||
            std::ranges::any_of(context.emitted->instances, isChanged);
@@ -44,8 +44,8 @@ live::Readiness readinessOf(const RunContext &context, const model::AwsRuntime &
         return needs.lacksAccountId ? live::Readiness{{cloud::missingAccountId()}, {}} : live::Readiness();
     return process::aside([&]() -> live::Readiness {
         const auto client = cloud::clientOf(runtime, context.target.environment);
-        const Result<QString> subnet =
-            client.and_then([&](const cloud::AwsClient &one) { return cloud::defaultSubnetId(one, runtime); });
+        const Result<QString> subnet = client.and_then(
+            [&](const cloud::AwsClient &one) { return cloud::defaultSubnetId(one, runtime); });
         if (!client)
             return {{}, {client.error().message}};
         needs.subnet = subnet.value_or(QString());
@@ -72,8 +72,9 @@ bool checkReadiness(RunContext &context)
             context.request.applies() && std::ranges::any_of(roots, [](const lifecycle::Root &root) {
                 return root.lifecycle == "instance-image"_L1 && root.mayApply;
             });
-        const live::Readiness readiness = readinessOf(
-            context, *runtime, std::ranges::any_of(roots, std::bind_front(changesLaunches, std::cref(context))));
+        const live::Readiness readiness =
+            readinessOf(context, *runtime,
+                        std::ranges::any_of(roots, std::bind_front(changesLaunches, std::cref(context))));
         for (const live::Shortfall &shortfall : readiness.shortfalls) {
             if (shortfall.stopsEveryPlan() || (launches && !shortfall.isWarning))
                 blocking.append(shortfall);
@@ -114,10 +115,11 @@ QMap<QString, QString> typesOfStoppedInstances(const RunContext &context)
         if (!runtime || byId.isEmpty() || context.accounts.value(runtime->name).isEmpty())
             continue;
         const auto stopped = process::aside([&] {
-            return cloud::clientOf(*runtime, context.target.environment).and_then([](const cloud::AwsClient &client) {
-                return cloud::describe(client, u"DescribeInstances"_s, "reservationSet"_L1,
-                                       cloud::ec2Filters({{u"instance-state-name"_s, u"stopped"_s}}));
-            });
+            return cloud::clientOf(*runtime, context.target.environment)
+                .and_then([](const cloud::AwsClient &client) {
+                    return cloud::describe(client, u"DescribeInstances"_s, "reservationSet"_L1,
+                                           cloud::ec2Filters({{u"instance-state-name"_s, u"stopped"_s}}));
+                });
         });
         for (const live::Element &reservation : stopped.value_or(QList<live::Element>())) {
             for (const live::Element &found : reservation["instancesSet"_L1].children) {

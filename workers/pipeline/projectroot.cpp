@@ -143,7 +143,8 @@ QList<gate::Block> ProjectRoot::reviewPlan()
     else if (hasChanges() && !m_recorder.backend().isShared())
         blocks = checks().policyTagBlocks();
     blocks += checks().otherResourceBlocks(m_context.removals) + checks().startBlocks() +
-              checks().formatBlocks() + checks().homeBlocks() + missingRoleBlocks(m_context.inputsOf(m_root), m_gatedPlan.resources);
+              checks().formatBlocks() + checks().homeBlocks() +
+              missingRoleBlocks(m_context.inputsOf(m_root), m_gatedPlan.resources);
     for (gate::Block &block : blocks) {
         block.message = m_context.conceal(block.message);
         block.address = m_context.conceal(block.address);

@@ -216,7 +216,8 @@ private:
             return cloud::deleteSnapshot(client, id).and_then([this] { return recordSnapshot({}); });
         case SetTypes:
             if (const model::Instance *instance = m_tree.configuration->instance(m_item))
-                return cloud::setInstanceType(client, id, aws::machineTypeOf(*m_tree.configuration, *instance));
+                return cloud::setInstanceType(client, id,
+                                              aws::machineTypeOf(*m_tree.configuration, *instance));
             break;
         case ReleaseAddresses:
         case AssignAddresses:

@@ -305,7 +305,8 @@ private:
     {
         RootSteps steps(u"bootstrap"_s, m_runtime.name);
         for (const terraform::SourcedStep &one :
-             aws::bootstrapSteps(*m_tree.configuration, m_runtime, !m_request.planOnly, m_request.remove, inputs.dropsEndpoints))
+             aws::bootstrapSteps(*m_tree.configuration, m_runtime, !m_request.planOnly, m_request.remove,
+                                 inputs.dropsEndpoints))
             steps.steps.append(steps.describe(one.step, stepCommand(one.step, m_folder, m_environment)));
         BootstrapRoot root(m_session, steps, [&] {
             return checkUnedited(m_tree, m_request.tree.overlays, m_runtime.name).and_then([&] {
@@ -390,8 +391,8 @@ private:
 };
 
 // The key stays only if the bootstrap succeeds, so that declining one for the wrong account leaves no trace.
-CommandAnswer bootstrapWithAccountId(const BootstrapRequest &request, RunSession &session, const LoadedTree &tree,
-                                     const model::AwsRuntime &runtime)
+CommandAnswer bootstrapWithAccountId(const BootstrapRequest &request, RunSession &session,
+                                     const LoadedTree &tree, const model::AwsRuntime &runtime)
 {
     const auto caller = cloud::askIdentity(runtime, QProcessEnvironment::systemEnvironment());
     if (!caller)

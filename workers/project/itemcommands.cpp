@@ -62,7 +62,8 @@ Result<QList<model::RemovalRequest>> requestsWithHome(const LoadedTree &tree, co
 {
     const model::Storage *home = config::impliedHomeOf(*tree.configuration, item);
     return requestsFor(tree, item, removal).and_then([&](const QList<model::RemovalRequest> &own) {
-        return (home ? requestsFor(tree, home->ref(), {.keep = removal.keep}) : QList<model::RemovalRequest>())
+        return (home ? requestsFor(tree, home->ref(), {.keep = removal.keep})
+                     : QList<model::RemovalRequest>())
             .transform([&](const QList<model::RemovalRequest> &more) { return own + more; });
     });
 }
@@ -150,9 +151,10 @@ CommandAnswer removeResource(const TreeOptions &options, const Removal &removal)
     CommandAnswer answer{
         0, {tr("Removed %1 in %2.").arg(lifecycle::describeItem(*item), edited->keys().join(u", "_s))}, {}};
     for (const model::RemovalRequest &request : *requests)
-        answer.out.append((request.keep ? tr("The next apply stops managing %1, which stays in AWS.")
-                                        : tr("The next apply deletes %1."))
-                              .arg(request.name == item->name ? request.id : u"%1 (%2)"_s.arg(request.id, request.name)));
+        answer.out.append(
+            (request.keep ? tr("The next apply stops managing %1, which stays in AWS.")
+                          : tr("The next apply deletes %1."))
+                .arg(request.name == item->name ? request.id : u"%1 (%2)"_s.arg(request.id, request.name)));
     if (requests->isEmpty())
         answer.out.append(tr("Meta-state has no resource for it. If another checkout applied it, run `state "
                              "sync` and then this command again."));

@@ -48,15 +48,18 @@ private:
             return {0, {QString::fromUtf8(*bytes).trimmed()}, {tr("Nothing was written.")}};
         if (const Result<void> saved = runs::saveIfValid(*tree, {{model::singleFile, *bytes}}); !saved)
             return runs::refusal(saved.error().message);
-        return {0,
-                {tr("csis.yaml now has `defaults: 2`. The next apply changes only tags."),
-                 tr("Unless `config` says otherwise, deleting now takes `remove` and leaves a final snapshot."),
-                 tr("Existing users and instances stay as they are. To change that, delete these lines and apply:"),
-                 tr("  `admin: true`      takes sudo away from a user"),
-                 tr("  `internet: false`  gives an instance internet access; `bootstrap` then removes the endpoints"),
-                 tr("  `home: none`       moves its homes to a volume with backups; run `bootstrap` first"),
-                 tr("Idle stop and file systems also need `upgrade-modules --write`.")},
-                {}};
+        return {
+            0,
+            {tr("csis.yaml now has `defaults: 2`. The next apply changes only tags."),
+             tr("Unless `config` says otherwise, deleting now takes `remove` and leaves a final snapshot."),
+             tr("Existing users and instances stay as they are. To change that, delete these lines and "
+                "apply:"),
+             tr("  `admin: true`      takes sudo away from a user"),
+             tr("  `internet: false`  gives an instance internet access; `bootstrap` then removes the "
+                "endpoints"),
+             tr("  `home: none`       moves its homes to a volume with backups; run `bootstrap` first"),
+             tr("Idle stop and file systems also need `upgrade-modules --write`.")},
+            {}};
     }
 };
 
