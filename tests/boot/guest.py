@@ -30,6 +30,7 @@ NVME = "nvme,drive=data,serial=vol0123456789abcdef0"
 
 class Guest(SimulatedServices):
     data_disk = NVME
+    kernel_options = FASTER
 
     def setUp(self):
         super().setUp()
@@ -82,6 +83,9 @@ class Guest(SimulatedServices):
         self.write("user-data", script or self.user_data("analysis"))
         subprocess.run(["cp", "--sparse=always", GUEST / "root.img", self.project], check=True)
         commands = "cd /var/lib/cloud/seed/nocloud\nwrite user-data user-data\ncd /usr/bin\nsymlink amazon-ssm-agent true\n"
+        self.edit_root_volume(commands)
+
+    def edit_root_volume(self, commands):
         subprocess.run(["debugfs", "-w", "-f-", "root.img"], input=commands, cwd=self.project, text=True, capture_output=True, check=True)
 
     def boot(self, until="cloud-init has finished", attached=True, more=()):
@@ -95,7 +99,16 @@ class Guest(SimulatedServices):
             -nic user,model=virtio-net-pci,restrict=on,hostfwd=tcp:127.0.0.1:{self.port}-:22,guestfwd=tcp:10.0.2.100:80-cmd:{self.home}/bin/relay""".split()
         options += (["-device", self.data_disk] if attached else []) + list(more)
         self.guest = self.start(
-            ["qemu-system-x86_64", "-kernel", GUEST / "vmlinuz", "-initrd", GUEST / "initrd", "-append", kernel + FASTER, *options],
+            [
+                "qemu-system-x86_64",
+                "-kernel",
+                GUEST / "vmlinuz",
+                "-initrd",
+                GUEST / "initrd",
+                "-append",
+                kernel + self.kernel_options,
+                *options,
+            ],
             cwd=self.project,
         )
         try:

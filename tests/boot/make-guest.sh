@@ -4,7 +4,7 @@
 #
 # usage: make-guest.sh DIR   (as root)
 # Builds the Debian 13 guest for guest.py: DIR/root.img, DIR/vmlinuz and DIR/initrd.
-# xfsprogs, psmisc and sudo are not installed. They are in an apt repository inside the guest, so the launch script
+# xfsprogs, sudo and a few more are not installed. They are in an apt repository inside the guest, so the launch script
 # has to install them and needs no network. cloud-init reads the user data from a seed directory, and an NFS export
 # of the guest itself simulates EFS.
 set -euo pipefail
@@ -18,7 +18,7 @@ chmod 755 "$root"
 mmdebstrap --variant=apt \
     --include=linux-image-cloud-amd64,tiny-initramfs,systemd-sysv,udev,dbus,openssh-server,python3,e2fsprogs,curl,cloud-guest-utils,fdisk,cloud-init,nfs-kernel-server \
     --customize-hook='APT_CONFIG=$MMDEBSTRAP_APT_CONFIG apt-get clean' \
-    --customize-hook='APT_CONFIG=$MMDEBSTRAP_APT_CONFIG apt-get -y --download-only install xfsprogs psmisc sudo' \
+    --customize-hook='APT_CONFIG=$MMDEBSTRAP_APT_CONFIG apt-get -y --download-only install xfsprogs psmisc sudo tree unattended-upgrades' \
     --customize-hook='mkdir "$1/srv/apt" && mv "$1"/var/cache/apt/archives/*.deb "$1/srv/apt"' \
     trixie "$root" "${@:2}"
 (cd "$root/srv/apt" && dpkg-scanpackages . >Packages)
@@ -48,7 +48,7 @@ cloud_final_modules: [scripts_user, final_message]
 final_message: cloud-init has finished
 CONFIG
 install -d -m 2770 -g 5002 "$root/srv/efs/fsap-1"
-echo '/srv/efs 127.0.0.1(rw,fsid=0,no_root_squash,no_subtree_check)' >"$root/etc/exports"
+echo '/srv/efs 127.0.0.1(rw,insecure,fsid=0,no_root_squash,no_subtree_check)' >"$root/etc/exports"
 printf '[nfsd]\nvers3=n\ngrace-time=10\nlease-time=10\n' >"$root/etc/nfs.conf.d/guest.conf"
 cat >"$root/usr/sbin/mount.efs" <<'HELPER'
 #!/bin/sh

@@ -20,6 +20,7 @@ class SimulatedServices(ProjectTest):
     """A subclass runs the commands of SSM with run_as_agent()."""
 
     instance_id = "i-1"
+    instance_profile = "QuickstartSession"
 
     def setUp(self):
         super().setUp()
@@ -30,7 +31,7 @@ class SimulatedServices(ProjectTest):
         return 400, {"__type": "ParameterNotFound"}
 
     def metadata(self, path):
-        profile = {"InstanceProfileArn": "arn:aws:iam::123456789012:instance-profile/QuickstartSession"}
+        profile = {"InstanceProfileArn": "arn:aws:iam::123456789012:instance-profile/" + self.instance_profile}
         keys = {"AccessKeyId": "ASIAGUEST", "SecretAccessKey": "mocksecret", "Token": "mock/token+1="}
         return {
             "api/token": "token",

@@ -135,10 +135,12 @@ def has_valid_signature(method, target, headers, body):
 class StrictAccount(ProjectTest):
     """A new account on the Free plan, and the profile `expiring`. `intercept(request)` can return status, headers and body."""
 
+    free_plan = True
+
     def setUp(self):
         super().setUp()
         (self.home / "bin/tofu").unlink()
-        self.start_emulator(MOTO_EC2_LOAD_DEFAULT_AMIS="true", MOTO_IAM_LOAD_MANAGED_POLICIES="true")
+        self.start_emulator(self.free_plan, MOTO_EC2_LOAD_DEFAULT_AMIS="true", MOTO_IAM_LOAD_MANAGED_POLICIES="true")
         self.emulator = self.env["AWS_ENDPOINT_URL"]
         self.requests, self.rejected, self.intercept = [], [], lambda request: None
         self.env |= dict.fromkeys(["AWS_ENDPOINT_URL", "HTTP_PROXY"], self.start_proxy())
@@ -153,6 +155,18 @@ class StrictAccount(ProjectTest):
         self.project = self.home
         self.cli("init-config", name, "--profile", profile, *arguments)
         self.project = self.home / name
+
+    def changes(self, *arguments, roots=2):
+        """The addresses that a plan would change."""
+        events = [json.loads(line) for line in self.cli("plan", *arguments, "--events", "-").stdout.splitlines()]
+        gates = [event for event in events if event["event"] == "gate"]
+        self.assertEqual(len(gates), roots)
+        return [change["address"] for gate in gates for change in gate.get("changes", [])]
+
+    def instance(self, name):
+        found = self.aws("ec2").describe_instances(Filters=[{"Name": "tag:Name", "Values": [name]}])["Reservations"]
+        (instance,) = [one for reservation in found for one in reservation["Instances"]]
+        return instance
 
     def once(self, action, response):
         """Answers the next request for this action."""

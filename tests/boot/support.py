@@ -23,6 +23,10 @@ KEY = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA
 STOCK = "{ami_id: ami-0a1b2c3d4e5f60031, preinstalled: [efs]}"
 BUILDERS, STORAGES, INSTANCES = "cfg/builders.yml", "storages/storages.yaml", "instances/instances.yaml"
 PEOPLE = "groups/people.yaml"
+PUBLIC_IMAGES = {
+    "ubuntu": "canonical/ubuntu/server/24.04/stable/current/amd64/hvm/ebs-gp3/ami-id",
+    "gpu": "deeplearning/ami/x86_64/base-oss-nvidia-driver-gpu-amazon-linux-2023/latest/ami-id",
+}
 IDENTITY = "<GetCallerIdentityResponse><GetCallerIdentityResult><Account>123456789012</Account></GetCallerIdentityResult></GetCallerIdentityResponse>"
 
 
@@ -91,11 +95,11 @@ class ProjectTest(unittest.TestCase):
         self.cli("run", "storage", "instance-image", "--no-apply", *(flags or ["--no-tool"]))
         return " ".join(self.read(f"generated/*/*/*/{pattern}").split())
 
-    def mark_launched(self, instance_id="i-1"):
-        name = "meta-state/launch-params.yaml"
-        self.write(name, self.read(name).replace("launched: false", "launched: true\n    launched_run: r1"))
+    def mark_launched(self, instance_id="i-1", name="analysis"):
+        file = "meta-state/launch-params.yaml"
+        self.write(file, self.read(file).replace("launched: false", "launched: true\n    launched_run: r1"))
         record = {"generation": {"durable": 1, "ephemeral": 0}, "current": {"instance_id": instance_id}}
-        self.write("meta-state/instance-state.yaml", json.dumps({"instances": {"analysis": record}}))
+        self.write("meta-state/instance-state.yaml", json.dumps({"instances": {name: record}}))
 
     def user_data(self, instance, volume="vol-0123456789abcdef0"):
         """The launch script, rendered by OpenTofu."""
@@ -146,10 +150,11 @@ class ProjectTest(unittest.TestCase):
             self.assertLess(time.monotonic(), end, "timed out")
             time.sleep(0.5)
 
-    def start_emulator(self, **variables):
+    def start_emulator(self, free_plan=True, **variables):
         """An account that has nothing but a default VPC, on the Free plan."""
+        images = [{"name": name, "region": "us-east-2", "parameter": f"/aws/service/{path}"} for name, path in PUBLIC_IMAGES.items()]
         seed, ready = self.home / "seed.json", self.home / "ready.json"
-        seed.write_text('{"instance_profiles": [], "free_plan": true}')
+        seed.write_text(json.dumps({"instance_profiles": [], "free_plan": free_plan, "images": images}))
         launcher = SOURCE / "packaging/sandbox/launcher.py"
         self.start(
             [EMULATOR, "-B", launcher, "--seed", seed, "--ready", ready, "--log", self.home / "emulator.log"], env=self.env | variables

@@ -15,6 +15,20 @@ from support import EMULATOR, KEY, SOURCE, TOFU, ProjectTest, main
 
 FILE = "csis.yaml"
 GOLDEN = SOURCE / "tests/golden/defaults-1.txt"
+FIRST_VERSION = f"""defaults: 1 # Builders, image and group are implied.
+id: demo
+region: us-east-2
+config: {{explicit_removal: true, final_snapshots: true}}
+users:
+  - name: alice
+    public_keys: [{KEY}]
+storages:
+  - name: data
+    size: 20
+instances:
+  - name: web
+    storages: [{{name: data, mount_point: /data}}]
+"""
 
 
 class Offline(ProjectTest):
@@ -24,6 +38,8 @@ class Offline(ProjectTest):
         self.write("key.pub", KEY)
         self.cli("init-config", "demo", "--from", "minimal", "--region", "us-east-2", "--user", "alice", "--ssh-key", "key.pub")
         self.project = self.home / "demo"
+        self.template = self.read(FILE)
+        self.write(FILE, FIRST_VERSION)
 
     def problems(self, *options):
         return json.loads(self.cli(*options, "validate", "--json", code=None).stdout)
@@ -36,6 +52,7 @@ class Offline(ProjectTest):
         self.write(FILE, self.read(FILE) + text)
 
     def test_the_project_is_small_and_valid(self):
+        self.write(FILE, self.template)
         self.assertEqual({path.name for path in self.project.iterdir()}, {FILE, ".gitignore", "tfmodules"})
         self.assertLessEqual(len(self.read(FILE).splitlines()), 15)
         self.assertEqual(self.problems(), [])
@@ -81,7 +98,7 @@ class Offline(ProjectTest):
     def test_each_mistake_is_one_error_in_the_file(self):
         original = self.read(FILE)
         for old, new, rule, says in [
-            ("defaults: 1", "defaults: 2", "schema.value", "upgrade CSIS Studio"),
+            ("defaults: 1", "defaults: 3", "schema.value", "upgrade CSIS Studio"),
             ("defaults: 1", "", "schema.missing-key", "defaults"),
             ("region: us-east-2\n", "", "schema.missing-key", "region"),
             ("id: demo\n", "", "schema.missing-key", "`id`"),
@@ -159,6 +176,15 @@ class Offline(ProjectTest):
         self.cli("upgrade-modules", "--write")
         self.generate()
 
+    def test_upgrade_defaults_keeps_what_version_1_implied(self):
+        self.edit(FILE, "    storages: [{name: data, mount_point: /data}]", "    storages: [data] # here")
+        before = self.generate("user-data*")
+        self.cli("upgrade-defaults")
+        self.assertIn("# here", self.read(FILE))
+        self.assertEqual((self.values("team")["admins"]["value"], self.problems()), ("alice", []))
+        self.assertEqual(self.generate("user-data*"), before)
+        self.assertIn("is the newest", self.cli("upgrade-defaults").text)
+
     def test_rename_edits_the_file(self):
         self.cli("rename", "storage", "data", "files")
         self.assertEqual(yaml.safe_load(self.read(FILE))["instances"][0]["storages"][0]["name"], "files")
@@ -166,12 +192,6 @@ class Offline(ProjectTest):
 
 
 class Deployed(StrictAccount):
-    def changes(self, *arguments):
-        events = [json.loads(line) for line in self.cli("plan", *arguments, "--events", "-").stdout.splitlines()]
-        gates = [event for event in events if event["event"] == "gate"]
-        self.assertEqual(len(gates), 2)
-        return [change["address"] for gate in gates for change in gate.get("changes", [])]
-
     def test_the_guide_in_the_sandbox(self):
         self.write(".ssh/id_ed25519.pub", KEY)
         text = (SOURCE / "docs/guides/single-file.md").read_text().replace("~", str(self.home)).replace("NAME", "alice")
@@ -191,7 +211,7 @@ class Deployed(StrictAccount):
     def test_an_account(self):
         self.init_project("lab", "--from", "minimal")
         self.assertLessEqual(len(self.read(FILE).splitlines()), 15)
-        before = self.read(FILE)
+        self.write(FILE, before := FIRST_VERSION.replace("id: demo", "id: lab\nprofile: expiring"))
         self.cli("bootstrap", "--yes")
         self.assertEqual(self.read(FILE), before)
         self.cli("validate", "--account")
@@ -202,9 +222,25 @@ class Deployed(StrictAccount):
         (volume,) = ec2.describe_volumes(Filters=[{"Name": "tag:Name", "Values": ["data"]}])["Volumes"]
         self.assertEqual((subnet["DefaultForAz"], subnet["AvailabilityZone"]), (True, "us-east-2a"))
         self.assertEqual((volume["Encrypted"], volume["Attachments"][0]["InstanceId"]), (True, instance["InstanceId"]))
+        self.assertNotIn("PublicIpAddress", instance)
+        self.upgrade(instance["InstanceId"])
         self.edit(FILE, "region: us-east-2", "region: us-east-2\navailability_zone: us-east-2z")
         self.assertIn("no subnet in us-east-2z", self.cli("validate", "--account", code=1).text)
         self.assertEqual(self.rejected, [])
+
+    def upgrade(self, instance_id):
+        self.cli("upgrade-defaults")
+        self.edit(FILE, "    internet: false\n", "")
+        self.assertIn("it would get a public address", self.cli("apply", "--yes", code=1).text)
+        self.assertNotIn("PublicIpAddress", self.instance("web"))
+        self.edit(FILE, "    home: none\n", "")
+        self.assertIn("The endpoints are kept", self.cli("bootstrap", "--yes").text)
+        allowed = "module.instance_web.aws_instance.this=public-address"
+        self.assertIn("move the homes", self.cli("apply", "--yes", "--allow-change", allowed).text)
+        self.cli("bootstrap", "--yes")
+        self.assertEqual([one for one in self.aws("ec2").describe_vpc_endpoints()["VpcEndpoints"] if one["State"] != "deleted"], [])
+        web = self.instance("web")
+        self.assertEqual((web["InstanceId"], "PublicIpAddress" in web, len(web["BlockDeviceMappings"])), (instance_id, True, 3))
 
 
 if "Deployed" in sys.argv[-1]:

@@ -122,6 +122,7 @@ CASES = {
     "unmount": [rejected("storage --instance web --storage results --mount-point /mnt/results --confirm")],
     "upgrade": [rejected("instance web")],
     "upgrade-modules": [Case("--write", "-# edited")],
+    "upgrade-defaults": [Case("", "not a single-file project", 1)],
     "validate": [Case()],
     "verify assert": [Case("web", "no verification", 1)],
     "verify instance": [rejected("web")],

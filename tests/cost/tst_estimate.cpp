@@ -1,6 +1,8 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
 #include "core/cost/costtext.h"
+#include "core/cost/instancetypes.h"
+#include "core/model/instancekeys.h"
 #include "tests/rules/treefixture.h"
 #include "tests/support/testmain.h"
 
@@ -50,6 +52,14 @@ class TestEstimate : public QObject
 {
     Q_OBJECT
 private Q_SLOTS:
+    void aTypesNameTellsItsArchitecture()
+    {
+        for (const cost::InstanceType &type : cost::instanceTypes())
+            QVERIFY2(model::isArmType(type.name) == (type.architecture == "arm64"_L1) ||
+                         type.name.startsWith("mac"_L1),
+                     qPrintable(type.name));
+    }
+
     void instances_data()
     {
         QTest::addColumn<QString>("keys");
