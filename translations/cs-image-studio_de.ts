@@ -390,6 +390,14 @@
         <source>a &apos;: &apos; is not allowed here: put a value that contains &apos;: &apos; in quotes, or check the indentation of this line</source>
         <translation>„: “ ist hier nicht erlaubt: setzen Sie einen Wert mit „: “ in Anführungszeichen oder prüfen Sie die Einrückung dieser Zeile</translation>
     </message>
+    <message>
+        <source>this line is a Markdown code fence, not YAML: remove the lines that begin with three backticks</source>
+        <translation>diese Zeile ist eine Markdown-Codemarkierung, kein YAML: Entfernen Sie die Zeilen, die mit drei Backticks beginnen</translation>
+    </message>
+    <message>
+        <source>Remove the code fence</source>
+        <translation>Codemarkierung entfernen</translation>
+    </message>
 </context>
 <context>
     <name>YamlText</name>
@@ -482,6 +490,40 @@
     <message>
         <source>the bucket of state backend &apos;%1&apos;, whose region, profile, role or endpoint differs from the runtime&apos;s</source>
         <translation>den Bucket des State-Backends &apos;%1&apos;, dessen Region, Profil, Rolle oder Endpunkt von der Runtime abweicht</translation>
+    </message>
+</context>
+<context>
+    <name>csis::aws::MemberAccess</name>
+    <message>
+        <source>--member needs tags that list each instance&apos;s users. Set `member_tags: true` and `csis_config_tag: true` under `config`, and apply.</source>
+        <translation>--member benötigt Tags, die die Benutzer jeder Instanz nennen. Setzen Sie `member_tags: true` und `csis_config_tag: true` unter `config` und wenden Sie das an.</translation>
+    </message>
+    <message>
+        <source>User &apos;%1&apos; is not declared. Use a name from `users`.</source>
+        <translation>Benutzer „%1“ ist nicht deklariert. Verwenden Sie einen Namen aus `users`.</translation>
+    </message>
+    <message>
+        <source>User &apos;%1&apos; has no `uid`, so no instance&apos;s tags can list them. --member is for the POSIX accounts that this project manages, not for those of Okta.</source>
+        <translation>Benutzer „%1“ hat keine `uid`, daher können ihn die Tags keiner Instanz nennen. --member gilt für die POSIX-Konten dieses Projekts, nicht für die von Okta.</translation>
+    </message>
+    <message>
+        <source>No member can use these instances, because this project does not manage their users&apos; accounts, as with Okta or an image that was baked elsewhere: %1</source>
+        <translation>Kein Mitglied kann diese Instanzen nutzen, weil das Projekt ihre Benutzerkonten nicht verwaltet, etwa bei Okta oder einem anderswo gebauten Image: %1</translation>
+    </message>
+</context>
+<context>
+    <name>csis::aws::SshHost</name>
+    <message>
+        <source>&apos;%1&apos; is not a valid name; use letters, digits and _ . @ -</source>
+        <translation>„%1“ ist kein gültiger Name; verwenden Sie Buchstaben, Ziffern und _ . @ -</translation>
+    </message>
+    <message>
+        <source>a key file or profile cannot have control characters, &quot;, \ or ${ in its name: %1</source>
+        <translation>der Name einer Schlüsseldatei oder eines Profils darf keine Steuerzeichen, &quot;, \ oder ${ enthalten: %1</translation>
+    </message>
+    <message>
+        <source>the Name tag &apos;%1&apos; cannot be looked up; use letters, digits, spaces and _ . @ : / + -</source>
+        <translation>nach dem Name-Tag „%1“ lässt sich nicht suchen; verwenden Sie Buchstaben, Ziffern, Leerzeichen und _ . @ : / + -</translation>
     </message>
 </context>
 <context>
@@ -1286,10 +1328,6 @@
         <translation>Nennt nur die Instanz.</translation>
     </message>
     <message>
-        <source>Prints the entries instead of writing the file.</source>
-        <translation>Gibt die Einträge aus, statt die Datei zu schreiben.</translation>
-    </message>
-    <message>
         <source>--storage needs --id.</source>
         <translation>--storage erfordert --id.</translation>
     </message>
@@ -1509,6 +1547,94 @@
         <source>%1 (root)</source>
         <translation>%1 (Root)</translation>
     </message>
+    <message>
+        <source>Run `bootstrap` now, and then apply? It shows its plan and asks first.</source>
+        <translation>Jetzt `bootstrap` ausführen und danach anwenden? Es zeigt seinen Plan und fragt zuerst.</translation>
+    </message>
+    <message>
+        <source>iam-policy: the project&apos;s buckets are named after its account. Add `account_id` to csis.yaml.</source>
+        <translation>iam-policy: Die Buckets des Projekts sind nach seinem Konto benannt. Ergänzen Sie `account_id` in csis.yaml.</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos; has no account on an instance of this runtime, so the policy covers none yet.</source>
+        <translation>„%1“ hat auf keiner Instanz dieser Runtime ein Konto, daher gilt die Richtlinie noch für keine.</translation>
+    </message>
+    <message>
+        <source>Once the project is applied, the policy covers: %1</source>
+        <translation>Sobald das Projekt angewendet ist, gilt die Richtlinie für: %1</translation>
+    </message>
+    <message>
+        <source>Print another policy with --runtime %1 for: %2</source>
+        <translation>Geben Sie mit --runtime %1 eine weitere Richtlinie aus für: %2</translation>
+    </message>
+    <message>
+        <source>To avoid that, choose another VPC with --vpc.</source>
+        <translation>Um das zu vermeiden, wählen Sie mit --vpc eine andere VPC.</translation>
+    </message>
+    <message>
+        <source>Prints the entries, or the names of the files, instead of writing them.</source>
+        <translation>Gibt die Einträge oder die Dateinamen aus, statt sie zu schreiben.</translation>
+    </message>
+    <message>
+        <source>--user is required, unless you use --member.</source>
+        <translation>--user ist erforderlich, wenn Sie nicht --member verwenden.</translation>
+    </message>
+    <message>
+        <source>--os and --profile require --portable or --member.</source>
+        <translation>--os und --profile erfordern --portable oder --member.</translation>
+    </message>
+    <message>
+        <source>--export needs a directory.</source>
+        <translation>--export benötigt ein Verzeichnis.</translation>
+    </message>
+    <message>
+        <source>Prints the file instead of writing it.</source>
+        <translation>Gibt die Datei aus, statt sie zu schreiben.</translation>
+    </message>
+    <message>
+        <source>This is not a single-file project, so it has no implied values.</source>
+        <translation>Dieses Projekt besteht nicht aus einer einzigen Datei und hat daher keine implizierten Werte.</translation>
+    </message>
+    <message>
+        <source>The project has `defaults: %1`, which is the newest.</source>
+        <translation>Das Projekt hat `defaults: %1`, die neueste Version.</translation>
+    </message>
+    <message>
+        <source>csis.yaml now has `defaults: 2`. The next apply changes only tags.</source>
+        <translation>csis.yaml hat jetzt `defaults: 2`. Das nächste Anwenden ändert nur Tags.</translation>
+    </message>
+    <message>
+        <source>Unless `config` says otherwise, deleting now takes `remove` and leaves a final snapshot.</source>
+        <translation>Sofern `config` nichts anderes sagt, erfordert das Löschen jetzt `remove` und hinterlässt einen letzten Snapshot.</translation>
+    </message>
+    <message>
+        <source>Existing users and instances stay as they are. To change that, delete these lines and apply:</source>
+        <translation>Vorhandene Benutzer und Instanzen bleiben, wie sie sind. Um das zu ändern, löschen Sie diese Zeilen und wenden Sie das an:</translation>
+    </message>
+    <message>
+        <source>  `admin: true`      takes sudo away from a user</source>
+        <translation>  `admin: true`      entzieht einem Benutzer sudo</translation>
+    </message>
+    <message>
+        <source>  `internet: false`  gives an instance internet access; `bootstrap` then removes the endpoints</source>
+        <translation>  `internet: false`  gibt einer Instanz Internetzugang; `bootstrap` entfernt dann die Endpunkte</translation>
+    </message>
+    <message>
+        <source>  `home: none`       moves its homes to a volume with backups; run `bootstrap` first</source>
+        <translation>  `home: none`       verschiebt ihre Home-Verzeichnisse auf ein Volume mit Backups; führen Sie zuerst `bootstrap` aus</translation>
+    </message>
+    <message>
+        <source>Idle stop and file systems also need `upgrade-modules --write`.</source>
+        <translation>Leerlaufstopp und Dateisysteme benötigen außerdem `upgrade-modules --write`.</translation>
+    </message>
+    <message>
+        <source>There is no part %1; the last is --part %2.</source>
+        <translation>Es gibt keinen Teil %1; der letzte ist --part %2.</translation>
+    </message>
+    <message>
+        <source>IAM allows %1 characters in a policy, so this is a list of %2. Print them one at a time with --part 1 to --part %2, and attach them all.</source>
+        <translation>IAM erlaubt %1 Zeichen je Richtlinie, daher ist dies eine Liste von %2. Geben Sie sie einzeln mit --part 1 bis --part %2 aus und hängen Sie alle an.</translation>
+    </message>
 </context>
 <context>
     <name>csis::cloud</name>
@@ -1567,10 +1693,6 @@
     <message>
         <source>Cannot access the state bucket (%1). If another account owns that name, choose a different one.</source>
         <translation>Kein Zugriff auf den Zustands-Bucket (%1). Gehört der Name einem anderen Konto, wählen Sie einen anderen.</translation>
-    </message>
-    <message>
-        <source>Instances in %1 have no internet access. Amazon Linux installs packages through the S3 endpoint; other distributions need a NAT gateway.</source>
-        <translation>Instanzen in %1 haben keinen Internetzugang. Amazon Linux installiert Pakete über den S3-Endpunkt; andere Distributionen brauchen ein NAT-Gateway.</translation>
     </message>
     <message>
         <source>AWS bills interface endpoints by the hour, and they carry the SSM traffic of the whole VPC. Use --no-endpoints to skip them.</source>
@@ -1827,6 +1949,90 @@
     <message>
         <source>%1. Command %2 may still run, because cancelling it failed: %3</source>
         <translation>%1. Der Befehl %2 kann noch laufen, weil der Abbruch fehlschlug: %3</translation>
+    </message>
+    <message>
+        <source>%1: the response is not JSON</source>
+        <translation>%1: Die Antwort ist kein JSON</translation>
+    </message>
+    <message>
+        <source>Instances in %1 have no internet access without `internet: true`. Amazon Linux installs packages through the S3 endpoint; other distributions need a NAT gateway.</source>
+        <translation>Instanzen in %1 haben ohne `internet: true` keinen Internetzugang. Amazon Linux installiert Pakete über den S3-Endpunkt; andere Distributionen benötigen ein NAT-Gateway.</translation>
+    </message>
+    <message>
+        <source>The S3 endpoint changes the route table %1, which other instances use: %2. Their open connections to S3 will break, and bucket policies that allow their public addresses will no longer match.</source>
+        <translation>Der S3-Endpunkt ändert die Routing-Tabelle %1, die andere Instanzen nutzen: %2. Deren offene Verbindungen zu S3 brechen ab, und Bucket-Richtlinien, die ihre öffentlichen Adressen erlauben, greifen nicht mehr.</translation>
+    </message>
+    <message>
+        <source>EC2 lists no primary network interface for %1</source>
+        <translation>EC2 nennt keine primäre Netzwerkschnittstelle für %1</translation>
+    </message>
+    <message>
+        <source>EC2 has not switched the public address of %1 after two minutes. Apply again.</source>
+        <translation>EC2 hat die öffentliche Adresse von %1 nach zwei Minuten nicht umgestellt. Wenden Sie erneut an.</translation>
+    </message>
+    <message>
+        <source>the state bucket</source>
+        <translation>der Zustands-Bucket</translation>
+    </message>
+    <message>
+        <source>the roles</source>
+        <translation>die Rollen</translation>
+    </message>
+    <message>
+        <source>the instances, their routes and quotas</source>
+        <translation>die Instanzen, ihre Routen und Kontingente</translation>
+    </message>
+    <message>
+        <source>the routes</source>
+        <translation>die Routen</translation>
+    </message>
+    <message>
+        <source>the zone&apos;s instance types</source>
+        <translation>die Instanztypen der Zone</translation>
+    </message>
+    <message>
+        <source>the vCPU quotas</source>
+        <translation>die vCPU-Kontingente</translation>
+    </message>
+    <message>
+        <source>The state bucket %1 does not exist. For a new project, run `cs-image-system bootstrap`. Otherwise check its name and the account.</source>
+        <translation>Der Zustands-Bucket %1 existiert nicht. Führen Sie bei einem neuen Projekt `cs-image-system bootstrap` aus. Prüfen Sie andernfalls seinen Namen und das Konto.</translation>
+    </message>
+    <message>
+        <source>These roles do not exist: %1. Run `cs-image-system bootstrap`.</source>
+        <translation>Diese Rollen existieren nicht: %1. Führen Sie `cs-image-system bootstrap` aus.</translation>
+    </message>
+    <message>
+        <source>Subnet %1 has no route to an internet gateway, so a public address is of no use to %2. Choose another subnet, or set `internet: false`.</source>
+        <translation>Subnetz %1 hat keine Route zu einem Internet-Gateway, daher nützt %2 eine öffentliche Adresse nichts. Wählen Sie ein anderes Subnetz oder setzen Sie `internet: false`.</translation>
+    </message>
+    <message>
+        <source>Nobody could log in to %1, because subnet %2 has no route to Systems Manager. Run `cs-image-system bootstrap` to create endpoints, or set `internet: true`.</source>
+        <translation>Niemand könnte sich bei %1 anmelden, weil Subnetz %2 keine Route zu Systems Manager hat. Erstellen Sie mit `cs-image-system bootstrap` Endpunkte oder setzen Sie `internet: true`.</translation>
+    </message>
+    <message>
+        <source>Instance &apos;%1&apos; has the type %2, which AWS does not offer in %3.</source>
+        <translation>Instanz „%1“ hat den Typ %2, den AWS in %3 nicht anbietet.</translation>
+    </message>
+    <message>
+        <source>Choose another `machine_type`.</source>
+        <translation>Wählen Sie einen anderen `machine_type`.</translation>
+    </message>
+    <message>
+        <source>Choose another `machine_type`, or move the project to one of these zones before it has a volume: %1.</source>
+        <translation>Wählen Sie einen anderen `machine_type` oder verlegen Sie das Projekt in eine dieser Zonen, bevor es ein Volume hat: %1.</translation>
+    </message>
+    <message>
+        <source>the response has no quota</source>
+        <translation>die Antwort enthält kein Kontingent</translation>
+    </message>
+    <message>
+        <source>The instances need %1 more vCPUs of the quota &quot;%2&quot;, but it allows %3 and %4 are in use. Stop other instances, or run `aws service-quotas request-service-quota-increase --region %5 --service-code ec2 --quota-code %6 --desired-value %7` and wait for the approval.</source>
+        <translation>Die Instanzen benötigen %1 weitere vCPUs des Kontingents „%2“, aber es erlaubt %3, und %4 sind belegt. Stoppen Sie andere Instanzen oder führen Sie `aws service-quotas request-service-quota-increase --region %5 --service-code ec2 --quota-code %6 --desired-value %7` aus und warten Sie auf die Genehmigung.</translation>
+    </message>
+    <message>
+        <source>The project&apos;s buckets are named after its account, but csis.yaml has no `account_id`. Add it, or run `cs-image-system bootstrap`, which does.</source>
+        <translation>Die Buckets des Projekts sind nach seinem Konto benannt, aber csis.yaml hat keine `account_id`. Ergänzen Sie sie oder führen Sie `cs-image-system bootstrap` aus, das dies erledigt.</translation>
     </message>
 </context>
 <context>
@@ -2091,6 +2297,30 @@
         <source>%1 is no longer in the project</source>
         <translation>%1 ist nicht mehr im Projekt</translation>
     </message>
+    <message>
+        <source>%1 holds the home directories of instance %2. Remove that instance, or first give it `home: none`.</source>
+        <translation>%1 enthält die Home-Verzeichnisse der Instanz %2. Entfernen Sie diese Instanz oder geben Sie ihr zuerst `home: none`.</translation>
+    </message>
+    <message>
+        <source>A project&apos;s file must be named %1. Rename %2.</source>
+        <translation>Die Datei eines Projekts muss %1 heißen. Benennen Sie %2 um.</translation>
+    </message>
+    <message>
+        <source>This directory is inside the project %1. Run the command there, or pass `--root-dir %1`.</source>
+        <translation>Dieses Verzeichnis liegt im Projekt %1. Führen Sie den Befehl dort aus oder übergeben Sie `--root-dir %1`.</translation>
+    </message>
+    <message>
+        <source>%1 has neither %2 nor files in cfg/. Create a project with `init-config`, or select one with --root-dir.</source>
+        <translation>%1 enthält weder %2 noch Dateien in cfg/. Erstellen Sie mit `init-config` ein Projekt oder wählen Sie eines mit --root-dir.</translation>
+    </message>
+    <message>
+        <source>`%1` is encrypted in a short form, which generated files do not have; write the long form, such as a number without a unit, or do not encrypt it</source>
+        <translation>`%1` ist in einer Kurzform verschlüsselt, die generierte Dateien nicht kennen; schreiben Sie die Langform, etwa eine Zahl ohne Einheit, oder verschlüsseln Sie den Wert nicht</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos;: `type` selects a builder, and there is none named &apos;%2&apos;; did you mean `%3: %2`?</source>
+        <translation>„%1“: `type` wählt einen Builder, und keiner heißt „%2“; meinten Sie `%3: %2`?</translation>
+    </message>
 </context>
 <context>
     <name>csis::cost</name>
@@ -2260,6 +2490,14 @@
     <message>
         <source>%1 GPUs (%2)</source>
         <translation>%1 GPUs (%2)</translation>
+    </message>
+    <message>
+        <source>%1, if it is never idle</source>
+        <translation>%1, falls nie im Leerlauf</translation>
+    </message>
+    <message>
+        <source>Public IPv4 address</source>
+        <translation>Öffentliche IPv4-Adresse</translation>
     </message>
 </context>
 <context>
@@ -3474,6 +3712,10 @@
         <source>Implied: %1</source>
         <translation>Implizit: %1</translation>
     </message>
+    <message>
+        <source>Written as: %1</source>
+        <translation>Geschrieben als: %1</translation>
+    </message>
 </context>
 <context>
     <name>csis::forms::ItemForm</name>
@@ -3731,6 +3973,30 @@
     <message>
         <source>User &apos;%1&apos; has the uid that &apos;%2&apos; has on instance &apos;%3&apos;. For the same person, add `moved_from: [%2]`. Otherwise give &apos;%1&apos; another uid.</source>
         <translation>Der Benutzer „%1“ hat die UID, die „%2“ auf der Instanz „%3“ hat. Ist es dieselbe Person, ergänzen Sie `moved_from: [%2]`. Geben Sie „%1“ andernfalls eine andere UID.</translation>
+    </message>
+    <message>
+        <source>install %1</source>
+        <translation>%1 installieren</translation>
+    </message>
+    <message>
+        <source>turn on security updates</source>
+        <translation>Sicherheitsupdates einschalten</translation>
+    </message>
+    <message>
+        <source>turn off security updates</source>
+        <translation>Sicherheitsupdates ausschalten</translation>
+    </message>
+    <message>
+        <source>stop it after %1 idle minutes</source>
+        <translation>nach %1 Minuten Leerlauf stoppen</translation>
+    </message>
+    <message>
+        <source>turn off idle stop</source>
+        <translation>Leerlaufstopp ausschalten</translation>
+    </message>
+    <message>
+        <source>move the homes to %1, with logins closed meanwhile</source>
+        <translation>die Home-Verzeichnisse nach %1 verschieben; Anmeldungen sind solange gesperrt</translation>
     </message>
 </context>
 <context>
@@ -4249,6 +4515,13 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
     </message>
 </context>
 <context>
+    <name>csis::logging</name>
+    <message>
+        <source>warning: cannot write the log to %1: %2. Set CSIS_LOG to a writable file.</source>
+        <translation>Warnung: Das Protokoll lässt sich nicht nach %1 schreiben: %2. Setzen Sie CSIS_LOG auf eine beschreibbare Datei.</translation>
+    </message>
+</context>
+<context>
     <name>csis::look::MessageBar</name>
     <message>
         <source>Dismiss this message</source>
@@ -4358,6 +4631,69 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
     <message>
         <source>Disk %1: %2 of %3 used</source>
         <translation>Datenträger %1: %2 von %3 belegt</translation>
+    </message>
+</context>
+<context>
+    <name>csis::meta::UpkeepReport</name>
+    <message>
+        <source>held until %1</source>
+        <translation>ausgesetzt bis %1</translation>
+    </message>
+    <message>
+        <source>kept running, because a check fails: %1</source>
+        <translation>läuft weiter, weil eine Prüfung fehlschlägt: %1</translation>
+    </message>
+    <message>
+        <source>someone is typing</source>
+        <translation>jemand tippt</translation>
+    </message>
+    <message>
+        <source>the CPU is busy</source>
+        <translation>die CPU ist beschäftigt</translation>
+    </message>
+    <message>
+        <source>a GPU is busy</source>
+        <translation>eine GPU ist beschäftigt</translation>
+    </message>
+    <message>
+        <source>a disk is busy</source>
+        <translation>ein Datenträger ist beschäftigt</translation>
+    </message>
+    <message>
+        <source>the network is busy</source>
+        <translation>das Netzwerk ist beschäftigt</translation>
+    </message>
+    <message>
+        <source>it is being updated</source>
+        <translation>sie wird aktualisiert</translation>
+    </message>
+    <message>
+        <source>idle for %1 min</source>
+        <translation>seit %1 min im Leerlauf</translation>
+    </message>
+    <message>
+        <source>on</source>
+        <translation>ein</translation>
+    </message>
+    <message>
+        <source>Idle stop: %1</source>
+        <translation>Leerlaufstopp: %1</translation>
+    </message>
+    <message>
+        <source>Security updates: none has finished yet</source>
+        <translation>Sicherheitsupdates: noch keines abgeschlossen</translation>
+    </message>
+    <message>
+        <source>Security updates: last run at %1</source>
+        <translation>Sicherheitsupdates: zuletzt am %1</translation>
+    </message>
+    <message>
+        <source>Security updates: the last attempt failed: %1</source>
+        <translation>Sicherheitsupdates: Der letzte Versuch schlug fehl: %1</translation>
+    </message>
+    <message>
+        <source>Security updates: some take effect only after a reboot</source>
+        <translation>Sicherheitsupdates: Einige wirken erst nach einem Neustart</translation>
     </message>
 </context>
 <context>
@@ -5519,10 +5855,6 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
         <translation>fertiges Image</translation>
     </message>
     <message>
-        <source>An existing AMI to boot. Set ami_id, or ssm_parameter, or owner and name. Accounts and packages are set up at first boot.</source>
-        <translation>Ein vorhandenes AMI zum Starten. Setzen Sie ami_id, ssm_parameter oder owner und name. Konten und Pakete werden beim ersten Start eingerichtet.</translation>
-    </message>
-    <message>
         <source>ID of an AMI in the runtime&apos;s region.</source>
         <translation>ID eines AMI in der Region der Laufzeit.</translation>
     </message>
@@ -5751,10 +6083,6 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
         <translation>Wann Daten die Speicherklasse wechseln oder ablaufen. EFS: ia_days, archive_days. S3: transition_days, storage_class, expire_days, prefix.</translation>
     </message>
     <message>
-        <source>EFS only. Whether to create mount targets. The default is existing with config.file_system_id, otherwise create.</source>
-        <translation>Nur EFS. Ob Einhängeziele erstellt werden. Standard ist existing mit config.file_system_id, sonst create.</translation>
-    </message>
-    <message>
         <source>EFS only. With access-points, clients must use TLS and an access point, and the iam_role of its group if that has one.</source>
         <translation>Nur EFS. Mit access-points müssen Clients TLS, einen Zugriffspunkt und gegebenenfalls die iam_role seiner Gruppe verwenden.</translation>
     </message>
@@ -5817,10 +6145,6 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
     <message>
         <source>OpenSSH public keys, installed on the instances of a stock image.</source>
         <translation>Öffentliche OpenSSH-Schlüssel, die auf den Instanzen eines Standard-Images installiert werden.</translation>
-    </message>
-    <message>
-        <source>instance &apos;%1&apos;: &apos;%2&apos; is not a time of day; write hours and minutes, such as &quot;19:00&quot;</source>
-        <translation>Instanz „%1“: „%2“ ist keine Uhrzeit; schreiben Sie Stunden und Minuten, etwa &quot;19:00&quot;</translation>
     </message>
     <message>
         <source>schedule</source>
@@ -6019,10 +6343,6 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
         <translation>Ein Root-Modul für Instanzen auf einer AWS-Runtime.</translation>
     </message>
     <message>
-        <source>Absolute path on the instance.</source>
-        <translation>Absoluter Pfad auf der Instanz.</translation>
-    </message>
-    <message>
         <source>An EC2 instance that is launched from an image.</source>
         <translation>Eine EC2-Instanz, die aus einem Image gestartet wird.</translation>
     </message>
@@ -6130,6 +6450,134 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
         <source>Earlier names. The account and its home are renamed, and keep their files.</source>
         <translation>Frühere Namen. Konto und Home-Verzeichnis werden umbenannt und behalten ihre Dateien.</translation>
     </message>
+    <message>
+        <source>An existing AMI to boot. Set distribution, or ami_id, or ssm_parameter, or owner and name. Accounts and packages are set up at first boot.</source>
+        <translation>Ein vorhandenes AMI zum Starten. Setzen Sie distribution, ami_id, ssm_parameter oder owner und name. Konten und Pakete werden beim ersten Start eingerichtet.</translation>
+    </message>
+    <message>
+        <source>The vendor&apos;s current AMI, in the image&apos;s architecture, or else in that of its instances. gpu is Amazon Linux 2023 with NVIDIA&apos;s driver.</source>
+        <translation>Das aktuelle AMI des Anbieters, in der Architektur des Images oder sonst in der seiner Instanzen. gpu ist Amazon Linux 2023 mit dem Treiber von NVIDIA.</translation>
+    </message>
+    <message>
+        <source>instance &apos;%1&apos;: idle_stop must be a time from 10m to 30d, such as 45m or 2h, but is &apos;%2&apos;</source>
+        <translation>Instanz „%1“: idle_stop muss eine Dauer von 10m bis 30d sein, etwa 45m oder 2h, ist aber „%2“</translation>
+    </message>
+    <message>
+        <source>instance &apos;%1&apos;: &apos;%2&apos; is not the name of one package. List each name by itself, without a version; use `userdata` for anything else.</source>
+        <translation>Instanz „%1“: „%2“ ist nicht der Name eines einzelnen Pakets. Nennen Sie jeden Namen für sich und ohne Version; verwenden Sie für alles andere `userdata`.</translation>
+    </message>
+    <message>
+        <source>instance &apos;%1&apos;: mount_root must be an absolute path, such as /mnt</source>
+        <translation>Instanz „%1“: mount_root muss ein absoluter Pfad sein, etwa /mnt</translation>
+    </message>
+    <message>
+        <source>`none` or `false` turns it off.</source>
+        <translation>`none` oder `false` schaltet es aus.</translation>
+    </message>
+    <message>
+        <source>`true` and `false` are accepted too.</source>
+        <translation>`true` und `false` sind ebenfalls erlaubt.</translation>
+    </message>
+    <message>
+        <source>A storage without a `mount_point` is mounted in this directory, under its name.</source>
+        <translation>Ein Speicher ohne `mount_point` wird in diesem Verzeichnis unter seinem Namen eingebunden.</translation>
+    </message>
+    <message>
+        <source>The storage that holds the home directories, so that they survive a replacement.</source>
+        <translation>Der Speicher für die Home-Verzeichnisse, damit sie ein Ersetzen überstehen.</translation>
+    </message>
+    <message>
+        <source>The members who get an account, besides the administrators. By default, the whole group.</source>
+        <translation>Die Mitglieder, die neben den Administratoren ein Konto erhalten. Standard ist die ganze Gruppe.</translation>
+    </message>
+    <message>
+        <source>Gives it a public address for outbound traffic. No port is opened.</source>
+        <translation>Gibt ihr eine öffentliche Adresse für ausgehenden Verkehr. Es wird kein Port geöffnet.</translation>
+    </message>
+    <message>
+        <source>Packages of the distribution to install. None is ever uninstalled.</source>
+        <translation>Zu installierende Pakete der Distribution. Keines wird je deinstalliert.</translation>
+    </message>
+    <message>
+        <source>With security, it installs security updates after each start and daily. It never reboots for them.</source>
+        <translation>Mit security installiert sie nach jedem Start und täglich Sicherheitsupdates. Sie startet dafür nie neu.</translation>
+    </message>
+    <message>
+        <source>It stops after this long without work, such as 45m or 2h.</source>
+        <translation>Sie stoppt nach dieser Zeit ohne Arbeit, etwa 45m oder 2h.</translation>
+    </message>
+    <message>
+        <source>Absolute path on the instance. The instance&apos;s `mount_root` changes the default.</source>
+        <translation>Absoluter Pfad auf der Instanz. `mount_root` der Instanz ändert den Standard.</translation>
+    </message>
+    <message>
+        <source>With `defaults: 2`, gives sudo and an account on every instance. Other projects list the `admins` of a group.</source>
+        <translation>Gibt mit `defaults: 2` sudo und ein Konto auf jeder Instanz. Andere Projekte nennen die `admins` einer Gruppe.</translation>
+    </message>
+    <message>
+        <source>instance &apos;%1&apos;: &apos;%2&apos; is not a time of day; write hours and minutes, such as &quot;19:00&quot; or 7pm</source>
+        <translation>Instanz „%1“: „%2“ ist keine Uhrzeit; schreiben Sie Stunden und Minuten, etwa &quot;19:00&quot; oder 7pm</translation>
+    </message>
+    <message>
+        <source>Instances carry tags with the uids of their accounts, which `iam-policy --member` relies on.</source>
+        <translation>Instanzen tragen Tags mit den UIDs ihrer Konten, auf die sich `iam-policy --member` stützt.</translation>
+    </message>
+    <message>
+        <source>a whole number of GiB, such as 20, 20GB or 1.5TB</source>
+        <translation>eine ganze Zahl von GiB, etwa 20, 20GB oder 1.5TB</translation>
+    </message>
+    <message>
+        <source>a size that a volume can have, from 1GB to 64TB</source>
+        <translation>eine Größe, die ein Volume haben kann, von 1GB bis 64TB</translation>
+    </message>
+    <message>
+        <source>a whole number of GiB, such as %1</source>
+        <translation>eine ganze Zahl von GiB, etwa %1</translation>
+    </message>
+    <message>
+        <source>true, false, daily, hourly or a mapping such as {every_hours: 6}</source>
+        <translation>true, false, daily, hourly oder eine Zuordnung wie {every_hours: 6}</translation>
+    </message>
+    <message>
+        <source>It can have a unit: `20GB` is 20 GiB, and `1.5TB` is 1536 GiB.</source>
+        <translation>Eine Einheit ist erlaubt: `20GB` sind 20 GiB, und `1.5TB` sind 1536 GiB.</translation>
+    </message>
+    <message>
+        <source>`[data]` means `[{name: data}]`.</source>
+        <translation>`[data]` bedeutet `[{name: data}]`.</translation>
+    </message>
+    <message>
+        <source>Instead of a mapping, write `true` or `daily`, `false`, or `hourly` (EBS only).</source>
+        <translation>Statt einer Zuordnung können Sie `true` oder `daily`, `false` oder `hourly` (nur EBS) schreiben.</translation>
+    </message>
+    <message>
+        <source>`7pm` and `7:30 am` are accepted too.</source>
+        <translation>`7pm` und `7:30 am` sind ebenfalls erlaubt.</translation>
+    </message>
+    <message>
+        <source>`Monday`, ranges such as `mon-fri`, `weekdays`, `weekends` and `daily` are accepted too.</source>
+        <translation>`Monday`, Bereiche wie `mon-fri`, `weekdays`, `weekends` und `daily` sind ebenfalls erlaubt.</translation>
+    </message>
+    <message>
+        <source>One key needs no brackets.</source>
+        <translation>Ein einzelner Schlüssel braucht keine Klammern.</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos; is an availability zone, not a region; write `region: %2` and `availability_zone: %1`</source>
+        <translation>„%1“ ist eine Availability Zone, keine Region; schreiben Sie `region: %2` und `availability_zone: %1`</translation>
+    </message>
+    <message>
+        <source>Where the state is stored: in the directory `state`, or in a bucket that `bootstrap` creates and a team can share.</source>
+        <translation>Wo der Zustand gespeichert wird: im Verzeichnis `state` oder in einem Bucket, den `bootstrap` erstellt und den ein Team teilen kann.</translation>
+    </message>
+    <message>
+        <source>The bucket of `state: s3`. By default it is named after the project, the account and the region.</source>
+        <translation>Der Bucket für `state: s3`. Standardmäßig ist er nach Projekt, Konto und Region benannt.</translation>
+    </message>
+    <message>
+        <source>EFS only. Whether to create mount targets. The default is existing with config.file_system_id, otherwise create. With attached, one is created in the instances&apos; subnet, and only the instances that attach the storage can reach it.</source>
+        <translation>Nur EFS. Ob Mount-Ziele erstellt werden. Standard ist existing mit config.file_system_id, sonst create. Mit attached entsteht eines im Subnetz der Instanzen, und nur die Instanzen, die den Speicher einbinden, erreichen es.</translation>
+    </message>
 </context>
 <context>
     <name>csis::net</name>
@@ -6205,20 +6653,8 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
         <translation>Instanz „%1“ wurde nach ihrer letzten Überprüfung gestartet; überprüfen Sie sie erneut</translation>
     </message>
     <message>
-        <source>a %1 instance with Amazon Linux, without a public address</source>
-        <translation>eine %1-Instanz mit Amazon Linux, ohne öffentliche Adresse</translation>
-    </message>
-    <message>
-        <source>a 1 GiB EBS volume, and an EFS file system with one mount target</source>
-        <translation>ein EBS-Volume mit 1 GiB und ein EFS-Dateisystem mit einem Mount-Ziel</translation>
-    </message>
-    <message>
         <source>the buckets %1 and %2</source>
         <translation>die Buckets %1 und %2</translation>
-    </message>
-    <message>
-        <source>the role and instance profile %1, and security groups</source>
-        <translation>die Rolle und das Instanzprofil %1 sowie Sicherheitsgruppen</translation>
     </message>
     <message>
         <source>VPC endpoints for SSM and S3, unless the subnet has a route to them; they carry the SSM traffic of the whole VPC while they exist</source>
@@ -6287,6 +6723,22 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
     <message>
         <source>it belongs to project %1; if that was this project&apos;s name, add it to `former_ids`</source>
         <translation>es gehört zum Projekt %1; wenn dieses Projekt früher so hieß, tragen Sie den Namen in `former_ids` ein</translation>
+    </message>
+    <message>
+        <source>a %1 instance with Amazon Linux and a schedule, without a public address</source>
+        <translation>eine %1-Instanz mit Amazon Linux und einem Zeitplan, ohne öffentliche Adresse</translation>
+    </message>
+    <message>
+        <source>a 2 GiB EBS volume with a backup policy and a snapshot, and an EFS file system with one mount target</source>
+        <translation>ein EBS-Volume von 2 GiB mit einer Backup-Richtlinie und einem Snapshot sowie ein EFS-Dateisystem mit einem Mount-Ziel</translation>
+    </message>
+    <message>
+        <source>the roles %1, an instance profile, and security groups</source>
+        <translation>die Rollen %1, ein Instanzprofil und Sicherheitsgruppen</translation>
+    </message>
+    <message>
+        <source>a %1 instance with Ubuntu, outbound internet access and a 1 GiB volume for the homes</source>
+        <translation>eine %1-Instanz mit Ubuntu, ausgehendem Internetzugang und einem Volume von 1 GiB für die Home-Verzeichnisse</translation>
     </message>
 </context>
 <context>
@@ -6359,6 +6811,22 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
         <source>Take a final snapshot of the root volume of %1 (%2)</source>
         <translation>Letzten Snapshot des Root-Volumes von %1 (%2) erstellen</translation>
     </message>
+    <message>
+        <source>Instance &apos;%1&apos; is %2, so this plan cannot change its type. Apply again.</source>
+        <translation>Instanz „%1“ ist %2, daher kann dieser Plan ihren Typ nicht ändern. Wenden Sie erneut an.</translation>
+    </message>
+    <message>
+        <source>Change the type of instance %1 (%2) from %3 to %4. It stays stopped.</source>
+        <translation>Typ der Instanz %1 (%2) von %3 in %4 ändern. Sie bleibt gestoppt.</translation>
+    </message>
+    <message>
+        <source>Give instance %1 (%2) a public address</source>
+        <translation>Instanz %1 (%2) eine öffentliche Adresse geben</translation>
+    </message>
+    <message>
+        <source>Release the public address of instance %1 (%2), ending its connections to the internet</source>
+        <translation>Öffentliche Adresse der Instanz %1 (%2) freigeben; das beendet ihre Verbindungen ins Internet</translation>
+    </message>
 </context>
 <context>
     <name>csis::operations::LiveUpdate</name>
@@ -6394,6 +6862,10 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
         <source>the volume of %1 does not have its new size yet</source>
         <translation>das Volume von %1 hat seine neue Größe noch nicht</translation>
     </message>
+    <message>
+        <source>the entry `%1` is not in effect</source>
+        <translation>der Eintrag `%1` ist nicht wirksam</translation>
+    </message>
 </context>
 <context>
     <name>csis::operations::PlanChecks</name>
@@ -6414,10 +6886,6 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
         <translation>CHECKOUT BEHIND: Die Tags von %1 enthalten die Richtlinie %2, die dieser Checkout nicht kennt und der Plan missachtet. Holen Sie den neuesten Commit oder geben Sie --allow-change %1=overwrite an.</translation>
     </message>
     <message>
-        <source>Instance &apos;%1&apos; is stopped, and changing its type would start it. Run `start %1` and apply again, or set its `machine_type` to %2.</source>
-        <translation>Die Instanz „%1“ ist gestoppt, und ein Wechsel des Typs würde sie starten. Führen Sie `start %1` aus und wenden Sie erneut an, oder setzen Sie ihren `machine_type` auf %2.</translation>
-    </message>
-    <message>
         <source>Storage &apos;%1&apos; is still mounted on %2, but the instances can change only after builder &apos;%3&apos; has applied %4. Keep the entry of &apos;%1&apos; active for one apply, without mounting it, and then remove or archive it.</source>
         <translation>Speicher &apos;%1&apos; ist noch auf %2 eingehängt, aber die Instanzen können sich erst ändern, wenn Builder &apos;%3&apos; %4 angewendet hat. Lassen Sie den Eintrag von &apos;%1&apos; für ein Anwenden aktiv, ohne ihn einzuhängen, und entfernen oder archivieren Sie ihn danach.</translation>
     </message>
@@ -6436,6 +6904,41 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
     <message>
         <source>The volume of storage &apos;%1&apos; existed already, but this plan lets an instance format it. Meta-state now has the volume, so apply again.</source>
         <translation>Das Volume des Speichers „%1“ existierte bereits, aber dieser Plan erlaubt einer Instanz, es zu formatieren. Der Meta-Zustand enthält das Volume jetzt; wenden Sie erneut an.</translation>
+    </message>
+    <message>
+        <source>Instance &apos;%1&apos; has just stopped, and this plan would start it to change its type from %2. Apply again, and it stays stopped.</source>
+        <translation>Instanz „%1“ wurde soeben gestoppt, und dieser Plan würde sie starten, um ihren Typ %2 zu ändern. Wenden Sie erneut an, dann bleibt sie gestoppt.</translation>
+    </message>
+    <message>
+        <source>The homes of instance &apos;%1&apos; are not on &apos;%2&apos; yet, so the replacement would lose them. Run `replace %1 --cancel` and apply first. To go on without them, pass --allow-change %3=%4.</source>
+        <translation>Die Home-Verzeichnisse der Instanz „%1“ liegen noch nicht auf „%2“ und gingen beim Ersetzen verloren. Führen Sie `replace %1 --cancel` aus und wenden Sie zuerst an. Um ohne sie fortzufahren, übergeben Sie --allow-change %3=%4.</translation>
+    </message>
+    <message>
+        <source>warning: the backup policy of storage &apos;%1&apos; is in error, so it takes and deletes no snapshots. `status --all` shows the cause. Snapshots that came due meanwhile stay until you delete them.</source>
+        <translation>Warnung: Die Backup-Richtlinie von Speicher „%1“ ist im Fehlerzustand und erstellt und löscht keine Snapshots. `status --all` zeigt die Ursache. Inzwischen fällig gewordene Snapshots bleiben, bis Sie sie löschen.</translation>
+    </message>
+    <message>
+        <source>The higher `keep_days` of storage &apos;%1&apos; applies only to new snapshots. `snapshot list` shows when the existing ones expire. To keep one, copy it with `aws ec2 copy-snapshot`, or use `snapshot restore`.</source>
+        <translation>Das höhere `keep_days` von Speicher „%1“ gilt nur für neue Snapshots. `snapshot list` zeigt, wann die vorhandenen ablaufen. Um einen zu behalten, kopieren Sie ihn mit `aws ec2 copy-snapshot` oder verwenden Sie `snapshot restore`.</translation>
+    </message>
+</context>
+<context>
+    <name>csis::operations::StopReason</name>
+    <message>
+        <source>It stopped itself at %1, after %2 idle minutes.</source>
+        <translation>Sie hat sich am %1 nach %2 Minuten Leerlauf selbst gestoppt.</translation>
+    </message>
+    <message>
+        <source>It was shut down from inside.</source>
+        <translation>Sie wurde von innen heruntergefahren.</translation>
+    </message>
+    <message>
+        <source>A person or a schedule stopped it.</source>
+        <translation>Eine Person oder ein Zeitplan hat sie gestoppt.</translation>
+    </message>
+    <message>
+        <source>AWS stopped it.</source>
+        <translation>AWS hat sie gestoppt.</translation>
     </message>
 </context>
 <context>
@@ -7562,6 +8065,14 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
     <message>
         <source>Change it back to %1</source>
         <translation>Auf %1 zurücksetzen</translation>
+    </message>
+    <message>
+        <source>Write &apos;%1&apos; and keep the zone</source>
+        <translation>„%1“ schreiben und die Zone behalten</translation>
+    </message>
+    <message>
+        <source>Insert the key from %1</source>
+        <translation>Schlüssel aus %1 einfügen</translation>
     </message>
 </context>
 <context>
@@ -8996,24 +9507,12 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
         <translation>Nicht freigegeben; nichts wurde geändert. Mit --yes entfällt die Rückfrage.</translation>
     </message>
     <message>
-        <source>ssh-config: &apos;%1&apos; is not a valid name; use letters, digits and _ . @ -</source>
-        <translation>ssh-config: &apos;%1&apos; ist kein gültiger Name; verwenden Sie Buchstaben, Ziffern und _ . @ -</translation>
-    </message>
-    <message>
-        <source>ssh-config: a key file or profile cannot have control characters, &quot;, \ or ${ in its name: %1</source>
-        <translation>ssh-config: Der Name einer Schlüsseldatei oder eines Profils darf keine Steuerzeichen, &quot;, \ oder ${ enthalten: %1</translation>
-    </message>
-    <message>
         <source>%1 was not written by this command, so it is kept. Choose a new file with --out.</source>
         <translation>%1 stammt nicht von diesem Befehl und bleibt daher erhalten. Wählen Sie mit --out eine neue Datei.</translation>
     </message>
     <message>
         <source>ssh-config: runtime &apos;%1&apos; names no profile, so ssh uses the AWS credentials of its own environment</source>
         <translation>ssh-config: Die Runtime &apos;%1&apos; nennt kein Profil, daher verwendet ssh die AWS-Zugangsdaten seiner eigenen Umgebung</translation>
-    </message>
-    <message>
-        <source>ssh-config: there is no instance to log in to, so nothing was written</source>
-        <translation>ssh-config: Es gibt keine Instanz für eine Anmeldung, daher wurde nichts geschrieben</translation>
     </message>
     <message>
         <source>Wrote %1. Add this line once at the top of ~/.ssh/config:</source>
@@ -9939,6 +10438,122 @@ Um das Volume ohne seine Daten zu erstellen, starten Sie erneut mit --allow-chan
         <source>Renamed &apos;%1&apos; to &apos;%2&apos; in %3. The account keeps its uid and its files.</source>
         <translation>„%1“ wurde in %3 in „%2“ umbenannt. Das Konto behält seine UID und seine Dateien.</translation>
     </message>
+    <message>
+        <source>The AMI of instance &apos;%1&apos; needs a root volume of %2 GiB. Raise its `root_volume_size`, or remove that key.</source>
+        <translation>Das AMI der Instanz „%1“ benötigt ein Root-Volume von %2 GiB. Erhöhen Sie ihre `root_volume_size` oder entfernen Sie den Schlüssel.</translation>
+    </message>
+    <message>
+        <source>The next apply replaces instance %1. Its homes and storages are kept; its root volume is not.</source>
+        <translation>Das nächste Anwenden ersetzt Instanz %1. Ihre Home-Verzeichnisse und Speicher bleiben erhalten, ihr Root-Volume nicht.</translation>
+    </message>
+    <message>
+        <source>The role %1 does not exist, so the backups or schedules of %2 do not run. Run `bootstrap`, and then `apply`.</source>
+        <translation>Die Rolle %1 existiert nicht, daher laufen die Backups oder Zeitpläne von %2 nicht. Führen Sie `bootstrap` und dann `apply` aus.</translation>
+    </message>
+    <message>
+        <source>The backup policy %1 of storage &apos;%2&apos; is in error (%3), so it takes and deletes no snapshots. Fix the cause, and `apply` to enable it again.</source>
+        <translation>Die Backup-Richtlinie %1 von Speicher „%2“ ist im Fehlerzustand (%3) und erstellt und löscht keine Snapshots. Beheben Sie die Ursache und aktivieren Sie sie mit `apply` wieder.</translation>
+    </message>
+    <message>
+        <source>Cannot check the backups and schedules: %1</source>
+        <translation>Backups und Zeitpläne lassen sich nicht prüfen: %1</translation>
+    </message>
+    <message>
+        <source>there is no instance to log in to, so nothing was written</source>
+        <translation>es gibt keine Instanz zum Anmelden, daher wurde nichts geschrieben</translation>
+    </message>
+    <message>
+        <source>portable entries find an instance by the project&apos;s tag. Set `csis_config_tag: true` under `config`, and apply.</source>
+        <translation>portable Einträge finden eine Instanz über das Tag des Projekts. Setzen Sie `csis_config_tag: true` unter `config` und wenden Sie das an.</translation>
+    </message>
+    <message>
+        <source>ssh-config: instance &apos;%1&apos; is left out, because it is ephemeral or its runtime has no `session_mechanism`</source>
+        <translation>ssh-config: Instanz „%1“ wird ausgelassen, weil sie kurzlebig ist oder ihre Runtime keinen `session_mechanism` hat</translation>
+    </message>
+    <message>
+        <source>instances &apos;%1&apos; and &apos;%2&apos; have the same Name tag, so an entry cannot tell them apart. Change one under `tags`.</source>
+        <translation>die Instanzen „%1“ und „%2“ haben dasselbe Name-Tag, daher kann ein Eintrag sie nicht unterscheiden. Ändern Sie eines unter `tags`.</translation>
+    </message>
+    <message>
+        <source>%1 was not written by this command, so it is kept. Choose another directory with --export.</source>
+        <translation>%1 wurde nicht von diesem Befehl geschrieben und bleibt daher erhalten. Wählen Sie mit --export ein anderes Verzeichnis.</translation>
+    </message>
+    <message>
+        <source>Would write to %1: %2</source>
+        <translation>Würde nach %1 schreiben: %2</translation>
+    </message>
+    <message>
+        <source>Wrote to %1: %2</source>
+        <translation>Nach %1 geschrieben: %2</translation>
+    </message>
+    <message>
+        <source>Send the directory to the member, and attach the policy from `iam-policy --member` to their IAM user or role.</source>
+        <translation>Senden Sie das Verzeichnis an das Mitglied und hängen Sie die Richtlinie aus `iam-policy --member` an dessen IAM-Benutzer oder -Rolle an.</translation>
+    </message>
+    <message>
+        <source>Not checked: %1</source>
+        <translation>Nicht geprüft: %1</translation>
+    </message>
+    <message>
+        <source>The account is not ready, so nothing was changed.</source>
+        <translation>Das Konto ist nicht bereit, daher wurde nichts geändert.</translation>
+    </message>
+    <message>
+        <source>Prepare the account</source>
+        <translation>Konto vorbereiten</translation>
+    </message>
+    <message>
+        <source>If this check is wrong for your account, pass --no-readiness-check.</source>
+        <translation>Falls diese Prüfung für Ihr Konto nicht zutrifft, übergeben Sie --no-readiness-check.</translation>
+    </message>
+    <message>
+        <source>Continue anyway</source>
+        <translation>Trotzdem fortfahren</translation>
+    </message>
+    <message>
+        <source>no instance lacks its address</source>
+        <translation>keiner Instanz fehlt ihre Adresse</translation>
+    </message>
+    <message>
+        <source>The endpoints are kept, because these instances have no `internet` yet and may use them: %1.</source>
+        <translation>Die Endpunkte bleiben erhalten, weil diese Instanzen noch kein `internet` haben und sie nutzen könnten: %1.</translation>
+    </message>
+    <message>
+        <source>bootstrap: the project&apos;s buckets are named after its account. Add `account_id: &quot;%1&quot;` to csis.yaml, or run bootstrap without --plan, which adds it.</source>
+        <translation>bootstrap: Die Buckets des Projekts sind nach seinem Konto benannt. Ergänzen Sie `account_id: &quot;%1&quot;` in csis.yaml oder führen Sie bootstrap ohne --plan aus, das dies erledigt.</translation>
+    </message>
+    <message>
+        <source>Added `account_id` to csis.yaml, which names its buckets. Commit that.</source>
+        <translation>`account_id` wurde in csis.yaml ergänzt und benennt die Buckets. Committen Sie das.</translation>
+    </message>
+    <message>
+        <source>Untested: %1</source>
+        <translation>Nicht getestet: %1</translation>
+    </message>
+    <message>
+        <source>the subnet has no route to the internet</source>
+        <translation>das Subnetz hat keine Route ins Internet</translation>
+    </message>
+    <message>
+        <source>Waiting for the stop at %1 UTC.</source>
+        <translation>Warte auf den Stopp um %1 UTC.</translation>
+    </message>
+    <message>
+        <source>the instance did not stop</source>
+        <translation>die Instanz hat nicht gestoppt</translation>
+    </message>
+    <message>
+        <source>Steps that could not be tested: %1.</source>
+        <translation>Schritte, die sich nicht testen ließen: %1.</translation>
+    </message>
+    <message>
+        <source>%1 is not installed</source>
+        <translation>%1 ist nicht installiert</translation>
+    </message>
+    <message>
+        <source>logged in as &apos;%1&apos; instead of %2</source>
+        <translation>als „%1“ statt als %2 angemeldet</translation>
+    </message>
 </context>
 <context>
     <name>csis::runs::MetaStateUpdate</name>
@@ -10192,10 +10807,6 @@ Um das Volume ohne seine Daten zu erstellen, starten Sie erneut mit --allow-chan
         <translation>„%1“ schreiben</translation>
     </message>
     <message>
-        <source>Make it a list</source>
-        <translation>Eine Liste daraus machen</translation>
-    </message>
-    <message>
         <source>Make it an empty text</source>
         <translation>Einen leeren Text daraus machen</translation>
     </message>
@@ -10272,10 +10883,6 @@ Um das Volume ohne seine Daten zu erstellen, starten Sie erneut mit --allow-chan
         <translation>Andere Schlüssel werden abgelehnt.</translation>
     </message>
     <message>
-        <source>Generated from the schema. Keys marked * are required.</source>
-        <translation>Aus dem Schema erzeugt. Schlüssel mit * sind erforderlich.</translation>
-    </message>
-    <message>
         <source>Used for baking, with bake_images: true</source>
         <translation>Wird mit bake_images: true zum Backen verwendet</translation>
     </message>
@@ -10302,6 +10909,10 @@ Um das Volume ohne seine Daten zu erstellen, starten Sie erneut mit --allow-chan
     <message>
         <source>%1: `%2` is no longer supported: %3.</source>
         <translation>%1: `%2` wird nicht mehr unterstützt: %3.</translation>
+    </message>
+    <message>
+        <source>Generated from the schema. Keys marked * are required. A list of one word needs no brackets.</source>
+        <translation>Aus dem Schema generiert. Mit * markierte Schlüssel sind erforderlich. Eine Liste aus einem Wort braucht keine Klammern.</translation>
     </message>
 </context>
 <context>
