@@ -140,8 +140,13 @@ private:
             "|runtime_builders\\[\\d+\\]\\.(name|type|profile|credentials\\.profile_name)"
             "|config\\.preflight\\.expected_run_minutes|config\\.apply_(instances|storage|identity)(\\[\\d+\\])?)$"_s);
         static const QRegularExpression naming(u"^[A-Za-z_]+\\[\\d+\\]\\.(name|type)$"_s);
+        // Generation converts these, so a marker could not stand in for them.
+        static const QRegularExpression converted(
+            uR"(\.stock_image\.distribution$|^instances\[\d+\]\.(schedule\.(start|stop|days)|packages|updates|idle_stop)\b)"_s);
         const QString path = m_steps.isEmpty() ? QString() : here();
-        if (early.match(path).hasMatch()) {
+        if (converted.match(path).hasMatch()) {
+            report(u"secrets.early"_s, node, u"%1: %2: this value cannot be encrypted; write it in plaintext"_s.arg(source(), here()));
+        } else if (early.match(path).hasMatch()) {
             report(u"secrets.early"_s, node,
                    u"%1: %2: this value may not be encrypted -- it is read before the configuration loads, with no identity available"_s
                        .arg(source(), here()));

@@ -242,7 +242,7 @@ void checkProfileNames(const Subject &subject, Findings &findings)
     if (!configuration.settings.config.liveUpdates)
         return;
     const auto check = [&](const model::Item &item, const QString &key, const QString &name) {
-        if (name.contains(notInParameters) && !secrets::isMarker(name))
+        if (name.contains(notInParameters) && !secrets::isMarker(name) && !secrets::embedsMarker(name))
             findings.add(
                 item.ref(), key,
                 u"'%1': Parameter Store does not allow + = , @ in a name, so instances with the profile '%2' cannot fetch their accounts at boot; use a profile without these characters"_s

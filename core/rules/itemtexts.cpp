@@ -99,7 +99,7 @@ QList<Rule> itemRules()
          u"bucket_name: demo-ENC[age:…]"_s,
          u"bucket_name: ENC[age:…]"_s},
         {u"secrets.early"_s, u"Settings needed before decryption are in plaintext"_s, Severity::Error, nullptr,
-         u"They are read without an age identity."_s,
+         u"They are read without an age identity, or converted during generation, as a schedule's times are."_s,
          u"Write the value in plaintext."_s,
          u"config:\n  apply_storage: ENC[age:…]"_s,
          u"config:\n  apply_storage: true"_s},

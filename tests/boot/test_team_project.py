@@ -102,6 +102,13 @@ class Offline(ProjectTest):
                 self.assertEqual((problem["id"], problem["file"]), (rule, FILE))
                 self.assertIn(says, problem["message"])
 
+    def test_a_value_that_generation_converts_cannot_be_encrypted(self):
+        original = self.read(FILE)
+        for key in ["schedule: {stop: %s, time_zone: UTC}", "idle_stop: %s", "updates: %s", "packages: [%s]"]:
+            with self.subTest(key):
+                self.write(FILE, original.replace("packages: [git]", key % "'ENC[age:YQ==]'"))
+                self.assertIn("secrets.early", [one["id"] for one in self.problems()])
+
     def test_a_rename_keeps_the_home_the_mount_point_and_the_user_id(self):
         before = yaml.safe_load(self.cli("write-defaults", "--dry-run").stdout)
         for kind, old, new in (("instance", "gpu", "trainer"), ("storage", "data", "sets"), ("user", "member", "other")):
@@ -214,7 +221,7 @@ class Account(StrictAccount):
         self.assertTrue(denied_by(member, [shell], tags))
 
         policies = json.loads(self.cli("iam-policy", "--bootstrap").stdout)
-        self.cli("destroy", "--yes")
+        self.cli("destroy", "--yes", "--delete-state")
         for snapshot in ec2.describe_snapshots(Filters=[{"Name": "tag:csis_config", "Values": ["lab"]}])["Snapshots"]:
             ec2.delete_snapshot(SnapshotId=snapshot["SnapshotId"])
         self.assert_account_is_empty()
