@@ -150,6 +150,8 @@ SourceList mountKeys(const InstanceCall &c)
             keys.append({storage, u"groups"_s});
         if (mount.mountPoint == "/home"_L1)
             keys.append(c.item.key(u"home"_s));
+        if (mount.type == "efs"_L1 && c.item.firstBoot) // the image decides how it is mounted
+            keys += c.item.firstBoot->sources;
     }
     return keys << c.item.key(u"storages"_s);
 }
