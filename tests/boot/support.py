@@ -152,7 +152,8 @@ class ProjectTest(unittest.TestCase):
 
     def start_emulator(self, free_plan=True, **variables):
         """An account that has nothing but a default VPC, on the Free plan."""
-        images = [{"name": name, "region": "us-east-2", "parameter": f"/aws/service/{path}"} for name, path in PUBLIC_IMAGES.items()]
+        public = {"owner": "137112412989", "region": "us-east-2"}
+        images = [public | {"name": name, "parameter": f"/aws/service/{path}"} for name, path in PUBLIC_IMAGES.items()]
         seed, ready = self.home / "seed.json", self.home / "ready.json"
         seed.write_text(json.dumps({"instance_profiles": [], "free_plan": free_plan, "images": images}))
         launcher = SOURCE / "packaging/sandbox/launcher.py"

@@ -52,7 +52,8 @@ class Backups(ProjectTest):
 
     def test_a_denied_request_is_no_absence(self):
         self.answers["GetRole"] = 403, fault("AccessDenied")
-        self.assertRegex(self.problems(), r"\Astatus: Cannot check the backups and schedules: GetRole: AccessDenied.*\Z")
+        self.assertEqual(self.problems(), "")
+        self.assertIn("Cannot check the backups and schedules: GetRole: AccessDenied", self.cli("status", "--all", code=None).text)
 
     def test_snapshots_show_their_expiry(self):
         self.assertRegex(self.cli("snapshot", "list").stdout, f"EXPIRES\nresults +snap-1 .*{EXPIRY}\n")

@@ -48,7 +48,7 @@ VALUES = {
     "address": "https://localhost/b", "lock_address": "https://localhost/b", "unlock_address": "https://localhost/b", "version": ">= 5.1",
     "ami_id": "ami-12345678", "update_method": "PUT", "lock_method": "PUT", "unlock_method": "PUT", "lifecycle": {"ia_days": 7}, "every_hours": 12,
     "session_mechanism": "", "account_id": "210987654321", "mount_point": "/other", "gid": 7001, "uid": 7001,
-    "availability_zone": "us-east-2b", "architecture": "arm64",
+    "availability_zone": "us-east-2b", "architecture": "arm64", "home": "other", "idle_stop": "1h", "mount_root": "/mnt", "users": ["alice"],
 }  # fmt: skip
 STRIDE = 1 if os.environ.get("CSIS_ALL_KEYS") else 4
 REJECTED = re.compile(r"schema\.(?!no-effect)|reference\.|yaml\.")

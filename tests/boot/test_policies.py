@@ -14,7 +14,7 @@ class Size(ProjectTest):
 
     def test_bootstrap_gets_a_second_policy_only_if_it_needs_one(self):
         self.cli("init-config", "posix", "--from", "standard-aws-posix")
-        self.cli("init-config", "one", "--from", "minimal")
+        self.write("one/csis.yaml", "defaults: 1\nid: one\nregion: us-east-2\ninstances: [{name: web}]\n")
         self.assertEqual(self.policies("--bootstrap", "--root-dir", "one")["Version"], "2012-10-17")
         self.project /= "posix"
         result = self.cli("iam-policy", "--bootstrap")

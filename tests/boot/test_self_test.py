@@ -5,6 +5,7 @@
 import json
 import os
 import re
+import threading
 
 from policies import NODE_TOOLS, denied_by
 from strictaws import StrictAccount, error
@@ -59,10 +60,10 @@ class Passing(StrictAccount):
 
 class Failing(StrictAccount):
     def test_a_launch_that_fails_leaves_nothing(self):
-        ec2, unrecorded = self.aws("ec2"), []
+        ec2, unrecorded, once = self.aws("ec2"), [], threading.Lock()
 
         def leave_a_volume(request):  # as a killed OpenTofu would
-            if request.action == "ec2:RunInstances" and not unrecorded:
+            if request.action == "ec2:RunInstances" and once.acquire(blocking=False):
                 tags = [{"Key": "Name", "Value": re.search("self-test-[0-9a-f]+", request.body.decode())[0] + "-volume"}]
                 volume = ec2.create_volume(
                     AvailabilityZone="us-east-2a", Size=1, TagSpecifications=[{"ResourceType": "volume", "Tags": tags}]

@@ -100,7 +100,9 @@ class StrictEmulator(StrictAccount):
             self.assertIn(f"--vpc-id {vpc} --enable-dns-hostnames", text)
             self.assertEqual(text.count("--private-dns-enabled"), 2)
         ec2.modify_vpc_attribute(VpcId=vpc, EnableDnsHostnames={"Value": True})
-        self.assertNotIn("dns-hostnames", self.cli("validate", "--account").text)
+        text = self.cli("validate", "--account", code=1).text
+        self.assertNotIn("dns-hostnames", text)
+        self.assertIn("These roles do not exist: csis-dns-us-east-2", text)
 
     def neighbors(self):
         ec2 = self.aws("ec2")
@@ -131,9 +133,11 @@ class StrictEmulator(StrictAccount):
         self.env["CSIS_DATA_DIR"] = str(old)
         self.assertIn("Not checked: whether instances can reach SSM", self.cli("bootstrap", "--yes", "--no-endpoints").stdout)
         del self.env["CSIS_DATA_DIR"]
-        self.assertIn(f"role {role} can read all secrets", self.cli("validate", "--account").text)
+        text = self.cli("validate", "--account", code=1).text
+        self.assertIn("has no route to Systems Manager", text)
+        self.assertIn(f"role {role} can read all secrets", text)
         self.assertIn(f"limits it to /csis/{role}/", self.cli("bootstrap", "--yes", "--no-endpoints").text)
-        self.assertNotIn("Parameter Store", self.cli("validate", "--account").text)
+        self.assertNotIn("Parameter Store", self.cli("validate", "--account", code=1).text)
         self.assertEqual([one["PolicyName"] for one in iam.list_attached_role_policies(RoleName=role)["AttachedPolicies"]], [NARROW])
         (parameters,), (buckets,) = (
             iam.get_role_policy(RoleName=role, PolicyName=name)["PolicyDocument"]["Statement"]

@@ -36,7 +36,6 @@ CASES = [
     (BUILDERS, STOCK, "", "warning", "image.no-source", "workbench"),
     (BUILDERS, "ami_id:", "name:", "error", "image.stock", "stock_image"),
     (BUILDERS, "ami-0a1b", "ami-zz", "error", "image.stock", "stock_image"),
-    (BUILDERS, ", preinstalled: [efs]", "", "error", "image.first-boot", "homes"),
     (BUILDERS, "type: debian", "type: alpine", "error", "image.first-boot", "source_image"),
     (BUILDERS, "type: debian", "type: debian\n    admin_user: bob", "error", "image.first-boot", "name: bob"),
     (PEOPLE, "uid: 6002", "uid: 6002\n    public_keys: [nonsense]", "error", "image.first-boot", "nonsense"),

@@ -90,6 +90,10 @@ CASES = {
     "side-effect root-snapshot": [rejected(f"web {STEP} --no-dry-run")],
     "side-effect list": [rejected(f"stop:web {STEP}")],
     **{
+        f"side-effect {action}": [rejected(f"machines {STEP} --no-dry-run")]
+        for action in ("set-types", "release-addresses", "assign-addresses")
+    },
+    **{
         f"side-effect {action}": [rejected(f"results {STEP} --no-dry-run")]
         for action in ("check-detached", "stop", "snapshot", "final-snapshot", "empty", "delete-snapshot", "restore", "update-instances")
     },

@@ -163,7 +163,7 @@ Reply FakeAccount::reply(const QByteArray &request) const
     if (action == "DescribeVpcAttribute")
         return {200, answerOf(action, tag("enableDnsSupport", tag("value", "true")) + tag("enableDnsHostnames", tag("value", "true")))};
     if (action == "GetInstanceProfile")
-        return ec2Fault(404, "NoSuchEntity", "x");
+        return {200, answerOf(action, {})};
     return {400, "unknown " + action};
 }
 

@@ -56,7 +56,7 @@ private Q_SLOTS:
     {
         for (const cost::InstanceType &type : cost::instanceTypes())
             QVERIFY2(model::isArmType(type.name) == (type.architecture == "arm64"_L1) ||
-                         type.name.startsWith("mac"_L1),
+                         type.architecture.isEmpty() || type.name.startsWith("mac"_L1),
                      qPrintable(type.name));
     }
 

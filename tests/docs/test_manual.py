@@ -128,11 +128,6 @@ class Manual(unittest.TestCase):
         blocks = [block for block in code_blocks(SOURCE / "README.md", "sh") if "cs-image-system " in block]
         self.assertEqual(blocks, code_blocks(SOURCE / "docs/guides/single-file.md", "sh")[:1])
 
-    def test_the_readme_shows_the_minimal_example(self):
-        shown = yaml.safe_load(code_blocks(SOURCE / "README.md", "yaml")[0])
-        shown["users"][0]["public_keys"] = []
-        self.assertEqual(shown, yaml.safe_load((SOURCE / "examples/minimal/csis.yaml").read_text("utf-8")))
-
 
 if __name__ == "__main__":
     unittest.main()

@@ -96,7 +96,8 @@ private Q_SLOTS:
         others.sort();
         // These choose the root module, or are part of another key's argument.
         QCOMPARE(others.join(u' '),
-                 u"instances.ephemeral instances.image_policy instances.runtime instances.type "
+                 u"instances.ephemeral instances.home instances.image_policy instances.mount_root "
+                 "instances.packages instances.runtime instances.type instances.updates instances.users "
                  "storages.share_mode storages.type"_s);
     }
 

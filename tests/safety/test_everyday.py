@@ -112,11 +112,11 @@ class Accounts(OnS3, Team, Everyday):
 
     def test_04_a_change_of_type_does_not_start_it(self):
         with self.edited("instances/instances.yaml", "image: workbench", "image: workbench\n  machine_type: t3.small"):
-            self.assertIn("Run `start web`", self.apply(code=1).text)
-            self.assertEqual(self.instance()["State"]["Name"], "stopped")
-            self.cli("start", "web")
-            self.plan()
-            self.assertIn("stopped and started", self.review())
+            self.apply()
+            self.assertEqual((self.instance()["State"]["Name"], self.instance()["InstanceType"]), ("stopped", "t3.small"))
+        self.cli("start", "web")
+        self.plan()
+        self.assertIn("stopped and started", self.review())
         self.assertEqual(self.notes(self.apply()), "")
 
     def test_05_without_live_updates_a_removal_is_never_a_match(self):

@@ -299,6 +299,7 @@ instances:
         (self.root / "cfg/buckets.yml").write_text(BUCKETS)
         self.set("storages", "files", type="buckets", groups=["team"])
         self.edit("cfg/aws.yml", "csis-lab-us-east-2", "lab-instances")  # the emulator has the implied one already
+        self.ec2.delete_vpc_endpoints(VpcEndpointIds=[one["VpcEndpointId"] for one in self.endpoints()])  # and these
         self.cli("bootstrap", "--yes")
         self.apply()
         resources = self.ec2.describe_volumes()["Volumes"] + self.endpoints()
@@ -383,6 +384,7 @@ instances:
     def test_09_no_job_creates_it_again_unasked(self):
         job = self.clone()
         options = job.follow(job.blocked("shut-down"), "Deploy it again")
+        options += job.follow(job.blocked("account", *options), "Continue anyway")  # destroy removed the roles
         job.follow(job.blocked("snapshot", *options), "Restore it")
         self.assertEqual(job.plan("storage", *options).count("create"), 1)
 

@@ -97,6 +97,7 @@ private Q_SLOTS:
         check->trigger();
         QTRY_COMPARE_WITH_TIMEOUT(messages(studio.session(), u"account"_s),
                                   (QStringList{u"info: runtime 'aws-ohio': account facts just asked (account 123456789012, us-east-2)"_s,
+                                               u"info: Not checked: the instances, their routes and quotas (DescribeInstances: status 400)"_s,
                                                u"error: Security group ID sg-0a1b2c3d4e5f60011 specified in networking configuration for AWS cloud builder "
                                                "aws-ohio not found in AWS account."_s}),
                                   20'000);
@@ -104,7 +105,7 @@ private Q_SLOTS:
         const qsizetype asked = service.requests().size();
         studio.session().setBuffer(u"cfg/aws.yml"_s, studio.session().bytes(u"cfg/aws.yml"_s).replace("sg-0a1b2c3d4e5f60011", "sg-0a1b2c3d4e5f60012"));
         QVERIFY(studio.settle());
-        QCOMPARE(messages(studio.session(), u"account"_s).size(), 1);
+        QCOMPARE(messages(studio.session(), u"account"_s).size(), 2);
         QCOMPARE(service.requests().size(), asked);
     }
 

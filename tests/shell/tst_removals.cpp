@@ -108,8 +108,8 @@ private Q_SLOTS:
         Studio studio(u"minimal"_s);
         deploy(studio);
         const QByteArray text = studio.read(m_file);
-        studio.write(m_file,
-                     text.first(text.indexOf("config:")) + settings + text.sliced(text.indexOf("\nusers:")));
+        studio.write(m_file, "defaults: 1\nid: minimal\nregion: us-east-1\n" + settings +
+                                 "\nusers: [{name: owner}]" + text.sliced(text.indexOf("\nstorages:")));
         openActive(studio);
         fixId(studio);
         const auto project = studio.session().verdict()->loaded.configuration;

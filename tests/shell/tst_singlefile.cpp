@@ -112,6 +112,7 @@ private Q_SLOTS:
         choose(studio, {u"users"_s, u"owner"_s});
         QTest::keyClick(studio.window().editPage()->outline()->tree(), Qt::Key_Delete);
         QVERIFY(sheetOf(studio));
+        press(sheetOf(studio)->findChild<QCheckBox *>()); // also remove the references
         apply(sheetOf(studio));
         QTRY_VERIFY2(textOf(studio, single).contains("    users: []\n"_L1),
                      qPrintable(textOf(studio, single)));

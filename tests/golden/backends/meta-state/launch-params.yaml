@@ -27,4 +27,4 @@ instances:
       type: efs
     run: 2026_01_05t10_00_00_000009
     session: ssm
-    user_data_sha256: 4cac2dbe5639958f9ae458295efa181b368a8fe8acdf880d5f860139a51357cb
+    user_data_sha256: a070c73ea99b3bd6cf773d56711096c4b58013ce1b970944fafd93388433eda2

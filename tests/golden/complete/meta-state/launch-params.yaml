@@ -41,7 +41,7 @@ instances:
       type: s3
     run: 2026_01_05t10_00_00_000009
     session: ssm
-    user_data_sha256: d67a7f5e170cbbc8fe3936584e417056300ddbc27a9f11e5fbfcdda2f90cea0f
+    user_data_sha256: 452ffe581af5b40de974f30c26c3558b49a90e4e87b60130d24fd73b0e06999b
     userdata: '# Shell variables are written as in any script.
 
       echo "results at ${HOSTNAME:-here}" > /etc/motd'
@@ -66,7 +66,7 @@ instances:
       type: ebs
     run: 2026_01_05t10_00_00_000009
     session: null
-    user_data_sha256: cc0c5a7722d1d3969a8cf9e12644c87f62b9fcd5198e0ac123c1321e748c12a3
+    user_data_sha256: 25676bfeda56fe3b71e71b1f0da2efc90ca296f6b2e863cb80e1347c7627302e
   kiosk-trial:
     build: unbound
     enrollment: {}
@@ -80,7 +80,7 @@ instances:
     mounts: []
     run: 2026_01_05t10_00_00_000009
     session: ssm
-    user_data_sha256: 320a1e7ba768e7751c27888fbad96a1293e7f56f77f2e19fc666e85533860e6b
+    user_data_sha256: 9bedae1f0e2000ec2efce46fa677a3054dd831a41a6ccd7333b40b2fa15eb3a1
   training:
     build: unbound
     enrollment: {}
@@ -101,4 +101,4 @@ instances:
       type: efs
     run: 2026_01_05t10_00_00_000009
     session: ssm
-    user_data_sha256: 2d32226b34de49c849f320c298102e4de878f306c445eb53de4aa5d13aaf028f
+    user_data_sha256: cad233517f9cb7d2dffe4d9d72a0ecf08500efcae686cdc2bc45b0c7e8c70b5d

@@ -27,7 +27,7 @@ instances:
       type: efs
     run: 2026_01_05t10_00_00_000009
     session: ssm
-    user_data_sha256: 1915e39acd49df7723d32a2b544ac97e0b9b158b6d94b390334cc0f1ad746952
+    user_data_sha256: 20ed0d0ebe62234392ed92758a303f92a85eb8b5a9391fd909504530f5e6d73d
   notebook:
     build: unbound
     enrollment: {}
@@ -48,5 +48,5 @@ instances:
       type: efs
     run: 2026_01_05t10_00_00_000009
     session: ssm
-    user_data_sha256: 3c39f17f04fe04e53571efadefca51886ccdc8d7d272ed8e9733d9c217057b41
+    user_data_sha256: d8c01cf2d8434ebf22cc94485971f8f3e8d7fd83c3735b14477306eefa2c9394
     userdata: echo "welcome to $(hostname)" > /etc/motd

@@ -26,7 +26,7 @@ instances:
       type: efs
     run: 2026_01_05t10_00_00_000009
     session: ssm
-    user_data_sha256: e432cfc0cf2188953b9db1a51bfa099dd6e2847ac9cb562ffc94a305054095a7
+    user_data_sha256: af0860dc635689ffa15ca58e60abb961c80f5ec0ec602a78d9498ec7db0b1bf9
     userdata: echo "welcome to $(hostname)" > /etc/motd
   app:
     build: unbound
@@ -55,7 +55,7 @@ instances:
       type: s3
     run: 2026_01_05t10_00_00_000009
     session: ssm
-    user_data_sha256: a0dc7dd89a58ff65f8ca9e503e49680b8e766414e19f8d19bf27e8fa2d9f56a4
+    user_data_sha256: 2823d7bb13326fbe91e72e42eb98f9b9ceee3b2080d3baebe8ae5dcc58afe900
   db:
     build: unbound
     enrollment: {}
@@ -84,4 +84,4 @@ instances:
       type: efs
     run: 2026_01_05t10_00_00_000009
     session: ssm
-    user_data_sha256: 71d4768058343ec0aaa181900bbc7a847fe8f6ad9369d27ad3502cf8eb1b7ad3
+    user_data_sha256: e5b180b9119410eadb0ce32fead0706f843fe9dc73258e75937b22cd9d011fd1

@@ -19,7 +19,7 @@ instances:
       type: s3
     run: 2026_01_05t10_00_00_000009
     session: ssm
-    user_data_sha256: 718f729763776fc32e46a157e4a4d2e55dfb29e7c429a7b7eb5ee699a7d66d5a
+    user_data_sha256: 4b24605b3c38bcb1862352f72cd8cdfbef01c55530f0d1b78b93e28b21d52ebd
   db:
     build: unbound
     enrollment: {}
@@ -41,4 +41,4 @@ instances:
       type: ebs
     run: 2026_01_05t10_00_00_000009
     session: ssm
-    user_data_sha256: db80804a57c6e1c3877631523104f38ade60e48c5d9205a6260badd56edc0d7a
+    user_data_sha256: 134386bad3ef24ac05fa29f21d05c98194cc64b0901ec927da342041809b0a04
