@@ -91,7 +91,7 @@ void recordStorages(const config::Configuration &configuration, const meta::Meta
     QMap<QString, meta::StorageRecord> records = meta.storageState;
     bool changed = false;
     for (const model::Storage &storage : configuration.storages) {
-        if (storage.type != root.name)
+        if (storage.type != root.name || (run.partial && awaitsRename(meta, storage.ref())))
             continue;
         const bool existed = records.contains(storage.name);
         if (!existed && storage.state != active)
@@ -151,7 +151,7 @@ public:
         for (const model::Instance &instance : m_configuration.instances) {
             if (instance.type != m_root.name)
                 continue;
-            if (m_run.partial && !wasLaunched(instance.name))
+            if (m_run.partial && (!wasLaunched(instance.name) || awaitsRename(m_meta, instance.ref())))
                 continue;
             if (instance.ephemeral && isGone(instance.name)) {
                 countMoment(instance.name);

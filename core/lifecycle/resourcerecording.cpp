@@ -29,7 +29,7 @@ public:
     void storages()
     {
         for (const model::Storage &storage : m_configuration.storages) {
-            if (storage.type != m_root.name)
+            if (storage.type != m_root.name || (m_run.partial && awaitsRename(m_meta, storage.ref())))
                 continue;
             meta::ResourceRecord record = observe(storage);
             const QString type = storageFacts(m_configuration, storage).value(u"type"_s);
@@ -66,7 +66,8 @@ public:
     {
         InstanceUpdates updates(m_decrypted.configuration, m_meta);
         for (const model::Instance &instance : m_configuration.instances) {
-            if (instance.type != m_root.name || instance.ephemeral)
+            if (instance.type != m_root.name || instance.ephemeral ||
+                (m_run.partial && awaitsRename(m_meta, instance.ref())))
                 continue;
             meta::ResourceRecord record = observe(instance);
             record.id = record.parts.value(u"aws_instance.this"_s, record.id);
@@ -181,6 +182,16 @@ void recordResources(const config::Configuration &configuration, const meta::Met
         recorder.instances();
     if (recorder.resources().isModified())
         files.insert(QString(meta::file::resources), recorder.resources().encode());
+}
+
+bool awaitsRename(const meta::MetaState &meta, const model::ItemRef &item)
+{
+    const meta::Resources resources(meta);
+    const QStringList names =
+        item.kind == aws::storagesKind ? meta.storageState.keys() : meta.launchParams.keys();
+    return std::ranges::any_of(names, [&](const QString &name) {
+        return resources.find(item.kind, name).movedFrom.contains(item.name);
+    });
 }
 
 bool isInState(const RootState &state, const meta::MetaState &meta, const model::ItemRef &item)

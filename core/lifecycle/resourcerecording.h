@@ -14,4 +14,8 @@ void recordResources(const config::Configuration &configuration, const meta::Met
 /// Whether the state still has resources of an item, under its name or an earlier one.
 bool isInState(const RootState &state, const meta::MetaState &meta, const model::ItemRef &item);
 
+/// Whether the resource that the state has under this name belongs to a rename that is not applied yet. An
+/// entry can reuse such a name between a killed apply and its recovery, and must not get a second record.
+bool awaitsRename(const meta::MetaState &meta, const model::ItemRef &item);
+
 } // namespace csis::lifecycle

@@ -492,6 +492,7 @@ private Q_SLOTS:
         QTest::newRow("meta-state on an older branch") << 16295U;
         QTest::newRow("a merge mixes meta-state after a killed apply") << 35181U;
         QTest::newRow("an older commit creates what a killed apply deleted") << 42754U;
+        QTest::newRow("a name is reused between a killed apply and its recovery") << 61336U;
     }
 
     void rareSequences()
