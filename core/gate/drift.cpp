@@ -101,8 +101,14 @@ void noteDrift(const QString &address, const element &change, GuardFacts &facts)
     constexpr std::string_view protection = "disable_api_termination";
     if (json::isTrue(json::member(*after, protection)))
         ignoredKeys.push_back(protection);
+    // Stopping and starting an instance is ordinary use, and so is filling a file system.
     if (json::member(*after, "instance_state"))
-        ignoredKeys.push_back(devicesKey);
+        ignoredKeys.insert(ignoredKeys.end(), {devicesKey, "instance_state"});
+    if (json::member(*after, "number_of_mount_targets"))
+        ignoredKeys.insert(ignoredKeys.end(), {"number_of_mount_targets", "size_in_bytes"});
+    // With `internet: true`, the public address comes and goes with each start and stop.
+    if (const auto tags = json::member(*before, "tags"); tags && json::member(*tags, "csis_internet"))
+        ignoredKeys.insert(ignoredKeys.end(), {"associate_public_ip_address", "public_dns", "public_ip"});
     if (!isSameValue(*before, *after, ignoredKeys)) {
         facts.drifted.append(address);
     } else if (const QSet<QString> changed = changedAttachments(*before, *after); !changed.isEmpty()) {

@@ -36,6 +36,13 @@ private Q_SLOTS:
             "{'disable_api_termination':true}", false);
         row("protection is switched off", "{'disable_api_termination':true}",
             "{'disable_api_termination':false}", true);
+        row("stopped, with internet",
+            "{'instance_state':'running','public_ip':'192.0.2.1','tags':{'csis_internet':'outbound'}}",
+            "{'instance_state':'stopped','public_ip':'','tags':{'csis_internet':'outbound'}}", false);
+        row("an address that nobody declared", "{'instance_state':'stopped','public_ip':'','tags':null}",
+            "{'instance_state':'running','public_ip':'192.0.2.1','tags':null}", true);
+        row("a file system is used", "{'number_of_mount_targets':0,'size_in_bytes':[{'value':1}]}",
+            "{'number_of_mount_targets':1,'size_in_bytes':[{'value':2}]}", false);
         row("protection and more", "{'disable_api_termination':false,'a':1}",
             "{'disable_api_termination':true,'a':2}", true);
     }
@@ -72,7 +79,7 @@ private Q_SLOTS:
         row("attached by someone else", instance("i-1", ""), instance("i-1", ours + ',' + other), true);
         row("moved to another instance", instance("i-2", ""), instance("i-2", ours), true);
         row("its own disk is gone", instance("i-1", ownDisk), instance("i-1", ""), true);
-        row("attached and stopped", instance("i-1", ""), instance("i-1", ours, "stopped"), true);
+        row("attached and stopped", instance("i-1", ""), instance("i-1", ours, "stopped"), false);
     }
 
     void anInstanceMayShowThePlansOwnAttachments()
