@@ -1691,6 +1691,10 @@
         <translation>%1: die Antwort hat zu viele Seiten</translation>
     </message>
     <message>
+        <source>The state bucket&apos;s name %1 is a placeholder that S3 does not accept. Choose a name of your own for `bucket`.</source>
+        <translation>Der Name %1 des Zustands-Buckets ist ein Platzhalter, den S3 nicht annimmt. Wählen Sie für `bucket` einen eigenen Namen.</translation>
+    </message>
+    <message>
         <source>Cannot access the state bucket (%1). If another account owns that name, choose a different one.</source>
         <translation>Kein Zugriff auf den Zustands-Bucket (%1). Gehört der Name einem anderen Konto, wählen Sie einen anderen.</translation>
     </message>
@@ -9384,7 +9388,7 @@ Die einzige Kopie ist %3. Reparieren Sie das Backend und wiederholen Sie den Lau
     </message>
     <message>
         <source>The state bucket %1 is kept because it is not empty. Everything else was removed. To remove it too, empty it, including old versions, and run this command again.</source>
-        <translation>Der State-Bucket %1 bleibt erhalten, weil er nicht leer ist. Alles andere wurde entfernt. Um auch ihn zu entfernen, leeren Sie ihn samt alten Versionen und führen Sie diesen Befehl erneut aus.</translation>
+        <translation>Der Zustands-Bucket %1 bleibt erhalten, weil er nicht leer ist. Alles andere wurde entfernt. Um auch ihn zu entfernen, leeren Sie ihn samt alten Versionen und führen Sie diesen Befehl erneut aus.</translation>
     </message>
     <message>
         <source>These instances have an unencrypted root volume: %1. `replace NAME` launches a new instance with an encrypted one; the files on the old one are lost.</source>

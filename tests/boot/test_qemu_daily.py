@@ -73,6 +73,7 @@ class Daily(Emulated, SingleFile):
 
     def test_a_working_day(self):
         os.truncate(self.project / "data.img", 1 << 30)
+        self.aws("iam").create_role(RoleName=f"{self.instance_profile}-backups", AssumeRolePolicyDocument="{}")
         self.apply("--no-wait")
         self.launch()
         self.assertIn("Permission denied", self.ssh("carol", "true").stderr)

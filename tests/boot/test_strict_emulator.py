@@ -17,7 +17,7 @@ BROAD, NARROW = "AmazonSSMManagedInstanceCore", "AmazonSSMManagedEC2InstanceDefa
 class StrictEmulator(StrictAccount):
     def test_all(self):
         """One emulator serves all of them, because it takes seconds to start."""
-        for check in (self.ca_bundle, self.aws_login, self.discovery, self.dns_settings, self.neighbors, self.instance_roles):
+        for check in (self.ca_bundle, self.aws_login, self.discovery, self.dns_settings, self.placeholder_bucket, self.neighbors, self.instance_roles):
             with self.subTest(check.__name__):
                 self.project, self.intercept = self.home, lambda request: None
                 check()
@@ -103,6 +103,13 @@ class StrictEmulator(StrictAccount):
         text = self.cli("validate", "--account", code=1).text
         self.assertNotIn("dns-hostnames", text)
         self.assertIn("These roles do not exist: csis-dns-us-east-2", text)
+
+    def placeholder_bucket(self):
+        self.project = self.home / "placeholder"
+        self.write("csis.yaml", "defaults: 2\nid: early\nregion: us-east-2\nprofile: expiring\nstate: s3\ninstances: [{name: web}]\n")
+        self.cli("write-defaults")
+        self.assertIn("amzn-s3-demo-early-state is a placeholder", self.cli("bootstrap", "--yes", code=1).text)
+        self.assertEqual([role for role in self.aws("iam").list_roles()["Roles"] if "early" in role["RoleName"]], [])
 
     def neighbors(self):
         ec2 = self.aws("ec2")

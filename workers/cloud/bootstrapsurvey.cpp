@@ -4,6 +4,7 @@
 
 #include "core/aws/instanceviews.h"
 #include "core/aws/projecttag.h"
+#include "core/model/singlefile.h"
 #include "workers/cloud/say.h"
 
 #include <QUrl>
@@ -174,6 +175,11 @@ Result<QString> s3EndpointWarning(const AwsClient &client, const SubnetNetwork &
 Result<void> dropExistingBuckets(const AwsClient &client, aws::BootstrapInputs &needs)
 {
     for (const QString &bucket : std::exchange(needs.stateBuckets, {})) {
+        if (bucket.startsWith(model::placeholderBucketPrefix))
+            return failure(u"aws.placeholder-bucket"_s,
+                           tr("The state bucket's name %1 is a placeholder that S3 does not accept. Choose a "
+                              "name of your own for `bucket`.")
+                               .arg(bucket));
         const auto found =
             client.get(u"s3"_s, QString::fromLatin1(QUrl::toPercentEncoding(bucket)) + u"?location="_s);
         if (!found && found.error().code == "NoSuchBucket"_L1)
