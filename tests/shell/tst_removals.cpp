@@ -94,6 +94,25 @@ private Q_SLOTS:
         keepPictures(QApplication::activeModalWidget(), u"missing-entry-restored"_s);
     }
 
+    // Both runs are simulated.
+    void theRemedyForAnAccountStartsABootstrap()
+    {
+        Studio studio(u"minimal"_s);
+        openActive(studio);
+        studio.window().actions()->action(u"run.cloud"_s)->trigger();
+        const QByteArray start = R"("event":"run-started","target":{"kind":"cloud"},"options":{"dryRun":false})";
+        studio.playScript(
+            Studio::event(start) +
+            Studio::event(R"("event":"blocked","reason":"account","message":"It is not ready.","remedies":[)"
+                          R"({"kind":"command","title":"Prepare the account","arguments":["bootstrap"]}])") +
+            Studio::event(R"("event":"run-finished","verdict":"refused","exit":1)"));
+        press(studio.window(), Qt::Key_F5, Qt::ControlModifier);
+        CSIS_SHOWS(studio.window(), u"It is not ready."_s);
+        studio.playScript("echo \"$@\" >>'" + studio.path(u"called"_s).toUtf8() + "'\n");
+        click(studio.window(), u"Prepare the account"_s);
+        QTRY_VERIFY(studio.read(u"called"_s).contains("bootstrap --target cloud --events -"));
+    }
+
     void theQuickFixTurnsOnBothSafeguards_data()
     {
         QTest::addColumn<QByteArray>("settings");

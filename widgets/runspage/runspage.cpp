@@ -353,6 +353,10 @@ void RunsPage::applyRemedy(const desk::Remedy &remedy)
         break;
     }
     case Command:
+        if (remedy.arguments == QStringList{u"bootstrap"_s}) { // a run with a review, not an edit
+            m_workspace->action(u"tools.bootstrap"_s)->trigger();
+            break;
+        }
         Q_EMIT m_workspace->commandAsked(
             {.title = remedy.title,
              .explanation = tr("This edits the project's files. Nothing changes in AWS until you apply."),
@@ -412,9 +416,10 @@ void RunsPage::notify(look::MessageBar::Kind kind, const QString &text)
 
 bool RunsPage::isOutdated() const
 {
-    // A bootstrap that succeeds edits the configuration itself.
-    if (m_requested.kind == events::RunKind::Bootstrap && !m_follower->state().asked)
-        return false;
+    // A bootstrap edits the configuration itself, before it plans and when it succeeds.
+    if (const run::RunState &state = m_follower->state(); m_requested.kind == events::RunKind::Bootstrap)
+        return state.asked && state.started && m_workspace->verdict() &&
+               m_workspace->verdict()->digest != state.started->digest;
     return !m_configurationDigest.isEmpty() && m_workspace->verdict() &&
            m_workspace->verdict()->digest != m_configurationDigest;
 }
