@@ -17,7 +17,15 @@ BROAD, NARROW = "AmazonSSMManagedInstanceCore", "AmazonSSMManagedEC2InstanceDefa
 class StrictEmulator(StrictAccount):
     def test_all(self):
         """One emulator serves all of them, because it takes seconds to start."""
-        for check in (self.ca_bundle, self.aws_login, self.discovery, self.dns_settings, self.placeholder_bucket, self.neighbors, self.instance_roles):
+        for check in (
+            self.ca_bundle,
+            self.aws_login,
+            self.discovery,
+            self.dns_settings,
+            self.placeholder_bucket,
+            self.neighbors,
+            self.instance_roles,
+        ):
             with self.subTest(check.__name__):
                 self.project, self.intercept = self.home, lambda request: None
                 check()

@@ -100,7 +100,8 @@ private Q_SLOTS:
         Studio studio(u"minimal"_s);
         openActive(studio);
         studio.window().actions()->action(u"run.cloud"_s)->trigger();
-        const QByteArray start = R"("event":"run-started","target":{"kind":"cloud"},"options":{"dryRun":false})";
+        const QByteArray start =
+            R"("event":"run-started","target":{"kind":"cloud"},"options":{"dryRun":false})";
         studio.playScript(
             Studio::event(start) +
             Studio::event(R"("event":"blocked","reason":"account","message":"It is not ready.","remedies":[)"
