@@ -117,7 +117,7 @@ class Accounts(OnS3, Team, Everyday):
         self.cli("start", "web")
         self.plan()
         self.assertIn("stopped and started", self.review())
-        self.assertEqual(self.notes(self.apply()), "")
+        self.assertRegex(self.notes(self.apply()), r"\ANot checked: the vCPU quotas .*\Z")  # and nothing is pending
 
     def test_05_without_live_updates_a_removal_is_never_a_match(self):
         self.change("cfg/_config.yml", "live_updates: true", "live_updates: false")
