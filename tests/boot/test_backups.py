@@ -53,7 +53,8 @@ class Backups(ProjectTest):
     def test_a_denied_request_is_no_absence(self):
         self.answers["GetRole"] = 403, fault("AccessDenied")
         self.assertEqual(self.problems(), "")
-        self.assertIn("Cannot check the backups and schedules: GetRole: AccessDenied", self.cli("status", "--all", code=None).text)
+        (warning,) = json.loads(self.cli("status", "--all", "--json", code=None).stdout)["warnings"]
+        self.assertRegex(warning, r"\ACannot check the backups and schedules: GetRole: AccessDenied.*\Z")
 
     def test_snapshots_show_their_expiry(self):
         self.assertRegex(self.cli("snapshot", "list").stdout, f"EXPIRES\nresults +snap-1 .*{EXPIRY}\n")

@@ -96,10 +96,11 @@ Result<QList<TextEdit>> editsOfMapping(const yaml::Source &source, const yaml::N
     case Intent::Action::SetItem: return setItem(source, root, intent);
     case Intent::Action::RemoveItem: {
         const yaml::Path list = join(intent.path, intent.key);
-        if (yaml::at(root, list).size() <= 1 && config::mustStayWhenEmpty(list)) {
-            if (yaml::at(root, list).isScalar())
-                return QList<TextEdit>{{yaml::at(root, list).range(), QStringLiteral("[]")}};
-        } else if (yaml::at(root, list).size() <= 1)
+        const yaml::Node entries = yaml::at(root, list);
+        const bool mustStay = config::mustStayWhenEmpty(list);
+        if (mustStay && entries.isScalar())
+            return QList<TextEdit>{{entries.range(), QStringLiteral("[]")}};
+        if (!mustStay && entries.size() <= 1)
             return yaml::removeKey(source, root, intent.path, intent.key);
         return yaml::removeItem(source, root, join(list, intent.index));
     }
