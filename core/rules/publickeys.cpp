@@ -6,6 +6,7 @@
 #include "core/rules/mending.h"
 #include "core/terraform/sources.h"
 
+#include <QCryptographicHash>
 #include <QDir>
 #include <QRegularExpression>
 #include <QtEndian>
@@ -70,7 +71,23 @@ void checkKeysAreComplete(const Subject &subject, Findings &findings)
     }
 }
 
-// Without the key's comment, which is usually an email address. Empty unless the file is one public key.
+// A project in which nobody has a key logs in some other way, and `public_keys: []` is deliberate.
+void checkUsersHaveKeys(const Subject &subject, Findings &findings)
+{
+    const config::Configuration &configuration = subject.configuration;
+    if (std::ranges::all_of(configuration.users, &QStringList::isEmpty, &model::User::publicKeys))
+        return;
+    for (const model::User &user : configuration.users) {
+        if (!user.node.entry(u"public_keys") && user.isEnabled && !user.isServiceAccount &&
+            user.managed.value_or(true) &&
+            configuration.builderAs<model::PosixUserBuilder>(config::BuilderClass::User, user.type))
+            findings.add(
+                user.ref(), u"name"_s,
+                u"user '%1' has no SSH key and cannot log in; add one under `public_keys`"_s.arg(user.name));
+    }
+}
+
+// Empty unless the file is one public key.
 QString readPublicKey(QString path, const QString &project, const Files &files,
                       const Environment &environment)
 {
@@ -79,9 +96,7 @@ QString readPublicKey(QString path, const QString &project, const Files &files,
         path = environment.value(u"HOME"_s).value_or(QString()) + u'/' + path.sliced(match.capturedLength());
     const Result<QByteArray> bytes =
         files.read(QDir::cleanPath(path.startsWith(u'/') ? path : project + u'/' + path));
-    const QString key = QString::fromUtf8(bytes.value_or(QByteArray())).trimmed();
-    return publicKeyFault(key).isEmpty() && isCompleteKey(key) ? key.simplified().section(u' ', 0, 1)
-                                                               : QString();
+    return cleanPublicKey(QString::fromUtf8(bytes.value_or(QByteArray()))).value_or(QString());
 }
 
 } // namespace
@@ -104,6 +119,36 @@ QString publicKeyFault(const QString &key)
     if (!known || !text.section(u' ', 1, 1).startsWith("AAAA"_L1))
         return u"not an OpenSSH public key line (ssh-ed25519/ssh-rsa/ecdsa-sha2-* AAAA...)"_s;
     return {};
+}
+
+Result<QString> cleanPublicKey(const QString &text)
+{
+    const auto rejected = [](const QString &message) { return failure(u"key.invalid"_s, message); };
+    if (text.contains("PRIVATE KEY"_L1))
+        return rejected(
+            FixWords::tr("This is a private key, which must stay secret. Use the file that ends in .pub."));
+    if (text.count(" AAAA"_L1) > 1)
+        return rejected(FixWords::tr("These are several keys. Add one at a time."));
+    const QString key = text.simplified().section(u' ', 0, 1);
+    if (!publicKeyFault(key).isEmpty())
+        return rejected(
+            FixWords::tr("This is not an SSH public key. Paste the contents of the file that ends "
+                         "in .pub, such as “ssh-ed25519 AAAA…”."));
+    if (!isCompleteKey(key))
+        return rejected(
+            FixWords::tr("This key is cut off or damaged. Paste the whole line of the .pub file."));
+    return key;
+}
+
+QString describePublicKey(const QString &key)
+{
+    const Result<QString> clean = cleanPublicKey(key);
+    if (!clean)
+        return {};
+    const QByteArray digest = QCryptographicHash::hash(
+        QByteArray::fromBase64(clean->section(u' ', 1).toLatin1()), QCryptographicHash::Sha256);
+    return clean->section(u' ', 0, 0) + u" SHA256:"_s +
+           QString::fromLatin1(digest.toBase64(QByteArray::OmitTrailingEquals));
 }
 
 void addKeyFileFixes(QList<Diagnostic> &problems, const Ground &ground, const Files &files,
@@ -133,6 +178,9 @@ QList<Rule> publicKeyRules()
         {u"user.damaged-key"_s, u"A public key is complete"_s, Severity::Warning, checkKeysAreComplete,
          u"SSH ignores a key that was cut off when it was copied, so the login fails only after the instance is launched."_s,
          u"Paste the whole line of the .pub file."_s},
+        {u"user.no-key"_s, u"A user has a public key, if others have one"_s, Severity::Warning, checkUsersHaveKeys,
+         u"The user gets an account, but SSH accepts no password."_s,
+         u"Add the key, or write `public_keys: []` for an account that nobody logs in to."_s},
     };
     // clang-format on
 }

@@ -5,6 +5,7 @@
 #include "core/rules/areas.h"
 #include "core/rules/facts.h"
 #include "core/rules/findings.h"
+#include "core/rules/formernames.h"
 #include "core/rules/publickeys.h"
 #include "core/rules/regions.h"
 #include "core/rules/singlefilerules.h"
@@ -58,7 +59,7 @@ const QList<Rule> &allRules()
         + releaseRules() + reportRules() + readingRules() + namingRules() + itemRules() + templateRules() + collectorRules() + silenceRules()
         + executableRules() + accountRules() + stockImageRules() + awsLimitRules() + volumeRules() + moduleCopyRules()
         + operationRules() + machineTypeRules() + pendingUpdateRules() + uidHistoryRules() + unusedKeyRules() + unbuiltRules() + statelessRules()
-        + singleFileRules() + projectRules() + mountRules() + regionRules() + publicKeyRules() + dailyUseRules();
+        + singleFileRules() + projectRules() + mountRules() + regionRules() + publicKeyRules() + formerNameRules() + dailyUseRules();
     return rules;
 }
 

@@ -38,7 +38,7 @@ CASES = [
     (BUILDERS, "ami-0a1b", "ami-zz", "error", "image.stock", "stock_image"),
     (BUILDERS, "type: debian", "type: alpine", "error", "image.first-boot", "source_image"),
     (BUILDERS, "type: debian", "type: debian\n    admin_user: bob", "error", "image.first-boot", "name: bob"),
-    (PEOPLE, "uid: 6002", "uid: 6002\n    public_keys: [nonsense]", "error", "image.first-boot", "nonsense"),
+    (PEOPLE, "public_keys: []", "public_keys: [nonsense]", "error", "image.first-boot", "nonsense"),
     ("cfg/aws.yml", "123456789012", "210987654321", "error", "image.first-boot", "public_keys"),
     ("cfg/aws.yml", "- sg-0a1b2c3d4e5f60011", "[sg-1, sg-2, sg-3, sg-4, sg-5]", "warning", "limits.security-groups", "addl_"),
     ("cfg/aws.yml", "QuickstartSession", "lab+ssm", "warning", "limits.profile-name", "lab+ssm"),

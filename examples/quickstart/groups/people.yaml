@@ -28,6 +28,7 @@ users:
     last_name: Birch
     email: bob@example.org
     uid: 6002
+    public_keys: [] # has an account, but cannot log in
 
   - name: carol
     first_name: Carol

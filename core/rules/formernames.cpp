@@ -1,0 +1,51 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "core/rules/formernames.h"
+
+#include "core/base/names.h"
+#include "core/lifecycle/moves.h"
+#include "core/rules/findings.h"
+
+using namespace Qt::StringLiterals;
+
+namespace csis::rules {
+namespace {
+
+// An entry whose rename has been applied claims nothing any more, so its former name can be used again.
+void checkFormerNameClaims(const Subject &subject, Findings &findings)
+{
+    const auto check = [&](const auto &items) {
+        QHash<QString, const model::Item *> claimants;
+        for (const auto &item : items) {
+            if (item.movedFrom.isEmpty() || lifecycle::isRecorded(subject.meta, item.ref()))
+                continue;
+            for (const QString &former : item.movedFrom) {
+                const model::Item *&first = claimants[safeName(former)];
+                if (!first)
+                    first = &item;
+                else if (first != &item)
+                    findings.add(
+                        item.ref(), u"moved_from"_s,
+                        u"'%1' and '%2' both claim to be the former '%3', but only one can get its "
+                        u"resource; remove `moved_from` from the copy"_s.arg(first->name, item.name, former));
+            }
+        }
+    };
+    check(subject.configuration.storages);
+    check(subject.configuration.instances);
+}
+
+} // namespace
+
+QList<Rule> formerNameRules()
+{
+    // clang-format off
+    return {
+        {u"item.moved-twice"_s, u"A former name belongs to one entry"_s, Severity::Warning, checkFormerNameClaims,
+         u"A copied entry that keeps `moved_from` can take over the original's resource and data."_s,
+         u"Remove `moved_from` from the entry that is new."_s},
+    };
+    // clang-format on
+}
+
+} // namespace csis::rules
