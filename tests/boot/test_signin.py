@@ -102,6 +102,23 @@ class SignIn(ProjectTest):
         self.profile(f"credential_process=printf %s '{json.dumps(keys('PROCESS') | {'Version': 1})}'\n")
         self.check("PROCESS")
 
+    def test_sign_in_creates_a_profile_and_keeps_an_existing_one(self):
+        """The browser's part, `aws sso login`, is simulated: it stores a token that the mock accepts."""
+        portal = "https://example.awsapps.com/start"
+        cache = self.home / f".aws/sso/cache/{hashlib.sha1(portal.encode()).hexdigest()}.json"
+        self.write(self.home / "token", json.dumps({"accessToken": "fresh", "expiresAt": LATER}))
+        wrapper = self.home / "wrapper/aws"
+        self.write(wrapper, f'#!/bin/sh\n[ "$1" = sso ] && exec install -D ~/token {cache}\nexec {shutil.which("aws")} "$@"\n')
+        wrapper.chmod(0o755)
+        self.env["PATH"] = f"{wrapper.parent}:{self.env['PATH']}"
+        options = ["--region", "us-east-2", "--start-url", portal, "--account", "123456789012", "--role", "admin"]
+        self.assertIn("exists with other settings", self.cli("sign-in", "quickstart", *options, code=1).text)
+        self.assertIn("is not valid here", self.cli("sign-in", "a]\nb", *options, code=2).text)
+        self.profile("")
+        (self.home / ".aws/config").unlink()
+        self.assertIn("is signed in", self.cli("sign-in", "quickstart", *options).text)
+        self.check("SSO")
+
     def test_no_credentials(self):
         self.no_profile()
         self.assertIn("the AWS CLI returned no credentials", self.check())

@@ -44,6 +44,7 @@ CASES = {
     "bake": [Case("--yes", "Nothing was baked")],
     "bootstrap": [Case("--yes", "will be created")],
     "build-all": [dry_run("--no-dry-run")],
+    "commands": [Case()],
     "completion": [Case("bash")],
     "config-drift": [Case()],
     "connect": [Case("web", "aws ssm start-session")],
@@ -87,6 +88,7 @@ CASES = {
     "schema": [Case()],
     "self-test": [Case("--profile quickstart --yes", "and then removes them")],
     "setup": [rejected()],
+    "sign-in": [rejected("lab")],
     "side-effect root-snapshot": [rejected(f"web {STEP} --no-dry-run")],
     "side-effect list": [rejected(f"stop:web {STEP}")],
     **{
