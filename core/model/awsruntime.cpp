@@ -55,7 +55,8 @@ const Kind &awsCredentialsKind()
         Describe<AwsCredentials>({.key = u"credentials"_s, .singular = Say::tr("AWS credentials"),
                                   .doc = Say::tr("How to sign in to AWS. Prefer a profile to storing keys in the project.")})
             .add(&AwsCredentials::profileName,
-                 {.name = u"profile_name"_s, .mayBeEncrypted = false, .doc = Say::tr("Profile of the AWS configuration."), .synonyms = {u"profile"_s}})
+                 {.name = u"profile_name"_s, .mayBeEncrypted = false, .doc = Say::tr("Profile of the AWS configuration."), .synonyms = {u"profile"_s},
+                  .form = {Say::tr("AWS profile")}})
             .add(&AwsCredentials::accessKeyId, {.name = u"aws_access_key_id"_s, .secret = true, .doc = Say::tr("Static access key.")})
             .add(&AwsCredentials::secretAccessKey,
                  {.name = u"aws_secret_access_key"_s, .secret = true, .doc = Say::tr("Static secret key.")})
@@ -70,14 +71,16 @@ const Kind &awsSubnetKind()
     static const Kind kind =
         Describe<AwsSubnet>({.key = u"subnets"_s, .singular = Say::tr("subnet"), .doc = Say::tr("A subnet of the network.")})
             .add(&AwsSubnet::name, {.name = u"name"_s, .effect = Effect::Documentation, .doc = Say::tr("Display name. Defaults to the subnet ID.")})
-            .add(&AwsSubnet::subnetId, {.name = u"subnet_id"_s, .required = true, .doc = Say::tr("ID of the subnet, or `default` for the default VPC's subnet in `availability_zone`.")})
+            .add(&AwsSubnet::subnetId, {.name = u"subnet_id"_s, .required = true, .doc = Say::tr("ID of the subnet, or `default` for the default VPC's subnet in `availability_zone`."),
+                                        .form = {Say::tr("Subnet")}})
             .add(&AwsSubnet::isDefault, {.name = u"is_default"_s, .type = FieldType::Boolean, .defaultText = u"false"_s,
                                          .doc = Say::tr("Instances and volumes are created in the first subnet that has this set.")})
             .add(&AwsSubnet::isPublic, {.name = u"public"_s, .type = FieldType::Boolean, .defaultText = u"false"_s,
                                         .doc = Say::tr("Keeps mount targets of file systems out of this subnet.")})
             .add(&AwsSubnet::cidr, {.name = u"cidr"_s, .effect = Effect::Documentation, .doc = Say::tr("Address range, for documentation only.")})
             .add(&AwsSubnet::availabilityZone, {.name = u"availability_zone"_s,
-                                                .doc = Say::tr("Zone of the subnet; checked against zones named elsewhere.")})
+                                                .doc = Say::tr("Zone of the subnet; checked against zones named elsewhere."),
+                                                .form = {Say::tr("Availability zone")}})
             .checked({.name = u"config"_s, .type = FieldType::Object, .effect = Effect::None, .doc = Say::tr("Ignored.")})
             .done();
     return kind;
@@ -103,17 +106,20 @@ const Kind &awsNetworkingKind()
             .add(&AwsNetworking::name, {.name = u"name"_s, .effect = Effect::Documentation, .doc = Say::tr("Display name. Defaults to the VPC ID.")})
             .add(&AwsNetworking::network, {.name = u"network"_s, .defaultText = u"default"_s,
                                            .doc = Say::tr("ID of the VPC. With `default`, the VPC of the default subnet is used."),
-                                           .synonyms = {u"vpc"_s, u"vpc_id"_s}})
+                                           .synonyms = {u"vpc"_s, u"vpc_id"_s},
+                                           .form = {Say::tr("VPC")}})
             .object(&AwsNetworking::subnets,
                     {.name = u"subnets"_s, .type = FieldType::ObjectList,
-                     .doc = Say::tr("At least one subnet, one of them the default.")},
+                     .doc = Say::tr("At least one subnet, one of them the default."),
+                     .form = {Say::tr("Subnets")}},
                     awsSubnetKind)
             .object(&AwsNetworking::availabilityZones,
                     {.name = u"availability_zones"_s, .type = FieldType::ObjectList, .doc = Say::tr("Zones; one may be the default.")},
                     awsAvailabilityZoneKind)
             .add(&AwsNetworking::additionalSecurityGroups,
                  {.name = u"addl_security_groups"_s, .type = FieldType::TextList,
-                  .doc = Say::tr("Security groups attached to every instance in addition to the generated one. EFS accepts connections from them.")})
+                  .doc = Say::tr("Security groups attached to every instance in addition to the generated one. EFS accepts connections from them."),
+                  .form = {Say::tr("More security groups")}})
             .add(&AwsNetworking::sshIngressSecurityGroupIds,
                  {.name = u"ssh_ingress_security_group_ids"_s, .type = FieldType::TextList,
                   .doc = Say::tr("Security groups whose members may connect on port 22.")})
@@ -133,15 +139,20 @@ const Kind &awsRuntimeKind()
                .check = [](const QString &name, const QString &value) {
                    return value.trimmed().isEmpty() ? Say::tr("runtime '%1': default_machine_type must not be empty").arg(name) : QString();
                },
-               .synonyms = {u"machine_type"_s, u"instance_type"_s, u"default_instance_type"_s}})
-            .add(&AwsRuntime::region, {.name = u"region"_s, .required = true, .doc = Say::tr("AWS region.")})
+               .synonyms = {u"machine_type"_s, u"instance_type"_s, u"default_instance_type"_s},
+               .form = {Say::tr("Default machine type")}})
+            .add(&AwsRuntime::region, {.name = u"region"_s, .required = true, .doc = Say::tr("AWS region."),
+                                       .form = {Say::tr("Region")}})
             .add(&AwsRuntime::accountId, {.name = u"account_id"_s, .effect = Effect::Gate,
-                                          .doc = Say::tr("AWS account ID. Credentials for any other account are rejected.")})
+                                          .doc = Say::tr("AWS account ID. Credentials for any other account are rejected."),
+                                          .form = {Say::tr("Account ID")}})
             .object(&AwsRuntime::credentials,
-                    {.name = u"credentials"_s, .type = FieldType::Object, .doc = Say::tr("How the provider signs in.")},
+                    {.name = u"credentials"_s, .type = FieldType::Object, .doc = Say::tr("How the provider signs in."),
+                     .form = {Say::tr("Sign-in")}},
                     awsCredentialsKind)
             .object(&AwsRuntime::networking,
-                    {.name = u"networking"_s, .type = FieldType::Object, .doc = Say::tr("Network, subnets and security groups.")},
+                    {.name = u"networking"_s, .type = FieldType::Object, .doc = Say::tr("Network, subnets and security groups."),
+                     .form = {Say::tr("Network")}},
                     awsNetworkingKind)
             .add(&AwsRuntime::ignoreTags,
                  {.name = u"ignore_tags"_s, .type = FieldType::TextList, .mayBeEncrypted = false,
@@ -151,11 +162,13 @@ const Kind &awsRuntimeKind()
                   .refersTo = u"state_backends"_s,
                   .doc = Say::tr("Default state backend of this runtime's root modules.")})
             .custom({.name = u"session_mechanism"_s, .choices = {u"ssm"_s},
-                     .doc = Say::tr("Set to `ssm` to reach instances through AWS Systems Manager."), .check = sessionFault},
+                     .doc = Say::tr("Set to `ssm` to reach instances through AWS Systems Manager."), .check = sessionFault,
+                     .form = {Say::tr("Login method")}},
                     readSession)
             .add(&AwsRuntime::sessionInstanceProfile,
                  {.name = u"session_instance_profile"_s,
-                  .doc = Say::tr("IAM instance profile of launched instances. Requires session_mechanism: ssm.")})
+                  .doc = Say::tr("IAM instance profile of launched instances. Requires session_mechanism: ssm."),
+                  .form = {Say::tr("Instance profile")}})
             .add(&AwsRuntime::iamInstanceProfile, {.name = u"iam_instance_profile"_s, .effect = Effect::Build,
                                                    .doc = Say::tr("IAM instance profile of instances that bake images.")})
             .add(&AwsRuntime::ephemeral, {.name = u"ephemeral"_s, .type = FieldType::Boolean, .defaultText = u"false"_s,

@@ -35,7 +35,8 @@ const Kind &backupKind()
             .add(&Backup::enabled, {.name = u"enabled"_s,
                                     .type = FieldType::Boolean,
                                     .defaultText = u"true"_s,
-                                    .doc = Say::tr("Whether new backups are taken.")})
+                                    .doc = Say::tr("Whether new backups are taken."),
+                                    .form = {Say::tr("Enabled"), Section::General, 0, {}, Control::Switched}})
             .add(&Backup::keepDays,
                  {.name = u"keep_days"_s,
                   .type = FieldType::Integer,
@@ -43,13 +44,20 @@ const Kind &backupKind()
                   .doc = Say::tr(
                       "How long EBS keeps a snapshot, and S3 an old version. EFS keeps backups for 35 days."),
                   .check = checkKeepDays,
-                  .synonyms = {u"retention"_s, u"retention_days"_s, u"keep"_s, u"days"_s}})
+                  .synonyms = {u"retention"_s, u"retention_days"_s, u"keep"_s, u"days"_s},
+                  .form = {Say::tr("Keep for"), Section::General, Traits::Ebs | Traits::S3, Say::tr("days")}})
             .add(&Backup::everyHours,
                  {.name = u"every_hours"_s,
                   .type = FieldType::Integer,
                   .defaultText = u"24"_s,
                   .doc = Say::tr("EBS only. Hours between snapshots: 1, 2, 3, 4, 6, 8, 12 or 24."),
-                  .check = checkEveryHours})
+                  .check = checkEveryHours,
+                  .form = {Say::tr("Every"),
+                           Section::General,
+                           Traits::Ebs,
+                           Say::tr("hours"),
+                           Control::Plain,
+                           {u"1"_s, u"2"_s, u"3"_s, u"4"_s, u"6"_s, u"8"_s, u"12"_s, u"24"_s}}})
             .done();
     return kind;
 }

@@ -28,7 +28,8 @@ Field stockImageField()
         .key = u"stock_image"_s, .singular = Say::tr("stock image"),
         .doc = Say::tr("An existing AMI to boot. Set distribution, or ami_id, or ssm_parameter, or owner and name. Accounts and packages are set up at first boot."),
         .fields = {{.name = u"distribution"_s, .type = FieldType::Choice, .choices = distributionNames(), .mayBeEncrypted = false,
-                    .doc = Say::tr("The vendor's current AMI, in the image's architecture, or else in that of its instances. gpu is Amazon Linux 2023 with NVIDIA's driver.")},
+                    .doc = Say::tr("The vendor's current AMI, in the image's architecture, or else in that of its instances. gpu is Amazon Linux 2023 with NVIDIA's driver."),
+                    .form = {Say::tr("Distribution")}},
                    {.name = u"ami_id"_s, .doc = Say::tr("ID of an AMI in the runtime's region.")},
                    {.name = u"ssm_parameter"_s, .doc = Say::tr("Name of an SSM parameter whose value is an AMI ID.")},
                    {.name = u"owner"_s, .doc = Say::tr("Account ID of the AMI's owner, or amazon or self. Requires name.")},
@@ -46,7 +47,8 @@ Describe<ImageRuntime> imageRuntime(bool ofBase)
                                 .doc = Say::tr("Name of this runtime's image.")})
         .add(&ImageRuntime::imageBuilder,
              {.name = u"image_builder"_s, .type = FieldType::Reference, .defaultText = u"default"_s,
-              .refersTo = u"image_builders"_s, .doc = Say::tr("The image builder, which determines the runtime.")})
+              .refersTo = u"image_builders"_s, .doc = Say::tr("The image builder, which determines the runtime."),
+              .form = {Say::tr("Image builder")}})
         .checked(stockImageField())
         .add(&ImageRuntime::owners, bakeTexts(u"owners"_s, Say::tr("Accounts that may own the image to start from.")))
         .add(&ImageRuntime::query, {.name = u"query"_s, .type = FieldType::Object, .effect = Effect::Build,
@@ -248,30 +250,38 @@ const Kind &imageKind()
                            .doc = Say::tr("An image that instances are launched from."), .unknown = UnknownKeys::Warn});
         describeItem(d, true, Effect::Build);
         d.add(&Image::type, {.name = u"type"_s, .type = FieldType::Reference, .defaultText = u"default"_s,
-                             .refersTo = u"image_builders"_s, .doc = Say::tr("The primary image builder.")})
+                             .refersTo = u"image_builders"_s, .doc = Say::tr("The primary image builder."),
+                             .form = {Say::tr("Image builder")}})
             .add(&Image::sourceImage, {.name = u"source_image"_s, .type = FieldType::Reference, .required = true,
                                        .refersTo = u"source_images"_s,
-                                       .doc = Say::tr("The OS builder or image it starts from.")})
+                                       .doc = Say::tr("The OS builder or image it starts from."),
+                                       .form = {Say::tr("Based on")}})
             .add(&Image::group, {.name = u"group"_s, .type = FieldType::Reference, .refersTo = u"groups"_s,
-                                 .doc = Say::tr("The group that owns its instances.")})
+                                 .doc = Say::tr("The group that owns its instances."),
+                                 .form = {Say::tr("Group")}})
             .object(&Image::runtimes,
                     {.name = u"runtimes"_s, .type = FieldType::ObjectList, .required = true,
-                     .doc = Say::tr("The runtimes on which it is available: at least one, each with a different image builder.")},
+                     .doc = Say::tr("The runtimes on which it is available: at least one, each with a different image builder."),
+                     .form = {Say::tr("Runtimes")}},
                     imageRuntimeKind)
             .checked(stockImageField())
             .add(&Image::parentPolicy, {.name = u"parent_policy"_s, .type = FieldType::Choice, .defaultText = u"pinned"_s,
                                         .choices = {u"pinned"_s, u"follow"_s}, .effect = Effect::Gate,
-                                        .doc = Say::tr("With follow, every run looks up the stock image again, and a new build of the parent makes a bake due. Pinned instances still keep their AMI.")})
+                                        .doc = Say::tr("With follow, every run looks up the stock image again, and a new build of the parent makes a bake due. Pinned instances still keep their AMI."),
+                                        .form = {Say::tr("Newer parent images")}})
             .add(&Image::modifications, {.name = u"modifications"_s, .type = FieldType::Any, .effect = Effect::Build,
-                                         .doc = Say::tr("Changes that a bake applies to the parent image, in order.")})
+                                         .doc = Say::tr("Changes that a bake applies to the parent image, in order."),
+                                         .form = {Say::tr("Modifications")}})
             .add(&Image::tests, testsField(Effect::Gate))
             .add(&Image::variables,
                  {.name = u"variables"_s, .type = FieldType::Object, .effect = Effect::Build, .doc = Say::tr("Variables for every modification: in the environment of scripts, and as extra variables of playbooks.")})
             .add(&Image::architecture,
-                 {.name = u"architecture"_s, .effect = Effect::Gate, .doc = Say::tr("x86_64 or arm64. Validation compares it with the instance types.")})
+                 {.name = u"architecture"_s, .effect = Effect::Gate, .doc = Say::tr("x86_64 or arm64. Validation compares it with the instance types."),
+                  .form = {Say::tr("Architecture")}})
             .add(&Image::primaryDiskSize, {.name = u"primary_disk_size"_s, .type = FieldType::Integer,
                                            .doc = Say::tr("Size in GiB of the root volume of its bakes, and of instances that are launched from a stock image."),
-                                           .shorthand = sizeShorthand(), .synonyms = {u"disk_size"_s, u"root_volume_size"_s}})
+                                           .shorthand = sizeShorthand(), .synonyms = {u"disk_size"_s, u"root_volume_size"_s},
+                                           .form = {Say::tr("Root volume"), Section::Other, 0, u"GiB"_s}})
             .add(&Image::retention, {.name = u"retention"_s, .type = FieldType::Any, .effect = Effect::Gate,
                                      .doc = Say::tr("How many builds are kept: {keep: number}.")})
             .add(&Image::release, {.name = u"release"_s, .type = FieldType::Any, .effect = Effect::Gate,

@@ -90,7 +90,8 @@ void describeDailyUse(schema::Describe<Instance> &d)
     d.add(&Instance::mountRoot,
           {.name = u"mount_root"_s,
            .doc = Say::tr("A storage without a `mount_point` is mounted in this directory, under its name."),
-           .check = checkMountRoot})
+           .check = checkMountRoot,
+           .form = {Say::tr("Mount directory")}})
         .add(&Instance::home,
              {.name = u"home"_s,
               .type = FieldType::Reference,
@@ -98,13 +99,15 @@ void describeDailyUse(schema::Describe<Instance> &d)
               .doc = Say::tr("The storage that holds the home directories, so that they survive a "
                              "replacement."),
               .shorthand = &off,
-              .synonyms = {u"homes"_s, u"home_volume"_s}})
+              .synonyms = {u"homes"_s, u"home_volume"_s},
+              .form = {Say::tr("Home directories"), Section::Storage}})
         .custom({.name = u"users"_s,
                  .type = FieldType::ReferenceList,
                  .refersTo = u"users"_s,
                  .doc = Say::tr("The members who get an account, besides the administrators. By default, "
                                 "the whole group."),
-                 .synonyms = {u"members"_s, u"owner"_s}},
+                 .synonyms = {u"members"_s, u"owner"_s},
+                 .form = {Say::tr("Limit to these users"), Section::Access}},
                 [](Instance &instance, const yaml::Node &node, const Field &field, schema::Binder &binder) {
                     binder.read(instance.users.emplace(), node, field);
                 })
@@ -114,14 +117,16 @@ void describeDailyUse(schema::Describe<Instance> &d)
               .defaultText = u"false"_s,
               .mayBeEncrypted = false,
               .doc = Say::tr("Gives it a public address for outbound traffic. No port is opened."),
-              .synonyms = {u"public_ip"_s, u"public_address"_s, u"associate_public_ip_address"_s}})
+              .synonyms = {u"public_ip"_s, u"public_address"_s, u"associate_public_ip_address"_s},
+              .form = {Say::tr("Internet access"), Section::Access}})
         .add(&Instance::packages,
              {.name = u"packages"_s,
               .type = FieldType::TextList,
               .mayBeEncrypted = false,
               .doc = Say::tr("Packages of the distribution to install. None is ever uninstalled."),
               .check = checkPackage,
-              .synonyms = {u"install"_s, u"software"_s}})
+              .synonyms = {u"install"_s, u"software"_s},
+              .form = {Say::tr("Packages"), Section::Software}})
         .custom({.name = u"updates"_s,
                  .type = FieldType::Choice,
                  .defaultText = noneWord,
@@ -130,7 +135,8 @@ void describeDailyUse(schema::Describe<Instance> &d)
                  .doc = Say::tr("With security, it installs security updates after each start and daily. It "
                                 "never reboots for them."),
                  .shorthand = &updates,
-                 .synonyms = {u"auto_update"_s, u"security_updates"_s}},
+                 .synonyms = {u"auto_update"_s, u"security_updates"_s},
+                 .form = {Say::tr("Automatic updates"), Section::Software}},
                 [](Instance &instance, const yaml::Node &node, const Field &field, schema::Binder &binder) {
                     QString choice;
                     binder.read(choice, node, field);
@@ -141,7 +147,13 @@ void describeDailyUse(schema::Describe<Instance> &d)
                  .doc = Say::tr("It stops after this long without work, such as 45m or 2h."),
                  .check = checkIdleStop,
                  .shorthand = &off,
-                 .synonyms = {u"auto_stop"_s, u"autostop"_s, u"idle_timeout"_s, u"idle"_s}},
+                 .synonyms = {u"auto_stop"_s, u"autostop"_s, u"idle_timeout"_s, u"idle"_s},
+                 .form = {Say::tr("Stop when idle for"),
+                          Section::Schedule,
+                          Traits::Permanent,
+                          {},
+                          Control::Plain,
+                          {u"none"_s, u"30m"_s, u"1h"_s, u"2h"_s, u"4h"_s, u"8h"_s}}},
                 [](Instance &instance, const yaml::Node &node, const Field &field, schema::Binder &binder) {
                     QString text;
                     binder.read(text, node, field);

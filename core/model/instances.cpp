@@ -29,17 +29,21 @@ const Kind &storageMappingKind()
                                   .doc = Say::tr("A storage on an instance, and where it is mounted.")})
             .add(&StorageMapping::storage, {.name = u"name"_s, .type = FieldType::Reference, .required = true,
                                             .refersTo = u"storages"_s, .doc = Say::tr("The storage."),
-                                            .synonyms = {u"storage"_s, u"volume"_s, u"disk"_s}})
+                                            .synonyms = {u"storage"_s, u"volume"_s, u"disk"_s},
+                                            .form = {Say::tr("Storage"), Section::General}})
             .add(&StorageMapping::type, {.name = u"type"_s, .type = FieldType::Reference, .defaultText = u"default"_s,
-                                         .refersTo = u"storage_builders"_s, .doc = Say::tr("Follows the storage's builder.")})
+                                         .refersTo = u"storage_builders"_s, .doc = Say::tr("Follows the storage's builder."),
+                                         .form = {Say::tr("Storage builder")}})
             .add(&StorageMapping::mountPoint, {.name = u"mount_point"_s, .defaultText = u"/mnt/storage"_s,
                                                .doc = Say::tr("Absolute path on the instance. The instance's `mount_root` changes the default."),
-                                               .synonyms = {u"mount"_s, u"path"_s, u"mount_path"_s, u"mount_at"_s, u"target"_s}})
+                                               .synonyms = {u"mount"_s, u"path"_s, u"mount_path"_s, u"mount_at"_s, u"target"_s},
+                                               .form = {Say::tr("Mount point"), Section::General}})
             .add(&StorageMapping::minSize, {.name = u"min_size"_s, .type = FieldType::Integer, .defaultText = u"100"_s,
                                             .effect = Effect::None, .doc = Say::tr("Accepted; the roots do not read it."),
                                             .governedBy = Say::tr("a disk's size is its `size:` or its builder's")})
             .add(&StorageMapping::description,
-                 {.name = u"description"_s, .effect = Effect::Documentation, .doc = Say::tr("Free text for people.")})
+                 {.name = u"description"_s, .effect = Effect::Documentation, .doc = Say::tr("Free text for people."),
+                  .form = {Say::tr("Description")}})
             .add(&StorageMapping::tags, {.name = u"tags"_s, .type = FieldType::TextMap, .effect = Effect::None,
                                          .doc = Say::tr("Accepted; an attachment has no tags.")})
             .checked({.name = u"config"_s, .type = FieldType::Object, .effect = Effect::Load, .doc = Say::tr("Values for templates.")})
@@ -83,43 +87,56 @@ const Kind &instanceKind()
         describeItem(d);
         d.add(&Instance::image, {.name = u"image"_s, .type = FieldType::Reference, .required = true, .refersTo = u"images"_s,
                                  .doc = Say::tr("The image to launch. Its group owns the instance."),
-                                 .whenMissing = u"Instance '%1' cannot be finalized without an image specified."_s})
+                                 .whenMissing = u"Instance '%1' cannot be finalized without an image specified."_s,
+                                 .form = {Say::tr("Image"), Section::General}})
             .add(&Instance::type, {.name = u"type"_s, .type = FieldType::Reference, .defaultText = u"default"_s,
-                                   .refersTo = u"instance_builders"_s, .doc = Say::tr("The instance builder, whose root module creates it.")})
+                                   .refersTo = u"instance_builders"_s, .doc = Say::tr("The instance builder, whose root module creates it."),
+                                   .form = {Say::tr("Instance builder")}})
             .add(&Instance::runtime, {.name = u"runtime"_s, .type = FieldType::Reference, .defaultText = u"default"_s,
-                                      .refersTo = u"runtime_builders"_s, .doc = Say::tr("The runtime of its builder. Only the builder's `runtime` decides where it is launched.")})
+                                      .refersTo = u"runtime_builders"_s, .doc = Say::tr("The runtime of its builder. Only the builder's `runtime` decides where it is launched."),
+                                      .form = {Say::tr("Runtime")}})
             .add(&Instance::machineType, {.name = u"machine_type"_s,
                                           .doc = Say::tr("EC2 instance type; by default the runtime's."),
-                                          .synonyms = {u"instance_type"_s, u"instance_size"_s, u"machine_size"_s, u"flavor"_s}})
+                                          .synonyms = {u"instance_type"_s, u"instance_size"_s, u"machine_size"_s, u"flavor"_s},
+                                          .form = {Say::tr("Machine type"), Section::Size}})
             .add(&Instance::rootVolumeSize,
                  {.name = u"root_volume_size"_s, .type = FieldType::Integer,
                   .doc = Say::tr("Size of the root volume in GiB; by default the image's. It can grow, but not shrink."),
-                  .shorthand = sizeShorthand(), .synonyms = {u"disk_size"_s, u"root_size"_s, u"root_disk_size"_s, u"volume_size"_s, u"root_volume"_s}})
+                  .shorthand = sizeShorthand(), .synonyms = {u"disk_size"_s, u"root_size"_s, u"root_disk_size"_s, u"volume_size"_s, u"root_volume"_s},
+                  .form = {Say::tr("Root volume"), Section::Size, 0, u"GiB"_s}})
             .custom({.name = u"storages"_s, .type = FieldType::ObjectList, .doc = Say::tr("What is attached, and where."),
                      .shorthand = attachmentShorthand(), .synonyms = {u"volumes"_s, u"volume"_s, u"disks"_s, u"mounts"_s},
-                     .object = [] { return &storageMappingKind(); }},
+                     .object = [] { return &storageMappingKind(); },
+                     .form = {Say::tr("Attached storages"), Section::Storage}},
                     readStorages);
         describeDailyUse(d);
         d.add(&Instance::availabilityZone, {.name = u"availability_zone"_s, .effect = Effect::Gate,
                                                .doc = Say::tr("Checked against the runtime's subnet and the storages; not passed on."),
-                                               .synonyms = {u"zone"_s, u"az"_s}})
+                                               .synonyms = {u"zone"_s, u"az"_s},
+                                            .form = {Say::tr("Availability zone")}})
             .add(&Instance::ephemeral, {.name = u"ephemeral"_s, .type = FieldType::Boolean, .defaultText = u"false"_s,
-                                        .doc = Say::tr("Launched, checked and destroyed within one run.")})
+                                        .doc = Say::tr("Launched, checked and destroyed within one run."),
+                                        .form = {Say::tr("Ephemeral")}})
             .add(&Instance::onFailure, {.name = u"on_failure"_s, .type = FieldType::Choice, .choices = {u"keep"_s, u"teardown"_s},
                                         .effect = Effect::Gate,
                                         .doc = Say::tr("What happens to an ephemeral instance that fails its check; by default the "
-                                                       "runtime's answer, else keep.")})
+                                                       "runtime's answer, else keep."),
+                                        .form = {Say::tr("After a failed check"), Section::Other, Traits::Ephemeral}})
             .add(&Instance::teardownAfter, {.name = u"teardown_after"_s, .effect = Effect::Gate,
                                             .doc = Say::tr("Age after which a failed ephemeral instance goes, such as 2h or 1d."),
-                                            .check = duration(u"instance"_s)})
+                                            .check = duration(u"instance"_s),
+                                            .form = {Say::tr("Remove after"), Section::Other, Traits::Ephemeral}})
             .add(&Instance::imagePolicy, {.name = u"image_policy"_s, .type = FieldType::Choice, .defaultText = u"pinned"_s,
                                           .choices = {u"pinned"_s, u"follow"_s},
                                           .doc = Say::tr("pinned keeps the launched build; follow plans a replacement when a newer one "
-                                                         "exists.")})
+                                                         "exists."),
+                                          .form = {Say::tr("Newer images")}})
             .object(&Instance::schedule, {.name = u"schedule"_s, .type = FieldType::Object,
-                                          .doc = Say::tr("When AWS starts and stops the instance.")}, scheduleKind)
+                                          .doc = Say::tr("When AWS starts and stops the instance."),
+                                          .form = {Say::tr("Start and stop times"), Section::Schedule, Traits::Permanent, {}, Control::Schedule}}, scheduleKind)
             .add(&Instance::userdata, {.name = u"userdata"_s, .doc = Say::tr("Shell lines at the end of the launch script."),
-                                      .synonyms = {u"script"_s, u"startup_script"_s}})
+                                      .synonyms = {u"script"_s, u"startup_script"_s},
+                                       .form = {Say::tr("First-boot script")}})
             .checked({.name = u"groups"_s, .type = FieldType::TextList,
                       .retired = u"Instance '%1' declares 'groups'; V2 removed per-instance groups (and the ALL magic value): the "
                                  "owning group lives on the instance image (DESIGN \u00a73F2, rev 12). Set 'group:' on the image "

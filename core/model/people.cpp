@@ -51,9 +51,11 @@ const Kind &posixGroupBuilderKind()
                                        .where = u"cfg"_s, .doc = Say::tr("Creates POSIX groups on the instances.")});
         describeBuilder(d, BuilderKeys::Plain, {u"posix"_s});
         d.add(&PosixGroupBuilder::shell, {.name = u"shell"_s, .defaultText = u"/bin/bash"_s, .effect = Effect::Identity,
-                                          .doc = Say::tr("Login shell of the group's users.")})
+                                          .doc = Say::tr("Login shell of the group's users."),
+                                          .form = {Say::tr("Login shell")}})
             .add(&PosixGroupBuilder::adminSudo, {.name = u"admin_sudo"_s, .type = FieldType::Boolean, .defaultText = u"true"_s,
-                                                 .effect = Effect::Identity, .doc = Say::tr("Admins of a group may use sudo.")});
+                                                 .effect = Effect::Identity, .doc = Say::tr("Admins of a group may use sudo."),
+                                                 .form = {Say::tr("Administrators have sudo")}});
         return d.done();
     }();
     return kind;
@@ -86,31 +88,42 @@ const Kind &groupKind()
                            .doc = Say::tr("People who own images and may use storages.")});
         describeItem(d, true, Effect::Identity);
         d.add(&Group::type, {.name = u"type"_s, .type = FieldType::Reference, .defaultText = u"default"_s,
-                             .refersTo = u"group_builders"_s, .effect = Effect::Identity, .doc = Say::tr("The group builder.")})
+                             .refersTo = u"group_builders"_s, .effect = Effect::Identity, .doc = Say::tr("The group builder."),
+                             .form = {Say::tr("Group builder")}})
             .add(&Group::isRoot, {.name = u"is_root"_s, .type = FieldType::Boolean, .defaultText = u"false"_s,
                                   .effect = Effect::Identity,
-                                  .doc = Say::tr("Marks the administrators' group. Exactly one group must have it.")})
+                                  .doc = Say::tr("Marks the administrators' group. Exactly one group must have it."),
+                                  .form = {Say::tr("Administers all groups")}})
             .add(&Group::isDefault, {.name = u"is_default"_s, .type = FieldType::Boolean, .defaultText = u"false"_s,
-                                     .effect = Effect::Load, .doc = Say::tr("What a reference to the default group means.")})
+                                     .effect = Effect::Load, .doc = Say::tr("What a reference to the default group means."),
+                                     .form = {Say::tr("Is the default")}})
             .add(&Group::members, {.name = u"members"_s, .type = FieldType::ReferenceList, .refersTo = u"users"_s,
                                    .effect = Effect::Identity, .doc = Say::tr("Users that belong to it."),
-                                   .synonyms = {u"users"_s}})
+                                   .synonyms = {u"users"_s},
+                                   .form = {Say::tr("Members"), Section::Access}})
             .add(&Group::admins, {.name = u"admins"_s, .type = FieldType::ReferenceList, .refersTo = u"users"_s,
-                                  .effect = Effect::Identity, .doc = Say::tr("Users who administer its instances.")})
+                                  .effect = Effect::Identity, .doc = Say::tr("Users who administer its instances."),
+                                  .form = {Say::tr("Administrators"), Section::Access}})
             .add(&Group::inBoth, {.name = u"in_both"_s, .type = FieldType::Boolean, .effect = Effect::Identity,
-                                  .doc = Say::tr("true: admins are also members. false: admins are not members, and are not in the group on instances.")})
+                                  .doc = Say::tr("true: admins are also members. false: admins are not members, and are not in the group on instances."),
+                                  .form = {Say::tr("Administrators are members")}})
             .custom({.name = u"gid"_s, .type = FieldType::Integer, .effect = Effect::Identity,
-                     .doc = Say::tr("Group ID on every instance, at least 1024. `default` or 0 lets an identity system assign it.")},
+                     .doc = Say::tr("Group ID on every instance, at least 1024. `default` or 0 lets an identity system assign it."),
+                     .form = {Say::tr("Group ID"), Section::General}},
                     readGid)
             .add(&Group::includeRootGroupInAdmins,
                  {.name = u"include_root_group_in_admins"_s, .type = FieldType::Boolean, .defaultText = u"true"_s,
-                  .effect = Effect::Identity, .doc = Say::tr("Admins of the root group are admins here too.")})
+                  .effect = Effect::Identity, .doc = Say::tr("Admins of the root group are admins here too."),
+                  .form = {Say::tr("Add the project's administrators")}})
             .add(&Group::unmanaged, {.name = u"unmanaged"_s, .type = FieldType::Boolean, .defaultText = u"false"_s,
-                                     .effect = Effect::Identity, .doc = Say::tr("Stops managing the group. Neither it nor its users are created on new instances.")})
+                                     .effect = Effect::Identity, .doc = Say::tr("Stops managing the group. Neither it nor its users are created on new instances."),
+                                     .form = {Say::tr("Unmanaged")}})
             .checked({.name = u"iam_role"_s,
-                      .doc = Say::tr("Name of an IAM role and its instance profile. The group's instances use it instead of session_instance_profile.")})
+                      .doc = Say::tr("Name of an IAM role and its instance profile. The group's instances use it instead of session_instance_profile."),
+                      .form = {Say::tr("IAM role")}})
             .add(&Group::attributes, {.name = u"attributes"_s, .type = FieldType::Object, .effect = Effect::Identity,
-                                      .doc = Say::tr("Attributes at an identity system; a posix group has none.")});
+                                      .doc = Say::tr("Attributes at an identity system; a posix group has none."),
+                                      .form = {Say::tr("Attributes")}});
         return d.done();
     }();
     return kind;
@@ -138,33 +151,44 @@ const Kind &userKind()
                      binder.reword(Say::tr("User '%1' cannot have aliases. Remove `aliases`.").arg(binder.itemName()));
                  })
             .add(&User::type, {.name = u"type"_s, .type = FieldType::Reference, .defaultText = u"default"_s,
-                               .refersTo = u"user_builders"_s, .effect = Effect::Identity, .doc = Say::tr("The user builder.")})
+                               .refersTo = u"user_builders"_s, .effect = Effect::Identity, .doc = Say::tr("The user builder."),
+                               .form = {Say::tr("User builder")}})
             .add(&User::firstName, {.name = u"first_name"_s, .required = true, .effect = Effect::Documentation,
-                                    .doc = Say::tr("First name."), .check = notBlank})
+                                    .doc = Say::tr("First name."), .check = notBlank,
+                                    .form = {Say::tr("First name"), Section::General}})
             .add(&User::lastName, {.name = u"last_name"_s, .required = true, .effect = Effect::Documentation, .doc = Say::tr("Last name."),
-                                   .check = notBlank})
+                                   .check = notBlank,
+                                   .form = {Say::tr("Last name"), Section::General}})
             .add(&User::email, {.name = u"email"_s, .effect = Effect::Documentation,
-                                .doc = Say::tr("E-mail; by default made from the user builder's template.")})
+                                .doc = Say::tr("E-mail; by default made from the user builder's template."),
+                                .form = {Say::tr("Email")}})
             .custom({.name = u"uid"_s, .type = FieldType::Integer, .effect = Effect::Identity,
-                     .doc = Say::tr("User ID on every instance, at least 1024. Required for a posix user.")},
+                     .doc = Say::tr("User ID on every instance, at least 1024. Required for a posix user."),
+                     .form = {Say::tr("User ID")}},
                     readUid)
             .add(&User::publicKeys, {.name = u"public_keys"_s, .type = FieldType::TextList, .effect = Effect::Identity,
                                      .doc = Say::tr("OpenSSH public keys, installed on the instances of a stock image."),
                                      .shorthand = publicKeyShorthand(),
-                                     .synonyms = {u"ssh_keys"_s, u"ssh_key"_s, u"keys"_s, u"key"_s, u"authorized_keys"_s, u"ssh_authorized_keys"_s, u"ssh_public_key"_s}})
+                                     .synonyms = {u"ssh_keys"_s, u"ssh_key"_s, u"keys"_s, u"key"_s, u"authorized_keys"_s, u"ssh_authorized_keys"_s, u"ssh_public_key"_s},
+                                     .form = {Say::tr("SSH public keys"), Section::Access, 0, {}, Control::PublicKeys}})
             // Earlier versions ignored this key, so no value is an error here and it grants nothing by itself.
             .custom({.name = u"admin"_s, .type = FieldType::Boolean, .defaultText = u"false"_s, .mayBeEncrypted = false, .effect = Effect::Identity,
                      .doc = Say::tr("With `defaults: 2`, gives sudo and an account on every instance. Other projects list the `admins` of a group."),
-                     .synonyms = {u"sudo"_s, u"is_admin"_s, u"administrator"_s}},
+                     .synonyms = {u"sudo"_s, u"is_admin"_s, u"administrator"_s},
+                     .form = {Say::tr("Administrator (sudo)"), Section::Access, Traits::ImpliedAdmins}},
                     [](User &user, const yaml::Node &node, const Field &, schema::Binder &) { user.admin = node; })
             .add(&User::movedFrom, {.name = u"moved_from"_s, .type = FieldType::TextList, .effect = Effect::Identity,
-                                    .doc = Say::tr("Earlier names. The account and its home are renamed, and keep their files.")})
+                                    .doc = Say::tr("Earlier names. The account and its home are renamed, and keep their files."),
+                                    .form = {Say::tr("Former names")}})
             .add(&User::isServiceAccount, {.name = u"is_service_account"_s, .type = FieldType::Boolean, .defaultText = u"false"_s,
-                                           .effect = Effect::Documentation, .doc = Say::tr("Marks an account that is used for automation.")})
+                                           .effect = Effect::Documentation, .doc = Say::tr("Marks an account that is used for automation."),
+                                           .form = {Say::tr("Service account")}})
             .add(&User::isEnabled, {.name = u"is_enabled"_s, .type = FieldType::Boolean, .defaultText = u"true"_s,
-                                    .effect = Effect::Identity, .doc = Say::tr("A disabled user gets no account on new instances.")})
+                                    .effect = Effect::Identity, .doc = Say::tr("A disabled user gets no account on new instances."),
+                                    .form = {Say::tr("Has an account"), Section::Access}})
             .add(&User::managed, {.name = u"managed"_s, .type = FieldType::Boolean, .effect = Effect::Identity,
-                                  .doc = Say::tr("Set to false if another system creates the account.")});
+                                  .doc = Say::tr("Set to false if another system creates the account."),
+                                  .form = {Say::tr("Managed here")}});
         return d.done();
     }();
     return kind;

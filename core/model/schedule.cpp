@@ -37,27 +37,33 @@ const Kind &scheduleKind()
         Describe<Schedule>({.key = u"schedule"_s,
                             .singular = Say::tr("schedule"),
                             .doc = Say::tr("When AWS starts and stops the instance.")})
-            .add(&Schedule::start, {.name = u"start"_s,
-                                    .mayBeEncrypted = false,
-                                    .doc = Say::tr("Time of day to start it, such as \"08:00\"."),
-                                    .check = checkTimeOfDay,
-                                    .shorthand = timeShorthand()})
+            .add(&Schedule::start,
+                 {.name = u"start"_s,
+                  .mayBeEncrypted = false,
+                  .doc = Say::tr("Time of day to start it, such as \"08:00\"."),
+                  .check = checkTimeOfDay,
+                  .shorthand = timeShorthand(),
+                  .form = {Say::tr("Start at"), Section::General, 0, {}, Control::TimeOfDay}})
             .add(&Schedule::stop,
                  {.name = u"stop"_s,
                   .mayBeEncrypted = false,
                   .doc = Say::tr("Time of day to stop it. A time before `start` means the next day."),
                   .check = checkTimeOfDay,
-                  .shorthand = timeShorthand()})
+                  .shorthand = timeShorthand(),
+                  .form = {Say::tr("Stop at"), Section::General, 0, {}, Control::TimeOfDay}})
             .add(&Schedule::days, {.name = u"days"_s,
                                    .type = FieldType::TextList,
                                    .choices = weekdays(),
                                    .mayBeEncrypted = false,
                                    .doc = Say::tr("Days of the week, from mon to sun; by default every day."),
-                                   .shorthand = daysShorthand()})
-            .add(&Schedule::timeZone, {.name = u"time_zone"_s,
-                                       .required = true,
-                                       .doc = Say::tr("IANA time zone, such as Europe/Berlin or UTC."),
-                                       .synonyms = {u"tz"_s, u"zone"_s}})
+                                   .shorthand = daysShorthand(),
+                                   .form = {Say::tr("Days"), Section::General, 0, {}, Control::Weekdays}})
+            .add(&Schedule::timeZone,
+                 {.name = u"time_zone"_s,
+                  .required = true,
+                  .doc = Say::tr("IANA time zone, such as Europe/Berlin or UTC."),
+                  .synonyms = {u"tz"_s, u"zone"_s},
+                  .form = {Say::tr("Time zone"), Section::General, 0, {}, Control::TimeZone}})
             .done();
     return kind;
 }

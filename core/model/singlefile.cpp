@@ -75,45 +75,52 @@ const schema::Kind &singleFileKeysKind()
                   .mayBeEncrypted = false,
                   .doc = Say::tr("The version of the implied values. It keeps them the same in every later "
                                  "release."),
-                  .check = checkDefaultsVersion})
+                  .check = checkDefaultsVersion,
+                  .form = {Say::tr("Version of the defaults")}})
             .add(&SingleFileKeys::region, {.name = u"region"_s,
                                            .required = true,
                                            .mayBeEncrypted = false,
                                            .doc = Say::tr("AWS region."),
                                            .check = checkRegion,
-                                           .synonyms = {u"aws_region"_s, u"location"_s}})
+                                           .synonyms = {u"aws_region"_s, u"location"_s},
+                                           .form = {Say::tr("Region"), Section::General}})
             .add(&SingleFileKeys::profile, {.name = u"profile"_s,
                                             .mayBeEncrypted = false,
                                             .doc = Say::tr("Profile of the AWS configuration."),
                                             .check = looksLike(u"[^{}\\[\\]\\p{C}]+"_s, u"lab"_s),
-                                            .synonyms = {u"aws_profile"_s, u"profile_name"_s}})
+                                            .synonyms = {u"aws_profile"_s, u"profile_name"_s},
+                                            .form = {Say::tr("AWS profile"), Section::General}})
             .add(&SingleFileKeys::accountId,
                  {.name = u"account_id"_s,
                   .mayBeEncrypted = false,
                   .effect = schema::Effect::Gate,
                   .doc = Say::tr("AWS account ID. Credentials for any other account are rejected."),
                   .check = looksLike(u"\\d{12}"_s, u"\"123456789012\""_s),
-                  .synonyms = {u"account"_s, u"aws_account_id"_s}})
+                  .synonyms = {u"account"_s, u"aws_account_id"_s},
+                  .form = {Say::tr("Account ID"), Section::General}})
             .add(&SingleFileKeys::availabilityZone,
                  {.name = u"availability_zone"_s,
                   .mayBeEncrypted = false,
                   .doc = Say::tr("Zone of the instances and volumes. Defaults to the region's zone a, or to "
                                  "the zone of `subnet_id`."),
                   .check = looksLike(u"[a-z0-9-]+"_s, u"us-east-1b"_s),
-                  .synonyms = {u"zone"_s, u"az"_s}})
+                  .synonyms = {u"zone"_s, u"az"_s},
+                  .form = {Say::tr("Availability zone")}})
             .add(
                 &SingleFileKeys::subnetId,
                 {.name = u"subnet_id"_s,
                  .mayBeEncrypted = false,
                  .doc = Say::tr("Subnet of the instances. Defaults to the zone's subnet in the default VPC."),
                  .check = looksLike(u"subnet-[0-9a-z]+"_s, u"subnet-0a1b2c3d"_s),
-                 .synonyms = {u"subnet"_s}})
+                 .synonyms = {u"subnet"_s},
+                 .form = {Say::tr("Subnet")}})
             .add(&SingleFileKeys::network,
                  {.name = u"network"_s,
                   .mayBeEncrypted = false,
                   .doc = Say::tr("The VPC of `subnet_id`, unless it is the default VPC."),
                   .check = looksLike(u"vpc-[0-9a-z]+"_s, u"vpc-0a1b2c3d"_s),
-                  .synonyms = {u"vpc"_s, u"vpc_id"_s}})
+                  .synonyms = {u"vpc"_s, u"vpc_id"_s},
+                  .form = {Say::tr("VPC")}})
             .add(&SingleFileKeys::state,
                  {.name = u"state"_s,
                   .type = schema::FieldType::Choice,
@@ -122,13 +129,15 @@ const schema::Kind &singleFileKeysKind()
                   .mayBeEncrypted = false,
                   .doc = Say::tr("Where the state is stored: in the directory `state`, or in a bucket that "
                                  "`bootstrap` creates and a team can share."),
-                  .synonyms = {u"backend"_s, u"state_backend"_s}})
+                  .synonyms = {u"backend"_s, u"state_backend"_s},
+                  .form = {Say::tr("Where the state is kept"), Section::General}})
             .add(&SingleFileKeys::stateBucket,
                  {.name = u"state_bucket"_s,
                   .mayBeEncrypted = false,
                   .doc = Say::tr("The bucket of `state: s3`. By default it is named after the project, the "
                                  "account and the region."),
-                  .check = looksLike(u"[a-z0-9][a-z0-9.-]{1,61}[a-z0-9]"_s, u"lab-state"_s)})
+                  .check = looksLike(u"[a-z0-9][a-z0-9.-]{1,61}[a-z0-9]"_s, u"lab-state"_s),
+                  .form = {Say::tr("State bucket")}})
             .done();
     return kind;
 }

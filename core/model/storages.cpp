@@ -28,7 +28,8 @@ template<class T> Describe<T> variables()
     Describe<T> d({.key = u"variables"_s, .singular = Say::tr("module input"),
                    .doc = Say::tr("Inputs of the storage module. Omitted ones use the module's defaults.")});
     d.add(&T::variableTags, {.name = u"tags"_s, .type = FieldType::TextMap,
-                             .doc = Say::tr("Tags of every storage of this builder; a storage's own tags win.")});
+                             .doc = Say::tr("Tags of every storage of this builder; a storage's own tags win."),
+                             .form = {Say::tr("Tags")}});
     return d;
 }
 
@@ -36,7 +37,8 @@ template<class T> Describe<T> variables()
 template<class T> void addVariables(Describe<T> &d, const Kind &(*kind)())
 {
     d.custom({.name = u"variables"_s, .type = FieldType::Object, .doc = Say::tr("Inputs of the storage module."),
-              .object = [kind] { return &kind(); }},
+              .object = [kind] { return &kind(); },
+              .form = {Say::tr("Module inputs")}},
              [kind](T &builder, const yaml::Node &node, const Field &field, schema::Binder &binder) {
                  if (binder.isMapping(node, field))
                      binder.bind(kind(), &builder, node);
@@ -45,7 +47,8 @@ template<class T> void addVariables(Describe<T> &d, const Kind &(*kind)())
 
 Field encrypted()
 {
-    return {.name = u"encrypted"_s, .type = FieldType::Boolean, .doc = Say::tr("Encrypts at rest; the module's default is true.")};
+    return {.name = u"encrypted"_s, .type = FieldType::Boolean, .doc = Say::tr("Encrypts at rest; the module's default is true."),
+            .form = {Say::tr("Encrypted")}};
 }
 
 const Kind &ebsVariablesKind()
@@ -54,7 +57,8 @@ const Kind &ebsVariablesKind()
         variables<EbsBuilder>()
             .add(&EbsBuilder::volumeType, {.name = u"volume_type"_s,
                                            .choices = volumeTypes,
-                                           .doc = Say::tr("Type of volume; the module's default is gp3.")})
+                                           .doc = Say::tr("Type of volume; the module's default is gp3."),
+                                           .form = {Say::tr("Volume type")}})
             .add(&EbsBuilder::encrypted, encrypted())
             .done();
     return kind;
@@ -66,7 +70,8 @@ const Kind &efsVariablesKind()
         variables<EfsBuilder>()
             .add(&EfsBuilder::performanceMode,
                  {.name = u"performance_mode"_s, .choices = {u"generalPurpose"_s, u"maxIO"_s},
-                  .doc = Say::tr("Performance mode; the module's default is generalPurpose.")})
+                  .doc = Say::tr("Performance mode; the module's default is generalPurpose."),
+                  .form = {Say::tr("Performance mode")}})
             .add(&EfsBuilder::encrypted, encrypted())
             .done();
     return kind;
@@ -77,7 +82,8 @@ const Kind &s3VariablesKind()
     static const Kind kind =
         variables<S3Builder>()
             .add(&S3Builder::forceDestroy, {.name = u"force_destroy"_s, .type = FieldType::Boolean,
-                                            .doc = Say::tr("Lets a bucket that still has objects be destroyed.")})
+                                            .doc = Say::tr("Lets a bucket that still has objects be destroyed."),
+                                            .form = {Say::tr("Delete objects with the bucket")}})
             .done();
     return kind;
 }
@@ -129,7 +135,8 @@ const Kind &ebsBuilderKind()
         d.add(&EbsBuilder::size, {.name = u"size"_s, .type = FieldType::Integer, .defaultText = u"100"_s,
                                   .doc = Say::tr("Size in GiB of the volumes that have no `size` of their own."),
                                   .check = atLeast(1, Say::tr("storage builder '%1': size must be positive, got %2")),
-                                  .shorthand = sizeShorthand()});
+                                  .shorthand = sizeShorthand(),
+                                  .form = {Say::tr("Default size"), Section::Other, 0, u"GiB"_s}});
         addVariables(d, ebsVariablesKind);
         return d.done();
     }();
@@ -151,7 +158,8 @@ const Kind &s3BuilderKind()
     static const Kind kind = [] {
         auto d = awsStorage<S3Builder>(u"tf-aws-s3"_s, Say::tr("Buckets, with a prefix for each group."));
         d.add(&S3Builder::bucketName, {.name = u"bucket_name"_s, .required = true,
-                                       .doc = Say::tr("Bucket of a storage that has no bucket_name.")});
+                                       .doc = Say::tr("Bucket of a storage that has no bucket_name."),
+                                       .form = {Say::tr("Default bucket")}});
         addVariables(d, s3VariablesKind);
         return d.done();
     }();
@@ -165,54 +173,71 @@ const Kind &storageKind()
                              .doc = Say::tr("A volume, file system or bucket that instances attach.")});
         describeItem(d);
         d.add(&Storage::type, {.name = u"type"_s, .type = FieldType::Reference, .defaultText = u"default"_s,
-                               .refersTo = u"storage_builders"_s, .doc = Say::tr("The storage builder that owns it.")})
+                               .refersTo = u"storage_builders"_s, .doc = Say::tr("The storage builder that owns it."),
+                               .form = {Say::tr("Storage builder"), Section::General}})
             .add(&Storage::runtime, {.name = u"runtime"_s, .type = FieldType::Reference, .defaultText = u"default"_s,
                                      .refersTo = u"runtime_builders"_s, .effect = Effect::None,
                                      .doc = Say::tr("Accepted; the builder's runtime governs."),
                                      .governedBy = Say::tr("the runtime of its builder governs")})
             .custom({.name = u"groups"_s, .type = FieldType::ReferenceList, .refersTo = u"groups"_s,
-                     .doc = Say::tr("Groups that may use it. Each gets a folder, access point or prefix of its own.")},
+                     .doc = Say::tr("Groups that may use it. Each gets a folder, access point or prefix of its own."),
+                     .form = {Say::tr("Groups"), Section::Access}},
                     readGroups)
             .add(&Storage::publicRead, {.name = u"public_read"_s, .type = FieldType::Boolean, .defaultText = u"false"_s,
-                                        .doc = Say::tr("Anyone may mount it to read.")})
+                                        .doc = Say::tr("Anyone may mount it to read."),
+                                        .form = {Say::tr("Readable by all groups")}})
             .add(&Storage::shareMode, {.name = u"share_mode"_s, .type = FieldType::Choice, .defaultText = u"2770"_s,
                                        .choices = {u"2770"_s, u"2775"_s},
                                        .doc = Say::tr("Mode of a group's folder: 2770 keeps others out, 2775 lets them read."),
-                                       .refusal = u"Storage '%1' has share_mode '%2'; expected one of %3 (N15)"_s})
+                                       .refusal = u"Storage '%1' has share_mode '%2'; expected one of %3 (N15)"_s,
+                                       .form = {Say::tr("Folder permissions"), Section::Other, Traits::Ebs | Traits::Efs}})
             .add(&Storage::state, {.name = u"state"_s, .type = FieldType::Choice, .defaultText = u"active"_s,
                                    .choices = {u"active"_s, u"archived"_s, u"destroyed"_s}, .foldCase = true,
                                    .effect = Effect::Gate,
                                    .doc = Say::tr("The desired state. Archived and destroyed storages cannot be attached."),
-                                   .refusal = u"Storage '%1' has unknown state '%2'; expected one of %3"_s})
+                                   .refusal = u"Storage '%1' has unknown state '%2'; expected one of %3"_s,
+                                   .form = {Say::tr("Desired state")}})
             .add(&Storage::availabilityZone, {.name = u"availability_zone"_s,
                                               .doc = Say::tr("Zone of a volume; by default the runtime's."),
-                                              .synonyms = {u"zone"_s, u"az"_s}})
+                                              .synonyms = {u"zone"_s, u"az"_s},
+                                              .form = {Say::tr("Availability zone"), Section::Other, Traits::Ebs}})
             .add(&Storage::size, {.name = u"size"_s, .type = FieldType::Integer,
                                   .doc = Say::tr("EBS only. Size in GiB; by default the builder's. It can grow, but not shrink."),
-                                  .shorthand = sizeShorthand(), .synonyms = {u"size_gb"_s, u"size_gib"_s, u"volume_size"_s, u"disk_size"_s, u"capacity"_s}})
+                                  .shorthand = sizeShorthand(), .synonyms = {u"size_gb"_s, u"size_gib"_s, u"volume_size"_s, u"disk_size"_s, u"capacity"_s},
+                                  .form = {Say::tr("Size"), Section::Size, Traits::Ebs, u"GiB"_s}})
             .add(&Storage::volumeType, {.name = u"volume_type"_s, .choices = volumeTypes,
                                         .doc = Say::tr("EBS only. Type of volume; by default the builder's."),
-                                        .synonyms = {u"disk_type"_s, u"ebs_type"_s}})
+                                        .synonyms = {u"disk_type"_s, u"ebs_type"_s},
+                                        .form = {Say::tr("Volume type"), Section::Size, Traits::Ebs}})
             .add(&Storage::iops, {.name = u"iops"_s, .type = FieldType::Integer,
-                                  .doc = Say::tr("EBS only. Provisioned operations per second, for gp3, io1 and io2.")})
+                                  .doc = Say::tr("EBS only. Provisioned operations per second, for gp3, io1 and io2."),
+                                  .form = {Say::tr("Operations"), Section::Other, Traits::Ebs, u"IOPS"_s}})
             .add(&Storage::throughput, {.name = u"throughput"_s, .type = FieldType::Integer,
-                                        .doc = Say::tr("EBS only. Provisioned throughput in MiB/s, for gp3.")})
+                                        .doc = Say::tr("EBS only. Provisioned throughput in MiB/s, for gp3."),
+                                        .form = {Say::tr("Throughput"), Section::Other, Traits::Ebs, u"MiB/s"_s}})
             .add(&Storage::encrypted, {.name = u"encrypted"_s, .type = FieldType::Boolean,
-                                       .doc = Say::tr("EBS and EFS. Encrypts at rest; by default as the builder says. It cannot be changed later.")})
+                                       .doc = Say::tr("EBS and EFS. Encrypts at rest; by default as the builder says. It cannot be changed later."),
+                                       .form = {Say::tr("Encrypted"), Section::Protection, Traits::Ebs | Traits::Efs}})
             .add(&Storage::snapshotId, {.name = u"snapshot_id"_s, .mayBeEncrypted = false,
-                                        .doc = Say::tr("EBS only. The snapshot that a new volume is restored from.")})
+                                        .doc = Say::tr("EBS only. The snapshot that a new volume is restored from."),
+                                        .form = {Say::tr("Restore from snapshot"), Section::Other, Traits::Ebs}})
             .object(&Storage::backup, {.name = u"backup"_s, .type = FieldType::Object,
                                        .doc = Say::tr("Scheduled snapshots for EBS, automatic backups for EFS, and versioning for S3."),
-                                       .shorthand = backupShorthand(), .synonyms = {u"snapshots"_s}},
+                                       .shorthand = backupShorthand(), .synonyms = {u"snapshots"_s},
+                                       .form = {Say::tr("Automatic backups"), Section::Backups, 0, {}, Control::Backup}},
                     backupKind)
             .add(&Storage::bucketName, {.name = u"bucket_name"_s,
-                                        .doc = Say::tr("Bucket; by default the builder's, else the storage's name.")})
+                                        .doc = Say::tr("Bucket; by default the builder's, else the storage's name."),
+                                        .form = {Say::tr("Bucket name"), Section::General, Traits::S3}})
             .add(&Storage::lifecycle, {.name = u"lifecycle"_s, .type = FieldType::Any,
-                                       .doc = Say::tr("When data changes storage class or expires. EFS: ia_days, archive_days. S3: transition_days, storage_class, expire_days, prefix.")})
+                                       .doc = Say::tr("When data changes storage class or expires. EFS: ia_days, archive_days. S3: transition_days, storage_class, expire_days, prefix."),
+                                       .form = {Say::tr("Lifecycle rules"), Section::Other, Traits::Efs | Traits::S3}})
             .checked({.name = u"mount_targets"_s, .type = FieldType::Choice, .choices = {u"create"_s, u"existing"_s, u"attached"_s},
-                      .doc = Say::tr("EFS only. Whether to create mount targets. The default is existing with config.file_system_id, otherwise create. With attached, one is created in the instances' subnet, and only the instances that attach the storage can reach it.")})
+                      .doc = Say::tr("EFS only. Whether to create mount targets. The default is existing with config.file_system_id, otherwise create. With attached, one is created in the instances' subnet, and only the instances that attach the storage can reach it."),
+                      .form = {Say::tr("Mount targets"), Section::Other, Traits::Efs}})
             .checked({.name = u"mount_policy"_s, .type = FieldType::Choice, .defaultText = u"open"_s, .choices = {u"open"_s, u"access-points"_s},
-                      .doc = Say::tr("EFS only. With access-points, clients must use TLS and an access point, and the iam_role of its group if that has one.")})
+                      .doc = Say::tr("EFS only. With access-points, clients must use TLS and an access point, and the iam_role of its group if that has one."),
+                      .form = {Say::tr("Mount policy"), Section::Other, Traits::Efs}})
             .checked(unread(u"mount_point"_s, FieldType::Text))
             .checked(unread(u"source"_s, FieldType::Any))
             .checked(unread(u"ephemeral"_s, FieldType::Boolean))

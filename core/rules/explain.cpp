@@ -5,6 +5,7 @@
 #include "core/base/names.h"
 #include "core/model/registry.h"
 #include "core/model/singlefile.h"
+#include "core/rules/effectivevalues.h"
 #include "core/schema/shorthand.h"
 #include "core/secrets/markers.h"
 #include "core/template/syntax.h"
@@ -87,8 +88,8 @@ bool isWithin(const SourceRange &inner, const SourceRange &outer)
 class Values
 {
 public:
-    Values(const config::Loaded &loaded, const config::Configuration &configuration, const model::ItemRef &item, const QString &asked)
-        : m_loaded(loaded), m_configuration(configuration), m_item(item), m_asked(asked)
+    Values(const config::Loaded &loaded, const config::Configuration &configuration, const meta::MetaState &meta, const model::ItemRef &item, const QString &asked)
+        : m_meta(meta), m_loaded(loaded), m_configuration(configuration), m_item(item), m_asked(asked)
     {
     }
 
@@ -194,26 +195,17 @@ private:
     /// What takes the place of a key that is not written, with its place; empty where nothing but the field's own default does.
     ExplainedValue fallback(const schema::Field &field, const QString &prefix) const
     {
-        const auto from = [](const QString &value, const Location &where) {
-            ExplainedValue found;
-            found.value = value;
-            found.where = where;
-            return found;
-        };
-        if (!prefix.isEmpty())
+        if (!prefix.isEmpty() || !m_configuration.item(m_item))
             return {};
-        if (const model::Instance *instance = m_item.kind == "instances"_L1 ? m_configuration.instance(m_item.name) : nullptr) {
-            const auto *runtime = m_configuration.builderAs<model::AwsRuntime>(config::BuilderClass::Runtime, instance->runtime);
-            if (runtime && field.name == "machine_type"_L1)
-                return from(runtime->defaultMachineType, m_configuration.locate(runtime->ref(), u"default_machine_type"_s));
-        }
-        // the place of a state is chosen along a chain: a root's own, its runtime's, the default
-        if (field.type != schema::FieldType::Reference || field.name == "state_configuration"_L1)
-            return {};
-        const model::Builder *builder = m_configuration.defaultBuilder(field.refersTo);
-        return builder ? from(builder->name, m_configuration.locate(builder->ref(), u"is_default"_s)) : ExplainedValue();
+        const EffectiveValues values(m_configuration, m_meta, m_item);
+        const EffectiveValue effective = field.form.appliesTo(values.traits()) ? values.of({}, field) : EffectiveValue();
+        ExplainedValue found;
+        found.value = effective.text;
+        found.where = effective.where;
+        return found;
     }
 
+    const meta::MetaState &m_meta;
     const config::Loaded &m_loaded;
     const config::Configuration &m_configuration;
     const model::ItemRef &m_item;
@@ -298,13 +290,14 @@ QStringList keysOf(const config::Configuration &configuration, const model::Item
     return keys;
 }
 
-Explanation explain(const config::Loaded &loaded, const lifecycle::Emission &emission, const model::ItemRef &ref, const QString &key)
+Explanation explain(const config::Loaded &loaded, const lifecycle::Emission &emission, const model::ItemRef &ref, const QString &key,
+                    const meta::MetaState &meta)
 {
     Explanation result{.item = ref, .singular = {}, .doc = {}, .declared = {}, .values = {}, .mentions = {}, .emitted = {}, .steps = {}};
     // what is encrypted stays so, also in what templates made of it
     const config::Configuration &configuration = loaded.configuration->sealed ? *loaded.configuration->sealed : *loaded.configuration;
     result.declared = configuration.locate(ref);
-    Values values(loaded, configuration, ref, key);
+    Values values(loaded, configuration, meta, ref, key);
     if (ref == terraform::settingsRef()) {
         const schema::Kind &kind = model::configMapKind();
         result.singular = u"settings"_s;

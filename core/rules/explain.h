@@ -51,6 +51,7 @@ QStringList keysOf(const config::Configuration &configuration, const model::Item
 
 /// Explains an item, or one key of it (`tags`, `networking.network`) where `key` is not empty. The item must be in the
 /// configuration.
-Explanation explain(const config::Loaded &loaded, const lifecycle::Emission &emission, const model::ItemRef &item, const QString &key);
+Explanation explain(const config::Loaded &loaded, const lifecycle::Emission &emission, const model::ItemRef &item, const QString &key,
+                    const meta::MetaState &meta = {});
 
 } // namespace csis::rules

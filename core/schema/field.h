@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/schema/presentation.h"
 #include "core/yaml/node.h"
 
 #include <QStringList>
@@ -58,7 +59,9 @@ struct Field {
     /// Of a list whose entries say by `type:` what they are; falls back to `object`.
     std::function<const Kind *(const QString &type)> variant;
     Store store; ///< set by Describe; without it the value is checked only
+    Presentation form = {};
 
+    const QString &label() const { return form.label.isEmpty() ? name : form.label; }
     bool isReference() const { return type == FieldType::Reference || type == FieldType::ReferenceList; }
     bool isList() const
     {

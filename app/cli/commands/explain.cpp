@@ -159,7 +159,7 @@ public:
         QStringList keys;
         bool known = false;
         for (const model::ItemRef &item : found.items) {
-            const rules::Explanation one = rules::explain(loaded, emission, item, found.key);
+            const rules::Explanation one = rules::explain(loaded, emission, item, found.key, tree->meta);
             if (!found.key.isEmpty() && one.values.isEmpty()) {
                 keys += rules::keysOf(*tree->configuration, item);
                 continue;
