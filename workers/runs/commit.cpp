@@ -18,14 +18,6 @@ namespace {
 // A hook of the repository may take its time.
 constexpr int gitTimeout = 600000;
 
-/// git in a tree, without what a surrounding git left in the environment.
-process::Git gitIn(const QString &root, QProcessEnvironment environment)
-{
-    for (const char *name : {"GIT_DIR", "GIT_WORK_TREE", "GIT_INDEX_FILE", "GIT_PREFIX", "GIT_OBJECT_DIRECTORY"})
-        environment.remove(QString::fromLatin1(name));
-    return {root, {}, environment, gitTimeout};
-}
-
 Result<bool> isInWorkTree(const process::Git &git)
 {
     return git.ask({u"rev-parse"_s, u"--is-inside-work-tree"_s}).transform([](const process::Captured &done) { return done.out.trimmed() == "true"; });
@@ -43,6 +35,13 @@ Result<void> checkFile(const QString &root, const QString &path)
 
 } // namespace
 
+process::Git gitIn(const QString &root, QProcessEnvironment environment)
+{
+    for (const char *name : {"GIT_DIR", "GIT_WORK_TREE", "GIT_INDEX_FILE", "GIT_PREFIX", "GIT_OBJECT_DIRECTORY"})
+        environment.remove(QString::fromLatin1(name));
+    return {root, {}, environment, gitTimeout};
+}
+
 Result<bool> canCommit(const QString &root, const QProcessEnvironment &environment)
 {
     const process::Git git = gitIn(root, environment);
@@ -57,6 +56,7 @@ Result<CommitAnswer> commitFolders(const CommitRequest &request)
 {
     CommitAnswer answer;
     process::Git git = gitIn(request.root, request.environment);
+    git.stop = request.stop;
     const Result<bool> inside = isInWorkTree(git);
     if (!inside)
         return std::unexpected(inside.error());

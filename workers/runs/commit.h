@@ -4,6 +4,8 @@
 
 #include "core/base/result.h"
 
+#include "workers/process/git.h"
+
 #include <QProcessEnvironment>
 #include <QStringList>
 
@@ -16,12 +18,16 @@ struct CommitRequest {
     QString scratch;         ///< a folder for the commit's own index and lists
     QString message;
     QProcessEnvironment environment;
+    std::stop_token stop = {};
 };
 
 struct CommitAnswer {
     QString commit;    ///< empty when there was nothing to commit, or nowhere to
     QStringList notes; ///< for people
 };
+
+/// git in a project, without what a surrounding git left in the environment.
+process::Git gitIn(const QString &root, QProcessEnvironment environment);
 
 /// True when a commit could be made, false for a tree in no repository, which is no error. Errors: "commit.identity", those of
 /// process::capture when git cannot be asked.
