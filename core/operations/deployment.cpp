@@ -100,6 +100,27 @@ StorageStatus decodeStorage(const QJsonValue &one)
             one["snapshots_known"_L1].toBool()};
 }
 
+QJsonObject encodeBilled(const BilledResource &one)
+{
+    return {{u"id"_s, one.id},
+            {u"kind"_s, one.kind},
+            {u"name"_s, one.name},
+            {u"storage"_s, one.storage},
+            {u"instance"_s, one.instance},
+            {u"created"_s, encodeTime(one.created)},
+            {u"monthly"_s, one.monthly ? *one.monthly : QJsonValue()}};
+}
+
+BilledResource decodeBilled(const QJsonValue &one)
+{
+    const QJsonValue monthly = one["monthly"_L1];
+    return {
+        one["id"_L1].toString(),       one["kind"_L1].toString(),
+        one["name"_L1].toString(),     one["storage"_L1].toString(),
+        decodeTime(one["created"_L1]), monthly.isDouble() ? std::optional(monthly.toDouble()) : std::nullopt,
+        one["instance"_L1].toString()};
+}
+
 } // namespace
 
 QJsonObject toJson(const StatusReport &report)
@@ -110,12 +131,15 @@ QJsonObject toJson(const StatusReport &report)
 
 QJsonObject toJson(const DeploymentStatus &status)
 {
-    return {{u"instances"_s, arrayOf(status.instances, encodeInstanceWithAddress)},
-            {u"storages"_s, arrayOf(status.storages, encodeStorage)},
-            {u"applied_elsewhere"_s, QJsonArray::fromStringList(status.appliedElsewhere)},
-            {u"problems"_s, QJsonArray::fromStringList(status.problems)},
-            {u"warnings"_s, QJsonArray::fromStringList(status.warnings)},
-            {u"read"_s, encodeTime(status.read)}};
+    QJsonObject object{{u"instances"_s, arrayOf(status.instances, encodeInstanceWithAddress)},
+                       {u"storages"_s, arrayOf(status.storages, encodeStorage)},
+                       {u"applied_elsewhere"_s, QJsonArray::fromStringList(status.appliedElsewhere)},
+                       {u"problems"_s, QJsonArray::fromStringList(status.problems)},
+                       {u"warnings"_s, QJsonArray::fromStringList(status.warnings)},
+                       {u"read"_s, encodeTime(status.read)}};
+    if (status.billed)
+        object.insert("billed"_L1, arrayOf(*status.billed, encodeBilled));
+    return object;
 }
 
 Result<DeploymentStatus> deploymentStatusFromJson(const QByteArray &json)
@@ -123,14 +147,16 @@ Result<DeploymentStatus> deploymentStatusFromJson(const QByteArray &json)
     const QJsonObject object = QJsonDocument::fromJson(json).object();
     const QDateTime read = decodeTime(object["read"_L1]);
     if (!object["instances"_L1].isArray() || !object["storages"_L1].isArray() || !read.isValid())
-        return failure(u"status.unreadable"_s,
-                       tr("Cannot read the status. Run `cs-image-system status --all` to see why."));
+        return failure(u"status.unreadable"_s, tr("The status command printed no result."));
     return DeploymentStatus{listOf(object["instances"_L1], decodeInstance),
                             listOf(object["storages"_L1], decodeStorage),
                             object["applied_elsewhere"_L1].toVariant().toStringList(),
                             object["problems"_L1].toVariant().toStringList(),
                             read,
-                            object["warnings"_L1].toVariant().toStringList()};
+                            object["warnings"_L1].toVariant().toStringList(),
+                            object["billed"_L1].isArray()
+                                ? std::optional(listOf(object["billed"_L1], decodeBilled))
+                                : std::nullopt};
 }
 
 } // namespace csis::operations

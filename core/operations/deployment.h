@@ -47,6 +47,20 @@ struct StorageStatus
     bool operator==(const StorageStatus &) const = default;
 };
 
+/// A resource that costs money, but is none of the project's instances and storages.
+struct BilledResource
+{
+    QString id;
+    QString kind;    ///< "snapshot", "image", "endpoint", "instance", "volume", "file-system" or "bucket"
+    QString name;    ///< its Name tag
+    QString storage; ///< the one that a snapshot was taken of
+    QDateTime created;
+    std::optional<double> monthly; ///< nothing if it is unknown or depends on usage
+    QString instance = {};         ///< the one whose root volume a snapshot was taken of
+
+    bool operator==(const BilledResource &) const = default;
+};
+
 /// The result of plain `status`.
 struct StatusReport
 {
@@ -63,6 +77,8 @@ struct DeploymentStatus
     QStringList problems;          ///< why something is missing or unknown
     QDateTime read;
     QStringList warnings = {}; ///< what could not be checked
+    std::optional<QList<BilledResource>> billed =
+        {}; ///< with `--billed`; `warnings` says if it is incomplete
 
     bool operator==(const DeploymentStatus &) const = default;
 };

@@ -22,20 +22,22 @@ public:
         using cost::Meter;
         for (const live::Machine &one : orNothing(m_client.machinesNamed({}))) {
             if (one.stands())
-                add(one, {{Meter::Instance, one.settings.value(u"machine_type"_s),
-                           one.state.startsWith("stop"_L1) ? 0 : cost::hoursPerMonth}});
+                add(one, u"instance"_s,
+                    {{Meter::Instance, one.settings.value(u"machine_type"_s),
+                      one.state.startsWith("stop"_L1) ? 0 : cost::hoursPerMonth}});
         }
         for (const live::Resource &one : orNothing(m_client.volumesNamed({})))
-            add(one, cost::volumeLines({one.size, one.settings.value(u"volume_type"_s),
-                                        one.settings.value(u"iops"_s).toInt(),
-                                        one.settings.value(u"throughput"_s).toInt()}));
+            add(one, u"volume"_s,
+                cost::volumeLines({one.size, one.settings.value(u"volume_type"_s),
+                                   one.settings.value(u"iops"_s).toInt(),
+                                   one.settings.value(u"throughput"_s).toInt()}));
         for (const live::Resource &one : orNothing(m_client.snapshotsNamed({})))
-            add(one, {{Meter::Snapshot, {}, one.size}});
+            add(one, u"snapshot"_s, {{Meter::Snapshot, {}, one.size}});
         for (const live::OwnImage &one : orNothing(m_client.ownImages()))
-            add(one, {{Meter::Snapshot}});
+            add(one, u"image"_s, {{Meter::Snapshot}});
         for (const live::Resource &one :
              m_query.fileSystems ? orNothing(m_client.fileSystems()) : QList<live::Resource>())
-            add(one, {{Meter::FileSystem}});
+            add(one, u"file-system"_s, {{Meter::FileSystem}});
     }
 
     void inEc2(const QString &action, QLatin1StringView set, QLatin1StringView id)
@@ -50,7 +52,7 @@ public:
             QList<cost::CostLine> charges;
             if (item["vpcEndpointType"_L1].text.toLower() == "interface"_L1)
                 charges.append({cost::Meter::Endpoint, {}, cost::hoursPerMonth});
-            add(resource, charges);
+            add(resource, charges.isEmpty() ? QString() : u"endpoint"_s, charges);
         }
     }
 
@@ -65,10 +67,17 @@ public:
     Leftovers found;
 
 private:
-    void add(const auto &resource, const QList<cost::CostLine> &charges)
+    void add(const auto &resource, const QString &kind, const QList<cost::CostLine> &charges)
     {
-        if (!resource.state.startsWith("delet"_L1) && m_query.matches(resource.id, resource.tags))
-            found.resources.append({resource.id, resource.tags.value(u"Name"_s), charges});
+        if (resource.state.startsWith("delet"_L1) || !m_query.matches(resource.id, resource.tags))
+            return;
+        Leftover &added = found.resources.emplaceBack(resource.id, resource.tags.value(u"Name"_s), charges,
+                                                      kind, resource.tags.value(u"csis_storage"_s));
+        if (kind == "snapshot"_L1)
+            added.instance = resource.tags.value(u"csis_instance"_s);
+        added.isAttached = resource.state == "in-use"_L1;
+        if constexpr (requires { resource.settings; })
+            added.created = QDateTime::fromString(resource.settings.value(u"started"_s), Qt::ISODate);
     }
 
     template<class T> QList<T> orNothing(const Result<QList<T>> &list)
@@ -94,7 +103,7 @@ Leftovers findLeftovers(const AwsClient &client, const LeftoverQuery &query)
         search.addUnless(
             u"NoSuchBucket"_s,
             client.get(u"s3"_s, QString::fromLatin1(QUrl::toPercentEncoding(bucket)) + u"?location="_s),
-            {u"s3://"_s + bucket, {}, {{cost::Meter::Bucket}}});
+            {u"s3://"_s + bucket, {}, {{cost::Meter::Bucket}}, u"bucket"_s});
     for (const QString &role : query.roles)
         search.addUnless(u"NoSuchEntity"_s, client.ask({u"iam"_s, u"GetRole"_s, {{u"RoleName"_s, role}}}),
                          {u"role/"_s + role, {}, {}});

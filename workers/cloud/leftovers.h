@@ -5,6 +5,8 @@
 #include "core/cost/costline.h"
 #include "workers/cloud/awsclient.h"
 
+#include <QDateTime>
+
 namespace csis::cloud {
 
 /// What to look for.
@@ -23,6 +25,11 @@ struct Leftover
     QString id;
     QString name;
     QList<cost::CostLine> charges; ///< without rates; a snapshot counts with the size of its volume
+    QString kind = {};             ///< as in operations::BilledResource; empty for what is free
+    QString storage = {};          ///< its csis_storage tag
+    QDateTime created = {};        ///< of a snapshot
+    bool isAttached = false;
+    QString instance = {}; ///< of the snapshot of a root volume
 };
 
 struct Leftovers

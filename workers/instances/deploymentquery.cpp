@@ -4,6 +4,7 @@
 
 #include "core/aws/addresses.h"
 #include "core/aws/removalrecords.h"
+#include "core/lifecycle/moves.h"
 #include "core/lifecycle/removals.h"
 #include "workers/files/system.h"
 #include "workers/instances/power.h"
@@ -168,11 +169,14 @@ operations::DeploymentStatus queryDeployment(const TreeOptions &options)
         status.problems = QStringList{tr("The project does not load, so nothing was read.")} + failed->err;
         return status;
     }
-    const operations::StatusReport instances = instanceStatus(*tree, {});
+    // An entry that is renamed but not applied yet is still the same resource.
+    LoadedTree renamed = *tree;
+    renamed.meta = lifecycle::withDeclaredMoves(*tree->configuration, tree->meta);
+    const operations::StatusReport instances = instanceStatus(renamed, {});
     status.instances = instances.instances;
     status.problems = instances.problems;
-    StorageQuery(*tree, status).run();
-    checkScheduledWork(*tree, status);
+    StorageQuery(renamed, status).run();
+    checkScheduledWork(renamed, status);
     const BackendComparison backends = compareWithBackends(*tree, options);
     status.appliedElsewhere = backends.missed;
     status.problems += backends.problems;

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/pipeline/remains.h"
+#include "workers/files/system.h"
 
 #include "core/aws/bootstraproot.h"
 #include "core/aws/projecttag.h"
@@ -96,8 +97,10 @@ Remains findRemains(const LoadedTree &tree)
             client ? cloud::findLeftovers(*client, query) : cloud::Leftovers{{}, {client.error().message}};
         remains.problems += found.problems;
         for (const cloud::Leftover &resource : found.resources) {
-            if (!remains.estimate.find({{}, resource.id}))
+            if (!remains.estimate.find({{}, resource.id})) {
                 remains.estimate.append(costOf(resource, prices.tableFor(runtime->region)));
+                remains.resources.append(resource);
+            }
             if (resource.id.startsWith("snap-"_L1))
                 remains.notes.append(tr("Snapshots do not expire; `snapshot delete ID` deletes one. Their "
                                         "cost is an upper limit, because AWS bills only the blocks in use."));
@@ -113,6 +116,37 @@ Remains findRemains(const LoadedTree &tree)
     remains.notes.removeDuplicates();
     remains.problems.removeDuplicates();
     return remains;
+}
+
+void addBilledResources(const TreeOptions &options, operations::DeploymentStatus &status)
+{
+    const Result<LoadedTree> tree = loadTree(options, files::SystemClock().now());
+    if (loadFailure(tree))
+        return;
+    const auto conceal = [&opened = tree->configuration->opened](const QString &text) {
+        return opened ? opened->conceal(text) : text;
+    };
+    QSet<QString> listed;
+    for (const operations::InstanceStatus &instance : std::as_const(status.instances))
+        listed << instance.id;
+    for (const operations::StorageStatus &storage : std::as_const(status.storages))
+        listed << storage.id << storage.address;
+
+    const Remains remains = findRemains(*tree);
+    QList<operations::BilledResource> &billed = status.billed.emplace();
+    for (qsizetype i = 0; i < remains.resources.size(); ++i) {
+        const cloud::Leftover &resource = remains.resources[i];
+        const cost::ItemCost &cost = remains.estimate.items[i];
+        // A root volume counts with its instance.
+        const bool isRootVolume = resource.isAttached && !tree->meta.storageState.contains(resource.name);
+        if (!resource.kind.isEmpty() && !isRootVolume && !listed.contains(conceal(resource.id)))
+            billed.append({conceal(resource.id), resource.kind, conceal(resource.name), resource.storage,
+                           resource.created,
+                           cost.hasUnknown || cost.hasUsage ? std::nullopt : std::optional(cost.monthly),
+                           resource.instance});
+    }
+    for (const QString &problem : remains.problems)
+        status.warnings.append(tr("It is unknown whether more is billed: %1").arg(conceal(problem)));
 }
 
 } // namespace csis::runs

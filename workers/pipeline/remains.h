@@ -3,6 +3,8 @@
 #pragma once
 
 #include "core/cost/estimate.h"
+#include "core/operations/deployment.h"
+#include "workers/cloud/leftovers.h"
 #include "workers/runs/tree.h"
 
 namespace csis::runs {
@@ -13,9 +15,13 @@ struct Remains
     cost::Estimate estimate; ///< an item's name is the resource's ID, and its title the Name tag
     QStringList problems;    ///< the list is incomplete unless this is empty
     QStringList notes;
+    QList<cloud::Leftover> resources; ///< in the order of the estimate's items
 };
 
 /// Asks each runtime's account.
 Remains findRemains(const LoadedTree &tree);
+
+/// Sets `status.billed` to what remains besides the instances and storages that `status` lists.
+void addBilledResources(const TreeOptions &options, operations::DeploymentStatus &status);
 
 } // namespace csis::runs

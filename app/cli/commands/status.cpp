@@ -6,6 +6,7 @@
 #include "workers/files/system.h"
 #include "workers/instances/deploymentquery.h"
 #include "workers/instances/power.h"
+#include "workers/pipeline/remains.h"
 
 using namespace Qt::StringLiterals;
 
@@ -56,6 +57,13 @@ QStringList deploymentLines(const operations::DeploymentStatus &status)
 {
     QStringList lines = instanceTable(status.instances, true);
     lines << QString() << storageTable(status.storages) << QString();
+    if (status.billed) {
+        QList<QStringList> rows{{u"ALSO BILLED"_s, u"ID"_s, u"NAME"_s, u"USD/MONTH"_s}};
+        for (const operations::BilledResource &one : *status.billed)
+            rows.append(
+                {one.kind, one.id, one.name, one.monthly ? QString::number(*one.monthly, 'f', 2) : u"?"_s});
+        lines << tableLines(rows) << QString();
+    }
     if (!status.appliedElsewhere.isEmpty())
         lines << tr("Applied from another checkout (pull, or run `state sync`):");
     for (const QString &change : status.appliedElsewhere)
@@ -90,6 +98,10 @@ public:
         options.list("instances", m_names, "Names, host names or aliases (default: all instances)");
         options.flag("--all", m_all,
                      "Also show addresses, storages, snapshots and what other checkouts applied");
+        options
+            .flag("--billed", m_billed,
+                  "Also list what else is billed, such as snapshots, AMIs and endpoints")
+            .needs("--all");
     }
 
     QString validate(const GlobalOptions &) const override
@@ -100,7 +112,9 @@ public:
     int execute(const GlobalOptions &global) override
     {
         if (m_all) {
-            const operations::DeploymentStatus status = runs::queryDeployment(treeOptions(global));
+            operations::DeploymentStatus status = runs::queryDeployment(treeOptions(global));
+            if (m_billed)
+                runs::addBilledResources(treeOptions(global), status);
             return printStatus(global, toJson(status), deploymentLines(status), status.problems);
         }
         const auto tree = runs::loadTree(treeOptions(global), files::SystemClock().now());
@@ -113,6 +127,7 @@ public:
 private:
     QStringList m_names;
     bool m_all = false;
+    bool m_billed = false;
 };
 
 const RegisterCommand<StatusCommand> registerStatus;
