@@ -3,6 +3,7 @@
 #include "app/cli/commandline.h"
 #include "app/cli/commands/completion.h"
 #include "app/cli/console.h"
+#include "core/base/plainmessage.h"
 #include "workers/logging/diagnosticlog.h"
 #include "workers/runs/targetkind.h"
 #include "workers/providers/applyhost.h"
@@ -10,6 +11,7 @@
 #include "workers/tools/installer.h"
 
 #include <QCoreApplication>
+#include <QTranslator>
 
 #include <clocale>
 #include <csignal>
@@ -40,6 +42,10 @@ int main(int argc, char **argv)
     std::signal(SIGPIPE, SIG_IGN);
     useUtf8();
     QCoreApplication app(argc, argv);
+    QTranslator translator;
+    if (const QString language = qEnvironmentVariable(csis::languageVariable);
+        !language.isEmpty() && translator.load(QStringLiteral(":/i18n/cs-image-studio_") + language))
+        QCoreApplication::installTranslator(&translator);
     csis::logging::startFromEnvironment();
     csis::tools::addInstalledToolsToPath();
     QCoreApplication::setApplicationName(QStringLiteral("cs-image-system"));

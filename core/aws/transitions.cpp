@@ -105,7 +105,7 @@ QList<terraform::Sanction> unfinishedResources(const meta::MetaState &meta, cons
     const meta::AppliedRoot applied = meta::appliedRoots(meta).value(root);
     QList<terraform::Sanction> sanctions;
     for (const yaml::Record &address : applied.raw[u"tainted"_s].list())
-        sanctions.append({address.text(), u"run %1 failed while creating it"_s.arg(applied.run), {}});
+        sanctions.append({address.text(), u"run %1 ended while creating it"_s.arg(applied.run), {}});
     return sanctions;
 }
 

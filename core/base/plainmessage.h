@@ -11,6 +11,8 @@ namespace csis {
 
 /// Studio sets this for the commands whose output it shows.
 inline constexpr const char *plainMessagesVariable = "CSIS_PLAIN_MESSAGES";
+/// Studio sets this to its language, such as "de", so that the commands it starts use it too.
+inline constexpr const char *languageVariable = "CSIS_LANGUAGE";
 
 /// Adds the sentence for people. Call it after setting the problem's `arguments`.
 void setPlainMessage(Diagnostic &problem, const QString &sentence);

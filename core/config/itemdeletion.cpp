@@ -132,7 +132,9 @@ std::unexpected<Error> missingItem(const Loaded &loaded, const model::ItemRef &r
         item && item->file == model::impliedFile)
         return failure(
             u"edit.implied"_s,
-            Say::tr("%1 is implied. Run `cs-image-system write-defaults` to edit it.").arg(ref.name));
+            Say::tr(
+                "%1 is implied. To edit it, first convert the project to separate files (`write-defaults`).")
+                .arg(ref.name));
     return failure(u"edit.missing"_s, Say::tr("%1 is no longer in the project").arg(ref.name));
 }
 

@@ -24,7 +24,7 @@ Result<QList<FileEdit>> renameItem(const Loaded &loaded, const model::ItemRef &r
     if (!own.isScalar())
         return failure(u"edit.missing"_s, Say::tr("%1 is not in the tree any more").arg(ref.name));
     if (item->file == model::impliedFile)
-        return failure(u"edit.implied"_s, Say::tr("%1 is implied. Run `cs-image-system write-defaults` to edit it.").arg(ref.name));
+        return failure(u"edit.implied"_s, Say::tr("%1 is implied. To edit it, first convert the project to separate files (`write-defaults`).").arg(ref.name));
     const QString canonical = safeName(name);
     if (canonical.isEmpty())
         return failure(u"edit.name-taken"_s, Say::tr("It needs a name"));

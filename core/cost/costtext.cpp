@@ -189,6 +189,17 @@ QString CostText::difference(const Difference &change)
 
 QString CostText::describe(const InstanceType &type, const PriceBook &prices, const QString &region)
 {
+    const QString monthly = price(prices.tableFor(region).rate(Meter::Instance, type.name));
+    return type.cpus > 0 ? hardware(type) + ", "_L1 + monthly : monthly;
+}
+
+QString CostText::price(std::optional<double> hourly)
+{
+    return hourly ? tr("%1/month").arg(dollars(*hourly * hoursPerMonth)) : tr("price unknown");
+}
+
+QString CostText::hardware(const InstanceType &type)
+{
     QStringList parts;
     if (type.cpus > 0) {
         parts.append(type.cpus == 1 ? tr("1 vCPU") : tr("%1 vCPUs").arg(type.cpus));
@@ -198,8 +209,6 @@ QString CostText::describe(const InstanceType &type, const PriceBook &prices, co
                                         : tr("%1 GPUs (%2)").arg(type.gpus).arg(type.gpuModel));
         parts.append(type.architecture);
     }
-    const std::optional<double> rate = prices.tableFor(region).rate(Meter::Instance, type.name);
-    parts.append(rate ? tr("%1/month").arg(dollars(*rate * hoursPerMonth)) : tr("price unknown"));
     return parts.join(", "_L1);
 }
 

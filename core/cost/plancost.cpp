@@ -126,6 +126,8 @@ QString regionOf(const ResourceChange &entry, const gate::DetailedPlan &plan)
     return {};
 }
 
+} // namespace
+
 Difference differenceOf(QList<CostLine> before, const QList<CostLine> &after, const PriceTable &table)
 {
     Difference difference;
@@ -146,8 +148,6 @@ Difference differenceOf(QList<CostLine> before, const QList<CostLine> &after, co
         count(line, -1, difference.removesUsage);
     return difference;
 }
-
-} // namespace
 
 bool Difference::isEmpty() const
 {

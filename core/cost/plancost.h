@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/cost/costline.h"
 #include "core/cost/prices.h"
 #include "core/gate/detailedplan.h"
 
@@ -21,6 +22,9 @@ struct Difference
     Difference &operator+=(const Difference &other);
     friend bool operator==(const Difference &, const Difference &) = default;
 };
+
+/// A line that is in both lists makes no difference, even if its price is unknown.
+Difference differenceOf(QList<CostLine> before, const QList<CostLine> &after, const PriceTable &table);
 
 /// The differences that one plan makes.
 struct PlanCost

@@ -84,6 +84,7 @@ void GateReview::addConsequences(ItemChanges &item, const events::Change &change
     for (const gate::Loss &loss : change.losses) {
         item.blocked |= loss.lossClass >= gate::LossClass::Exposure && loss.sanctionedBy.isEmpty();
         item.destroysData |= loss.lossClass == gate::LossClass::Loss;
+        item.isExposed |= loss.lossClass == gate::LossClass::Exposure;
         item.widensAccess |= loss.lossClass == gate::LossClass::Exposure && isStateless;
         // An outage rule compares old and new values, which says little about a resource that is re-created.
         if (action != ReviewAction::Replace || loss.lossClass != gate::LossClass::Outage)
@@ -105,7 +106,8 @@ QList<ItemChanges> GateReview::itemsOf(const RootReport &root) const
         item.resources.append(
             {change.address, *action,
              root.details ? root.details->changes.value(change.address) : QList<gate::Attribute>(),
-             root.ids.value(change.address), progressOf(root.progress.value(change.address), *action)});
+             root.ids.value(change.address), progressOf(root.progress.value(change.address), *action),
+             change.type, change.actionReason == "replace_because_tainted"_L1});
         if (holdsData(change) || ref.kind.isEmpty() || ref.kind == resourceKind)
             mainActions.insert(ref, std::min(*action, mainActions.value(ref, *action)));
         addConsequences(item, change, *action);
@@ -115,12 +117,14 @@ QList<ItemChanges> GateReview::itemsOf(const RootReport &root) const
             return hclLabel(ref.name) == hclLabel(effect.item);
         });
         const bool isOfInstance = effect.kind == "stop"_L1 || effect.kind == "update"_L1 ||
+                                  effect.kind == "set-type"_L1 || effect.kind.endsWith("-address"_L1) ||
                                   effect.kind == "retire"_L1 || effect.kind == "alias"_L1;
         const bool isOfImage = effect.kind.endsWith("release"_L1) || effect.kind == "delete-image"_L1 ||
                                effect.kind == "bake"_L1;
         const QString kind = isOfInstance ? u"instances"_s : isOfImage ? u"images"_s : u"storages"_s;
         ItemChanges &item = items[known == items.keyEnd() ? model::ItemRef{kind, effect.item} : *known];
         item.notes.append(tr("Side effect: %1").arg(effect.text));
+        item.effects.append(effect.kind);
         item.destroysData |= effect.destroysData;
         if (effect.kind == "bake"_L1)
             mainActions.insert({kind, effect.item}, ReviewAction::Create);
@@ -243,6 +247,7 @@ Remedy GateReview::remedyFor(const gate::Remedy &remedy, const gate::Block &bloc
         return titled(tr("Edit %1").arg(item.name));
     case ConfirmUnmount:
         return unmountRemedy(block.arguments[u"instance"_s], block.arguments[u"storage"_s]);
+    case Bootstrap:
     case Command:
     case Move:
     case RunAgain:

@@ -68,7 +68,7 @@ QList<MapNode> declaredNodes(const config::Configuration &project)
         const auto *volume = dynamic_cast<const model::EbsBuilder *>(builder);
         const bool active = storage.state == "active"_L1;
         const QString detail =
-            volume ? MapText::tr("%1 GB").arg(aws::volumeSettingsOf(*volume, storage).size) : storage.type;
+            volume ? MapText::tr("%1 GiB").arg(aws::volumeSettingsOf(*volume, storage).size) : storage.type;
         nodes.append({storage.ref(), storage.displayName,
                       traits.capability.toUpper() + u" · "_s + (active ? detail : storage.state),
                       traits.capability,

@@ -34,7 +34,8 @@ struct MapNode
     QStringList notes = {};
     QString group = {}; ///< identifies a collapsed group
     QRectF box = {};
-    QString cost = {}; ///< the monthly estimate, as text
+    QString cost = {};       ///< the monthly estimate, as text
+    QString liveStatus = {}; ///< as the State page shows it; empty if it was not read
 };
 
 struct MapMount

@@ -25,7 +25,7 @@ Location locationOf(const Remedy &remedy, const config::Configuration &configura
             runtime && key == "availability_zone"_L1)
             return configuration.locate(runtime->ref(), u"networking"_s);
     }
-    return configuration.locate(remedy.item);
+    return configuration.locate(remedy.item, remedy.attributes.value(0));
 }
 
 } // namespace csis::desk

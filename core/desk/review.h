@@ -25,6 +25,8 @@ struct ResourceChange
     QList<gate::Attribute> attributes;
     QString id = {};
     std::optional<events::ResourceProgress> progress = {}; ///< once the apply has reached it
+    QString type = {};
+    bool isTainted = false; ///< an earlier apply did not finish creating it
 };
 
 /// The planned changes of one storage or instance. `item.kind` is empty for a root module's shared resources.
@@ -40,6 +42,8 @@ struct ItemChanges
     bool widensAccess = false; ///< and nothing in a configuration vouches for that
     bool applied = false;
     cost::Difference cost = {};
+    QStringList effects = {}; ///< the kinds of its side effects
+    bool isExposed = false;   ///< the gate found that it widens access, even if that is allowed
 
     qsizetype finishedResources() const
     {
@@ -65,6 +69,20 @@ struct RunBlock
     QStringList reasons; ///< exactly as the run reported them
     QStringList advice = {};
     QList<Remedy> remedies = {};
+    model::ItemRef item = {}; ///< the one that a step failed on, if that is known
+};
+
+/// What a run does to one item, in the user's words.
+struct SummaryLine
+{
+    model::ItemRef item;
+    QString root;
+    ReviewAction action = ReviewAction::Update;
+    QString text = {};
+    QString irreversible = {}; ///< a sentence on what cannot be undone
+    cost::Difference cost = {};
+    bool isPlanned = true; ///< otherwise it is only forecast
+    bool applied = false;
 };
 
 struct ResourceDrift
@@ -121,11 +139,18 @@ struct Review
     /// Of the changes in `totals`. Nothing until their plans are read.
     std::optional<cost::Difference> cost = {};
     QStringList priceSources = {};
-    bool hasUnplannedRoots = false; ///< whose changes `cost` lacks
+    bool hasUnplannedRoots = false;  ///< whose changes `cost` lacks
+    QList<SummaryLine> summary = {}; ///< only for a project
+    QStringList access = {};         ///< who gains or loses access, in sentences
+    /// The forecast for the root modules that are not planned yet. Nothing if the run sent no forecast.
+    std::optional<QList<events::Forecast::Item>> expected = {};
+    std::optional<events::Ask> nameQuestion = {}; ///< the run waits for a typed name
 
     /// The names that the user must type to approve the `approvable` plans.
     QStringList namesToConfirm() const
     {
+        if (nameQuestion)
+            return {nameQuestion->name};
         QStringList names;
         for (const ItemChanges &changes : items) {
             if ((changes.destroysData || changes.widensAccess) && approvable.contains(changes.root))

@@ -2,6 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/desk/reviewbuilder.h"
 
+#include "core/desk/changesummary.h"
+#include "core/desk/failurecause.h"
+
 #include <QRegularExpression>
 
 #include <algorithm>
@@ -48,6 +51,9 @@ void ReviewBuilder::take(const Diagnostic &diagnostic)
 {
     if (diagnostic.severity == Severity::Error)
         m_validationErrors.append(diagnostic.message);
+    else if (diagnostic.severity == Severity::Warning && m_started.kind == events::RunKind::Project &&
+             diagnostic.id != "instance.pending"_L1) // the summary has that work
+        m_warnings.append(diagnostic.message);
 }
 
 void ReviewBuilder::take(const events::TargetChecked &target)
@@ -95,6 +101,7 @@ void ReviewBuilder::take(const events::StepFinished &finished)
     block.reasons.removeAll(QString());
     if (!step.storage.isEmpty())
         block.remedies.append(GateReview::unmountRemedy(step.item, step.storage));
+    FailureCause::explain(block, withoutColours(output), m_gates);
     m_failures.append(block);
 }
 
@@ -114,6 +121,13 @@ void ReviewBuilder::finishBakeStep(const QString &step)
 void ReviewBuilder::take(const events::ResourceProgress &progress)
 {
     m_roots[progress.root].progress[progress.address].insert(progress.action, progress);
+}
+
+void ReviewBuilder::take(const events::Forecast &forecast)
+{
+    m_forecast = forecast;
+    for (const events::Forecast::Item &item : forecast.items)
+        m_gates.addName(item.kind, item.name);
 }
 
 void ReviewBuilder::take(const events::Estate &estate)
@@ -137,14 +151,17 @@ void ReviewBuilder::take(const events::Plan &plan)
 
 void ReviewBuilder::take(const events::Ask &ask)
 {
-    if (ask.root.isEmpty())
+    if (ask.root.isEmpty()) {
+        m_nameQuestion = ask;
         return;
+    }
     m_roots[ask.root].asked = true;
     m_roots[ask.root].plan.digest = ask.digest;
 }
 
 void ReviewBuilder::take(const events::Answer &answer)
 {
+    m_nameQuestion.reset();
     if (answer.root.isEmpty())
         return;
     m_roots[answer.root].asked = false;
@@ -168,9 +185,9 @@ void ReviewBuilder::addNames(const config::Configuration &configuration, const m
         m_gates.addName(instance.kind, instance.name);
 }
 
-void ReviewBuilder::processEnded(bool stoppedByUser, const QString &errorOutput)
+void ReviewBuilder::processEnded(bool stoppedByUser, const QString &errorOutput, bool failed)
 {
-    if (!m_finished)
+    if (!m_finished || (failed && m_finished->exit == 0))
         m_finished = {.verdict = stoppedByUser ? events::RunVerdict::Stopped : events::RunVerdict::Failed,
                       .exit = 1,
                       .reason = errorOutput.isEmpty() ? tr("The process exited without reporting a result.")
@@ -208,10 +225,15 @@ void ReviewBuilder::addRoot(Review &review, const RootReport &root) const
     const events::Drift drift = gate.drift.value_or(events::Drift());
     for (const QString &address : drift.vanished)
         review.drift.append({m_gates.itemAt(address, gate.root), address, true, {}});
+    const auto isTainted = [&gate](const QString &address) { // its state is only half written
+        const auto change = std::ranges::find(gate.changes, address, &events::Change::address);
+        return change != gate.changes.end() && change->actionReason == "replace_because_tainted"_L1;
+    };
     // A resource that differs from its state only by provider normalization has not drifted.
     const auto attributes = root.details.value_or(PlanDetails()).drift;
     for (const QString &address : drift.changed) {
-        if (!isLoading && (!attributes.contains(address) || !attributes[address].isEmpty()))
+        if (!isLoading && !isTainted(address) &&
+            (!attributes.contains(address) || !attributes[address].isEmpty()))
             review.drift.append({m_gates.itemAt(address, gate.root), address, false, attributes[address]});
     }
 }
@@ -247,12 +269,31 @@ void ReviewBuilder::addEstate(Review &review) const
                "state or under another estate name, this creates duplicates."));
 }
 
+void ReviewBuilder::addForecast(Review &review) const
+{
+    QList<events::Forecast::Item> &expected = review.expected.emplace();
+    for (const events::Forecast::Item &one : m_forecast->items) {
+        if (!m_roots.value(one.root).gate)
+            expected.append(one);
+        if (one.action != events::Forecast::Item::Action::Create || one.kind != "storages"_L1)
+            continue;
+        // No apply ever finished this storage, so no instance has mounted it.
+        const auto planned =
+            std::ranges::find(review.items, model::ItemRef{one.kind, one.name}, &ItemChanges::item);
+        if (planned != review.items.end() && !planned->blocked && planned->effects.isEmpty() &&
+            std::ranges::all_of(planned->resources, [](const ResourceChange &change) {
+                return change.isTainted || change.action == ReviewAction::Create;
+            }))
+            planned->destroysData = false;
+    }
+}
+
 void ReviewBuilder::addCosts(Review &review) const
 {
     QHash<model::ItemRef, cost::Difference> differences;
     std::optional<cost::Difference> total;
     for (const auto &[name, root] : m_roots.asKeyValueRange()) {
-        review.hasUnplannedRoots |= !root.gate && !name.isEmpty();
+        review.hasUnplannedRoots |= !root.gate && !name.isEmpty() && !m_forecast;
         if (!root.gate || root.gate->unchanged)
             continue;
         const bool isPriced = root.details && root.details->error.isEmpty() && !root.plan.path.isEmpty();
@@ -266,6 +307,9 @@ void ReviewBuilder::addCosts(Review &review) const
         if (review.status != Review::Status::AwaitingApproval || review.approvable.contains(name))
             total = total.value_or(cost::Difference()) += sum;
     }
+    for (const events::Forecast::Item &one : review.expected.value_or(QList<events::Forecast::Item>()))
+        total = total.value_or(cost::Difference()) +=
+            {.monthly = one.monthly, .addsUsage = one.addsUsage, .hasUnknown = one.hasUnknownPrice};
     review.priceSources.removeDuplicates();
     for (ItemChanges &item : review.items)
         item.cost = differences.value(item.item);
@@ -312,7 +356,7 @@ Review::Status ReviewBuilder::statusOf(const Review &review) const
     using enum Review::Status;
     const auto any = [this](auto predicate) { return std::ranges::any_of(m_roots, predicate); };
     if (!m_finished) {
-        if (any(&RootReport::asked))
+        if (m_nameQuestion || any(&RootReport::asked))
             return AwaitingApproval;
         if (any([](const RootReport &root) {
                 return (root.answer == Choice::Yes || !root.progress.isEmpty()) && !root.applied;
@@ -360,6 +404,11 @@ Review ReviewBuilder::build() const
     }
     if (m_estate)
         addEstate(review);
+    if (m_forecast)
+        addForecast(review);
+    if (!m_finished)
+        review.nameQuestion = m_nameQuestion;
+    review.warnings.removeDuplicates();
     std::ranges::stable_sort(review.items, {}, [](const ItemChanges &item) {
         return std::tuple(item.applied, !item.blocked, !item.destroysData, item.resources.value(0).action,
                           item.item.kind.isEmpty(), item.item);
@@ -367,6 +416,8 @@ Review ReviewBuilder::build() const
     std::ranges::stable_sort(review.resources, {}, &DeployedResource::item);
     review.status = statusOf(review);
     addCosts(review);
+    if (m_forecast)
+        ChangeSummary::addTo(review, *m_forecast);
     for (const ItemChanges &item : std::as_const(review.items)) {
         // While the run waits for an answer, the totals describe what Apply would do.
         if (review.status == Review::Status::AwaitingApproval && !review.approvable.contains(item.root))

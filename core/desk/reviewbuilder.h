@@ -18,8 +18,9 @@ public:
     void setPlanDetails(const QString &root, const PlanDetails &details);
     /// Supplies the YAML names of the items.
     void addNames(const config::Configuration &configuration, const meta::MetaState &state);
-    /// Call when the process has exited. It matters if the run never sent `run-finished`.
-    void processEnded(bool stoppedByUser, const QString &errorOutput);
+    /// Call when the process has exited. It matters if the run never sent `run-finished`, or if the command
+    /// went on afterward and `failed`.
+    void processEnded(bool stoppedByUser, const QString &errorOutput, bool failed = false);
 
     /// The path of each root module's plan JSON.
     QMap<QString, QString> planFiles() const;
@@ -39,6 +40,7 @@ public:
     void take(const events::StepFinished &finished);
     void take(const events::ResourceProgress &progress);
     void take(const events::Waiting &waiting) { m_roots[waiting.root].waiting = waiting; }
+    void take(const events::Forecast &forecast);
     void take(const events::Estate &estate);
     void take(const events::Plan &plan);
     void take(const events::Gate &gate) { m_roots[gate.root].gate = gate; }
@@ -50,6 +52,7 @@ private:
     void finishBakeStep(const QString &step);
     void addRoot(Review &review, const RootReport &root) const;
     void addEstate(Review &review) const;
+    void addForecast(Review &review) const;
     void addCosts(Review &review) const;
     QStringList rootNotes() const;
     Review::Status statusOf(const Review &review) const;
@@ -59,6 +62,8 @@ private:
     events::RunStarted m_started;
     std::optional<events::RunFinished> m_finished;
     std::optional<events::Estate> m_estate;
+    std::optional<events::Forecast> m_forecast;
+    std::optional<events::Ask> m_nameQuestion;
     GateReview m_gates;
     QStringList m_accounts;
     QMap<QString, RootReport> m_roots;

@@ -3,6 +3,7 @@
 #include "core/desk/reviewtext.h"
 
 #include "core/cost/costtext.h"
+#include "core/desk/changesummary.h"
 
 #include <QRegularExpression>
 
@@ -282,7 +283,7 @@ QString ReviewText::markdown(const Review &review)
     for (const RunBlock &block : review.blocks) {
         QStringList advice = block.advice;
         for (const Remedy &remedy : block.remedies) {
-            if (remedy.kind == gate::Remedy::Kind::Command)
+            if (remedy.kind == gate::Remedy::Kind::Command || remedy.kind == gate::Remedy::Kind::Bootstrap)
                 advice.append(
                     u"%1: cs-image-system %2%3"_s.arg(remedy.title, remedy.arguments.join(u' '),
                                                       review.sandbox ? u" --target sandbox"_s : QString()));
@@ -292,6 +293,11 @@ QString ReviewText::markdown(const Review &review)
         parts << u"## "_s + markdownText(block.title) << markdownBlock(block.reasons.join(u'\n'), u"text"_s)
               << markdownList(advice);
     }
+    QStringList summary;
+    for (const SummaryLine &line : review.summary)
+        summary.append(ChangeSummary::text(line));
+    if (!summary.isEmpty())
+        parts << u"## "_s + tr("Summary") << markdownList(summary + review.access);
     if (!review.warnings.isEmpty())
         parts << u"## "_s + tr("Notes") << markdownList(review.warnings);
     if (!review.items.isEmpty())

@@ -45,6 +45,7 @@ QString dropAllAttributes(Review &review)
 QString dropRoutineItems(Review &review)
 {
     review.items.removeIf(isRoutine);
+    review.summary.removeIf([](const SummaryLine &line) { return line.irreversible.isEmpty(); });
     review.drift.removeIf([](const ResourceDrift &drift) { return !drift.deleted; });
     review.resources.clear();
     return ReviewText::tr("This review is shortened: it lists only blocks, destroys and other changes with "

@@ -180,6 +180,8 @@ template<class T> void read(const QJsonValue &json, T &value)
             value = T(index);
     } else if constexpr (std::same_as<T, bool>) {
         value = json.toBool(value);
+    } else if constexpr (std::is_floating_point_v<T>) {
+        value = json.toDouble(value);
     } else if constexpr (std::is_arithmetic_v<T>) {
         value = T(json.toInteger(value));
     } else if constexpr (std::same_as<T, QString>) {
@@ -280,6 +282,8 @@ QString verdictName(RunVerdict verdict)
 
 QByteArray answerLine(const Ask &question, bool yes)
 {
+    if (!question.prompt.isEmpty())
+        return (yes ? question.name.toUtf8() : QByteArray()) + '\n';
     const QJsonObject object{
         {u"id"_s, question.id}, {u"answer"_s, yes ? u"yes"_s : u"no"_s}, {u"digest"_s, question.digest}};
     return QJsonDocument(object).toJson(QJsonDocument::Compact) + '\n';

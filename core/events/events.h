@@ -4,6 +4,7 @@
 
 #include "core/base/diagnostic.h"
 #include "core/events/estate.h"
+#include "core/events/forecast.h"
 #include "core/events/gatereport.h"
 #include "core/events/runmode.h"
 #include "core/terraform/rootemission.h"
@@ -183,6 +184,7 @@ struct Ask
     QString fingerprint = {};
     std::optional<QStringList> differences = {}; ///< only in run folders of 0.3 and older
     QString prompt = {};                         ///< set if the answer is a typed name; `root` is then empty
+    QString name = {};                           ///< the one to type
 };
 
 struct Answer
@@ -241,7 +243,7 @@ struct Incompatible
 using Payload =
     std::variant<RunStarted, Diagnostic, TargetChecked, Blocked, Note, StepsPlanned, StepStarted,
                  StepFinished, Output, Progress, ResourceProgress, Quiet, FilesWritten, Waiting, Estate, Plan,
-                 Gate, Ask, Answer, RecordWritten, Resources, Stopping, RunFinished, Incompatible>;
+                 Gate, Ask, Answer, RecordWritten, Resources, Stopping, RunFinished, Forecast, Incompatible>;
 
 struct Event
 {

@@ -50,7 +50,8 @@ inline constexpr std::array eventNames{"run-started",
                                        "record",
                                        "resources",
                                        "stop",
-                                       "run-finished"};
+                                       "run-finished",
+                                       "forecast"};
 static_assert(eventNames.size() + 1 == std::variant_size_v<Payload>);
 
 /// In the order of the enumerators. An unknown name is read as the field's default value.
@@ -71,8 +72,13 @@ template<> inline constexpr std::array names<gate::LossClass>{"harmless", "outag
 template<> inline constexpr std::array names<gate::Attribute::Kind>{"same", "added", "changed", "removed"};
 template<>
 inline constexpr std::array names<gate::Remedy::Kind>{
-    "run-again", "allow-change",     "allow-destroy", "ignore",          "adopt",
-    "move",      "replace-instance", "edit-item",     "confirm-unmount", "command"};
+    "run-again",        "allow-change", "allow-destroy",   "ignore",  "adopt",    "move",
+    "replace-instance", "edit-item",    "confirm-unmount", "command", "bootstrap"};
+template<>
+inline constexpr std::array names<Forecast::Item::Action>{"update", "create", "replace", "destroy"};
+template<>
+inline constexpr std::array names<AccessChange::Kind>{"loses-login", "loses-sudo", "loses-key", "renamed",
+                                                      "gains-login", "gains-sudo", "gains-key"};
 
 template<class T> inline constexpr auto of = nullptr;
 
@@ -164,6 +170,17 @@ CSIS_FIELDS(FilesWritten, always("files", &T::files));
 CSIS_FIELDS(Waiting::Destroy, always("address", &T::address), always("reason", &T::reason));
 CSIS_FIELDS(Waiting, always("root", &T::root), always("producers", &T::producers),
             ifSet("destroys", &T::destroys));
+CSIS_FIELDS(AccessChange, always("user", &T::user), always("kind", &T::kind),
+            ifSet("formerName", &T::formerName));
+CSIS_FIELDS(Forecast::Setting, always("key", &T::key), ifSet("before", &T::before),
+            always("after", &T::after));
+CSIS_FIELDS(Forecast::Item, always("root", &T::root), always("kind", &T::kind), always("name", &T::name),
+            always("action", &T::action), ifSet("type", &T::type), ifSet("formerName", &T::formerName),
+            ifSet("settings", &T::settings), ifSet("attached", &T::attached), ifSet("detached", &T::detached),
+            ifSet("updates", &T::updates), ifSet("access", &T::access),
+            ifSet("keepsSnapshot", &T::keepsSnapshot), always("monthly", &T::monthly),
+            ifSet("addsUsage", &T::addsUsage), ifSet("unknownPrice", &T::hasUnknownPrice));
+CSIS_FIELDS(Forecast, always("items", &T::items));
 CSIS_FIELDS(Plan, always("root", &T::root), always("counts", &T::counts), always("digest", &T::digest),
             ifSet("path", &T::path));
 CSIS_FIELDS(SideEffect, always("step", &T::step), always("kind", &T::kind), always("item", &T::item),
@@ -172,7 +189,7 @@ CSIS_FIELDS(Gate, always("root", &T::root), always("unchanged", &T::unchanged),
             always("sideEffects", &T::sideEffects), ifSet("report", &T::report));
 CSIS_FIELDS(Ask, always("id", &T::id), always("root", &T::root), always("digest", &T::digest),
             always("counts", &T::counts), ifSet("fingerprint", &T::fingerprint),
-            ifSet("new", &T::differences), ifSet("prompt", &T::prompt));
+            ifSet("new", &T::differences), ifSet("prompt", &T::prompt), ifSet("name", &T::name));
 CSIS_FIELDS(Answer, always("id", &T::id), always("root", &T::root), always("answer", &T::answer),
             ifSet("carried", &T::carried));
 CSIS_FIELDS(RecordWritten, always("file", &T::file), always("old", &T::before), always("new", &T::after));

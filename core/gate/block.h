@@ -21,7 +21,8 @@ struct Remedy
         ReplaceInstance,
         EditItem,
         ConfirmUnmount,
-        Command, ///< `arguments` are another command, to run before the blocked one
+        Command,   ///< `arguments` are another command, to run before the blocked one
+        Bootstrap, ///< likewise, but that command is a run with a review of its own
     };
 
     Kind kind = Kind::RunAgain;

@@ -53,6 +53,14 @@ bool hasAll(const QStringList &sorted, const QStringList &wanted)
     return std::ranges::includes(sorted, wanted);
 }
 
+QList<AccessChange> accessOfNewAccount(const QString &name, bool hasSudo)
+{
+    QList<AccessChange> access{{name, AccessChange::Kind::GainsLogin}};
+    if (hasSudo)
+        access.append({name, AccessChange::Kind::GainsSudo});
+    return access;
+}
+
 InstanceContents launchedContents(const QString &id, const QString &script)
 {
     static const QRegularExpression mountComment(uR"(\A# mount storage (\S+) \()"_s);
@@ -176,14 +184,19 @@ void InstanceUpdates::compareAccount(const QString &name, const meta::AccountRec
     const bool losesSudo = known.sudo && !declared.sudo;
     if (losesKey || losesSudo)
         update.revoked.append(name);
+    using enum AccessChange::Kind;
+    const auto add = [&](AccessChange::Kind kind, const QString &text) {
+        update.changes.append(text.arg(name));
+        update.access.append({name, kind});
+    };
     if (losesKey)
-        update.changes.append(tr("remove a key of %1").arg(name));
+        add(LosesKey, tr("remove a key of %1"));
     if (losesSudo)
-        update.changes.append(tr("remove sudo from %1").arg(name));
+        add(LosesSudo, tr("remove sudo from %1"));
     if (!hasAll(known.keys, declared.keys))
-        update.changes.append(tr("add a key of %1").arg(name));
+        add(GainsKey, tr("add a key of %1"));
     if (declared.sudo && !known.sudo)
-        update.changes.append(tr("give sudo to %1").arg(name));
+        add(GainsSudo, tr("give sudo to %1"));
     if (known.settings != declared.settings && !(known.settings.isEmpty() && (losesKey || losesSudo)))
         update.changes.append(
             (known.settings.isEmpty() ? tr("set up the account of %1") : tr("update the account of %1"))
@@ -200,6 +213,7 @@ void InstanceUpdates::compareAccounts(const aws::InstanceView &view, InstanceCon
                 continue;
             update.changes.append(tr("rename the account and home of %1 to %2, and end their sessions")
                                       .arg(former, login.name));
+            update.access.append({login.name, AccessChange::Kind::IsRenamed, former});
             const meta::AccountRecord account = known.accounts.take(former);
             known.accounts.insert(login.name, known.accounts.contains(login.name)
                                                   ? unconfirmed(account, known.accounts[login.name])
@@ -210,14 +224,25 @@ void InstanceUpdates::compareAccounts(const aws::InstanceView &view, InstanceCon
         if (wanted.accounts.contains(name))
             continue;
         update.revoked.append(name);
+        update.access.append({name, AccessChange::Kind::LosesLogin});
         update.changes.append(tr("remove the access of %1 and end their sessions").arg(name));
     }
     for (const auto &[name, account] : wanted.accounts.asKeyValueRange()) {
-        if (known.accounts.contains(name))
+        if (known.accounts.contains(name)) {
             compareAccount(name, known.accounts.value(name), account, update);
-        else
-            update.changes.append(tr("add the account of %1").arg(name));
+            continue;
+        }
+        update.changes.append(tr("add the account of %1").arg(name));
+        update.access += accessOfNewAccount(name, account.sudo);
     }
+}
+
+QList<AccessChange> InstanceUpdates::accessAtLaunch(const aws::InstanceView &view)
+{
+    QList<AccessChange> access;
+    for (const aws::Login &login : view.firstBoot ? view.firstBoot->accounts.logins : QList<aws::Login>())
+        access += accessOfNewAccount(login.name, login.sudo);
+    return access;
 }
 
 QStringList InstanceUpdates::upkeepChanges(const aws::InstanceView &view, const QStringList &known)

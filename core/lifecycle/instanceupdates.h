@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/aws/instanceviews.h"
+#include "core/base/accesschange.h"
 #include "core/meta/resources.h"
 
 #include <QCoreApplication>
@@ -18,6 +19,7 @@ struct PendingUpdate
     bool isLive = false; ///< an apply carries it out
     QStringList changes; ///< for people
     QStringList revoked; ///< the accounts that keep a login, a key or sudo which the configuration took away
+    QList<AccessChange> access = {};
 
     bool isEmpty() const { return changes.isEmpty(); }
 };
@@ -49,6 +51,8 @@ public:
     int declaredSize(const aws::InstanceView &view, const QString &storage) const;
 
     PendingUpdate compare(const aws::InstanceView &view, const meta::InstanceContents &known);
+    /// The accounts that an instance gets when it is launched.
+    static QList<AccessChange> accessAtLaunch(const aws::InstanceView &view);
     /// What differs in packages, security updates and idle stop. `known` are the entries in effect.
     static QStringList upkeepChanges(const aws::InstanceView &view, const QStringList &known);
     /// What to record after an apply, which may have detached storages and published the account list.

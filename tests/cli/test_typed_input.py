@@ -193,6 +193,15 @@ class Shorthands(TypedInput):
             self.problem("secrets.spelling", "short form")
 
 
+class Languages(TypedInput):
+    def test_the_language_changes_messages_but_no_generated_file(self):
+        self.project = self.quickstart
+        english = self.generated()
+        self.env["CSIS_LANGUAGE"] = "de"
+        self.assertEqual(self.generated(), english)
+        self.assertIn("ist hier nicht", self.cli("sign-in", "a b", code=2).text)
+
+
 class Mistakes(TypedInput):
     def test_values(self):
         schedule = "schedule: {{time_zone: UTC, stop: {}, days: {}}}\n    storages: [{{"
@@ -209,6 +218,8 @@ class Mistakes(TypedInput):
             ("storages: [{", schedule.format("7pm", "mon-mon"), "instance.schedule", "'mon-mon' is not a day"),
             ("storages: [{", schedule.format("7pm", "[mon, month]"), "instance.schedule", "'month' is not a day"),
             (MOUNTS, "[{name: data, mount_point: /etc}]", "storage.mount-hides", "hides files"),
+            ("storages:\n", "  - name: bob\nstorages:\n", "user.no-key", "'bob' has no SSH key"),
+            ("size: 20", "moved_from: old\n  - {name: copy, moved_from: old}", "item.moved-twice", "both claim"),
             (KEY, KEY[:-8], "user.damaged-key", "cut off"),
             (KEY, KEY[:-1] + " alice", "user.damaged-key", "cut off"),
         ]:

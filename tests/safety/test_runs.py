@@ -77,6 +77,11 @@ class Runs(ProjectTest):
     def test_03_only_a_typed_yes_applies_and_unchanged_roots_only_plan(self):
         self.assertRegex(self.terminal("apply", "yes\ny\n", code=1), "(?s)Applied: disks.*Cancelled. Not applied: shares")
         self.assertEqual(self.terminal("apply", "yes\n").count("Type yes"), 1)
+        for marker in self.root.glob("_private/storage/*/*/applied"):
+            marker.unlink()
+        shown = self.terminal("apply", "yes\n")
+        self.assertEqual(shown.count("Type yes"), 1)
+        self.assertRegex(shown, "(?s)Summary:.*disks, shares.*within the change that you approved.*Applied: disks, shares")
         self.calls()
         self.assertIn("No changes.", self.terminal("apply"))
         self.assertEqual(set(self.calls()), {"plan", "show"})

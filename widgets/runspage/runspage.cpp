@@ -352,6 +352,7 @@ void RunsPage::applyRemedy(const desk::Remedy &remedy)
         start(choice);
         break;
     }
+    case Bootstrap:
     case Command:
         if (remedy.arguments == QStringList{u"bootstrap"_s}) { // a run with a review, not an edit
             m_workspace->action(u"tools.bootstrap"_s)->trigger();

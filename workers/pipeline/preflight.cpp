@@ -92,7 +92,7 @@ bool checkReadiness(RunContext &context)
     QList<gate::Remedy> remedies;
     context.needsBootstrap = std::ranges::any_of(blocking, &live::Shortfall::needsBootstrap);
     if (context.needsBootstrap)
-        remedies.append({gate::Remedy::Kind::Command, {u"bootstrap"_s}, tr("Prepare the account")});
+        remedies.append({gate::Remedy::Kind::Bootstrap, {u"bootstrap"_s}, tr("Prepare the account")});
     if (std::ranges::none_of(blocking, &live::Shortfall::stopsEveryPlan)) {
         lines.append(tr("If this check is wrong for your account, pass --no-readiness-check."));
         remedies.append({gate::Remedy::Kind::RunAgain, {u"--no-readiness-check"_s}, tr("Continue anyway")});

@@ -5,6 +5,7 @@
 #include "core/base/names.h"
 #include "core/base/text.h"
 #include "core/cost/costtext.h"
+#include "core/operations/forecaster.h"
 #include "workers/cloud/pricelist.h"
 #include "workers/files/atomic.h"
 #include "workers/instances/images.h"
@@ -41,6 +42,15 @@ void noteExceededBudget(const RunContext &run)
     const cost::Estimate estimate = cost::estimate(configuration, run.tree.meta, cloud::cachedPrices());
     if (estimate.isOverBudget())
         run.note(cost::CostText::budgetWarning(estimate));
+}
+
+void sendForecast(const RunContext &run, const QList<PlannedRoot> &roots)
+{
+    QStringList names;
+    for (const PlannedRoot &planned : roots)
+        names.append(planned.root->name);
+    run.events.send(
+        operations::forecastChanges(*run.emitted, run.tree.meta, names, run.removals, cloud::cachedPrices()));
 }
 
 } // namespace
@@ -232,8 +242,10 @@ bool ProjectRun::runRoots()
     using enum lifecycle::ApplyOutcome;
     using Status = RootRun::Status;
     RootScheduler scheduler(m_run, m_generation.roots());
-    if (m_request.plans())
+    if (m_request.plans()) {
+        sendForecast(m_run, m_generation.roots());
         scheduler.run();
+    }
     bool ok = true;
     for (const lifecycle::Lifecycle one : lifecycle::allLifecycles()) {
         if (!ok && m_request.applies() && !scheduler.reached(u"instance-image"_s))

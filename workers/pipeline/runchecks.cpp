@@ -219,7 +219,11 @@ QList<gate::Block> missingRoleBlocks(const RootInputs &inputs, const QList<gate:
     const QString message = tr("%1 needs the role %2. Run `bootstrap` to create it, and apply again.");
     for (const gate::ResourceChange &change : std::as_const(users)) {
         if (change.creates() || change.action == gate::PlanAction::Update)
-            return {{u"missing-role"_s, message.arg(change.address, role), change.address}};
+            return {{u"missing-role"_s,
+                     message.arg(change.address, role),
+                     change.address,
+                     {},
+                     {{gate::Remedy::Kind::Bootstrap, {u"bootstrap"_s}, tr("Prepare the account")}}}};
     }
     inputs.session.note(tr("warning: %1").arg(message.arg(users.first().address, role)));
     return {};

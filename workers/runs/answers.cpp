@@ -8,6 +8,7 @@
 
 #include <cerrno>
 
+#include <poll.h>
 #include <unistd.h>
 
 using namespace Qt::StringLiterals;
@@ -45,8 +46,16 @@ std::optional<QByteArray> AnswerReader::line()
     }
 }
 
+bool AnswerReader::hasInput() const
+{
+    pollfd input{m_descriptor, POLLIN, 0};
+    return !m_pending.isEmpty() || ::poll(&input, 1, 0) > 0;
+}
+
 bool AnswerReader::approves(const QString &id, const QString &digest)
 {
+    if (std::exchange(m_approvesNext, false))
+        return !m_cancelled;
     const std::optional<QByteArray> whole = line();
     const QByteArray typed = whole.value_or(m_pending).trimmed().toLower();
     return (whole && saysYes(*whole, id, digest)) || (m_acceptsShort && !m_cancelled && (typed == "y" || typed == "yes"));

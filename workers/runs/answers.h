@@ -18,6 +18,10 @@ public:
 
     /// Also accepts `y`, in any case and without a line end.
     void acceptShortAnswers() { m_acceptsShort = true; }
+    /// The next approves() returns true without reading.
+    void approveNext() { m_approvesNext = true; }
+    /// Whether an answer has been typed ahead.
+    bool hasInput() const;
     /// Waits for the next line and returns whether it approves the question `id` about the plan `digest`.
     bool approves(const QString &id, const QString &digest);
 
@@ -35,6 +39,7 @@ private:
     QSocketNotifier m_notifier;
     QByteArray m_pending;
     bool m_acceptsShort = false;
+    bool m_approvesNext = false;
     bool m_ended = false;
     bool m_cancelled = false;
 };

@@ -83,7 +83,7 @@ bool RunSession::askForName(const QString &question, const QString &prompt, cons
 {
     using enum events::Answer::Choice;
     console.say(conceal(prompt));
-    events.send(events::Ask{.id = question, .prompt = conceal(prompt)});
+    events.send(events::Ask{.id = question, .prompt = conceal(prompt), .name = conceal(name)});
     const bool matches = answers && answers->line().value_or(QByteArray()).trimmed() == name.toUtf8();
     events.send(events::Answer{question, {}, matches ? Yes : No});
     return matches;

@@ -4,6 +4,7 @@
 #include "app/cli/bootstraprun.h"
 #include "app/cli/console.h"
 #include "app/cli/runconsole.h"
+#include "app/cli/terminalreview.h"
 #include "app/cli/terminalview.h"
 #include "app/cli/usagecheck.h"
 #include "core/base/plainmessage.h"
@@ -261,9 +262,11 @@ int executeRun(const RunArguments &arguments, const GlobalOptions &global, bool 
     const bool toOutput = console.printsEvents();
     const bool forPerson = !toOutput && !global.json && !global.verbose && ::isatty(STDOUT_FILENO) && ::isatty(STDERR_FILENO);
     runs::Channels channels = console.channels();
+    TerminalReview review(view, console.answers);
     if (forPerson) {
         channels.console = {std::bind_front(&TerminalView::message, &view), [](const QString &) {}};
-        console.events.add([&view](const events::Event &event) { events::deliver(event, view); });
+        review.addNames(*tree->configuration, tree->meta);
+        console.events.add(std::bind_front(&TerminalReview::show, &review));
     } else if (arguments.events.isEmpty()) {
         // A script that asked for no events still needs the question.
         console.events.add([print = runs::lineSink(STDOUT_FILENO)](const events::Event &event) {

@@ -1,0 +1,21 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <QString>
+
+namespace csis {
+
+/// One change of what a user can do on an instance.
+struct AccessChange
+{
+    enum class Kind { LosesLogin, LosesSudo, LosesKey, IsRenamed, GainsLogin, GainsSudo, GainsKey };
+
+    QString user;
+    Kind kind = Kind::LosesLogin;
+    QString formerName = {};
+
+    friend auto operator<=>(const AccessChange &, const AccessChange &) = default;
+};
+
+} // namespace csis

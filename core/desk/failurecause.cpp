@@ -1,0 +1,77 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "core/desk/failurecause.h"
+
+#include "core/desk/reviewtext.h"
+#include "core/model/registry.h"
+
+#include <QRegularExpression>
+
+using namespace Qt::StringLiterals;
+
+namespace csis::desk {
+namespace {
+
+/// How AWS and its provider refer to a setting in an error.
+struct RejectedSetting
+{
+    QString kind;
+    QRegularExpression pattern;
+    QString key;
+};
+
+QString rejectedKey(const QString &kind, const QString &message)
+{
+    const auto pattern = [](const QString &text) {
+        return QRegularExpression(text, QRegularExpression::CaseInsensitiveOption);
+    };
+    static const QList<RejectedSetting> settings{
+        {u"instances"_s, pattern(u"instance[ _]?type|InsufficientInstanceCapacity|VcpuLimitExceeded"_s),
+         u"machine_type"_s},
+        {u"instances"_s, pattern(u"InvalidAMIID"_s), u"image"_s},
+        {u"instances"_s, pattern(u"InvalidBlockDeviceMapping"_s), u"root_volume_size"_s},
+        {u"instances"_s, pattern(u"VolumeInUse|ZoneMismatch"_s), u"storages"_s},
+        {u"instances"_s, pattern(u"EventBridge Scheduler"_s), u"schedule"_s},
+        {u"storages"_s, pattern(u"BucketAlready|InvalidBucketName"_s), u"bucket_name"_s},
+        {u"storages"_s, pattern(u"InvalidSnapshot"_s), u"snapshot_id"_s},
+        {u"storages"_s, pattern(u"DLM Lifecycle Policy"_s), u"backup"_s},
+        {u"storages"_s, pattern(u"iops"_s), u"iops"_s},
+        {u"storages"_s, pattern(u"throughput"_s), u"throughput"_s},
+        {u"storages"_s, pattern(u"InvalidZone|availability ?zone"_s), u"availability_zone"_s},
+        {u"storages"_s, pattern(uR"(VolumeLimitExceeded|VolumeModificationRateExceeded|\bsize\b)"_s),
+         u"size"_s}};
+    for (const RejectedSetting &setting : settings) {
+        if (setting.kind == kind && message.contains(setting.pattern))
+            return setting.key;
+    }
+    return {};
+}
+
+} // namespace
+
+void FailureCause::explain(RunBlock &block, const QString &errorOutput, const GateReview &names)
+{
+    static const QRegularExpression error(uR"(Error: ((?:(?!Error: ).)+?)\s+with (module\.\S+),)"_s,
+                                          QRegularExpression::DotMatchesEverythingOption);
+    static const QRegularExpression transport(
+        uR"(\A.*RequestID: [^,]*, (?:HostID: [^,]*, )?(?:api error )?)"_s);
+    const QRegularExpressionMatch match = error.match(errorOutput);
+    const model::ItemRef item = names.itemAt(match.captured(2), {});
+    const schema::Kind *kind = model::itemKind(item.kind);
+    if (!match.hasMatch() || !kind)
+        return;
+    QString message = match.captured(1).simplified();
+    const schema::Field *field = kind->field(rejectedKey(item.kind, message));
+    block.item = item;
+    block.title =
+        field ? tr("%1 failed because of “%2” (%3)").arg(ReviewText::item(item), field->label(), field->name)
+              : tr("%1 failed").arg(ReviewText::item(item));
+    block.advice.append(message.remove(transport));
+    block.remedies.append({{gate::Remedy::Kind::EditItem, {}, tr("Edit %1").arg(item.name)},
+                           item,
+                           {},
+                           field ? QStringList{field->name} : QStringList()});
+    block.remedies.append(Remedy{{gate::Remedy::Kind::RunAgain, {}, tr("Plan again")}});
+}
+
+} // namespace csis::desk

@@ -1,0 +1,19 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/desk/gatereview.h"
+
+namespace csis::desk {
+
+/// Finds the item and the YAML key that an error of OpenTofu is about.
+class FailureCause
+{
+    Q_DECLARE_TR_FUNCTIONS(csis::desk::FailureCause)
+
+public:
+    /// Rewrites the block of a failed step, if `errorOutput` names a resource of an instance or a storage.
+    static void explain(RunBlock &block, const QString &errorOutput, const GateReview &names);
+};
+
+} // namespace csis::desk

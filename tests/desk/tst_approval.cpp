@@ -1,0 +1,178 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "core/desk/approval.h"
+#include "core/desk/changesummary.h"
+#include "core/desk/failurecause.h"
+#include "core/desk/gatereview.h"
+#include "core/desk/reviewbuilder.h"
+#include "tests/support/testmain.h"
+
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+using namespace csis;
+using desk::Review;
+using desk::ReviewAction;
+
+namespace {
+
+using Alteration = std::function<void(Review &)>;
+
+events::Ask questionAbout(const QString &root, const QString &digest = u"d"_s)
+{
+    return {u"id"_s, root, digest, {}};
+}
+
+void addPlan(Review &review, const desk::ItemChanges &item)
+{
+    review.items.append(item);
+    review.gates.emplaceBack().root = item.root;
+    review.approvable = {{item.root, u"d"_s}};
+}
+
+/// A volume that is planned, and an instance that is expected.
+Review firstReview()
+{
+    Review review;
+    addPlan(review, {{u"storages"_s, u"data"_s},
+                     u"disks"_s,
+                     ReviewAction::Update,
+                     {{.address = u"v"_s,
+                       .attributes = {{.path = u"size"_s, .before = u"20"_s, .after = u"100"_s}},
+                       .type = u"aws_ebs_volume"_s}},
+                     {}});
+    review.expected = {{.root = u"machines"_s,
+                        .kind = u"instances"_s,
+                        .name = u"web"_s,
+                        .action = events::Forecast::Item::Action::Create,
+                        .settings = {{u"machine_type"_s, {}, u"t3.large"_s}},
+                        .access = {{u"owner"_s, AccessChange::Kind::GainsSudo}},
+                        .monthly = 60}};
+    return review;
+}
+
+Review secondReview()
+{
+    Review review;
+    addPlan(
+        review,
+        {.item = {u"instances"_s, u"web"_s},
+         .root = u"machines"_s,
+         .action = ReviewAction::Create,
+         .resources = {{.address = u"i"_s,
+                        .action = ReviewAction::Create,
+                        .attributes = {{.path = u"instance_type"_s, .before = {}, .after = u"t3.large"_s}},
+                        .type = u"aws_instance"_s}},
+         .notes = {},
+         .cost = {.monthly = 60}});
+    return review;
+}
+
+} // namespace
+
+class TestApproval : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void aLaterPlanWithinTheSummaryIsCoveredOnce()
+    {
+        desk::Approval approval(firstReview(), desk::Approval::Deletions::Confirmed);
+        QVERIFY(approval.cover(questionAbout(u"disks"_s), firstReview()));
+        QVERIFY(approval.cover(questionAbout(u"machines"_s), secondReview()));
+        QVERIFY(!approval.cover(questionAbout(u"machines"_s), secondReview()));
+    }
+
+    void anythingElseAsksAgain()
+    {
+        const QMap<QByteArray, Alteration> alterations{
+            {"another item", [](Review &now) { now.items[0].item.name = u"db"_s; }},
+            {"another type",
+             [](Review &now) { now.items[0].resources[0].attributes[0].after = u"t3a.large"_s; }},
+            {"a higher cost", [](Review &now) { now.items[0].cost.monthly = 61; }},
+            {"an unknown price", [](Review &now) { now.items[0].cost.hasUnknown = true; }},
+            {"a replacement", [](Review &now) { now.items[0].resources[0].action = ReviewAction::Replace; }},
+            {"lost data", [](Review &now) { now.items[0].destroysData = true; }},
+            {"wider access", [](Review &now) { now.items[0].isExposed = true; }},
+            {"a side effect", [](Review &now) { now.items[0].effects = {u"unmount"_s}; }},
+            {"a new warning", [](Review &now) { now.warnings = {u"over budget"_s}; }},
+            {"an unreadable plan", [](Review &now) { now.items[0].resources[0].attributes.clear(); }},
+            {"a plan that is being read", [](Review &now) { now.loading = true; }},
+            {"no gate", [](Review &now) { now.gates.clear(); }},
+            {"a shared resource", [](Review &now) { now.items[0].item = {}; }}};
+        for (const auto &[name, alter] : alterations.asKeyValueRange()) {
+            desk::Approval approval(firstReview(), desk::Approval::Deletions::Confirmed);
+            Review now = secondReview();
+            alter(now);
+            QVERIFY2(!approval.cover(questionAbout(u"machines"_s), now), name.constData());
+        }
+    }
+
+    void aShownPlanIsCoveredOnlyAsItWasShown()
+    {
+        using enum desk::Approval::Deletions;
+        Review shown = firstReview();
+        QVERIFY(!desk::Approval(shown, Confirmed).cover(questionAbout(u"disks"_s, u"other"_s), shown));
+        shown.items[0].destroysData = true;
+        QVERIFY(desk::Approval(shown, Confirmed).cover(questionAbout(u"disks"_s), shown));
+        QVERIFY(!desk::Approval(shown, Unconfirmed).cover(questionAbout(u"disks"_s), shown));
+        shown.expected.reset();
+        QVERIFY(!desk::Approval(shown, Confirmed).cover(questionAbout(u"machines"_s), secondReview()));
+    }
+
+    void theSummaryLeadsWithWhatCannotBeUndone()
+    {
+        Review review = firstReview();
+        desk::ChangeSummary::addTo(review, {review.expected.value_or(QList<events::Forecast::Item>())});
+        QCOMPARE(review.summary.size(), 2);
+        QCOMPARE(desk::ChangeSummary::text(review.summary[0]),
+                 u"Storage data: Update – grows from 20 to 100 GiB. The volume cannot shrink again."_s);
+        QCOMPARE(desk::ChangeSummary::text(review.summary[1]),
+                 u"Instance web: Create – t3.large (+$60.00/month). Not planned yet."_s);
+        QCOMPARE(review.access, QStringList{u"owner gains sudo on web."_s});
+    }
+
+    void aTaintedVolumeHoldsNoDataOnlyIfItWasNeverApplied()
+    {
+        using Action = events::Forecast::Item::Action;
+        for (const Action expected : {Action::Create, Action::Update}) {
+            events::Gate plan;
+            plan.root = u"disks"_s;
+            plan.verdict = gate::Outcome::Passed;
+            events::Change &change = plan.changes.emplaceBack();
+            change.address = u"module.storage_data.aws_ebs_volume.this"_s;
+            change.type = u"aws_ebs_volume"_s;
+            change.actions = {u"delete"_s, u"create"_s};
+            change.actionReason = u"replace_because_tainted"_s;
+            desk::ReviewBuilder builder;
+            builder.addEvent({events::Forecast{{{plan.root, u"storages"_s, u"data"_s, expected}}}});
+            builder.addEvent({plan});
+            const Review review = builder.build();
+            QCOMPARE(review.items.size(), 1);
+            QCOMPARE(review.items.first().destroysData, expected == Action::Update);
+        }
+    }
+
+    void aFailureNamesTheItemAndField()
+    {
+        desk::GateReview names;
+        names.addName(u"instances"_s, u"gpu-1"_s);
+        desk::RunBlock block{u"apply failed"_s, {}};
+        desk::FailureCause::explain(
+            block,
+            u"Error: creating EC2 Instance: operation error EC2: RunInstances, https response error "
+            u"StatusCode: "
+            u"400, RequestID: 1-2, api error InvalidParameterValue: Invalid value 't3.larg' for "
+            u"InstanceType.\n\n"
+            u"  with module.instance_gpu_1.aws_instance.this,\n  on main.tf line 30"_s,
+            names);
+        QCOMPARE(block.title, u"Instance gpu-1 failed because of “Machine type” (machine_type)"_s);
+        QCOMPARE(block.advice,
+                 QStringList{u"InvalidParameterValue: Invalid value 't3.larg' for InstanceType."_s});
+        QCOMPARE(block.remedies.value(0).attributes, QStringList{u"machine_type"_s});
+        QCOMPARE(block.remedies.value(1).kind, gate::Remedy::Kind::RunAgain);
+    }
+};
+
+CSIS_TEST_MAIN(TestApproval)
+#include "tst_approval.moc"
