@@ -9,7 +9,7 @@
 
 namespace csis::studio {
 
-/// Runs a read-only command whose result can become obsolete. Starting another cancels the previous one, and
+/// Runs a command without a dialog. Starting another cancels the previous one, and
 /// a cancelled command emits nothing more.
 class BackgroundCommand : public QObject
 {

@@ -20,9 +20,8 @@ CommandController::CommandController(shell::CommandDialog *dialog, Invocation in
 {
     using live::RunClient;
     using shell::CommandDialog;
-    connect(dialog, &CommandDialog::confirmed, this, &CommandController::start);
     connect(dialog, &CommandDialog::stopAsked, &m_client, &RunClient::stop);
-    connect(&m_client, &RunClient::output, dialog, &CommandDialog::appendOutput);
+    connect(&m_client, &RunClient::output, dialog, &CommandDialog::appendResult);
     connect(&m_client, &RunClient::errorOutput, dialog, &CommandDialog::appendOutput);
     connect(&m_client, &RunClient::finished, dialog, &CommandDialog::setFinished);
     connect(&m_client, &RunClient::finished, this, &CommandController::finished);

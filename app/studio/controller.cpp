@@ -3,7 +3,6 @@
 #include "app/studio/controller.h"
 
 #include "app/serverpanel/stateservercontroller.h"
-#include "app/studio/commandcontroller.h"
 #include "app/studio/pricecontroller.h"
 #include "app/studio/sandboxpreview.h"
 #include "app/studio/savedplancontroller.h"
@@ -14,7 +13,7 @@
 #include "widgets/run/runfollower.h"
 #include "widgets/workspace/editortabs.h"
 #include "widgets/stateserver/stateserverpanel.h"
-#include "workers/desk/reviewfiles.h"
+#include "core/rules/publickeys.h"
 #include "workers/desk/survey.h"
 #include "workers/live/examples.h"
 #include "workers/live/windowstate.h"
@@ -39,7 +38,6 @@ Controller::Controller(const QString &tree, const QStringList &overlays, const Q
                         [this](const QString &plain) { return m_session.sealSecret(plain); });
     connectSession();
     connectWindow();
-    connectRunner();
     connectDesk();
     connectRunsPage();
     addStateServerTab();
@@ -55,6 +53,12 @@ Controller::Controller(const QString &tree, const QStringList &overlays, const Q
         else
             connect(&m_session, &live::Session::opened, &m_session, &live::Session::judge, Qt::SingleShotConnection);
     });
+    connect(&m_commands, &CommandLauncher::finished, this, [this] {
+        Q_EMIT m_window.workspace()->rescanAsked();
+        m_prices->readCache();
+        m_window.statePage()->deployed()->invalidate();
+    });
+    m_window.workspace()->chooseKey = std::bind_front(&Controller::chooseKeyFile, this);
     new StatusController(m_window.statePage()->deployed(), invoke);
     m_window.setRecent(windowState().recentTrees());
     m_window.setTemplates(live::exampleNames(examples()));
@@ -108,7 +112,7 @@ void Controller::connectSession()
         m_window.setRecent(state.recentTrees());
         m_window.restoreLayout(state.layout(root));
         m_treeRoot = root;
-        treeIsOpen();
+        m_surveyed = false;
     });
     connect(&m_session, &Session::openFailed, this,
             [this](const QString &message) { m_window.workspace()->showMessage(look::MessageBar::Kind::Error, message); });
@@ -137,25 +141,12 @@ void Controller::connectSession()
     connect(&m_session, &Session::reloaded, m_window.workspace(), &shell::Workspace::fileReloaded);
     connect(&m_session, &Session::changedOnDisk, m_window.editPage()->prompts(), &shell::FilePrompts::fileChangedOnDisk);
     connect(&m_session, &Session::recoveryConflict, m_window.editPage()->prompts(), &shell::FilePrompts::recoveryConflict);
-    connect(&m_session, &Session::conflict, this, [this](const QString &file, const QByteArray &onDisk) {
-        m_pending.reset();
-        m_closing = false;
-        m_afterSaving = nullptr;
-        m_window.editPage()->prompts()->fileConflict(file, onDisk);
-    });
-    connect(&m_session, &Session::saveFailed, this, [this](const QString &file, const QString &message) {
-        m_pending.reset();
-        m_closing = false;
-        m_afterSaving = nullptr;
-        m_window.editPage()->prompts()->fileNotSaved(file, message);
-    });
+    connect(&m_session, &Session::conflict, m_window.editPage()->prompts(), &shell::FilePrompts::fileConflict);
+    connect(&m_session, &Session::saveFailed, m_window.editPage()->prompts(), &shell::FilePrompts::fileNotSaved);
     connect(&m_session, &Session::saved, this, [this](const QString &file) {
         m_window.editPage()->prompts()->fileSaved(file, m_session.diskBytes(file));
         m_window.editPage()->planOnSave()->fileSaved();
-        startPending();
-        finishClosing();
-        if (m_afterSaving && m_session.modifiedFiles().isEmpty())
-            std::exchange(m_afterSaving, nullptr)();
+        m_sharing.refreshSoon();
     });
     connect(&m_session, &Session::recoveredFound, this, [this](const QList<live::Recovered> &found) {
         QStringList files;
@@ -183,11 +174,7 @@ void Controller::connectWindow()
         else
             startFromTemplate(u"quickstart"_s, trial, true);
     });
-    connect(m_window.actions()->action(u"file.new"_s), &QAction::triggered, this, [this] {
-        auto *wizard = new shell::ProjectWizard(&m_window);
-        connect(new WizardController(wizard, commandLine()), &WizardController::created, &m_window, &MainWindow::openAsked, Qt::QueuedConnection);
-        wizard->open();
-    });
+    connect(m_window.actions()->action(u"file.new"_s), &QAction::triggered, this, &Controller::showWizard);
     connect(m_window.actions()->action(u"file.stateless"_s), &QAction::triggered, this, &Controller::showTerraformFolder);
     constexpr int layoutPauseMs = 1000;
     m_layoutTimer.setSingleShot(true);
@@ -225,32 +212,10 @@ void Controller::connectWindow()
         if (!lifecycles.isEmpty())
             m_session.setLifecycles(lifecycles);
     });
-    connect(m_window.runsPage(), &shell::RunsPage::runAsked, this, &Controller::run);
-    connect(m_window.runsPage(), &shell::RunsPage::stopAsked, this, [this] {
-        if (m_runner.isRunning())
-            m_runner.stop();
-        else if (std::exchange(m_starting, nullptr))
-            m_window.runsPage()->current()->childEnded(-1, true);
-        else if (!m_attached.isEmpty())
-            m_desk.interruptRun(m_session.root(), m_attached);
-    });
-    connect(m_window.runsPage(), &shell::RunsPage::answerGiven, this, [this](const events::Ask &asked, bool yes) {
-        m_runner.answer(events::answerLine(asked, yes));
-        m_window.runsPage()->current()->answered(yes);
-    });
     connect(m_window.workspace(), &shell::Workspace::saveBytesAsked, this, &Controller::saveBytes);
     connect(m_window.editPage()->preview(), &preview::PreviewView::moduleAsked, &m_session, &live::Session::readModule);
     connect(&m_session, &live::Session::moduleRead, m_window.editPage()->preview(), &preview::PreviewView::setModule);
-    connect(&m_window, &MainWindow::finishAndCloseAsked, this, [this](bool save) {
-        m_closing = true;
-        m_discardOnClose = !save;
-        m_starting = nullptr;
-        if (!m_runner.isStopping())
-            m_runner.stop();
-        if (save)
-            m_session.saveAll();
-        finishClosing();
-    });
+    connect(&m_window, &MainWindow::finishAndCloseAsked, this, &Controller::closeAfterRun);
     connect(&m_window, &MainWindow::closing, this, [this] {
         if (m_session.isOpen())
             keepLayout();
@@ -258,20 +223,40 @@ void Controller::connectWindow()
     });
 }
 
-void Controller::connectRunner()
+void Controller::showWizard()
 {
-    using live::RunClient;
-    run::RunFollower *follower = m_window.runsPage()->current();
-    connect(&m_runner, &RunClient::output, follower, &run::RunFollower::feed);
-    connect(&m_runner, &RunClient::errorOutput, follower, &run::RunFollower::feedError);
-    connect(&m_runner, &RunClient::stopping, follower, &run::RunFollower::stopStage);
-    connect(&m_runner, &RunClient::finished, this, [this, follower](int exitCode, bool byUser) {
-        follower->childEnded(exitCode, byUser);
-        finishClosing();
-    });
-    connect(&m_runner, &RunClient::failedToStart, this, [this, follower](const QString &message) {
-        m_window.workspace()->showMessage(look::MessageBar::Kind::Error, tr("The run could not start: %1").arg(message));
-        follower->childEnded(-1, false);
+    auto *wizard = new shell::ProjectWizard(&m_window);
+    auto *controller = new WizardController(wizard, commandLine());
+    connect(controller, &WizardController::created, this, [this](const QString &directory) {
+        leaveProject([this, directory] {
+            open(directory);
+            connect(&m_session, &live::Session::opened, this, [workspace = m_window.workspace()] {
+                workspace->messages()->showMessage(look::MessageBar::Kind::Ok, tr("The project is ready. Add what your team needs, and then plan and apply it."),
+                                                   {workspace->action(u"project.add-users"_s), workspace->action(u"project.add-instances"_s), workspace->action(u"project.add-storages"_s)});
+            }, Qt::SingleShotConnection);
+        });
+    }, Qt::QueuedConnection);
+    connect(wizard, &shell::ProjectWizard::signInAsked, m_window.actions()->action(u"command.sign-in"_s), &QAction::trigger);
+    connect(&m_commands, &CommandLauncher::finished, controller, &WizardController::readProfiles);
+    wizard->open();
+}
+
+void Controller::chooseKeyFile(QObject *owner, const std::function<void(const QString &)> &then)
+{
+    const QPointer<QObject> asker(owner);
+    const QString path = QFileDialog::getOpenFileName(&m_window, tr("SSH public key"), QDir::home().filePath(u".ssh"_s), tr("Public keys (*.pub)"));
+    if (path.isEmpty())
+        return;
+    QtConcurrent::run([path] {
+        constexpr qint64 longestKey = 16384;
+        QFile file(path);
+        return file.open(QIODevice::ReadOnly) ? rules::cleanPublicKey(QString::fromUtf8(file.read(longestKey)))
+                                              : failure(u"files.unreadable"_s, file.errorString());
+    }).then(this, [this, asker, then, path](const Result<QString> &key) {
+        if (!key)
+            m_window.workspace()->showMessage(look::MessageBar::Kind::Error, u"%1: %2"_s.arg(path, key.error().message));
+        else if (asker)
+            then(*key);
     });
 }
 
@@ -291,18 +276,6 @@ void Controller::connectRunsPage()
         if (!path.isEmpty())
             options->setOverlays(m_overlays + QStringList{QDir(m_session.root()).relativeFilePath(path)});
     });
-    connect(m_window.workspace(), &shell::Workspace::commandAsked, this, &Controller::runCommand);
-    for (run::RunFollower *follower : {m_window.runsPage()->current(), m_window.runsPage()->past()}) {
-        connect(follower, &run::RunFollower::planMade, this, [follower](const events::Plan &plan) {
-            if (plan.path.isEmpty())
-                return;
-            QtConcurrent::run(desk::readPlanDetails, plan.path).then(follower, [follower, plan](const desk::PlanDetails &details) {
-                const events::Plan shown = follower->state().plans.value(plan.root);
-                if (shown.path == plan.path && shown.digest == plan.digest)
-                    follower->setPlanDetails(plan.root, details);
-            });
-        });
-    }
 }
 
 void Controller::addStateServerTab()
@@ -355,42 +328,24 @@ QString Controller::commandLine() const
     return m_commandLine.isEmpty() ? live::findCommandLine() : m_commandLine;
 }
 
-QStringList Controller::projectArguments() const
+Invocation Controller::projectInvocation() const
 {
     QStringList arguments{u"--root-dir"_s, m_session.root()};
     for (const QString &overlay : m_overlays)
         arguments << u"--overlay"_s << overlay;
-    return arguments;
+    return {commandLine(), arguments, m_session.root(), m_window.preferencesUi()->preferences()};
 }
 
 Invocation Controller::invocation(const QStringList &command) const
 {
-    QStringList arguments = projectArguments() + command;
-    if (command.first() != "sandbox"_L1)
-        arguments << u"--target"_s << run::targetName(m_window.workspace()->target());
-    return {commandLine(), arguments, m_session.root(), m_window.preferencesUi()->preferences()};
-}
-
-void Controller::runCommand(const shell::CommandRequest &request)
-{
-    const run::Target target = request.arguments.first() == "sandbox"_L1 ? run::Target::Sandbox : m_window.workspace()->target();
-    auto *dialog = new shell::CommandDialog(request, target, &m_window);
-    auto *command = new CommandController(dialog, invocation(request.arguments), request.interactive);
-    connect(command, &CommandController::finished, this, [this, prompt = request.applyPrompt](int exitCode) {
-        m_session.rescan();
-        m_prices->readCache();
-        m_window.statePage()->deployed()->invalidate();
-        if (exitCode == 0 && !prompt.isEmpty())
-            m_window.resources()->offerPlan(prompt);
-    });
-    if (request.confirmation.isEmpty())
-        command->start();
-    dialog->open();
+    Invocation made = projectInvocation();
+    made.arguments << command << u"--target"_s << run::targetName(m_window.workspace()->target());
+    return made;
 }
 
 void Controller::leaveProject(const std::function<void()> &leave)
 {
-    if (m_runner.isRunning() || m_starting || (m_stateless && m_stateless->isUsingSandbox())) {
+    if (m_runs.isActive() || (m_stateless && m_stateless->isUsingSandbox())) {
         m_window.workspace()->showMessage(look::MessageBar::Kind::Warning, tr("A run is active. Stop it, or wait for it to finish, before you leave this project."));
         return;
     }
@@ -400,33 +355,8 @@ void Controller::leaveProject(const std::function<void()> &leave)
     if (answer == shell::CloseAnswer::Discard) {
         leave();
     } else if (answer == shell::CloseAnswer::SaveAndClose) {
-        m_afterSaving = leave;
-        m_session.saveAll();
+        m_saving.saveThen(leave);
     }
-}
-
-void Controller::run(const run::RunChoice &choice)
-{
-    m_pending = choice;
-    startPending();
-}
-
-void Controller::startPending()
-{
-    if (!m_pending || m_starting || !m_session.modifiedFiles().isEmpty() || m_runner.isRunning())
-        return;
-    const run::RunChoice choice = *std::exchange(m_pending, std::nullopt);
-    const QString program = commandLine();
-    if (program.isEmpty()) {
-        m_window.workspace()->showMessage(look::MessageBar::Kind::Error,
-                             tr("Cannot find cs-image-system. Install it next to Studio or on PATH."));
-        return;
-    }
-    m_window.runsPage()->current()->begin(choice);
-    m_starting = [this, program, arguments = projectArguments() + run::runArguments(choice), root = m_session.root()](const QProcessEnvironment &environment) {
-        m_runner.start(program, arguments, root, environment);
-    };
-    m_desk.prepareEnvironment(m_window.preferencesUi()->preferences());
 }
 
 QString Controller::examples() const
@@ -459,10 +389,18 @@ void Controller::keepLayout()
         windowState().setLayout(m_session.root(), m_window.layoutState());
 }
 
-void Controller::finishClosing()
+void Controller::closeAfterRun(bool save, bool stopsRun)
 {
-    if (m_closing && (m_discardOnClose || m_session.modifiedFiles().isEmpty()) && !m_runner.isRunning())
-        m_window.closeNow();
+    const auto close = [this] { m_window.closeNow(); };
+    m_runs.afterRun(stopsRun, [this, save, close] { save ? m_saving.saveThen(close) : close(); });
+    if (stopsRun || !m_runs.isActive())
+        return;
+    auto *stay = new QAction(tr("Stay open"), this);
+    connect(stay, &QAction::triggered, this, [this] {
+        m_runs.cancelAfterRun();
+        m_window.workspace()->messages()->dismiss();
+    });
+    m_window.workspace()->messages()->showMessage(look::MessageBar::Kind::Info, tr("Studio saves and closes when the run has finished."), {stay}, false);
 }
 
 } // namespace csis::studio

@@ -2,8 +2,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "app/studio/commandlauncher.h"
 #include "app/studio/invocation.h"
 #include "app/studio/mapcontroller.h"
+#include "app/studio/runcontroller.h"
+#include "app/studio/sharingcontroller.h"
 #include "widgets/shell/mainwindow.h"
 #include "workers/desk/desk.h"
 #include "workers/desk/preferencestore.h"
@@ -38,7 +41,7 @@ public:
 
     shell::MainWindow *window() { return &m_window; }
     live::Session *session() { return &m_session; }
-    live::RunClient *runner() { return &m_runner; }
+    live::RunClient *runner() { return m_runs.client(); }
     /// The command line program to start; found beside this program or on PATH when not set.
     void setCommandLine(const QString &program) { m_commandLine = program; }
     /// Whether a tree's needs are looked for on this computer; off for pictures, which are the same everywhere.
@@ -60,34 +63,28 @@ Q_SIGNALS:
 private:
     void connectSession();
     void connectWindow();
-    void connectRunner();
     void connectDesk();
     void connectRunsPage();
     void addStateServerTab();
     void showTerraformFolder();
-    void runCommand(const shell::CommandRequest &request);
+    void showWizard();
+    void chooseKeyFile(QObject *owner, const std::function<void(const QString &)> &then);
     /// Calls `leave` once the user has saved or discarded the project's unsaved files.
     void leaveProject(const std::function<void()> &leave);
     bool isSandbox() const;
     QString commandLine() const;
-    /// The options that select the project and its overlays.
-    QStringList projectArguments() const;
+    /// With the options that select the project and its overlays, and no command.
+    Invocation projectInvocation() const;
     Invocation invocation(const QStringList &command) const;
-    void connectHistory();
     void survey();
     void inquireExecutables();
-    void treeIsOpen();
     void treeIsClosed(const QString &root);
-    void runsListed(const QString &root, const QList<desk::PastRun> &runs);
-    void showPastRun(const QString &id);
     config::ConfigurationPtr configuration() const;
-    void run(const run::RunChoice &choice);
-    void startPending();
     QString examples() const;
     void startFromTemplate(const QString &name, const QString &destination, bool openAfter);
     void saveBytes(const QString &name, const QByteArray &bytes);
     void keepLayout();
-    void finishClosing();
+    void closeAfterRun(bool save, bool stopsRun);
     live::WindowState windowState() const;
 
     void usePrices(const cost::PriceBook &prices);
@@ -99,26 +96,21 @@ private:
     desk::Desk m_desk;
     live::Session m_session;
     bool m_openedEarly; ///< before m_window, which takes its time to be made
-    live::RunClient m_runner;
     shell::MainWindow m_window;
     MapController m_map{m_window.mapPage()};
+    SaveGuard m_saving{&m_session};
+    RunController m_runs{&m_window, &m_desk, &m_saving, std::bind_front(&Controller::projectInvocation, this)};
+    CommandLauncher m_commands{&m_window, &m_saving, std::bind_front(&Controller::projectInvocation, this)};
+    SharingController m_sharing{&m_window, &m_saving};
     PriceController *m_prices = nullptr;
     std::unique_ptr<StatelessController> m_stateless; ///< created on first use
-    std::function<void()> m_afterSaving;
     QString m_commandLine;
     QString m_examples;
-    std::optional<run::RunChoice> m_pending; ///< a run that waits for files to be saved
-    std::function<void(const QProcessEnvironment &)> m_starting; ///< a run whose environment is being made
-    QString m_attached; ///< a run of another program that is followed as the run of now
-    QString m_past;     ///< the run that is looked at
-    QString m_listed;   ///< the run for which the list was last looked at
     QString m_treeRoot; ///< of the open tree, to know it when it is closed
     QTimer m_accountTimer;
     QTimer m_layoutTimer; ///< which files are open is kept while they are, for a session that is broken off
     bool m_surveying = true;
     bool m_surveyed = false;
-    bool m_closing = false;
-    bool m_discardOnClose = false;
 };
 
 } // namespace csis::studio

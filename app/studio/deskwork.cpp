@@ -54,10 +54,6 @@ void Controller::connectDesk()
         if (m_window.preferencesUi()->settings())
             m_window.preferencesUi()->settings()->setTested(fact);
     });
-    connect(&m_desk, &Desk::environmentPrepared, this, [this](const QProcessEnvironment &environment) {
-        if (const auto begin = std::exchange(m_starting, nullptr))
-            begin(environment);
-    });
     connect(m_window.preferencesUi(), &shell::PreferencesUi::surveyAsked, this, &Controller::survey);
     connect(m_window.resources(), &shell::ResourceOperations::recordsAsked, this, [this](shell::Operation operation, const QString &name, const QString &build) {
         m_desk.changeRecords(m_session.root(), m_overlays, isSandbox(), name, build, operation == shell::Operation::Forget);
@@ -140,42 +136,6 @@ void Controller::connectDesk()
         if (!QDesktopServices::openUrl(QUrl::fromLocalFile(folder)) || qEnvironmentVariableIsSet("CSIS_STUDIO_INSIDE"))
             m_window.workspace()->showMessage(look::MessageBar::Kind::Info, tr("The run's files are in %1").arg(folder));
     });
-    connectHistory();
-}
-
-void Controller::connectHistory()
-{
-    using desk::Desk;
-    connect(m_window.runsPage(), &shell::RunsPage::pastRunAsked, this, &Controller::showPastRun);
-    connect(&m_desk, &Desk::runsListed, this, &Controller::runsListed);
-    connect(&m_desk, &Desk::runBytes, this, [this](const QString &id, const QByteArray &bytes) {
-        if (id == m_attached)
-            m_window.runsPage()->current()->feed(bytes);
-        else if (id == m_past)
-            m_window.runsPage()->past()->feed(bytes);
-    });
-    connect(&m_desk, &Desk::runEnded, this, [this](const QString &id, int exitCode, bool byUser) {
-        if (id == m_attached) {
-            m_attached.clear();
-            m_window.runsPage()->current()->childEnded(exitCode, byUser);
-        } else if (id == m_past) {
-            m_window.runsPage()->past()->childEnded(exitCode, byUser);
-        }
-    });
-    // The list is of what lies on disk: it is looked at when a run has made its folder, and when one is over.
-    connect(m_window.runsPage()->current(), &run::RunFollower::changed, this, [this] {
-        const QString id = m_window.runsPage()->current()->state().id;
-        if (id.isEmpty() || id == m_listed || !m_session.isOpen())
-            return;
-        m_listed = id;
-        m_desk.listRuns(m_session.root());
-    });
-    connect(m_window.runsPage()->current(), &run::RunFollower::finished, this, [this] {
-        if (!m_session.isOpen())
-            return;
-        m_desk.pruneRuns(m_session.root(), m_window.preferencesUi()->preferences().keepRuns);
-        m_desk.listRuns(m_session.root());
-    });
 }
 
 config::ConfigurationPtr Controller::configuration() const
@@ -201,56 +161,12 @@ void Controller::inquireExecutables()
         m_session.setExecutableInquiry({});
 }
 
-void Controller::treeIsOpen()
-{
-    m_surveyed = false;
-    m_desk.listRuns(m_session.root());
-}
-
 void Controller::treeIsClosed(const QString &root)
 {
-    for (QString *id : {&m_attached, &m_past}) {
-        if (!id->isEmpty())
-            m_desk.unfollowRun(*id);
-        id->clear();
-    }
     m_desk.cancelAccounts();
     m_accountTimer.stop();
     if (m_window.preferencesUi()->preferences().stopSandbox && !root.isEmpty())
         m_desk.orderSandbox(desk::Desk::SandboxOrder::Stop, root, nullptr, {});
-}
-
-void Controller::runsListed(const QString &root, const QList<desk::PastRun> &runs)
-{
-    if (root != m_session.root())
-        return;
-    m_window.runsPage()->setHistory(runs);
-    // A run that goes on and is no child of this window: it is followed as if it were.
-    if (m_runner.isRunning() || !m_attached.isEmpty())
-        return;
-    for (const desk::PastRun &run : runs) {
-        if (!run.going)
-            continue;
-        m_attached = run.id;
-        m_window.runsPage()->current()->begin(run::choiceOf(run), true);
-        m_desk.followRun(root, run.id);
-        m_window.workspace()->showMessage(look::MessageBar::Kind::Info, tr("Following a run that was started outside this window."));
-        return;
-    }
-}
-
-void Controller::showPastRun(const QString &id)
-{
-    if (!m_past.isEmpty())
-        m_desk.unfollowRun(m_past);
-    m_past.clear();
-    for (const desk::PastRun &run : m_window.runsPage()->view()->history()->runs()) {
-        if (run.id != id)
-            continue;
-        m_past = id;
-        m_window.runsPage()->past()->begin(run::choiceOf(run), true);
-        m_desk.followRun(m_session.root(), id);
-    }
 }
 
 } // namespace csis::studio

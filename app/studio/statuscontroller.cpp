@@ -12,7 +12,7 @@ StatusController::StatusController(shell::DeployedView *view, InvocationFactory 
 {
     connect(view, &shell::DeployedView::readAsked, this, [this, invocation = std::move(invocation)] {
         m_output.clear();
-        m_command.start(invocation({u"status"_s, u"--all"_s, u"--json"_s}));
+        m_command.start(invocation({u"status"_s, u"--all"_s, u"--billed"_s, u"--json"_s}));
     });
     connect(view, &shell::DeployedView::cancelAsked, &m_command, &BackgroundCommand::cancel);
     connect(&m_command, &BackgroundCommand::output, this,

@@ -25,12 +25,7 @@ Result<QStringList> awsProfileNames()
 WizardController::WizardController(shell::ProjectWizard *wizard, const QString &commandLine) : QObject(wizard)
 {
     using shell::ProjectWizard;
-    QtConcurrent::run(awsProfileNames).then(this, [wizard](const Result<QStringList> &names) {
-        if (names)
-            wizard->setProfiles(*names);
-        else
-            wizard->showError(names.error().message);
-    });
+    readProfiles();
     connect(wizard, &ProjectWizard::discoveryAsked, this,
             [this, wizard](const QString &profile, const QString &region, const QString &vpc) {
                 QtConcurrent::run(cloud::discoverAccount, profile, region, vpc,
@@ -53,6 +48,17 @@ WizardController::WizardController(shell::ProjectWizard *wizard, const QString &
         }
         Q_EMIT created(QDir::home().absoluteFilePath(wizard->directory()));
         wizard->accept();
+    });
+}
+
+void WizardController::readProfiles()
+{
+    auto *wizard = static_cast<shell::ProjectWizard *>(parent());
+    QtConcurrent::run(awsProfileNames).then(this, [wizard](const Result<QStringList> &names) {
+        if (names)
+            wizard->setProfiles(*names);
+        else
+            wizard->showError(names.error().message);
     });
 }
 

@@ -18,6 +18,8 @@ class WizardController : public QObject
     Q_OBJECT
 public:
     WizardController(shell::ProjectWizard *wizard, const QString &commandLine);
+    void readProfiles();
+
 Q_SIGNALS:
     void created(const QString &directory);
 

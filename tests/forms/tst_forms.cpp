@@ -194,11 +194,11 @@ private Q_SLOTS:
         f.type(u"name"_s, u"true"_s);
         QVERIFY(f.source.bytes.contains("name: \"true\"") || f.source.bytes.contains("name: 'true'"));
     }
-    void numbersTakeDigitsOnly()
+    void numbersKeepWhatWasTyped()
     {
         Fixture f;
         f.type(u"size"_s, u"2x0"_s);
-        QVERIFY(f.source.bytes.contains("size: 20\n"));
+        QVERIFY(f.source.bytes.contains("size: 2x0\n"));
     }
     void newKeysJoinTheItem()
     {
@@ -211,14 +211,14 @@ private Q_SLOTS:
         QTest::keyClick(state, Qt::Key_Down);
         QTRY_VERIFY(f.source.bytes.contains("    state: a"));
         auto *open = f.named<QCheckBox>(u"public_read"_s);
-        QCOMPARE(open->text(), u"false (default)"_s);
+        QCOMPARE(open->text(), u"Off"_s);
         open->setFocus();
         QTest::keyClick(open, Qt::Key_Space);
         QVERIFY(f.source.bytes.contains("    public_read: true\n"));
-        QCOMPARE(open->text(), u"true"_s);
+        QCOMPARE(open->text(), u"On"_s);
         f.press(u"Remove public_read"_s);
         QVERIFY(!f.source.bytes.contains("public_read"));
-        QCOMPARE(open->text(), u"false (default)"_s);
+        QCOMPARE(open->text(), u"Off"_s);
         QVERIFY(f.source.bytes.contains("# a volume"));
         QVERIFY(f.source.bytes.endsWith("  - name: site\n    type: aws-s3\n"));
     }

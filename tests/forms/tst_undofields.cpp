@@ -6,6 +6,7 @@
 #include "core/model/registry.h"
 #include "tests/support/testmain.h"
 #include "widgets/editor/editordocument.h"
+#include "widgets/forms/controls.h"
 #include "widgets/forms/entriespanel.h"
 #include "widgets/forms/fieldeditor.h"
 #include "widgets/forms/itemform.h"
@@ -32,7 +33,7 @@ namespace {
 
 QString nameOf(FieldEditor *editor)
 {
-    return editor->focusTarget()->accessibleName();
+    return editor->focusTarget()->objectName();
 }
 
 // A document with the form of one of its items, put together as the window does.
@@ -136,7 +137,8 @@ bool changeIt(FieldEditor *editor)
             edits.at(edits.size() - 2)->setFocus();
             QTest::keyClicks(edits.at(edits.size() - 2), u"added"_s);
         }
-        type(edits.last(), u"changed"_s);
+        const bool key = qobject_cast<forms::PublicKeysEditor *>(editor);
+        type(edits.last(), key ? u"ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAI"_s + QString(43, u'B') : u"changed"_s);
         return true;
     }
     if (auto *box = editor->findChild<QComboBox *>()) {
@@ -153,7 +155,7 @@ bool changeIt(FieldEditor *editor)
     auto *edit = editor->findChild<QLineEdit *>();
     if (!edit || edit->isReadOnly())
         return false;
-    type(edit, edit->validator() ? (edit->text() == "7"_L1 ? u"8"_s : u"7"_s) : edit->text() + u"changed"_s);
+    type(edit, edit->text() + u"changed"_s);
     return true;
 }
 

@@ -76,7 +76,7 @@ inline void apply(shell::EditSheet *sheet)
 inline QWidget *inputOf(const shell::EditSheet *sheet, const QString &name)
 {
     for (QWidget *one : sheet->findChildren<QWidget *>()) {
-        if (one->accessibleName() == name && (qobject_cast<QLineEdit *>(one) || qobject_cast<QComboBox *>(one)) && !one->isHidden())
+        if ((one->accessibleName() == name || one->objectName() == name) && (qobject_cast<QLineEdit *>(one) || qobject_cast<QComboBox *>(one)) && !one->isHidden())
             return one;
     }
     return nullptr;

@@ -73,9 +73,10 @@ private Q_SLOTS:
     {
         Studio studio;
         open(studio);
-        QCOMPARE(deployedCell(studio, u"analysis"_s, Column::Id), u"i-1"_s);
-        QCOMPARE(deployedCell(studio, u"analysis"_s, Column::Address), u"10.0.0.1"_s);
-        QCOMPARE(deployedCell(studio, u"analysis"_s, Column::Pending), u"accounts"_s);
+        selectDeployed(studio, u"analysis"_s);
+        CSIS_SHOWS(studio.window(), u"i-1 10.0.0.1"_s);
+        QCOMPARE(deployedCell(studio, u"analysis"_s, Column::NextStep), u"Apply: accounts"_s);
+        QCOMPARE(deployedCell(studio, u"scratch"_s, Column::NextStep), u"Apply to create it"_s);
         QVERIFY(deployedCell(studio, u"analysis"_s, Column::Cost).startsWith(u'$'));
         // A snapshot that is not complete is no backup.
         QCOMPARE(deployedCell(studio, u"results"_s, Column::LastBackup), u"3 Mar 2026, 12:00"_s);
@@ -103,8 +104,7 @@ private Q_SLOTS:
             "instances: {notebook: {contents: {instance: i-2, report: {time: '2026-03-04T11:00:00Z',\n"
             "  confirmed: true, userdata: '3', disks: {/: {used: 1073741824, total: 8589934592}}}}}}\n");
         open(studio);
-        QCOMPARE(deployedCell(studio, u"analysis"_s, Column::Report), u"unconfirmed"_s);
-        QCOMPARE(deployedCell(studio, u"notebook"_s, Column::Report), u"userdata failed"_s);
+        QCOMPARE(deployedCell(studio, u"notebook"_s, Column::Disk), u"12% used"_s);
         const auto *text = studio.window().statePage()->deployed()->findChild<QPlainTextEdit *>();
         QVERIFY(!text->isVisible());
         selectDeployed(studio, u"notebook"_s);
@@ -160,6 +160,36 @@ private Q_SLOTS:
         QVERIFY(!QFile::exists(studio.path(u"commands.txt"_s)));
         click(*dialog(studio), u"Shut down"_s);
         QTRY_COMPARE(studio.read(u"commands.txt"_s), "stop --yes analysis notebook --target cloud\n");
+        QTRY_VERIFY(!dialog(studio));
+    }
+
+    void progressAndFailureAppearInTheRow()
+    {
+        Studio studio;
+        open(studio);
+        studio.playScript("shift 2\n[ $1 = status ] && exec cat status.txt\n"
+                          "while [ ! -e go ]; do sleep 0.05; done\necho 'Not authorized.' >&2; exit 1\n");
+        selectDeployed(studio, u"notebook"_s);
+        click(studio.window(), u"Stop…"_s);
+        confirmInRows(studio, u"Shut down"_s);
+        QCOMPARE(deployedCell(studio, u"notebook"_s, Column::Status), u"stopping…"_s);
+        studio.write(u"go"_s, {});
+        QTRY_COMPARE(deployedCell(studio, u"notebook"_s, Column::NextStep), u"Not authorized."_s);
+        QVERIFY(button(studio.window(), u"Try again"_s));
+    }
+
+    void aPendingRenameKeepsTheStatusAndCost()
+    {
+        Studio studio;
+        open(studio);
+        const QString cost = deployedCell(studio, u"results"_s, Column::Cost);
+        const QString file = u"storages/storages.yaml"_s;
+        studio.write(
+            file, studio.read(file).replace("name: results\n", "name: outputs\n    moved_from: [results]\n"));
+        QTRY_COMPARE(deployedCell(studio, u"outputs"_s, Column::NextStep),
+                     u"Apply to rename it from results"_s);
+        QCOMPARE(deployedCell(studio, u"outputs"_s, Column::Status), u"in use"_s);
+        QTRY_COMPARE(deployedCell(studio, u"outputs"_s, Column::Cost), cost);
     }
 
     void aRejectedValueCanBeCorrected()

@@ -159,7 +159,7 @@ private Q_SLOTS:
         QVERIFY(text.found.isEmpty());
         QCOMPARE(text.missing.size(), 5);
         QCOMPARE(text.kind, look::MessageBar::Kind::Warning);
-        QVERIFY(text.missing.at(4).contains(u"aws configure --profile demo"_s));
+        QVERIFY(text.missing.at(4).contains(u"Signing in creates it"_s));
         // What only the cloud needs is no warning.
         QCOMPARE(shell::foundText({{desk::Thing::Session, false, u"demo"_s, {}, {}, {}}}).kind, look::MessageBar::Kind::Info);
     }

@@ -10,10 +10,10 @@
 #include "widgets/forms/itemform.h"
 #include "widgets/look/look.h"
 #include "widgets/look/messagebar.h"
+#include "widgets/operations/addform.h"
 #include "widgets/preview/codeview.h"
 #include "widgets/problems/problemview.h"
 #include "widgets/workspace/actions.h"
-#include "widgets/operations/shortform.h"
 
 #include <QAction>
 #include <QApplication>
@@ -260,18 +260,18 @@ private Q_SLOTS:
         shell::EditSheet *sheet = sheetOf(studio);
         QVERIFY2(sheet, qPrintable(studio.window().workspace()->messages()->text()));
         if (!type.isEmpty()) {
-            auto *box = qobject_cast<QComboBox *>(inputOf(sheet, u"type (required)"_s));
+            auto *box = qobject_cast<QComboBox *>(inputOf(sheet, u"type"_s));
             if (box) {
                 box->setCurrentText(type);
                 QCOMPARE(box->currentText(), type);
             } else {
-                qobject_cast<QLineEdit *>(inputOf(sheet, u"type (required)"_s))->setText(type);
+                qobject_cast<QLineEdit *>(inputOf(sheet, u"type"_s))->setText(type);
             }
             QTRY_VERIFY(sheet->isSettled());
         }
         QString name;
-        for (const shell::FormField &field : shell::shortForm(studio.session().verdict()->loaded, kind, type)) {
-            QWidget *input = inputOf(sheet, QString(field.path).replace(u'.', u" · "_s) + (field.field.required ? u" (required)"_s : u""_s));
+        for (const shell::FormField &field : shell::AddForm(studio.session().verdict(), kind, sheet->values()).rows()) {
+            QWidget *input = sheet->findChild<QWidget *>(field.path);
             QVERIFY2(input, qPrintable(field.path + u" is not asked for"_s));
             if (field.path == u"name"_s)
                 name = sheet->value(field.path);

@@ -157,6 +157,7 @@ private Q_SLOTS:
         for (const QLabel *label : sheet->findChildren<QLabel *>())
             told = told || (label->text().contains(u"2 place(s) refer to it"_s) && label->text().contains(u"instance notebook"_s));
         QVERIFY(told);
+        press(sheet->findChild<QCheckBox *>());
         QVERIFY(sheet->notesText().contains(u"become errors"_s));
         QVERIFY(!QString::fromUtf8(sheet->changes()->code()).contains(instances));
         press(sheet->findChild<QCheckBox *>());
@@ -199,7 +200,7 @@ private Q_SLOTS:
         const auto field = [&](const QString &name) -> QLineEdit * {
             for (QLineEdit *line : sheet->findChildren<QLineEdit *>()) {
                 const QWidget *named = qobject_cast<QComboBox *>(line->parentWidget()) ? line->parentWidget() : line;
-                if (named->accessibleName().startsWith(name))
+                if (named->objectName() == name)
                     return line;
             }
             return nullptr;
@@ -208,8 +209,8 @@ private Q_SLOTS:
         retype(field(u"name"_s), u"cache"_s);
         QVERIFY(field(u"groups"_s));
         retype(field(u"groups"_s), u"research, operators"_s);
-        QVERIFY2(field(u"type"_s), "the builder");
-        retype(field(u"type"_s), u"shares"_s);
+        QTest::keyClicks(inputOf(sheet, u"type"_s), u"Shared"_s);
+        QTRY_VERIFY(sheet->isSettled());
         test::keepPictures(sheet, u"sheet-add"_s);
         QCOMPARE(sheet->applyButton()->text(), u"Add cache"_s);
         const QString before = textOf(studio, storages);

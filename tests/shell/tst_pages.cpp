@@ -397,7 +397,7 @@ private Q_SLOTS:
         openActive(studio);
         runFromPalette(studio, u"Add storage"_s);
         QVERIFY(sheetOf(studio));
-        retype(qobject_cast<QLineEdit *>(inputOf(sheetOf(studio), u"name (required)"_s)), u"extra"_s);
+        retype(qobject_cast<QLineEdit *>(inputOf(sheetOf(studio), u"name"_s)), u"extra"_s);
         test::apply(sheetOf(studio));
         QTRY_COMPARE(studio.window().editPage()->currentItem().name, u"extra"_s);
         activate(studio.window());
@@ -593,7 +593,7 @@ private Q_SLOTS:
             "'false'}\n    history: [{to: active, run: 2026_11_29t17_02_44_120034}]\n"));
         openActive(studio);
         const QStringList effects = studio.window().editPage()->effect()->sentences();
-        QCOMPARE(effects.value(0), u"Storage results will be resized from 10 GB to 20 GB."_s);
+        QCOMPARE(effects.value(0), u"Storage results will be resized from 10 GiB to 20 GiB."_s);
         QVERIFY(effects.value(1).contains("would have to be replaced"_L1));
         const QTableWidget *table = studio.window().statePage()->view()->storages();
         QCOMPARE(table->rowCount(), 1);

@@ -57,8 +57,7 @@ private Q_SLOTS:
         press(studio.window(), Qt::Key_Delete);
         shell::EditSheet *sheet = sheetOf(studio);
         QVERIFY(sheet);
-        press(sheet->findChild<QCheckBox *>());
-        QVERIFY2(sheet->notesText().contains("deletes vol-1"_L1), qPrintable(sheet->notesText()));
+        QVERIFY2(sheet->notesText().contains("deletes data (vol-1)"_L1), qPrintable(sheet->notesText()));
         keepPictures(sheet, u"sheet-delete-deployed"_s);
         apply(sheet);
         QVERIFY(studio.settle());
@@ -104,8 +103,9 @@ private Q_SLOTS:
             R"("event":"run-started","target":{"kind":"cloud"},"options":{"dryRun":false})";
         studio.playScript(
             Studio::event(start) +
-            Studio::event(R"("event":"blocked","reason":"account","message":"It is not ready.","remedies":[)"
-                          R"({"kind":"command","title":"Prepare the account","arguments":["bootstrap"]}])") +
+            Studio::event(
+                R"("event":"blocked","reason":"account","message":"It is not ready.","remedies":[)"
+                R"({"kind":"bootstrap","title":"Prepare the account","arguments":["bootstrap"]}])") +
             Studio::event(R"("event":"run-finished","verdict":"refused","exit":1)"));
         press(studio.window(), Qt::Key_F5, Qt::ControlModifier);
         CSIS_SHOWS(studio.window(), u"It is not ready."_s);

@@ -42,7 +42,7 @@ QByteArray changedProject(const QByteArray &old, const QByteArray &text)
 template<class T> T *formWidget(Studio &studio, const QString &name)
 {
     for (T *widget : studio.window().findChild<forms::ItemForm *>()->findChildren<T *>()) {
-        if (widget->isVisible() && widget->accessibleName() == name)
+        if (widget->isVisible() && (widget->accessibleName() == name || widget->objectName() == name))
             return widget;
     }
     return nullptr;
@@ -95,7 +95,7 @@ private Q_SLOTS:
     {
         Studio studio(u"minimal"_s);
         openForm(studio, {u"storages"_s, u"data"_s});
-        QTRY_VERIFY(visibleText(studio.window()).contains("Written as: hourly"_L1));
+        QTRY_VERIFY(visibleText(studio.window()).contains("In effect: 1024 GiB"_L1));
         keepPictures(&studio.window(), u"shorthands"_s);
         replaceInForm(studio, u"size"_s, u"1 TB"_s, u"1.5 TB"_s);
         replaceInForm(studio, u"moved_from, entry 1"_s, u"old"_s, u"older"_s);
@@ -112,8 +112,8 @@ private Q_SLOTS:
         Studio studio(u"minimal"_s);
         openForm(studio, {u"instances"_s, u"web"_s});
         replaceInForm(studio, u"stop"_s, u"7pm"_s, u"8pm"_s);
-        clickInForm(studio, u"Add to days"_s);
-        replaceInForm(studio, u"days, entry 2"_s, {}, u"sun"_s);
+        clickInForm(studio, QLocale().dayName(Qt::Sunday));
+        QVERIFY(studio.settle());
         clickInForm(studio, u"storages, entry 1: data"_s);
         for (QToolButton *more :
              studio.window().findChild<forms::ItemForm *>()->findChildren<QToolButton *>()) {
@@ -123,7 +123,7 @@ private Q_SLOTS:
         replaceInForm(studio, u"mount_point"_s, {}, u"/data"_s);
         QCOMPARE(textOf(studio, projectFile).toUtf8(),
                  changedProject("7pm", "8pm")
-                     .replace("mon-fri", "[mon-fri, sun]")
+                     .replace("mon-fri", "[mon, tue, wed, thu, fri, sun]")
                      .replace("storages: data", "storages: [{name: data, mount_point: /data}]"));
     }
 

@@ -37,17 +37,16 @@ private Q_SLOTS:
         QVERIFY(studio.open());
         QCOMPARE(studio.session().verdict()->count(Severity::Error), 0);
         choose(studio, {u"instances"_s, u"web"_s});
-        QTRY_VERIFY(visibleText(studio.window()).contains("Implied: linux"_L1));
+        QTRY_VERIFY(control<QComboBox>(studio.window(), u"image"_s));
+        QVERIFY(control<QComboBox>(studio.window(), u"image"_s)
+                    ->lineEdit()
+                    ->placeholderText()
+                    .contains("linux"_L1));
         choose(studio, {u"storages"_s, u"data"_s});
         QTRY_VERIFY(visibleText(studio.window()).contains("Implied: team"_L1));
         keepPictures(&studio.window(), u"single-file"_s);
 
-        QList<QCheckBox *> boxes =
-            studio.window().findChild<forms::ItemForm *>()->findChildren<QCheckBox *>();
-        boxes.removeIf([](const QCheckBox *box) { return !box->isVisible(); });
-        QCOMPARE(boxes.size(), 1);
-        QVERIFY(boxes.first()->isChecked());
-        QTest::mouseClick(boxes.first(), Qt::LeftButton, {}, QPoint(8, boxes.first()->height() / 2));
+        tick(studio.window(), u"final_snapshot"_s);
         QTRY_VERIFY(textOf(studio, single).contains("    size: 20\n    final_snapshot: false\n"_L1));
     }
 
@@ -60,7 +59,7 @@ private Q_SLOTS:
         const QString before = textOf(studio, implied);
         QTest::keyClicks(studio.window().tabs()->currentView()->editor(), u"x"_s);
         QCOMPARE(textOf(studio, implied), before);
-        QTRY_VERIFY(visibleText(studio.window()).contains("write-defaults"_L1));
+        QTRY_VERIFY(button(studio.window(), u"Convert…"_s));
         keepPictures(&studio.window(), u"single-file-implied"_s);
 
         studio.write(single, studio.read(single).replace("us-east-1", "eu-west-1"));
@@ -112,7 +111,6 @@ private Q_SLOTS:
         choose(studio, {u"users"_s, u"owner"_s});
         QTest::keyClick(studio.window().editPage()->outline()->tree(), Qt::Key_Delete);
         QVERIFY(sheetOf(studio));
-        press(sheetOf(studio)->findChild<QCheckBox *>()); // also remove the references
         apply(sheetOf(studio));
         QTRY_VERIFY2(textOf(studio, single).contains("    users: []\n"_L1),
                      qPrintable(textOf(studio, single)));

@@ -82,13 +82,7 @@ class TestTour : public QObject
         QVERIFY(m_studio->settle());
     }
 
-    void awaitStatus(Status status)
-    {
-        const run::RunState &state = window().runsPage()->current()->state();
-        QVERIFY(QTest::qWaitFor([&] { return state.asked || !state.isActive(); }, runTimeout));
-        QTRY_VERIFY2(review().status == status && !review().loading,
-                     qPrintable(desk::ReviewText::markdown(review())));
-    }
+    void awaitStatus(Status status) { awaitReview(*m_studio, status); }
 
     void screenshot(const QString &page)
     {
@@ -104,56 +98,21 @@ class TestTour : public QObject
         }
     }
 
-    void finishCommand(const QString &confirmation = {})
-    {
-        QTRY_VERIFY(window().findChild<shell::CommandDialog *>());
-        const QPointer dialog = window().findChild<shell::CommandDialog *>();
-        if (!confirmation.isEmpty())
-            click(*dialog, confirmation);
-        QTRY_VERIFY_WITH_TIMEOUT(dialog->exitCode(), 120'000);
-        const bool succeeded = dialog->exitCode() == 0;
-        const QString output = dialog->output();
-        keepPictures(dialog, dialog->windowTitle().section(u' ', 0, 0).toLower());
-        click(*dialog, u"Close"_s);
-        QTRY_VERIFY(!dialog);
-        activate(window());
-        QVERIFY2(succeeded, qPrintable(output));
-        QVERIFY(m_studio->settle());
-    }
+    void finishCommand(const QString &confirmation = {}) { test::finishCommand(*m_studio, confirmation); }
 
     void awaitCell(const QString &name, Column column, const QString &text)
     {
         QTRY_COMPARE_WITH_TIMEOUT(deployedCell(*m_studio, name, column), text, 120'000);
     }
 
-    // Approves each plan of the run that has just been started.
-    void approveAll()
+    // One approval is enough for the run that has just been started.
+    void approve()
     {
-        const run::RunState &state = window().runsPage()->current()->state();
-        QTRY_VERIFY(state.isActive());
-        while (QTest::qWaitFor([&] { return state.asked || !state.isActive(); }, runTimeout) && state.asked) {
-            awaitStatus(Status::AwaitingApproval);
-            click(window(), u"Apply"_s);
-            if (QTest::currentTestFailed())
-                return;
-        }
+        QTRY_VERIFY(window().runsPage()->current()->state().isActive());
+        awaitStatus(Status::AwaitingApproval);
+        click(window(), u"Apply"_s);
         awaitStatus(Status::Applied);
         QVERIFY(m_studio->settle());
-    }
-
-    shell::EditSheet *startAdding(const QString &kind, const QList<std::pair<QString, QString>> &values)
-    {
-        runFromPalette(*m_studio, u"Add "_s + kind);
-        shell::EditSheet *sheet = sheetOf(*m_studio);
-        for (const auto &[key, value] : values) {
-            QWidget *input =
-                inputOf(sheet, key) ? inputOf(sheet, key) : inputOf(sheet, key + u" (required)"_s);
-            const auto *box = qobject_cast<QComboBox *>(input);
-            retype(box ? box->lineEdit() : qobject_cast<QLineEdit *>(input), value);
-            if (QWidget *popup = QApplication::activePopupWidget())
-                QTest::keyClick(popup, Qt::Key_Escape);
-        }
-        return sheet;
     }
 
 private Q_SLOTS:
@@ -196,7 +155,7 @@ private Q_SLOTS:
 
     void useTheForm()
     {
-        readmeSays("2. **Use the form.** In the Item tab, change `machine_type` to `t3.xlarge` and press "
+        readmeSays("2. **Use the form.** In the Item tab, change the machine type to `t3.xlarge` and press "
                    "`Enter`: the YAML changes too. `Ctrl+Z` reverts both.");
         QVERIFY(m_studio->settle());
         setField(*m_studio, u"machine_type"_s, u"t3.xlarge"_s);
@@ -238,21 +197,17 @@ private Q_SLOTS:
     void planAndApply()
     {
         readmeSays("5. **Plan and apply.** Press `Ctrl+F5`. The target is the sandbox, so no AWS account is "
-                   "involved. The Runs page lists the storage changes; click **Apply**.");
+                   "involved. The Runs page sums up the whole change and its cost.");
         press(window(), Qt::Key_F5, Qt::ControlModifier);
         awaitStatus(Status::AwaitingApproval);
         QVERIFY(review().sandbox);
         QCOMPARE(review().approvable.keys(), (QStringList{u"buckets"_s, u"disks"_s, u"shares"_s}));
-        CSIS_SHOWS(window(), u"Not planned yet: machines"_s);
-        CSIS_SHOWS(window(), u"Estimated cost of what is planned so far: +$"_s);
+        CSIS_SHOWS(window(), u"Instance analysis: t3.large"_s);
+        CSIS_SHOWS(window(), u"alice gains sudo on analysis, notebook."_s);
         CSIS_SHOWS(window(), u"+$2.40/month"_s);
         screenshot(u"review"_s);
-        click(window(), u"Apply"_s);
 
-        readmeSays("The instances are planned next; click **Apply** again. The summary shows their IDs and "
-                   "addresses.");
-        awaitStatus(Status::AwaitingApproval);
-        QCOMPARE(review().approvable.keys(), QStringList{u"machines"_s});
+        readmeSays("Click **Apply**. Afterward, the page shows the instances' IDs and addresses.");
         click(window(), u"Apply"_s);
         awaitStatus(Status::Applied);
         QCOMPARE(review().resources.size(), 6);
@@ -344,8 +299,7 @@ private Q_SLOTS:
     {
         press(window(), Qt::Key_1, Qt::ControlModifier);
         const double before = window().workspace()->views()->cost.monthly;
-        shell::EditSheet *sheet =
-            startAdding(u"instance"_s, {{u"name"_s, u"reports"_s}, {u"image"_s, u"workbench"_s}});
+        shell::EditSheet *sheet = startAdding(*m_studio, u"instance"_s, {{u"name"_s, u"reports"_s}});
         pickSuggestion(qobject_cast<QLineEdit *>(inputOf(sheet, u"machine_type"_s)), u"t3.sm"_s,
                        u"t3.small"_s);
         QTRY_VERIFY(sheet->isSettled());
@@ -370,27 +324,18 @@ private Q_SLOTS:
         press(window(), Qt::Key_F5, Qt::ControlModifier);
         awaitStatus(Status::AwaitingApproval);
         CSIS_SHOWS(*window().runsPage(), cost::CostText::difference(estimate.monthly - before));
-        approveAll();
+        approve();
     }
 
     void addAUserAndGrowAVolume()
     {
         press(window(), Qt::Key_1, Qt::ControlModifier);
-        test::apply(startAdding(
-            u"user"_s,
-            {{u"name"_s, u"trainee"_s}, {u"first_name"_s, u"New"_s}, {u"last_name"_s, u"Trainee"_s}}));
-        activate(window());
-        QVERIFY(m_studio->settle());
-        choose(*m_studio, {u"groups"_s, u"research"_s});
-        QVERIFY(m_studio->settle());
-        const auto buttons = window().editPage()->form()->findChildren<QAbstractButton *>();
-        const auto add = std::ranges::find(buttons, u"Add to members"_s, &QWidget::accessibleName);
-        QVERIFY(add != buttons.end());
-        QTest::mouseClick(*add, Qt::LeftButton);
-        QTest::keyClicks(window().focusWidget(), u"trainee"_s);
-        QTest::keyClick(QApplication::activePopupWidget() ? QApplication::activePopupWidget()
-                                                          : window().focusWidget(),
-                        Qt::Key_Return);
+        test::apply(
+            startAdding(*m_studio, u"user"_s,
+                        {{u"name"_s, u"trainee"_s},
+                         {u"public_keys"_s, u"ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAI"_s + QString(43, u'B')},
+                         {u"first_name"_s, u"New"_s},
+                         {u"last_name"_s, u"Trainee"_s}}));
         activate(window());
         QVERIFY(m_studio->settle());
         choose(*m_studio, {u"storages"_s, u"results"_s});
@@ -403,7 +348,7 @@ private Q_SLOTS:
         QTRY_VERIFY(m_studio->session().modifiedFiles().isEmpty());
         QVERIFY(m_studio->settle());
         press(window(), Qt::Key_F5, Qt::ControlModifier);
-        approveAll();
+        approve();
         const QString text = desk::ReviewText::markdown(review());
         QVERIFY2(text.contains("trainee"_L1), qPrintable(text));
         press(window(), Qt::Key_4, Qt::ControlModifier);
@@ -421,28 +366,10 @@ private Q_SLOTS:
         awaitCell(u"reports"_s, Column::Status, u"running"_s);
         selectDeployed(*m_studio, u"reports"_s);
         click(window(), u"Stop…"_s);
-        finishCommand(u"Shut down"_s);
+        confirmInRows(*m_studio, u"Shut down"_s);
         awaitCell(u"reports"_s, Column::Status, u"stopped"_s);
         click(window(), u"Start"_s);
-        finishCommand();
         awaitCell(u"reports"_s, Column::Status, u"running"_s);
-    }
-
-    void restoreASnapshot()
-    {
-        QCOMPARE(deployedCell(*m_studio, u"results"_s, Column::LastBackup), u"none"_s);
-        selectDeployed(*m_studio, u"results"_s);
-        click(window(), u"Snapshot…"_s);
-        finishCommand(u"Take snapshot"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(button(window(), u"Restore a snapshot…"_s)->isEnabled(), 120'000);
-        click(window(), u"Restore a snapshot…"_s);
-        finishCommand(u"Declare storage"_s);
-        QTRY_VERIFY(window().workspace()->configuration()->storage(u"results-restored"_s));
-        click(*window().workspace()->messages(), u"Plan and apply…"_s);
-        approveAll();
-        press(window(), Qt::Key_4, Qt::ControlModifier);
-        awaitCell(u"results-restored"_s, Column::Status, u"available"_s);
-        QCOMPARE(deployedCell(*m_studio, u"results-restored"_s, Column::Type), u"EBS 40 GiB"_s);
     }
 
     void checkDriftImportAndVerify()

@@ -479,7 +479,7 @@ private Q_SLOTS:
         test::keepPictures(&window, u"rows"_s);
         QLineEdit *point = nullptr;
         QTRY_VERIFY(std::ranges::any_of(window.editPage()->form()->findChildren<QLineEdit *>(), [&](QLineEdit *line) {
-            point = line->accessibleName() == u"mount_point"_s && line->isVisible() ? line : nullptr;
+            point = line->objectName() == u"mount_point"_s && line->isVisible() ? line : nullptr;
             return point != nullptr;
         }));
         QCOMPARE(point->text(), u"/mnt/homes"_s);

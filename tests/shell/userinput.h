@@ -2,10 +2,13 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/desk/reviewtext.h"
 #include "tests/shell/sheets.h"
 #include "widgets/editor/editorview.h"
 #include "widgets/look/textblock.h"
 #include "widgets/map/mapview.h"
+#include "widgets/operations/commanddialog.h"
+#include "widgets/run/approvalbar.h"
 
 #include <QAbstractButton>
 #include <QApplication>
@@ -98,7 +101,7 @@ inline QStringList clippedTexts(const QWidget &parent)
 inline QLineEdit *field(Studio &studio, const QString &key)
 {
     for (QLineEdit *line : studio.window().editPage()->form()->findChildren<QLineEdit *>()) {
-        if (line->isVisible() && line->accessibleName() == key)
+        if (line->isVisible() && (line->objectName() == key || line->accessibleName() == key))
             return line;
     }
     return nullptr;
@@ -110,6 +113,21 @@ inline void setField(Studio &studio, const QString &key, const QString &value)
     QTest::mouseClick(field(studio, key), Qt::LeftButton);
     press(studio.window(), Qt::Key_A, Qt::ControlModifier);
     QTest::keyClicks(studio.window().focusWidget(), value);
+}
+
+/// The visible control for a YAML key, a row of a sheet or an option of a command.
+template<class Control> Control *control(const QWidget &parent, const QString &key)
+{
+    const QList<Control *> found = parent.findChildren<Control *>(key);
+    const auto visible = std::ranges::find_if(found, &QWidget::isVisible);
+    return visible == found.end() ? nullptr : *visible;
+}
+
+inline void tick(const QWidget &parent, const QString &key)
+{
+    QTRY_VERIFY2(control<QCheckBox>(parent, key), qPrintable(key));
+    auto *box = control<QCheckBox>(parent, key);
+    QTest::mouseClick(box, Qt::LeftButton, {}, QPoint(8, box->height() / 2));
 }
 
 /// Types into a field that has suggestions, and clicks the one for `value`.
@@ -177,6 +195,67 @@ inline void runFromPalette(Studio &studio, const QString &text)
     press(studio.window(), Qt::Key_P, Qt::ControlModifier | Qt::ShiftModifier);
     QTest::keyClicks(studio.window().palette()->input(), text);
     QTest::keyClick(studio.window().palette()->input(), Qt::Key_Return);
+}
+
+/// Opens the sheet that adds an item, and fills in its rows. A check box is clicked, and a list is searched.
+inline shell::EditSheet *startAdding(Studio &studio, const QString &kind,
+                                     const QList<std::pair<QString, QString>> &values)
+{
+    runFromPalette(studio, u"Add "_s + kind);
+    shell::EditSheet *sheet = sheetOf(studio);
+    for (const auto &[key, value] : values) {
+        auto *box = control<QComboBox>(*sheet, key);
+        if (QLineEdit *line = box ? box->lineEdit() : control<QLineEdit>(*sheet, key))
+            retype(line, value);
+        else if (box)
+            QTest::keyClicks(box, value);
+        else
+            tick(*sheet, key);
+        if (QWidget *popup = QApplication::activePopupWidget())
+            QTest::keyClick(popup, Qt::Key_Escape);
+        (void)QTest::qWaitFor([sheet] { return sheet->isSettled(); });
+    }
+    return sheet;
+}
+
+/// Confirms the command dialog that is opening, waits for the command to succeed, and closes the dialog.
+inline void finishCommand(Studio &studio, const QString &confirmation = {})
+{
+    QTRY_VERIFY(studio.window().findChild<shell::CommandDialog *>());
+    const QPointer dialog = studio.window().findChild<shell::CommandDialog *>();
+    if (!confirmation.isEmpty())
+        click(*dialog, confirmation);
+    QTRY_VERIFY_WITH_TIMEOUT(dialog->exitCode(), 120'000);
+    const bool succeeded = dialog->exitCode() == 0;
+    const QString output = dialog->output();
+    keepPictures(dialog, dialog->windowTitle().section(u' ', 0, 0).toLower());
+    click(*dialog, u"Close"_s);
+    QTRY_VERIFY(!dialog);
+    activate(studio.window());
+    QVERIFY2(succeeded, qPrintable(output));
+    QVERIFY(studio.settle());
+}
+
+/// Confirms a command that shows its progress in the rows of the State page.
+inline void confirmInRows(Studio &studio, const QString &confirmation)
+{
+    QTRY_VERIFY(studio.window().findChild<shell::CommandDialog *>());
+    click(*studio.window().findChild<shell::CommandDialog *>(), confirmation);
+    QTRY_VERIFY(!studio.window().findChild<shell::CommandDialog *>());
+    activate(studio.window());
+}
+
+/// Waits until the run has ended or needs the user, and then expects the status.
+inline void awaitReview(Studio &studio, desk::Review::Status status)
+{
+    const run::RunState &state = studio.window().runsPage()->current()->state();
+    const auto review = [&] { return studio.window().runsPage()->review()->review(); };
+    const auto *bar = studio.window().runsPage()->findChild<run::ApprovalBar *>();
+    QVERIFY(QTest::qWaitFor(
+        [&] { return (state.asked && bar->isVisible() && !review().loading) || !state.isActive(); },
+        900'000));
+    QTRY_VERIFY2(review().status == status && !review().loading,
+                 qPrintable(desk::ReviewText::markdown(review())));
 }
 
 inline void dragOnMap(Studio &studio, const QString &from, const QString &to)

@@ -5,6 +5,7 @@
 #include "core/base/result.h"
 #include "widgets/editor/editorview.h"
 #include "widgets/editpage/contexthelp.h"
+#include "widgets/editpage/deletedfiles.h"
 #include "widgets/editpage/editoractions.h"
 #include "widgets/editpage/formbinding.h"
 #include "widgets/editpage/quickfixes.h"
@@ -264,6 +265,13 @@ void EditPage::connectOutline(ResourceOperations *resources)
 void EditPage::connectRefresh(ResourceOperations *resources)
 {
     auto *binding = new FormBinding(m_workspace, m_form);
+    connect(binding, &FormBinding::renameAsked, m_items, &ItemOperations::startRename);
+    connect(m_workspace, &Workspace::fieldNeeded, this, [this, binding](const QString &key) {
+        findChild<QDockWidget *>(u"item"_s)->raise();
+        binding->refreshForm();
+        m_form->focusField(key);
+    });
+    new DeletedFiles(m_workspace);
     auto *editorFixes = new QuickFixes(m_workspace, resources);
     auto *listFixes = new QuickFixes(m_workspace, resources);
     m_workspace->tabs()->setFixSource(editorFixes->source());

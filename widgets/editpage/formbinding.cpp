@@ -3,6 +3,7 @@
 #include "widgets/editpage/formbinding.h"
 
 #include "core/base/result.h"
+#include "core/config/singlefileloader.h"
 #include "core/cost/costtext.h"
 #include "core/model/registry.h"
 #include "core/model/singlefile.h"
@@ -24,17 +25,6 @@
 using namespace Qt::StringLiterals;
 
 namespace csis::shell {
-namespace {
-
-yaml::Node impliedKeysOf(const model::Item &item)
-{
-    QList<yaml::Entry> entries = item.node.entries();
-    entries.removeIf(
-        [&](const yaml::Entry &entry) { return item.placeOf(entry).file != model::impliedFile; });
-    return yaml::withEntries(item.node, entries);
-}
-
-} // namespace
 
 FormBinding::FormBinding(Workspace *workspace, forms::ItemForm *form)
     : QObject(form), m_workspace(workspace), m_form(form)
@@ -80,44 +70,23 @@ void FormBinding::refreshForm()
     forms::FormContent content;
     if (shown && m_workspace->verdict() && m_workspace->verdict()->loaded.configuration) {
         const rules::VerdictPtr verdict = m_workspace->verdict();
-        if (const model::Item *item =
-                verdict->loaded.configuration->itemAt(file, shown->editor()->caretLine())) {
-            const yaml::Document document = verdict->loaded.documents.value(file);
-            const Position at = item->node.range().begin;
-            yaml::Path path = yaml::pathAt(document.root, at.line, at.column);
-            while (path.size() > 1 && path.last().index < 0)
-                path.removeLast();
-            content.owner = verdict;
-            content.kind = model::listKind(item->kind, item->node.find(u"type").text());
-            content.title = item->displayName;
-            content.file = file;
-            // The configuration holds decrypted values, but the form shows what is in the file.
-            const bool hasImplied = verdict->loaded.documents.contains(model::impliedFile);
-            content.item = verdict->loaded.configuration->opened || hasImplied
-                               ? yaml::at(document.root, path)
-                               : yaml::writtenForm(item->node);
-            if (hasImplied && file == model::singleFile)
-                content.implied = impliedKeysOf(*item);
-            content.path = path;
-            content.readOnly = !shown->editorDocument()->readOnlyReason().isEmpty();
-            for (const Diagnostic &finding : verdict->diagnostics) {
-                if (finding.where.file == file)
-                    content.diagnostics.append(finding);
-            }
-            m_formDrawn = m_formNow = verdict->tree.files.value(file);
-            content.names = [verdict](const QString &kind) {
-                return verdict->loaded.configuration->names(kind);
-            };
-            const ViewsPtr views = m_workspace->views();
-            content.suggestions = [verdict, views, item](const schema::Field &field) {
-                return views->machineTypes.suggestions(field, item);
-            };
-            if (const cost::ItemCost *found = views->cost.find(item->ref())) {
-                using cost::CostText;
-                content.cost = tr("Estimated cost: %1").arg(CostText::amount(*found));
-                content.costDetails =
-                    (CostText::details(*found) << CostText::source(views->cost)).join(u'\n');
-            }
+        const model::Item *item = verdict->loaded.configuration->itemAt(file, shown->editor()->caretLine());
+        if (item)
+            content = forms::itemContent(verdict, *item);
+        else if (file == model::singleFile && config::isSingleFile(*verdict->loaded.configuration))
+            content = forms::projectContent(verdict);
+        m_item = item ? item->ref() : model::ItemRef();
+        m_formDrawn = m_formNow = verdict->tree.files.value(file);
+        content.readOnly = !shown->editorDocument()->readOnlyReason().isEmpty();
+        content.chooseKey = m_workspace->chooseKey;
+        const ViewsPtr views = m_workspace->views();
+        content.suggestions = [verdict, views, item](const schema::Field &field) {
+            return views->machineTypes.suggestions(field, item);
+        };
+        if (const cost::ItemCost *found = views->cost.find(m_item)) {
+            using cost::CostText;
+            content.cost = tr("Estimated cost: %1").arg(CostText::amount(*found));
+            content.costDetails = (CostText::details(*found) << CostText::source(views->cost)).join(u'\n');
         }
     }
     m_form->setContent(content);
@@ -129,6 +98,14 @@ void FormBinding::applyIntent(const forms::Intent &intent)
     if (auto *typed = qobject_cast<QLineEdit *>(m_form->focusWidget());
         typed && typed->text().trimmed() == intent.value.trimmed())
         typed->setModified(false);
+    // A name is more than a value: references, the uid and the deployed resource have to follow it.
+    if (intent.key == "name"_L1 && intent.path == m_form->content().path) {
+        QMetaObject::invokeMethod(
+            this, [this, item = m_item, name = intent.value] { Q_EMIT renameAsked(item, name); },
+            Qt::QueuedConnection);
+        m_form->setContent(forms::FormContent(m_form->content()));
+        return;
+    }
     const QString file = m_form->content().file;
     m_workspace->tabs()->flush();
     const yaml::Source source{file, m_workspace->tabs()->document(file)->bytes()};
@@ -161,9 +138,9 @@ void FormBinding::applyIntent(const forms::Intent &intent)
 std::optional<yaml::Path> FormBinding::formItemIn(const yaml::Source &source, const yaml::Node &root) const
 {
     const forms::FormContent &content = m_form->content();
-    if (source.bytes == m_formNow)
+    if (source.bytes == m_formNow || content.path.isEmpty())
         return content.path;
-    if (m_formNow != m_formDrawn || content.path.isEmpty() || content.path.last().index < 0)
+    if (m_formNow != m_formDrawn || content.path.last().index < 0)
         return {};
     const auto textOf = [](const QByteArray &bytes, const yaml::Node &node) {
         const SourceRange range = node.range();

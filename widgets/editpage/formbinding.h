@@ -21,6 +21,9 @@ public:
     FormBinding(Workspace *workspace, forms::ItemForm *form);
     void refreshForm();
 
+Q_SIGNALS:
+    void renameAsked(const csis::model::ItemRef &item, const QString &name);
+
 protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
 
@@ -31,6 +34,7 @@ private:
 
     Workspace *m_workspace;
     forms::ItemForm *m_form;
+    model::ItemRef m_item;
     QByteArray m_formDrawn; ///< the file that the form was filled from
     QByteArray m_formNow;   ///< the same file after the form's own edits
 };

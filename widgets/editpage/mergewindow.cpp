@@ -46,13 +46,13 @@ QString whoWord(BlockKind kind)
 
 } // namespace
 
-MergeWindow::MergeWindow(const QString &file, const QByteArray &base, const QString &mine, const QByteArray &disk, QWidget *parent)
-    : QDialog(parent), m_blocks(threeWay(linesOfText(base), mine.split(u'\n'), linesOfText(disk))), m_file(file), m_head(new QLabel),
+MergeWindow::MergeWindow(const QString &file, const QByteArray &base, const QString &mine, const QByteArray &disk, QWidget *parent, Other other)
+    : QDialog(parent), m_blocks(threeWay(linesOfText(base), mine.split(u'\n'), linesOfText(disk))), m_file(file), m_isColleague(other == Other::Colleague), m_head(new QLabel),
       m_places(new QTreeWidget), m_use(new QPushButton(tr("Use this text")))
 {
     setAttribute(Qt::WA_DeleteOnClose);
     setObjectName(u"compare-window"_s);
-    setWindowTitle(tr("%1: your version and the file on disk").arg(file));
+    setWindowTitle((m_isColleague ? tr("%1: your version and your colleague's") : tr("%1: your version and the file on disk")).arg(file));
     resize(1080, 640);
     m_head->setWordWrap(true);
     m_head->setTextFormat(Qt::PlainText);
@@ -68,7 +68,7 @@ MergeWindow::MergeWindow(const QString &file, const QByteArray &base, const QStr
     m_places->header()->setSectionResizeMode(2, QHeaderView::ResizeToContents);
     m_places->installEventFilter(this);
 
-    const QStringList titles{tr("Yours, not saved"), tr("Common base"), tr("On disk now")};
+    const QStringList titles{m_isColleague ? tr("Yours") : tr("Yours, not saved"), tr("Common base"), m_isColleague ? tr("Your colleague's") : tr("On disk now")};
     auto *split = new QSplitter;
     split->setChildrenCollapsible(false);
     for (int side = 0; side < 3; ++side) {
@@ -87,15 +87,15 @@ MergeWindow::MergeWindow(const QString &file, const QByteArray &base, const QStr
         m_views[size_t(side)] = view;
     }
     for (preview::CodeView *view : m_views) { // one scrolls, all do
-        for (preview::CodeView *other : m_views) {
-            if (other == view)
+        for (preview::CodeView *peer : m_views) {
+            if (peer == view)
                 continue;
-            connect(view->verticalScrollBar(), &QScrollBar::valueChanged, other->verticalScrollBar(), &QScrollBar::setValue);
-            connect(view->horizontalScrollBar(), &QScrollBar::valueChanged, other->horizontalScrollBar(), &QScrollBar::setValue);
+            connect(view->verticalScrollBar(), &QScrollBar::valueChanged, peer->verticalScrollBar(), &QScrollBar::setValue);
+            connect(view->horizontalScrollBar(), &QScrollBar::valueChanged, peer->horizontalScrollBar(), &QScrollBar::setValue);
         }
     }
     auto *allMine = new QPushButton(tr("All &mine"));
-    auto *allDisk = new QPushButton(tr("All from &disk"));
+    auto *allDisk = new QPushButton(m_isColleague ? tr("All &theirs") : tr("All from &disk"));
     auto *close = new QPushButton(tr("Close"));
     m_use->setObjectName(u"use"_s);
     m_use->setDefault(true);
@@ -162,11 +162,11 @@ void MergeWindow::fill()
     }
     for (qsizetype place = 0; place < m_differing.size(); ++place) {
         const ThreeWayBlock &block = m_blocks.at(m_differing.at(place));
-        auto *item = new QTreeWidgetItem(m_places, {tr("Line %1").arg(block.mineLine + 1), whoWord(block.kind), {}});
+        auto *item = new QTreeWidgetItem(m_places, {tr("Line %1").arg(block.mineLine + 1), m_isColleague && block.kind == BlockKind::Theirs ? tr("changed by your colleague") : whoWord(block.kind), {}});
         auto *box = new QComboBox;
         box->addItem(tr("choose…"), int(Take::Undecided));
         box->addItem(tr("mine"), int(Take::Mine));
-        box->addItem(tr("from disk"), int(Take::Disk));
+        box->addItem(m_isColleague ? tr("theirs") : tr("from disk"), int(Take::Disk));
         box->addItem(tr("both, mine first"), int(Take::Both));
         box->addItem(tr("original"), int(Take::Base));
         box->setAccessibleName(tr("Version to use at line %1").arg(block.mineLine + 1));
@@ -205,6 +205,7 @@ void MergeWindow::refresh()
     m_use->setEnabled(open == 0);
     const QString all = tr("%n place(s) differ.", nullptr, int(m_takes.size()));
     m_head->setText(m_takes.isEmpty() ? tr("Both texts are the same.")
+                    : open == 0 && m_isColleague ? all
                     : open == 0       ? all + u' ' + tr("The merge is one undo step and is not saved automatically.")
                                       : all + u' ' + tr("%n of them changed on both sides: choose a version.", nullptr, open));
 }

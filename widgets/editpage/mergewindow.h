@@ -26,7 +26,10 @@ class MergeWindow : public QDialog
 public:
     enum class Take { Undecided, Mine, Disk, Both, Base };
 
-    MergeWindow(const QString &file, const QByteArray &base, const QString &mine, const QByteArray &disk, QWidget *parent);
+    /// Where the version that is not mine comes from.
+    enum class Other { Disk, Colleague };
+
+    MergeWindow(const QString &file, const QByteArray &base, const QString &mine, const QByteArray &disk, QWidget *parent, Other other = Other::Disk);
 
     QString file() const { return m_file; }
     /// The list of places that differ, and what is taken for each.
@@ -54,6 +57,7 @@ private:
     QList<int> m_rows;            ///< first row of each place in the views
     QList<Take> m_takes;
     QString m_file;
+    bool m_isColleague;
     QLabel *m_head;
     QTreeWidget *m_places;
     std::array<preview::CodeView *, 3> m_views; ///< mine, base, disk

@@ -13,6 +13,26 @@ using namespace Qt::StringLiterals;
 
 namespace csis::shell {
 
+namespace {
+
+/// The action that runs the command which a problem's message names. Empty if there is none.
+QString actionFor(const Diagnostic &problem, const config::Configuration *project)
+{
+    static const QHash<QString, QString> actions{{u"modules.outdated"_s, u"command.upgrade-modules"_s},
+                                                 {u"account.not-ready"_s, u"tools.bootstrap"_s},
+                                                 {u"account.role-parameters"_s, u"tools.bootstrap"_s},
+                                                 {u"account.unavailable"_s, u"command.sign-in"_s},
+                                                 {u"state.report"_s, u"state.drift"_s}};
+    if (project && project->defaultsVersion == 1 &&
+        (problem.id == "user.admin"_L1 || problem.id == "instance.gpu-driver"_L1))
+        return u"command.upgrade-defaults"_s;
+    if (project && (problem.id == "image.no-source"_L1 || problem.id == "image.bake"_L1))
+        return project->settings.config.bakeImages ? u"run.bake"_s : u"command.image-register"_s;
+    return actions.value(problem.id);
+}
+
+} // namespace
+
 QuickFixes::QuickFixes(Workspace *workspace, ResourceOperations *operations)
     : QObject(workspace), m_workspace(workspace), m_operations(operations)
 {
@@ -83,6 +103,10 @@ QList<Fix> QuickFixes::operationsFor(const Diagnostic &problem)
         const QString root = problem.arguments.value(u"root"_s);
         title = tr("Migrate the state of %1…").arg(root);
         m_offered.insert(title, [this, root] { Q_EMIT m_workspace->migrationAsked(root); });
+    } else if (const QString id = actionFor(problem, project.get()); !id.isEmpty()) {
+        QAction *action = m_workspace->action(id);
+        title = action->text().remove(u'&');
+        m_offered.insert(title, [action] { action->trigger(); });
     } else {
         return {};
     }

@@ -64,7 +64,7 @@ editor::Proposals TreeAssist::complete(const QString &path, const QString &text,
         if (const forms::Suggestions types = m_machineTypes.suggestions(*context.field, item)) {
             editor::Proposals proposals{context.from, {}};
             for (const forms::Suggestion &type : *types)
-                proposals.items.append({editor::Proposal::Kind::Value, type.value, {}, type.detail, {}});
+                proposals.items.append({editor::Proposal::Kind::Value, type.value, {}, type.detail.isEmpty() ? type.price : type.detail + QLatin1StringView(", ") + type.price, {}});
             return proposals;
         }
     }

@@ -4,6 +4,7 @@
 
 #include "core/aws/storageviews.h"
 #include "core/base/names.h"
+#include "core/lifecycle/moves.h"
 #include "widgets/look/icons.h"
 
 #include <QListWidget>
@@ -114,8 +115,8 @@ void addSettingChanges(Sentences &sentences, const config::Configuration &tree, 
                         EffectView::tr("Storage %1 would have to be replaced (%2: %3 → %4). The gate blocks that.").arg(storage.displayName, key, applied, declared),
                         tree.locate(builder->ref(), u"variables."_s + key)};
             }
-            const QString text = declared.toInt() > applied.toInt() ? EffectView::tr("Storage %1 will be resized from %2 GB to %3 GB.")
-                                                                    : EffectView::tr("Storage %1 would shrink from %2 GB to %3 GB, which EBS does not support.");
+            const QString text = declared.toInt() > applied.toInt() ? EffectView::tr("Storage %1 will be resized from %2 GiB to %3 GiB.")
+                                                                    : EffectView::tr("Storage %1 would shrink from %2 GiB to %3 GiB, which EBS does not support.");
             return {look::Role::Change, u"chip-change"_s, text.arg(storage.displayName, applied, declared),
                     tree.locate(storage.size ? storage.ref() : builder->ref(), key)};
         });
@@ -164,7 +165,14 @@ void addStorages(Sentences &sentences, const rules::Verdict &verdict, const conf
 
 void addInstances(Sentences &sentences, const rules::Verdict &verdict, const config::Configuration &tree)
 {
-    const auto &recorded = verdict.meta.launchParams;
+    auto recorded = verdict.meta.launchParams;
+    // A mount of a renamed storage is still the same mount.
+    for (const lifecycle::Move &move : lifecycle::declaredMoves(tree, verdict.meta)) {
+        for (meta::LaunchParameters &launch : recorded) {
+            for (meta::LaunchMount &mount : launch.mounts)
+                mount.storage = move.kind == "storages"_L1 && mount.storage == move.from ? move.to : mount.storage;
+        }
+    }
     QSet<QString> renamed;
     for (const model::Instance &instance : tree.instances) {
         const auto record = recorded.constFind(instance.name);

@@ -244,7 +244,6 @@ void EntriesPanel::show(const FormContent &content)
         if (!entry.open || !entry.panel || !kind || !node.isMapping())
             continue;
         FormContent inner = content;
-        inner.implied = {};
         inner.kind = kind;
         inner.item = node;
         inner.title = title;

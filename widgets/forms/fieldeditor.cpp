@@ -3,6 +3,7 @@
 #include "widgets/forms/fieldeditor.h"
 
 #include "core/secrets/markers.h"
+#include "widgets/forms/controls.h"
 #include "widgets/forms/itemform.h"
 #include "widgets/forms/listeditors.h"
 #include "widgets/forms/scalareditors.h"
@@ -65,7 +66,7 @@ Intent FieldEditor::make(Intent::Action action, const QString &value, const QStr
     intent.path = m_context.path;
     intent.key = m_field.name;
     intent.value = value;
-    intent.plain = m_field.type == schema::FieldType::Integer || m_field.type == schema::FieldType::Boolean;
+    intent.plain = isWrittenPlain(m_field, value);
     intent.undoText = undoText;
     return intent;
 }
@@ -119,6 +120,8 @@ QToolButton *toolButton(const QString &icon, const QString &name, QWidget *paren
 FieldEditor *makeEditor(const schema::Field &field, QWidget *parent)
 {
     using schema::FieldType;
+    if (FieldEditor *special = makeControl(field, parent))
+        return special;
     switch (field.type) {
     case FieldType::Text:
     case FieldType::Integer: return new LineEditor(field, parent);

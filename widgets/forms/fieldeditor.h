@@ -16,6 +16,9 @@ class QVBoxLayout;
 
 namespace csis::forms {
 
+/// Lets the user choose a file with a public key, and calls `then` with the key unless that fails.
+using KeyChooser = std::function<void(QObject *owner, const std::function<void(const QString &key)> &then)>;
+
 /// What an editor needs to know beside the value.
 struct EditorContext {
     yaml::Path path; ///< of the mapping that holds the field
@@ -23,6 +26,8 @@ struct EditorContext {
     bool readOnly = false;
     std::function<QStringList(const QString &kind)> names;
     Suggestions suggestions = {};
+    QString effective = {}; ///< the value in effect, which is shown while the key is not written
+    KeyChooser chooseKey = {};
 };
 
 /// One small widget per type of field. It shows a value and asks for changes; it changes nothing itself.
@@ -35,6 +40,8 @@ public:
 
     /// Shows the value as it stands in the text; Missing means the default holds.
     virtual void show(const yaml::Node &value, const EditorContext &context) = 0;
+    const schema::Field &field() const { return m_field; }
+    const yaml::Path &path() const { return m_context.path; }
     /// Where the label's shortcut leads.
     virtual QWidget *focusTarget() { return this; }
 

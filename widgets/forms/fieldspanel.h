@@ -4,18 +4,14 @@
 
 #include "widgets/forms/itemform.h"
 
-#include <QHash>
 #include <QWidget>
 
-class QGridLayout;
-class QLabel;
 class QToolButton;
 class QVBoxLayout;
 
 namespace csis::forms {
 
-class EntriesPanel;
-class FieldEditor;
+class FieldRow;
 
 /// The rows of one mapping; an Object field holds a panel of its own.
 class FieldsPanel : public QWidget
@@ -39,26 +35,13 @@ Q_SIGNALS:
     void referenceFollowed(const QString &kind, const QString &name);
 
 private:
-    struct Row {
-        const schema::Field *field = nullptr;
-        QLabel *label = nullptr;
-        FieldEditor *editor = nullptr;
-        FieldsPanel *panel = nullptr; ///< of an Object
-        EntriesPanel *entries = nullptr; ///< of a list of them
-        QToolButton *reset = nullptr;
-        QLabel *note = nullptr;
-        QWidget *cell = nullptr;
-        bool more = false;
-    };
     void build();
-    void addRow(const schema::Field &field, QGridLayout *grid, bool more);
-    void update(Row &row);
+    void addRow(const schema::Field &field, QVBoxLayout *column);
     void showUnknown();
-    QString noteOf(const Row &row) const;
 
     int m_depth;
     FormContent m_content;
-    QList<Row> m_rows;
+    QList<FieldRow *> m_rows;
     QVBoxLayout *m_layout = nullptr;
     QWidget *m_body = nullptr;
     QToolButton *m_more = nullptr;

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "widgets/forms/intent.h"
 
+#include "core/config/filedraft.h"
 #include "core/config/itemdeletion.h"
 #include "core/schema/shorthand.h"
 #include "core/schema/shorthandedit.h"
@@ -86,10 +87,25 @@ Result<QList<TextEdit>> setItem(const yaml::Source &source, const yaml::Node &ro
     return yaml::replaceWithCollection(source, root, path, yaml::derivedList(list, {entry}));
 }
 
+Result<QList<TextEdit>> setYaml(const yaml::Source &source, const yaml::Node &root, const Intent &intent)
+{
+    const yaml::Path path = join(intent.path, intent.key);
+    const yaml::Node old = yaml::at(root, path);
+    if (old.isScalar() && !old.isNull())
+        return yaml::replaceWithCollection(source, root, path, yaml::read({{}, intent.value.toUtf8()}).root);
+    if (old.style() == yaml::Style::Flow && old.alias().isEmpty())
+        return QList<TextEdit>{{old.range(), intent.value}};
+    config::FileDraft draft(source.file, source.bytes);
+    const Result<void> removed = old.isMissing() ? Result<void>() : draft.take(yaml::removeKey(source, root, intent.path, intent.key));
+    return removed.and_then([&] { return draft.take(yaml::insertAt(draft.source, draft.root(), path, intent.value)); })
+        .transform([&] { return draft.edit().edits; });
+}
+
 Result<QList<TextEdit>> editsOfMapping(const yaml::Source &source, const yaml::Node &root, const Intent &intent)
 {
     switch (intent.action) {
     case Intent::Action::Set: return set(source, root, intent);
+    case Intent::Action::SetYaml: return setYaml(source, root, intent);
     case Intent::Action::Remove: return yaml::removeKey(source, root, intent.path, intent.key);
     case Intent::Action::RenameKey: return yaml::renameKey(source, root, intent.path, intent.key, intent.value);
     case Intent::Action::Append: return append(source, root, intent, written(intent.value, intent.plain));

@@ -11,6 +11,7 @@ namespace csis::forms {
 struct Intent {
     enum class Action {
         Set,        ///< the scalar of `key` in the mapping at `path`
+        SetYaml,    ///< `value` is a list or a mapping in flow style, and becomes the value of `key`
         Remove,     ///< `key` of the mapping at `path`
         RenameKey,  ///< `key` of the mapping at `path` becomes `value`
         Append,     ///< `value` at the end of the list `key` in the mapping at `path`; the list may be absent

@@ -9,6 +9,7 @@
 #include <QApplication>
 #include <QKeyEvent>
 #include <QLabel>
+#include <QScrollBar>
 #include <QStackedWidget>
 #include <QTextDocument>
 #include <QVBoxLayout>
@@ -48,6 +49,7 @@ ItemForm::ItemForm(QWidget *parent) : QScrollArea(parent), d(std::make_unique<Pr
     layout->setContentsMargins(look::space, look::space, look::space, look::space);
     layout->setSpacing(look::spaceSmall);
     d->title = new QLabel(d->page);
+    d->title->setTextFormat(Qt::PlainText);
     d->title->setFont(Look::heading(d->title->font()));
     d->title->setTextInteractionFlags(Qt::TextSelectableByMouse);
     d->kind = new QLabel(d->page);
@@ -146,6 +148,8 @@ void ItemForm::setContent(const FormContent &content)
     d->findings->setText(findings.join(u"<br/>"_s));
     d->findings->setVisible(!findings.isEmpty());
     d->stack->setCurrentWidget(d->page);
+    if (other)
+        verticalScrollBar()->setValue(0);
 }
 
 const FormContent &ItemForm::content() const

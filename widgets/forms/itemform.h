@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/schema/field.h"
+#include "widgets/forms/formcontent.h"
 #include "widgets/forms/intent.h"
 #include "widgets/forms/suggestionlist.h"
 
@@ -13,26 +14,7 @@
 
 namespace csis::forms {
 
-/// What a form shows: one mapping of one file, as it stands in the text.
-struct FormContent {
-    std::shared_ptr<const void> owner;  ///< keeps what `item` is a part of
-    const schema::Kind *kind = nullptr; ///< null: nothing is selected
-    QString title;                      ///< name of the item
-    QString file;
-    yaml::Node item; ///< the mapping
-    yaml::Path path; ///< of the mapping in its file
-    QList<Diagnostic> diagnostics; ///< of the file
-    bool readOnly = false;
-    /// The names that a reference to a kind may use ("groups", …).
-    std::function<QStringList(const QString &kind)> names;
-    /// What a text field proposes; null for most fields.
-    std::function<Suggestions(const schema::Field &field)> suggestions = {};
-    QString cost = {};        ///< the item's estimate; empty if it has none
-    QString costDetails = {}; ///< plain text
-    yaml::Node implied = {};  ///< a mapping with the values of keys that `item` lacks
-};
-
-/// The form of the selected item: required keys first, then those set, then the others with their defaults. It is a
+/// The form of the selected item: its everyday fields in sections, and the others on request. It is a
 /// view of the text: each change is an intent, and the next content shows what came of it.
 class ItemForm : public QScrollArea
 {

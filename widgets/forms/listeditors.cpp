@@ -82,7 +82,7 @@ void ListEditor::addRow()
             row.edit->setEchoMode(QLineEdit::Password);
         layout->addWidget(row.edit, 1);
         QLineEdit *edit = row.edit;
-        connect(edit, &QLineEdit::editingFinished, this, [this, key, edit] { commit(key, edit->text()); });
+        connect(edit, &QLineEdit::editingFinished, this, [this, key, edit] { commit(key, accept(edit, edit->text())); });
     }
     row.tools = new RowTools(row.widget, layout, m_field.name);
     if (row.box)
@@ -162,8 +162,10 @@ void ListEditor::show(const yaml::Node &value, const EditorContext &context)
         } else {
             const QString text = lineText(item);
             showLock(row.edit, item);
-            if (written && row.edit->text() != text && !(row.edit->hasFocus() && row.edit->isModified()))
+            if (written && row.edit->text() != text && !(row.edit->hasFocus() && row.edit->isModified())) {
                 row.edit->setText(text);
+                row.edit->setCursorPosition(0);
+            }
             row.edit->setReadOnly(!editable);
         }
         if (written)

@@ -24,6 +24,10 @@ public:
     void show(const yaml::Node &value, const EditorContext &context) override;
     QWidget *focusTarget() override;
 
+protected:
+    /// What is written for the text of a row; empty to write nothing.
+    virtual QString accept(QLineEdit *, const QString &text) { return text; }
+
 private:
     struct Row {
         QWidget *widget = nullptr;

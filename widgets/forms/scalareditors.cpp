@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "widgets/forms/scalareditors.h"
 
+#include "core/schema/scalars.h"
 #include "widgets/look/icons.h"
 
 #include <QAbstractItemView>
@@ -11,8 +12,8 @@
 #include <QCompleter>
 #include <QEvent>
 #include <QHBoxLayout>
+#include <QLabel>
 #include <QLineEdit>
-#include <QRegularExpressionValidator>
 #include <QSignalBlocker>
 #include <QToolButton>
 
@@ -30,21 +31,15 @@ QHBoxLayout *rowOf(QWidget *widget)
     return layout;
 }
 
-bool isTrue(const QString &text)
-{
-    return text.compare("true"_L1, Qt::CaseInsensitive) == 0;
-}
-
 } // namespace
 
 LineEditor::LineEditor(const schema::Field &field, QWidget *parent) : FieldEditor(field, parent)
 {
     m_edit = new QLineEdit(this);
-    m_edit->setAccessibleName(field.name);
-    m_edit->setPlaceholderText(field.defaultText);
-    if (field.type == schema::FieldType::Integer && !field.shorthand)
-        m_edit->setValidator(new QRegularExpressionValidator(QRegularExpression(u"-?[0-9]{0,18}"_s), m_edit));
-    rowOf(this)->addWidget(m_edit);
+    QHBoxLayout *row = rowOf(this);
+    row->addWidget(m_edit);
+    if (!field.form.unit.isEmpty())
+        row->addWidget(new QLabel(field.form.unit, this));
     if (field.secret) {
         m_edit->setEchoMode(QLineEdit::Password);
         QAction *reveal = m_edit->addAction(look::icon(u"eye"_s, Role::Muted), QLineEdit::TrailingPosition);
@@ -71,6 +66,7 @@ void LineEditor::show(const yaml::Node &value, const EditorContext &context)
                                                   : tr("This value can only be changed in the editor."));
     m_shown = editable ? text : summaryOf(value);
     showLock(m_edit, value);
+    m_edit->setPlaceholderText(context.effective);
     SuggestionList::attach(m_edit, context.suggestions);
     // What is being typed right now wins over what the text said before.
     if (m_edit->text() != m_shown && !(m_edit->hasFocus() && m_edit->isModified())) {
@@ -101,9 +97,9 @@ void LineEditor::commit()
 SwitchEditor::SwitchEditor(const schema::Field &field, QWidget *parent) : FieldEditor(field, parent)
 {
     m_box = new QCheckBox(this);
-    m_box->setAccessibleName(field.name);
     rowOf(this)->addWidget(m_box);
     connect(m_box, &QCheckBox::clicked, this, [this](bool on) {
+        m_box->setTristate(false);
         Q_EMIT intent(make(Intent::Action::Set, on ? u"true"_s : u"false"_s, setText()));
     });
 }
@@ -112,9 +108,12 @@ void SwitchEditor::show(const yaml::Node &value, const EditorContext &context)
 {
     m_context = context;
     const bool set = value.isScalar() && !value.isNull();
-    const bool on = set ? isTrue(value.text()) : isTrue(m_field.defaultText);
-    m_box->setChecked(on);
-    m_box->setText(set ? lineText(value) : tr("%1 (default)").arg(on ? u"true"_s : u"false"_s));
+    const QString text = set ? lineText(value) : context.effective;
+    // A key without a default has a third meaning while it is not written.
+    const std::optional<bool> on = text == u'1' || text == u'0' ? text == u'1' : schema::booleanWord(text);
+    m_box->setCheckState(!on ? Qt::PartiallyChecked : *on ? Qt::Checked : Qt::Unchecked);
+    m_box->setTristate(!on);
+    m_box->setText(on ? (*on ? tr("On") : tr("Off")) : text.isEmpty() ? tr("not set") : text);
     m_box->setEnabled(!context.readOnly && isEditable(value));
     QPalette palette;
     if (!set)
@@ -198,10 +197,6 @@ void NameBox::commit()
 ComboEditor::ComboEditor(const schema::Field &field, QWidget *parent) : FieldEditor(field, parent)
 {
     m_box = new NameBox(field.type == schema::FieldType::Reference, this);
-    m_box->box()->setAccessibleName(field.name);
-    m_box->box()->setPlaceholderText(field.defaultText);
-    if (m_box->box()->lineEdit())
-        m_box->box()->lineEdit()->setPlaceholderText(field.defaultText);
     QHBoxLayout *row = rowOf(this);
     row->addWidget(m_box, 1);
     if (field.type == schema::FieldType::Reference) {
@@ -212,7 +207,7 @@ ComboEditor::ComboEditor(const schema::Field &field, QWidget *parent) : FieldEdi
         m_follow->setAccessibleName(tr("Go to the definition of %1").arg(field.name));
         row->addWidget(m_follow);
         connect(m_follow, &QToolButton::clicked, this, [this] {
-            const QString name = m_box->value().isEmpty() ? m_field.defaultText : m_box->value();
+            const QString name = m_box->value().isEmpty() ? m_context.effective : m_box->value();
             Q_EMIT referenceFollowed(m_field.refersTo, name);
         });
     }
@@ -229,6 +224,9 @@ void ComboEditor::show(const yaml::Node &value, const EditorContext &context)
     m_context = context;
     const bool reference = m_field.type == schema::FieldType::Reference;
     m_box->setNames(reference && context.names ? context.names(m_field.refersTo) : m_field.choices);
+    m_box->box()->setPlaceholderText(context.effective);
+    if (m_box->box()->lineEdit())
+        m_box->box()->lineEdit()->setPlaceholderText(context.effective);
     m_box->setValue(value.isScalar() && !value.isNull() ? lineText(value) : QString());
     m_box->setEnabled(!context.readOnly && isEditable(value));
     if (m_follow)

@@ -29,13 +29,15 @@ class SuggestionList::Model : public QAbstractTableModel
 public:
     using QAbstractTableModel::QAbstractTableModel;
 
-    void setSuggestions(const Suggestions &suggestions)
+    /// Returns whether they are new.
+    bool setSuggestions(const Suggestions &suggestions)
     {
         if (suggestions == m_suggestions)
-            return;
+            return false;
         beginResetModel();
         m_suggestions = suggestions;
         endResetModel();
+        return true;
     }
     /// -1 if it is not listed.
     int rowOf(const QString &value) const
@@ -47,16 +49,18 @@ public:
     {
         return parent.isValid() || !m_suggestions ? 0 : int(m_suggestions->size());
     }
-    int columnCount(const QModelIndex &parent) const override { return parent.isValid() ? 0 : 2; }
+    int columnCount(const QModelIndex &parent) const override { return parent.isValid() ? 0 : 3; }
     QVariant data(const QModelIndex &index, int role) const override
     {
         const Suggestion &suggestion = m_suggestions->at(index.row());
         if (role == valueRole || (role == Qt::DisplayRole && index.column() == 0))
             return suggestion.value;
         if (role == Qt::DisplayRole)
-            return suggestion.detail;
+            return index.column() == 1 ? suggestion.detail : suggestion.price;
+        if (role == Qt::TextAlignmentRole && index.column() == 2)
+            return int(Qt::AlignRight | Qt::AlignVCenter);
         if (role == searchRole || role == Qt::AccessibleTextRole)
-            return QString(suggestion.value + u", "_s + suggestion.detail);
+            return QString(suggestion.value + u", "_s + suggestion.detail + u", "_s + suggestion.price);
         return {};
     }
 
@@ -72,8 +76,7 @@ SuggestionList::SuggestionList(QLineEdit *line) : QCompleter(line), m_model(new 
     list->setUniformRowHeights(true);
     list->setAllColumnsShowFocus(true);
     list->setAccessibleName(tr("Suggestions"));
-    list->header()->setDefaultSectionSize(18 * list->fontMetrics().averageCharWidth());
-    list->setMinimumWidth(76 * list->fontMetrics().averageCharWidth());
+    list->header()->setStretchLastSection(false);
     setModel(m_model);
     setPopup(list);
     setCompletionRole(searchRole);
@@ -96,8 +99,30 @@ void SuggestionList::attach(QLineEdit *line, const Suggestions &suggestions)
 {
     if (!suggestions)
         return;
-    const auto *list = qobject_cast<SuggestionList *>(line->completer());
-    (list ? list : new SuggestionList(line))->m_model->setSuggestions(suggestions);
+    const auto *existing = qobject_cast<SuggestionList *>(line->completer());
+    const SuggestionList *list = existing ? existing : new SuggestionList(line);
+    if (list->m_model->setSuggestions(suggestions))
+        list->fitColumns(*suggestions);
+}
+
+void SuggestionList::fitColumns(const QList<Suggestion> &suggestions) const
+{
+    auto *view = static_cast<QTreeView *>(popup());
+    const auto widthOf = [&](QString Suggestion::*column) {
+        QString longest;
+        for (const Suggestion &one : suggestions) {
+            if ((one.*column).size() > longest.size())
+                longest = one.*column;
+        }
+        return longest.isEmpty() ? 0 : view->fontMetrics().horizontalAdvance(longest) + 2 * look::spaceLarge;
+    };
+    const int detail = std::min(widthOf(&Suggestion::detail), 60 * view->fontMetrics().averageCharWidth());
+    QHeaderView *header = view->header();
+    header->setMinimumSectionSize(0);
+    header->resizeSection(0, widthOf(&Suggestion::value));
+    header->setSectionResizeMode(1, QHeaderView::Stretch);
+    header->resizeSection(2, widthOf(&Suggestion::price));
+    view->setMinimumWidth(header->sectionSize(0) + detail + header->sectionSize(2) + look::spaceLarge);
 }
 
 QString SuggestionList::pathFromIndex(const QModelIndex &index) const

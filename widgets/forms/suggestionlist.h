@@ -17,7 +17,8 @@ namespace csis::forms {
 struct Suggestion
 {
     QString value;
-    QString detail;
+    QString detail = {};
+    QString price = {}; ///< in a column that is never shortened
 };
 
 using Suggestions = std::shared_ptr<const QList<Suggestion>>;
@@ -42,6 +43,7 @@ private:
 
     explicit SuggestionList(QLineEdit *line);
     void showAll();
+    void fitColumns(const QList<Suggestion> &suggestions) const;
 
     Model *m_model;
     QLineEdit *m_line;

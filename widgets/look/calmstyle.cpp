@@ -62,7 +62,8 @@ void CalmStyle::drawPrimitive(PrimitiveElement element, const QStyleOption *opti
         else if (hover)
             fill = blend(accent, fill, 0.06);
         const QColor edge = blend(palette.color(QPalette::Text), hairline, 0.12);
-        box(painter, option->rect, fill, edge);
+        const bool isDefault = enabled && button && button->features.testFlag(QStyleOptionButton::DefaultButton);
+        box(painter, option->rect, isDefault ? blend(accent, fill, 0.14) : fill, isDefault || focus ? accent : edge, focus ? 2.0 : 1.0);
         break;
     }
     case PE_PanelButtonTool:
@@ -102,6 +103,20 @@ void CalmStyle::drawPrimitive(PrimitiveElement element, const QStyleOption *opti
             painter->drawPolyline(QPolygonF{at(0.24, 0.52), at(0.43, 0.72), at(0.77, 0.3)});
         else if (option->state.testFlag(State_NoChange))
             painter->drawLine(at(0.28, 0.5), at(0.72, 0.5));
+        painter->restore();
+        break;
+    }
+    case PE_IndicatorRadioButton: {
+        const QRectF r = QRectF(option->rect).adjusted(0.5, 0.5, -0.5, -0.5);
+        painter->save();
+        painter->setRenderHint(QPainter::Antialiasing);
+        painter->setPen(focus || hover ? accent : blend(palette.color(QPalette::Text), hairline, 0.35));
+        painter->setBrush(palette.brush(QPalette::Base));
+        painter->drawEllipse(r);
+        painter->setPen(Qt::NoPen);
+        painter->setBrush(enabled ? accent : hairline);
+        if (option->state.testFlag(State_On))
+            painter->drawEllipse(r.center(), r.width() / 4, r.height() / 4);
         painter->restore();
         break;
     }

@@ -88,6 +88,14 @@ QString statusText(desk::MapStatus status)
     return {};
 }
 
+QString statusText(const desk::MapNode &node)
+{
+    if (node.liveStatus.isEmpty())
+        return statusText(node.status);
+    return node.status == desk::MapStatus::Deployed ? node.liveStatus
+                                                    : node.liveStatus + u" · "_s + statusText(node.status);
+}
+
 look::Role statusRole(desk::MapStatus status)
 {
     using enum desk::MapStatus;
@@ -130,7 +138,7 @@ void paintNode(QPainter &painter, const desk::MapNode &node, bool selected)
     const QRectF line(node.box.left() + 48, node.box.top() + 9, node.box.width() - 56, 18);
     drawLabel(painter, line, node.title, look::Role::Text, true);
     drawLabel(painter, line.translated(0, 19), node.detail, look::Role::Muted);
-    drawLabel(painter, line.translated(0, 36), statusText(node.status), role);
+    drawLabel(painter, line.translated(0, 36), statusText(node), role);
     drawLabel(painter, line.translated(0, 53), node.cost, look::Role::Muted);
 }
 

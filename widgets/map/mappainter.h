@@ -11,6 +11,8 @@
 namespace csis::map {
 
 QString statusText(desk::MapStatus status);
+/// With the live status, if that was read.
+QString statusText(const desk::MapNode &node);
 look::Role statusRole(desk::MapStatus status);
 
 /// Draws a graph that has been laid out, in its own coordinates. `selected` is a node index or -1.

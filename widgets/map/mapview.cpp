@@ -103,7 +103,7 @@ QString MapView::describe(qsizetype node) const
     if (node < 0)
         return {};
     const desk::MapNode &one = m_graph.nodes[node];
-    QStringList lines{one.title + u": "_s + statusText(one.status), one.cost};
+    QStringList lines{one.title + u": "_s + statusText(one), one.cost};
     lines.removeAll(QString());
     return (lines + one.notes).join(u'\n');
 }

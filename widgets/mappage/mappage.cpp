@@ -35,6 +35,7 @@ MapPage::MapPage(Workspace *workspace, ItemOperations *items, ResourceOperations
 
     connect(m_retry, &QAction::triggered, this, &MapPage::refresh);
     connect(workspace, &Workspace::verdictChanged, this, &MapPage::refresh);
+    connect(workspace->live(), &LiveStatus::changed, this, &MapPage::refresh);
     connect(workspace, &Workspace::projectChanged, this, [this] {
         m_expanded.clear();
         m_view->setGraph({});
@@ -108,6 +109,9 @@ void MapPage::setGraph(const Result<desk::MapGraph> &graph)
     for (desk::MapNode &node : priced.nodes) {
         if (const auto *found = m_workspace->views() ? m_workspace->views()->cost.find(node.item) : nullptr)
             node.cost = cost::CostText::amount(*found);
+        const QString state = m_workspace->live()->stateOf(node.item);
+        node.liveStatus =
+            m_workspace->live()->text(node.item, state == "not-launched"_L1 ? QString() : state);
     }
     m_view->setGraph(priced);
     if (!graph)

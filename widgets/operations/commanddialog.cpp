@@ -15,7 +15,8 @@ using namespace Qt::StringLiterals;
 
 namespace csis::shell {
 
-CommandDialog::CommandDialog(const CommandRequest &request, run::Target target, QWidget *parent)
+CommandDialog::CommandDialog(const CommandRequest &request, std::optional<run::Target> target,
+                             QWidget *parent)
     : QDialog(parent), m_form(new CommandForm(request.fields)), m_output(new QPlainTextEdit),
       m_progress(new QProgressBar), m_result(new look::MessageBar),
       m_confirm(new QPushButton(request.confirmation)), m_close(new QPushButton(tr("Cancel")))
@@ -27,10 +28,12 @@ CommandDialog::CommandDialog(const CommandRequest &request, run::Target target, 
     title->setTextFormat(Qt::PlainText);
     title->setFont(look::Look::heading(font()));
     auto *strip = new run::TargetStrip;
-    strip->setTarget(target, {});
+    strip->setTarget(target.value_or(run::Target::Cloud), {});
     auto *header = new QHBoxLayout;
     header->addWidget(title, 1);
     header->addWidget(strip);
+    if (!target)
+        strip->hide();
     auto *explanation = new QLabel(request.explanation);
     explanation->setTextFormat(Qt::PlainText);
     explanation->setWordWrap(true);
@@ -43,6 +46,11 @@ CommandDialog::CommandDialog(const CommandRequest &request, run::Target target, 
     auto *buttons = new QHBoxLayout;
     buttons->addWidget(m_progress);
     buttons->addStretch(1);
+    if (!request.outputName.isEmpty()) {
+        buttons->addWidget(m_save = new QPushButton(tr("Save as…")));
+        m_save->hide();
+        connect(m_save, &QPushButton::clicked, this, [this] { Q_EMIT saveAsked(m_resultBytes); });
+    }
     buttons->addWidget(m_close);
     buttons->addWidget(m_confirm);
     auto *layout = new QVBoxLayout(this);
@@ -50,15 +58,17 @@ CommandDialog::CommandDialog(const CommandRequest &request, run::Target target, 
     layout->addLayout(header);
     layout->addWidget(explanation);
     layout->addWidget(m_form);
-    layout->addWidget(m_output, 1);
+    layout->addWidget(m_output, 100);
+    layout->addStretch(1);
     layout->addWidget(m_result);
     layout->addLayout(buttons);
     m_output->hide();
     m_progress->hide();
     m_form->setVisible(!request.fields.isEmpty());
-    (request.fields.isEmpty() ? m_close : m_confirm)->setDefault(true);
-    if (!request.fields.isEmpty())
-        m_form->setFocus();
+    // Enter chooses the marked button, which is the action unless that cannot be undone.
+    QPushButton *marked = request.isIrreversible ? m_close : m_confirm;
+    marked->setDefault(true);
+    (m_form->focusProxy() ? static_cast<QWidget *>(m_form) : marked)->setFocus(Qt::TabFocusReason);
     const auto enableConfirm = [this] { m_confirm->setEnabled(m_form->isComplete()); };
     enableConfirm();
     connect(m_form, &CommandForm::changed, this, enableConfirm);
@@ -74,6 +84,7 @@ void CommandDialog::setRunning()
     m_stopClicks = {};
     m_result->dismiss();
     m_output->clear();
+    m_resultBytes.clear();
     m_output->show();
     m_progress->show();
     m_close->setText(tr("Stop"));
@@ -87,6 +98,13 @@ void CommandDialog::appendOutput(const QByteArray &bytes)
     m_output->ensureCursorVisible();
 }
 
+void CommandDialog::appendResult(const QByteArray &bytes)
+{
+    appendOutput(bytes);
+    if (m_save)
+        m_resultBytes += bytes;
+}
+
 void CommandDialog::setFinished(int exitCode, bool stopped)
 {
     using enum look::MessageBar::Kind;
@@ -97,6 +115,8 @@ void CommandDialog::setFinished(int exitCode, bool stopped)
     m_confirm->setVisible(mayRetry);
     (mayRetry ? m_confirm : m_close)->setDefault(true);
     m_progress->hide();
+    if (m_save)
+        m_save->setVisible(exitCode == 0);
     m_close->setText(tr("Close"));
     if (stopped)
         m_result->showMessage(Info, tr("Stopped."), {}, false);

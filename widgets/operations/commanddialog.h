@@ -24,11 +24,13 @@ class CommandDialog : public QDialog
 {
     Q_OBJECT
 public:
-    CommandDialog(const CommandRequest &request, run::Target target, QWidget *parent);
+    CommandDialog(const CommandRequest &request, std::optional<run::Target> target, QWidget *parent);
     /// The arguments that the user entered.
     QStringList arguments() const { return m_form->arguments(); }
     void setRunning();
     void appendOutput(const QByteArray &bytes);
+    /// Also keeps the bytes, if the request lets the user save them.
+    void appendResult(const QByteArray &bytes);
     void setFinished(int exitCode, bool stopped);
     QString output() const { return m_output->toPlainText(); }
     std::optional<int> exitCode() const { return m_exitCode; }
@@ -38,6 +40,7 @@ Q_SIGNALS:
     /// The user started the command.
     void confirmed();
     void stopAsked();
+    void saveAsked(const QByteArray &result);
 
 private:
     run::StopClicks m_stopClicks;
@@ -47,6 +50,8 @@ private:
     look::MessageBar *m_result;
     QPushButton *m_confirm;
     QPushButton *m_close;
+    QPushButton *m_save = nullptr;
+    QByteArray m_resultBytes;
     QStringDecoder m_decoder{QStringDecoder::Utf8};
     std::optional<int> m_exitCode;
 };

@@ -2,51 +2,109 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "widgets/operations/commandform.h"
 
+#include "widgets/look/icons.h"
+
+#include <QCheckBox>
 #include <QComboBox>
+#include <QFileDialog>
 #include <QFormLayout>
 #include <QLineEdit>
 #include <QRegularExpression>
+#include <QToolButton>
 
-#include <algorithm>
+using namespace Qt::StringLiterals;
 
 namespace csis::shell {
+namespace {
+
+void addBrowseButton(QLineEdit *line, CommandField::Browse browse)
+{
+    QAction *action = line->addAction(look::icon(u"folder"_s), QLineEdit::TrailingPosition);
+    action->setText(CommandForm::tr("Browse…"));
+    QObject::connect(action, &QAction::triggered, line, [line, browse] {
+        using enum CommandField::Browse;
+        const QString path = browse == Directory  ? QFileDialog::getExistingDirectory(line)
+                             : browse == SaveFile ? QFileDialog::getSaveFileName(line, {}, line->text())
+                                                  : QFileDialog::getOpenFileName(line);
+        if (!path.isEmpty())
+            line->setText(path);
+    });
+}
+
+} // namespace
 
 CommandForm::CommandForm(const QList<CommandField> &fields) : m_fields(fields)
 {
     auto *layout = new QFormLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
+    auto *advanced = new QWidget(this);
+    auto *advancedRows = new QFormLayout(advanced);
+    advancedRows->setContentsMargins(0, 0, 0, 0);
+    advanced->hide();
     for (qsizetype i = 0; i < fields.size(); ++i) {
         const CommandField &field = fields.at(i);
-        const auto setValue = [this, i](const QString &value) {
-            m_fields[i].value = value.trimmed();
-            Q_EMIT changed();
-        };
-        QWidget *input = nullptr;
-        if (field.choices.isEmpty()) {
-            auto *line = new QLineEdit(field.value);
-            line->setPlaceholderText(field.hint);
-            line->setToolTip(field.hint);
-            connect(line, &QLineEdit::textChanged, this, setValue);
-            input = line;
-        } else {
-            auto *box = new QComboBox;
-            for (const CommandField::Choice &choice : field.choices)
-                box->addItem(choice.text, choice.value);
-            setValue(field.choices.first().value);
-            connect(box, &QComboBox::currentIndexChanged, this,
-                    [box, setValue] { setValue(box->currentData().toString()); });
-            input = box;
-        }
+        QWidget *input = makeInput(i);
+        input->setObjectName(field.option);
         input->setAccessibleName(field.label);
-        layout->addRow(field.label, input);
-        if (i == 0)
+        input->setToolTip(field.hint);
+        QFormLayout *rows = field.isAdvanced ? advancedRows : layout;
+        if (field.type == CommandField::Type::Flag)
+            rows->addRow(input);
+        else
+            rows->addRow(field.label, input);
+        if (!focusProxy() && !field.isAdvanced)
             setFocusProxy(input);
     }
+    if (advancedRows->rowCount() == 0)
+        return;
+    auto *more = new QToolButton;
+    more->setText(tr("Advanced"));
+    more->setAutoRaise(true);
+    more->setCheckable(true);
+    more->setIcon(look::icon(u"chevron-down"_s, look::Role::Muted));
+    more->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
+    connect(more, &QToolButton::toggled, advanced, &QWidget::setVisible);
+    layout->addRow(more);
+    layout->addRow(advanced);
+}
+
+QWidget *CommandForm::makeInput(qsizetype index)
+{
+    const CommandField field = m_fields.at(index);
+    const auto setValue = [this, index](const QString &value) {
+        m_fields[index].value = value.trimmed();
+        Q_EMIT changed();
+    };
+    if (field.type == CommandField::Type::Flag) {
+        auto *box = new QCheckBox(field.label);
+        box->setChecked(!field.value.isEmpty());
+        connect(box, &QCheckBox::toggled, this,
+                [setValue](bool on) { setValue(on ? u"true"_s : QString()); });
+        return box;
+    }
+    if (field.choices.isEmpty()) {
+        auto *line = new QLineEdit(field.value);
+        line->setPlaceholderText(field.hint);
+        if (field.browse != CommandField::Browse::None)
+            addBrowseButton(line, field.browse);
+        connect(line, &QLineEdit::textChanged, this, setValue);
+        return line;
+    }
+    auto *box = new QComboBox;
+    for (const CommandField::Choice &choice : field.choices)
+        box->addItem(choice.text, choice.value);
+    box->setCurrentIndex(std::max(box->findData(field.value), 0));
+    setValue(box->currentData().toString());
+    connect(box, &QComboBox::currentIndexChanged, this,
+            [box, setValue] { setValue(box->currentData().toString()); });
+    return box;
 }
 
 bool CommandForm::isComplete() const
 {
     return std::ranges::all_of(m_fields, [](const CommandField &field) {
+        if (field.isPositional() && field.value.startsWith(u'-')) // it would be read as an option
+            return false;
         return field.pattern.isEmpty() ||
                QRegularExpression(QRegularExpression::anchoredPattern(field.pattern))
                    .match(field.value)
@@ -58,11 +116,66 @@ QStringList CommandForm::arguments() const
 {
     QStringList arguments;
     for (const CommandField &field : m_fields) {
-        // Joined to its option, a value that starts with a dash cannot be read as another option.
-        if (!field.value.isEmpty())
-            arguments.append(field.option.isEmpty() ? field.value : field.option + u'=' + field.value);
+        if (field.value.isEmpty())
+            continue;
+        if (field.type == CommandField::Type::Flag) {
+            arguments.append(field.option);
+            continue;
+        }
+        const bool isList = field.type == CommandField::Type::List && field.choices.isEmpty();
+        for (QString value :
+             isList ? field.value.split(u',', Qt::SkipEmptyParts) : QStringList{field.value}) {
+            value = value.trimmed();
+            if (field.browse != CommandField::Browse::None && value.startsWith("~/"_L1))
+                value.replace(0, 1, QDir::homePath());
+            // Joined to its option, a value that starts with a dash cannot be read as another option.
+            arguments.append(field.isPositional() ? value : field.option + u'=' + value);
+        }
     }
     return arguments;
+}
+
+Result<CommandRequest> withDeclaration(CommandRequest request, const desk::CommandDeclaration &declaration)
+{
+    using Option = desk::CommandDeclaration::Option;
+    const auto complete = [](CommandField &field, const Option &option) {
+        field.type = option.type;
+        if (field.hint.isEmpty() && field.label != option.help)
+            field.hint = option.help;
+        if (field.pattern.isEmpty() && option.isRequired)
+            field.pattern = uR"(.*\S.*)"_s;
+        else if (field.pattern.isEmpty() && option.type == Option::Type::Number)
+            field.pattern = uR"(\d*)"_s;
+        if (!field.choices.isEmpty() || option.choices.isEmpty())
+            return;
+        if (!option.isRequired)
+            field.choices.append({{}, CommandForm::tr("default")});
+        for (const QString &choice : option.choices)
+            field.choices.append({choice, choice});
+    };
+    for (CommandField &field : request.fields) {
+        const auto option = std::ranges::find(declaration.options, field.option, &Option::name);
+        if (option != declaration.options.end())
+            complete(field, *option);
+        else if (field.option != "--no-dry-run"_L1)
+            return failure(u"command.undeclared"_s,
+                           CommandForm::tr("The command %1 has no option %2. Install the version of "
+                                           "cs-image-system that came with Studio.")
+                               .arg(declaration.name, field.option));
+    }
+    // Studio decides these itself, and nobody can answer a prompt.
+    const QStringList withheld = request.withheld + QStringList{u"--events"_s, u"--yes"_s, u"--plan"_s};
+    for (const Option &option : declaration.options) {
+        if (!option.name.startsWith(u'-') || withheld.contains(option.name) ||
+            request.arguments.contains(option.name) ||
+            std::ranges::contains(request.fields, option.name, &CommandField::option))
+            continue;
+        const QString label = option.type == Option::Type::Flag ? option.help : option.name;
+        complete(request.fields.emplaceBack(
+                     CommandField{.label = label, .option = option.name, .isAdvanced = true}),
+                 option);
+    }
+    return request;
 }
 
 } // namespace csis::shell

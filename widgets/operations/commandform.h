@@ -24,7 +24,13 @@ Q_SIGNALS:
     void changed();
 
 private:
+    QWidget *makeInput(qsizetype index);
+
     QList<CommandField> m_fields; ///< with the current values
 };
+
+/// Gives the request's fields the types and requirements that the command declares, and adds its other
+/// options as advanced fields. Error "command.undeclared" if a field is no option of the command.
+Result<CommandRequest> withDeclaration(CommandRequest request, const desk::CommandDeclaration &declaration);
 
 } // namespace csis::shell

@@ -11,16 +11,13 @@
 
 #include <QCheckBox>
 #include <QComboBox>
-#include <QCompleter>
 #include <QGridLayout>
 #include <QHBoxLayout>
 #include <QLabel>
 #include <QLineEdit>
-#include <QMenu>
 #include <QPushButton>
-#include <QRegularExpressionValidator>
+#include <QRegularExpression>
 #include <QShowEvent>
-#include <QToolButton>
 #include <QVBoxLayout>
 
 #include <algorithm>
@@ -34,70 +31,6 @@ namespace {
 
 constexpr int keysMilliseconds = 30; // keys that come faster are one change
 constexpr qsizetype mostRows = 600;
-
-/// Several names in a line, with a menu to take them from.
-class NamesLine : public QWidget
-{
-public:
-    NamesLine(const QString &value, const QStringList &names, QWidget *parent) : QWidget(parent), m_line(new QLineEdit(value, this))
-    {
-        auto *row = new QHBoxLayout(this);
-        row->setContentsMargins(0, 0, 0, 0);
-        row->setSpacing(look::spaceTiny);
-        m_line->setPlaceholderText(EditSheet::tr("none; separate several with commas"));
-        auto *pick = new QToolButton(this);
-        pick->setIcon(look::icon(u"add"_s, look::Role::Muted));
-        pick->setAutoRaise(true);
-        pick->setPopupMode(QToolButton::InstantPopup);
-        pick->setToolTip(EditSheet::tr("Choose a declared item"));
-        pick->setAccessibleName(EditSheet::tr("Choose a declared item"));
-        auto *menu = new QMenu(pick);
-        for (const QString &name : names)
-            menu->addAction(name, m_line, [this, name] {
-                const QString now = m_line->text().trimmed();
-                m_line->setText(now.isEmpty() ? name : now + u", "_s + name);
-            });
-        menu->setEnabled(!names.isEmpty());
-        pick->setMenu(menu);
-        row->addWidget(m_line, 1);
-        row->addWidget(pick);
-        setFocusProxy(m_line);
-    }
-    QLineEdit *line() const { return m_line; }
-
-private:
-    QLineEdit *m_line;
-};
-
-QString textOfWidget(const QWidget *widget)
-{
-    if (const auto *line = qobject_cast<const QLineEdit *>(widget))
-        return line->text();
-    if (const auto *box = qobject_cast<const QComboBox *>(widget))
-        return box->isEditable() || box->currentIndex() > 0 ? box->currentText() : QString(); // the first entry: not set
-    return {};
-}
-
-void giveText(QWidget *widget, const QString &text)
-{
-    if (auto *line = qobject_cast<QLineEdit *>(widget)) {
-        line->setText(text);
-    } else if (auto *box = qobject_cast<QComboBox *>(widget)) {
-        if (box->isEditable()) {
-            box->setCurrentIndex(box->findText(text));
-            box->setEditText(text);
-        } else if (!text.isEmpty()) {
-            box->setCurrentText(text);
-        }
-    }
-}
-
-QString defaultWord(const schema::Field &field)
-{
-    if (field.isReference() && field.defaultText == "default"_L1)
-        return EditSheet::tr("default");
-    return field.defaultText.isEmpty() ? EditSheet::tr("not set") : EditSheet::tr("%1 (default)").arg(field.defaultText);
-}
 
 } // namespace
 
@@ -171,7 +104,7 @@ EditSheet::EditSheet(const QString &title, const QString &explanation, QWidget *
     changed->setFont(look::Look::heading(font()));
     m_count->setForegroundRole(QPalette::PlaceholderText);
     m_changes->setAccessibleName(tr("Preview of the edit"));
-    m_changes->setMinimumHeight(140);
+    m_changes->setMinimumHeight(100);
     m_changes->setFrameShape(QFrame::NoFrame);
     auto *cancel = new QPushButton(tr("Cancel"));
     m_apply->setDefault(true);
@@ -183,7 +116,7 @@ EditSheet::EditSheet(const QString &title, const QString &explanation, QWidget *
     head->addWidget(changed);
     head->addStretch(1);
     head->addWidget(m_count);
-    auto *buttons = new QHBoxLayout;
+    auto *buttons = m_buttons = new QHBoxLayout;
     buttons->setSpacing(look::spaceSmall);
     buttons->addStretch(1);
     buttons->addWidget(cancel);
@@ -227,8 +160,8 @@ void EditSheet::showEvent(QShowEvent *event)
     auto row = std::ranges::find(m_rows, u"name"_s, &Row::path);
     if (row == m_rows.end())
         row = m_rows.begin();
-    if (!event->spontaneous() && row != m_rows.end() && row->label)
-        row->input->setFocus(Qt::TabFocusReason);
+    if (!event->spontaneous())
+        (row != m_rows.end() && row->label ? row->input : m_apply)->setFocus(Qt::TabFocusReason);
 }
 
 void EditSheet::layOut()
@@ -279,75 +212,30 @@ QCheckBox *EditSheet::addTick(const QString &text, bool on)
     return box;
 }
 
-EditSheet::Row EditSheet::fieldRow(const FormField &wanted, const QString &value, const Names &names)
-{
-    using schema::FieldType;
-    const schema::Field &field = wanted.field;
-    const QString name = QString(wanted.path).replace(u'.', u" · "_s);
-    const QString label = field.required ? tr("%1 (required)").arg(name) : name;
-    const QStringList choices = field.isReference() && names ? names(field.refersTo)
-                                : field.type == FieldType::Boolean ? QStringList{u"true"_s, u"false"_s}
-                                                                   : field.choices;
-    const auto tell = [this, path = wanted.path] {
-        choiceChanged();
-        Q_EMIT fieldChanged(path);
-    };
-    Row row;
-    if (field.isList()) {
-        auto *line = new NamesLine(value, choices, this);
-        row = makeRow(label, line, field.doc);
-        row.input = line->line();
-        row.shape = u"list "_s + choices.join(u' ');
-        connect(line->line(), &QLineEdit::textChanged, this, tell);
-    } else if (!choices.isEmpty() || field.type == FieldType::Reference) {
-        auto *box = new QComboBox;
-        const bool free = field.type == FieldType::Reference || field.type == FieldType::Text;
-        box->setEditable(free);
-        box->setInsertPolicy(QComboBox::NoInsert);
-        if (!free)
-            box->addItem(defaultWord(field));
-        box->addItems(choices);
-        if (free) {
-            box->completer()->setCompletionMode(QCompleter::PopupCompletion);
-            box->completer()->setFilterMode(Qt::MatchContains);
-            box->lineEdit()->setPlaceholderText(defaultWord(field));
-        }
-        giveText(box, value);
-        row = makeRow(label, box, field.doc);
-        row.shape = u"choice "_s + choices.join(u' ');
-        connect(box, &QComboBox::currentTextChanged, this, tell);
-    } else {
-        auto *line = new QLineEdit(value);
-        line->setPlaceholderText(field.defaultText.isEmpty() ? QString() : defaultWord(field));
-        if (field.type == FieldType::Integer && !field.shorthand)
-            line->setValidator(new QRegularExpressionValidator(QRegularExpression(u"-?[0-9]{0,18}"_s), line));
-        if (field.secret)
-            line->setEchoMode(QLineEdit::PasswordEchoOnEdit);
-        row = makeRow(label, line, field.doc);
-        row.shape = u"line"_s;
-        connect(line, &QLineEdit::textChanged, this, tell);
-    }
-    row.path = wanted.path;
-    row.shape += field.required ? u'!' : u' ';
-    return row;
-}
-
-void EditSheet::setFields(const QList<FormField> &fields, const Names &names)
+void EditSheet::setFields(const QList<FormField> &fields, const Names &names, const forms::KeyChooser &chooseKey)
 {
     QList<Row> rows;
     QList<Row> old = m_rows;
     for (const FormField &field : fields) {
+        const QStringList known = field.field.isReference() ? names(field.field.refersTo) : QStringList();
+        const QString shape = SheetInput::shapeOf(field, known);
         const auto there = std::ranges::find(old, field.path, &Row::path);
-        const bool known = there != old.end();
-        const QString entered = known ? textOfWidget(there->input) : QString();
-        Row row = fieldRow(field, entered.isEmpty() ? field.value : entered, names);
-        if (known && row.shape == there->shape) { // who is in it stays in it
-            delete row.label;
-            delete row.editor;
-            row = *there;
+        if (there != old.end() && there->shape == shape) { // who is in it stays in it
+            rows.append(*there);
             old.erase(there);
+            continue;
         }
-        rows.append(row);
+        auto *input = new SheetInput(field, known, chooseKey, this);
+        input->setValue(value(field.path).isEmpty() ? field.value : value(field.path));
+        const QString label = field.path.contains(u'.') ? QString(field.path).replace(u'.', u" · "_s) : field.field.label();
+        Row &row = rows.emplaceBack(makeRow(field.field.required ? tr("%1 (required)").arg(label) : label, input,
+                                            u"%1: %2"_s.arg(field.field.name, field.field.doc)));
+        row.path = field.path;
+        row.shape = shape;
+        connect(input, &SheetInput::changed, this, [this, path = field.path] {
+            choiceChanged();
+            Q_EMIT fieldChanged(path);
+        });
     }
     for (const Row &row : std::as_const(old)) {
         if (row.path.isEmpty()) {
@@ -374,7 +262,25 @@ void EditSheet::suggest(const QString &path, const forms::Suggestions &suggestio
 QString EditSheet::value(const QString &path) const
 {
     const auto row = std::ranges::find(m_rows, path, &Row::path);
-    return row == m_rows.end() ? QString() : textOfWidget(row->input).trimmed();
+    return row == m_rows.end() ? QString() : static_cast<SheetInput *>(row->editor)->value();
+}
+
+AddForm::Values EditSheet::values() const
+{
+    AddForm::Values all;
+    for (const Row &row : m_rows) {
+        if (!row.path.isEmpty())
+            all.insert(row.path, value(row.path));
+    }
+    return all;
+}
+
+void EditSheet::addAlternative(const QString &text, QAction *action)
+{
+    auto *button = new QPushButton(text);
+    m_buttons->insertWidget(0, button);
+    connect(button, &QPushButton::clicked, this, &QDialog::reject);
+    connect(button, &QPushButton::clicked, action, &QAction::trigger, Qt::QueuedConnection);
 }
 
 void EditSheet::setMake(std::function<Job()> prepare)

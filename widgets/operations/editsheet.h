@@ -5,7 +5,7 @@
 #include "core/base/diagnostic.h"
 #include "core/base/result.h"
 #include "widgets/forms/suggestionlist.h"
-#include "widgets/operations/shortform.h"
+#include "widgets/operations/sheetinput.h"
 
 #include <QDialog>
 #include <QTimer>
@@ -16,6 +16,7 @@
 class QCheckBox;
 class QComboBox;
 class QGridLayout;
+class QHBoxLayout;
 class QLabel;
 class QLineEdit;
 class QPushButton;
@@ -66,11 +67,14 @@ public:
     /// Shown when an outcome says that it means something.
     QCheckBox *addTick(const QString &text, bool on);
     /// The rows above all others; those that are there already keep what was entered.
-    void setFields(const QList<FormField> &fields, const Names &names);
+    void setFields(const QList<FormField> &fields, const Names &names, const forms::KeyChooser &chooseKey = {});
     /// Adds a drop-down list to the text field at a path.
     void suggest(const QString &path, const forms::Suggestions &suggestions);
     /// What was entered in the row at a path.
     QString value(const QString &path) const;
+    AddForm::Values values() const;
+    /// Adds a button beside Cancel, which closes the sheet and triggers `action`.
+    void addAlternative(const QString &text, QAction *action);
 
     /// `prepare` looks at the choices and gives the job; an empty one: not now, ask again with refresh().
     void setMake(std::function<Job()> prepare);
@@ -101,7 +105,6 @@ private:
     };
     struct Shown;
     Row makeRow(const QString &label, QWidget *editor, const QString &doc);
-    Row fieldRow(const FormField &wanted, const QString &value, const Names &names);
     void layOut();
     void choiceChanged();
     void start();
@@ -120,6 +123,7 @@ private:
     bool m_waits = false; ///< for a text that is judged
     bool m_applyThen = false; ///< Apply was pressed before the change was made
     QGridLayout *m_grid;
+    QHBoxLayout *m_buttons = nullptr;
     QList<Row> m_rows;
     QLabel *m_why;
     QLabel *m_notes;

@@ -6,6 +6,7 @@
 #include "core/config/filedraft.h"
 #include "core/model/registry.h"
 #include "core/schema/shorthand.h"
+#include "widgets/forms/controls.h"
 
 #include <QCoreApplication>
 #include <QSet>
@@ -56,8 +57,8 @@ QStringList linesOfEntry(const yaml::Source &source, const yaml::Node &entry, co
 
 QString written(const schema::Field &field, const QString &value)
 {
-    if (field.type == schema::FieldType::Integer || field.type == schema::FieldType::Boolean)
-        return yaml::scalarText(value.trimmed(), yaml::Style::Plain, yaml::Writing::Plain, false);
+    if (forms::isWrittenPlain(field, value.trimmed()))
+        return value.trimmed();
     if (!field.isList())
         return yaml::writeScalar(value);
     QStringList entries;
@@ -84,14 +85,23 @@ Result<QList<FileEdit>> setItemKey(const config::Loaded &loaded, const model::It
     return QList<FileEdit>{own.edit()};
 }
 
+Result<QList<TextEdit>> appendToEntry(const yaml::Source &source, const model::ItemRef &item, const QString &key, const QString &lines)
+{
+    const yaml::Node root = yaml::read(source).root;
+    const yaml::Path entry = entryPath(root, item);
+    if (entry.isEmpty())
+        return failure(u"edit.missing"_s, Words::tr("%1 has no entry of its own").arg(item.name));
+    const yaml::Path list = entry + yaml::Path{{key, -1}};
+    return yaml::at(root, list).isMissing() ? yaml::insertAt(source, root, list, u"- "_s + QString(lines).replace(u'\n', u"\n  "_s))
+                                            : yaml::appendItem(source, root, list, lines);
+}
+
 static Result<QList<FileEdit>> appendToList(const config::Loaded &loaded, const model::ItemRef &ref, const QString &key, const QString &lines, const TextOf &text)
 {
     const model::Item *item = itemOf(loaded, ref);
     if (!item)
         return missingItem(loaded, ref);
-    const yaml::Source source{item->file, text(item->file)};
-    const yaml::Node root = yaml::read(source).root;
-    const auto edits = yaml::appendItem(source, root, entryPath(root, ref) + yaml::Path{{key, -1}}, lines);
+    const auto edits = appendToEntry({item->file, text(item->file)}, ref, key, lines);
     if (!edits)
         return std::unexpected(edits.error());
     return QList<FileEdit>{{item->file, *edits}};
@@ -148,12 +158,16 @@ Result<QList<FileEdit>> duplicateItem(const config::Loaded &loaded, const model:
     const yaml::Document document = yaml::read(source);
     const yaml::Path path = entryPath(document.root, ref);
     const yaml::Node entry = yaml::at(document.root, path);
-    if (path.isEmpty() || entry.style() == yaml::Style::Flow)
+    if (path.isEmpty())
         return missingItem(loaded, ref);
-    const Result<QList<TextEdit>> edits = yaml::appendItem(source, document.root, {path.first()}, linesOfEntry(source, entry, name).join(u'\n'));
-    if (!edits)
-        return std::unexpected(edits.error());
-    return QList<FileEdit>{{item->file, *edits}};
+    Draft draft(source.file, source.bytes);
+    Result<void> done = draft.take(yaml::appendItem(source, document.root, {path.first()}, linesOfEntry(source, entry, name).join(u'\n')));
+    const yaml::Path copy = entryPath(draft.root(), {ref.kind, safeName(name)});
+    for (const QString &key : {u"moved_from"_s, u"aliases"_s}) {
+        if (done && entry.entry(key))
+            done = draft.take(yaml::removeKey(draft.source, draft.root(), copy, key));
+    }
+    return done.transform([&] { return QList<FileEdit>{draft.edit()}; });
 }
 
 Result<QList<FileEdit>> moveItem(const config::Loaded &loaded, const model::ItemRef &ref, const QString &file, const TextOf &text)
@@ -200,7 +214,7 @@ Result<QList<FileEdit>> addItem(const config::Loaded &loaded, const NewItem &wis
         }
         if (value.trimmed().isEmpty()) {
             if (field && field->required)
-                return failure(u"edit.required"_s, Words::tr("%1 is required").arg(path));
+                return failure(u"edit.required"_s, Words::tr("%1 is required").arg(field->label()));
             continue;
         }
         const QString line = key + u": "_s + (field ? written(*field, value) : yaml::writeScalar(value));

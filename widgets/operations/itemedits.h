@@ -21,6 +21,9 @@ using config::TextOf;
 /// Sets a key of an item.
 Result<QList<FileEdit>> setItemKey(const config::Loaded &loaded, const model::ItemRef &item, const QString &key, const QString &value,
                                    const TextOf &text);
+/// Appends `lines` to the list `key` of an item's entry in `source`. The list may be absent.
+Result<QList<TextEdit>> appendToEntry(const yaml::Source &source, const model::ItemRef &item, const QString &key, const QString &lines);
+
 /// Adds a group to a storage's `groups`.
 Result<QList<FileEdit>> allowGroup(const config::Loaded &loaded, const QString &storage, const QString &group, const TextOf &text);
 /// Adds a storage to an instance's mounts.
@@ -29,7 +32,7 @@ Result<QList<FileEdit>> attachStorage(const config::Loaded &loaded, const QStrin
 
 /// Takes a storage away from the instances that mount it.
 Result<QList<FileEdit>> detachStorage(const config::Loaded &loaded, const QString &storage, const QStringList &instances, const TextOf &text);
-/// Appends a copy of an item under another name to its list.
+/// Appends a copy of an item under another name to its list, without the keys that identify the original.
 Result<QList<FileEdit>> duplicateItem(const config::Loaded &loaded, const model::ItemRef &item, const QString &name, const TextOf &text);
 /// Takes an item out of its file and appends it to the same list in another one.
 Result<QList<FileEdit>> moveItem(const config::Loaded &loaded, const model::ItemRef &item, const QString &file, const TextOf &text);

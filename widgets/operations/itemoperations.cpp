@@ -7,11 +7,13 @@
 #include "core/config/singlefileloader.h"
 #include "core/lifecycle/moves.h"
 #include "core/lifecycle/removals.h"
+#include "core/meta/resources.h"
 #include "core/model/registry.h"
 #include "core/rules/recordnames.h"
 #include "core/rules/verdict.h"
 #include "widgets/look/icons.h"
 #include "widgets/look/messagebar.h"
+#include "widgets/operations/guided.h"
 #include "widgets/operations/itemedits.h"
 
 #include <QCheckBox>
@@ -74,6 +76,42 @@ QStringList fallbackNotes(const QList<Fallback> &fallbacks, Referrers referrers)
                                      nullptr, int(fallbacks.size()))};
 }
 
+bool isEveryday(const QString &kind)
+{
+    return kind == "users"_L1 || kind == "storages"_L1 || kind == "instances"_L1;
+}
+
+QString accessLost(const meta::MetaState &records, const QString &user)
+{
+    const meta::Resources resources(records);
+    QStringList instances;
+    for (const QString &name : records.launchParams.keys()) {
+        if (resources.find(u"instances"_s, name).contents.accounts.contains(user))
+            instances.append(name);
+    }
+    return instances.isEmpty() ? ItemOperations::tr("%1 has no account on a deployed instance.").arg(user)
+                               : ItemOperations::tr("The next apply removes the access of %1 to %2, and ends "
+                                                    "their sessions. Their files are kept.")
+                                     .arg(user, joinedSome(instances));
+}
+
+QString removalNote(const model::RemovalRequest &request, const meta::MetaState &records)
+{
+    const QString name = u"%1 (%2)"_s.arg(request.name, request.id);
+    if (request.keep)
+        return ItemOperations::tr("The next apply stops managing %1, which stays in AWS.").arg(name);
+    const bool keepsSnapshot = request.finalSnapshot ||
+                               meta::Resources(records).find(request.kind + u's', request.name).finalSnapshot;
+    const QString fate =
+        request.kind == "instance"_L1
+            ? (keepsSnapshot ? ItemOperations::tr("A snapshot keeps the files on its root volume.")
+                             : ItemOperations::tr("The files on its root volume are lost."))
+            : (keepsSnapshot
+                   ? ItemOperations::tr("A snapshot keeps its data, and is billed until you delete it.")
+                   : ItemOperations::tr("Its data is lost."));
+    return ItemOperations::tr("The next apply deletes %1. %2 You review the plan first.").arg(name, fate);
+}
+
 EditSheet::Outcome deletion(const rules::VerdictPtr &verdict, const model::ItemRef &item, Referrers referrers,
                             const QString &directory)
 {
@@ -113,13 +151,13 @@ EditSheet::Outcome deletion(const rules::VerdictPtr &verdict, const model::ItemR
     if (!places.isEmpty() && referrers == Referrers::Keep)
         made.notes.append(ItemOperations::tr("References to it are kept and become errors."));
     made.notes += fallbackNotes(fallbacks, referrers);
+    if (item.kind == "users"_L1) {
+        made.notes.append(accessLost(records, item.name));
+        return made;
+    }
     if (requests && !requests->isEmpty()) {
         for (const model::RemovalRequest &request : *requests)
-            made.notes.append(
-                (request.keep ? ItemOperations::tr("The next apply stops managing %1, which stays in AWS.")
-                              : ItemOperations::tr("The next apply deletes %1. You review the plan first."))
-                    .arg(request.name == item.name ? request.id
-                                                   : u"%1 (%2)"_s.arg(request.id, request.name)));
+            made.notes.append(removalNote(request, records));
         return made;
     }
     made.notes += recordNotes(
@@ -179,15 +217,17 @@ QList<PaletteEntry> ItemOperations::addEntries()
     return entries;
 }
 
-void ItemOperations::startRename(const model::ItemRef &item)
+void ItemOperations::startRename(const model::ItemRef &item, const QString &proposal)
 {
     if (!m_workspace->requireValidated() || !m_workspace->verdict()->loaded.configuration->item(item))
         return;
     EditSheet *sheet = makeEditSheet(
         m_workspace, tr("Rename %1 %2").arg(kindWord(item.kind), item.name),
         tr("Updates every reference in the project as one undo step. References by alias are not changed."));
-    const QLineEdit *name =
-        sheet->addLine(tr("New name"), m_workspace->verdict()->loaded.configuration->item(item)->displayName);
+    const QLineEdit *name = sheet->addLine(
+        tr("New name"), proposal.isEmpty()
+                            ? m_workspace->verdict()->loaded.configuration->item(item)->displayName
+                            : proposal);
     sheet->setMake([this, item, name]() -> EditSheet::Job {
         const rules::VerdictPtr verdict = m_workspace->validated();
         if (!verdict)
@@ -234,9 +274,11 @@ void ItemOperations::startAdd(const QString &kind)
     const QStringList files = filesFor(m_workspace->verdict()->loaded, m_workspace->files(), kind);
     const schema::Kind *described = model::listKind(kind, model::builderTypes(kind).value(0));
     if (files.isEmpty() && config::isSingleFile(*m_workspace->configuration())) {
-        m_workspace->showMessage(look::MessageBar::Kind::Info,
-                                 tr("A single-file project has only users, storages and instances. To add "
-                                    "more, run “cs-image-system write-defaults”."));
+        m_workspace->messages()->showMessage(
+            look::MessageBar::Kind::Info,
+            tr("A single-file project has only users, storages and instances. To add "
+               "more, convert it first."),
+            {m_workspace->action(u"command.write-defaults"_s)});
         return;
     }
     if (!described || files.isEmpty()) {
@@ -247,43 +289,38 @@ void ItemOperations::startAdd(const QString &kind)
     // The description of one type would be wrong once another is selected.
     const QString description =
         model::builderTypes(kind).size() > 1 ? QString() : QString(described->doc + u' ');
-    EditSheet *sheet =
-        makeEditSheet(m_workspace, tr("Add: %1").arg(described->singular),
-                      description + tr("Omitted fields use their defaults. The Item tab shows all fields."));
+    EditSheet *sheet = makeEditSheet(m_workspace, tr("Add: %1").arg(described->singular),
+                                     description + tr("You can change everything later in the Item tab."));
     const auto names = [verdict = m_workspace->verdict()](const QString &of) {
         return verdict->loaded.configuration->names(of);
     };
-    const QComboBox *file = sheet->addChoice(tr("File"), files, files.first(), tr("The file to add it to"));
-    const auto showFields = [sheet, kind, names, verdict = m_workspace->verdict(),
-                             views = m_workspace->views()](const QString &type) {
-        const QList<FormField> fields = shortForm(verdict->loaded, kind, type);
-        sheet->setFields(fields, names);
+    const QComboBox *file =
+        files.size() > 1 ? sheet->addChoice(tr("File"), files, files.first(), tr("The file to add it to"))
+                         : nullptr;
+    const auto showFields = [this, sheet, kind, names, verdict = m_workspace->verdict(),
+                             views = m_workspace->views()] {
+        const QList<FormField> fields = AddForm(verdict, kind, sheet->values()).rows();
+        sheet->setFields(fields, names, m_workspace->chooseKey);
         for (const FormField &row : fields)
             sheet->suggest(row.path, views->machineTypes.suggestions(row.field));
     };
-    showFields({});
-    if (model::builderClassKeys().contains(kind)) {
-        // A builder's required fields depend on its type.
-        connect(sheet, &EditSheet::fieldChanged, sheet, [sheet, showFields](const QString &path) {
-            if (path == "type"_L1)
-                showFields(sheet->value(path));
-        });
-    }
-    sheet->setMake([this, kind, sheet, file]() -> EditSheet::Job {
+    showFields();
+    connect(sheet, &EditSheet::fieldChanged, sheet, [showFields](const QString &path) {
+        if (path == "type"_L1 || path == "machine_type"_L1)
+            showFields();
+    });
+    if (kind == "storages"_L1 && m_workspace->configuration()->defaultsVersion == 1)
+        sheet->addAlternative(tr("Enable shared folders and buckets…"),
+                              m_workspace->action(u"command.upgrade-defaults"_s));
+    sheet->setMake([this, kind, sheet, file, only = files.first()]() -> EditSheet::Job {
         const rules::VerdictPtr verdict = m_workspace->validated();
         if (!verdict)
             return {};
-        NewItem wish{kind,
-                     file->currentText(),
-                     model::builderClassKeys().contains(kind) ? sheet->value(u"type"_s) : QString(),
-                     {}};
-        for (const FormField &field : shortForm(verdict->loaded, kind, wish.type))
-            wish.values.append({field.path, sheet->value(field.path)});
-        return [verdict, wish, name = sheet->value(u"name"_s)] {
-            return EditSheet::Outcome{addItem(verdict->loaded, wish, textOf(verdict)),
-                                      tr("add %1").arg(name),
-                                      tr("Add %1").arg(name),
-                                      {},
+        return [verdict, form = AddForm(verdict, kind, sheet->values()),
+                path = file ? file->currentText() : only, name = sheet->value(u"name"_s)] {
+            const Result<QList<FileEdit>> edits = form.edits(path);
+            return EditSheet::Outcome{edits, tr("add %1").arg(name), tr("Add %1").arg(name),
+                                      form.notes() + (edits ? effectNotes(*verdict, *edits) : QStringList()),
                                       textOf(verdict)};
         };
     });
@@ -325,7 +362,7 @@ void ItemOperations::startDelete(const model::ItemRef &item)
         return;
     EditSheet *sheet = makeEditSheet(m_workspace, tr("Delete %1 %2").arg(kindWord(item.kind), item.name),
                                      tr("Searching for references…"));
-    const QCheckBox *with = sheet->addTick(tr("Also remove references to it"), false);
+    const QCheckBox *with = sheet->addTick(tr("Also remove references to it"), isEveryday(item.kind));
     const QCheckBox *toDefault = sheet->addTick(tr("Use the default where a reference is optional"), false);
     sheet->setMake([this, item, with, toDefault]() -> EditSheet::Job {
         const rules::VerdictPtr verdict = m_workspace->validated();

@@ -20,7 +20,8 @@ class ItemOperations : public QObject
 public:
     explicit ItemOperations(Workspace *workspace);
     void startAdd(const QString &kind);
-    void startRename(const model::ItemRef &item);
+    /// `proposal` is a new name to start with.
+    void startRename(const model::ItemRef &item, const QString &proposal = {});
     void startDuplicate(const model::ItemRef &item);
     void startDelete(const model::ItemRef &item);
     /// With an empty `file`, the user chooses one.

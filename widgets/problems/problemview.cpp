@@ -55,9 +55,11 @@ ProblemView::ProblemView(QWidget *parent)
     m_grouping->setAccessibleName(tr("Group problems"));
     m_count->setForegroundRole(QPalette::PlaceholderText);
 
+    m_bars = new QHBoxLayout;
+    m_bars->setContentsMargins(look::spaceSmall, look::spaceTiny, look::spaceSmall, look::spaceTiny);
+    m_bars->setSpacing(look::spaceTiny);
     auto *bar = new QHBoxLayout;
-    bar->setContentsMargins(look::spaceSmall, look::spaceTiny, look::spaceSmall, look::spaceTiny);
-    bar->setSpacing(look::spaceTiny);
+    m_bars->addLayout(bar);
     const struct {
         Severity severity;
         QString icon;
@@ -83,7 +85,8 @@ ProblemView::ProblemView(QWidget *parent)
     }
     bar->addSpacing(look::spaceSmall);
     bar->addWidget(m_grouping);
-    bar->addSpacing(look::spaceSmall);
+    bar->addStretch();
+    m_bars->addLayout(bar = new QHBoxLayout, 1);
     const struct {
         QToolButton *button;
         QString icon;
@@ -113,7 +116,7 @@ ProblemView::ProblemView(QWidget *parent)
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
-    layout->addLayout(bar);
+    layout->addLayout(m_bars);
     layout->addWidget(m_stack, 1);
     setFocusProxy(m_tree);
 
@@ -250,6 +253,12 @@ void ProblemView::showEvent(QShowEvent *event)
 const Diagnostic *ProblemView::current() const
 {
     return m_model->diagnostic(m_proxy->mapToSource(m_tree->currentIndex().siblingAtColumn(0)));
+}
+
+void ProblemView::resizeEvent(QResizeEvent * /*event*/)
+{
+    const int needed = m_bars->itemAt(0)->sizeHint().width() + m_bars->itemAt(1)->sizeHint().width() + look::spaceLarge;
+    m_bars->setDirection(needed > width() ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight);
 }
 
 bool ProblemView::eventFilter(QObject *watched, QEvent *event)

@@ -8,6 +8,7 @@
 #include <QPointer>
 #include <QWidget>
 
+class QBoxLayout;
 class QComboBox;
 class QLabel;
 class QLineEdit;
@@ -56,6 +57,7 @@ Q_SIGNALS:
     void ruleAsked(const csis::Diagnostic &finding);
 
 protected:
+    void resizeEvent(QResizeEvent *event) override;
     bool eventFilter(QObject *watched, QEvent *event) override;
     void showEvent(QShowEvent *event) override;
 
@@ -76,6 +78,7 @@ private:
     ProblemModel *m_model;
     ProblemProxy *m_proxy;
     QTreeView *m_tree;
+    QBoxLayout *m_bars = nullptr;
     QLineEdit *m_filter;
     QComboBox *m_grouping;
     QToolButton *m_fix;

@@ -50,29 +50,40 @@ ApprovalBar::ApprovalBar(QWidget *parent)
         Q_EMIT declined();
     });
     connect(m_apply, &QPushButton::clicked, this, [this] {
-        const QMap<QString, QString> plans = m_plans;
+        const desk::Review shown = m_shown;
         dismiss();
-        Q_EMIT approved(plans);
+        Q_EMIT approved(shown);
     });
     hide();
 }
 
 void ApprovalBar::ask(const desk::Review &review, bool isOutdated)
 {
-    const bool isNew = review.approvable != m_plans;
-    m_plans = review.approvable;
+    const bool isNew = review.approvable != m_shown.approvable ||
+                       review.nameQuestion.has_value() != m_shown.nameQuestion.has_value();
+    m_shown = review;
     m_names = review.namesToConfirm();
-    m_loading = review.loading;
-    const QString roots = m_plans.keys().join(u", "_s);
+    const QString roots = review.kind == events::RunKind::Project && review.expected
+                              ? tr("this project")
+                              : review.approvable.keys().join(u", "_s);
     m_question->setText(
         review.sandbox
             ? tr("Apply the changes in %1 to the sandbox?").arg(roots)
             : tr("Apply the changes in %1 to AWS (%2)?").arg(roots, desk::ReviewText::account(review)));
     const bool destroys = std::ranges::any_of(review.items, [this](const desk::ItemChanges &item) {
-        return item.destroysData && m_plans.contains(item.root);
+        return item.destroysData && m_shown.approvable.contains(item.root);
     });
-    m_warning->setText((destroys ? tr("This destroys data. To confirm, type: %1")
-                                 : tr("This widens access. To confirm, type: %1"))
+    if (review.nameQuestion)
+        m_question->setText(review.sandbox ? tr("Delete everything that is listed above from the sandbox?")
+                                           : tr("Delete everything that is listed above from AWS (%1)?")
+                                                 .arg(desk::ReviewText::account(review)));
+    else if (review.expected && !review.expected->isEmpty())
+        m_question->setText(
+            m_question->text() + u' ' +
+            tr("Studio asks again if a later plan goes beyond this summary, or deletes data."));
+    m_apply->setText(review.nameQuestion ? tr("Delete everything") : tr("Apply"));
+    m_warning->setText((destroys || review.nameQuestion ? tr("This destroys data. To confirm, type: %1")
+                                                        : tr("This widens access. To confirm, type: %1"))
                            .arg(m_names.join(u' ')));
     if (isOutdated)
         m_question->setText(tr("This plan is out of date and cannot be applied."));
@@ -93,15 +104,15 @@ void ApprovalBar::ask(const desk::Review &review, bool isOutdated)
 
 void ApprovalBar::dismiss()
 {
-    m_plans.clear();
+    m_shown = {};
     hide();
 }
 
 void ApprovalBar::updateApplyButton()
 {
     const QStringList typed = m_confirmation->text().replace(u',', u' ').split(u' ', Qt::SkipEmptyParts);
-    m_apply->setEnabled(!m_loading && std::ranges::all_of(m_names, [&](const QString &name) {
-        return typed.contains(name);
+    m_apply->setEnabled(!m_shown.loading && std::ranges::all_of(m_names, [&](const QString &name) {
+        return typed.contains(name) || m_confirmation->text().trimmed() == name;
     }));
 }
 

@@ -26,8 +26,8 @@ public:
     QPushButton *applyButton() const { return m_apply; }
     QLineEdit *confirmation() const { return m_confirmation; }
 Q_SIGNALS:
-    /// `plans` maps each root module that was shown to the digest of its plan.
-    void approved(const QMap<QString, QString> &plans);
+    /// `shown` is the review that the question was about.
+    void approved(const csis::desk::Review &shown);
     void declined();
     void planAgainAsked();
 
@@ -40,9 +40,8 @@ private:
     QPushButton *m_cancel;
     QPushButton *m_apply;
     QPushButton *m_planAgain = new QPushButton(tr("Plan again"));
-    QMap<QString, QString> m_plans;
+    desk::Review m_shown;
     QStringList m_names;
-    bool m_loading = false;
 };
 
 } // namespace csis::run

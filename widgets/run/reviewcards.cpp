@@ -7,6 +7,7 @@
 #include "widgets/look/card.h"
 #include "widgets/look/icons.h"
 #include "widgets/look/textblock.h"
+#include "widgets/run/summarycard.h"
 
 #include <QFrame>
 #include <QHBoxLayout>
@@ -166,6 +167,8 @@ void ReviewCards::rebuild()
     layout->setSpacing(look::spaceSmall);
     for (const desk::RunBlock &block : std::as_const(m_review.blocks))
         layout->addWidget(blockCard(block));
+    if (!m_review.summary.isEmpty())
+        layout->addWidget(new SummaryCard(m_review, m_limit));
     if (!m_review.warnings.isEmpty()) {
         auto *notes = new look::Card(u"warning"_s, tr("Notes"), look::Role::Warning);
         notes->body()->addWidget(new look::TextBlock(sentencesHtml(m_review.warnings.mid(0, m_limit))));
@@ -188,8 +191,8 @@ void ReviewCards::rebuild()
         layout->addWidget(itemCard(item));
     if (!m_review.drift.isEmpty())
         layout->addWidget(driftCard());
-    const qsizetype longest =
-        std::max({items.size(), m_review.warnings.size(), m_review.drift.size(), m_review.resources.size()});
+    const qsizetype longest = std::max({items.size(), m_review.summary.size(), m_review.warnings.size(),
+                                        m_review.drift.size(), m_review.resources.size()});
     if (longest > m_limit) {
         auto *more = new QPushButton(tr("Show more (%1 of %2 shown)").arg(m_limit).arg(longest));
         connect(more, &QPushButton::clicked, this, [this] {
@@ -216,9 +219,9 @@ void ReviewCards::rebuild()
 QWidget *ReviewCards::blockCard(const desk::RunBlock &block)
 {
     auto *card = new look::Card(u"error"_s, block.title, look::Role::Error);
-    card->body()->addWidget(new look::TextBlock(monospaced(escapedLines(block.reasons.join(u'\n')))));
-    if (!block.advice.isEmpty())
-        card->body()->addWidget(new look::TextBlock(sentencesHtml(block.advice)));
+    const QString reasons = block.reasons.join(u'\n');
+    card->body()->addWidget(new look::TextBlock(block.advice.isEmpty() ? monospaced(escapedLines(reasons))
+                                                                       : sentencesHtml(block.advice)));
     constexpr int rowWidth = 560;
     QHBoxLayout *row = nullptr;
     int used = 0;
@@ -236,21 +239,22 @@ QWidget *ReviewCards::blockCard(const desk::RunBlock &block)
         }
         row->insertWidget(row->count() - 1, button);
     }
+    if (!block.advice.isEmpty())
+        card->body()->addWidget(new look::TextBlock(monospaced(tinted(reasons, look::Role::Muted))));
     return card;
 }
 
 QWidget *ReviewCards::itemCard(const desk::ItemChanges &item)
 {
-    const QString title = ReviewText::item(item.item);
+    QString title = ReviewText::item(item.item);
+    if (m_review.kind == events::RunKind::Bootstrap) // all its resources are in one module
+        title.remove(u"module.bootstrap."_s);
     auto *card = new look::Card(item.item.kind.isEmpty() || item.item.kind == desk::resourceKind
                                     ? u"builder"_s
                                     : look::kindIcon(item.item.kind),
                                 title, item.applied ? look::Role::Muted : actionRole(item.action));
-    if (!item.cost.isEmpty()) {
-        QLabel *difference = look::makeBadge(cost::CostText::difference(item.cost), look::Role::Muted);
-        difference->setObjectName(u"item-cost"_s);
-        card->header()->addWidget(difference);
-    }
+    if (!item.cost.isEmpty() && m_review.summary.isEmpty())
+        card->header()->addWidget(look::makeBadge(cost::CostText::difference(item.cost), look::Role::Muted));
     if (item.blocked)
         card->header()->addWidget(look::makeBadge(tr("Blocked"), look::Role::Error));
     if (item.applied)
@@ -288,7 +292,8 @@ QWidget *ReviewCards::itemCard(const desk::ItemChanges &item)
                                  ReviewText::relevantAttributes(one));
         details->setHtml(html);
     };
-    expand(m_expanded.value(item.item, !item.applied && item.action != ReviewAction::Create));
+    expand(m_expanded.value(item.item, !item.applied && item.action != ReviewAction::Create &&
+                                           (item.blocked || m_review.summary.isEmpty())));
     connect(toggle, &QToolButton::clicked, this, [this, expand, details, ref = item.item] {
         m_expanded.insert(ref, details->isHidden());
         expand(details->isHidden());
@@ -296,16 +301,21 @@ QWidget *ReviewCards::itemCard(const desk::ItemChanges &item)
     return card;
 }
 
-QWidget *ReviewCards::resourcesCard() const
+QWidget *ReviewCards::resourcesCard()
 {
     auto *card = new look::Card(u"ok"_s, ReviewText::resourcesTitle(m_review), look::Role::Ok);
+    if (m_review.kind == events::RunKind::Project) {
+        auto *overview = new QPushButton(m_review.sandbox ? tr("Show in State") : tr("Connect from State"));
+        connect(overview, &QPushButton::clicked, this, &ReviewCards::overviewAsked);
+        card->header()->addWidget(overview);
+    }
     QString html = u"<table width=\"99%\" cellspacing=\"0\" cellpadding=\"3\"><tr>"_s;
-    for (const QString &heading : {tr("Item"), tr("ID"), tr("Private address"), tr("Connect")})
+    for (const QString &heading : {tr("Item"), tr("ID"), tr("Private address")})
         html += u"<td>%1</td>"_s.arg(tinted(heading, look::Role::Muted));
     for (const desk::DeployedResource &one : m_review.resources.mid(0, m_limit)) {
         html += u"</tr><tr><td>%1</td>"_s.arg(escapedLines(ReviewText::item(one.item)));
-        for (const QString &value : {one.id, one.address, ReviewText::connectCommand(one)})
-            html += u"<td>%1</td>"_s.arg(monospaced(escapedLines(value)));
+        for (const QString &value : {one.id, one.address})
+            html += u"<td>%1</td>"_s.arg(monospaced(escapedLines(value)).replace("pre-wrap"_L1, "pre"_L1));
     }
     card->body()->addWidget(new look::TextBlock(html + u"</tr></table>"_s));
     if (m_review.sandbox)

@@ -24,12 +24,13 @@ public:
     void setFilter(const QString &text);
 Q_SIGNALS:
     void remedyChosen(const csis::desk::Remedy &remedy);
+    void overviewAsked();
 
 private:
     void rebuild();
     QWidget *blockCard(const desk::RunBlock &block);
     QWidget *itemCard(const desk::ItemChanges &item);
-    QWidget *resourcesCard() const;
+    QWidget *resourcesCard();
     QWidget *driftCard() const;
     QWidget *gateCard();
 

@@ -13,6 +13,7 @@
 #include <QGuiApplication>
 #include <QMenu>
 #include <QPalette>
+#include <QTextDocument>
 #include <QVBoxLayout>
 
 using namespace Qt::StringLiterals;
@@ -128,7 +129,10 @@ void ReviewPanel::setReview(const desk::Review &review, bool remediesEnabled)
     for (const auto &[action, count] : review.totals.asKeyValueRange())
         m_totals->insertWidget(m_totals->count() - 1,
                                look::makeBadge(ReviewText::total(action, count), actionRole(action)));
-    m_cost->setText(ReviewText::costSummary(review));
+    desk::Review withoutSources = review;
+    withoutSources.priceSources.clear();
+    m_cost->setText(ReviewText::costSummary(withoutSources));
+    m_cost->setToolTip(Qt::convertFromPlainText(review.priceSources.join(u'\n'), Qt::WhiteSpaceNormal));
     m_cost->setVisible(review.cost.has_value());
     m_summary->setText((ReviewText::explanation(review) + u' ' + review.notes.join(u' ')).trimmed());
     m_cards->setReview(review, remediesEnabled);

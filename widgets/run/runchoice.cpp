@@ -22,6 +22,8 @@ QString targetWord(Target target)
 QStringList runArguments(const RunChoice &choice)
 {
     const QStringList common = choice.arguments + QStringList{u"--target"_s, targetName(choice.target), u"--events"_s, u"-"_s};
+    if (choice.isShutdown)
+        return QStringList{u"destroy"_s} + common;
     if (choice.kind == events::RunKind::Bootstrap || choice.kind == events::RunKind::Bake) {
         const QString command = choice.kind == events::RunKind::Bake ? u"bake"_s : u"bootstrap"_s;
         return (choice.mode == Mode::Apply ? QStringList{command} : QStringList{command, u"--plan"_s}) + common;

@@ -23,6 +23,7 @@ struct RunChoice {
     Target target = Target::Sandbox;
     QStringList arguments = {}; ///< further flags of the command
     events::RunKind kind = events::RunKind::Project;
+    bool isShutdown = false; ///< `destroy`
 
     friend bool operator==(const RunChoice &, const RunChoice &) = default;
 };

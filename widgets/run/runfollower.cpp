@@ -103,7 +103,7 @@ void RunFollower::work()
         m_work.stop();
         if (m_end) {
             m_state.childEnded(m_end->first, m_end->second);
-            m_review.processEnded(m_end->second, errorOutput());
+            m_review.processEnded(m_end->second, errorOutput(), m_choice.isShutdown && m_end->first != 0);
             m_end.reset();
             m_clock.stop();
             refresh();

@@ -269,7 +269,7 @@ RunChoice RunView::choice() const
 
 void RunView::setChoice(const RunChoice &choice)
 {
-    if (choice.kind != events::RunKind::Project)
+    if (choice.kind != events::RunKind::Project || choice.isShutdown || choice.lifecycles.contains(u"release"_s))
         return;
     for (QCheckBox *box : std::as_const(m_lifecycles))
         box->setChecked(choice.lifecycles.contains(box->objectName()));

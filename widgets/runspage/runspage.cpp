@@ -96,6 +96,8 @@ RunsPage::RunsPage(Workspace *workspace, ResourceOperations *resources)
     });
     connect(m_review, &run::ReviewPanel::saveAsked, workspace, &Workspace::saveBytesAsked);
     connect(m_review->cards(), &run::ReviewCards::remedyChosen, this, &RunsPage::applyRemedy);
+    connect(m_review->cards(), &run::ReviewCards::overviewAsked, this,
+            [workspace] { workspace->action(u"view.state"_s)->trigger(); });
     connectCurrentRun();
     connectHistory();
 }
@@ -130,6 +132,16 @@ void RunsPage::makeActions()
                .target = m_workspace->target(),
                .kind = events::RunKind::Bootstrap});
     });
+    actions->add(u"run.release"_s, {}, tr("Apply releases and retention…"), {}, [this] {
+        start({.lifecycles = {u"release"_s, u"retention"_s},
+               .mode = run::Mode::Apply,
+               .target = m_workspace->target()});
+    });
+    actions->add(u"run.upgrade-providers"_s, {}, tr("Upgrade the providers and plan"), {}, [this] {
+        start({.mode = run::Mode::Judge,
+               .target = m_workspace->target(),
+               .arguments = {u"--upgrade-providers"_s}});
+    });
     actions->add(u"run.review"_s, {}, tr("Show &review"), {}, [this] { showCurrentRun(); });
     actions
         ->add(u"run.sandbox"_s, u"sandbox"_s, tr("Target: &sandbox"), {},
@@ -154,12 +166,17 @@ void RunsPage::connectCurrentRun()
         refreshActions();
     });
     connect(m_runView, &run::RunView::saveLogAsked, m_workspace, &Workspace::saveBytesAsked);
-    connect(m_review->approval(), &run::ApprovalBar::approved, this,
-            [this](const QMap<QString, QString> &plans) {
-                m_approved = plans;
-                m_workspace->messages()->dismiss();
-                answerIfDecided();
-            });
+    connect(m_review->approval(), &run::ApprovalBar::approved, this, [this](const desk::Review &shown) {
+        m_workspace->messages()->dismiss();
+        const std::optional<events::Ask> asked = m_follower->state().asked;
+        if (asked && shown.nameQuestion) {
+            Q_EMIT answerGiven(*asked, true);
+            return;
+        }
+        m_approval.emplace(shown, desk::Approval::Deletions::Confirmed);
+        m_evaluated.clear();
+        answerIfDecided();
+    });
     connect(m_review->approval(), &run::ApprovalBar::declined, this, [this] {
         m_declined = true;
         m_workspace->messages()->dismiss();
@@ -172,19 +189,15 @@ void RunsPage::connectCurrentRun()
             showHistory();
     });
     connect(m_follower, &run::RunFollower::asked, this, [this] {
-        if (m_follower->isAttached())
-            return;
+        m_evaluated.clear();
         answerIfDecided();
-        if (m_follower->state().asked)
-            notify(look::MessageBar::Kind::Info, tr("A plan is waiting for your approval."));
     });
+    // An approval can be compared with a later plan only once that plan has been read.
+    connect(m_follower, &run::RunFollower::reviewChanged, this, &RunsPage::answerIfDecided,
+            Qt::QueuedConnection);
     connect(m_follower, &run::RunFollower::finished, this, [this] {
-        using enum desk::Review::Status;
         refreshReview();
-        const auto status = m_follower->review().build().status;
-        notify(status == Failed || status == Blocked ? look::MessageBar::Kind::Error
-                                                     : look::MessageBar::Kind::Info,
-               tr("Run result: %1.").arg(desk::ReviewText::headline(status)));
+        reportResult();
         m_stopClicks = {};
         Q_EMIT m_workspace->rescanAsked();
         // Queued, because others have yet to learn that this run has ended.
@@ -291,11 +304,13 @@ void RunsPage::start(const run::RunChoice &choice)
     save->setObjectName(u"save-and-run"_s);
     connect(save, &QAction::triggered, this, [this, choice, target = m_workspace->target()] {
         m_workspace->commitEdits();
-        Q_EMIT m_workspace->saveAllAsked();
         // The user may have selected another target while the prompt was shown.
         run::RunChoice now = m_runView->choice();
         now.mode = choice.mode;
         now.kind = choice.kind;
+        now.isShutdown = choice.isShutdown;
+        if (choice.isShutdown || choice.kind != events::RunKind::Project)
+            now.arguments = choice.arguments;
         launch(target == m_workspace->target() ? choice : now);
     });
     m_workspace->messages()->showMessage(
@@ -310,12 +325,14 @@ void RunsPage::launch(run::RunChoice choice)
         return;
     m_runView->setChoice(choice);
     m_requested = choice;
-    m_approved.clear();
+    m_approval.reset();
+    m_evaluated.clear();
+    m_workspace->live()->forget(LiveStatus::Activity::Phase::Failed);
     m_declined = m_plansAgain = false;
     m_stopClicks = {};
     m_configurationDigest = m_workspace->validated() ? m_workspace->verdict()->digest : QString();
     m_follower->forget();
-    if (choice.kind == events::RunKind::Project)
+    if (choice.kind == events::RunKind::Project && !choice.isShutdown)
         choice.arguments += m_options->arguments();
     Q_EMIT runAsked(choice);
     showCurrentRun();
@@ -330,16 +347,63 @@ void RunsPage::showCurrentRun()
     refreshReview();
 }
 
-// One decision covers every plan that was on the page. A plan made later, or changed since, needs a new one.
 void RunsPage::answerIfDecided()
 {
     const std::optional<events::Ask> asked = m_follower->state().asked;
-    if (!asked)
+    if (!asked || m_follower->isAttached())
         return;
-    if (m_declined)
+    if (m_declined) {
         Q_EMIT answerGiven(*asked, false);
-    else if (m_approved.contains(asked->root) && m_approved.take(asked->root) == asked->digest)
+        return;
+    }
+    if (m_evaluated == asked->id)
+        return;
+    const desk::Review review = reviewOf(m_follower);
+    if (m_approval && review.loading)
+        return;
+    m_evaluated = asked->id;
+    if (m_approval && m_approval->cover(*asked, review)) {
         Q_EMIT answerGiven(*asked, true);
+        return;
+    }
+    notify(look::MessageBar::Kind::Info, tr("A plan is waiting for your approval."));
+    m_refreshSoon.start();
+}
+
+desk::Review RunsPage::reviewOf(const run::RunFollower *follower) const
+{
+    desk::ReviewBuilder builder = follower->review();
+    if (const auto project = m_workspace->configuration(); project && follower->state().started)
+        builder.addNames(*project, m_workspace->verdict()->meta);
+    desk::Review review = builder.build();
+    review.sandbox = follower->choice().target == run::Target::Sandbox;
+    if (!follower->state().isActive())
+        return review;
+    if (review.status == desk::Review::Status::None)
+        review.status = desk::Review::Status::Running;
+    // A shutdown goes on after its run, with the images and the account's preparation.
+    if (follower->choice().isShutdown && follower->state().finished && follower->state().finished->exit == 0)
+        review.status = desk::Review::Status::Applying;
+    return review;
+}
+
+void RunsPage::reportResult()
+{
+    using enum look::MessageBar::Kind;
+    const desk::Review review = reviewOf(m_follower);
+    const bool failed =
+        review.status == desk::Review::Status::Failed || review.status == desk::Review::Status::Blocked;
+    for (const desk::RunBlock &block : review.blocks) {
+        if (!block.item.kind.isEmpty() && m_follower->choice().target == m_workspace->target())
+            m_workspace->live()->setActivity(
+                {block.item}, {tr("apply failed"), LiveStatus::Activity::Phase::Failed, block.title});
+    }
+    if (m_follower->choice().isShutdown && m_follower->state().exitCode == 0)
+        m_workspace->messages()->showMessage(
+            Ok, tr("The project is shut down. State lists what is still billed."),
+            {m_workspace->action(u"view.state"_s)});
+    else
+        notify(failed ? Error : Info, tr("Run result: %1.").arg(desk::ReviewText::headline(review.status)));
 }
 
 void RunsPage::applyRemedy(const desk::Remedy &remedy)
@@ -353,11 +417,9 @@ void RunsPage::applyRemedy(const desk::Remedy &remedy)
         break;
     }
     case Bootstrap:
+        m_workspace->action(u"tools.bootstrap"_s)->trigger();
+        break;
     case Command:
-        if (remedy.arguments == QStringList{u"bootstrap"_s}) { // a run with a review, not an edit
-            m_workspace->action(u"tools.bootstrap"_s)->trigger();
-            break;
-        }
         Q_EMIT m_workspace->commandAsked(
             {.title = remedy.title,
              .explanation = tr("This edits the project's files. Nothing changes in AWS until you apply."),
@@ -372,10 +434,12 @@ void RunsPage::applyRemedy(const desk::Remedy &remedy)
         m_resources->confirmUnmount(remedy.item.name, remedy.storage);
         break;
     case EditItem:
-        if (const auto project = m_workspace->configuration(); project && project->item(remedy.item))
+        if (const auto project = m_workspace->configuration(); project && project->item(remedy.item)) {
             m_workspace->jump(desk::locationOf(remedy, *project));
-        else
+            Q_EMIT m_workspace->fieldNeeded(remedy.attributes.value(0));
+        } else {
             m_workspace->showItem(remedy.item);
+        }
         break;
     }
 }
@@ -432,14 +496,11 @@ void RunsPage::refreshReview()
     const bool isCurrent = shown == m_follower;
     const bool isOwn = isCurrent && !shown->isAttached();
     const bool sameTarget = shown->choice().target == m_workspace->target();
-    desk::ReviewBuilder builder = shown->review();
-    if (const auto project = m_workspace->configuration(); project && shown->state().started)
-        builder.addNames(*project, m_workspace->verdict()->meta);
-    desk::Review review = builder.build();
-    review.sandbox = shown->choice().target == run::Target::Sandbox;
-    if (review.status == desk::Review::Status::None && shown->state().isActive())
+    desk::Review review = reviewOf(shown);
+    // A question that the approval may cover is not put to the user.
+    const bool asks = isOwn && shown->state().asked && m_evaluated == shown->state().asked->id;
+    if (isOwn && !asks && review.status == desk::Review::Status::AwaitingApproval)
         review.status = desk::Review::Status::Running;
-
     m_shownOutdated = isOutdated();
     QString notice;
     if (!review.gates.isEmpty() && !isCurrent)
@@ -448,7 +509,7 @@ void RunsPage::refreshReview()
         notice = tr("The configuration changed after this plan was made. Plan again to include your edits.");
     m_review->setNotice(notice);
     m_review->setReview(review, isOwn && sameTarget && !shown->state().isActive());
-    if (isOwn && shown->state().asked)
+    if (asks)
         m_review->approval()->ask(review, m_shownOutdated);
     else
         m_review->approval()->dismiss();
@@ -474,8 +535,10 @@ void RunsPage::refreshActions()
         action->setEnabled(idle && obstacle.isEmpty());
         action->setStatusTip(obstacle);
     }
-    for (const QString &id : {u"run.set-up"_s, u"run.sandbox"_s, u"run.cloud"_s, u"run.overlay"_s,
-                              u"sandbox.reset"_s, u"tools.bootstrap"_s, u"run.bake"_s})
+    for (const QString &id :
+         {u"run.set-up"_s, u"run.sandbox"_s, u"run.cloud"_s, u"run.overlay"_s, u"sandbox.reset"_s,
+          u"tools.bootstrap"_s, u"run.bake"_s, u"run.release"_s, u"run.upgrade-providers"_s,
+          u"command.destroy"_s, u"command.bootstrap"_s, u"command.bootstrap-remove"_s})
         m_workspace->action(id)->setEnabled(idle);
     m_workspace->action(u"run.stop"_s)->setEnabled(state.isActive());
     m_workspace->action(u"run.stop"_s)

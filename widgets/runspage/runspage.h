@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/desk/approval.h"
 #include "core/desk/mapgraph.h"
 #include "core/desk/pastrun.h"
 #include "widgets/look/messagebar.h"
@@ -54,6 +55,8 @@ private:
     void planAgain();
     void showHistory();
     void answerIfDecided();
+    desk::Review reviewOf(const run::RunFollower *follower) const;
+    void reportResult();
     void applyRemedy(const desk::Remedy &remedy);
     void confirmMigration(const QString &root);
     void notify(look::MessageBar::Kind kind, const QString &text);
@@ -70,8 +73,9 @@ private:
     RunOptionsButton *m_options;
     run::ReviewPanel *m_review = nullptr;
     QTimer m_refreshSoon;
-    run::RunChoice m_requested;        ///< the current run, with the remedies chosen so far
-    QMap<QString, QString> m_approved; ///< root module -> digest of the plan that the user approved
+    run::RunChoice m_requested; ///< the current run, with the remedies chosen so far
+    std::optional<desk::Approval> m_approval;
+    QString m_evaluated; ///< the ID of the question that `m_approval` has been tried on
     bool m_declined = false;
     bool m_plansAgain = false; ///< once the declined run has ended
     run::StopClicks m_stopClicks;

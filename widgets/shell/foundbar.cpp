@@ -49,7 +49,7 @@ QString missingWord(const desk::Fact &fact)
     case desk::Thing::Session:
         if (!fact.trouble.isEmpty())
             return FoundWords::tr("Cloud profile %1 is not known: %2.").arg(fact.name, fact.trouble);
-        return FoundWords::tr("No profile %1 in %2. Only cloud runs need it; create it with “aws configure --profile %1”.").arg(fact.name, fact.where);
+        return FoundWords::tr("No profile %1 in %2. Only cloud runs need it. Signing in creates it.").arg(fact.name, fact.where);
     }
     return {};
 }

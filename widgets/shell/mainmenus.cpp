@@ -25,8 +25,9 @@ struct MenuText
 QMenu *fillMenuBar(QMenuBar *bar, Workspace *workspace)
 {
     const auto menu = [&](const QString &title,
-                          std::initializer_list<std::initializer_list<const char *>> groups) {
-        QMenu *made = bar->addMenu(title);
+                          std::initializer_list<std::initializer_list<const char *>> groups,
+                          QMenu *parent = nullptr) {
+        QMenu *made = parent ? parent->addMenu(title) : bar->addMenu(title);
         for (const auto &group : groups) {
             if (!made->isEmpty())
                 made->addSeparator();
@@ -35,10 +36,11 @@ QMenu *fillMenuBar(QMenuBar *bar, Workspace *workspace)
         }
         return made;
     };
-    QMenu *file = menu(MenuText::tr("&File"), {{"file.new", "file.open", "file.template", "file.sandbox"},
-                                               {"file.stateless"},
-                                               {"file.save", "file.save-all"},
-                                               {"file.close", "file.close-tree", "file.quit"}});
+    QMenu *file =
+        menu(MenuText::tr("&File"), {{"file.new", "file.open", "file.clone", "file.template", "file.sandbox"},
+                                     {"file.stateless"},
+                                     {"file.save", "file.save-all"},
+                                     {"file.close", "file.close-tree", "file.quit"}});
     const QMenu *edit =
         menu(MenuText::tr("&Edit"),
              {{"edit.undo", "edit.redo"},
@@ -58,13 +60,39 @@ QMenu *fillMenuBar(QMenuBar *bar, Workspace *workspace)
                                {"go.next-problem", "go.previous-problem"},
                                {"go.back", "go.forward"},
                                {"go.palette"}});
+    QMenu *project = menu(MenuText::tr("&Project"),
+                          {{"project.add-users", "project.add-instances", "project.add-storages"},
+                           {"project.settings", "command.ssh-config"}});
+    menu(MenuText::tr("AWS account"),
+         {{"command.sign-in", "tools.account", "command.iam-policy", "command.self-test"},
+          {"tools.bootstrap", "command.bootstrap", "command.bootstrap-remove"}},
+         project);
+    menu(MenuText::tr("Recovery"),
+         {{"command.undelete"},
+          {"command.snapshot-list", "command.snapshot-restore", "command.snapshot-delete"}},
+         project);
+    menu(MenuText::tr("Images"),
+         {{"run.bake", "command.image-register", "command.image-prerequisites"},
+          {"command.release", "command.upgrade-image"},
+          {"command.dispose", "run.release"}},
+         project);
+    menu(MenuText::tr("Secrets"),
+         {{"command.encrypt", "command.decrypt"}, {"command.reencrypt", "command.public-safe"}}, project);
+    menu(MenuText::tr("Upgrade and convert"),
+         {{"command.upgrade-defaults", "command.upgrade-modules", "run.upgrade-providers"},
+          {"command.write-defaults", "command.project-rename", "command.project-new"}},
+         project);
+    project->addSeparator();
+    project->addAction(workspace->action(u"command.destroy"_s));
+    menu(MenuText::tr("Tea&m"), {{"team.get", "team.share"},
+                                 {"team.state", "state.sync"},
+                                 {"command.member-kit", "command.member-policy"}});
     menu(MenuText::tr("&Run"), {{"run.dry", "run.plan", "run.apply", "run.stop"},
-                                {"run.bake"},
                                 {"run.review", "run.plan-on-save"},
                                 {"run.sandbox", "run.cloud"},
                                 {"run.set-up", "run.overlay", "run.commit"}});
-    menu(MenuText::tr("&Tools"), {{"tools.validate", "tools.account", "tools.prices", "tools.found"},
-                                  {"state.sync", "state.drift", "state.import", "tools.bootstrap"},
+    menu(MenuText::tr("&Tools"), {{"tools.validate", "tools.prices", "tools.found"},
+                                  {"state.drift", "state.import"},
                                   {"sandbox.reset", "sandbox.move-records"},
                                   {"tools.keys", "tools.settings"}});
     menu(MenuText::tr("&Help"), {{"help.manual", "help.what"}, {"help.about"}});

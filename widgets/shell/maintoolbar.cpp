@@ -15,12 +15,9 @@ using namespace Qt::StringLiterals;
 
 namespace csis::shell {
 
-MainToolBar::MainToolBar(Workspace *workspace) : QToolBar(tr("Toolbar")), m_workspace(workspace)
+MainToolBar::MainToolBar(Workspace *workspace) : FittingToolBar(tr("Toolbar")), m_workspace(workspace)
 {
     setObjectName(u"toolbar"_s);
-    setMovable(false);
-    setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
-    setIconSize({16, 16});
     workspace->action(u"file.open"_s)->setIconText(tr("Open"));
     addAction(m_workspace->action(u"file.open"_s));
     addAction(m_workspace->action(u"file.save"_s));
@@ -40,6 +37,9 @@ MainToolBar::MainToolBar(Workspace *workspace) : QToolBar(tr("Toolbar")), m_work
     addSeparator();
     for (const QString &id : {u"run.dry"_s, u"run.plan"_s, u"run.apply"_s, u"run.stop"_s})
         addAction(workspace->action(id));
+    setShortenable({workspace->action(u"file.open"_s), workspace->action(u"file.save"_s),
+                    workspace->action(u"run.dry"_s), workspace->action(u"run.stop"_s),
+                    workspace->action(u"run.plan"_s)});
     auto *gap = new QWidget;
     gap->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Preferred);
     addWidget(gap);
@@ -79,6 +79,7 @@ void MainToolBar::refreshCost()
     if (text != m_cost->text()) {
         m_cost->setIcon(over ? look::icon(u"warning"_s, look::Role::Warning) : QIcon());
         m_cost->setText(text);
+        fit();
     }
 }
 
@@ -100,6 +101,7 @@ void MainToolBar::refreshTarget()
         arrow);
 
     m_workspace->action(sandbox ? u"run.sandbox"_s : u"run.cloud"_s)->setChecked(true);
+    fit();
 }
 
 void MainToolBar::refreshCounter()
@@ -124,6 +126,7 @@ void MainToolBar::refreshCounter()
                                       : warnings ? look::Role::Warning
                                                  : look::Role::Ok));
         m_counter->setText(counted);
+        fit();
     }
 }
 

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "widgets/look/fittingtoolbar.h"
 #include "widgets/workspace/workspace.h"
 
 #include <QAction>
@@ -11,7 +12,7 @@
 namespace csis::shell {
 
 /// The toolbar: file and run actions, the target and the number of problems.
-class MainToolBar : public QToolBar
+class MainToolBar : public look::FittingToolBar
 {
     Q_OBJECT
 public:

@@ -2,7 +2,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "widgets/shell/mainwindow.h"
 
+#include "core/model/singlefile.h"
 #include "widgets/editor/editorview.h"
+#include "widgets/look/icons.h"
+#include "widgets/operations/commandcatalog.h"
 #include "widgets/run/runchoice.h"
 #include "widgets/run/runfollower.h"
 #include "widgets/shell/mainmenus.h"
@@ -52,9 +55,12 @@ CloseAnswer askBeforeClose(QWidget *window, const CloseQuestion &question)
     QPushButton *discard = box.addButton(question.unsaved.isEmpty() ? MainWindow::tr("Stop and close")
                                                                     : MainWindow::tr("Close without saving"),
                                          QMessageBox::DestructiveRole);
+    const QPushButton *later = question.runActive ? box.addButton(MainWindow::tr("Close when finished"), QMessageBox::ActionRole) : nullptr;
     QPushButton *cancel = box.addButton(QMessageBox::Cancel);
     box.setDefaultButton(save ? save : cancel);
     box.exec();
+    if (later && box.clickedButton() == later)
+        return CloseAnswer::CloseWhenFinished;
     if (box.clickedButton() == save && save)
         return CloseAnswer::SaveAndClose;
     return box.clickedButton() == discard ? CloseAnswer::Discard : CloseAnswer::Cancel;
@@ -123,6 +129,19 @@ void MainWindow::makeActions()
     }));
     always(
         actions->add(u"file.new"_s, u"add"_s, tr("&New project…"), {QKeySequence(Qt::CTRL | Qt::Key_N)}, {}));
+    always(actions->add(u"file.clone"_s, {}, tr("Open a shared project…"), {}, {}));
+    actions->add(u"team.get"_s, u"refresh"_s, tr("&Get changes"), {}, {});
+    actions->add(u"team.share"_s, u"follow"_s, tr("&Share changes…"), {}, {});
+    actions->add(u"project.settings"_s, u"settings"_s, tr("Account and region"), {}, [this] {
+        const auto project = m_workspace->configuration();
+        if (const model::Builder *runtime = project ? project->defaultBuilder(config::BuilderClass::Runtime) : nullptr) {
+            m_workspace->jump(project->defaultsVersion > 0 ? Location{model::singleFile, {}} : project->locate(runtime->ref()));
+            Q_EMIT m_workspace->fieldNeeded(u"region"_s);
+        }
+    });
+    for (const auto &[kind, text] : {std::pair(u"users"_s, tr("Add a person…")), std::pair(u"instances"_s, tr("Add an instance…")), std::pair(u"storages"_s, tr("Add a storage…"))})
+        actions->add(u"project.add-"_s + kind, look::kindIcon(kind), text, {}, [this, kind] { m_items->startAdd(kind); });
+    CommandCatalog::addActions(m_workspace);
     actions->add(u"file.close-tree"_s, u"close"_s, tr("&Close project"), {}, {});
     actions->add(u"tools.validate"_s, u"check"_s, tr("&Validate again"),
                  {QKeySequence(Qt::CTRL | Qt::Key_F8)}, {});
@@ -183,6 +202,7 @@ void MainWindow::connectPages()
     connect(m_welcome, &Welcome::openAsked, m_workspace->action(u"file.open"_s), &QAction::trigger);
     connect(m_welcome, &Welcome::templateAsked, this, &MainWindow::startFromTemplate);
     connect(m_welcome, &Welcome::sandboxAsked, m_workspace->action(u"file.sandbox"_s), &QAction::trigger);
+    connect(m_welcome, &Welcome::cloneAsked, m_workspace->action(u"file.clone"_s), &QAction::trigger);
     connect(m_welcome, &Welcome::statelessAsked, m_workspace->action(u"file.stateless"_s), &QAction::trigger);
     connect(m_welcome, &Welcome::treeChosen, this, &MainWindow::openAsked);
     connect(m_welcome, &Welcome::newAsked, m_workspace->action(u"file.new"_s), &QAction::trigger);
@@ -210,6 +230,11 @@ void MainWindow::connectPages()
         const QString status =
             m_runsPage->view()->follower() == current ? m_runsPage->view()->statusText() : QString();
         m_statusLine->setRunStatus(status.isEmpty() ? status : tr("run: %1").arg(status));
+    });
+    connect(m_pages, &QStackedWidget::currentChanged, this, [this] { m_statePage->deployed()->setWatched(m_pages->currentWidget() == m_mapPage); });
+    connect(current, &run::RunFollower::finished, this, [this, current] {
+        if (current->choice().kind == events::RunKind::Bootstrap && current->state().exitCode == 0)
+            m_sharedState->offerMigration();
     });
     const auto alert = [this] {
         if (m_preferencesUi->preferences().notify && !isActiveWindow())
@@ -261,10 +286,10 @@ void MainWindow::openPalette()
 {
     QList<PaletteEntry> entries;
     for (QAction *action : m_workspace->actions()->all()) {
-        if (!action->isEnabled())
+        if (!action->isEnabled() || Actions::idOf(action).startsWith("project.add-"_L1)) // these follow below
             continue;
         entries.append({Actions::idOf(action), action->text().remove(u'&'),
-                        action->shortcut().toString(QKeySequence::NativeText), action->icon(),
+                        action->shortcut().toString(QKeySequence::NativeText) + action->data().toString(), action->icon(),
                         [action] { action->trigger(); }});
     }
     if (m_workspace->configuration()) {
@@ -357,7 +382,7 @@ void MainWindow::closeEvent(QCloseEvent *event)
         }
         if (answer == CloseAnswer::SaveAndClose || running) {
             event->ignore();
-            Q_EMIT finishAndCloseAsked(answer == CloseAnswer::SaveAndClose);
+            Q_EMIT finishAndCloseAsked(answer != CloseAnswer::Discard, answer != CloseAnswer::CloseWhenFinished);
             return;
         }
     }

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "widgets/shell/sharedstateguide.h"
 #include "widgets/workspace/actions.h"
 #include "widgets/workspace/editortabs.h"
 #include "widgets/editpage/editpage.h"
@@ -36,7 +37,7 @@ struct CloseQuestion
     bool runActive = false;
 };
 
-enum class CloseAnswer { SaveAndClose, Discard, Cancel };
+enum class CloseAnswer { SaveAndClose, Discard, CloseWhenFinished, Cancel };
 
 /// The shell around the Edit, Map, Runs and State pages. It opens no file and starts no process.
 class MainWindow : public QMainWindow
@@ -75,8 +76,8 @@ public:
 Q_SIGNALS:
     void openAsked(const QString &path);
     void templateAsked(const QString &destination, const QString &name);
-    /// The window is to close once the run has stopped and, with `save`, all files are saved.
-    void finishAndCloseAsked(bool save);
+    /// The window is to close once the run has ended and, with `save`, all files are saved.
+    void finishAndCloseAsked(bool save, bool stopsRun);
     void closing();
 
 protected:
@@ -101,6 +102,7 @@ private:
     MapPage *m_mapPage = new MapPage(m_workspace, m_items, m_resources);
     StatePage *m_statePage = new StatePage(m_workspace, m_resources);
     RunsPage *m_runsPage = new RunsPage(m_workspace, m_resources);
+    SharedStateGuide *m_sharedState = new SharedStateGuide(m_workspace, m_items);
     PreferencesUi *m_preferencesUi = new PreferencesUi(m_workspace);
     StatusLine *m_statusLine = new StatusLine(m_workspace);
     Palette *m_palette = new Palette(this);

@@ -186,8 +186,11 @@ void PreferencesUi::refreshFoundBar()
         }
         return made;
     };
-    m_foundBar->showMessage(text.kind, lines.join(u'\n'),
-                            {action(u"found-settings"_s, tr("Settings…"), desk::Page::Tools)});
+    QList<QAction *> actions{action(u"found-settings"_s, tr("Settings…"), desk::Page::Tools)};
+    if (std::ranges::any_of(
+            shown, [](const desk::Fact &fact) { return fact.thing == desk::Thing::Session && !fact.found; }))
+        actions.prepend(m_workspace->action(u"command.sign-in"_s));
+    m_foundBar->showMessage(text.kind, lines.join(u'\n'), actions);
 }
 
 } // namespace csis::shell

@@ -8,6 +8,7 @@
 #include "widgets/workspace/editortabs.h"
 
 #include <algorithm>
+#include <QTextDocument>
 
 using namespace Qt::StringLiterals;
 
@@ -31,6 +32,13 @@ StatusLine::StatusLine(Workspace *workspace) : m_workspace(workspace)
     m_saved = label(tr("Save status"), false);
     m_validation = label(tr("Validation status"), true);
     m_running = label(tr("Run status"), true);
+    m_sharing->setAutoRaise(true);
+    m_sharing->setAccessibleName(tr("Sharing"));
+    m_sharing->hide();
+    addPermanentWidget(m_sharing);
+    connect(m_sharing, &QToolButton::clicked, this,
+            [this] { m_workspace->action(m_isBehind ? u"team.get"_s : u"team.share"_s)->trigger(); });
+    connect(workspace, &Workspace::projectChanged, m_sharing, &QWidget::hide);
     // Fast validations show no progress text.
     m_validationSoon.setSingleShot(true);
     m_validationSoon.setInterval(200);
@@ -53,6 +61,25 @@ void StatusLine::setBusy(bool busy)
         m_validationSoon.stop();
         refreshStatus();
     }
+}
+
+void StatusLine::setSharing(const desk::SharingStatus &status)
+{
+    QStringList parts;
+    if (status.behind > 0)
+        parts.append(tr("%n change(s) to get", nullptr, status.behind));
+    if (!status.isRepository || status.remote.isEmpty())
+        parts.append(tr("not shared"));
+    else if (status.hasUnshared())
+        parts.append(tr("changes to share"));
+    else if (parts.isEmpty())
+        parts.append(status.problem.isEmpty() ? tr("all shared") : tr("repository not reached"));
+    m_isBehind = status.behind > 0;
+    m_sharing->setText(parts.join(u" · "_s));
+    m_sharing->setToolTip(Qt::convertFromPlainText(status.problem.isEmpty() ? status.remote : status.problem,
+                                                   Qt::WhiteSpaceNormal));
+    m_sharing->setAccessibleDescription(m_sharing->text());
+    m_sharing->show();
 }
 
 QString StatusLine::statusText() const
@@ -78,6 +105,9 @@ void StatusLine::refreshPlace()
         if (!document->readOnlyReason().isEmpty())
             m_text->setText(tr("read-only"));
         m_saved->setText(m_workspace->unsaved().contains(file) ? tr("not saved") : tr("saved"));
+        if (document->readOnlyReason().isEmpty() && !m_workspace->files().contains(file) &&
+            m_workspace->bytes(file).isEmpty())
+            m_saved->setText(tr("deleted"));
     } else {
         m_place->clear();
         m_text->clear();

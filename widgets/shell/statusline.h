@@ -2,11 +2,13 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/desk/sharingstatus.h"
 #include "widgets/workspace/workspace.h"
 
 #include <QLabel>
 #include <QStatusBar>
 #include <QTimer>
+#include <QToolButton>
 
 namespace csis::shell {
 
@@ -18,6 +20,7 @@ public:
     explicit StatusLine(Workspace *workspace);
     void setBusy(bool busy);
     void setRunStatus(const QString &text) { m_running->setText(text); }
+    void setSharing(const desk::SharingStatus &status);
     QString statusText() const;
 
 private:
@@ -30,6 +33,8 @@ private:
     QLabel *m_saved = nullptr;
     QLabel *m_validation = nullptr;
     QLabel *m_running = nullptr;
+    QToolButton *m_sharing = new QToolButton;
+    bool m_isBehind = false;
     QTimer m_validationSoon;
     bool m_busy = false;
 };

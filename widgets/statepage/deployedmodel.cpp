@@ -16,7 +16,7 @@ using namespace Qt::StringLiterals;
 namespace csis::shell {
 namespace {
 
-QIcon statusIcon(const QString &state)
+QIcon stateIcon(const QString &state)
 {
     if (state == "missing"_L1 || state == "terminated"_L1 || state == "error"_L1)
         return look::icon(u"error"_s, look::Role::Error);
@@ -25,6 +25,56 @@ QIcon statusIcon(const QString &state)
     if (state == "stopped"_L1)
         return look::icon(u"stop"_s, look::Role::Muted);
     return look::icon(state.isEmpty() || state == "unknown"_L1 ? u"help"_s : u"pending"_s, look::Role::Muted);
+}
+
+QString typeText(const DeployedRow &row)
+{
+    if (row.isPerson())
+        return row.hasSudo ? DeployedModel::tr("Administrator") : DeployedModel::tr("Member");
+    return row.type == "instance"_L1 ? row.size : u"%1 %2"_s.arg(row.type.toUpper(), row.size).trimmed();
+}
+
+QString daysText(const QStringList &days)
+{
+    QList<int> numbers;
+    for (int day = 1; day <= model::weekdays().size(); ++day) {
+        if (days.contains(model::weekdays().at(day - 1)))
+            numbers.append(day);
+    }
+    QStringList names;
+    for (const int day : std::as_const(numbers))
+        names.append(QLocale().dayName(day, QLocale::ShortFormat));
+    const bool isRange = numbers.size() > 2 && numbers.last() - numbers.first() == numbers.size() - 1;
+    return isRange ? names.first() + u'–' + names.last() : names.join(u", "_s);
+}
+
+QString scheduleText(const DeployedRow &row)
+{
+    QStringList parts;
+    if (row.schedule)
+        parts.append(u"%1 %2–%3"_s.arg(daysText(row.schedule->days), row.schedule->start, row.schedule->stop)
+                         .trimmed());
+    if (row.idleMinutes > 0)
+        parts.append(DeployedModel::tr("idle stop %1 min").arg(row.idleMinutes));
+    if (parts.isEmpty() && row.type == "instance"_L1)
+        return DeployedModel::tr("always on");
+    return parts.join(u", "_s);
+}
+
+QString backupText(const DeployedRow &row)
+{
+    if (!row.isDeployed || row.isInstance() || row.isPerson())
+        return {};
+    if (row.snapshots && !row.snapshots->isEmpty())
+        return DeployedModel::timeText(row.snapshots->first().taken);
+    if (!row.snapshots && (row.isVolume() || row.hasBackups))
+        return DeployedModel::tr("not read");
+    return row.hasBackups ? DeployedModel::tr("none yet") : DeployedModel::tr("backups off");
+}
+
+int percentUsed(const DeployedRow &row)
+{
+    return row.disk && row.disk->total > 0 ? int(100 * row.disk->used / row.disk->total) : -1;
 }
 
 } // namespace
@@ -47,17 +97,56 @@ QString DeployedModel::timeText(const QDateTime &time)
     return QLocale().toString(time.toLocalTime(), u"d MMM yyyy, HH:mm"_s);
 }
 
-QString DeployedModel::pendingText(const DeployedRow &row) const
+QString DeployedModel::statusText(const DeployedRow &row) const
 {
+    if (row.isPerson())
+        return row.logins.isEmpty() ? tr("no account")
+                                    : tr("on %n instance(s)", nullptr, int(row.logins.size()));
+    const QString state = !row.isDeployed ? u"not-launched"_s : row.archived ? u"archived"_s : row.state;
+    const QString text = m_live->text(row.item, state);
+    return text.isEmpty() ? tr("not read") : text;
+}
+
+QIcon DeployedModel::statusIcon(const DeployedRow &row) const
+{
+    if (const auto activity = m_live->activity(row.item))
+        return activity->phase == LiveStatus::Activity::Phase::Failed
+                   ? look::icon(u"error"_s, look::Role::Error)
+                   : look::icon(u"waiting"_s, look::Role::Accent);
+    if (row.isPerson())
+        return stateIcon(row.logins.isEmpty() ? u"stopped"_s : u"active"_s);
+    return stateIcon(row.isDeployed ? row.state : u"not-launched"_s);
+}
+
+QString DeployedModel::nextStep(const DeployedRow &row) const
+{
+    constexpr int nearlyFull = 90;
+    if (const auto activity = m_live->activity(row.item); activity && !activity->cause.isEmpty())
+        return activity->cause;
+    if (!row.formerName.isEmpty())
+        return tr("Apply to rename it from %1").arg(row.formerName);
+    if (row.isPerson() && !row.isDeclared)
+        return tr("Apply to revoke the access");
+    if (row.isPerson())
+        return row.hasKey ? QString() : tr("Add an SSH key");
+    if (!row.isDeployed)
+        return tr("Apply to create it");
     if (!row.pending.isEmpty())
-        return row.pending.join(u", "_s);
-    if (!m_views)
-        return {};
-    const auto line = std::ranges::find(m_views->effects.lines, row.item, &EffectLine::item);
-    if (line != m_views->effects.lines.end())
-        return line->text;
-    return m_views->effects.pending.contains(row.item.kind + u':' + row.item.name) ? tr("changed")
-                                                                                   : QString();
+        return tr("Apply: %1").arg(row.pending.join(u", "_s));
+    if (m_views) {
+        const auto line = std::ranges::find(m_views->effects.lines, row.item, &EffectLine::item);
+        if (line != m_views->effects.lines.end())
+            return line->text;
+        if (m_views->effects.pending.contains(row.item.kind + u':' + row.item.name))
+            return tr("Apply the changes");
+    }
+    if (row.report.hasUserdataFailed() || !row.report.problems.isEmpty())
+        return tr("Read its report: %1").arg(row.report.summary());
+    if (percentUsed(row) >= nearlyFull)
+        return tr("Grow the disk, which is nearly full");
+    return row.report.upkeep.updates && row.report.upkeep.updates->needsReboot
+               ? tr("Restart it to finish the updates")
+               : QString();
 }
 
 QString DeployedModel::text(const DeployedRow &row, int column) const
@@ -66,26 +155,20 @@ QString DeployedModel::text(const DeployedRow &row, int column) const
     case Name:
         return row.item.name;
     case Type:
-        return row.isInstance() ? row.size : u"%1 %2"_s.arg(row.type.toUpper(), row.size).trimmed();
+        return typeText(row);
     case Status:
-        if (row.archived)
-            return tr("archived");
-        return row.state.isEmpty() ? tr("not read") : row.state;
-    case Report:
-        return row.isInstance() ? row.report.summary() : QString();
-    case Id:
-        return row.id;
-    case Address:
-        return row.address;
-    case Pending:
-        return pendingText(row);
+        return statusText(row);
+    case Disk:
+        return percentUsed(row) < 0 ? QString() : tr("%1% used").arg(percentUsed(row));
+    case Schedule:
+        return scheduleText(row);
     case LastBackup:
-        if (!row.snapshots)
-            return row.isInstance() ? QString() : tr("not read");
-        return row.snapshots->isEmpty() ? tr("none") : timeText(row.snapshots->first().taken);
+        return backupText(row);
+    case NextStep:
+        return nextStep(row);
     default: {
         const cost::ItemCost *found = m_views ? m_views->cost.find(row.item) : nullptr;
-        return found ? cost::CostText::amount(*found) : tr("unknown");
+        return found ? cost::CostText::amount(*found) : row.isPerson() ? QString() : tr("unknown");
     }
     }
 }
@@ -98,9 +181,9 @@ QVariant DeployedModel::data(const QModelIndex &index, int role) const
     if (role == Qt::ToolTipRole && !text(row, index.column()).isEmpty())
         return u"<p>%1</p>"_s.arg(text(row, index.column()).toHtmlEscaped());
     if (role == Qt::DecorationRole && index.column() == Name)
-        return look::icon(row.isInstance() ? row.type : u"storage-"_s + row.type);
+        return look::icon(row.item.kind == "storages"_L1 ? u"storage-"_s + row.type : row.type);
     if (role == Qt::DecorationRole && index.column() == Status)
-        return statusIcon(row.state);
+        return statusIcon(row);
     return {};
 }
 
@@ -108,8 +191,8 @@ QVariant DeployedModel::headerData(int section, Qt::Orientation orientation, int
 {
     if (role != Qt::DisplayRole || orientation != Qt::Horizontal)
         return {};
-    return QStringList{tr("Name"),    tr("Type"),    tr("Status"),      tr("Report"),        tr("ID"),
-                       tr("Address"), tr("Pending"), tr("Last backup"), tr("Estimated cost")}
+    return QStringList{tr("Name"),     tr("Type"),        tr("Status"), tr("Disk"),
+                       tr("Schedule"), tr("Last backup"), tr("Cost"),   tr("Next step")}
         .value(section);
 }
 

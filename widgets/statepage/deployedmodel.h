@@ -3,6 +3,7 @@
 #pragma once
 
 #include "widgets/statepage/deployedrows.h"
+#include "widgets/workspace/livestatus.h"
 #include "widgets/workspace/views.h"
 
 #include <QAbstractTableModel>
@@ -18,9 +19,9 @@ class DeployedModel : public QAbstractTableModel
     Q_OBJECT
 
 public:
-    enum Column { Name, Type, Status, Report, Id, Address, Pending, LastBackup, Cost, ColumnCount };
+    enum Column { Name, Type, Status, Disk, Schedule, LastBackup, Cost, NextStep, ColumnCount };
 
-    using QAbstractTableModel::QAbstractTableModel;
+    DeployedModel(const LiveStatus *live, QObject *parent) : QAbstractTableModel(parent), m_live(live) {}
 
     /// `views` supplies pending edits and costs, and may be null. The selection is kept unless rows are added
     /// or removed.
@@ -38,10 +39,13 @@ public:
     QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
 
 private:
-    QString pendingText(const DeployedRow &row) const;
+    QString statusText(const DeployedRow &row) const;
+    QIcon statusIcon(const DeployedRow &row) const;
+    QString nextStep(const DeployedRow &row) const;
 
     QList<DeployedRow> m_rows;
     ViewsPtr m_views;
+    const LiveStatus *m_live;
 };
 
 } // namespace csis::shell

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "widgets/statepage/deployedrows.h"
 
+#include "core/lifecycle/moves.h"
 #include "core/meta/resources.h"
 
 #include <algorithm>
@@ -11,61 +12,162 @@ using namespace Qt::StringLiterals;
 namespace csis::shell {
 namespace {
 
-template<class Status> void addStatus(DeployedRow &row, const Status &status)
+/// Joins meta-state, the configuration and the live status.
+class RowBuilder
 {
-    row.state = status.state;
-    row.address = status.address;
-    if (!status.id.isEmpty())
-        row.id = status.id;
-}
+public:
+    RowBuilder(const config::Configuration &project, const meta::MetaState &meta,
+               const operations::DeploymentStatus &status)
+        : m_project(project), m_meta(lifecycle::withDeclaredMoves(project, meta)), m_resources(m_meta),
+          m_status(status)
+    {
+    }
 
-} // namespace
+    QList<DeployedRow> rows()
+    {
+        for (const auto &[name, launch] : m_meta.launchParams.asKeyValueRange()) {
+            if (launch.launched)
+                addInstance(name, launch);
+        }
+        for (const auto &[name, storage] : m_meta.storageState.asKeyValueRange()) {
+            if (storage.state != "destroyed"_L1)
+                addStorage(name, storage);
+        }
+        if (m_instances.isEmpty() && m_storages.isEmpty())
+            return {};
+        addDeclared();
+        return m_instances.values() + m_storages.values() + m_people.values();
+    }
 
-QList<DeployedRow> deployedRows(const meta::MetaState &meta, const operations::DeploymentStatus &status)
-{
-    QList<DeployedRow> rows;
-    const meta::Resources resources(meta);
-    for (const auto &[name, launch] : meta.launchParams.asKeyValueRange()) {
-        if (!launch.launched)
-            continue;
-        DeployedRow &row = rows.emplaceBack();
-        row.item = {u"instances"_s, name};
-        row.type = u"instance"_s;
+private:
+    // The status knows only the saved files, in which a rename may be missing.
+    template<class Status> static const Status *addStatus(DeployedRow &row, const QList<Status> &list)
+    {
+        auto live = std::ranges::find(list, row.item.name, &Status::name);
+        if (live == list.end())
+            live = std::ranges::find(list, row.formerName, &Status::name);
+        if (live == list.end())
+            return nullptr;
+        row.state = live->state;
+        row.address = live->address;
+        if (!live->id.isEmpty())
+            row.id = live->id;
+        return &*live;
+    }
+
+    DeployedRow &rowOf(QMap<QString, DeployedRow> &rows, const model::ItemRef &item,
+                       const QString &type) const
+    {
+        DeployedRow &row = rows[item.name];
+        row.item = item;
+        row.type = type;
+        row.isDeclared = m_project.item(item) != nullptr;
+        return row;
+    }
+
+    void addInstance(const QString &name, const meta::LaunchParameters &launch)
+    {
+        DeployedRow &row = rowOf(m_instances, {u"instances"_s, name}, u"instance"_s);
+        const meta::ResourceRecord record = m_resources.find(row.item.kind, name);
         row.size = launch.machineType;
-        row.id = meta::instanceId(meta, name);
-        if (const meta::InstanceContents contents = resources.find(row.item.kind, name).contents;
-            contents.instance == row.id)
-            row.report = contents.report;
-        const auto live = std::ranges::find(status.instances, name, &operations::InstanceStatus::name);
-        if (live != status.instances.end()) {
-            addStatus(row, *live);
+        row.id = meta::instanceId(m_meta, name);
+        row.formerName = record.movedFrom.value(0);
+        if (record.contents.instance == row.id) {
+            row.report = record.contents.report;
+            for (const auto &[user, account] : record.contents.accounts.asKeyValueRange())
+                addLogin(user, name, account.sudo);
+        }
+        if (const operations::InstanceStatus *live = addStatus(row, m_status.instances)) {
             row.pending = live->pending;
             row.stopReason = live->stopReason.text();
             row.report.confirmed &= row.pending.isEmpty();
         }
+        m_disks.insert(row.report.disks);
+        if (const auto root = row.report.disks.constFind(u"/"_s); root != row.report.disks.cend())
+            row.disk = *root;
     }
 
-    for (const auto &[name, storage] : meta.storageState.asKeyValueRange()) {
-        if (storage.state == "destroyed"_L1)
-            continue;
-        const meta::ResourceRecord record = resources.find(u"storages"_s, name);
-        DeployedRow &row = rows.emplaceBack();
-        row.item = {u"storages"_s, name};
-        row.type = storage.facts.value(u"type"_s);
+    void addLogin(const QString &account, const QString &instance, bool hasSudo)
+    {
+        const auto renamed = std::ranges::find_if(
+            m_project.users, [&](const model::User &user) { return user.movedFrom.contains(account); });
+        const bool isRenamed = renamed != m_project.users.end() && !m_project.user(account);
+        DeployedRow &row = rowOf(m_people, {u"users"_s, isRenamed ? renamed->name : account}, u"user"_s);
+        if (isRenamed)
+            row.formerName = account;
+        if (!row.logins.contains(instance))
+            row.logins.append(instance);
+        row.hasSudo |= hasSudo;
+    }
+
+    void addStorage(const QString &name, const meta::StorageRecord &storage)
+    {
+        DeployedRow &row = rowOf(m_storages, {u"storages"_s, name}, storage.facts.value(u"type"_s));
+        const meta::ResourceRecord record = m_resources.find(row.item.kind, name);
         row.id = record.id;
+        row.formerName = record.movedFrom.value(0);
         row.archived = storage.state == "archived"_L1;
         if (const QString size = record.settings.value(u"size"_s); !size.isEmpty())
             row.size = size + u" GiB"_s;
-        const auto live = std::ranges::find(status.storages, name, &operations::StorageStatus::name);
-        if (live == status.storages.end())
-            continue;
-        addStatus(row, *live);
-        if (live->snapshotsKnown) {
+        if (const auto disk = m_disks.constFind(m_disks.contains(name) ? name : row.formerName);
+            disk != m_disks.cend())
+            row.disk = *disk;
+        const operations::StorageStatus *live = addStatus(row, m_status.storages);
+        if (live && live->snapshotsKnown) {
             row.snapshots = live->snapshots;
             row.snapshots->removeIf([](const operations::SnapshotStatus &one) { return !one.complete; });
         }
     }
-    return rows;
+
+    DeployedRow &declaredRow(QMap<QString, DeployedRow> &rows, const model::Item &item,
+                             const QString &type) const
+    {
+        if (!rows.contains(item.name))
+            rowOf(rows, item.ref(), type).isDeployed = false;
+        return rows[item.name];
+    }
+
+    void addDeclared()
+    {
+        for (const model::Instance &instance : m_project.instances) {
+            DeployedRow &row = declaredRow(m_instances, instance, u"instance"_s);
+            row.schedule = instance.schedule;
+            row.idleMinutes = instance.idleMinutes;
+        }
+        for (const model::Storage &storage : m_project.storages) {
+            const auto *builder =
+                m_project.builderAs<model::StorageBuilder>(config::BuilderClass::Storage, storage.type);
+            if (builder && storage.state != "destroyed"_L1)
+                declaredRow(m_storages, storage, builder->traits().capability).hasBackups =
+                    storage.backup && storage.backup->enabled;
+        }
+        for (const model::User &user : m_project.users)
+            declaredRow(m_people, user, u"user"_s).hasKey = !user.publicKeys.isEmpty();
+        // An OS builder's administrator has an account too, but is nobody in the team.
+        for (const config::BuilderPtr &builder : m_project.builders.value(config::BuilderClass::Os)) {
+            if (const auto *os = dynamic_cast<const model::OsBuilder *>(builder.get());
+                os && !m_project.user(os->adminUser))
+                m_people.remove(os->adminUser);
+        }
+    }
+
+    const config::Configuration &m_project;
+    const meta::MetaState m_meta;
+    const meta::Resources m_resources;
+    const operations::DeploymentStatus &m_status;
+    QMap<QString, DeployedRow> m_instances;
+    QMap<QString, DeployedRow> m_storages;
+    QMap<QString, DeployedRow> m_people;
+    QMap<QString, meta::InstanceReport::DiskUse> m_disks;
+};
+
+} // namespace
+
+QList<DeployedRow> deployedRows(const rules::Verdict &verdict, const operations::DeploymentStatus &status)
+{
+    static const config::Configuration nothingDeclared;
+    const config::ConfigurationPtr &project = verdict.loaded.configuration;
+    return RowBuilder(project ? project->forEmission() : nothingDeclared, verdict.meta, status).rows();
 }
 
 } // namespace csis::shell

@@ -3,6 +3,7 @@
 #include "widgets/statepage/deployedview.h"
 
 #include "widgets/look/emptystate.h"
+#include "widgets/look/fittingtoolbar.h"
 #include "widgets/look/icons.h"
 #include "widgets/look/look.h"
 
@@ -12,7 +13,6 @@
 #include <QHeaderView>
 #include <QLocale>
 #include <QPlainTextEdit>
-#include <QToolBar>
 #include <QToolButton>
 #include <QVBoxLayout>
 
@@ -40,16 +40,19 @@ DeployedView::DeployedView(Workspace *workspace, ResourceOperations *resources)
     : m_workspace(workspace), m_resources(resources)
 {
     makeTable();
-    auto *empty = new look::EmptyState;
-    empty->setContent(u"state"_s, tr("Nothing is deployed"),
-                      tr("Instances and storages appear here after the first apply to this target."));
-    m_stack->addWidget(empty);
+    const auto addEmptyState = [this](const QString &title, const QString &text) {
+        auto *empty = new look::EmptyState;
+        empty->setContent(u"state"_s, title, text);
+        m_stack->addWidget(empty);
+    };
+    addEmptyState(tr("Nothing is deployed"),
+                  tr("Instances and storages appear here after an apply to this target."));
+    addEmptyState(tr("A run is active"), tr("What it creates appears here when it has finished."));
     m_stack->addWidget(m_table);
     m_readTime->setForegroundRole(QPalette::PlaceholderText);
     m_report->setReadOnly(true);
     m_report->setTabChangesFocus(true);
-    m_report->setAccessibleName(tr("Report of the selected instance"));
-    m_report->setMaximumHeight(7 * fontMetrics().lineSpacing());
+    m_report->setAccessibleName(tr("Details of the selected row"));
     m_progress->setRange(0, 0);
     m_progress->setMaximumWidth(120);
     m_progress->setAccessibleName(tr("Reading the status…"));
@@ -65,8 +68,9 @@ DeployedView::DeployedView(Workspace *workspace, ResourceOperations *resources)
     layout->addWidget(m_colleague);
     layout->addWidget(m_problems);
     layout->addWidget(makeActionBar());
-    layout->addLayout(m_stack, 1);
+    layout->addLayout(m_stack, 3);
     layout->addWidget(m_report);
+    layout->addWidget(m_billed, 1);
     layout->addLayout(footer);
     setFocusProxy(m_table);
 
@@ -80,6 +84,11 @@ DeployedView::DeployedView(Workspace *workspace, ResourceOperations *resources)
                                         tr("Starts the AWS emulator with the resources that it had."),
                                         {u"sandbox"_s, u"start"_s}});
     });
+    connect(workspace->live(), &LiveStatus::changed, this, &DeployedView::refreshRows);
+    connect(workspace, &Workspace::verdictChanged, this, [this] {
+        if (m_isWatched)
+            readIfDue();
+    });
     connect(workspace, &Workspace::projectChanged, this, &DeployedView::clear);
     connect(workspace, &Workspace::targetChanged, this, &DeployedView::clear);
     workspace->refresher()->add(u"deployed"_s, this, [this] {
@@ -92,7 +101,7 @@ DeployedView::DeployedView(Workspace *workspace, ResourceOperations *resources)
 void DeployedView::makeTable()
 {
     m_table->setModel(m_model);
-    m_table->setAccessibleName(tr("Deployed instances and storages"));
+    m_table->setAccessibleName(tr("Instances, storages and people"));
     m_table->setShowGrid(false);
     m_table->setFrameShape(QFrame::NoFrame);
     m_table->setSelectionBehavior(QAbstractItemView::SelectRows);
@@ -104,10 +113,9 @@ void DeployedView::makeTable()
     header->setDefaultAlignment(Qt::AlignLeft | Qt::AlignVCenter);
     header->setHighlightSections(false);
     header->setResizeContentsPrecision(0);
-    header->setMinimumSectionSize(80);
+    header->setMinimumSectionSize(48);
     header->setSectionResizeMode(QHeaderView::ResizeToContents);
-    for (const int column : {DeployedModel::Address, DeployedModel::Pending})
-        header->setSectionResizeMode(column, QHeaderView::Stretch);
+    header->setSectionResizeMode(DeployedModel::NextStep, QHeaderView::Stretch);
     connect(m_table->selectionModel(), &QItemSelectionModel::selectionChanged, this,
             &DeployedView::refreshActions);
     connect(m_table, &QTableView::activated, this, [this] { m_workspace->showItem(currentItem()); });
@@ -126,9 +134,7 @@ void DeployedView::makeTable()
 
 QWidget *DeployedView::makeActionBar()
 {
-    auto *bar = new QToolBar(tr("Operations"));
-    bar->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
-    bar->setIconSize({16, 16});
+    auto *bar = new look::FittingToolBar(tr("Operations"));
     const auto add = [&](const QString &icon, const QString &text, Command command) {
         QAction *action = bar->addAction(look::icon(icon), text, this, [this, command] {
             if (const auto request = (RowCommands(m_workspace, selectedRows()).*command)())
@@ -156,14 +162,24 @@ QWidget *DeployedView::makeActionBar()
         fillMoreMenu(menu);
     });
     bar->addWidget(more);
+    m_cancelCommands = bar->addAction(look::icon(u"close"_s), tr("Stop waiting"), m_workspace->live(),
+                                      &LiveStatus::cancelAsked);
+    QList<QAction *> shortenable;
+    for (const auto &[action, command] : std::as_const(m_commands))
+        shortenable.prepend(action);
+    bar->setShortenable(shortenable);
     return bar;
 }
 
 void DeployedView::fillMoreMenu(QMenu *menu)
 {
     const QList<DeployedRow> rows = selectedRows();
-    if (rows.size() == 1)
+    if (rows.size() == 1 && rows.first().isDeployed)
         addToMenu(menu, m_resources->entries(rows.first().item));
+    menu->addSeparator();
+    for (const CommandRequest &request : RowCommands(m_workspace, rows).others())
+        menu->addAction(QString(request.title).replace(u'&', u"&&"_s) + u'…', this,
+                        [this, request] { Q_EMIT m_workspace->commandAsked(request); });
     menu->addSeparator();
     const auto addCopy = [&](const QString &text, QString DeployedRow::*field) {
         QStringList values;
@@ -194,7 +210,6 @@ model::ItemRef DeployedView::currentItem() const
 
 void DeployedView::clear()
 {
-    m_status = {};
     cancel();
     m_due = true;
     m_colleague->dismiss();
@@ -222,14 +237,24 @@ void DeployedView::setRunActive(bool active)
     if (std::exchange(m_runActive, active) == active)
         return;
     m_refresh->setEnabled(!active);
+    refreshRows();
     invalidate();
+}
+
+void DeployedView::setWatched(bool watched)
+{
+    m_isWatched = watched;
+    readIfDue();
 }
 
 void DeployedView::readIfDue()
 {
+    if (!m_due || m_runActive || !(isVisible() || m_isWatched) || !m_workspace->configuration())
+        return;
+    const meta::MetaState &meta = m_workspace->verdict()->meta;
     // In the cloud, a colleague may have applied what this checkout has no record of.
-    const bool anything = !m_model->rows().isEmpty() || m_workspace->target() == run::Target::Cloud;
-    if (m_due && !m_runActive && anything && isVisible() && m_workspace->configuration())
+    if (!meta.storageState.isEmpty() || !meta.launchParams.isEmpty() || !meta.instanceState.isEmpty() ||
+        m_workspace->target() == run::Target::Cloud)
         read();
 }
 
@@ -252,10 +277,9 @@ void DeployedView::setReading(bool reading)
 {
     m_progress->setVisible(reading);
     m_refresh->setText(reading ? tr("Cancel") : tr("Refresh"));
-    if (m_status.read.isValid())
+    if (const QDateTime &read = m_workspace->live()->status().read; read.isValid())
         m_readTime->setText(
-            tr("Status read on %1.")
-                .arg(QLocale().toString(m_status.read.toLocalTime(), u"d MMM yyyy, HH:mm:ss"_s)));
+            tr("Status read on %1.").arg(QLocale().toString(read.toLocalTime(), u"d MMM yyyy, HH:mm:ss"_s)));
     else
         m_readTime->setText(reading ? tr("Reading the status…") : tr("The status has not been read."));
 }
@@ -263,15 +287,17 @@ void DeployedView::setReading(bool reading)
 void DeployedView::setStatus(const Result<operations::DeploymentStatus> &status)
 {
     using enum look::MessageBar::Kind;
-    if (status)
-        m_status = *status;
+    m_workspace->live()->setStatus(status.value_or(m_workspace->live()->status()));
     setReading(false);
     m_expiry.start();
-    refreshRows();
     QList<QAction *> remedies;
-    const auto isUnknown = [](const DeployedRow &row) { return row.state == "unknown"_L1; };
+    const auto isUnknown = [](const DeployedRow &row) {
+        return row.state == "unknown"_L1 || row.isPerson() || !row.isDeployed;
+    };
     if (m_workspace->target() == run::Target::Sandbox && std::ranges::all_of(m_model->rows(), isUnknown))
         remedies.append(m_startSandbox);
+    else if (std::ranges::all_of(m_model->rows(), isUnknown))
+        remedies.append(m_workspace->action(u"command.sign-in"_s));
     if (!status)
         m_problems->showMessage(
             Error, tr("Cannot read the status: %1").arg(firstSentences(status.error().message.split(u'\n'))));
@@ -281,22 +307,26 @@ void DeployedView::setStatus(const Result<operations::DeploymentStatus> &status)
         m_problems->showMessage(Warning, firstSentences(status->warnings));
     else
         m_problems->dismiss();
-    if (m_status.appliedElsewhere.isEmpty())
+    const QStringList &appliedElsewhere = m_workspace->live()->status().appliedElsewhere;
+    if (appliedElsewhere.isEmpty())
         m_colleague->dismiss();
     else
         m_colleague->showMessage(Info,
-                                 tr("Changes were applied from another checkout. Pull them with Git, or "
+                                 tr("Changes were applied from another checkout. Get them, or "
                                     "update the meta-state.\n%1")
-                                     .arg(firstSentences(m_status.appliedElsewhere)),
-                                 {m_workspace->action(u"state.sync"_s)}, false);
+                                     .arg(firstSentences(appliedElsewhere)),
+                                 {m_workspace->action(u"team.get"_s), m_workspace->action(u"state.sync"_s)},
+                                 false);
 }
 
 void DeployedView::refreshRows()
 {
     if (!m_workspace->verdict())
         return;
-    m_model->setRows(deployedRows(m_workspace->verdict()->meta, m_status), m_workspace->views());
-    m_stack->setCurrentIndex(m_model->rows().isEmpty() ? 0 : 1);
+    m_model->setRows(deployedRows(*m_workspace->verdict(), m_workspace->live()->status()),
+                     m_workspace->views());
+    static_cast<QBoxLayout *>(layout())->setStretchFactor(m_billed, m_model->rows().isEmpty() ? 6 : 1);
+    m_stack->setCurrentWidget(m_model->rows().isEmpty() ? m_stack->widget(m_runActive ? 1 : 0) : m_table);
     refreshActions();
 }
 
@@ -304,11 +334,17 @@ void DeployedView::refreshReport()
 {
     const QList<DeployedRow> rows = selectedRows();
     QStringList lines;
-    if (rows.size() == 1 && rows.first().isInstance())
-        lines << rows.first().stopReason << rows.first().report.lines();
+    const DeployedRow row = rows.size() == 1 ? rows.first() : DeployedRow();
+    if (rows.size() == 1)
+        lines << m_model->text(row, DeployedModel::NextStep) << (row.id + u"  "_s + row.address).trimmed();
+    if (!row.logins.isEmpty())
+        lines << tr("Has an account on %1.").arg(row.logins.join(u", "_s));
+    if (row.isInstance())
+        lines << row.stopReason << row.report.lines();
     lines.removeAll(QString());
     const QString text = lines.join(u'\n');
     m_report->setVisible(!text.isEmpty());
+    m_report->setFixedHeight(int(std::min<qsizetype>(lines.size() + 1, 6)) * fontMetrics().lineSpacing());
     if (m_report->toPlainText() != text)
         m_report->setPlainText(text);
 }
@@ -316,11 +352,12 @@ void DeployedView::refreshReport()
 void DeployedView::refreshActions()
 {
     refreshReport();
+    m_cancelCommands->setVisible(m_workspace->live()->isBusy());
     const RowCommands commands(m_workspace, selectedRows());
     for (const auto &[action, command] : std::as_const(m_commands)) {
         const Result<CommandRequest> request = (commands.*command)();
         action->setEnabled(request.has_value());
-        action->setToolTip(request ? QString() : request.error().message);
+        action->setToolTip(request ? action->text() : action->text() + u'\n' + request.error().message);
     }
 }
 

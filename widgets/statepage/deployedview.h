@@ -4,6 +4,7 @@
 
 #include "widgets/look/messagebar.h"
 #include "widgets/operations/resourceoperations.h"
+#include "widgets/statepage/billedview.h"
 #include "widgets/statepage/deployedmodel.h"
 #include "widgets/statepage/rowcommands.h"
 
@@ -23,8 +24,8 @@
 
 namespace csis::shell {
 
-/// Lists what is deployed with its live status, and offers the commands for the selected rows. It asks for
-/// the status only while it is visible.
+/// Lists the instances, storages and people with their live status, and offers the commands for the selected
+/// rows. It asks for the status only while that is shown.
 class DeployedView : public QWidget
 {
     Q_OBJECT
@@ -34,6 +35,7 @@ public:
 
     QTableView *table() const { return m_table; }
     const DeployedModel *model() const { return m_model; }
+    BilledView *billed() const { return m_billed; }
     model::ItemRef currentItem() const;
     bool isReading() const { return !m_progress->isHidden(); }
 
@@ -43,6 +45,8 @@ public:
     void invalidate();
     /// During a run nothing is read, because its half-recorded apply would look like a colleague's.
     void setRunActive(bool active);
+    /// Another page shows the status too.
+    void setWatched(bool watched);
 
 Q_SIGNALS:
     void readAsked();
@@ -69,7 +73,8 @@ private:
 
     Workspace *m_workspace;
     ResourceOperations *m_resources;
-    DeployedModel *m_model = new DeployedModel(this);
+    DeployedModel *m_model = new DeployedModel(m_workspace->live(), this);
+    BilledView *m_billed = new BilledView(m_workspace);
     QTableView *m_table = new QTableView;
     QStackedLayout *m_stack = new QStackedLayout;
     look::MessageBar *m_colleague = new look::MessageBar;
@@ -79,11 +84,12 @@ private:
     QPushButton *m_refresh = new QPushButton;
     QAction *m_startSandbox = new QAction(this);
     QList<std::pair<QAction *, Command>> m_commands;
-    operations::DeploymentStatus m_status;
+    QAction *m_cancelCommands = nullptr;
     QPlainTextEdit *m_report = new QPlainTextEdit;
     QTimer m_expiry;
     bool m_due = true;
     bool m_runActive = false;
+    bool m_isWatched = false;
 };
 
 } // namespace csis::shell

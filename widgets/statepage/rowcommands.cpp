@@ -3,6 +3,7 @@
 #include "widgets/statepage/rowcommands.h"
 
 #include "core/config/itemedits.h"
+#include "widgets/operations/commandcatalog.h"
 #include "widgets/statepage/deployedmodel.h"
 
 using namespace Qt::StringLiterals;
@@ -15,13 +16,59 @@ std::unexpected<Error> unavailable(const QString &reason)
     return failure(u"command.unavailable"_s, reason);
 }
 
+CommandField identityField()
+{
+    return {.label = RowCommands::tr("Private key"),
+            .option = u"--identity"_s,
+            .hint = RowCommands::tr("what SSH finds by itself"),
+            .browse = CommandField::Browse::OpenFile,
+            .isAdvanced = true};
+}
+
+CommandRequest inRows(CommandRequest request, const QString &kind, const QStringList &names,
+                      const QString &activity)
+{
+    request.arguments += names;
+    for (const QString &name : names)
+        request.items.append({kind, name});
+    request.activity = activity;
+    return request;
+}
+
 } // namespace
+
+bool RowCommands::isBusy(const DeployedRow &row) const
+{
+    const auto activity = m_workspace->live()->activity(row.item);
+    return activity && activity->phase == LiveStatus::Activity::Phase::Running;
+}
+
+QList<CommandRequest> RowCommands::others() const
+{
+    const DeployedRow row = m_rows.size() == 1 ? m_rows.first() : DeployedRow();
+    const QString &name = row.item.name;
+    const CommandCatalog catalog(m_workspace);
+    if (row.isPerson() && row.isDeclared)
+        return {catalog.request(u"member-kit"_s, {{u"--member"_s, name}}),
+                catalog.request(u"member-policy"_s, {{u"--member"_s, name}}),
+                catalog.request(u"ssh-config"_s, {{u"--user"_s, name}})};
+    if (!row.isInstance() || isBusy(row))
+        return {};
+    return {inRows({tr("Restart %1").arg(name),
+                    tr("This ends all sessions and programs there."),
+                    {u"reboot"_s, u"--yes"_s},
+                    tr("Restart")},
+                   row.item.kind, {name}, tr("restarting…")),
+            {tr("Show the boot messages of %1").arg(name),
+             tr("What the instance printed on its console."),
+             {u"console-log"_s, name}}};
+}
 
 QStringList RowCommands::instancesExcept(const QString &state) const
 {
     QStringList names;
     for (const DeployedRow &row : m_rows) {
-        if (row.isInstance() && row.state != state)
+        if (row.isInstance() && row.state != state && !isBusy(row))
             names.append(row.item.name);
     }
     return names;
@@ -32,8 +79,8 @@ Result<CommandRequest> RowCommands::start() const
     const QStringList names = instancesExcept(u"running"_s);
     if (names.isEmpty())
         return unavailable(tr("Select one or more stopped instances."));
-    return CommandRequest{tr("Start instances"), tr("Starts %1.").arg(names.join(u", "_s)),
-                          QStringList{u"start"_s} + names};
+    return inRows({tr("Start instances"), tr("Starts %1.").arg(names.join(u", "_s)), {u"start"_s}},
+                  u"instances"_s, names, tr("starting…"));
 }
 
 Result<CommandRequest> RowCommands::stop() const
@@ -41,11 +88,13 @@ Result<CommandRequest> RowCommands::stop() const
     const QStringList names = instancesExcept(u"stopped"_s);
     if (names.isEmpty())
         return unavailable(tr("Select one or more running instances."));
-    return CommandRequest{
-        tr("Stop instances"),
-        tr("Shuts down %1. This ends all sessions and programs there. Volumes are kept and still billed.")
-            .arg(names.join(u", "_s)),
-        QStringList{u"stop"_s, u"--yes"_s} + names, tr("Shut down")};
+    return inRows(
+        {tr("Stop instances"),
+         tr("Shuts down %1. This ends all sessions and programs there. Volumes are kept and still billed.")
+             .arg(names.join(u", "_s)),
+         {u"stop"_s, u"--yes"_s},
+         tr("Shut down")},
+        u"instances"_s, names, tr("stopping…"));
 }
 
 Result<QString> RowCommands::loginTarget() const
@@ -78,7 +127,12 @@ Result<CommandRequest> RowCommands::connect() const
                                   tr("Opens a terminal. Logging in as a user requires that user's SSH key."),
                               .arguments = {u"connect"_s, name},
                               .confirmation = tr("Open terminal"),
-                              .fields = {user},
+                              .fields = {user,
+                                         identityField(),
+                                         {.label = tr("Command"),
+                                          .option = u"--command"_s,
+                                          .hint = tr("a shell"),
+                                          .isAdvanced = true}},
                               .interactive = true};
     });
 }
@@ -88,14 +142,15 @@ Result<CommandRequest> RowCommands::forwardPort() const
     return loginTarget().transform([this](const QString &name) {
         const CommandField port{.label = tr("Port"),
                                 .option = u"--forward"_s,
-                                .pattern = uR"(([1-9]\d{0,4}:)?[1-9]\d{0,4})"_s,
-                                .hint = tr("8888, or LOCAL:PORT")};
+                                .pattern = uR"((([1-9]\d{0,4}:)?[1-9]\d{0,4})(, ?(?1))*)"_s,
+                                .hint = tr("8888, or LOCAL:PORT; separate several with commas"),
+                                .type = CommandField::Type::List};
         return CommandRequest{.title = tr("Forward a port of %1").arg(name),
                               .explanation = tr("Opens a terminal and logs in with the user's SSH key. The "
                                                 "port is available on localhost until you log out."),
                               .arguments = {u"connect"_s, name},
                               .confirmation = tr("Open terminal"),
-                              .fields = {port, userField()},
+                              .fields = {port, userField(), identityField()},
                               .interactive = true};
     });
 }
@@ -104,15 +159,17 @@ Result<CommandRequest> RowCommands::snapshot() const
 {
     QStringList names;
     for (const DeployedRow &row : m_rows) {
-        if (row.isVolume() && !row.archived)
+        if (row.isVolume() && !row.archived && !isBusy(row))
             names.append(row.item.name);
     }
     if (names.isEmpty())
         return unavailable(tr("Select one or more EBS volumes."));
-    return CommandRequest{
-        tr("Snapshot volumes"),
-        tr("Takes a snapshot of %1. Snapshots are billed until you delete them.").arg(names.join(u", "_s)),
-        QStringList{u"snapshot"_s, u"create"_s} + names, tr("Take snapshot")};
+    return inRows(
+        {tr("Snapshot volumes"),
+         tr("Takes a snapshot of %1. Snapshots are billed until you delete them.").arg(names.join(u", "_s)),
+         {u"snapshot"_s, u"create"_s},
+         tr("Take snapshot")},
+        u"storages"_s, names, tr("taking a snapshot…"));
 }
 
 Result<CommandRequest> RowCommands::restore() const
@@ -135,7 +192,8 @@ Result<CommandRequest> RowCommands::restore() const
                           .arguments = {u"snapshot"_s, u"restore"_s},
                           .confirmation = tr("Declare storage"),
                           .fields = {snapshot, name},
-                          .applyPrompt = tr("The next apply restores the snapshot.")};
+                          .applyPrompt = tr("The next apply restores the snapshot."),
+                          .savesFirst = true};
 }
 
 Result<CommandRequest> RowCommands::importStorage() const
@@ -149,7 +207,7 @@ Result<CommandRequest> RowCommands::importStorage() const
         }
     }
     if (storage.choices.isEmpty())
-        return unavailable(tr("First add a storage on the Edit page and save it."));
+        return unavailable(tr("First add a storage on the Edit page."));
     const CommandField id{.label = tr("ID"),
                           .option = u"--id"_s,
                           .pattern = uR"(\S+)"_s,
@@ -161,7 +219,8 @@ Result<CommandRequest> RowCommands::importStorage() const
                           .arguments = {u"state"_s, u"import"_s},
                           .confirmation = tr("Import"),
                           .fields = {storage, id},
-                          .applyPrompt = tr("The next apply imports the storage.")};
+                          .applyPrompt = tr("The next apply imports the storage."),
+                          .savesFirst = true};
 }
 
 } // namespace csis::shell

@@ -29,8 +29,11 @@ public:
     Result<CommandRequest> restore() const;
     /// Does not depend on the selection.
     Result<CommandRequest> importStorage() const;
+    /// The less common commands for one selected row.
+    QList<CommandRequest> others() const;
 
 private:
+    bool isBusy(const DeployedRow &row) const;
     QStringList instancesExcept(const QString &state) const;
     /// The name of the one instance to log in to.
     Result<QString> loginTarget() const;

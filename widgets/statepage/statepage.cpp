@@ -16,7 +16,9 @@ StatePage::StatePage(Workspace *workspace, ResourceOperations *resources)
     : m_deployed(new DeployedView(workspace, resources)), m_images(new ImagesView(workspace, resources)),
       m_view(new StateView)
 {
-    const auto command = [workspace](const QString &id, const QString &icon, const CommandRequest &request) {
+    const auto command = [workspace](const QString &id, const QString &icon, CommandRequest request,
+                                     bool isIrreversible = false) {
+        request.isIrreversible = isIrreversible;
         return workspace->actions()->add(
             id, icon, request.confirmation.isEmpty() ? request.title : request.title + u'…', {},
             [workspace, request] { Q_EMIT workspace->commandAsked(request); });
@@ -43,7 +45,8 @@ StatePage::StatePage(Workspace *workspace, ResourceOperations *resources)
                               tr("Deletes the sandbox's emulated resources, states and meta-state. Your "
                                  "configuration and your AWS account are not affected."),
                               {u"sandbox"_s, u"reset"_s},
-                              tr("Reset")});
+                              tr("Reset")},
+                             true);
     command(u"sandbox.move-records"_s, u"sandbox"_s,
             {tr("Move old sandbox records"),
              tr("Earlier versions wrote the results of sandbox runs to the real meta-state. This moves them "
@@ -58,7 +61,7 @@ StatePage::StatePage(Workspace *workspace, ResourceOperations *resources)
     layout->addWidget(m_tabs, 1);
     m_tabs->setDocumentMode(true);
     m_tabs->setAccessibleName(tr("State"));
-    m_tabs->addTab(m_deployed, tr("Deployed"));
+    m_tabs->addTab(m_deployed, tr("Overview"));
     m_tabs->addTab(m_view, tr("Meta-state"));
     const int imagesTab = m_tabs->addTab(m_images, tr("Images"));
     connect(workspace, &Workspace::verdictChanged, this, [this, workspace, imagesTab] {

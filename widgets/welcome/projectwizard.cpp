@@ -21,12 +21,28 @@ ProjectWizard::ProjectWizard(QWidget *parent) : QDialog(parent)
     setWindowTitle(tr("New project"));
     resize(620, 340);
     m_profile->setEditable(true);
-    m_region->setPlaceholderText(tr("the profile's region"));
+    m_withoutAccount->setText(tr("No account yet: try the project in a sandbox on this computer"));
+    m_withAccount->setText(tr("Use an AWS profile"));
+    m_withAccount->setChecked(true);
+    auto *signIn = new QPushButton(tr("Sign in to AWS…"));
+    signIn->setAutoDefault(false);
+    connect(signIn, &QPushButton::clicked, this, &ProjectWizard::signInAsked);
+    connect(m_withAccount, &QRadioButton::toggled, this, &ProjectWizard::updateButtons);
+    auto *profile = new QHBoxLayout;
+    profile->addWidget(m_profile, 1);
+    profile->addWidget(signIn);
+    m_profile->setAccessibleName(tr("Profile"));
+    m_region->setAccessibleName(tr("Region"));
+    m_directory->setAccessibleName(tr("Directory"));
+    m_user->setAccessibleName(tr("User"));
+    m_key->setAccessibleName(tr("SSH key"));
     m_vpc->setPlaceholderText(tr("the default VPC"));
     QFormLayout *account = addStep(tr("Step 1 of 2: AWS account"),
                                    new QLabel(tr("Studio reads the account, VPC and subnets of an AWS "
                                                  "profile. Nothing is created in the account.")));
-    account->addRow(tr("&Profile"), m_profile);
+    account->addRow(m_withoutAccount);
+    account->addRow(m_withAccount);
+    account->addRow(tr("Profile"), profile);
     account->addRow(tr("&Region"), m_region);
     account->addRow(tr("&VPC"), m_vpc);
 
@@ -98,12 +114,13 @@ void ProjectWizard::addPathRow(QFormLayout *form, const QString &label, QLineEdi
 void ProjectWizard::setProfiles(const QStringList &profiles)
 {
     const QString typed = m_profile->currentText();
+    m_profile->clear();
     m_profile->addItems(profiles);
     if (!typed.isEmpty())
         m_profile->setEditText(typed);
-    if (profiles.isEmpty())
-        showError(tr("No AWS profile was found. Create one with “aws configure sso”, or try the sandbox, "
-                     "which needs no account."));
+    (m_profile->currentText().isEmpty() ? m_withoutAccount : m_withAccount)->setChecked(true);
+    if (m_withoutAccount->isChecked())
+        m_withoutAccount->setFocus();
 }
 
 void ProjectWizard::setDiscovered(const Result<live::StarterValues> &account)
@@ -137,14 +154,26 @@ QString ProjectWizard::directory() const
 void ProjectWizard::advance()
 {
     setBusy(true);
+    m_template->setEnabled(m_withAccount->isChecked());
+    if (m_steps->currentIndex() == 0 && m_withoutAccount->isChecked()) {
+        m_account = {};
+        m_account.region = m_region->text().trimmed();
+        m_template->setCurrentIndex(0);
+        m_found->setText(tr("You can add an account later, under Project > Account and region."));
+        m_steps->setCurrentIndex(1);
+        setBusy(false);
+        return;
+    }
     if (m_steps->currentIndex() == 0) {
         Q_EMIT discoveryAsked(m_profile->currentText().trimmed(), m_region->text().trimmed(),
                               m_vpc->text().trimmed());
         return;
     }
-    QStringList arguments{
-        u"init-config"_s, directory(),       u"--from"_s,   m_template->currentData().toString(),
-        u"--profile"_s,   m_account.profile, u"--region"_s, m_account.region};
+    QStringList arguments{u"init-config"_s, directory(), u"--from"_s, m_template->currentData().toString()};
+    if (!m_account.profile.isEmpty())
+        arguments << u"--profile"_s << m_account.profile;
+    if (!m_account.region.isEmpty())
+        arguments << u"--region"_s << m_account.region;
     if (!m_account.isDefaultVpc)
         arguments << u"--vpc"_s << m_account.subnets.value(0).vpc;
     if (!m_user->text().isEmpty())
@@ -168,7 +197,12 @@ void ProjectWizard::updateButtons()
     const bool first = m_steps->currentIndex() == 0;
     m_back->setEnabled(m_steps->isEnabled() && !first);
     m_next->setText(first ? tr("Next") : tr("Create project"));
-    m_next->setEnabled(m_steps->isEnabled() && !(first ? m_profile->currentText() : directory()).isEmpty());
+    const bool hasAccount = m_withAccount->isChecked();
+    m_profile->setEnabled(hasAccount);
+    m_vpc->setEnabled(hasAccount);
+    m_region->setPlaceholderText(hasAccount ? tr("the profile's region") : u"us-east-1"_s);
+    m_next->setEnabled(m_steps->isEnabled() &&
+                       (first ? !hasAccount || !m_profile->currentText().isEmpty() : !directory().isEmpty()));
 }
 
 } // namespace csis::shell

@@ -13,6 +13,7 @@
 #include <QLineEdit>
 #include <QProgressBar>
 #include <QPushButton>
+#include <QRadioButton>
 #include <QStackedWidget>
 #include <QWidget>
 
@@ -35,6 +36,7 @@ Q_SIGNALS:
     void discoveryAsked(const QString &profile, const QString &region, const QString &vpc);
     /// `arguments` is an `init-config` command line.
     void creationAsked(const QStringList &arguments);
+    void signInAsked();
 
 private:
     QFormLayout *addStep(const QString &title, QLabel *introduction);
@@ -45,6 +47,8 @@ private:
     void updateButtons();
 
     QStackedWidget *m_steps = new QStackedWidget;
+    QRadioButton *m_withoutAccount = new QRadioButton;
+    QRadioButton *m_withAccount = new QRadioButton;
     QComboBox *m_profile = new QComboBox;
     QLineEdit *m_region = new QLineEdit;
     QLineEdit *m_vpc = new QLineEdit;

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "widgets/welcome/welcome.h"
 
+#include "widgets/look/card.h"
 #include "widgets/look/icons.h"
 #include "widgets/look/look.h"
 
@@ -29,14 +30,16 @@ Welcome::Welcome(QWidget *parent)
     lead->setForegroundRole(QPalette::PlaceholderText);
     auto *sandbox = new QPushButton(look::icon(u"sandbox"_s, look::Role::Sandbox), tr("Try the &sandbox"));
     sandbox->setToolTip(tr("Opens a copy of the example project; its runs go to a sandbox on this computer"));
-    auto *create = new QPushButton(look::icon(u"add"_s), tr("&New project…"));
+    auto *create = new QPushButton(tr("&New project…"));
     connect(create, &QPushButton::clicked, this, &Welcome::newAsked);
     auto *terraform = new QPushButton(look::icon(u"folder"_s), tr("Terrafor&m folder…"));
     connect(terraform, &QPushButton::clicked, this, &Welcome::statelessAsked);
     auto *terraformHint = new QLabel(tr("Check, plan and adopt in any Terraform folder, without a state file."));
     terraformHint->setWordWrap(true);
     terraformHint->setForegroundRole(QPalette::PlaceholderText);
-    for (QPushButton *button : {m_open, create, m_template, sandbox, terraform})
+    auto *clone = new QPushButton(look::icon(u"follow"_s), tr("Open a shared project…"));
+    connect(clone, &QPushButton::clicked, this, &Welcome::cloneAsked);
+    for (QPushButton *button : {m_open, create, m_template, sandbox, clone, terraform})
         button->setAutoDefault(true);
     m_recentTitle->setFont(look::Look::heading(font()));
     m_recentTitle->setBuddy(m_recent);
@@ -54,13 +57,16 @@ Welcome::Welcome(QWidget *parent)
     layout->addWidget(lead);
     auto *buttons = new QHBoxLayout;
     buttons->setSpacing(look::spaceSmall);
-    buttons->addWidget(m_open);
+    look::emphasize(create, look::Role::Accent);
+    connect(&look::Look::instance(), &look::Look::changed, create, [create] { look::emphasize(create, look::Role::Accent); });
     buttons->addWidget(create);
+    buttons->addWidget(m_open);
     buttons->addWidget(m_template);
     buttons->addWidget(sandbox);
     buttons->addStretch(1);
     layout->addLayout(buttons);
     auto *terraformRow = new QHBoxLayout;
+    terraformRow->addWidget(clone);
     terraformRow->addWidget(terraform);
     terraformRow->addWidget(terraformHint, 1);
     layout->addLayout(terraformRow);
@@ -90,8 +96,13 @@ void Welcome::setTemplates(const QStringList &names)
 {
     auto *menu = new QMenu(m_template);
     menu->setAccessibleName(tr("Templates"));
+    const QHash<QString, QString> descriptions{{u"minimal"_s, tr("One file, with an instance and a volume")},
+                                               {u"quickstart"_s, tr("Two instances and each kind of storage, for the sandbox")},
+                                               {u"standard-aws"_s, tr("For a team: several files, with state in S3")},
+                                               {u"standard-aws-posix"_s, tr("The same, with several groups of users")},
+                                               {u"complete"_s, tr("Every feature, as a reference")}};
     for (const QString &name : names)
-        menu->addAction(name, this, [this, name] { Q_EMIT templateAsked(name); })->setObjectName(u"template."_s + name);
+        menu->addAction(descriptions.contains(name) ? u"%1 (%2)"_s.arg(descriptions[name], name) : name, this, [this, name] { Q_EMIT templateAsked(name); })->setObjectName(u"template."_s + name);
     if (QMenu *before = m_template->menu())
         before->deleteLater();
     m_template->setMenu(names.isEmpty() ? nullptr : menu);

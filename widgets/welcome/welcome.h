@@ -30,6 +30,7 @@ Q_SIGNALS:
     void templateAsked(const QString &name);
     void sandboxAsked();
     void statelessAsked();
+    void cloneAsked();
 
 private:
     QListWidget *m_recent;

@@ -83,7 +83,7 @@ void EditorTabs::load(editor::EditorDocument *document) const
     const QByteArray bytes = m_source ? m_source(document->path()) : QByteArray();
     const QByteArray disk = m_diskSource ? m_diskSource(document->path()) : bytes;
     document->setReadOnlyReason(document->path() == model::impliedFile
-                                    ? tr("These values are implied by csis.yaml. To edit them, run “cs-image-system write-defaults”.")
+                                    ? tr("These values are implied by csis.yaml. To edit them, convert the project to separate files.")
                                     : readOnlyReason(bytes));
     // Undo must never lead back to a truncated or lossy text.
     if (disk == bytes || !document->readOnlyReason().isEmpty() || !readOnlyReason(disk).isEmpty()) {
@@ -108,7 +108,9 @@ void EditorTabs::explainReadOnly(const QString &file)
         return;
     }
     if (file == model::impliedFile) {
-        shown->messageBar()->showMessage(look::MessageBar::Kind::Info, reason, {}, false);
+        auto *convert = new QAction(tr("Convert…"), shown);
+        connect(convert, &QAction::triggered, this, &EditorTabs::conversionAsked);
+        shown->messageBar()->showMessage(look::MessageBar::Kind::Info, reason, {convert}, false);
         return;
     }
     QList<QAction *> actions;

@@ -93,6 +93,8 @@ Q_SIGNALS:
     void referencesAsked(const QString &file, int line, int column);
     void helpAsked(const QString &file, int line, int column);
     void renameAsked();
+    /// The user wants to edit what a single-file project implies.
+    void conversionAsked();
     void revealAsked(const QString &file, const QString &marker);
     void encryptAsked(const QString &file, int line, int column);
     void visitsChanged(bool back, bool forward);

@@ -5,6 +5,8 @@
 #include "core/config/runtimes.h"
 #include "core/cost/costtext.h"
 
+#include <map>
+
 using namespace Qt::StringLiterals;
 
 namespace csis::shell {
@@ -12,9 +14,16 @@ namespace {
 
 forms::Suggestions describeTypes(const cost::PriceBook &prices, const QString &region)
 {
+    const cost::PriceTable &table = prices.tableFor(region);
+    std::multimap<double, forms::Suggestion> byPrice;
+    for (const cost::InstanceType &type : cost::instanceTypes()) {
+        const std::optional<double> hourly = table.rate(cost::Meter::Instance, type.name);
+        byPrice.insert({hourly.value_or(std::numeric_limits<double>::max()),
+                        {type.name, cost::CostText::hardware(type), cost::CostText::price(hourly)}});
+    }
     auto list = std::make_shared<QList<forms::Suggestion>>();
-    for (const cost::InstanceType &type : cost::instanceTypes())
-        list->append({type.name, cost::CostText::describe(type, prices, region)});
+    for (const auto &[hourly, suggestion] : byPrice)
+        list->append(suggestion);
     return list;
 }
 

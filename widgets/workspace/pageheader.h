@@ -14,7 +14,11 @@ class PageHeader : public QWidget
     Q_OBJECT
 public:
     PageHeader(const QString &title, const QList<QAction *> &actions);
-    void setSubtitle(const QString &text) { m_subtitle->setText(text); }
+    void setSubtitle(const QString &text)
+    {
+        m_subtitle->setText(text);
+        m_subtitle->setToolTip(text);
+    }
 
 private:
     QLabel *m_subtitle;

@@ -28,6 +28,8 @@ Workspace::Workspace(QWidget *window)
       m_log(new log::LogDocument(this))
 {
     connect(m_tabs, &EditorTabs::edited, this, [this] { m_current = false; });
+    connect(m_tabs, &EditorTabs::conversionAsked, this,
+            [this] { action(u"command.write-defaults"_s)->trigger(); });
 }
 
 void Workspace::setProject(const QString &root, const QStringList &files)
@@ -41,6 +43,7 @@ void Workspace::setProject(const QString &root, const QStringList &files)
     m_views.reset();
     m_current = false;
     m_refresher->clear();
+    m_live->clear();
     m_messages->dismiss();
     for (QAction *one : m_actions->all())
         one->setEnabled(!root.isEmpty() || one->property("always").toBool());
@@ -58,6 +61,7 @@ void Workspace::setTarget(run::Target target)
     if (std::exchange(m_target, target) == target)
         return;
     m_current = false;
+    m_live->clear();
     Q_EMIT targetChanged();
 }
 

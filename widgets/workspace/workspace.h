@@ -3,12 +3,14 @@
 #pragma once
 
 #include "core/rules/verdict.h"
+#include "widgets/forms/fieldeditor.h"
 #include "widgets/log/linestore.h"
 #include "widgets/look/messagebar.h"
 #include "widgets/run/runchoice.h"
 #include "widgets/workspace/actions.h"
 #include "widgets/workspace/commandrequest.h"
 #include "widgets/workspace/editortabs.h"
+#include "widgets/workspace/livestatus.h"
 #include "widgets/workspace/refresher.h"
 #include "widgets/workspace/views.h"
 
@@ -38,6 +40,7 @@ public:
     Refresher *refresher() const { return m_refresher; }
     look::MessageBar *messages() const { return m_messages; }
     log::LogDocument *log() const { return m_log; }
+    LiveStatus *live() const { return m_live; }
 
     /// An empty `root` closes the project.
     void setProject(const QString &root, const QStringList &files);
@@ -83,6 +86,9 @@ public:
     void jump(const csis::Location &where);
     void showItem(const csis::model::ItemRef &item);
 
+    /// The controller sets this, because it reads a file.
+    forms::KeyChooser chooseKey;
+
 Q_SIGNALS:
     void projectChanged();
     void targetChanged();
@@ -91,6 +97,8 @@ Q_SIGNALS:
     void aboutToCommit();
     void statusShown(const QString &text);
     void editorNeeded();
+    /// Gives the focus to the row of the form that is shown.
+    void fieldNeeded(const QString &key);
 
     void saveAsked(const QString &file, bool force);
     void saveAllAsked();
@@ -110,6 +118,7 @@ private:
     Refresher *m_refresher;
     look::MessageBar *m_messages;
     log::LogDocument *m_log;
+    LiveStatus *m_live = new LiveStatus(this);
     QList<QPointer<QWidget>> m_projectWindows;
     FileReader m_bytes;
     FileReader m_disk;

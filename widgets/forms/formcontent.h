@@ -1,0 +1,44 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/rules/effectivevalues.h"
+#include "widgets/forms/fieldeditor.h"
+
+namespace csis::rules {
+struct Verdict;
+}
+
+namespace csis::forms {
+
+/// What a form shows: one mapping of one file, as it is written.
+struct FormContent
+{
+    std::shared_ptr<const void> owner;  ///< keeps `item` and the functions valid
+    const schema::Kind *kind = nullptr; ///< null if nothing is selected
+    QString title;
+    QString file;
+    yaml::Node item;
+    yaml::Path path;               ///< of the mapping in its file
+    QList<Diagnostic> diagnostics; ///< of the file
+    bool readOnly = false;
+    /// The names that a reference to a kind may use.
+    std::function<QStringList(const QString &kind)> names;
+    /// What the project proposes for a text field; null for most fields.
+    std::function<Suggestions(const schema::Field &field)> suggestions = {};
+    /// The value in effect for a field of the mapping at `path`. Without it, the field's own default is
+    /// shown.
+    std::function<rules::EffectiveValue(const yaml::Path &path, const schema::Field &field)> effective = {};
+    unsigned traits = 0; ///< schema::Traits of the item
+    KeyChooser chooseKey = {};
+    QString cost = {};        ///< the item's estimate; empty if it has none
+    QString costDetails = {}; ///< plain text
+};
+
+/// The form of an item of the validated project.
+FormContent itemContent(const std::shared_ptr<const rules::Verdict> &verdict, const model::Item &item);
+
+/// The form of the top-level keys of a single-file project.
+FormContent projectContent(const std::shared_ptr<const rules::Verdict> &verdict);
+
+} // namespace csis::forms

@@ -1,0 +1,356 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "widgets/operations/addform.h"
+
+#include "core/aws/imagearchitecture.h"
+#include "core/aws/instanceviews.h"
+#include "core/aws/stockimage.h"
+#include "core/aws/usagehistory.h"
+#include "core/base/names.h"
+#include "core/config/filedraft.h"
+#include "core/config/impliedentries.h"
+#include "core/config/runtimes.h"
+#include "core/cost/instancetypes.h"
+#include "core/model/distributions.h"
+#include "core/model/instancekeys.h"
+#include "core/model/registry.h"
+#include "core/rules/publickeys.h"
+#include "widgets/operations/itemedits.h"
+
+#include <map>
+
+using namespace Qt::StringLiterals;
+
+namespace csis::shell {
+namespace {
+
+// These rows edit other entries. The others are keys of the new one.
+constexpr auto groupRow = "+group"_L1;
+constexpr auto groupAdminRow = "+admin"_L1;
+constexpr auto instancesRow = "+instances"_L1;
+constexpr auto storagesRow = "+storages"_L1;
+
+QStringList namesIn(const QString &list)
+{
+    QStringList names;
+    for (const QString &name : list.split(u',', Qt::SkipEmptyParts))
+        names.append(safeName(name));
+    names.removeAll(QString());
+    names.removeDuplicates();
+    return names;
+}
+
+void addRequiredRows(QList<FormField> &rows, const config::Configuration &project, const schema::Kind &kind,
+                     const QString &list, const QString &prefix)
+{
+    static const QHash<QString, QStringList> usualKeys{{u"images"_s, {u"source_image"_s, u"group"_s}},
+                                                       {u"groups"_s, {u"gid"_s, u"members"_s, u"admins"_s}},
+                                                       {u"runtimes"_s, {u"image_builder"_s}}};
+    const QStringList usual = usualKeys.value(list, {u"type"_s, u"runtime"_s});
+    for (const schema::Field &field : kind.fields) {
+        if ((!field.required && !usual.contains(field.name)) || (prefix.isEmpty() && field.name == "name"_L1))
+            continue;
+        if (field.object) {
+            addRequiredRows(rows, project, *field.object(), field.name, prefix + field.name + u'.');
+            continue;
+        }
+        // A nested entry must say something, so it names the first item that is declared.
+        rows.append(
+            {prefix + field.name, field,
+             !prefix.isEmpty() && field.isReference() ? project.names(field.refersTo).value(0) : QString()});
+    }
+}
+
+/// Successive edits of several files, each made on the result of the one before.
+class ProjectDraft
+{
+public:
+    explicit ProjectDraft(const rules::Verdict &verdict) : m_verdict(verdict) {}
+
+    void take(const QString &file,
+              const std::function<Result<QList<TextEdit>>(const config::FileDraft &)> &edit)
+    {
+        config::FileDraft &draft =
+            m_files.try_emplace(file, file, m_verdict.tree.files.value(file)).first->second;
+        m_status = m_status.and_then([&] { return draft.take(edit(draft)); });
+    }
+
+    /// `file` is needed only for the new item.
+    void append(const model::ItemRef &item, const QString &key, const QString &lines,
+                const QString &file = {})
+    {
+        const model::Item *entry = m_verdict.loaded.configuration->item(item);
+        if (m_status && file.isEmpty() && !entry)
+            m_status = failure(u"edit.missing"_s,
+                               AddForm::tr("There is no %1 named %2").arg(kindWord(item.kind), item.name));
+        if (m_status)
+            take(file.isEmpty() ? entry->file : file, [&](const config::FileDraft &draft) {
+                return appendToEntry(draft.source, item, key, lines);
+            });
+    }
+
+    Result<QList<FileEdit>> edits() const
+    {
+        QList<FileEdit> all;
+        for (const auto &[file, draft] : m_files)
+            all.append(draft.edit());
+        return m_status.transform([&] { return all; });
+    }
+
+private:
+    const rules::Verdict &m_verdict;
+    std::map<QString, config::FileDraft> m_files;
+    Result<void> m_status;
+};
+
+} // namespace
+
+AddForm::AddForm(rules::VerdictPtr verdict, QString kind, Values values)
+    : m_verdict(std::move(verdict)), m_project(*m_verdict->loaded.configuration), m_kind(std::move(kind)),
+      m_values(std::move(values))
+{
+}
+
+FormField AddForm::row(const QString &key, const QString &value) const
+{
+    return {key, *model::itemKind(m_kind)->field(key), value};
+}
+
+// A removed user's files keep their uid, so nobody else may get it.
+QString AddForm::unusedUid() const
+{
+    constexpr int firstUid = 2001;
+    const aws::UsageHistory history(m_verdict->meta);
+    int uid = config::nextNumber(m_project, m_kind).value_or(firstUid);
+    while (!history.namesOf(QString::number(uid)).isEmpty())
+        ++uid;
+    return QString::number(uid);
+}
+
+QList<FormField> AddForm::userRows() const
+{
+    QList<FormField> rows{row(u"public_keys"_s)};
+    if (m_project.defaultsVersion >= 2)
+        rows.append(row(u"admin"_s));
+    if (m_project.defaultsVersion > 0)
+        return rows;
+    FormField group{groupRow,
+                    {.name = u"members"_s,
+                     .doc = tr("The user gets an account on the instances of this group."),
+                     .form = {tr("Group")}}};
+    for (const model::Group &one : m_project.groups) {
+        group.options.append({one.name, one.displayName});
+        if (group.value.isEmpty() && std::ranges::contains(m_project.images, one.name, &model::Image::group))
+            group.value = one.name;
+    }
+    group.options.append({{}, tr("None, and so no account")});
+    FormField admin = row(u"admin"_s);
+    admin.path = groupAdminRow;
+    admin.field.name = u"admins"_s;
+    admin.field.doc = tr("Lists the user as an administrator of the group.");
+    return rows << group << admin << row(u"first_name"_s) << row(u"last_name"_s)
+                << row(u"uid"_s, unusedUid());
+}
+
+QList<FormField> AddForm::storageRows() const
+{
+    const std::array kinds{tr("Disk, for one instance (EBS)"),
+                           tr("Shared folder, for several instances (EFS)"), tr("Bucket (S3)")};
+    FormField type = row(u"type"_s);
+    type.field.form.label = tr("Kind");
+    const model::StorageBuilder *chosen = nullptr;
+    for (const config::BuilderPtr &entry : m_project.builders.value(config::BuilderClass::Storage)) {
+        const auto *builder = dynamic_cast<const model::StorageBuilder *>(entry.get());
+        if (!builder)
+            continue;
+        const QString value = builder->isDefault ? QString() : builder->name;
+        const QString &kind = kinds.at(std::size_t(builder->traits().kind));
+        type.options.insert(
+            builder->isDefault ? 0 : type.options.size(),
+            {value, m_project.defaultsVersion > 0 ? kind : u"%1 · %2"_s.arg(kind, builder->name)});
+        if (!chosen || value == m_values.value(type.path))
+            chosen = builder;
+    }
+    type.value = type.options.value(0).first;
+    QList<FormField> rows{type};
+    if (const auto *ebs = dynamic_cast<const model::EbsBuilder *>(chosen)) {
+        rows.append(row(u"size"_s));
+        rows.last().field.defaultText = QString::number(ebs->size);
+    }
+    const bool isBucket = chosen && chosen->traits().kind == model::StorageKind::S3;
+    if (isBucket && m_project.defaultsVersion == 0)
+        rows.append(row(u"bucket_name"_s));
+    rows.append(row(u"backup"_s));
+    if (!isBucket)
+        rows.append({instancesRow,
+                     {.name = u"instances"_s,
+                      .type = schema::FieldType::ReferenceList,
+                      .refersTo = u"instances"_s,
+                      .doc = tr("These instances mount it under /mnt."),
+                      .form = {tr("Mount on")}}});
+    if (m_project.defaultsVersion == 0)
+        rows.append(row(u"groups"_s));
+    return rows;
+}
+
+QString AddForm::fittingImage() const
+{
+    const QList<const model::AwsRuntime *> runtimes = config::awsRuntimes(m_project);
+    const QString runtime = runtimes.isEmpty() ? QString() : runtimes.first()->name;
+    const cost::InstanceType *type = cost::instanceType(m_values.value(u"machine_type"_s));
+    const auto misfit = [&](const model::Image &image) {
+        const std::optional<aws::StockImage> stock = aws::stockImageOf(m_project, image, runtime);
+        const model::Distribution *distribution = stock ? model::distribution(stock->distribution) : nullptr;
+        const bool hasDriver = distribution && distribution->hasGpuDriver;
+        const QString architecture = aws::imageArchitecture(m_project, m_verdict->meta, image, runtime, {});
+        // A single file switches to an image's arm64 variant by itself.
+        const bool isOtherArchitecture =
+            m_project.defaultsVersion > 0
+                ? image.name.endsWith(config::armImageSuffix)
+                : type && !architecture.isEmpty() && architecture != type->architecture;
+        return std::tuple(isOtherArchitecture, hasDriver != (type && type->gpus > 0), image.group.isEmpty());
+    };
+    const auto best = std::ranges::min_element(m_project.images, {}, misfit);
+    return best == m_project.images.end() ? QString() : best->name;
+}
+
+QList<FormField> AddForm::instanceRows() const
+{
+    FormField type = row(u"machine_type"_s);
+    if (const auto *runtime =
+            dynamic_cast<const model::AwsRuntime *>(m_project.defaultBuilder(config::BuilderClass::Runtime)))
+        type.fallback = runtime->defaultMachineType;
+    FormField image = row(u"image"_s);
+    image.fallback = fittingImage();
+    image.field.required = image.fallback.isEmpty();
+    FormField storages = row(u"storages"_s);
+    storages.path = storagesRow;
+    storages.field.type = schema::FieldType::ReferenceList;
+    storages.field.refersTo = u"storages"_s;
+    QList<FormField> rows{type, image, storages, row(u"users"_s)};
+    rows.last().field.defaultText = tr("everyone");
+    if (m_project.settings.config.liveUpdates)
+        rows << row(u"packages"_s) << row(u"idle_stop"_s);
+    if (m_project.builders.value(config::BuilderClass::Instance).size() > 1)
+        rows.append(row(u"type"_s));
+    return rows;
+}
+
+QList<FormField> AddForm::requiredRows() const
+{
+    const QStringList types = model::builderTypes(m_kind);
+    const QString type = m_values.value(u"type"_s).isEmpty() ? types.value(0) : m_values.value(u"type"_s);
+    const schema::Kind *kind = model::listKind(m_kind, type);
+    QList<FormField> rows;
+    addRequiredRows(rows, m_project, *kind, m_kind, {});
+    for (FormField &one : rows) {
+        if (const std::optional<int> gid = config::nextNumber(m_project, m_kind); gid && one.path == "gid"_L1)
+            one.value = QString::number(*gid);
+        if (one.path != "type"_L1 || types.isEmpty())
+            continue;
+        one.field.type = schema::FieldType::Choice;
+        one.field.choices = types;
+        one.value = type;
+    }
+    // A list of builders needs one that `default` can mean.
+    if (model::builderClassKeys().contains(m_kind) && !m_project.defaultBuilder(m_kind))
+        rows.append({u"is_default"_s, *kind->field(u"is_default"), u"true"_s});
+    return rows;
+}
+
+QList<FormField> AddForm::rows() const
+{
+    const schema::Kind *kind = model::listKind(m_kind, model::builderTypes(m_kind).value(0));
+    if (!kind)
+        return {};
+    // The proposal is a name in the project, so it is not translated.
+    const QString word = m_kind.section(u'_', -1).chopped(1);
+    const QList<FormField> name{
+        {u"name"_s, *kind->field(u"name"), config::freeName(m_project, m_kind, u"new-"_s + word)}};
+    if (m_kind == "users"_L1)
+        return name + userRows();
+    if (m_kind == "storages"_L1)
+        return name + storageRows();
+    return name + (m_kind == "instances"_L1 ? instanceRows() : requiredRows());
+}
+
+QString AddForm::valueOf(const FormField &row) const
+{
+    const QString entered = m_values.value(row.path);
+    return entered.isEmpty() ? row.fallback : entered;
+}
+
+QString AddForm::groupOfImage(const QString &image) const
+{
+    const model::Image *found = m_project.image(image);
+    return found ? found->group : QString();
+}
+
+Result<QList<FileEdit>> AddForm::edits(const QString &file) const
+{
+    const model::ItemRef added{m_kind, safeName(m_values.value(u"name"_s))};
+    const QStringList instances = namesIn(m_values.value(instancesRow));
+    NewItem item{
+        m_kind, file, model::builderClassKeys().contains(m_kind) ? m_values.value(u"type"_s) : QString(), {}};
+    QString group;
+    for (const FormField &one : rows()) {
+        QString value = valueOf(one);
+        if (one.field.form.control == schema::Control::PublicKeys && !value.isEmpty()) {
+            const Result<QString> key = rules::cleanPublicKey(value);
+            if (!key)
+                return std::unexpected(key.error());
+            value = *key;
+        } else if (one.path == "groups"_L1) { // an instance can mount only what its group may use
+            for (const QString &name : instances)
+                value += u',' + (m_project.instance(name) ? groupOfImage(m_project.instance(name)->image)
+                                                          : QString());
+            value = namesIn(value).join(u',');
+        } else if (one.path == "image"_L1) {
+            group = groupOfImage(value);
+        }
+        if (!one.path.startsWith(u'+'))
+            item.values.append({one.path, value});
+    }
+
+    ProjectDraft draft(*m_verdict);
+    draft.take(file, [&](const config::FileDraft &) {
+        return addItem(m_verdict->loaded, item,
+                       [this](const QString &path) { return m_verdict->tree.files.value(path); })
+            .transform([](const QList<FileEdit> &made) { return made.first().edits; });
+    });
+    const auto mount = [this](const QString &storage) {
+        const QString name = yaml::writeScalar(storage, yaml::Style::Flow);
+        return m_project.defaultsVersion >= 2
+                   ? name
+                   : u"name: %1\nmount_point: %2"_s.arg(name, yaml::writeScalar(u"/mnt/"_s + storage));
+    };
+    if (const QString chosen = m_values.value(groupRow); !chosen.isEmpty())
+        draft.append({u"groups"_s, chosen},
+                     m_values.value(groupAdminRow).isEmpty() ? u"members"_s : u"admins"_s,
+                     yaml::writeScalar(added.name));
+    for (const QString &instance : instances)
+        draft.append({u"instances"_s, instance}, u"storages"_s, mount(added.name));
+    for (const QString &name : namesIn(m_values.value(storagesRow))) {
+        draft.append(added, u"storages"_s, mount(name), file);
+        const model::Storage *storage = m_project.storage(name);
+        if (storage && !group.isEmpty() && !storage->publicRead && !storage->groups.contains(group))
+            draft.append(storage->ref(), u"groups"_s, yaml::writeScalar(group));
+    }
+    return draft.edits();
+}
+
+QStringList AddForm::notes() const
+{
+    if (m_kind != "users"_L1)
+        return {};
+    const QString key = m_values.value(u"public_keys"_s);
+    QStringList notes{key.isEmpty()
+                          ? tr("Without an SSH key, this user cannot log in. You can add one later.")
+                          : rules::describePublicKey(key)};
+    if (m_project.defaultsVersion == 1)
+        notes.append(tr("In this project, every user has sudo."));
+    notes.removeAll(QString());
+    return notes;
+}
+
+} // namespace csis::shell

@@ -1,0 +1,56 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/rules/verdict.h"
+#include "core/schema/field.h"
+
+#include <QCoreApplication>
+
+namespace csis::shell {
+
+/// A row of a form: a field at a path of keys, such as "runtimes.name" for the first mapping of a list.
+struct FormField
+{
+    QString path;
+    schema::Field field;
+    QString value = {};                              ///< proposed
+    QString fallback = {};                           ///< what an empty row means
+    QList<std::pair<QString, QString>> options = {}; ///< values and their texts, if only these may be chosen
+};
+
+/// Decides what is asked when an item is added, and makes all the edits that it takes to put it to use.
+class AddForm
+{
+    Q_DECLARE_TR_FUNCTIONS(csis::shell::AddForm)
+
+public:
+    /// What the user has entered so far, by path.
+    using Values = QMap<QString, QString>;
+
+    AddForm(rules::VerdictPtr verdict, QString kind, Values values = {});
+
+    /// The rows can depend on the values of `type` and `machine_type`.
+    QList<FormField> rows() const;
+    Result<QList<FileEdit>> edits(const QString &file) const;
+    /// What the user should know before adding it.
+    QStringList notes() const;
+
+private:
+    FormField row(const QString &key, const QString &value = {}) const;
+    QList<FormField> userRows() const;
+    QList<FormField> storageRows() const;
+    QList<FormField> instanceRows() const;
+    QList<FormField> requiredRows() const;
+    QString fittingImage() const;
+    QString unusedUid() const;
+    QString valueOf(const FormField &row) const;
+    QString groupOfImage(const QString &image) const;
+
+    rules::VerdictPtr m_verdict;
+    const config::Configuration &m_project;
+    QString m_kind;
+    Values m_values;
+};
+
+} // namespace csis::shell
