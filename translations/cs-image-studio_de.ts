@@ -1635,6 +1635,58 @@
         <source>IAM allows %1 characters in a policy, so this is a list of %2. Print them one at a time with --part 1 to --part %2, and attach them all.</source>
         <translation>IAM erlaubt %1 Zeichen je Richtlinie, daher ist dies eine Liste von %2. Geben Sie sie einzeln mit --part 1 bis --part %2 aus und hängen Sie alle an.</translation>
     </message>
+    <message>
+        <source>`validate --account` checks whether you are signed in.</source>
+        <translation>`validate --account` prüft, ob Sie angemeldet sind.</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos; is not valid here. Leave out spaces and special characters.</source>
+        <translation>„%1“ ist hier nicht gültig. Lassen Sie Leer- und Sonderzeichen weg.</translation>
+    </message>
+    <message>
+        <source>sign-in needs the name of a profile.</source>
+        <translation>sign-in braucht den Namen eines Profils.</translation>
+    </message>
+    <message>
+        <source>--start-url needs --account and --role.</source>
+        <translation>--start-url braucht --account und --role.</translation>
+    </message>
+    <message>
+        <source>The profile %1 is signed in.</source>
+        <translation>Das Profil %1 ist angemeldet.</translation>
+    </message>
+    <message>
+        <source>`%1` exited with code %2.</source>
+        <translation>`%1` endete mit Code %2.</translation>
+    </message>
+    <message>
+        <source>Signing in needs the AWS CLI, version 2. Install it and try again.</source>
+        <translation>Die Anmeldung braucht die AWS CLI, Version 2. Installieren Sie sie und versuchen Sie es erneut.</translation>
+    </message>
+    <message>
+        <source>The profile %1 does not exist. To create it, give its region.</source>
+        <translation>Das Profil %1 existiert nicht. Geben Sie seine Region an, um es anzulegen.</translation>
+    </message>
+    <message>
+        <source>The profile %1 exists with other settings, and was not changed. Choose another name.</source>
+        <translation>Das Profil %1 existiert mit anderen Einstellungen und wurde nicht geändert. Wählen Sie einen anderen Namen.</translation>
+    </message>
+    <message>
+        <source>%1: its plan is within the change that you approved</source>
+        <translation>%1: Der Plan bleibt im Rahmen der freigegebenen Änderung</translation>
+    </message>
+    <message>
+        <source>A later plan asks again if it goes beyond this summary, or deletes data.</source>
+        <translation>Ein späterer Plan fragt erneut, wenn er über diese Zusammenfassung hinausgeht oder Daten löscht.</translation>
+    </message>
+    <message>
+        <source>Note: %1</source>
+        <translation>Hinweis: %1</translation>
+    </message>
+    <message>
+        <source>Summary:</source>
+        <translation>Zusammenfassung:</translation>
+    </message>
 </context>
 <context>
     <name>csis::cloud</name>
@@ -2254,10 +2306,6 @@
         <translation>Runtime &apos;%1&apos;: `subnet_id: default` wählt das Subnetz einer Zone in der Standard-VPC. Geben Sie eine Subnetz-ID an, oder verwenden Sie es mit `network: default`, `is_default: true` und der Standardzone als `availability_zone`.</translation>
     </message>
     <message>
-        <source>%1 is implied. Run `cs-image-system write-defaults` to edit it.</source>
-        <translation>%1 ist implizit. Führen Sie `cs-image-system write-defaults` aus, um es zu bearbeiten.</translation>
-    </message>
-    <message>
         <source>`%1` has two entries named &apos;%2&apos;. Names are compared in lowercase, with spaces as underscores.</source>
         <translation>`%1` hat zwei Einträge namens &apos;%2&apos;. Namen werden kleingeschrieben verglichen, mit Unterstrichen statt Leerzeichen.</translation>
     </message>
@@ -2324,6 +2372,10 @@
     <message>
         <source>&apos;%1&apos;: `type` selects a builder, and there is none named &apos;%2&apos;; did you mean `%3: %2`?</source>
         <translation>„%1“: `type` wählt einen Builder, und keiner heißt „%2“; meinten Sie `%3: %2`?</translation>
+    </message>
+    <message>
+        <source>%1 is implied. To edit it, first convert the project to separate files (`write-defaults`).</source>
+        <translation>%1 ist implizit. Wandeln Sie das Projekt zum Bearbeiten erst in einzelne Dateien um (`write-defaults`).</translation>
     </message>
 </context>
 <context>
@@ -2642,6 +2694,196 @@
         <source>A newer version wrote this run. Update cs-image-system to read it.</source>
         <translation>Dieser Lauf stammt von einer neueren Version. Aktualisieren Sie cs-image-system, um ihn zu lesen.</translation>
     </message>
+    <message>
+        <source>cs-image-system did not list its commands. Install the version that came with Studio.</source>
+        <translation>cs-image-system hat seine Befehle nicht aufgelistet. Installieren Sie die Version, die zu Studio gehört.</translation>
+    </message>
+</context>
+<context>
+    <name>csis::desk::ChangeSummary</name>
+    <message>
+        <source>%1 and %2 more</source>
+        <translation>%1 und %2 weitere</translation>
+    </message>
+    <message>
+        <source>shared folder</source>
+        <translation>gemeinsamer Ordner</translation>
+    </message>
+    <message>
+        <source>bucket</source>
+        <translation>Bucket</translation>
+    </message>
+    <message>
+        <source>%1 GiB volume</source>
+        <translation>Volume mit %1 GiB</translation>
+    </message>
+    <message>
+        <source>restored from %1</source>
+        <translation>wiederhergestellt aus %1</translation>
+    </message>
+    <message>
+        <source>with backups</source>
+        <translation>mit Sicherungen</translation>
+    </message>
+    <message>
+        <source>image %1</source>
+        <translation>Image %1</translation>
+    </message>
+    <message>
+        <source>internet access</source>
+        <translation>Internetzugang</translation>
+    </message>
+    <message>
+        <source>mounts %1</source>
+        <translation>bindet %1 ein</translation>
+    </message>
+    <message>
+        <source>changes from %1 to %2, which restarts it if it runs</source>
+        <translation>wechselt von %1 zu %2 und startet dafür neu, falls sie läuft</translation>
+    </message>
+    <message>
+        <source>its root volume grows from %1 to %2 GiB</source>
+        <translation>ihr Root-Volume wächst von %1 auf %2 GiB</translation>
+    </message>
+    <message>
+        <source>grows from %1 to %2 GiB</source>
+        <translation>wächst von %1 auf %2 GiB</translation>
+    </message>
+    <message>
+        <source>gets a scheduled start or stop</source>
+        <translation>erhält eine Start- oder Stoppzeit</translation>
+    </message>
+    <message>
+        <source>loses a scheduled start or stop</source>
+        <translation>verliert eine Start- oder Stoppzeit</translation>
+    </message>
+    <message>
+        <source>its schedule changes</source>
+        <translation>ihr Zeitplan ändert sich</translation>
+    </message>
+    <message>
+        <source>backups are turned on</source>
+        <translation>Sicherungen werden eingeschaltet</translation>
+    </message>
+    <message>
+        <source>backups are turned off</source>
+        <translation>Sicherungen werden ausgeschaltet</translation>
+    </message>
+    <message>
+        <source>its backup settings change</source>
+        <translation>die Einstellungen der Sicherung ändern sich</translation>
+    </message>
+    <message>
+        <source>its tags change</source>
+        <translation>die Tags ändern sich</translation>
+    </message>
+    <message>
+        <source>%1 changes</source>
+        <translation>%1 ändert sich</translation>
+    </message>
+    <message>
+        <source>renamed from %1, with its data</source>
+        <translation>hieß bisher %1, die Daten bleiben</translation>
+    </message>
+    <message>
+        <source>gets %1</source>
+        <translation>erhält %1</translation>
+    </message>
+    <message>
+        <source>unmounts %1, which ends the programs that use it</source>
+        <translation>hängt %1 aus und beendet dafür die Programme, die darauf zugreifen</translation>
+    </message>
+    <message>
+        <source>Its root volume is deleted after a snapshot.</source>
+        <translation>Ihr Root-Volume wird nach einem Snapshot gelöscht.</translation>
+    </message>
+    <message>
+        <source>Its volume is deleted after a snapshot.</source>
+        <translation>Das Volume wird nach einem Snapshot gelöscht.</translation>
+    </message>
+    <message>
+        <source>The files on its root volume are lost.</source>
+        <translation>Die Dateien auf ihrem Root-Volume gehen verloren.</translation>
+    </message>
+    <message>
+        <source>Its data is lost.</source>
+        <translation>Die Daten gehen verloren.</translation>
+    </message>
+    <message>
+        <source>The volume cannot shrink again.</source>
+        <translation>Das Volume lässt sich nicht wieder verkleinern.</translation>
+    </message>
+    <message>
+        <source>the security group of the instances</source>
+        <translation>die Sicherheitsgruppe der Instanzen</translation>
+    </message>
+    <message>
+        <source>it stays in AWS, and is still billed</source>
+        <translation>bleibt in AWS und kostet weiter</translation>
+    </message>
+    <message>
+        <source>an earlier run ended while creating it, and it was never used</source>
+        <translation>ein früherer Lauf endete beim Anlegen; nie benutzt</translation>
+    </message>
+    <message>
+        <source>it becomes more widely accessible</source>
+        <translation>wird für einen größeren Kreis zugänglich</translation>
+    </message>
+    <message>
+        <source>This change destroys data.</source>
+        <translation>Diese Änderung löscht Daten.</translation>
+    </message>
+    <message>
+        <source>%1 loses access to %2, and their sessions end. Their files are kept.</source>
+        <translation>%1 verliert den Zugang zu %2, und die Sitzungen enden. Die Dateien bleiben erhalten.</translation>
+    </message>
+    <message>
+        <source>%1 loses sudo on %2.</source>
+        <translation>%1 verliert sudo auf %2.</translation>
+    </message>
+    <message>
+        <source>A key of %1 stops working on %2.</source>
+        <translation>Ein Schlüssel von %1 gilt auf %2 nicht mehr.</translation>
+    </message>
+    <message>
+        <source>%1 becomes %2 on %3, with the same files.</source>
+        <translation>%1 heißt auf %3 künftig %2 und behält alle Dateien.</translation>
+    </message>
+    <message>
+        <source>%1 gains access to %2.</source>
+        <translation>%1 erhält Zugang zu %2.</translation>
+    </message>
+    <message>
+        <source>%1 gains sudo on %2.</source>
+        <translation>%1 erhält sudo auf %2.</translation>
+    </message>
+    <message>
+        <source>%1 gains a key on %2.</source>
+        <translation>%1 erhält einen Schlüssel auf %2.</translation>
+    </message>
+    <message>
+        <source>Not planned yet.</source>
+        <translation>Noch nicht geplant.</translation>
+    </message>
+</context>
+<context>
+    <name>csis::desk::FailureCause</name>
+    <message>
+        <source>%1 failed because of “%2” (%3)</source>
+        <translation>%1 ist wegen „%2“ (%3) fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>%1 failed</source>
+        <translation>%1 ist fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>Edit %1</source>
+        <translation>%1 bearbeiten</translation>
+    </message>
+    <message>
+        <source>Plan again</source>
+        <translation>Erneut planen</translation>
+    </message>
 </context>
 <context>
     <name>csis::desk::GateReview</name>
@@ -2723,6 +2965,37 @@
     </message>
 </context>
 <context>
+    <name>csis::desk::GitSharing</name>
+    <message>
+        <source>The repository is not on a branch, or is in the middle of a merge or a rebase that was started outside Studio. Finish or abort that first.</source>
+        <translation>Das Repository steht auf keinem Branch oder mitten in einem Merge oder Rebase, der außerhalb von Studio begonnen wurde. Schließen Sie das erst ab oder brechen Sie es ab.</translation>
+    </message>
+    <message>
+        <source>Your changes are committed, but not shared yet, because a colleague has shared newer ones. Get those first.</source>
+        <translation>Ihre Änderungen sind committet, aber noch nicht geteilt, weil es im Team neuere gibt. Holen Sie diese zuerst.</translation>
+    </message>
+    <message>
+        <source>Your changes are committed, but not shared: %1</source>
+        <translation>Ihre Änderungen sind committet, aber nicht geteilt: %1</translation>
+    </message>
+    <message>
+        <source>One of you deleted %1, and the other changed it. Studio cannot merge that, so nothing was merged. Use git.</source>
+        <translation>Eine Seite hat %1 gelöscht, die andere hat die Datei geändert. Das kann Studio nicht zusammenführen; es wurde nichts übernommen. Verwenden Sie git.</translation>
+    </message>
+    <message>
+        <source>This project has no shared repository yet. Choose Share changes to set one up.</source>
+        <translation>Dieses Projekt hat noch kein gemeinsames Repository. Richten Sie es mit „Änderungen teilen“ ein.</translation>
+    </message>
+    <message>
+        <source>Your own changes have to be committed first, and git does not know your name yet. Choose Share changes.</source>
+        <translation>Ihre eigenen Änderungen müssen zuerst committet werden, aber git kennt Ihren Namen noch nicht. Wählen Sie „Änderungen teilen“.</translation>
+    </message>
+    <message>
+        <source>The repository has uncommitted changes outside this project. Commit them first.</source>
+        <translation>Das Repository hat außerhalb dieses Projekts Änderungen ohne Commit. Committen Sie diese zuerst.</translation>
+    </message>
+</context>
+<context>
     <name>csis::desk::MapGraph</name>
     <message>
         <source>Externally managed</source>
@@ -2735,10 +3008,6 @@
     <message>
         <source>%1, default zone</source>
         <translation>%1, Standardzone</translation>
-    </message>
-    <message>
-        <source>%1 GB</source>
-        <translation>%1 GB</translation>
     </message>
     <message>
         <source>still deployed</source>
@@ -2759,6 +3028,10 @@
     <message>
         <source>Click to expand this group.</source>
         <translation>Klicken Sie, um diese Gruppe aufzuklappen.</translation>
+    </message>
+    <message>
+        <source>%1 GiB</source>
+        <translation>%1 GiB</translation>
     </message>
 </context>
 <context>
@@ -3145,6 +3418,10 @@
     <message>
         <source>Image %1</source>
         <translation>Image %1</translation>
+    </message>
+    <message>
+        <source>Summary</source>
+        <translation>Zusammenfassung</translation>
     </message>
 </context>
 <context>
@@ -3613,6 +3890,17 @@
     </message>
 </context>
 <context>
+    <name>csis::forms::FeatureSwitch</name>
+    <message>
+        <source>On</source>
+        <translation>Ein</translation>
+    </message>
+    <message>
+        <source>Off</source>
+        <translation>Aus</translation>
+    </message>
+</context>
+<context>
     <name>csis::forms::FieldEditor</name>
     <message>
         <source>set %1 of %2</source>
@@ -3655,7 +3943,7 @@
     </message>
 </context>
 <context>
-    <name>csis::forms::FieldsPanel</name>
+    <name>csis::forms::FieldRow</name>
     <message>
         <source>Error</source>
         <translation>Fehler</translation>
@@ -3669,25 +3957,32 @@
         <translation>Hinweis</translation>
     </message>
     <message>
-        <source>More… (%1)</source>
-        <translation>Mehr … (%1)</translation>
-    </message>
-    <message>
-        <source>Remove this key</source>
-        <translation>Diesen Schlüssel entfernen</translation>
-    </message>
-    <message>
         <source>Remove %1</source>
         <translation>%1 entfernen</translation>
+    </message>
+    <message>
+        <source>encrypted</source>
+        <translation>verschlüsselt</translation>
     </message>
     <message>
         <source>remove %1 of %2</source>
         <translation>%1 von %2 entfernen</translation>
     </message>
     <message>
+        <source>In effect: %1</source>
+        <translation>Wirksam: %1</translation>
+    </message>
+    <message>
         <source>Has no effect: nothing reads it.</source>
         <translation>Ohne Wirkung: nichts liest es.</translation>
     </message>
+    <message>
+        <source>Does not apply to this item.</source>
+        <translation>Gilt nicht für diesen Eintrag.</translation>
+    </message>
+</context>
+<context>
+    <name>csis::forms::FieldsPanel</name>
     <message>
         <source>Hide the keys that are not set</source>
         <translation>Nicht gesetzte Schlüssel verbergen</translation>
@@ -3695,10 +3990,6 @@
     <message>
         <source>Show the keys that are not set</source>
         <translation>Nicht gesetzte Schlüssel zeigen</translation>
-    </message>
-    <message>
-        <source>Reset to the default: %1</source>
-        <translation>Auf den Standard zurücksetzen: %1</translation>
     </message>
     <message>
         <source>Unknown keys</source>
@@ -3713,12 +4004,8 @@
         <translation>%1 in YAML anzeigen</translation>
     </message>
     <message>
-        <source>Implied: %1</source>
-        <translation>Implizit: %1</translation>
-    </message>
-    <message>
-        <source>Written as: %1</source>
-        <translation>Geschrieben als: %1</translation>
+        <source>Advanced</source>
+        <translation>Erweitert</translation>
     </message>
 </context>
 <context>
@@ -3826,6 +4113,17 @@
     </message>
 </context>
 <context>
+    <name>csis::forms::PublicKeysEditor</name>
+    <message>
+        <source>Add from a file…</source>
+        <translation>Aus Datei hinzufügen…</translation>
+    </message>
+    <message>
+        <source>Without a key, this user cannot log in.</source>
+        <translation>Ohne Schlüssel ist keine Anmeldung möglich.</translation>
+    </message>
+</context>
+<context>
     <name>csis::forms::RowTools</name>
     <message>
         <source>Move up in %1 (Alt+Up)</source>
@@ -3838,6 +4136,41 @@
     <message>
         <source>Remove this entry of %1</source>
         <translation>Diesen Eintrag von %1 entfernen</translation>
+    </message>
+</context>
+<context>
+    <name>csis::forms::Sections</name>
+    <message>
+        <source>Size</source>
+        <translation>Größe</translation>
+    </message>
+    <message>
+        <source>Storage</source>
+        <translation>Speicher</translation>
+    </message>
+    <message>
+        <source>Access</source>
+        <translation>Zugang</translation>
+    </message>
+    <message>
+        <source>Software</source>
+        <translation>Software</translation>
+    </message>
+    <message>
+        <source>Schedule</source>
+        <translation>Zeitplan</translation>
+    </message>
+    <message>
+        <source>Backups</source>
+        <translation>Sicherungen</translation>
+    </message>
+    <message>
+        <source>Protection</source>
+        <translation>Schutz</translation>
+    </message>
+    <message>
+        <source>Other settings</source>
+        <translation>Weitere Einstellungen</translation>
     </message>
 </context>
 <context>
@@ -3854,8 +4187,16 @@
 <context>
     <name>csis::forms::SwitchEditor</name>
     <message>
-        <source>%1 (default)</source>
-        <translation>%1 (Vorgabe)</translation>
+        <source>On</source>
+        <translation>Ein</translation>
+    </message>
+    <message>
+        <source>Off</source>
+        <translation>Aus</translation>
+    </message>
+    <message>
+        <source>not set</source>
+        <translation>nicht gesetzt</translation>
     </message>
 </context>
 <context>
@@ -6582,6 +6923,450 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
         <source>EFS only. Whether to create mount targets. The default is existing with config.file_system_id, otherwise create. With attached, one is created in the instances&apos; subnet, and only the instances that attach the storage can reach it.</source>
         <translation>Nur EFS. Ob Mount-Ziele erstellt werden. Standard ist existing mit config.file_system_id, sonst create. Mit attached entsteht eines im Subnetz der Instanzen, und nur die Instanzen, die den Speicher einbinden, erreichen es.</translation>
     </message>
+    <message>
+        <source>AWS profile</source>
+        <translation>AWS-Profil</translation>
+    </message>
+    <message>
+        <source>Subnet</source>
+        <translation>Subnetz</translation>
+    </message>
+    <message>
+        <source>Availability zone</source>
+        <translation>Availability Zone</translation>
+    </message>
+    <message>
+        <source>VPC</source>
+        <translation>VPC</translation>
+    </message>
+    <message>
+        <source>Subnets</source>
+        <translation>Subnetze</translation>
+    </message>
+    <message>
+        <source>More security groups</source>
+        <translation>Weitere Security Groups</translation>
+    </message>
+    <message>
+        <source>Default machine type</source>
+        <translation>Standard-Maschinentyp</translation>
+    </message>
+    <message>
+        <source>Region</source>
+        <translation>Region</translation>
+    </message>
+    <message>
+        <source>Account ID</source>
+        <translation>Konto-ID</translation>
+    </message>
+    <message>
+        <source>Sign-in</source>
+        <translation>Anmeldung</translation>
+    </message>
+    <message>
+        <source>Network</source>
+        <translation>Netzwerk</translation>
+    </message>
+    <message>
+        <source>Login method</source>
+        <translation>Anmeldeverfahren</translation>
+    </message>
+    <message>
+        <source>Instance profile</source>
+        <translation>Instanzprofil</translation>
+    </message>
+    <message>
+        <source>Enabled</source>
+        <translation>Eingeschaltet</translation>
+    </message>
+    <message>
+        <source>Keep for</source>
+        <translation>Aufbewahren</translation>
+    </message>
+    <message>
+        <source>days</source>
+        <translation>Tage</translation>
+    </message>
+    <message>
+        <source>Every</source>
+        <translation>Alle</translation>
+    </message>
+    <message>
+        <source>hours</source>
+        <translation>Stunden</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>Name</translation>
+    </message>
+    <message>
+        <source>Description</source>
+        <translation>Beschreibung</translation>
+    </message>
+    <message>
+        <source>Other names</source>
+        <translation>Weitere Namen</translation>
+    </message>
+    <message>
+        <source>Tags</source>
+        <translation>Tags</translation>
+    </message>
+    <message>
+        <source>Template values</source>
+        <translation>Vorlagenwerte</translation>
+    </message>
+    <message>
+        <source>Type</source>
+        <translation>Typ</translation>
+    </message>
+    <message>
+        <source>Program</source>
+        <translation>Programm</translation>
+    </message>
+    <message>
+        <source>Is the default</source>
+        <translation>Ist der Standard</translation>
+    </message>
+    <message>
+        <source>Runtime</source>
+        <translation>Laufzeit</translation>
+    </message>
+    <message>
+        <source>State backend</source>
+        <translation>Zustands-Backend</translation>
+    </message>
+    <message>
+        <source>Providers</source>
+        <translation>Provider</translation>
+    </message>
+    <message>
+        <source>Protect from deletion</source>
+        <translation>Löschschutz</translation>
+    </message>
+    <message>
+        <source>When removed</source>
+        <translation>Beim Entfernen</translation>
+    </message>
+    <message>
+        <source>Former names</source>
+        <translation>Frühere Namen</translation>
+    </message>
+    <message>
+        <source>Final snapshot</source>
+        <translation>Letzter Snapshot</translation>
+    </message>
+    <message>
+        <source>Distribution</source>
+        <translation>Distribution</translation>
+    </message>
+    <message>
+        <source>Image builder</source>
+        <translation>Image-Builder</translation>
+    </message>
+    <message>
+        <source>Based on</source>
+        <translation>Basiert auf</translation>
+    </message>
+    <message>
+        <source>Group</source>
+        <translation>Gruppe</translation>
+    </message>
+    <message>
+        <source>Runtimes</source>
+        <translation>Runtimes</translation>
+    </message>
+    <message>
+        <source>Newer parent images</source>
+        <translation>Neuere Eltern-Images</translation>
+    </message>
+    <message>
+        <source>Modifications</source>
+        <translation>Veränderungen</translation>
+    </message>
+    <message>
+        <source>Architecture</source>
+        <translation>Architektur</translation>
+    </message>
+    <message>
+        <source>Root volume</source>
+        <translation>Root-Volume</translation>
+    </message>
+    <message>
+        <source>Mount directory</source>
+        <translation>Mount-Verzeichnis</translation>
+    </message>
+    <message>
+        <source>Home directories</source>
+        <translation>Home-Verzeichnisse</translation>
+    </message>
+    <message>
+        <source>Limit to these users</source>
+        <translation>Nur diese Benutzer</translation>
+    </message>
+    <message>
+        <source>Internet access</source>
+        <translation>Internetzugang</translation>
+    </message>
+    <message>
+        <source>Packages</source>
+        <translation>Pakete</translation>
+    </message>
+    <message>
+        <source>Automatic updates</source>
+        <translation>Automatische Updates</translation>
+    </message>
+    <message>
+        <source>Stop when idle for</source>
+        <translation>Stopp nach Leerlauf von</translation>
+    </message>
+    <message>
+        <source>Storage</source>
+        <translation>Speicher</translation>
+    </message>
+    <message>
+        <source>Storage builder</source>
+        <translation>Speicher-Builder</translation>
+    </message>
+    <message>
+        <source>Mount point</source>
+        <translation>Einhängepunkt</translation>
+    </message>
+    <message>
+        <source>Image</source>
+        <translation>Image</translation>
+    </message>
+    <message>
+        <source>Instance builder</source>
+        <translation>Instanz-Builder</translation>
+    </message>
+    <message>
+        <source>Machine type</source>
+        <translation>Maschinentyp</translation>
+    </message>
+    <message>
+        <source>Attached storages</source>
+        <translation>Eingebundene Speicher</translation>
+    </message>
+    <message>
+        <source>Ephemeral</source>
+        <translation>Kurzlebig</translation>
+    </message>
+    <message>
+        <source>After a failed check</source>
+        <translation>Nach gescheiterter Prüfung</translation>
+    </message>
+    <message>
+        <source>Remove after</source>
+        <translation>Entfernen nach</translation>
+    </message>
+    <message>
+        <source>Newer images</source>
+        <translation>Neuere Images</translation>
+    </message>
+    <message>
+        <source>Start and stop times</source>
+        <translation>Start- und Stoppzeiten</translation>
+    </message>
+    <message>
+        <source>First-boot script</source>
+        <translation>Skript für den ersten Start</translation>
+    </message>
+    <message>
+        <source>Login shell</source>
+        <translation>Login-Shell</translation>
+    </message>
+    <message>
+        <source>Administrators have sudo</source>
+        <translation>Administratoren haben sudo</translation>
+    </message>
+    <message>
+        <source>Group builder</source>
+        <translation>Gruppen-Builder</translation>
+    </message>
+    <message>
+        <source>Administers all groups</source>
+        <translation>Verwaltet alle Gruppen</translation>
+    </message>
+    <message>
+        <source>Members</source>
+        <translation>Mitglieder</translation>
+    </message>
+    <message>
+        <source>Administrators</source>
+        <translation>Administratoren</translation>
+    </message>
+    <message>
+        <source>Administrators are members</source>
+        <translation>Administratoren sind Mitglieder</translation>
+    </message>
+    <message>
+        <source>Group ID</source>
+        <translation>Gruppen-ID</translation>
+    </message>
+    <message>
+        <source>Add the project&apos;s administrators</source>
+        <translation>Administratoren des Projekts aufnehmen</translation>
+    </message>
+    <message>
+        <source>Unmanaged</source>
+        <translation>Nicht verwaltet</translation>
+    </message>
+    <message>
+        <source>IAM role</source>
+        <translation>IAM-Rolle</translation>
+    </message>
+    <message>
+        <source>Attributes</source>
+        <translation>Attribute</translation>
+    </message>
+    <message>
+        <source>User builder</source>
+        <translation>Benutzer-Builder</translation>
+    </message>
+    <message>
+        <source>First name</source>
+        <translation>Vorname</translation>
+    </message>
+    <message>
+        <source>Last name</source>
+        <translation>Nachname</translation>
+    </message>
+    <message>
+        <source>Email</source>
+        <translation>E-Mail</translation>
+    </message>
+    <message>
+        <source>User ID</source>
+        <translation>Benutzer-ID</translation>
+    </message>
+    <message>
+        <source>SSH public keys</source>
+        <translation>Öffentliche SSH-Schlüssel</translation>
+    </message>
+    <message>
+        <source>Administrator (sudo)</source>
+        <translation>Administrator (sudo)</translation>
+    </message>
+    <message>
+        <source>Service account</source>
+        <translation>Dienstkonto</translation>
+    </message>
+    <message>
+        <source>Has an account</source>
+        <translation>Hat ein Konto</translation>
+    </message>
+    <message>
+        <source>Managed here</source>
+        <translation>Hier verwaltet</translation>
+    </message>
+    <message>
+        <source>Start at</source>
+        <translation>Start um</translation>
+    </message>
+    <message>
+        <source>Stop at</source>
+        <translation>Stopp um</translation>
+    </message>
+    <message>
+        <source>Days</source>
+        <translation>Tage</translation>
+    </message>
+    <message>
+        <source>Time zone</source>
+        <translation>Zeitzone</translation>
+    </message>
+    <message>
+        <source>Version of the defaults</source>
+        <translation>Version der Standardwerte</translation>
+    </message>
+    <message>
+        <source>Where the state is kept</source>
+        <translation>Ort des Zustands</translation>
+    </message>
+    <message>
+        <source>State bucket</source>
+        <translation>Zustands-Bucket</translation>
+    </message>
+    <message>
+        <source>Module inputs</source>
+        <translation>Moduleingaben</translation>
+    </message>
+    <message>
+        <source>Encrypted</source>
+        <translation>Verschlüsselt</translation>
+    </message>
+    <message>
+        <source>Volume type</source>
+        <translation>Volume-Typ</translation>
+    </message>
+    <message>
+        <source>Performance mode</source>
+        <translation>Leistungsmodus</translation>
+    </message>
+    <message>
+        <source>Delete objects with the bucket</source>
+        <translation>Objekte mit dem Bucket löschen</translation>
+    </message>
+    <message>
+        <source>Default size</source>
+        <translation>Standardgröße</translation>
+    </message>
+    <message>
+        <source>Default bucket</source>
+        <translation>Standard-Bucket</translation>
+    </message>
+    <message>
+        <source>Groups</source>
+        <translation>Gruppen</translation>
+    </message>
+    <message>
+        <source>Readable by all groups</source>
+        <translation>Für alle Gruppen lesbar</translation>
+    </message>
+    <message>
+        <source>Folder permissions</source>
+        <translation>Ordnerrechte</translation>
+    </message>
+    <message>
+        <source>Desired state</source>
+        <translation>Sollzustand</translation>
+    </message>
+    <message>
+        <source>Size</source>
+        <translation>Größe</translation>
+    </message>
+    <message>
+        <source>Operations</source>
+        <translation>Aktionen</translation>
+    </message>
+    <message>
+        <source>Throughput</source>
+        <translation>Durchsatz</translation>
+    </message>
+    <message>
+        <source>Restore from snapshot</source>
+        <translation>Aus Snapshot herstellen</translation>
+    </message>
+    <message>
+        <source>Automatic backups</source>
+        <translation>Automatische Sicherungen</translation>
+    </message>
+    <message>
+        <source>Bucket name</source>
+        <translation>Bucket-Name</translation>
+    </message>
+    <message>
+        <source>Lifecycle rules</source>
+        <translation>Lifecycle-Regeln</translation>
+    </message>
+    <message>
+        <source>Mount targets</source>
+        <translation>Mount-Ziele</translation>
+    </message>
+    <message>
+        <source>Mount policy</source>
+        <translation>Mount-Richtlinie</translation>
+    </message>
 </context>
 <context>
     <name>csis::net</name>
@@ -6677,10 +7462,6 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
         <translation>%1 lässt sich nicht importieren, ohne es zu ersetzen: %2. Ändern Sie die Konfiguration, und importieren Sie erneut.</translation>
     </message>
     <message>
-        <source>Cannot read the status. Run `cs-image-system status --all` to see why.</source>
-        <translation>Der Status kann nicht gelesen werden. `cs-image-system status --all` zeigt den Grund.</translation>
-    </message>
-    <message>
         <source>image &apos;%2&apos; is pinned to build &apos;%1&apos;; run `upgrade image %2` first</source>
         <translation>Image &apos;%2&apos; ist auf Build &apos;%1&apos; fixiert; führen Sie zuerst `upgrade image %2` aus</translation>
     </message>
@@ -6743,6 +7524,10 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
     <message>
         <source>a %1 instance with Ubuntu, outbound internet access and a 1 GiB volume for the homes</source>
         <translation>eine %1-Instanz mit Ubuntu, ausgehendem Internetzugang und einem Volume von 1 GiB für die Home-Verzeichnisse</translation>
+    </message>
+    <message>
+        <source>The status command printed no result.</source>
+        <translation>Der Statusbefehl hat kein Ergebnis ausgegeben.</translation>
     </message>
 </context>
 <context>
@@ -6949,7 +7734,7 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
     <name>csis::outline::OutlineModel</name>
     <message>
         <source>root</source>
-        <translation>Wurzel</translation>
+        <translation>Root-Gruppe</translation>
     </message>
     <message>
         <source>default</source>
@@ -8078,6 +8863,85 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
         <source>Insert the key from %1</source>
         <translation>Schlüssel aus %1 einfügen</translation>
     </message>
+    <message>
+        <source>This is a private key, which must stay secret. Use the file that ends in .pub.</source>
+        <translation>Das ist ein privater Schlüssel, der geheim bleiben muss. Verwenden Sie die Datei mit der Endung .pub.</translation>
+    </message>
+    <message>
+        <source>These are several keys. Add one at a time.</source>
+        <translation>Das sind mehrere Schlüssel. Fügen Sie sie einzeln hinzu.</translation>
+    </message>
+    <message>
+        <source>This is not an SSH public key. Paste the contents of the file that ends in .pub, such as “ssh-ed25519 AAAA…”.</source>
+        <translation>Das ist kein öffentlicher SSH-Schlüssel. Fügen Sie den Inhalt der Datei mit der Endung .pub ein, etwa „ssh-ed25519 AAAA…“.</translation>
+    </message>
+    <message>
+        <source>This key is cut off or damaged. Paste the whole line of the .pub file.</source>
+        <translation>Dieser Schlüssel ist abgeschnitten oder beschädigt. Fügen Sie die ganze Zeile der .pub-Datei ein.</translation>
+    </message>
+</context>
+<context>
+    <name>csis::rules::EffectiveValues</name>
+    <message>
+        <source>Default</source>
+        <translation>Standard</translation>
+    </message>
+    <message>
+        <source>The project&apos;s default</source>
+        <translation>Standard des Projekts</translation>
+    </message>
+    <message>
+        <source>From the overlay %1</source>
+        <translation>Aus dem Overlay %1</translation>
+    </message>
+    <message>
+        <source>Implied</source>
+        <translation>Implizit</translation>
+    </message>
+    <message>
+        <source>Implied: %1</source>
+        <translation>Implizit: %1</translation>
+    </message>
+    <message>
+        <source>From %1 %2</source>
+        <translation>Von %1 %2</translation>
+    </message>
+    <message>
+        <source>From the project&apos;s settings</source>
+        <translation>Aus den Einstellungen des Projekts</translation>
+    </message>
+    <message>
+        <source>As launched</source>
+        <translation>Wie beim Anlegen</translation>
+    </message>
+    <message>
+        <source>%1 GiB, as launched</source>
+        <translation>%1 GiB, wie beim Anlegen</translation>
+    </message>
+    <message>
+        <source>The size of the AMI</source>
+        <translation>Die Größe des AMI</translation>
+    </message>
+    <message>
+        <source>Everyone in the image&apos;s group has an account</source>
+        <translation>Alle in der Gruppe des Images haben ein Konto</translation>
+    </message>
+    <message>
+        <source>On the root volume</source>
+        <translation>Auf dem Root-Volume</translation>
+    </message>
+    <message>
+        <source>What the volume type includes</source>
+        <translation>Was der Volume-Typ enthält</translation>
+    </message>
+    <message>
+        <source>Implied: its own volume, %1</source>
+        <translation>Implizit: ein eigenes Volume, %1</translation>
+    </message>
+    <message>
+        <source>Implied once the account ID is set</source>
+        <translation>Implizit, sobald die Konto-ID gesetzt ist</translation>
+    </message>
 </context>
 <context>
     <name>csis::rules::Explain</name>
@@ -8142,6 +9006,26 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
     <message>
         <source>Plan again</source>
         <translation>Erneut planen</translation>
+    </message>
+    <message>
+        <source>this project</source>
+        <translation>diesem Projekt</translation>
+    </message>
+    <message>
+        <source>Delete everything that is listed above from the sandbox?</source>
+        <translation>Alles oben Aufgeführte aus der Sandbox löschen?</translation>
+    </message>
+    <message>
+        <source>Delete everything that is listed above from AWS (%1)?</source>
+        <translation>Alles oben Aufgeführte aus AWS (%1) löschen?</translation>
+    </message>
+    <message>
+        <source>Studio asks again if a later plan goes beyond this summary, or deletes data.</source>
+        <translation>Studio fragt erneut, wenn ein späterer Plan über diese Zusammenfassung hinausgeht oder Daten löscht.</translation>
+    </message>
+    <message>
+        <source>Delete everything</source>
+        <translation>Alles löschen</translation>
     </message>
 </context>
 <context>
@@ -8407,10 +9291,6 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
         <translation>Private Adresse</translation>
     </message>
     <message>
-        <source>Connect</source>
-        <translation>Verbinden</translation>
-    </message>
-    <message>
         <source>These resources are emulated. You can connect only to instances in the cloud.</source>
         <translation>Diese Ressourcen sind emuliert. Verbindungen sind nur zu Instanzen in der Cloud möglich.</translation>
     </message>
@@ -8445,6 +9325,14 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
     <message>
         <source>Show or hide the gate details</source>
         <translation>Details des Gates ein- oder ausblenden</translation>
+    </message>
+    <message>
+        <source>Show in State</source>
+        <translation>Unter Zustand zeigen</translation>
+    </message>
+    <message>
+        <source>Connect from State</source>
+        <translation>Unter Zustand verbinden</translation>
     </message>
 </context>
 <context>
@@ -8657,6 +9545,29 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
     <message>
         <source>Include:</source>
         <translation>Einbeziehen:</translation>
+    </message>
+</context>
+<context>
+    <name>csis::run::SummaryCard</name>
+    <message>
+        <source>(applied)</source>
+        <translation>(angewendet)</translation>
+    </message>
+    <message>
+        <source>(not planned yet)</source>
+        <translation>(noch nicht geplant)</translation>
+    </message>
+    <message>
+        <source>Summary</source>
+        <translation>Zusammenfassung</translation>
+    </message>
+    <message>
+        <source>Access</source>
+        <translation>Zugang</translation>
+    </message>
+    <message>
+        <source>Summary of the change</source>
+        <translation>Zusammenfassung der Änderung</translation>
     </message>
 </context>
 <context>
@@ -10558,6 +11469,10 @@ Um das Volume ohne seine Daten zu erstellen, starten Sie erneut mit --allow-chan
         <source>logged in as &apos;%1&apos; instead of %2</source>
         <translation>als „%1“ statt als %2 angemeldet</translation>
     </message>
+    <message>
+        <source>It is unknown whether more is billed: %1</source>
+        <translation>Ob weitere Kosten anfallen, ist unbekannt: %1</translation>
+    </message>
 </context>
 <context>
     <name>csis::runs::MetaStateUpdate</name>
@@ -11414,6 +12329,611 @@ Um das Volume ohne seine Daten zu erstellen, starten Sie erneut mit --allow-chan
     </message>
 </context>
 <context>
+    <name>csis::shell::AddForm</name>
+    <message>
+        <source>There is no %1 named %2</source>
+        <translation>%1 namens %2 existiert nicht</translation>
+    </message>
+    <message>
+        <source>The user gets an account on the instances of this group.</source>
+        <translation>Die Person erhält ein Konto auf den Instanzen dieser Gruppe.</translation>
+    </message>
+    <message>
+        <source>Group</source>
+        <translation>Gruppe</translation>
+    </message>
+    <message>
+        <source>None, and so no account</source>
+        <translation>Keine, also kein Konto</translation>
+    </message>
+    <message>
+        <source>Lists the user as an administrator of the group.</source>
+        <translation>Trägt die Person als Administrator der Gruppe ein.</translation>
+    </message>
+    <message>
+        <source>Disk, for one instance (EBS)</source>
+        <translation>Festplatte, für eine Instanz (EBS)</translation>
+    </message>
+    <message>
+        <source>Shared folder, for several instances (EFS)</source>
+        <translation>Gemeinsamer Ordner, für mehrere Instanzen (EFS)</translation>
+    </message>
+    <message>
+        <source>Bucket (S3)</source>
+        <translation>Bucket (S3)</translation>
+    </message>
+    <message>
+        <source>Kind</source>
+        <translation>Art</translation>
+    </message>
+    <message>
+        <source>These instances mount it under /mnt.</source>
+        <translation>Diese Instanzen binden ihn unter /mnt ein.</translation>
+    </message>
+    <message>
+        <source>Mount on</source>
+        <translation>Einbinden auf</translation>
+    </message>
+    <message>
+        <source>everyone</source>
+        <translation>alle</translation>
+    </message>
+    <message>
+        <source>Without an SSH key, this user cannot log in. You can add one later.</source>
+        <translation>Ohne SSH-Schlüssel ist keine Anmeldung möglich. Sie können ihn später hinzufügen.</translation>
+    </message>
+    <message>
+        <source>In this project, every user has sudo.</source>
+        <translation>In diesem Projekt haben alle Benutzer sudo.</translation>
+    </message>
+</context>
+<context>
+    <name>csis::shell::BilledView</name>
+    <message>
+        <source>Snapshot of %1</source>
+        <translation>Snapshot von %1</translation>
+    </message>
+    <message>
+        <source>AMI %1</source>
+        <translation>AMI %1</translation>
+    </message>
+    <message>
+        <source>VPC endpoint %1</source>
+        <translation>VPC-Endpunkt %1</translation>
+    </message>
+    <message>
+        <source>Bucket</source>
+        <translation>Bucket</translation>
+    </message>
+    <message>
+        <source>%1, which this project does not manage</source>
+        <translation>%1, von diesem Projekt nicht verwaltet</translation>
+    </message>
+    <message>
+        <source>Restore…</source>
+        <translation>Wiederherstellen …</translation>
+    </message>
+    <message>
+        <source>Delete…</source>
+        <translation>Löschen …</translation>
+    </message>
+    <message>
+        <source>A snapshot counts with the size of its volume. AWS bills only the blocks in use.</source>
+        <translation>Ein Snapshot zählt mit der Größe seines Volumes. AWS berechnet nur die belegten Blöcke.</translation>
+    </message>
+    <message>
+        <source>What else is billed</source>
+        <translation>Was außerdem berechnet wird</translation>
+    </message>
+    <message>
+        <source>Resource</source>
+        <translation>Ressource</translation>
+    </message>
+    <message>
+        <source>ID</source>
+        <translation>ID</translation>
+    </message>
+    <message>
+        <source>Created</source>
+        <translation>Erstellt</translation>
+    </message>
+    <message>
+        <source>Cost</source>
+        <translation>Kosten</translation>
+    </message>
+    <message>
+        <source>Also billed: up to %1</source>
+        <translation>Außerdem berechnet: bis zu %1</translation>
+    </message>
+    <message>
+        <source>Snapshot of the root volume of %1</source>
+        <translation>Snapshot des Root-Volumes von %1</translation>
+    </message>
+</context>
+<context>
+    <name>csis::shell::CommandCatalog</name>
+    <message>
+        <source>Convert to separate files</source>
+        <translation>In einzelne Dateien umwandeln</translation>
+    </message>
+    <message>
+        <source>Replaces csis.yaml with files that declare every implied value, so that you can add groups, images and regions. Nothing changes in AWS. Studio cannot convert it back.</source>
+        <translation>Ersetzt csis.yaml durch Dateien, die jeden impliziten Wert deklarieren, damit Sie Gruppen, Images und Regionen hinzufügen können. In AWS ändert sich nichts. Studio kann das nicht zurückverwandeln.</translation>
+    </message>
+    <message>
+        <source>Convert</source>
+        <translation>Umwandeln</translation>
+    </message>
+    <message>
+        <source>Upgrade the implied values</source>
+        <translation>Implizite Werte aktualisieren</translation>
+    </message>
+    <message>
+        <source>Moves csis.yaml to the newest implied values, which add shared folders, buckets and more images. The next apply replaces nothing.</source>
+        <translation>Stellt csis.yaml auf die neuesten impliziten Werte um, die gemeinsame Ordner, Buckets und weitere Images bieten. Das nächste Anwenden ersetzt nichts.</translation>
+    </message>
+    <message>
+        <source>Upgrade</source>
+        <translation>Aktualisieren</translation>
+    </message>
+    <message>
+        <source>Upgrade the OpenTofu modules</source>
+        <translation>OpenTofu-Module aktualisieren</translation>
+    </message>
+    <message>
+        <source>Compares the project&apos;s copy of the modules with this version&apos;s. Updating it keeps a backup.</source>
+        <translation>Vergleicht die Module des Projekts mit denen dieser Version. Beim Aktualisieren bleibt eine Sicherung.</translation>
+    </message>
+    <message>
+        <source>Run</source>
+        <translation>Lauf</translation>
+    </message>
+    <message>
+        <source>Update the files, instead of only showing the differences</source>
+        <translation>Die Dateien aktualisieren, statt nur die Unterschiede zu zeigen</translation>
+    </message>
+    <message>
+        <source>Rename the project</source>
+        <translation>Projekt umbenennen</translation>
+    </message>
+    <message>
+        <source>Changes the project&apos;s ID and keeps its resources. The next apply updates their tags.</source>
+        <translation>Ändert die ID des Projekts und behält seine Ressourcen. Das nächste Anwenden aktualisiert deren Tags.</translation>
+    </message>
+    <message>
+        <source>Rename</source>
+        <translation>Umbenennen</translation>
+    </message>
+    <message>
+        <source>New ID</source>
+        <translation>Neue ID</translation>
+    </message>
+    <message>
+        <source>Make this copy a new project</source>
+        <translation>Aus dieser Kopie ein neues Projekt machen</translation>
+    </message>
+    <message>
+        <source>Gives a copied directory its own ID and states. It starts without resources, and the original keeps its own.</source>
+        <translation>Gibt einem kopierten Verzeichnis eine eigene ID und eigene Zustände. Es beginnt ohne Ressourcen; das Original behält seine.</translation>
+    </message>
+    <message>
+        <source>Make it a new project</source>
+        <translation>Zum neuen Projekt machen</translation>
+    </message>
+    <message>
+        <source>Shut down this project</source>
+        <translation>Dieses Projekt abbauen</translation>
+    </message>
+    <message>
+        <source>Deletes all its instances, storages and images, and what was created to prepare the account. You first see the list and type the project&apos;s name. Afterward, State shows what is still billed.</source>
+        <translation>Löscht alle seine Instanzen, Speicher und Images und was zur Vorbereitung des Kontos angelegt wurde. Sie sehen zuerst die Liste und geben den Projektnamen ein. Danach zeigt „Zustand“, was weiter berechnet wird.</translation>
+    </message>
+    <message>
+        <source>Show what is deleted</source>
+        <translation>Zeigen, was gelöscht wird</translation>
+    </message>
+    <message>
+        <source>Keep the roles, endpoints and state bucket</source>
+        <translation>Rollen, Endpunkte und Zustands-Bucket behalten</translation>
+    </message>
+    <message>
+        <source>Also delete the state bucket</source>
+        <translation>Auch den Zustands-Bucket löschen</translation>
+    </message>
+    <message>
+        <source>Member</source>
+        <translation>Mitglied</translation>
+    </message>
+    <message>
+        <source>Private key</source>
+        <translation>Privater Schlüssel</translation>
+    </message>
+    <message>
+        <source>optional</source>
+        <translation>optional</translation>
+    </message>
+    <message>
+        <source>Write to</source>
+        <translation>Schreiben nach</translation>
+    </message>
+    <message>
+        <source>Set up SSH and VS Code</source>
+        <translation>SSH und VS Code einrichten</translation>
+    </message>
+    <message>
+        <source>Writes host entries for the instances, which ssh, scp and VS Code use once your SSH configuration includes the file.</source>
+        <translation>Schreibt Host-Einträge für die Instanzen. ssh, scp und VS Code verwenden sie, sobald Ihre SSH-Konfiguration die Datei einbindet.</translation>
+    </message>
+    <message>
+        <source>Write the entries</source>
+        <translation>Einträge schreiben</translation>
+    </message>
+    <message>
+        <source>User</source>
+        <translation>Benutzer</translation>
+    </message>
+    <message>
+        <source>Export a member&apos;s kit</source>
+        <translation>Kit für ein Mitglied exportieren</translation>
+    </message>
+    <message>
+        <source>Writes scripts and instructions with which a member starts, stops and logs in to their own instances, without Studio. It contains no credentials. They also need their AWS policy.</source>
+        <translation>Schreibt Skripte und eine Anleitung, mit denen ein Mitglied seine Instanzen ohne Studio startet, stoppt und sich anmeldet. Das Kit enthält keine Zugangsdaten. Zusätzlich ist die AWS-Richtlinie des Mitglieds nötig.</translation>
+    </message>
+    <message>
+        <source>Export</source>
+        <translation>Exportieren</translation>
+    </message>
+    <message>
+        <source>Directory</source>
+        <translation>Verzeichnis</translation>
+    </message>
+    <message>
+        <source>Show a member&apos;s AWS policy</source>
+        <translation>AWS-Richtlinie eines Mitglieds zeigen</translation>
+    </message>
+    <message>
+        <source>Attach this policy to the member&apos;s IAM user, role or permission set. Do not attach it to someone who also applies the project.</source>
+        <translation>Weisen Sie diese Richtlinie dem IAM-Benutzer, der Rolle oder dem Berechtigungssatz des Mitglieds zu, aber niemandem, der das Projekt auch anwendet.</translation>
+    </message>
+    <message>
+        <source>Show the policy</source>
+        <translation>Richtlinie zeigen</translation>
+    </message>
+    <message>
+        <source>Region</source>
+        <translation>Region</translation>
+    </message>
+    <message>
+        <source>only for a new profile with IAM Identity Center</source>
+        <translation>nur für ein neues Profil mit IAM Identity Center</translation>
+    </message>
+    <message>
+        <source>Sign in to AWS</source>
+        <translation>Bei AWS anmelden</translation>
+    </message>
+    <message>
+        <source>Opens your browser to sign in, and creates the profile if it is new. This needs the AWS CLI.</source>
+        <translation>Öffnet den Browser zur Anmeldung und legt das Profil an, falls es neu ist. Dafür ist die AWS CLI nötig.</translation>
+    </message>
+    <message>
+        <source>Sign in</source>
+        <translation>Anmelden</translation>
+    </message>
+    <message>
+        <source>Profile</source>
+        <translation>Profil</translation>
+    </message>
+    <message>
+        <source>Access portal URL</source>
+        <translation>URL des Zugangsportals</translation>
+    </message>
+    <message>
+        <source>Account ID</source>
+        <translation>Konto-ID</translation>
+    </message>
+    <message>
+        <source>Permission set</source>
+        <translation>Berechtigungssatz</translation>
+    </message>
+    <message>
+        <source>Show the policy for deploying</source>
+        <translation>Richtlinie zum Bereitstellen zeigen</translation>
+    </message>
+    <message>
+        <source>The IAM permissions that someone needs to plan and apply this project.</source>
+        <translation>Die IAM-Berechtigungen, die man zum Planen und Anwenden dieses Projekts braucht.</translation>
+    </message>
+    <message>
+        <source>Include preparing the account</source>
+        <translation>Einschließlich der Vorbereitung des Kontos</translation>
+    </message>
+    <message>
+        <source>Run the self-test</source>
+        <translation>Selbsttest ausführen</translation>
+    </message>
+    <message>
+        <source>Deploys a small project, checks it and removes it again. With the Cloud target, AWS bills its resources while it runs.</source>
+        <translation>Stellt ein kleines Projekt bereit, prüft es und entfernt es wieder. Mit dem Ziel Cloud berechnet AWS dessen Ressourcen, solange der Test läuft.</translation>
+    </message>
+    <message>
+        <source>Start the test</source>
+        <translation>Test starten</translation>
+    </message>
+    <message>
+        <source>Prepare the account with options</source>
+        <translation>Konto mit Optionen vorbereiten</translation>
+    </message>
+    <message>
+        <source>Creates the roles, the state bucket and the endpoints that the account lacks. You review the plan first.</source>
+        <translation>Legt die Rollen, den Zustands-Bucket und die Endpunkte an, die dem Konto fehlen. Sie prüfen vorher den Plan.</translation>
+    </message>
+    <message>
+        <source>Plan</source>
+        <translation>Planen</translation>
+    </message>
+    <message>
+        <source>Create no VPC endpoints, which are billed by the hour</source>
+        <translation>Keine VPC-Endpunkte anlegen, die pro Stunde berechnet werden</translation>
+    </message>
+    <message>
+        <source>Undo the account&apos;s preparation</source>
+        <translation>Vorbereitung des Kontos zurücknehmen</translation>
+    </message>
+    <message>
+        <source>Removes the roles and endpoints that were created for this project. You review the plan first.</source>
+        <translation>Entfernt die Rollen und Endpunkte, die für dieses Projekt angelegt wurden. Sie prüfen vorher den Plan.</translation>
+    </message>
+    <message>
+        <source>Kind</source>
+        <translation>Art</translation>
+    </message>
+    <message>
+        <source>Storage</source>
+        <translation>Speicher</translation>
+    </message>
+    <message>
+        <source>Instance</source>
+        <translation>Instanz</translation>
+    </message>
+    <message>
+        <source>Bring back a deleted item</source>
+        <translation>Gelöschten Eintrag zurückholen</translation>
+    </message>
+    <message>
+        <source>Declares a removed instance or storage again. If a volume is already deleted, the next apply restores it from its snapshot.</source>
+        <translation>Deklariert eine entfernte Instanz oder einen entfernten Speicher erneut. Ein bereits gelöschtes Volume stellt das nächste Anwenden aus seinem Snapshot wieder her.</translation>
+    </message>
+    <message>
+        <source>Bring it back</source>
+        <translation>Zurückholen</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>Name</translation>
+    </message>
+    <message>
+        <source>Snapshot</source>
+        <translation>Snapshot</translation>
+    </message>
+    <message>
+        <source>the final one</source>
+        <translation>der letzte</translation>
+    </message>
+    <message>
+        <source>List the snapshots</source>
+        <translation>Snapshots auflisten</translation>
+    </message>
+    <message>
+        <source>Also lists those of deleted storages.</source>
+        <translation>Listet auch die Snapshots gelöschter Speicher auf.</translation>
+    </message>
+    <message>
+        <source>List</source>
+        <translation>Auflisten</translation>
+    </message>
+    <message>
+        <source>Storage or instance</source>
+        <translation>Speicher oder Instanz</translation>
+    </message>
+    <message>
+        <source>all</source>
+        <translation>alle</translation>
+    </message>
+    <message>
+        <source>Restore a snapshot as a new storage</source>
+        <translation>Snapshot als neuen Speicher wiederherstellen</translation>
+    </message>
+    <message>
+        <source>Declares a new storage, which the next apply creates from the snapshot. The original volume is not changed.</source>
+        <translation>Deklariert einen neuen Speicher, den das nächste Anwenden aus dem Snapshot erstellt. Das ursprüngliche Volume wird nicht geändert.</translation>
+    </message>
+    <message>
+        <source>Declare storage</source>
+        <translation>Speicher deklarieren</translation>
+    </message>
+    <message>
+        <source>New storage</source>
+        <translation>Neuer Speicher</translation>
+    </message>
+    <message>
+        <source>Delete snapshots</source>
+        <translation>Snapshots löschen</translation>
+    </message>
+    <message>
+        <source>This cannot be undone. The snapshot of a deleted storage is the last copy of its data.</source>
+        <translation>Das lässt sich nicht rückgängig machen. Der Snapshot eines gelöschten Speichers ist die letzte Kopie seiner Daten.</translation>
+    </message>
+    <message>
+        <source>Delete</source>
+        <translation>Löschen</translation>
+    </message>
+    <message>
+        <source>Snapshots</source>
+        <translation>Snapshots</translation>
+    </message>
+    <message>
+        <source>It is declared again. The next apply brings it back.</source>
+        <translation>Der Eintrag ist wieder deklariert. Das nächste Anwenden holt ihn zurück.</translation>
+    </message>
+    <message>
+        <source>The next apply restores the snapshot.</source>
+        <translation>Das nächste Anwenden stellt den Snapshot wieder her.</translation>
+    </message>
+    <message>
+        <source>Image</source>
+        <translation>Image</translation>
+    </message>
+    <message>
+        <source>the newest</source>
+        <translation>der neueste</translation>
+    </message>
+    <message>
+        <source>Release a build</source>
+        <translation>Build freigeben</translation>
+    </message>
+    <message>
+        <source>Marks a build of an image as released for use. Nothing changes in AWS.</source>
+        <translation>Markiert einen Build eines Images als freigegeben. In AWS ändert sich nichts.</translation>
+    </message>
+    <message>
+        <source>Release</source>
+        <translation>Freigeben</translation>
+    </message>
+    <message>
+        <source>Build</source>
+        <translation>Build</translation>
+    </message>
+    <message>
+        <source>Note</source>
+        <translation>Hinweis</translation>
+    </message>
+    <message>
+        <source>Delete image builds</source>
+        <translation>Image-Builds löschen</translation>
+    </message>
+    <message>
+        <source>Deletes AMIs and their snapshots, unless they are released or in use. This cannot be undone.</source>
+        <translation>Löscht AMIs und ihre Snapshots, sofern sie weder freigegeben noch in Gebrauch sind. Das lässt sich nicht rückgängig machen.</translation>
+    </message>
+    <message>
+        <source>Builds</source>
+        <translation>Stände</translation>
+    </message>
+    <message>
+        <source>AMI IDs, separated by commas</source>
+        <translation>AMI-IDs, durch Kommas getrennt</translation>
+    </message>
+    <message>
+        <source>Those beyond the retention settings</source>
+        <translation>Die außerhalb der Aufbewahrungsregeln</translation>
+    </message>
+    <message>
+        <source>Every unused build</source>
+        <translation>Jeden unbenutzten Build</translation>
+    </message>
+    <message>
+        <source>Delete them, instead of only listing them</source>
+        <translation>Löschen, statt nur aufzulisten</translation>
+    </message>
+    <message>
+        <source>Move an image to a newer parent</source>
+        <translation>Image auf ein neueres Eltern-Image umstellen</translation>
+    </message>
+    <message>
+        <source>Pins the image to another build of its parent. Its next bake starts from that.</source>
+        <translation>Legt das Image auf einen anderen Build seines Eltern-Images fest. Das nächste Backen beginnt dort.</translation>
+    </message>
+    <message>
+        <source>Pin</source>
+        <translation>Festlegen</translation>
+    </message>
+    <message>
+        <source>Register an AMI</source>
+        <translation>AMI registrieren</translation>
+    </message>
+    <message>
+        <source>Records an AMI that was baked elsewhere as a build of an image.</source>
+        <translation>Trägt ein anderswo gebackenes AMI als Build eines Images ein.</translation>
+    </message>
+    <message>
+        <source>Register</source>
+        <translation>Registrieren</translation>
+    </message>
+    <message>
+        <source>AMI ID</source>
+        <translation>AMI-ID</translation>
+    </message>
+    <message>
+        <source>Show what an AMI must contain</source>
+        <translation>Zeigen, was ein AMI enthalten muss</translation>
+    </message>
+    <message>
+        <source>The script that a bake elsewhere must run.</source>
+        <translation>Das Skript, das beim Backen an anderer Stelle laufen muss.</translation>
+    </message>
+    <message>
+        <source>Show the script</source>
+        <translation>Skript zeigen</translation>
+    </message>
+    <message>
+        <source>File</source>
+        <translation>Datei</translation>
+    </message>
+    <message>
+        <source>Key</source>
+        <translation>Schlüssel</translation>
+    </message>
+    <message>
+        <source>Re-encrypt all values</source>
+        <translation>Alle Werte neu verschlüsseln</translation>
+    </message>
+    <message>
+        <source>Do this whenever the recipients change. Earlier commits stay readable for a removed recipient, so also change the secrets themselves.</source>
+        <translation>Tun Sie das, wenn sich die Empfänger ändern. Frühere Commits bleiben für entfernte Empfänger lesbar; ändern Sie deshalb auch die Geheimnisse selbst.</translation>
+    </message>
+    <message>
+        <source>Re-encrypt</source>
+        <translation>Neu verschlüsseln</translation>
+    </message>
+    <message>
+        <source>Scan for secrets</source>
+        <translation>Nach Geheimnissen suchen</translation>
+    </message>
+    <message>
+        <source>Checks that the project&apos;s files contain nothing that must not be published.</source>
+        <translation>Prüft, dass die Dateien des Projekts nichts enthalten, was nicht veröffentlicht werden darf.</translation>
+    </message>
+    <message>
+        <source>Scan</source>
+        <translation>Suchen</translation>
+    </message>
+    <message>
+        <source>Encrypt a key throughout a file</source>
+        <translation>Schlüssel in einer ganzen Datei verschlüsseln</translation>
+    </message>
+    <message>
+        <source>Encrypts every value of this key for the project&apos;s recipients, and saves the file.</source>
+        <translation>Verschlüsselt jeden Wert dieses Schlüssels für die Empfänger des Projekts und speichert die Datei.</translation>
+    </message>
+    <message>
+        <source>Encrypt</source>
+        <translation>Verschlüsseln</translation>
+    </message>
+    <message>
+        <source>Decrypt a key throughout a file</source>
+        <translation>Schlüssel in einer ganzen Datei entschlüsseln</translation>
+    </message>
+    <message>
+        <source>Writes every value of this key to the file in plaintext. Do not share the file afterward.</source>
+        <translation>Schreibt jeden Wert dieses Schlüssels im Klartext in die Datei. Teilen Sie die Datei danach nicht.</translation>
+    </message>
+    <message>
+        <source>Decrypt</source>
+        <translation>Entschlüsseln</translation>
+    </message>
+</context>
+<context>
     <name>csis::shell::CommandDialog</name>
     <message>
         <source>Cancel</source>
@@ -11455,6 +12975,29 @@ Um das Volume ohne seine Daten zu erstellen, starten Sie erneut mit --allow-chan
         <source>The command is already stopping. Forcing it can leave its work half done.</source>
         <translation>Der Befehl wird bereits gestoppt. Ein erzwungener Stopp kann seine Arbeit halb erledigt lassen.</translation>
     </message>
+    <message>
+        <source>Save as…</source>
+        <translation>Speichern unter…</translation>
+    </message>
+</context>
+<context>
+    <name>csis::shell::CommandForm</name>
+    <message>
+        <source>Browse…</source>
+        <translation>Durchsuchen …</translation>
+    </message>
+    <message>
+        <source>Advanced</source>
+        <translation>Erweitert</translation>
+    </message>
+    <message>
+        <source>default</source>
+        <translation>Vorgabe</translation>
+    </message>
+    <message>
+        <source>The command %1 has no option %2. Install the version of cs-image-system that came with Studio.</source>
+        <translation>Der Befehl %1 hat keine Option %2. Installieren Sie die Version von cs-image-system, die zu Studio gehört.</translation>
+    </message>
 </context>
 <context>
     <name>csis::shell::ContextHelp</name>
@@ -11487,22 +13030,25 @@ Um das Volume ohne seine Daten zu erstellen, starten Sie erneut mit --allow-chan
     </message>
 </context>
 <context>
+    <name>csis::shell::DeletedFiles</name>
+    <message>
+        <source>Restore the file</source>
+        <translation>Datei wiederherstellen</translation>
+    </message>
+    <message>
+        <source>%1 was deleted from the disk.</source>
+        <translation>%1 wurde vom Datenträger gelöscht.</translation>
+    </message>
+    <message>
+        <source>%1 was deleted from the disk. It declared these deployed items: %2.</source>
+        <translation>%1 wurde vom Datenträger gelöscht. Die Datei deklarierte diese bereitgestellten Einträge: %2.</translation>
+    </message>
+</context>
+<context>
     <name>csis::shell::DeployedModel</name>
-    <message>
-        <source>changed</source>
-        <translation>geändert</translation>
-    </message>
-    <message>
-        <source>archived</source>
-        <translation>archiviert</translation>
-    </message>
     <message>
         <source>not read</source>
         <translation>nicht gelesen</translation>
-    </message>
-    <message>
-        <source>none</source>
-        <translation>none</translation>
     </message>
     <message>
         <source>unknown</source>
@@ -11521,28 +13067,99 @@ Um das Volume ohne seine Daten zu erstellen, starten Sie erneut mit --allow-chan
         <translation>Status</translation>
     </message>
     <message>
-        <source>ID</source>
-        <translation>ID</translation>
-    </message>
-    <message>
-        <source>Address</source>
-        <translation>Adresse</translation>
-    </message>
-    <message>
-        <source>Pending</source>
-        <translation>Ausstehend</translation>
-    </message>
-    <message>
         <source>Last backup</source>
         <translation>Letzte Sicherung</translation>
     </message>
     <message>
-        <source>Estimated cost</source>
-        <translation>Geschätzte Kosten</translation>
+        <source>Administrator</source>
+        <translation>Administrator</translation>
     </message>
     <message>
-        <source>Report</source>
-        <translation>Bericht</translation>
+        <source>Member</source>
+        <translation>Mitglied</translation>
+    </message>
+    <message>
+        <source>idle stop %1 min</source>
+        <translation>Leerlaufstopp %1 min</translation>
+    </message>
+    <message>
+        <source>always on</source>
+        <translation>immer an</translation>
+    </message>
+    <message>
+        <source>none yet</source>
+        <translation>noch keine</translation>
+    </message>
+    <message>
+        <source>backups off</source>
+        <translation>ausgeschaltet</translation>
+    </message>
+    <message>
+        <source>no account</source>
+        <translation>kein Konto</translation>
+    </message>
+    <message numerus="yes">
+        <source>on %n instance(s)</source>
+        <translation>
+            <numerusform>auf %n Instanz</numerusform>
+            <numerusform>auf %n Instanzen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Apply to rename it from %1</source>
+        <translation>Anwenden, um %1 umzubenennen</translation>
+    </message>
+    <message>
+        <source>Apply to revoke the access</source>
+        <translation>Anwenden, um den Zugang zu entziehen</translation>
+    </message>
+    <message>
+        <source>Add an SSH key</source>
+        <translation>SSH-Schlüssel hinzufügen</translation>
+    </message>
+    <message>
+        <source>Apply to create it</source>
+        <translation>Zum Anlegen anwenden</translation>
+    </message>
+    <message>
+        <source>Apply: %1</source>
+        <translation>Anwenden: %1</translation>
+    </message>
+    <message>
+        <source>Apply the changes</source>
+        <translation>Änderungen anwenden</translation>
+    </message>
+    <message>
+        <source>Read its report: %1</source>
+        <translation>Bericht lesen: %1</translation>
+    </message>
+    <message>
+        <source>Grow the disk, which is nearly full</source>
+        <translation>Die fast volle Platte vergrößern</translation>
+    </message>
+    <message>
+        <source>Restart it to finish the updates</source>
+        <translation>Neu starten, um die Updates abzuschließen</translation>
+    </message>
+    <message>
+        <source>%1% used</source>
+        <translation>%1 % belegt</translation>
+    </message>
+    <message>
+        <source>Disk</source>
+        <translation>Platte</translation>
+    </message>
+    <message>
+        <source>Schedule</source>
+        <translation>Zeitplan</translation>
+    </message>
+    <message>
+        <source>Cost</source>
+        <translation>Kosten</translation>
+    </message>
+    <message>
+        <source>Next step</source>
+        <translation>Nächster Schritt</translation>
     </message>
 </context>
 <context>
@@ -11559,16 +13176,8 @@ Um das Volume ohne seine Daten zu erstellen, starten Sie erneut mit --allow-chan
         <translation>Nichts ist bereitgestellt</translation>
     </message>
     <message>
-        <source>Instances and storages appear here after the first apply to this target.</source>
-        <translation>Instanzen und Speicher erscheinen hier nach dem ersten Anwenden auf dieses Ziel.</translation>
-    </message>
-    <message>
         <source>Reading the status…</source>
         <translation>Status wird gelesen …</translation>
-    </message>
-    <message>
-        <source>Deployed instances and storages</source>
-        <translation>Bereitgestellte Instanzen und Speicher</translation>
     </message>
     <message>
         <source>Operations</source>
@@ -11635,12 +13244,6 @@ Um das Volume ohne seine Daten zu erstellen, starten Sie erneut mit --allow-chan
         <translation>Der Status kann nicht gelesen werden: %1</translation>
     </message>
     <message>
-        <source>Changes were applied from another checkout. Pull them with Git, or update the meta-state.
-%1</source>
-        <translation>Aus einem anderen Checkout wurden Änderungen angewendet. Holen Sie sie mit Git oder aktualisieren Sie den Meta-Zustand.
-%1</translation>
-    </message>
-    <message>
         <source>Start the sandbox</source>
         <translation>Sandbox starten</translation>
     </message>
@@ -11649,8 +13252,38 @@ Um das Volume ohne seine Daten zu erstellen, starten Sie erneut mit --allow-chan
         <translation>Startet den AWS-Emulator mit seinen bisherigen Ressourcen.</translation>
     </message>
     <message>
-        <source>Report of the selected instance</source>
-        <translation>Bericht der ausgewählten Instanz</translation>
+        <source>Details of the selected row</source>
+        <translation>Details der gewählten Zeile</translation>
+    </message>
+    <message>
+        <source>Instances, storages and people</source>
+        <translation>Instanzen, Speicher und Personen</translation>
+    </message>
+    <message>
+        <source>Stop waiting</source>
+        <translation>Nicht mehr warten</translation>
+    </message>
+    <message>
+        <source>Changes were applied from another checkout. Get them, or update the meta-state.
+%1</source>
+        <translation>Aus einem anderen Checkout wurden Änderungen angewendet. Holen Sie sie, oder aktualisieren Sie den Meta-Zustand.
+%1</translation>
+    </message>
+    <message>
+        <source>Has an account on %1.</source>
+        <translation>Hat ein Konto auf %1.</translation>
+    </message>
+    <message>
+        <source>Instances and storages appear here after an apply to this target.</source>
+        <translation>Instanzen und Speicher erscheinen hier nach dem Anwenden auf dieses Ziel.</translation>
+    </message>
+    <message>
+        <source>A run is active</source>
+        <translation>Ein Lauf ist aktiv</translation>
+    </message>
+    <message>
+        <source>What it creates appears here when it has finished.</source>
+        <translation>Was er anlegt, erscheint hier, sobald er beendet ist.</translation>
     </message>
 </context>
 <context>
@@ -11761,14 +13394,6 @@ Um das Volume ohne seine Daten zu erstellen, starten Sie erneut mit --allow-chan
 <context>
     <name>csis::shell::EditSheet</name>
     <message>
-        <source>not set</source>
-        <translation>nicht gesetzt</translation>
-    </message>
-    <message>
-        <source>%1 (default)</source>
-        <translation>%1 (Vorgabe)</translation>
-    </message>
-    <message>
         <source>Cancel</source>
         <translation>Abbrechen</translation>
     </message>
@@ -11793,18 +13418,6 @@ Um das Volume ohne seine Daten zu erstellen, starten Sie erneut mit --allow-chan
             <numerusform>%n Datei</numerusform>
             <numerusform>%n Dateien</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>none; separate several with commas</source>
-        <translation>keine; mehrere durch Kommas trennen</translation>
-    </message>
-    <message>
-        <source>Choose a declared item</source>
-        <translation>Deklarierten Eintrag wählen</translation>
-    </message>
-    <message>
-        <source>default</source>
-        <translation>Vorgabe</translation>
     </message>
     <message>
         <source>Notes</source>
@@ -11949,8 +13562,12 @@ Um das Volume ohne seine Daten zu erstellen, starten Sie erneut mit --allow-chan
         <translation>Aus Latin-1 konvertieren</translation>
     </message>
     <message>
-        <source>These values are implied by csis.yaml. To edit them, run “cs-image-system write-defaults”.</source>
-        <translation>Diese Werte ergeben sich implizit aus csis.yaml. Um sie zu bearbeiten, führen Sie „cs-image-system write-defaults“ aus.</translation>
+        <source>These values are implied by csis.yaml. To edit them, convert the project to separate files.</source>
+        <translation>Diese Werte ergeben sich aus csis.yaml. Wandeln Sie das Projekt in einzelne Dateien um, um sie zu bearbeiten.</translation>
+    </message>
+    <message>
+        <source>Convert…</source>
+        <translation>Umwandeln…</translation>
     </message>
 </context>
 <context>
@@ -12011,14 +13628,6 @@ Um das Volume ohne seine Daten zu erstellen, starten Sie erneut mit --allow-chan
         <translation>Speicher %1 müsste ersetzt werden (%2: %3 → %4). Das Gate blockiert das.</translation>
     </message>
     <message>
-        <source>Storage %1 will be resized from %2 GB to %3 GB.</source>
-        <translation>Speicher %1 wird von %2 GB auf %3 GB vergrößert.</translation>
-    </message>
-    <message>
-        <source>Storage %1 would shrink from %2 GB to %3 GB, which EBS does not support.</source>
-        <translation>Speicher %1 würde von %2 GB auf %3 GB verkleinert, was EBS nicht unterstützt.</translation>
-    </message>
-    <message>
         <source>Storage %1 is no longer declared and will be removed if the gate allows it.</source>
         <translation>Speicher %1 ist nicht mehr deklariert und wird entfernt, wenn das Gate es erlaubt.</translation>
     </message>
@@ -12064,6 +13673,14 @@ Um das Volume ohne seine Daten zu erstellen, starten Sie erneut mit --allow-chan
     <message>
         <source>Instance %1 will be resized, which restarts it: %2.</source>
         <translation>Die Größe der Instanz %1 wird geändert, wodurch sie neu startet: %2.</translation>
+    </message>
+    <message>
+        <source>Storage %1 will be resized from %2 GiB to %3 GiB.</source>
+        <translation>Speicher %1 wird von %2 GiB auf %3 GiB vergrößert.</translation>
+    </message>
+    <message>
+        <source>Storage %1 would shrink from %2 GiB to %3 GiB, which EBS does not support.</source>
+        <translation>Speicher %1 würde von %2 GiB auf %3 GiB schrumpfen, was EBS nicht unterstützt.</translation>
     </message>
 </context>
 <context>
@@ -12302,12 +13919,12 @@ Um das Volume ohne seine Daten zu erstellen, starten Sie erneut mit --allow-chan
         <translation>Keine Sandbox: %1 existiert nicht. Wählen Sie ihr Python unter Einstellungen, Sandbox.</translation>
     </message>
     <message>
-        <source>No profile %1 in %2. Only cloud runs need it; create it with “aws configure --profile %1”.</source>
-        <translation>Kein Profil %1 in %2. Nur Cloud-Läufe brauchen es; erstellen Sie es mit „aws configure --profile %1“.</translation>
-    </message>
-    <message>
         <source>Found for this project: %1.</source>
         <translation>Für dieses Projekt gefunden: %1.</translation>
+    </message>
+    <message>
+        <source>No profile %1 in %2. Only cloud runs need it. Signing in creates it.</source>
+        <translation>Kein Profil %1 in %2. Nur Läufe in der Cloud brauchen es. Die Anmeldung legt es an.</translation>
     </message>
 </context>
 <context>
@@ -12501,6 +14118,10 @@ Um das Volume ohne seine Daten zu erstellen, starten Sie erneut mit --allow-chan
         <source>%1 is required</source>
         <translation>%1 ist erforderlich</translation>
     </message>
+    <message>
+        <source>%1 has no entry of its own</source>
+        <translation>%1 hat keinen eigenen Eintrag</translation>
+    </message>
 </context>
 <context>
     <name>csis::shell::ItemOperations</name>
@@ -12630,10 +14251,6 @@ Um das Volume ohne seine Daten zu erstellen, starten Sie erneut mit --allow-chan
         <translation>Hinzufügen: %1</translation>
     </message>
     <message>
-        <source>Omitted fields use their defaults. The Item tab shows all fields.</source>
-        <translation>Für fehlende Felder gelten die Standardwerte. Der Reiter „Eintrag“ zeigt alle Felder.</translation>
-    </message>
-    <message>
         <source>File</source>
         <translation>Datei</translation>
     </message>
@@ -12710,16 +14327,107 @@ Um das Volume ohne seine Daten zu erstellen, starten Sie erneut mit --allow-chan
         <translation>Verschieben</translation>
     </message>
     <message>
-        <source>A single-file project has only users, storages and instances. To add more, run “cs-image-system write-defaults”.</source>
-        <translation>Ein Projekt aus einer Datei hat nur Benutzer, Speicher und Instanzen. Um mehr hinzuzufügen, führen Sie „cs-image-system write-defaults“ aus.</translation>
-    </message>
-    <message>
         <source>The next apply stops managing %1, which stays in AWS.</source>
         <translation>Nach dem nächsten Anwenden wird %1 nicht mehr verwaltet und bleibt in AWS.</translation>
     </message>
     <message>
-        <source>The next apply deletes %1. You review the plan first.</source>
-        <translation>Das nächste Anwenden löscht %1. Vorher prüfen Sie den Plan.</translation>
+        <source>%1 has no account on a deployed instance.</source>
+        <translation>%1 hat auf keiner bereitgestellten Instanz ein Konto.</translation>
+    </message>
+    <message>
+        <source>The next apply removes the access of %1 to %2, and ends their sessions. Their files are kept.</source>
+        <translation>Das nächste Anwenden entzieht %1 den Zugang zu %2 und beendet die Sitzungen. Die Dateien bleiben erhalten.</translation>
+    </message>
+    <message>
+        <source>A snapshot keeps the files on its root volume.</source>
+        <translation>Ein Snapshot bewahrt die Dateien des Root-Volumes.</translation>
+    </message>
+    <message>
+        <source>The files on its root volume are lost.</source>
+        <translation>Die Dateien auf ihrem Root-Volume gehen verloren.</translation>
+    </message>
+    <message>
+        <source>A snapshot keeps its data, and is billed until you delete it.</source>
+        <translation>Ein Snapshot bewahrt die Daten und wird berechnet, bis Sie ihn löschen.</translation>
+    </message>
+    <message>
+        <source>Its data is lost.</source>
+        <translation>Die Daten gehen verloren.</translation>
+    </message>
+    <message>
+        <source>The next apply deletes %1. %2 You review the plan first.</source>
+        <translation>Das nächste Anwenden löscht %1. %2 Sie prüfen vorher den Plan.</translation>
+    </message>
+    <message>
+        <source>A single-file project has only users, storages and instances. To add more, convert it first.</source>
+        <translation>Ein Projekt in einer Datei hat nur Benutzer, Speicher und Instanzen. Wandeln Sie es um, wenn Sie mehr brauchen.</translation>
+    </message>
+    <message>
+        <source>You can change everything later in the Item tab.</source>
+        <translation>Sie können alles später im Reiter „Eintrag“ ändern.</translation>
+    </message>
+    <message>
+        <source>Enable shared folders and buckets…</source>
+        <translation>Gemeinsame Ordner und Buckets ermöglichen…</translation>
+    </message>
+</context>
+<context>
+    <name>csis::shell::LiveStatus</name>
+    <message>
+        <source>running</source>
+        <translation>läuft</translation>
+    </message>
+    <message>
+        <source>stopped</source>
+        <translation>angehalten</translation>
+    </message>
+    <message>
+        <source>starting</source>
+        <translation>startet</translation>
+    </message>
+    <message>
+        <source>stopping</source>
+        <translation>stoppt</translation>
+    </message>
+    <message>
+        <source>terminated</source>
+        <translation>beendet</translation>
+    </message>
+    <message>
+        <source>terminating</source>
+        <translation>wird beendet</translation>
+    </message>
+    <message>
+        <source>available</source>
+        <translation>verfügbar</translation>
+    </message>
+    <message>
+        <source>in use</source>
+        <translation>in Gebrauch</translation>
+    </message>
+    <message>
+        <source>being created</source>
+        <translation>wird angelegt</translation>
+    </message>
+    <message>
+        <source>archived</source>
+        <translation>archiviert</translation>
+    </message>
+    <message>
+        <source>missing</source>
+        <translation>fehlt</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>unbekannt</translation>
+    </message>
+    <message>
+        <source>error</source>
+        <translation>Fehler</translation>
+    </message>
+    <message>
+        <source>not deployed</source>
+        <translation>nicht bereitgestellt</translation>
     </message>
 </context>
 <context>
@@ -12970,6 +14678,66 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <source>Terraform &amp;folder (stateless)…</source>
         <translation>Terra&amp;form-Ordner (zustandslos)…</translation>
     </message>
+    <message>
+        <source>&amp;Project</source>
+        <translation>&amp;Projekt</translation>
+    </message>
+    <message>
+        <source>AWS account</source>
+        <translation>AWS-Konto</translation>
+    </message>
+    <message>
+        <source>Recovery</source>
+        <translation>Wiederherstellung</translation>
+    </message>
+    <message>
+        <source>Images</source>
+        <translation>Images</translation>
+    </message>
+    <message>
+        <source>Secrets</source>
+        <translation>Geheimnisse</translation>
+    </message>
+    <message>
+        <source>Upgrade and convert</source>
+        <translation>Aktualisieren und umwandeln</translation>
+    </message>
+    <message>
+        <source>Tea&amp;m</source>
+        <translation>Tea&amp;m</translation>
+    </message>
+    <message>
+        <source>Close when finished</source>
+        <translation>Nach Abschluss schließen</translation>
+    </message>
+    <message>
+        <source>Open a shared project…</source>
+        <translation>Geteiltes Projekt öffnen…</translation>
+    </message>
+    <message>
+        <source>&amp;Get changes</source>
+        <translation>Änderungen &amp;holen</translation>
+    </message>
+    <message>
+        <source>&amp;Share changes…</source>
+        <translation>Änderungen &amp;teilen…</translation>
+    </message>
+    <message>
+        <source>Account and region</source>
+        <translation>Konto und Region</translation>
+    </message>
+    <message>
+        <source>Add a person…</source>
+        <translation>Person hinzufügen…</translation>
+    </message>
+    <message>
+        <source>Add an instance…</source>
+        <translation>Instanz hinzufügen…</translation>
+    </message>
+    <message>
+        <source>Add a storage…</source>
+        <translation>Speicher hinzufügen…</translation>
+    </message>
 </context>
 <context>
     <name>csis::shell::ManualWindow</name>
@@ -13137,6 +14905,30 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
             <numerusform>%n davon wurden auf beiden Seiten geändert: Wählen Sie eine Version.</numerusform>
         </translation>
     </message>
+    <message>
+        <source>%1: your version and your colleague&apos;s</source>
+        <translation>%1: Ihre Version und die des Teams</translation>
+    </message>
+    <message>
+        <source>Yours</source>
+        <translation>Ihre</translation>
+    </message>
+    <message>
+        <source>Your colleague&apos;s</source>
+        <translation>Die des Teams</translation>
+    </message>
+    <message>
+        <source>All &amp;theirs</source>
+        <translation>Alles vom &amp;Team</translation>
+    </message>
+    <message>
+        <source>changed by your colleague</source>
+        <translation>vom Team geändert</translation>
+    </message>
+    <message>
+        <source>theirs</source>
+        <translation>vom Team</translation>
+    </message>
 </context>
 <context>
     <name>csis::shell::Navigator</name>
@@ -13279,10 +15071,6 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <translation>Studio liest Konto, VPC und Subnetze eines AWS-Profils. Im Konto wird nichts erstellt.</translation>
     </message>
     <message>
-        <source>&amp;Profile</source>
-        <translation>&amp;Profil</translation>
-    </message>
-    <message>
         <source>&amp;Region</source>
         <translation>&amp;Region</translation>
     </message>
@@ -13335,10 +15123,6 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <translation>Durchsuchen …</translation>
     </message>
     <message>
-        <source>No AWS profile was found. Create one with “aws configure sso”, or try the sandbox, which needs no account.</source>
-        <translation>Kein AWS-Profil gefunden. Erstellen Sie eines mit „aws configure sso“ oder probieren Sie die Sandbox, die kein Konto braucht.</translation>
-    </message>
-    <message>
         <source>Found account %1 and %2, with subnets in %3.</source>
         <translation>Konto %1 und %2 gefunden, mit Subnetzen in %3.</translation>
     </message>
@@ -13365,6 +15149,42 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
     <message>
         <source>Temp&amp;late</source>
         <translation>Vor&amp;lage</translation>
+    </message>
+    <message>
+        <source>No account yet: try the project in a sandbox on this computer</source>
+        <translation>Noch kein Konto: das Projekt in einer Sandbox auf diesem Computer ausprobieren</translation>
+    </message>
+    <message>
+        <source>Use an AWS profile</source>
+        <translation>Ein AWS-Profil verwenden</translation>
+    </message>
+    <message>
+        <source>Sign in to AWS…</source>
+        <translation>Bei AWS anmelden…</translation>
+    </message>
+    <message>
+        <source>Profile</source>
+        <translation>Profil</translation>
+    </message>
+    <message>
+        <source>Region</source>
+        <translation>Region</translation>
+    </message>
+    <message>
+        <source>Directory</source>
+        <translation>Verzeichnis</translation>
+    </message>
+    <message>
+        <source>User</source>
+        <translation>Benutzer</translation>
+    </message>
+    <message>
+        <source>SSH key</source>
+        <translation>SSH-Schlüssel</translation>
+    </message>
+    <message>
+        <source>You can add an account later, under Project &gt; Account and region.</source>
+        <translation>Sie können später unter Projekt &gt; Konto und Region ein Konto angeben.</translation>
     </message>
 </context>
 <context>
@@ -13678,10 +15498,6 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <translation>Port</translation>
     </message>
     <message>
-        <source>8888, or LOCAL:PORT</source>
-        <translation>8888 oder LOKAL:PORT</translation>
-    </message>
-    <message>
         <source>Forward a port of %1</source>
         <translation>Einen Port von %1 weiterleiten</translation>
     </message>
@@ -13738,10 +15554,6 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <translation>Speicher</translation>
     </message>
     <message>
-        <source>First add a storage on the Edit page and save it.</source>
-        <translation>Fügen Sie zuerst auf der Seite „Bearbeiten“ einen Speicher hinzu und speichern Sie.</translation>
-    </message>
-    <message>
         <source>ID</source>
         <translation>ID</translation>
     </message>
@@ -13764,6 +15576,66 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
     <message>
         <source>The next apply imports the storage.</source>
         <translation>Das nächste Anwenden importiert den Speicher.</translation>
+    </message>
+    <message>
+        <source>Private key</source>
+        <translation>Privater Schlüssel</translation>
+    </message>
+    <message>
+        <source>what SSH finds by itself</source>
+        <translation>was SSH selbst findet</translation>
+    </message>
+    <message>
+        <source>Restart %1</source>
+        <translation>%1 neu starten</translation>
+    </message>
+    <message>
+        <source>This ends all sessions and programs there.</source>
+        <translation>Das beendet dort alle Sitzungen und Programme.</translation>
+    </message>
+    <message>
+        <source>Restart</source>
+        <translation>Neu starten</translation>
+    </message>
+    <message>
+        <source>restarting…</source>
+        <translation>startet neu…</translation>
+    </message>
+    <message>
+        <source>Show the boot messages of %1</source>
+        <translation>Startmeldungen von %1 zeigen</translation>
+    </message>
+    <message>
+        <source>What the instance printed on its console.</source>
+        <translation>Was die Instanz auf ihrer Konsole ausgegeben hat.</translation>
+    </message>
+    <message>
+        <source>starting…</source>
+        <translation>startet …</translation>
+    </message>
+    <message>
+        <source>stopping…</source>
+        <translation>stoppt…</translation>
+    </message>
+    <message>
+        <source>Command</source>
+        <translation>Befehl</translation>
+    </message>
+    <message>
+        <source>a shell</source>
+        <translation>eine Shell</translation>
+    </message>
+    <message>
+        <source>8888, or LOCAL:PORT; separate several with commas</source>
+        <translation>8888 oder LOKAL:PORT; mehrere durch Kommas trennen</translation>
+    </message>
+    <message>
+        <source>taking a snapshot…</source>
+        <translation>erstellt einen Snapshot…</translation>
+    </message>
+    <message>
+        <source>First add a storage on the Edit page.</source>
+        <translation>Fügen Sie zuerst auf der Seite „Bearbeiten“ einen Speicher hinzu.</translation>
     </message>
 </context>
 <context>
@@ -13923,6 +15795,22 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <source>The project is ready for a new plan.</source>
         <translation>Das Projekt ist bereit für einen neuen Plan.</translation>
     </message>
+    <message>
+        <source>Apply releases and retention…</source>
+        <translation>Freigaben und Aufbewahrung anwenden…</translation>
+    </message>
+    <message>
+        <source>Upgrade the providers and plan</source>
+        <translation>Provider aktualisieren und planen</translation>
+    </message>
+    <message>
+        <source>apply failed</source>
+        <translation>Anwenden fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>The project is shut down. State lists what is still billed.</source>
+        <translation>Das Projekt ist abgebaut. „Zustand“ zeigt, was weiter berechnet wird.</translation>
+    </message>
 </context>
 <context>
     <name>csis::shell::SavedPlanView</name>
@@ -13994,6 +15882,147 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
     </message>
 </context>
 <context>
+    <name>csis::shell::ShareDialog</name>
+    <message>
+        <source>Share changes</source>
+        <translation>Änderungen teilen</translation>
+    </message>
+    <message>
+        <source>Commits the project with git, and sends it to an empty repository that your team can reach. Local states and decrypted files are left out.</source>
+        <translation>Committet das Projekt mit git und sendet es an ein leeres Repository, das Ihr Team erreicht. Lokale Zustände und entschlüsselte Dateien bleiben außen vor.</translation>
+    </message>
+    <message>
+        <source>Commits the configuration and meta-state together, and sends them to %1.</source>
+        <translation>Committet Konfiguration und Meta-Zustand zusammen und sendet sie an %1.</translation>
+    </message>
+    <message>
+        <source>its address; leave this empty to only commit</source>
+        <translation>seine Adresse; leer lassen, um nur zu committen</translation>
+    </message>
+    <message>
+        <source>Repository</source>
+        <translation>Repository</translation>
+    </message>
+    <message>
+        <source>Your name</source>
+        <translation>Ihr Name</translation>
+    </message>
+    <message>
+        <source>Your email</source>
+        <translation>Ihre E-Mail</translation>
+    </message>
+    <message>
+        <source>Message</source>
+        <translation>Nachricht</translation>
+    </message>
+    <message>
+        <source>Files</source>
+        <translation>Dateien</translation>
+    </message>
+    <message>
+        <source>Sharing</source>
+        <translation>Teilen</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
+    </message>
+    <message>
+        <source>Commit</source>
+        <translation>Committen</translation>
+    </message>
+    <message>
+        <source>Share</source>
+        <translation>Teilen</translation>
+    </message>
+</context>
+<context>
+    <name>csis::shell::SharedStateGuide</name>
+    <message>
+        <source>Enter the 12 digits of the account ID</source>
+        <translation>Geben Sie die 12 Ziffern der Konto-ID ein</translation>
+    </message>
+    <message>
+        <source>Move to shared state…</source>
+        <translation>Auf gemeinsamen Zustand umstellen…</translation>
+    </message>
+    <message>
+        <source>The state will be kept in S3. With the Cloud target, prepare the account to create the bucket.</source>
+        <translation>Der Zustand liegt künftig in S3. Bereiten Sie mit dem Ziel Cloud das Konto vor, um den Bucket anzulegen.</translation>
+    </message>
+    <message>
+        <source>Migrate the state…</source>
+        <translation>Zustand migrieren…</translation>
+    </message>
+    <message>
+        <source>To finish the move, prepare the account unless the bucket exists, and then migrate the state. The local state is kept as a backup.</source>
+        <translation>Bereiten Sie zum Abschluss das Konto vor, falls der Bucket fehlt, und migrieren Sie dann den Zustand. Der lokale Zustand bleibt als Sicherung.</translation>
+    </message>
+    <message>
+        <source>This project&apos;s state is shared already.</source>
+        <translation>Der Zustand dieses Projekts ist bereits gemeinsam.</translation>
+    </message>
+    <message>
+        <source>Add a state backend…</source>
+        <translation>Zustands-Backend hinzufügen…</translation>
+    </message>
+    <message>
+        <source>Add a state backend of the type s3, and make it the default in place of the local one. Then choose “Move to shared state” again.</source>
+        <translation>Fügen Sie ein Zustands-Backend vom Typ s3 hinzu und machen Sie es anstelle des lokalen zum Standard. Wählen Sie dann erneut „Auf gemeinsamen Zustand umstellen“.</translation>
+    </message>
+    <message>
+        <source>Move to shared state</source>
+        <translation>Auf gemeinsamen Zustand umstellen</translation>
+    </message>
+    <message>
+        <source>The state says which AWS resources belong to the project. It is on this computer only, so nobody else can apply. This moves it to an S3 bucket in your account.</source>
+        <translation>Der Zustand sagt, welche AWS-Ressourcen zum Projekt gehören. Er liegt nur auf diesem Computer, daher kann niemand sonst anwenden. Dies verlegt ihn in einen S3-Bucket Ihres Kontos.</translation>
+    </message>
+    <message>
+        <source>AWS account ID</source>
+        <translation>AWS-Konto-ID</translation>
+    </message>
+    <message>
+        <source>It is part of the bucket&apos;s name.</source>
+        <translation>Sie ist Teil des Bucket-Namens.</translation>
+    </message>
+    <message>
+        <source>share the state</source>
+        <translation>Zustand teilen</translation>
+    </message>
+    <message>
+        <source>Use S3</source>
+        <translation>S3 verwenden</translation>
+    </message>
+</context>
+<context>
+    <name>csis::shell::SheetInput</name>
+    <message>
+        <source>%1 (default)</source>
+        <translation>%1 (Vorgabe)</translation>
+    </message>
+    <message>
+        <source>none; separate several with commas</source>
+        <translation>keine; mehrere durch Kommas trennen</translation>
+    </message>
+    <message>
+        <source>Paste the contents of a .pub file</source>
+        <translation>Inhalt einer .pub-Datei einfügen</translation>
+    </message>
+    <message>
+        <source>From a file…</source>
+        <translation>Aus Datei…</translation>
+    </message>
+    <message>
+        <source>Choose a declared item</source>
+        <translation>Deklarierten Eintrag wählen</translation>
+    </message>
+    <message>
+        <source>not set</source>
+        <translation>nicht gesetzt</translation>
+    </message>
+</context>
+<context>
     <name>csis::shell::StatePage</name>
     <message>
         <source>Check for drift</source>
@@ -14060,12 +16089,12 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <translation>Nach Tag importieren</translation>
     </message>
     <message>
-        <source>Deployed</source>
-        <translation>Bereitgestellt</translation>
-    </message>
-    <message>
         <source>Images</source>
         <translation>Images</translation>
+    </message>
+    <message>
+        <source>Overview</source>
+        <translation>Überblick</translation>
     </message>
 </context>
 <context>
@@ -14444,6 +16473,37 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <source>validated in %1 ms</source>
         <translation>geprüft in %1 ms</translation>
     </message>
+    <message numerus="yes">
+        <source>%n change(s) to get</source>
+        <translation>
+            <numerusform>%n Änderung zu holen</numerusform>
+            <numerusform>%n Änderungen zu holen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>not shared</source>
+        <translation>nicht geteilt</translation>
+    </message>
+    <message>
+        <source>changes to share</source>
+        <translation>Änderungen zu teilen</translation>
+    </message>
+    <message>
+        <source>all shared</source>
+        <translation>alles geteilt</translation>
+    </message>
+    <message>
+        <source>repository not reached</source>
+        <translation>Repository nicht erreicht</translation>
+    </message>
+    <message>
+        <source>deleted</source>
+        <translation>gelöscht</translation>
+    </message>
+    <message>
+        <source>Sharing</source>
+        <translation>Teilen</translation>
+    </message>
 </context>
 <context>
     <name>csis::shell::TreeAssist</name>
@@ -14509,6 +16569,30 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
     <message>
         <source>Check, plan and adopt in any Terraform folder, without a state file.</source>
         <translation>In jedem Terraform-Ordner prüfen, planen und übernehmen, ohne Zustandsdatei.</translation>
+    </message>
+    <message>
+        <source>One file, with an instance and a volume</source>
+        <translation>Eine Datei, mit einer Instanz und einem Volume</translation>
+    </message>
+    <message>
+        <source>Two instances and each kind of storage, for the sandbox</source>
+        <translation>Zwei Instanzen und jede Art von Speicher, für die Sandbox</translation>
+    </message>
+    <message>
+        <source>For a team: several files, with state in S3</source>
+        <translation>Für ein Team: mehrere Dateien, mit State in S3</translation>
+    </message>
+    <message>
+        <source>The same, with several groups of users</source>
+        <translation>Dasselbe, mit mehreren Benutzergruppen</translation>
+    </message>
+    <message>
+        <source>Every feature, as a reference</source>
+        <translation>Alle Funktionen, zum Nachschlagen</translation>
+    </message>
+    <message>
+        <source>Open a shared project…</source>
+        <translation>Geteiltes Projekt öffnen…</translation>
     </message>
 </context>
 <context>
@@ -16024,11 +18108,26 @@ Stellen Sie sicher, dass der Vorgang beendet ist. Läuft er noch, kann er seinen
     </message>
 </context>
 <context>
-    <name>csis::studio::Controller</name>
+    <name>csis::studio::CommandLauncher</name>
     <message>
-        <source>The run could not start: %1</source>
-        <translation>Der Lauf konnte nicht starten: %1</translation>
+        <source>reading…</source>
+        <translation>liest…</translation>
     </message>
+    <message>
+        <source>The command exited with code %1.</source>
+        <translation>Der Befehl endete mit Code %1.</translation>
+    </message>
+    <message>
+        <source>failed</source>
+        <translation>fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>Try again</source>
+        <translation>Erneut versuchen</translation>
+    </message>
+</context>
+<context>
+    <name>csis::studio::Controller</name>
     <message>
         <source>Save as</source>
         <translation>Speichern unter</translation>
@@ -16054,10 +18153,6 @@ Stellen Sie sicher, dass der Vorgang beendet ist. Läuft er noch, kann er seinen
         <translation>Ein Lauf ist aktiv. Stoppen Sie ihn oder warten Sie sein Ende ab, bevor Sie dieses Projekt verlassen.</translation>
     </message>
     <message>
-        <source>Cannot find cs-image-system. Install it next to Studio or on PATH.</source>
-        <translation>cs-image-system wurde nicht gefunden. Installieren Sie es neben Studio oder im PATH.</translation>
-    </message>
-    <message>
         <source>Checking the account…</source>
         <translation>Konto wird geprüft …</translation>
     </message>
@@ -16066,12 +18161,28 @@ Stellen Sie sicher, dass der Vorgang beendet ist. Läuft er noch, kann er seinen
         <translation>Die Kontoprüfung ist abgeschlossen. Die Ergebnisse stehen unter „Probleme“.</translation>
     </message>
     <message>
-        <source>Following a run that was started outside this window.</source>
-        <translation>Ein außerhalb dieses Fensters gestarteter Lauf wird verfolgt.</translation>
-    </message>
-    <message>
         <source>The run&apos;s files are in %1</source>
         <translation>Die Dateien des Laufs liegen in %1</translation>
+    </message>
+    <message>
+        <source>The project is ready. Add what your team needs, and then plan and apply it.</source>
+        <translation>Das Projekt ist bereit. Fügen Sie hinzu, was Ihr Team braucht, und wählen Sie dann „Planen und anwenden“.</translation>
+    </message>
+    <message>
+        <source>SSH public key</source>
+        <translation>Öffentlicher SSH-Schlüssel</translation>
+    </message>
+    <message>
+        <source>Public keys (*.pub)</source>
+        <translation>Öffentliche Schlüssel (*.pub)</translation>
+    </message>
+    <message>
+        <source>Stay open</source>
+        <translation>Geöffnet lassen</translation>
+    </message>
+    <message>
+        <source>Studio saves and closes when the run has finished.</source>
+        <translation>Studio speichert und schließt, sobald der Lauf beendet ist.</translation>
     </message>
 </context>
 <context>
@@ -16087,6 +18198,95 @@ Stellen Sie sicher, dass der Vorgang beendet ist. Läuft er noch, kann er seinen
     <message>
         <source>Prices come from AWS. Select the Cloud target to update them.</source>
         <translation>Die Preise kommen von AWS. Wählen Sie das Ziel „Cloud“, um sie zu aktualisieren.</translation>
+    </message>
+</context>
+<context>
+    <name>csis::studio::RunController</name>
+    <message>
+        <source>The run could not start: %1</source>
+        <translation>Der Lauf konnte nicht starten: %1</translation>
+    </message>
+    <message>
+        <source>Cannot find cs-image-system. Install it next to Studio or on PATH.</source>
+        <translation>cs-image-system wurde nicht gefunden. Installieren Sie es neben Studio oder im PATH.</translation>
+    </message>
+    <message>
+        <source>Following a run that was started outside this window.</source>
+        <translation>Ein außerhalb dieses Fensters gestarteter Lauf wird verfolgt.</translation>
+    </message>
+</context>
+<context>
+    <name>csis::studio::SharingController</name>
+    <message>
+        <source>A run is active. Wait for it to finish, because it writes meta-state.</source>
+        <translation>Ein Lauf ist aktiv. Warten Sie sein Ende ab, denn er schreibt den Meta-Zustand.</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
+    </message>
+    <message>
+        <source>Update the project</source>
+        <translation>Projekt aktualisieren</translation>
+    </message>
+    <message>
+        <source>Update %1</source>
+        <translation>%1 aktualisieren</translation>
+    </message>
+    <message>
+        <source>Everything is shared already.</source>
+        <translation>Alles ist bereits geteilt.</translation>
+    </message>
+    <message>
+        <source>The state stays on this computer, so colleagues can edit this project but must not apply it.</source>
+        <translation>Der Zustand bleibt auf diesem Computer. Andere können das Projekt bearbeiten, dürfen es aber nicht anwenden.</translation>
+    </message>
+    <message>
+        <source>Your changes are committed. To share them, add a repository.</source>
+        <translation>Ihre Änderungen sind committet. Geben Sie ein Repository an, um sie zu teilen.</translation>
+    </message>
+    <message>
+        <source>Your changes are shared.</source>
+        <translation>Ihre Änderungen sind geteilt.</translation>
+    </message>
+    <message>
+        <source>Getting the changes…</source>
+        <translation>Änderungen werden geholt…</translation>
+    </message>
+    <message>
+        <source>The changes are merged. You have both applied, so update the meta-state with the Cloud target.</source>
+        <translation>Die Änderungen sind zusammengeführt. Beide Seiten haben angewendet; aktualisieren Sie deshalb den Meta-Zustand mit dem Ziel Cloud.</translation>
+    </message>
+    <message>
+        <source>There are no new changes.</source>
+        <translation>Es gibt keine neuen Änderungen.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Got %n change(s).</source>
+        <translation>
+            <numerusform>%n Änderung geholt.</numerusform>
+            <numerusform>%n Änderungen geholt.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>You and a colleague changed the same lines in %1. Nothing is merged until you choose what to keep.</source>
+        <translation>Sie und jemand im Team haben dieselben Zeilen in %1 geändert. Zusammengeführt wird erst, wenn Sie wählen, was bleibt.</translation>
+    </message>
+    <message>
+        <source>Open a shared project</source>
+        <translation>Geteiltes Projekt öffnen</translation>
+    </message>
+    <message>
+        <source>Address of the team&apos;s git repository:</source>
+        <translation>Adresse des git-Repositorys des Teams:</translation>
+    </message>
+    <message>
+        <source>Directory to put the project in</source>
+        <translation>Verzeichnis für das Projekt</translation>
+    </message>
+    <message>
+        <source>Getting the project…</source>
+        <translation>Projekt wird geholt…</translation>
     </message>
 </context>
 <context>

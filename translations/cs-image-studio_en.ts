@@ -192,6 +192,16 @@
     </message>
 </context>
 <context>
+    <name>csis::shell::DeployedModel</name>
+    <message numerus="yes">
+        <source>on %n instance(s)</source>
+        <translation>
+            <numerusform>on %n instance</numerusform>
+            <numerusform>on %n instances</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>csis::shell::DeployedView</name>
     <message numerus="yes">
         <source>… and %n more</source>
@@ -392,12 +402,32 @@
     </message>
 </context>
 <context>
+    <name>csis::shell::StatusLine</name>
+    <message numerus="yes">
+        <source>%n change(s) to get</source>
+        <translation>
+            <numerusform>%n change to get</numerusform>
+            <numerusform>%n changes to get</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>csis::shell::Workspace</name>
     <message numerus="yes">
         <source>Edited %n file(s). One Undo reverts them all.</source>
         <translation>
             <numerusform>Edited %n file. One Undo reverts it.</numerusform>
             <numerusform>Edited %n files. One Undo reverts them all.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>csis::studio::SharingController</name>
+    <message numerus="yes">
+        <source>Got %n change(s).</source>
+        <translation>
+            <numerusform>Got %n change.</numerusform>
+            <numerusform>Got %n changes.</numerusform>
         </translation>
     </message>
 </context>
