@@ -32,11 +32,8 @@ class TestProjectFlows : public QObject
 
     void awaitStatus(Status status)
     {
-        const run::RunState &state = window().runsPage()->current()->state();
-        QTRY_VERIFY(state.isActive());
-        QVERIFY(QTest::qWaitFor([&] { return state.asked || !state.isActive(); }, runTimeout));
-        QTRY_VERIFY2(review().status == status && !review().loading,
-                     qPrintable(desk::ReviewText::markdown(review())));
+        QTRY_VERIFY(window().runsPage()->current()->state().isActive());
+        awaitReview(*m_studio, status);
     }
 
     void planAndApply(Status status)
@@ -58,9 +55,9 @@ class TestProjectFlows : public QObject
         press(window(), Qt::Key_1, Qt::ControlModifier);
         runFromPalette(*m_studio, u"Add state backend"_s);
         shell::EditSheet *sheet = sheetOf(*m_studio);
-        QVERIFY(sheet && inputOf(sheet, u"type (required)"_s));
-        QTest::keyClicks(inputOf(sheet, u"type (required)"_s), u"stateless"_s);
-        retype(qobject_cast<QLineEdit *>(inputOf(sheet, u"name (required)"_s)), u"by-tag"_s);
+        QVERIFY(sheet && inputOf(sheet, u"type"_s));
+        QTest::keyClicks(inputOf(sheet, u"type"_s), u"stateless"_s);
+        retype(qobject_cast<QLineEdit *>(inputOf(sheet, u"name"_s)), u"by-tag"_s);
         keepPictures(sheet, u"builder-backend"_s);
         apply(sheet);
         activate(window());
@@ -70,7 +67,7 @@ class TestProjectFlows : public QObject
         CSIS_SHOWS(*window().editPage()->form(), u"volume_type"_s);
         window().editPage()->form()->setMoreShown(true);
         const auto boxes = window().editPage()->form()->findChildren<QComboBox *>();
-        const auto box = std::ranges::find(boxes, u"state_configuration"_s, &QWidget::accessibleName);
+        const auto box = std::ranges::find(boxes, u"state_configuration"_s, &QWidget::objectName);
         QVERIFY(box != boxes.end() && (*box)->findText(u"by-tag"_s) >= 0);
         (*box)->setFocus();
         QTest::keyClicks(*box, u"by-tag\r"_s);
@@ -184,8 +181,6 @@ private Q_SLOTS:
         planAndApply(Status::AwaitingApproval);
         QCOMPARE(review().items.size(), 2);
         keepPictures(&window(), u"builder-review"_s);
-        click(window(), u"Apply"_s);
-        awaitStatus(Status::AwaitingApproval);
         approve();
         keepPictures(&window(), u"builder-applied"_s);
         QCOMPARE(review().resources.size(), 3);
@@ -237,7 +232,7 @@ private Q_SLOTS:
         runFromPalette(*m_studio, u"Prepare the AWS account"_s);
         awaitStatus(Status::AwaitingApproval);
         CSIS_SHOWS(window(), u"to AWS (account 123456789012 · us-east-2)?"_s);
-        CSIS_SHOWS(window(), uR"(module.bootstrap.aws_s3_bucket.state["team-state"])"_s);
+        CSIS_SHOWS(window(), uR"(aws_s3_bucket.state["team-state"])"_s);
         keepPictures(&window(), u"prepare-account"_s);
         QCOMPARE(m_aws->query(exists), u"False"_s);
         click(window(), u"Apply"_s);
