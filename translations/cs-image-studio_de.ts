@@ -15811,6 +15811,10 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <source>The project is shut down. State lists what is still billed.</source>
         <translation>Das Projekt ist abgebaut. „Zustand“ zeigt, was weiter berechnet wird.</translation>
     </message>
+    <message>
+        <source>The run ended before it reached the AWS account. If your session has expired, sign in.</source>
+        <translation>Der Lauf endete, bevor er das AWS-Konto erreichte. Melden Sie sich an, falls Ihre Sitzung abgelaufen ist.</translation>
+    </message>
 </context>
 <context>
     <name>csis::shell::SavedPlanView</name>

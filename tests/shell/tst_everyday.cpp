@@ -181,6 +181,21 @@ private Q_SLOTS:
         QVERIFY(startAdding(studio, u"group"_s, {})->applyButton()->isEnabled());
     }
 
+    void aRunWithoutCredentialsOffersToSignIn()
+    {
+        Studio studio;
+        for (const char *name : {"AWS_CONFIG_FILE", "AWS_SHARED_CREDENTIALS_FILE"})
+            qputenv(name, studio.path(u"absent"_s).toUtf8());
+        studio.controller().setCommandLine(environment("CSIS_PROGRAM"));
+        openActive(studio);
+        studio.window().runsPage()->setTarget(run::Target::Cloud);
+        QVERIFY(studio.settle());
+        press(studio.window(), Qt::Key_F5, Qt::ControlModifier);
+        click(*studio.window().workspace()->messages(), u"Sign in to AWS…"_s);
+        QTRY_VERIFY(control<QLineEdit>(studio.window(), u"profile"_s));
+        QCOMPARE(control<QLineEdit>(studio.window(), u"profile"_s)->text(), u"quickstart"_s);
+    }
+
     void theCommandLineAcceptsEveryDialog()
     {
         Studio studio;

@@ -402,6 +402,12 @@ void RunsPage::reportResult()
         m_workspace->messages()->showMessage(
             Ok, tr("The project is shut down. State lists what is still billed."),
             {m_workspace->action(u"view.state"_s)});
+    else if (failed && !review.sandbox && review.accounts.isEmpty() && review.gates.isEmpty() &&
+             std::ranges::all_of(review.blocks, &QList<desk::Remedy>::isEmpty, &desk::RunBlock::remedies))
+        m_workspace->messages()->showMessage(
+            Error,
+            tr("The run ended before it reached the AWS account. If your session has expired, sign in."),
+            {m_workspace->action(u"command.sign-in"_s), m_workspace->action(u"run.review"_s)});
     else
         notify(failed ? Error : Info, tr("Run result: %1.").arg(desk::ReviewText::headline(review.status)));
 }
