@@ -323,9 +323,14 @@ EffectView::EffectView(QListWidget *list, QWidget *parent)
 void EffectView::setEffects(const Effects &effects)
 {
     setHead(effects.count ? tr("Estimated from the meta-state. A plan gives the exact changes.") : QString(), effects.count > 0);
-    if (effects == m_effects)
-        return;
+    // Most keystrokes only shift the offsets of the causes, and laying out the wrapped lines is slow.
+    const auto shown = [](const EffectLine &line) {
+        return std::tie(line.text, line.icon, line.role, line.cause.file, line.cause.range.begin.line);
+    };
+    const bool looksSame = effects.count == m_effects.count && std::ranges::equal(effects.lines, m_effects.lines, {}, shown, shown);
     m_effects = effects;
+    if (looksSame)
+        return;
     m_list->clear();
     for (const EffectLine &line : effects.lines) {
         auto *item = new QListWidgetItem(look::icon(line.icon, line.role), line.text, m_list);
