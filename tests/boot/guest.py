@@ -36,7 +36,7 @@ class Guest(SimulatedServices):
         super().setUp()
         subprocess.run(["ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-C", "it's ${not} $(code)", "-f", self.project / "key"], check=True)
         key = self.read("key.pub").strip()
-        self.edit(PEOPLE, "uid: 6002", f"uid: 6002\n    public_keys:\n      - {key}")
+        self.edit(PEOPLE, "public_keys: []", f"public_keys:\n      - {key}")
         self.edit("cfg/_config.yml", "admin_public_keys:", f"admin_public_keys:\n    - {key}")
         self.edit(
             INSTANCES,
