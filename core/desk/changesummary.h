@@ -9,7 +9,7 @@
 namespace csis::desk {
 
 /// Puts a project's whole change into one line for each item. A plan decides what the line says; the forecast
-/// adds what a plan cannot tell, and stands in for the root modules that are not planned yet.
+/// adds what a plan cannot tell, and describes the root modules that are not planned yet.
 class ChangeSummary
 {
     Q_DECLARE_TR_FUNCTIONS(csis::desk::ChangeSummary)

@@ -80,9 +80,8 @@ private Q_SLOTS:
         QCOMPARE(list->currentIndex().siblingAtColumn(2).data().toString(), u"$60.74/month"_s);
         keepPictures(list, u"instance-types"_s);
         QTest::keyClick(list, Qt::Key_Down);
-        const QModelIndex next = list->currentIndex();
-        const QString type = next.siblingAtColumn(0).data().toString();
-        QVERIFY(next.siblingAtColumn(2).data().toString() >= "$60.74"_L1 && type != "t3.large"_L1);
+        const QString type = list->currentIndex().siblingAtColumn(0).data().toString();
+        QCOMPARE(type, u"x2gd.medium"_s); // the next cheapest
         QTest::keyClick(list, Qt::Key_Return);
         QVERIFY(studio.settle());
         QCOMPARE(studio.window().workspace()->configuration()->instance(u"analysis"_s)->machineType, type);
