@@ -43,7 +43,7 @@ Result<Descriptor> DirectoryStore::pauseWriters() const
     return m_gate.close(std::chrono::minutes(1));
 }
 
-Result<void> DirectoryStore::checkPresent() const
+Result<void> DirectoryStore::checkPresent(FileStamp *checkedId) const
 {
     if (!hasRequiredId())
         return {};
@@ -51,7 +51,12 @@ Result<void> DirectoryStore::checkPresent() const
         if (const auto found = m_storage.sizeOf(folder); !found && statestore::isMissing(found.error()))
             return lostStore(m_data);
     }
-    return checkId(m_storage);
+    if (!checkedId)
+        return checkId(m_storage);
+    const FileStamp stamp = m_storage.stampOf(storeIdName);
+    if (stamp.node != 0 && stamp == *checkedId)
+        return {};
+    return checkId(m_storage).transform([&] { *checkedId = stamp; });
 }
 
 // The check comes last, so that it also covers a store that vanished during the work. Nothing creates the
@@ -97,14 +102,21 @@ Result<void> DirectoryStore::write(const QByteArray &id, const Work &work)
             return checkPresent().and_then([&] { return runChecked(work); });
         });
     }
-    const std::lock_guard guard(m_stateMutexes.at(qHash(id) % m_stateMutexes.size()));
-    const Descriptor pass = m_gate.pass();
+    Lane &lane = m_lanes.at(qHash(id) % m_lanes.size());
+    const std::lock_guard guard(lane.mutex);
+    const SnapshotGate::Pass pass = m_gate.pass();
     if (!pass) {
         return failure(u"storage.failed"_s,
                        u"cannot open gate.entrance or gate.inside in the data directory; check that "
                        "they are files of the server's user, and the open file limit"_s);
     }
-    return runChecked(work);
+    if (!lane.cache || lane.cache->id() != id) {
+        lane.cache = std::make_unique<WriteCache>(m_storage, id, [this](const QString &name) {
+            m_pruner ? m_pruner->discard(name) : m_storage.discard(name);
+        });
+    }
+    work(*lane.cache);
+    return checkPresent(&lane.checkedId);
 }
 
 Result<void> DirectoryStore::exportTo(const QString &directory)

@@ -4,6 +4,8 @@
 
 #include "workers/stateserver/snapshotgate.h"
 #include "workers/stateserver/store.h"
+#include "workers/stateserver/versionpruner.h"
+#include "workers/stateserver/writecache.h"
 
 #include <array>
 #include <mutex>
@@ -25,10 +27,19 @@ public:
     Result<void> probe(const Work &work) override;
     Result<bool> exists() override;
     Result<void> create() override;
+    void startServing() override { m_pruner.emplace(m_storage, m_gate); }
 
 private:
+    /// Serializes the writes of the states whose IDs have one hash.
+    struct Lane
+    {
+        std::mutex mutex;
+        std::unique_ptr<WriteCache> cache; ///< of the state that was written last
+        FileStamp checkedId;               ///< of the file with the store's ID, when it was last read
+    };
+
     Result<Descriptor> pauseWriters() const;
-    Result<void> checkPresent() const;
+    Result<void> checkPresent(FileStamp *checkedId = nullptr) const;
     Result<void> runChecked(const Work &work);
 
     QString m_data;
@@ -36,7 +47,8 @@ private:
     QString m_folder;
     DiskStorage m_storage;
     SnapshotGate m_gate;
-    std::array<std::mutex, 1024> m_stateMutexes; ///< indexed by a hash of the state ID
+    std::optional<VersionPruner> m_pruner;
+    std::array<Lane, 1024> m_lanes;
 };
 
 } // namespace csis::stateserver

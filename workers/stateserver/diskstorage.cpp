@@ -284,7 +284,7 @@ Result<void> DiskStorage::remove(const QString &name)
 
 QStringList DiskStorage::list(const QString &folder) const
 {
-    // Every write lists the versions of its state, and QDir is several times slower.
+    // Writes list the versions of their state, and QDir is several times slower.
     QStringList names;
     DIR *const directory = ::opendir(pathOf(folder).constData());
     if (!directory)

@@ -140,6 +140,7 @@ Result<std::unique_ptr<Server>> Server::start(statestore::ServerSettings setting
         for (const QString &problem : statestore::lostStates(storage).values() + statestore::unreachableStates(storage, settings.access, settings.upperCase))
             say(problem);
     });
+    (*store)->startServing();
     std::unique_ptr<Server> server(new Server(std::move(settings), std::move(*keys), std::move(*lock), std::move(*store)));
     const QByteArrayList users = server->m_passwords.current().users();
     for (const QByteArray &user : users) {

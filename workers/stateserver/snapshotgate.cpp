@@ -35,11 +35,20 @@ SnapshotGate::SnapshotGate(const QString &folder)
 {
 }
 
-Descriptor SnapshotGate::pass() const
+SnapshotGate::Pass SnapshotGate::pass() const
 {
+    std::unique_lock guard(m_mutex);
+    if (Pass latest = m_sharedUntil.hasExpired() ? nullptr : m_latest.lock())
+        return latest;
+    guard.unlock();
     // Who waits at the entrance for all others to leave the inside lets nobody in; else a busy server would never be still.
     const Descriptor entrance = lockFile(m_entrance, LOCK_SH);
-    return entrance ? lockFile(m_inside, LOCK_SH) : Descriptor();
+    Descriptor inside = entrance ? lockFile(m_inside, LOCK_SH) : Descriptor();
+    Pass pass = inside ? std::make_shared<const Descriptor>(std::move(inside)) : nullptr;
+    guard.lock();
+    m_latest = pass;
+    m_sharedUntil = QDeadlineTimer(std::chrono::milliseconds(50));
+    return pass;
 }
 
 Result<Descriptor> SnapshotGate::close(std::chrono::milliseconds timeout) const

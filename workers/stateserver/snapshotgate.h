@@ -5,7 +5,10 @@
 #include "core/base/result.h"
 #include "workers/stateserver/descriptor.h"
 
+#include <QDeadlineTimer>
 #include <chrono>
+#include <memory>
+#include <mutex>
 
 namespace csis::stateserver {
 
@@ -18,14 +21,18 @@ public:
     /// `folder`: where the two files of the gate lie.
     explicit SnapshotGate(const QString &folder);
 
+    using Pass = std::shared_ptr<const Descriptor>;
     /// For one write, as long as what it returns lives; nothing when the gate's files cannot be opened.
-    Descriptor pass() const;
+    Pass pass() const;
     /// For a backup. Error: "backup.busy" when writes do not end in time.
     Result<Descriptor> close(std::chrono::milliseconds timeout) const;
 
 private:
     QByteArray m_entrance;
     QByteArray m_inside;
+    mutable std::mutex m_mutex;
+    mutable std::weak_ptr<const Descriptor> m_latest; ///< writes that overlap share it for a moment
+    mutable QDeadlineTimer m_sharedUntil;
 };
 
 } // namespace csis::stateserver

@@ -37,6 +37,9 @@ public:
     /// Creates whatever is missing of an empty store.
     virtual Result<void> create() = 0;
 
+    /// Tells a server's store that requests begin. Not thread-safe.
+    virtual void startServing() {}
+
     /// From now on, all work fails with "store.lost" unless the store has this ID. Not thread-safe.
     void requireId(const QByteArray &id, const QString &data)
     {
