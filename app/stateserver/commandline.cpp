@@ -19,6 +19,15 @@ namespace {
 
 constexpr int usageExitCode = 2;
 
+// Lock holders and resource names come from clients and must not control the terminal.
+QByteArray printable(QString line)
+{
+    static const QRegularExpression control(u"\\p{Cc}"_s);
+    return line.replace(control, u"?"_s).toUtf8() + '\n';
+}
+
+} // namespace
+
 Result<statestore::ServerSettings> loadSettings(const QString &path)
 {
     QFile file(path);
@@ -29,17 +38,10 @@ Result<statestore::ServerSettings> loadSettings(const QString &path)
     auto settings = statestore::readSettings(file.readAll(), QFileInfo(file).absolutePath());
     if (!settings)
         settings.error().message.prepend(path + u": "_s);
+    else
+        settings->configFile = QFileInfo(file).absoluteFilePath();
     return settings;
 }
-
-// Lock holders and resource names come from clients and must not control the terminal.
-QByteArray printable(QString line)
-{
-    static const QRegularExpression control(u"\\p{Cc}"_s);
-    return line.replace(control, u"?"_s).toUtf8() + '\n';
-}
-
-} // namespace
 
 void audit(const statestore::ServerSettings &settings, const QString &command, const Result<Report> &report,
            const QString &path)

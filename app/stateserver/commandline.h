@@ -75,6 +75,8 @@ private:
     std::function<Result<Report>()> m_action;
 };
 
+Result<statestore::ServerSettings> loadSettings(const QString &path);
+
 /// Records a command in the audit log, or warns if it cannot: a full disk must not prevent a repair.
 void audit(const statestore::ServerSettings &settings, const QString &command, const Result<Report> &report,
            const QString &path = {});

@@ -67,7 +67,7 @@ Report initReport(const InitOptions &options, const QString &password)
 void addInit(CommandLine &cli)
 {
     const Command command =
-        cli.add("init", "Write a working configuration with one user and a generated password");
+        cli.add("init", "Create a store and a configuration with one user and a generated password");
     const auto user = command.text("--user", "The first user", "cd");
     const auto port = command.number("--port", "The port on 127.0.0.1", 8080, 1, 65535);
     const auto data = command.text(
@@ -121,12 +121,30 @@ void addPassword(CommandLine &cli)
     const Command command = cli.add("password", "Read a password and print the line for the password file");
     const auto user = command.required("user", "The user name");
     const auto cost = command.number("--cost", "The bcrypt cost", 12, 10, 14);
-    cli.onRun(command, [=] {
+    const auto saves =
+        command.flag("--save", "Write it to the password file, in place of the user's old password");
+    cli.onRun(command, [=, &cli]() -> Result<Report> {
+        const Result<ServerSettings> settings = *saves ? loadSettings(cli.configFile()) : ServerSettings();
         files::SystemRandom random;
-        return statestore::hashPassword(readSecret(), *cost, random).transform([&](const QByteArray &bytes) {
-            const QString hash = QString::fromLatin1(bytes);
-            return Report{.lines = {*user + u':' + hash}, .json = {{u"user"_s, *user}, {u"hash"_s, hash}}};
+        const Result<QByteArray> hash = settings.and_then(
+            [&](const auto &) { return statestore::hashPassword(readSecret(), *cost, random); });
+        if (!hash)
+            return std::unexpected(hash.error());
+        const QString text = QString::fromLatin1(*hash);
+        if (!*saves)
+            return Report{.lines = {*user + u':' + text}, .json = {{u"user"_s, *user}, {u"hash"_s, text}}};
+        if (settings->ownPasswords.contains(*user) ||
+            (settings->vault.managesPassword() && settings->vault.user == *user))
+            return failure(
+                u"password.file"_s,
+                u"the password of %1 comes from own_passwords or Vault; change it there"_s.arg(*user));
+        Result<Report> report = savePassword(settings->passwords, *user, *hash).transform([&] {
+            return Report{
+                .lines = {u"Saved the password of %1. It applies to the next request."_s.arg(*user)},
+                .json = {{u"user"_s, *user}, {u"file"_s, settings->passwords}}};
         });
+        audit(*settings, u"password"_s, report);
+        return report;
     });
 }
 

@@ -6,7 +6,9 @@
 #include "workers/stateserver/backup.h"
 #include "workers/stateserver/backupbucket.h"
 #include "workers/stateserver/migration.h"
+#include "workers/stateserver/rekey.h"
 #include "workers/stateserver/server.h"
+#include "workers/stateserver/startup.h"
 
 using namespace Qt::StringLiterals;
 using csis::statestore::ServerSettings;
@@ -68,6 +70,32 @@ Result<Report> newKey(const ServerSettings &settings)
     });
 }
 
+Result<Report> rekey(const ServerSettings &settings)
+{
+    return rekeyStore(settings).transform([&](const Rekeyed &done) {
+        Report report{.lines = {u"Files encrypted again: %1."_s.arg(done.files)},
+                      .exitCode = done.problems.isEmpty() ? 0 : 1};
+        QJsonArray problems;
+        for (const auto &[file, message] : done.problems.asKeyValueRange()) {
+            report.lines.append(file + u": "_s + message);
+            problems.append(QJsonObject{{u"file"_s, file}, {u"message"_s, message}});
+        }
+        report.lines.append(
+            problems.isEmpty()
+                ? u"The store needs only the first key of %1 now. Earlier backups and store.before-* directories still use the old keys."_s
+                      .arg(settings.keyFile)
+                : u"Keep the old keys. Run 'verify' for the fixes, and then 'rekey' again."_s);
+        report.json = {{u"files"_s, done.files}, {u"problems"_s, problems}};
+        return report;
+    });
+}
+
+Result<Report> newStore(const ServerSettings &settings)
+{
+    return createStore(settings).transform(
+        [] { return Report{.lines = {u"Created an empty store."_s}, .json = {{u"created"_s, true}}}; });
+}
+
 FinishedBackup warnOfDamage(const FinishedBackup &finished)
 {
     for (const QString &problem : finished.damage)
@@ -114,20 +142,31 @@ Result<Report> listBackups(const ServerSettings &settings)
     });
 }
 
-Report restoreReport(const Restored &restored)
+Report restoreReport(const Restored &restored, bool isDryRun)
 {
     for (const QString &name : restored.unreadable)
         Server::say(u"%1 was damaged before the backup was taken"_s.arg(name));
-    return {.lines = {restored.before.isEmpty()
-                          ? u"Restored."_s
-                          : u"Restored. The previous states are in "_s + restored.before},
-            .json = {{u"previous"_s, restored.before},
-                     {u"damaged"_s, QJsonArray::fromStringList(restored.unreadable)}}};
+    Report report{.lines = {isDryRun ? u"The backup can be restored. Nothing was changed."_s
+                            : restored.before.isEmpty()
+                                ? u"Restored."_s
+                                : u"Restored. The previous states are in "_s + restored.before},
+                  .json = {{u"previous"_s, restored.before},
+                           {u"damaged"_s, QJsonArray::fromStringList(restored.unreadable)}}};
+    const auto add = [&report](const QString &key, const QStringList &paths, const QString &meaning) {
+        report.json.insert(key, QJsonArray::fromStringList(paths));
+        for (const QString &path : paths)
+            report.lines.append(path + u": "_s + meaning);
+    };
+    add(u"reverted"_s, restored.reverted, u"written after the backup, and goes back to it"_s);
+    add(u"kept"_s, restored.kept, u"not in the backup, and is kept"_s);
+    add(u"dropped"_s, restored.dropped, u"not in the backup, and is not kept"_s);
+    report.auditNote = report.lines.join(u"; "_s);
+    return report;
 }
 
 void addRestore(CommandLine &cli)
 {
-    const Command command = cli.add("restore", "Replace all states with those in a backup");
+    const Command command = cli.add("restore", "Return all states to those in a backup");
     const auto file = command.required(
         "file", "The archive, or - for standard input; with --bucket, a backup name or 'latest'");
     const auto fromBucket = command.flag("--bucket", "Download the archive from backup_bucket");
@@ -135,13 +174,17 @@ void addRestore(CommandLine &cli)
     const auto identity =
         command.text("--identity", "An age identity file that decrypts the key in the archive");
     const auto unit = command.text("--unit", "A systemd unit to stop before the restore and start after it");
+    const auto dropsNewer = command.flag("--drop-newer", "Do not keep the states that the backup lacks");
+    const auto isDryRun = command.flag("--dry-run", "Check the backup and name the states that would change");
     cli.onAuditedRun(command, [=](const ServerSettings &settings) {
         return restore(settings, {.archive = *file,
                                   .key = *key,
                                   .identity = *identity,
                                   .unit = *unit,
-                                  .fromBucket = *fromBucket})
-            .transform(restoreReport);
+                                  .fromBucket = *fromBucket,
+                                  .dropsNewer = *dropsNewer,
+                                  .isDryRun = *isDryRun})
+            .transform([&](const Restored &restored) { return restoreReport(restored, *isDryRun); });
     });
 }
 
@@ -167,9 +210,12 @@ void addMigrate(CommandLine &cli)
 
 void addStoreCommands(CommandLine &commandLine)
 {
+    commandLine.onAuditedRun(commandLine.add("create-store", "Create an empty store"), newStore);
     addVerify(commandLine);
     commandLine.onAuditedRun(
         commandLine.add("new-key", "Add an encryption key, which the server uses after a restart"), newKey);
+    commandLine.onAuditedRun(commandLine.add("rekey", "Encrypt all states and versions with the newest key"),
+                             rekey);
     addBackup(commandLine);
     commandLine.onRun(commandLine.add("backups", "List the backups in backup_bucket, oldest first"),
                       listBackups);

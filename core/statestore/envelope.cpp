@@ -100,7 +100,7 @@ Result<QByteArray> sealState(StateHeader header, QByteArrayView state, const Sta
     if (!random.fill(nonce))
         return failure(u"envelope.random"_s, u"cannot get random bytes from the system"_s);
     header.key = key.id;
-    QByteArray file = headerLines(header);
+    QByteArray file = header.isLegacy ? QByteArray() : headerLines(header);
     if (file.size() > longestHeader || !encrypt(file, state, key, nonce))
         return failure(u"envelope.crypto"_s, u"the state could not be encrypted"_s);
     return file;
@@ -151,6 +151,11 @@ Result<QByteArray> openState(QByteArrayView file, QByteArrayView id, const KeyRi
     if (!state)
         return broken();
     return *state;
+}
+
+Result<QByteArray> resealState(QByteArrayView file, QByteArrayView id, const KeyRing &keys, Random &random)
+{
+    return openState(file, id, keys).and_then([&](const QByteArray &state) { return sealState(*readHeader(file), state, keys.active(), random); });
 }
 
 } // namespace csis::statestore

@@ -37,4 +37,8 @@ Result<StateHeader> readHeader(QByteArrayView file);
 /// "envelope.key" (its key is not in the ring), "envelope.place" (the file of another state), "envelope.broken".
 Result<QByteArray> openState(QByteArrayView file, QByteArrayView id, const KeyRing &keys);
 
+/// The same file under the active key. Another server's file keeps its format, which says that its path is unknown.
+/// Errors: those of openState and sealState.
+Result<QByteArray> resealState(QByteArrayView file, QByteArrayView id, const KeyRing &keys, Random &random);
+
 } // namespace csis::statestore

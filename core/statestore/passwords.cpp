@@ -53,6 +53,7 @@ PasswordBook PasswordBook::read(QByteArrayView text, QStringList &faults)
 {
     PasswordBook book;
     int number = 0;
+    QHash<QByteArray, int> lineOf;
     for (QByteArray line : text.toByteArray().split('\n')) {
         ++number;
         line = line.trimmed();
@@ -60,9 +61,11 @@ PasswordBook PasswordBook::read(QByteArrayView text, QStringList &faults)
             continue;
         const QByteArrayList parts = line.split(':');
         const QByteArray &user = parts.front();
-        const QString fault = parts.size() < 2 || user.isEmpty() ? u"expected 'user:hash'"_s
-            : book.m_hashes.contains(user)                       ? u"duplicate user"_s
-                                                                 : faultOf(parts.at(1));
+        // A password that was replaced must stop working, even if the new line is invalid.
+        if (book.m_hashes.remove(user))
+            faults.append(u"line %1 is ignored: duplicate user, replaced by line %2"_s.arg(lineOf.value(user)).arg(number));
+        lineOf.insert(user, number);
+        const QString fault = parts.size() < 2 || user.isEmpty() ? u"expected 'user:hash'"_s : faultOf(parts.at(1));
         if (fault.isEmpty())
             book.m_hashes.insert(user, parts.at(1));
         else

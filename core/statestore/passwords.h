@@ -19,7 +19,7 @@ namespace csis::statestore {
 class PasswordBook
 {
 public:
-    /// Reads lines of `user:hash`, as `htpasswd -B` writes them; the first of a user counts. A line of another scheme, or of
+    /// Reads lines of `user:hash`, as `htpasswd -B` writes them; the last of a user counts. A line of another scheme, or of
     /// a cost below 10 or above 14, is left out and named in `faults`, without its hash.
     static PasswordBook read(QByteArrayView text, QStringList &faults);
 

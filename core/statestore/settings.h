@@ -72,6 +72,7 @@ struct BucketSettings {
 
 /// The configuration file.
 struct ServerSettings {
+    QString configFile;                ///< empty if the settings come from no file
     QString data;                      ///< folder of states, locks and versions
     QString keyFile;                   ///< what states are encrypted with
     QString passwords;                 ///< file of user:hash

@@ -4,7 +4,8 @@
 # Relative paths start at this file's directory. Commented settings are optional.
 
 data: /var/lib/csis-state-server         # states, versions, locks and the key
-passwords: passwords                     # user:hash lines from `csis-state-server password USER`
+create_store: false                      # only `csis-state-server create-store` creates an empty store
+passwords: passwords                     # user:hash lines from `csis-state-server password USER --save`
 
 listen:
   - address: 127.0.0.1                   # plain HTTP is allowed only on loopback and private networks
@@ -35,7 +36,6 @@ access:
 # force_unlock: true
 # upper_case: false                      # allow uppercase letters in state names
 # id_secret: fake-secret                 # part of every state ID; it cannot change later
-# create_store: true                     # false: never start with a new, empty store
 
 # store: directory                       # or postgresql; run `migrate` before you change it
 # postgresql:

@@ -83,14 +83,17 @@ class BucketBackup(Case):
 
         other = Server(self, **self.settings).start()
         other.write("team/own", state(1))
+        self.assertIn("backup of another store", other.cli("backup", "--bucket", env=keys, code=1))
         self.assertIn("needs the key", other.cli("restore", "--bucket", "latest", env=keys, code=1))
         self.assertEqual(other.read("team/own"), state(1))
         other.kill().cli("restore", "--bucket", "latest", "--identity", self.identity_file, env=keys)
         self.assertTrue(other.start().read("team/web") == large)
-        self.assertEqual(other.json("verify"), {"files": 4, "problems": []})
+        self.assertEqual(other.json("verify"), {"files": 5, "problems": []})
+        self.assertEqual(other.read("team/own"), state(1))
         other.expect(423, "LOCK", "team/held", lock("other"))
         other.kill().cli("restore", "--bucket", names[1], env=keys)
         self.assertEqual(other.start().read("team/web"), state(2))
+        other.cli("backup", "--bucket", env=keys)
 
     def test_interrupted_and_damaged_backups(self):
         """Cases interrupted-backup, protocol-retries (b) and backup-of-damaged-store."""

@@ -312,12 +312,39 @@ class StoreContract:
         server = self.server(backup_recipients=[self.identity()[1]]).start()
         server.write("team/replaced", state(1))
         server.cli("backup", old / "new.tar")
-        restored = server.kill().json("restore", old / "backup.tar", "--identity", old / "identity")
+        restored = server.kill().json("restore", old / "backup.tar", "--identity", old / "identity", "--drop-newer")
         self.assertEqual(len(list(Path(restored["previous"]).glob("states/*"))), 1)
         self.check_old_contents(server.start())
-        server.kill().cli("restore", old / "new.tar")
+        server.kill().cli("restore", old / "new.tar", "--drop-newer")
         self.assertEqual(server.start().read("team/replaced"), state(1))
         server.expect(404, "GET", "team/lock")
+
+    def test_data_and_backup_of_855d8ee(self):
+        old = self.old_node("855d8ee")
+        server = self.server(backup_recipients=[self.identity()[1]])
+        shutil.copytree(old / "data", server.folder / "data")
+        if "postgresql" in server.settings:
+            server.cli("migrate", "--to", "postgresql")
+        self.check_contents_of_9d67bf1(server.start())
+        server.kill().cli("restore", old / "backup.tar", "--drop-newer")
+        server.cli("backup", old / "backup.tar")
+        self.check_contents_of_9d67bf1(server.start())
+
+    def test_an_old_key_can_be_retired(self):
+        """Case old-key-cannot-retire."""
+        server = self.server().start()
+        server.write("team/web", state(1), state(2))
+        server.write("team/deleted", state(7))
+        server.expect(200, "DELETE", "team/deleted")
+        versions = server.json("versions", "team/web")
+        server.cli("new-key")
+        self.assertIn("restart it first", server.cli("rekey", code=1))
+        self.assertEqual(server.kill().start().json("rekey"), {"files": 3, "problems": []})
+        self.assertEqual(server.json("rekey")["files"], 0)
+        server.key.write_text(server.key.read_text().splitlines()[0])
+        self.assertEqual(server.kill().start().read("team/web"), state(2))
+        self.assertEqual(server.json("verify"), {"files": 3, "problems": []})
+        self.assertEqual(server.json("versions", "team/web"), versions)
 
 
 class DirectoryStore(StoreContract, Case):

@@ -10,6 +10,7 @@
 #include "workers/files/systemrandom.h"
 #include "workers/stateserver/archivefolder.h"
 #include "workers/stateserver/backupbucket.h"
+#include "workers/stateserver/backupowner.h"
 #include "workers/stateserver/keystore.h"
 #include "workers/stateserver/leftovers.h"
 #include "workers/stateserver/store.h"
@@ -65,6 +66,7 @@ Result<QByteArray> sealedKey(const statestore::ServerSettings &settings)
 struct StagedBackup {
     ArchiveFolder folder;
     QStringList damage;
+    statestore::Manifest manifest;
 };
 
 // A snapshot of the store with the encrypted key and the manifest.
@@ -94,7 +96,7 @@ Result<StagedBackup> stageIn(Result<ArchiveFolder> folder, const statestore::Ser
     const statestore::VerifyReport report = statestore::verifyStorage(DiskStorage(folder->path()), *keys, settings.idSecret);
     for (const auto &[file, problem] : report.problems.asKeyValueRange())
         damage.append(file + u": "_s + problem);
-    return StagedBackup{std::move(*folder), damage};
+    return StagedBackup{std::move(*folder), damage, manifest};
 }
 
 Result<StagedBackup> stageBackup(const statestore::ServerSettings &settings, const BackupOptions &options)
@@ -102,6 +104,7 @@ Result<StagedBackup> stageBackup(const statestore::ServerSettings &settings, con
     const auto store = openStore(settings, StoreUser::Command);
     if (!store)
         return std::unexpected(store.error());
+    noteStoreInUse(settings);
     auto staged = stageIn(ArchiveFolder::make(settings.data), settings, **store).or_else([&](const Error &error) -> Result<StagedBackup> {
         if (error.id != "backup.folder"_L1 && !error.id.startsWith("files."_L1))
             return std::unexpected(error);
@@ -113,6 +116,33 @@ Result<StagedBackup> stageBackup(const statestore::ServerSettings &settings, con
         return staged;
     return failure(u"backup.damaged"_s, u"no backup was made, because the store is damaged (%1). Run 'verify' to list all problems and their "
                                         "fixes, or pass --allow-damaged"_s.arg(staged->damage.front()));
+}
+
+Result<void> checkReplaces(const statestore::ServerSettings &settings, const StagedBackup &staged, const Result<statestore::Manifest> &earlier, const QString &name)
+{
+    if (!earlier && earlier.error().id == "backup.manifest"_L1)
+        return failure(u"backup.other-store"_s, u"no backup was made, because %1 cannot be read as a backup; move it away, or choose another file or prefix"_s.arg(name));
+    return earlier.and_then([&](const statestore::Manifest &) { return openStore(settings, StoreUser::Command); }).and_then([&](const auto &store) {
+        return checkSucceeds(*store, staged.manifest, *earlier, name);
+    });
+}
+
+// Retention would delete the backups of another store, and `latest` would restore the wrong one.
+Result<void> checkBucketOwner(const statestore::ServerSettings &settings, const BackupBucket &bucket, const StagedBackup &staged)
+{
+    const Result<QStringList> names = bucket.list();
+    if (!names || names->isEmpty())
+        return names.transform([](const QStringList &) {});
+    const auto earlier = bucket.storeIdOf(names->last()).and_then([&](const QByteArray &id) -> Result<statestore::Manifest> {
+        if (!id.isEmpty())
+            return statestore::Manifest{.storeId = id};
+        const auto downloads = ArchiveFolder::make(QFileInfo(staged.folder.path()).path());
+        return downloads.and_then([&](const ArchiveFolder &folder) {
+            const QString archive = folder.file(u"backup.tar"_s);
+            return bucket.download(names->last(), archive).and_then([&] { return manifestIn(archive); });
+        });
+    });
+    return checkReplaces(settings, staged, earlier, names->last());
 }
 
 } // namespace
@@ -128,11 +158,13 @@ Result<FinishedBackup> backupToBucket(const statestore::ServerSettings &settings
     // The timer of a replacement node can fire before anyone has restored it.
     if (!statestore::hasStates(DiskStorage(staged->folder.path())))
         return failure(u"backup.empty"_s, u"the store has no states; an empty backup is not uploaded, because it would displace earlier ones"_s);
+    if (const Result<void> owned = checkBucketOwner(settings, *bucket, *staged); !owned)
+        return std::unexpected(owned.error());
     QProcess tar;
     tar.start(u"tar"_s, tarArguments(staged->folder, u"-"_s));
     if (!tar.waitForStarted())
         return failure(u"backup.tar"_s, u"cannot start tar: "_s + tar.errorString());
-    const auto name = bucket->upload([&tar](qint64 size) { return readTarOutput(tar, size); }, settings.data);
+    const auto name = bucket->upload([&tar](qint64 size) { return readTarOutput(tar, size); }, settings.data, staged->manifest.storeId);
     if (!name) {
         tar.kill();
         tar.waitForFinished();
@@ -150,6 +182,10 @@ Result<FinishedBackup> backup(const statestore::ServerSettings &settings, const 
     if (!staged)
         return std::unexpected(staged.error());
     const QString &file = options.file;
+    if (const QFileInfo earlier(file); earlier.isFile() && earlier.size() > 0) {
+        if (const Result<void> replaces = checkReplaces(settings, *staged, manifestIn(file), file); !replaces)
+            return std::unexpected(replaces.error());
+    }
     const FinishedBackup finished{.name = file, .damage = staged->damage};
     const QString target = file.isEmpty() ? u"-"_s : file + u".part"_s;
     CleanupNote::sweep(settings.data, u"file"_s, [](const QString &part) { return !part.endsWith(".part"_L1) || !QFile::exists(part) || QFile::remove(part); });

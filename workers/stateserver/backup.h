@@ -25,11 +25,11 @@ struct FinishedBackup {
 
 /// A tar archive of all states, locks and versions as they stood in one moment, with the key encrypted to the recipients of
 /// the configuration. The server goes on meanwhile. The snapshot is verified before anything is written.
-/// Errors: "backup.recipients", "backup.busy", "backup.damaged", "backup.tar", "backup.folder", those of readKeys and openStore.
+/// Errors: "backup.recipients", "backup.other-store", "backup.empty", "backup.busy", "backup.damaged", "backup.tar", "backup.folder", those of readKeys and openStore.
 Result<FinishedBackup> backup(const statestore::ServerSettings &settings, const BackupOptions &options);
 
 /// Streams the same archive to the configured bucket, then applies its retention unless the store is damaged.
-/// Errors: also "backup.empty", "backup.bucket".
+/// Errors: also "backup.bucket".
 Result<FinishedBackup> backupToBucket(const statestore::ServerSettings &settings, const BackupOptions &options);
 
 struct RestoreOptions {
@@ -38,10 +38,15 @@ struct RestoreOptions {
     QString identity; ///< an age identity file that opens the key in the archive
     QString unit;     ///< the systemd unit to stop before and to start after
     bool fromBucket = false; ///< `archive` is the name of a backup in the bucket, or "latest"
+    bool dropsNewer = false; ///< states that the backup lacks are not kept
+    bool isDryRun = false;   ///< only report what would change
 };
 struct Restored {
     QString before;         ///< the folder that the states of before lie in now; empty when there were none
     QStringList unreadable; ///< files that were damaged before the backup was taken
+    QStringList kept = {};     ///< states that the backup lacks and that stay
+    QStringList dropped = {};  ///< the same, that do not
+    QStringList reverted = {}; ///< states that were written after the backup
 };
 /// Puts the states of a backup in the place of those here. All is looked at first: an archive that is damaged, or needs a key
 /// that is nowhere, changes nothing and stops no server. Locks come back with a remark that says so. Errors: "backup.manifest", "backup.damaged", "backup.key", "backup.id-secret", "backup.tar", "backup.unit",

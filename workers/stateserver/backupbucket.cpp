@@ -17,6 +17,7 @@ using namespace Qt::StringLiterals;
 namespace csis::stateserver {
 namespace {
 
+constexpr const char *storeIdHeader = "x-amz-meta-store-id";
 constexpr qint64 uploadPartSize = qint64(16) << 20; // S3 allows 10,000 parts
 
 QStringList xmlTexts(const QByteArray &xml, QStringView element)
@@ -95,10 +96,12 @@ QString BackupBucket::objectPath(const QString &name) const
 }
 
 Result<net::Response> BackupBucket::send(const QByteArray &method, const QString &target,
-                                         const QByteArray &body, QIODevice *sink) const
+                                         const QByteArray &body, QIODevice *sink,
+                                         const QByteArrayList &headers) const
 {
     live::AwsCall call{u"s3"_s, u"bucket "_s + m_settings.name, method, m_settings.name + target,
                        body,    "application/octet-stream"};
+    call.headers += headers;
     if (method == "PUT") // buckets with Object Lock require it
         call.headers.append("Content-MD5: " +
                             QCryptographicHash::hash(body, QCryptographicHash::Md5).toBase64());
@@ -145,12 +148,22 @@ bool BackupBucket::abortUpload(const QString &target) const
     return aborted || aborted.error().code == "NoSuchUpload"_L1;
 }
 
-Result<QString> BackupBucket::upload(const Source &source, const QString &data) const
+Result<QByteArray> BackupBucket::storeIdOf(const QString &name) const
+{
+    return send("GET", objectPath(name), {}, nullptr, {"Range: bytes=0-0"})
+        .transform([](const net::Response &response) { return response.headers.value(storeIdHeader); });
+}
+
+Result<QString> BackupBucket::upload(const Source &source, const QString &data,
+                                     const QByteArray &storeId) const
 {
     CleanupNote::sweep(data, u"upload"_s, [this](const QString &target) { return abortUpload(target); });
     QString name =
         u"csis-state-%1Z.tar"_s.arg(QDateTime::currentDateTimeUtc().toString(u"yyyyMMdd'T'HHmmss.zzz"));
-    const auto started = send("POST", objectPath(name) + u"?uploads="_s);
+    const auto started =
+        send("POST", objectPath(name) + u"?uploads="_s, {}, nullptr,
+             storeId.isEmpty() ? QByteArrayList()
+                               : QByteArrayList{storeIdHeader + ": "_ba + storeId.toPercentEncoding()});
     if (!started)
         return std::unexpected(started.error());
     const QString uploadId = queryValue(xmlTexts(started->body, u"UploadId").value(0));

@@ -22,7 +22,9 @@ public:
 
     /// Streams an archive and returns its name. If anything fails, no object appears. First aborts the
     /// uploads that interrupted backups of the data directory `data` left open.
-    Result<QString> upload(const Source &source, const QString &data) const;
+    Result<QString> upload(const Source &source, const QString &data, const QByteArray &storeId) const;
+    /// The store that a backup was made of. Empty for one of an earlier release.
+    Result<QByteArray> storeIdOf(const QString &name) const;
     /// Oldest first.
     Result<QStringList> list() const;
     /// `name` may be "latest".
@@ -37,7 +39,7 @@ private:
     }
 
     Result<net::Response> send(const QByteArray &method, const QString &target, const QByteArray &body = {},
-                               QIODevice *sink = nullptr) const;
+                               QIODevice *sink = nullptr, const QByteArrayList &headers = {}) const;
     Result<void> uploadParts(const QString &object, const QString &uploadId, const Source &source) const;
     bool abortUpload(const QString &target) const;
     QString objectPath(const QString &name) const;

@@ -6,6 +6,9 @@
 #include "core/yaml/record.h"
 #include "workers/files/atomic.h"
 #include "workers/files/systemrandom.h"
+#include "workers/stateserver/startup.h"
+#include "workers/stateserver/storefolder.h"
+#include "workers/stateserver/storeid.h"
 
 #include <QDir>
 #include <QRegularExpression>
@@ -13,6 +16,7 @@
 #include <array>
 
 #include <grp.h>
+#include <pwd.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -25,13 +29,15 @@ QByteArray initialConfiguration(const InitOptions &options)
 {
     return "# See csis-state-server(1). Relative paths start at this file's directory.\n" +
            yaml::writeField(u"data"_s, options.data, 0) +
-           uR"(passwords: passwords
+           uR"(# A missing store is an error. Only `create-store` and `restore` create one.
+create_store: false
+passwords: passwords
 listen:
   # To serve other hosts, change the address and add `certificate` and `key`.
   - address: 127.0.0.1
     port: %1
 access:
-  # To add a user, list it here and run: csis-state-server password USER >> passwords
+  # To add a user, list it here and run: csis-state-server password USER --save
   - users: ["%2"]
     all: [<name>/<path>]
 )"_s.arg(options.port)
@@ -51,13 +57,72 @@ void shareWithService(const QString &file)
         ::chmod(path.constData(), 0640);
 }
 
+// A data directory that root creates belongs to the systemd service, if that is installed.
+void makeServiceDirectory(const QString &data)
+{
+    passwd entry{};
+    passwd *found = nullptr;
+    std::array<char, 4096> buffer{};
+    ::getpwnam_r("csis-state-server", &entry, buffer.data(), buffer.size(), &found);
+    const QByteArray path = QFile::encodeName(data);
+    if (found && ::geteuid() == 0 && ::mkdir(path.constData(), 0700) == 0)
+        std::ignore = ::chown(path.constData(), found->pw_uid, found->pw_gid);
+}
+
+// The configuration may be a new one for a data directory that is in use.
+Result<void> createFirstStore(const QFileInfo &config, const QByteArray &text)
+{
+    return statestore::readSettings(text, config.absolutePath())
+        .and_then([](const statestore::ServerSettings &settings) -> Result<void> {
+            if (QFileInfo::exists(storeFolder(settings)) || hadDirectoryStore(settings) ||
+                expectedStoreId(settings) != QByteArray())
+                return {};
+            makeServiceDirectory(settings.data);
+            return createStore(settings);
+        });
+}
+
+Result<void> checkUserName(const QString &user)
+{
+    static const QRegularExpression userName(uR"(\A\w[\w.@-]{0,63}\z)"_s);
+    if (userName.match(user).hasMatch())
+        return {};
+    return failure(u"init.user"_s, u"a user name has 1 to 64 letters, digits, '.', '_', '@' or '-'"_s);
+}
+
 } // namespace
+
+Result<void> savePassword(const QString &file, const QString &user, const QByteArray &hash)
+{
+    if (Result<void> valid = checkUserName(user); !valid)
+        return valid;
+    QFile existing(file);
+    if (file.isEmpty() || !existing.open(QIODevice::ReadOnly))
+        return failure(
+            u"password.file"_s,
+            u"cannot read the password file '%1'; check 'passwords' in the configuration"_s.arg(file));
+    const QByteArray prefix = user.toUtf8() + ':';
+    QByteArrayList lines = existing.readAll().split('\n');
+    if (lines.last().isEmpty())
+        lines.removeLast();
+    lines.removeIf([&prefix](const QByteArray &line) { return line.trimmed().startsWith(prefix); });
+    lines.append(prefix + hash + '\n');
+    const uid_t owner = QFileInfo(file).ownerId();
+    const gid_t group = QFileInfo(file).groupId();
+    return files::replaceFile(file, lines.join('\n')).and_then([&]() -> Result<void> {
+        if (::chown(QFile::encodeName(file).constData(), ::geteuid() == 0 ? owner : ::geteuid(), group) == 0)
+            return {};
+        return failure(
+            u"password.file"_s,
+            u"the password is saved, but %1 has another group now; make sure that the server can read it"_s
+                .arg(file));
+    });
+}
 
 Result<QByteArray> initializeServer(const InitOptions &options)
 {
-    static const QRegularExpression userName(uR"(\A\w[\w.@-]{0,63}\z)"_s);
-    if (!userName.match(options.user).hasMatch())
-        return failure(u"init.user"_s, u"a user name has 1 to 64 letters, digits, '.', '_', '@' or '-'"_s);
+    if (const Result<void> valid = checkUserName(options.user); !valid)
+        return std::unexpected(valid.error());
     const QFileInfo config(options.configFile);
     const QString passwords = config.absoluteDir().filePath(u"passwords"_s);
     for (const QString &file : {options.configFile, passwords}) {
@@ -76,6 +141,7 @@ Result<QByteArray> initializeServer(const InitOptions &options)
                 return files::replaceFile(passwords, options.user.toUtf8() + ':' + hash + '\n',
                                           {.mode = 0600});
             })
+            .and_then([&] { return createFirstStore(config, initialConfiguration(options)); })
             .and_then(
                 [&] { return files::replaceFile(config.absoluteFilePath(), initialConfiguration(options)); });
     if (!written) {

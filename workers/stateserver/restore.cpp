@@ -13,6 +13,7 @@
 #include "workers/stateserver/backup.h"
 #include "workers/stateserver/backupbucket.h"
 #include "workers/stateserver/keystore.h"
+#include "workers/stateserver/restorechanges.h"
 #include "workers/stateserver/store.h"
 #include "workers/stateserver/storefolder.h"
 #include "workers/stateserver/storeid.h"
@@ -78,12 +79,13 @@ Result<SecretBytes> keysFor(const statestore::Manifest &manifest, const ArchiveF
     }
     if (!here)
         return given;
-    const auto old = fileText(settings.keyFile);
-    if (!old)
-        return old;
-    given->push_back('\n');
-    given->insert(given->end(), old->begin(), old->end());
-    return given;
+    // This server's key stays the first, because the backup's may have been retired.
+    auto all = fileText(settings.keyFile);
+    if (all) {
+        all->push_back('\n');
+        all->insert(all->end(), given->begin(), given->end());
+    }
+    return all;
 }
 
 // Files that were damaged before the backup was taken. They keep nobody from getting the others back.
@@ -142,6 +144,25 @@ Result<void> unpack(const statestore::ServerSettings &settings, const RestoreOpt
         .and_then([&] { return extract(archive); });
 }
 
+// Notes what the restore does to the present states, and adds those to the backup's contents that it keeps.
+Result<void> keepNewer(Store &store, const ArchiveFolder &folder, const statestore::KeyRing &keys, const QByteArray &idSecret, bool drops, Restored &done)
+{
+    if (const Result<bool> exists = store.exists(); exists != true)
+        return exists.transform([](bool) {});
+    return store.query([&](statestore::Storage &storage) -> Result<void> {
+        DiskStorage backup(folder.path());
+        const RestoreChanges changes = compareWithBackup(storage, backup);
+        done.reverted = changes.reverted;
+        for (const auto &[id, path] : changes.absent.asKeyValueRange()) {
+            const Result<bool> isKept = drops ? false : carryOver(storage, id, path, folder, keys, idSecret);
+            if (!isKept)
+                return std::unexpected(isKept.error());
+            (*isKept ? done.kept : done.dropped).append(path);
+        }
+        return {};
+    });
+}
+
 } // namespace
 
 Result<Restored> restore(const statestore::ServerSettings &settings, const RestoreOptions &options)
@@ -185,6 +206,9 @@ Result<Restored> restore(const statestore::ServerSettings &settings, const Resto
     const auto store = openStore(settings, StoreUser::Migration);
     if (!store)
         return std::unexpected(store.error());
+    const auto compare = [&] { return keepNewer(**store, *folder, *ring, settings.idSecret, options.dropsNewer, done); };
+    if (options.isDryRun)
+        return compare().transform([&done] { return done; });
 
     const QStringList units = unitsOf(options.unit);
     const auto systemctl = [&units](const QString &verb) {
@@ -199,6 +223,8 @@ Result<Restored> restore(const statestore::ServerSettings &settings, const Resto
         }();
         if (!lock)
             return std::unexpected(lock.error());
+        if (const Result<void> compared = compare(); !compared)
+            return std::unexpected(compared.error());
         // The keys first: with them both the old states and the new ones can be read.
         if (const auto written = writeKeys(settings.keyFile, *keys); !written)
             return std::unexpected(written.error());

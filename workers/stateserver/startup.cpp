@@ -6,6 +6,7 @@
 #include "core/statestore/inventory.h"
 #include "core/statestore/states.h"
 #include "workers/files/systemrandom.h"
+#include "workers/stateserver/asowner.h"
 #include "workers/stateserver/keystore.h"
 #include "workers/stateserver/storefolder.h"
 #include "workers/stateserver/storeid.h"
@@ -46,6 +47,7 @@ Result<void> checkKeysCover(const Storage &storage, const KeyRing &keys, const Q
 
 constexpr QLatin1StringView sampleIdName("meta/sample-id");
 constexpr QLatin1StringView activeKeyName("meta/key-id");
+constexpr QLatin1StringView localKeyName("key.id"); // in the data directory
 
 bool isDatabase(const ServerSettings &settings)
 {
@@ -171,8 +173,37 @@ Result<KeyRing> prepareStore(const ServerSettings &settings, Store &store)
     return id.and_then([&](const QByteArray &found) { return rememberStoreId(settings, found); })
         .and_then([&] {
             store.requireId(*id, settings.data);
+            noteStoreInUse(settings);
+            const AsOwner owner(settings.data);
+            DiskStorage data(settings.data);
+            std::ignore = replaceIfDifferent(data, localKeyName, keys->active().id); // only `rekey` needs it
             return std::move(keys);
         });
+}
+
+Result<void> createStore(const ServerSettings &settings)
+{
+    const AsOwner owner(settings.data);
+    const auto lock = takeStore(settings);
+    const auto store = lock.and_then([&](const auto &) { return openStore(settings, StoreUser::Migration); });
+    const Result<bool> exists = store.and_then([](const auto &opened) { return opened->exists(); });
+    if (!exists)
+        return std::unexpected(exists.error());
+    if (*exists && (*store)->query([](Storage &storage) -> Result<bool> {
+            return statestore::hasStates(storage);
+        }) != false)
+        return failure(u"store.exists"_s, u"the store already exists and has states; nothing was changed"_s);
+    return checkNewStore(settings, readKeys(settings))
+        .and_then([&] { return (*store)->create(); })
+        .and_then([&] { return prepareStore(settings, **store); })
+        .transform([](const KeyRing &) {});
+}
+
+QByteArray keyInUse(const ServerSettings &settings, const Storage &storage)
+{
+    return (isDatabase(settings) ? storage.read(activeKeyName)
+                                 : DiskStorage(settings.data).read(localKeyName))
+        .value_or(QByteArray());
 }
 
 } // namespace csis::stateserver

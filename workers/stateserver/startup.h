@@ -21,4 +21,11 @@ Result<void> checkSharedKey(const statestore::ServerSettings &settings, const st
 /// Runs checkStore(), generates the first key, upgrades a store of an earlier release, and returns the keys.
 Result<statestore::KeyRing> prepareStore(const statestore::ServerSettings &settings, Store &store);
 
+/// Creates an empty store, and a key if there is none, even if an earlier store is known to be lost.
+/// Errors: "store.exists", "server.running", those of prepareStore().
+Result<void> createStore(const statestore::ServerSettings &settings);
+
+/// The ID of the key that the server started last writes with. Empty if that is not known.
+QByteArray keyInUse(const statestore::ServerSettings &settings, const statestore::Storage &storage);
+
 } // namespace csis::stateserver

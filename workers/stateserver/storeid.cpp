@@ -7,6 +7,9 @@
 #include "workers/stateserver/storefolder.h"
 
 #include <QFile>
+#include <QFileInfo>
+#include <QJsonDocument>
+#include <QJsonObject>
 #include <QUuid>
 
 using namespace Qt::StringLiterals;
@@ -16,6 +19,12 @@ namespace csis::stateserver {
 namespace {
 
 constexpr QLatin1StringView rememberedIdName("store.id");
+constexpr QLatin1StringView originName("meta/restored-from");
+
+QString usageNoteOf(const ServerSettings &settings)
+{
+    return settings.configFile.isEmpty() ? QString() : QString(settings.configFile + u".in-use"_s);
+}
 
 Result<QByteArray> readIdIfPresent(const statestore::Storage &storage, const QString &name)
 {
@@ -65,12 +74,41 @@ bool hadDirectoryStore(const ServerSettings &settings)
            QFile::exists(settings.data + u"/gate.inside"_s);
 }
 
+void noteStoreInUse(const ServerSettings &settings)
+{
+    if (const QString note = usageNoteOf(settings); !note.isEmpty() && !QFile::exists(note))
+        std::ignore = files::replaceFile(
+            note, "This server has a store. If that is missing, it does not start with an empty one.\n");
+}
+
+QString evidenceOfVanishedData(const ServerSettings &settings)
+{
+    if (QFile::exists(settings.data + u"/state.key"_s))
+        return {};
+    if (const QString note = usageNoteOf(settings); !note.isEmpty() && QFile::exists(note))
+        return note;
+    // Only a server that has started logs requests.
+    constexpr qint64 inspectedBytes = 1 << 20;
+    QFile log(settings.log);
+    const bool hasServed =
+        QFileInfo(log).isFile() && log.open(QIODevice::ReadOnly) &&
+        std::ranges::any_of(log.read(inspectedBytes).split('\n'), [](const QByteArray &line) {
+            return QJsonDocument::fromJson(line).object().contains("status"_L1);
+        });
+    return hasServed ? settings.log : QString();
+}
+
+bool continuesStore(const statestore::Storage &storage, const QByteArray &id)
+{
+    return !id.isEmpty() && (storedStoreId(storage) == id || storage.read(originName) == id);
+}
+
 std::unexpected<Error> lostStore(const QString &data)
 {
     return failure(u"store.lost"_s,
                    u"the store that this server used is missing or was replaced; put it back or restore a "
-                   "backup. To use an empty or different store, stop the server and delete %1 and "
-                   "gate.inside in %2"_s.arg(rememberedIdName, data));
+                   "backup. To start with an empty store, run 'create-store'. To use a different one, "
+                   "stop the server and delete %1 in %2"_s.arg(rememberedIdName, data));
 }
 
 Result<QString> replaceStore(const ServerSettings &settings, Store &store, ArchiveFolder &snapshot,
@@ -80,6 +118,11 @@ Result<QString> replaceStore(const ServerSettings &settings, Store &store, Archi
                        rememberedStoreId(settings).value_or(QByteArray()), snapshotId, newStoreId()};
     ids.removeAll(QByteArray());
     return files::replaceFile(snapshot.file(storeIdName), ids.front(), {.mode = 0600})
+        .and_then([&] {
+            return snapshotId.isEmpty()
+                       ? Result<void>()
+                       : files::replaceFile(snapshot.file(originName), snapshotId, {.mode = 0600});
+        })
         .and_then([&] { return store.replaceWith(snapshot); })
         .and_then([&](const QString &previous) {
             return rememberStoreId(settings, ids.front()).transform([&] { return previous; });

@@ -18,6 +18,13 @@ Result<void> rememberStoreId(const statestore::ServerSettings &settings, const Q
 QByteArray newStoreId();
 /// Whether a directory store was in use here. Earlier releases kept no ID, but they left their lock files.
 bool hadDirectoryStore(const statestore::ServerSettings &settings);
+/// Leaves a note beside the configuration file, if it can be written, that outlives the data directory.
+void noteStoreInUse(const statestore::ServerSettings &settings);
+/// A file outside the data directory that shows that the directory was in use and has vanished as a whole.
+/// Empty if there is none.
+QString evidenceOfVanishedData(const statestore::ServerSettings &settings);
+/// Whether `id` is that of this store, or of the one whose backup was restored into it.
+bool continuesStore(const statestore::Storage &storage, const QByteArray &id);
 /// "store.lost", with its remedies.
 std::unexpected<Error> lostStore(const QString &data);
 
