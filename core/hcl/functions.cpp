@@ -4,6 +4,7 @@
 
 #include <QByteArrayList>
 #include <QHash>
+#include <QRegularExpression>
 #include <QSet>
 
 #include <algorithm>
@@ -369,6 +370,96 @@ Constant replace(const QByteArrayList &texts)
     return Constant::text(QByteArray(texts[0]).replace(texts[1], texts[2]));
 }
 
+// IPv4 only. Returns the network's address and the length of its prefix.
+std::optional<std::pair<qint64, qint64>> networkOf(const Constant &cidr)
+{
+    static const QRegularExpression form(
+        QStringLiteral(R"(\A(?:(?:0|[1-9]\d{0,2})[./]){4}(?:0|[1-9]\d?)\z)"));
+    const QByteArrayList parts = cidr.bytes().split('/');
+    if (cidr.kind() != Kind::Text || parts.size() != 2 || parts[0].count('.') != 3 ||
+        !form.match(QString::fromUtf8(cidr.bytes())).hasMatch())
+        return std::nullopt;
+    qint64 address = 0;
+    for (const QByteArray &octet : parts[0].split('.')) {
+        if (octet.toInt() > 255)
+            return std::nullopt;
+        address = address * 256 + octet.toInt();
+    }
+    const qint64 length = parts[1].toInt();
+    return length > 32 ? std::nullopt
+                       : std::optional(std::pair(address >> (32 - length) << (32 - length), length));
+}
+
+QByteArray dotted(qint64 address)
+{
+    QByteArrayList octets;
+    for (const int shift : {24, 16, 8, 0})
+        octets.append(QByteArray::number((address >> shift) & 255));
+    return octets.join('.');
+}
+
+Constant cidrSubnet(Arguments arguments)
+{
+    const auto network = networkOf(arguments[0]);
+    const qint64 bits = integerOf(arguments[1]).value_or(-1);
+    const qint64 number = integerOf(arguments[2]).value_or(-1);
+    if (!network || bits < 0 || bits > 32 - network->second || number < 0 || number >> bits != 0)
+        return {};
+    const qint64 length = network->second + bits;
+    return Constant::text(dotted(network->first + (number << (32 - length))) + '/' +
+                          QByteArray::number(length));
+}
+
+Constant cidrHost(Arguments arguments)
+{
+    const auto network = networkOf(arguments[0]);
+    const qint64 number = integerOf(arguments[1]).value_or(-1);
+    return network && number >= 0 && number >> (32 - network->second) == 0
+               ? Constant::text(dotted(network->first + number))
+               : Constant();
+}
+
+bool appendJson(const Constant &value, QByteArray &json)
+{
+    if (json.size() > maxResultBytes || !value.isEvaluated())
+        return false;
+    if (value.kind() == Kind::Text) { // those that need escapes are left to OpenTofu
+        json += '"' + value.bytes() + '"';
+        return std::ranges::all_of(value.bytes(), [](char one) {
+            return one >= ' ' && one <= '~' && !QByteArrayView("\"\\<>&").contains(one);
+        });
+    }
+    if (!value.isCollection()) {
+        json += value.toSource();
+        return value.kind() != Kind::Number || integerOf(value);
+    }
+    const bool isList = value.kind() == Kind::List;
+    json += isList ? '[' : '{';
+    const auto append = [&json](const Constant &part, char end) {
+        return appendJson(part, json) && !(json += end).isEmpty();
+    };
+    const bool isWhole =
+        std::ranges::all_of(value.items(), [&](const Constant &item) { return append(item, ','); }) &&
+        std::ranges::all_of(value.members(), [&](const Member &member) {
+            return append(Constant::text(member.key), ':') && append(member.value, ',');
+        });
+    json.chop(json.endsWith(',') ? 1 : 0);
+    json += isList ? ']' : '}';
+    return isWhole;
+}
+
+// The result of a function may have had its elements converted to one type.
+Constant jsonEncode(Arguments arguments)
+{
+    QByteArray json;
+    return arguments[0].isLiteral() && appendJson(arguments[0], json) ? Constant::text(json) : Constant();
+}
+
+Constant base64Encode(const QByteArrayList &texts)
+{
+    return texts[0].size() > maxResultBytes ? Constant() : Constant::text(texts[0].toBase64());
+}
+
 struct Function
 {
     Constant (*call)(Arguments) = nullptr;
@@ -382,6 +473,9 @@ const QHash<QByteArrayView, Function> &functions()
     static const QHash<QByteArrayView, Function> table{
         {"alltrue", {allOrAny<true>}},
         {"anytrue", {allOrAny<false>}},
+        {"base64encode", {ofTexts<base64Encode>}},
+        {"cidrhost", {cidrHost, 2, 2}},
+        {"cidrsubnet", {cidrSubnet, 3, 3}},
         {"coalesce", {coalesce, 1, anyNumber}},
         {"coalescelist", {coalesceList, 1, anyNumber}},
         {"compact", {compact}},
@@ -393,6 +487,7 @@ const QHash<QByteArrayView, Function> &functions()
         {"flatten", {flatten}},
         {"format", {format, 1, anyNumber}},
         {"join", {join, 2, 2}},
+        {"jsonencode", {jsonEncode}},
         {"keys", {keysOrValues<true>}},
         {"length", {length}},
         {"lookup", {lookup, 2, 3}},

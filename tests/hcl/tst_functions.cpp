@@ -31,7 +31,7 @@ QByteArrayList expressions()
     QByteArrayList calls;
     for (const QByteArray &name :
          "alltrue anytrue coalesce coalescelist compact concat distinct flatten keys length lower max merge "
-         "min one "
+         "min one jsonencode base64encode "
          "range sort tobool tolist tonumber toset tostring trimspace upper values"_ba.split(' ')) {
         for (const QByteArray &value : values)
             calls.append(name + '(' + value + ')');
@@ -45,10 +45,12 @@ QByteArrayList expressions()
         }
     }
     for (const QByteArray &value : values) {
-        for (QByteArray pattern :
-             R"(lookup({ b = "y" }, "a", @);format("%s%%", @);format("n%d", @);replace("a,a", @, "x");)"
-             R"(replace(@, "a", "");try((@).a, 7);try((@)[0], 7);can((@)["b"]);max(@...);merge(@...);)"
-             R"(distinct(["a"]) == @;[for k, v in @ : k];true ? @ : toset(["c"]))"_ba.split(';'))
+        for (
+            QByteArray pattern :
+            R"(lookup({ b = "y" }, "a", @);format("%s%%", @);format("n%d", @);replace("a,a", @, "x");)"
+            R"(replace(@, "a", "");try((@).a, 7);try((@)[0], 7);can((@)["b"]);max(@...);merge(@...);)"
+            R"(cidrsubnet("10.1.7.0/16", 8, @);cidrsubnet("10.0.0.0/31", @, 1);cidrhost("10.1.2.9/24", @);cidrhost(@, 1);)"
+            R"(distinct(["a"]) == @;[for k, v in @ : k];true ? @ : toset(["c"]))"_ba.split(';'))
             calls.append(pattern.replace('@', value));
     }
     return calls;
@@ -68,6 +70,14 @@ private Q_SLOTS:
                  "\"v\""_ba);
         QCOMPARE(valueOf(R"([for name in toset(split(",", "b,a,b")) : upper(name)])").toSource(),
                  R"(["A", "B"])"_ba);
+    }
+
+    void networksAndDocumentsAreEvaluated()
+    {
+        QCOMPARE(valueOf(R"(cidrhost(cidrsubnet("10.1.0.0/16", 4, 3), 260))").toSource(), "\"10.1.49.4\""_ba);
+        QCOMPARE(valueOf(R"(jsonencode({ b = [1, null], a = "x" }))").bytes(),
+                 R"({"a":"x","b":[1,null]})"_ba);
+        QVERIFY(!valueOf(R"(cidrsubnet("10.0.0.0/16", 2, 4))").isEvaluated());
     }
 
     void whatIsNotCertainStaysUnevaluated()
