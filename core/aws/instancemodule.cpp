@@ -6,6 +6,7 @@
 #include "core/aws/settingstable.h"
 #include "core/base/text.h"
 #include "core/secrets/markers.h"
+#include "core/secrets/references.h"
 
 using namespace Qt::StringLiterals;
 
@@ -50,6 +51,10 @@ InstanceFiles instanceFiles(const InstanceRootView &root, const InstanceView &in
     files.userData = script.file;
     files.module = moduleFile({root, instance, !secrets::markersIn(QByteArrayView(files.userData.bytes)).isEmpty(), isLarge && !instance.isKept()});
     files.userDataSha256 = sha256Hex(script.plaintext);
+    if (root.refersToSecrets) {
+        files.secrets = secrets::replaceWithReferences(files.userData.bytes, "secrets");
+        files.secrets.insert(secrets::replaceWithReferences(files.module.bytes, "local.sensitive"));
+    }
     // A running instance never reads its script again, but the module would reject the size and block the whole root module.
     if (isLarge && instance.isKept()) {
         terraform::TextBuilder text;

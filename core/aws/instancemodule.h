@@ -11,6 +11,7 @@ struct InstanceFiles {
     terraform::EmittedFile module;
     terraform::EmittedFile userData;
     QString userDataSha256;
+    QMap<QString, QString> secrets; ///< the markers that both files refer to, by key
 };
 InstanceFiles instanceFiles(const InstanceRootView &root, const InstanceView &instance);
 

@@ -10,6 +10,7 @@
 #include "core/aws/statelesssteps.h"
 #include "core/aws/transitions.h"
 #include "core/base/names.h"
+#include "core/secrets/references.h"
 
 #include <QCoreApplication>
 
@@ -93,10 +94,23 @@ terraform::EmittedFile rootFile(const InstanceRoot &root)
     hcl::Body file;
     file.comment(u"Terraform configuration for instances, by cs-image-system (%1)"_s.arg(root.view.builder.name),
                  sources.of(SourceList{{root.view.builder, u"name"_s}} + root.result.sources));
-    root.result.head.write(file, sources);
+    root.result.head.writeTerraform(file, sources);
+    root.result.head.writeProviders(file, sources);
+    root.result.head.writeVariables(file, sources);
+    root.result.head.writeRemoteStates(file, sources);
     if (!root.view.runtime.vpc.isEmpty() && (!root.instances.isEmpty() || root.hasRetained))
         writeSecurityGroup(file, sources, root.view, root.result.sources);
     terraform::EmittedFile made = terraform::emittedFile(root.view.place.path(u".tf"_s), hcl::write(file), sources);
+    terraform::coverFile(made, root.result.sources);
+    return made;
+}
+
+terraform::EmittedFile sensitiveFile(const InstanceRoot &root)
+{
+    terraform::Sources sources;
+    hcl::Body file;
+    root.result.head.writeSensitiveValues(file, sources);
+    terraform::EmittedFile made = terraform::emittedFile(root.view.place.folder + u'/' + secrets::referencesFile, hcl::write(file), sources);
     terraform::coverFile(made, root.result.sources);
     return made;
 }
@@ -363,6 +377,8 @@ std::optional<InstanceRoot> instanceRoot(const Scope &scope, const InstanceOwner
             if (mount.mayFormat)
                 result.root.newVolumes.append(mount.storage);
         }
+        for (const auto &[key, marker] : made->files.secrets.asKeyValueRange())
+            result.head.sensitiveRef(key, marker, {made->view.key(u"name"_s)});
         result.files.append(made->files.module);
         result.files.append(made->files.userData);
         root.instances.append(std::move(made));
@@ -394,6 +410,8 @@ std::optional<InstanceRoot> instanceRoot(const Scope &scope, const InstanceOwner
         referenceStates(scope, storages, root);
         return rootFile(root);
     }));
+    if (!result.head.sensitiveValues().isEmpty())
+        result.files.append(sensitiveFile(root));
     result.deferred = terraform::gatedSequence(gated);
     if (gated.mayApply)
         result.deferred += ephemeralSteps(scope, root, gated);

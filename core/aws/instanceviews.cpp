@@ -119,6 +119,7 @@ InstanceRootView viewOf(const Scope &scope, const model::TofuInstanceBuilder &bu
     view.configTag = configTag(settings);
     view.scheduleRole = serviceRoleName(settings, runtime, schedulesPurpose);
     view.hasMemberTags = settings.config.memberTags;
+    view.refersToSecrets = settings.secretsByReference;
     return view;
 }
 

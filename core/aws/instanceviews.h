@@ -21,6 +21,7 @@ struct InstanceRootView {
     QString configTag; ///< empty when the tag is off
     QString scheduleRole;
     bool hasMemberTags = false;
+    bool refersToSecrets = false; ///< `encryption.by_reference`
 
     friend bool operator==(const InstanceRootView &, const InstanceRootView &) = default;
 };

@@ -135,7 +135,10 @@ SourceList instanceTagKeys(const InstanceCall &c)
 Value userDataArgument(const InstanceCall &c)
 {
     const Expression path("\"${path.module}/user-data-" + c.item.label.toUtf8() + ".sh.tftpl\"");
-    const Value script = Value::call("templatefile", {path, launchVariables(c.item)});
+    Value variables = launchVariables(c.item);
+    if (c.hasSecrets && c.root.refersToSecrets)
+        variables = Value::call("merge", {Expression("{ secrets = local.sensitive }"), variables});
+    const Value script = Value::call("templatefile", {path, variables});
     // Version 6 of the provider prints user data in plans.
     return c.hasSecrets ? Value::call("sensitive", {script}) : script;
 }

@@ -141,7 +141,7 @@ bool EmitterMemory::amendInstance(const aws::Scope &scope, qsizetype index, Emis
     if (known->made == before)
         return true;
     amended.launchParams.insert(instance.name, known->declared);
-    return isSameButText(before->view, known->made->view) && known->place < m_launchRecord.count()
+    return isSameButText(before->view, known->made->view) && before->files.secrets == known->made->files.secrets && known->place < m_launchRecord.count()
         && m_launchRecord.replace(known->place, known->entry) && amended.replace(known->made->files.module)
         && amended.replace(known->made->files.userData);
 }

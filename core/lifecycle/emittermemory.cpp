@@ -73,7 +73,8 @@ EmittedFile EmitterMemory::rootFile(const Circumstances &now, aws::InstanceRoot 
     using enum config::Part;
     RootFileMemory &known = m_rootFiles[root.view.builder.name];
     qsizetype at = 0;
-    bool same = !known.file.path.isEmpty() && known.from.same(now, {Cfg, Groups, Storages, Images});
+    bool same = !known.file.path.isEmpty() && known.from.same(now, {Cfg, Groups, Storages, Images})
+        && known.head.sensitiveValues().keys() == root.result.head.sensitiveValues().keys();
     for (const aws::MadeInstancePtr &made : std::as_const(root.instances)) {
         if (!same)
             break;

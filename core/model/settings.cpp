@@ -76,6 +76,9 @@ const Kind &encryptionKind()
                                  .add(&GlobalSettings::recipients,
                                       {.name = u"recipients"_s, .type = FieldType::TextList, .mayBeEncrypted = false,
                                        .effect = Effect::Load, .doc = Say::tr("age public keys, `age1…`.")})
+                                 .add(&GlobalSettings::secretsByReference,
+                                      {.name = u"by_reference"_s, .type = FieldType::Boolean, .defaultText = u"false"_s, .mayBeEncrypted = false,
+                                       .doc = Say::tr("Lets OpenTofu decrypt the encrypted values of instances during the plan, so that the working copy has no plaintext.")})
                                  .done();
     return kind;
 }

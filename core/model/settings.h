@@ -54,6 +54,7 @@ struct GlobalSettings {
     QStringList gitignore;
     int sleepBeforeFinalization = 1;
     QStringList recipients;
+    bool secretsByReference = false;
     QStringList publicSafeAllow;
     QStringList formerIds;
     QString originalId;

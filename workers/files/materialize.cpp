@@ -5,6 +5,7 @@
 #include "core/lifecycle/sandboxed.h"
 #include "core/secrets/markers.h"
 #include "core/secrets/opener.h"
+#include "core/secrets/references.h"
 #include "core/secrets/reveal.h"
 #include "workers/files/atomic.h"
 #include "workers/files/diskfiles.h"
@@ -76,7 +77,7 @@ public:
         const auto bytes = m_disk.read(from);
         if (!bytes)
             return failure(u"materialize.unreadable"_s, bytes.error().message);
-        auto clear = secrets::isBinaryFile(from, *bytes)
+        auto clear = secrets::isBinaryFile(from, *bytes) || QFileInfo(from).fileName() == secrets::referencesFile
             ? Result<QByteArray>(*bytes)
             : secrets::reveal(from, *bytes, [this](const QString &marker) { return m_opener.open(marker); });
         if (!clear)

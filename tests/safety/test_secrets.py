@@ -1,0 +1,39 @@
+# SPDX-FileCopyrightText: CSIS Studio contributors
+# SPDX-License-Identifier: Apache-2.0
+"""`encryption.by_reference`: OpenTofu gets encrypted values from `decrypt --json`."""
+
+import base64
+import os
+import subprocess
+
+from project import ProjectTest
+
+SECRET = 'pa$$"word ${x} %{y}'
+
+
+class ByReference(ProjectTest):
+    def plaintext_files(self):
+        files = [path for path in self.root.rglob("*") if path.suffix in (".tf", ".tftpl")]
+        return sorted(path.suffix for path in files if "word " in path.read_text() or "cost-centre-7" in path.read_text())
+
+    def test_same_instance_without_plaintext(self):
+        identity = self.root.parent / "test.age-identity"
+        subprocess.run(["age-keygen", "-o", identity], check=True, capture_output=True)
+        recipient = subprocess.run(["age-keygen", "-y", identity], check=True, capture_output=True, text=True).stdout.strip()
+        type(self).environment = os.environ | {"CSIS_CONFIG_IDENTITY": str(identity)}
+        settings = self.root / "cfg/_config.yml"
+        text = settings.read_text() + f"\nencryption:\n  recipients: [{recipient}]\n"
+        settings.write_text(text + "  by_reference: true\n")
+        script, tag = (self.cli("encrypt", value).stdout.strip() for value in (f"echo '{SECRET}'", "cost-centre-7"))
+        self.set("instances", "web", image="workbench", machine_type="t3.micro", userdata=script, tags={"Centre": tag})
+        run = self.apply()
+        self.assertNotIn("cost-centre-7", run.text + str(run.events))
+        self.assertEqual(self.plaintext_files(), [])
+        (instance,) = self.running()
+        data = self.ec2.describe_instance_attribute(InstanceId=instance, Attribute="userData")["UserData"]["Value"]
+        self.assertIn(f"echo '{SECRET}'", base64.b64decode(data).decode())
+        self.assertIn("cost-centre-7", str(self.ec2.describe_tags()["Tags"]))
+
+        settings.write_text(text)
+        self.assertEqual(self.plan().count("create", "replace", "destroy"), 0)
+        self.assertEqual(self.plaintext_files(), [".tf", ".tftpl"])
