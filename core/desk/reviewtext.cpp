@@ -4,6 +4,7 @@
 
 #include "core/cost/costtext.h"
 #include "core/desk/changesummary.h"
+#include "core/gate/valuediff.h"
 
 #include <QRegularExpression>
 
@@ -44,9 +45,12 @@ QString markdownDiff(const QString &heading, const QList<gate::Attribute> &attri
         const auto add = [&](const QString &sign, QString value) {
             lines.append(sign + attribute.path + u" = "_s + value.replace(u'\n', u'\n' + sign));
         };
-        if (attribute.kind != gate::Attribute::Kind::Added)
+        const QStringList changed = gate::changedLines(attribute);
+        if (!changed.isEmpty())
+            lines << u"  "_s + attribute.path + u':' << changed;
+        if (changed.isEmpty() && attribute.kind != gate::Attribute::Kind::Added)
             add(u"- "_s, ReviewText::before(attribute));
-        if (attribute.kind != gate::Attribute::Kind::Removed)
+        if (changed.isEmpty() && attribute.kind != gate::Attribute::Kind::Removed)
             add(u"+ "_s, ReviewText::after(attribute));
         if (attribute.replaces)
             lines.last() += u"  # "_s + ReviewText::tr("forces replacement");

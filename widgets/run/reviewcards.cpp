@@ -4,6 +4,7 @@
 
 #include "core/cost/costtext.h"
 #include "core/desk/reviewtext.h"
+#include "core/gate/valuediff.h"
 #include "widgets/look/card.h"
 #include "widgets/look/icons.h"
 #include "widgets/look/textblock.h"
@@ -57,22 +58,34 @@ QString sentencesHtml(const QStringList &sentences)
     return html;
 }
 
-QString attributeTable(const QList<gate::Attribute> &attributes)
+QString valueHtml(const gate::Attribute &attribute)
 {
     using enum gate::Attribute::Kind;
+    QStringList parts;
+    for (const QString &line : gate::changedLines(attribute))
+        parts.append(tinted(line, line.startsWith(u'-')   ? look::Role::Destroy
+                                  : line.startsWith(u'+') ? look::Role::Create
+                                                          : look::Role::Muted));
+    if (!parts.isEmpty())
+        return parts.join(u"<br>"_s);
+    if (attribute.kind != Added)
+        parts.append(tinted(ReviewText::before(attribute), look::Role::Destroy));
+    parts.append(attribute.kind == Removed
+                     ? tinted(ReviewCards::tr("(none)"), look::Role::Muted)
+                     : tinted(ReviewText::after(attribute),
+                              attribute.unknown ? look::Role::Muted : look::Role::Create));
+    return parts.join(u" → "_s);
+}
+
+QString attributeTable(const QList<gate::Attribute> &attributes)
+{
     QString rows;
     for (const gate::Attribute &one : attributes) {
-        QStringList values;
-        if (one.kind != Added)
-            values.append(tinted(ReviewText::before(one), look::Role::Destroy));
-        values.append(one.kind == Removed ? tinted(ReviewCards::tr("(none)"), look::Role::Muted)
-                                          : tinted(ReviewText::after(one),
-                                                   one.unknown ? look::Role::Muted : look::Role::Create));
         const QString cause = one.replaces ? u" &nbsp; <b>%1</b>"_s.arg(tinted(
                                                  ReviewCards::tr("forces replacement"), look::Role::Replace))
                                            : QString();
         rows += u"<tr><td width=\"33%\" style=\"padding-left:16px\">"_s + monospaced(escapedLines(one.path)) +
-                u"</td><td width=\"67%\">"_s + monospaced(values.join(u" → "_s)) + cause + u"</td></tr>"_s;
+                u"</td><td width=\"67%\">"_s + monospaced(valueHtml(one)) + cause + u"</td></tr>"_s;
     }
     return rows.isEmpty()
                ? rows
@@ -170,7 +183,8 @@ void ReviewCards::rebuild()
     if (!m_review.summary.isEmpty())
         layout->addWidget(new SummaryCard(m_review, m_limit));
     if (!m_review.warnings.isEmpty()) {
-        auto *notes = new look::Card(u"warning"_s, tr("Notes"), look::Role::Warning);
+        auto *notes = new look::Card(
+            u"warning"_s, m_review.nameQuestion ? tr("What is deleted") : tr("Notes"), look::Role::Warning);
         notes->body()->addWidget(new look::TextBlock(sentencesHtml(m_review.warnings.mid(0, m_limit))));
         layout->addWidget(notes);
     }
