@@ -5,6 +5,7 @@
 #include "app/cli/console.h"
 #include "core/base/text.h"
 #include "core/events/codec.h"
+#include "core/gate/valuediff.h"
 
 #include <QRegularExpression>
 
@@ -20,15 +21,41 @@ QString printableTag(QString text)
     return text.replace(controls, u" "_s);
 }
 
-QString oneLine(QString text)
+QString withoutControls(QString text)
 {
-    constexpr qsizetype widest = 80;
     text.replace(u'\n', u' ');
-    for (qsizetype i = std::min(text.size(), widest) - 1; i >= 0; --i) {
+    for (qsizetype i = text.size() - 1; i >= 0; --i) {
         if (text[i].category() == QChar::Other_Control)
             text.replace(i, 1, u"\\x%1"_s.arg(int(text[i].unicode()), 2, 16, QChar(u'0')));
     }
-    return text.size() > widest ? text.first(widest) + u'…' : text.isEmpty() ? u"nothing"_s : text;
+    return text;
+}
+
+// What a person approves is never cut off: a long value gets lines of its own.
+void showAttribute(const gate::Attribute &attribute)
+{
+    constexpr qsizetype widest = 80;
+    const QString heading = u"      "_s + attribute.path + u':';
+    const QString cause = attribute.replaces ? tr(" (forces a replacement)") : QString();
+    QStringList lines = gate::changedLines(attribute);
+    const auto inLine = [&lines](QChar sign, const QString &value) {
+        if (value.size() <= widest && !value.contains(u'\n'))
+            return value.isEmpty() ? u"nothing"_s : withoutControls(value);
+        for (const QString &line : value.split(u'\n'))
+            lines.append(sign + line);
+        return tr("see below");
+    };
+    if (attribute.sensitive) {
+        printLine(heading + u' ' + tr("sensitive") + cause);
+    } else if (lines.isEmpty()) {
+        const QString before = inLine(u'-', attribute.before);
+        printLine(heading + u' ' + before + u" → "_s +
+                  (attribute.unknown ? tr("known after the apply") : inLine(u'+', attribute.after)) + cause);
+    } else {
+        printLine(heading + cause);
+    }
+    for (const QString &line : std::as_const(lines))
+        printLine(u"        "_s + withoutControls(line));
 }
 
 void showEstateChange(const events::EstateChange &change)
@@ -37,15 +64,13 @@ void showEstateChange(const events::EstateChange &change)
         {u"create"_s, u"+"_s}, {u"update"_s, u"~"_s}, {u"replace"_s, u"-/+"_s}, {u"destroy"_s, u"-"_s}};
     printLine(u"%1 %2%3"_s.arg(signs.value(change.action, u"."_s).rightJustified(3), change.address,
                                change.id.isEmpty() ? QString() : u" ("_s + change.id + u')'));
+    if (change.isDeposed)
+        printLine(u"      "_s + tr("the old object of a replacement that did not finish"));
     if (!change.previousAddress.isEmpty())
         printLine(u"      "_s + tr("moved from %1").arg(change.previousAddress));
     for (const gate::Attribute &one : change.attributes) {
-        if (change.action != "update"_L1 && !one.replaces)
-            continue;
-        const QString after = one.unknown ? tr("known after the apply") : oneLine(one.after);
-        const QString values = one.sensitive ? tr("sensitive") : oneLine(one.before) + u" → "_s + after;
-        printLine(u"      "_s + one.path + u": "_s + values +
-                  (one.replaces ? tr(" (forces a replacement)") : QString()));
+        if (change.action == "update"_L1 || one.replaces)
+            showAttribute(one);
     }
 }
 
@@ -119,7 +144,10 @@ void EstateView::take(const events::Gate &gate)
 
 void EstateView::take(const events::Ask &) const
 {
-    complain(tr("Apply these changes? Enter 'yes' to continue."));
+    complain(
+        m_destroys
+            ? tr("Destroy these resources and their data? This cannot be undone. Enter 'yes' to continue.")
+            : tr("Apply these changes? Enter 'yes' to continue."));
 }
 
 QString EstateView::summary() const
@@ -143,6 +171,8 @@ QString EstateView::summary() const
     if (!m_estate.complete)
         return tr("Nothing to apply, but estate %1 could not be fully checked for removed resources.")
             .arg(m_estate.estate);
+    if (m_destroys)
+        return tr("Nothing to destroy: no resources of estate %1 were found.").arg(m_estate.estate);
     return tr("No changes: estate %1 matches the configuration (%2 resources).")
         .arg(m_estate.estate)
         .arg(m_estate.known);

@@ -14,7 +14,7 @@ class EstateView
 {
 public:
     /// With `printsPlan` false, only the question is printed.
-    explicit EstateView(bool printsPlan) : m_printsPlan(printsPlan) {}
+    EstateView(bool printsPlan, bool destroys) : m_printsPlan(printsPlan), m_destroys(destroys) {}
 
     void take(const events::Estate &estate) { m_estate = estate; }
     void take(const events::Gate &gate);
@@ -27,6 +27,7 @@ private:
     QString summary() const;
 
     bool m_printsPlan;
+    bool m_destroys;
     events::Estate m_estate;
     std::optional<events::GateReport> m_gate;
 };

@@ -29,6 +29,7 @@ struct EstateChange
     QString action; ///< "create", "update", "replace", "destroy", "forget", or "no-op" for a move
     QList<gate::Attribute> attributes = {};
     QString previousAddress = {};
+    bool isDeposed = false; ///< the object is left over from an unfinished replacement at this address
 };
 
 /// A resource that leaves the estate and stays in AWS.

@@ -126,7 +126,8 @@ CSIS_FIELDS(GateReport, always("verdict", &T::verdict), ifSet("rule", &T::rule),
 CSIS_FIELDS(Account, always("account", &T::account), ifSet("runtime", &T::runtime),
             ifSet("region", &T::region));
 CSIS_FIELDS(EstateChange, always("address", &T::address), always("id", &T::id), always("action", &T::action),
-            always("attributes", &T::attributes), ifSet("previousAddress", &T::previousAddress));
+            always("attributes", &T::attributes), ifSet("previousAddress", &T::previousAddress),
+            ifSet("deposed", &T::isDeposed));
 CSIS_FIELDS(ReleasedResource, always("address", &T::address), always("id", &T::id));
 CSIS_FIELDS(UnownedResource, always("type", &T::type), always("id", &T::id), always("region", &T::region),
             always("name", &T::name));

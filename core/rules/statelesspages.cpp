@@ -30,6 +30,9 @@ QList<Rule> statelessRules()
         page("changed", "The estate changed after the plan",
              "Tagged resources appeared or disappeared, so the plan could duplicate or miss one. Nothing was applied.",
              "Run the command again. In a team, add `--lease`."),
+        page("copied-tags", "Ownership tags would be copied",
+             "A value such as `each.value.tags` includes the ownership tags of its resource. A second resource with them would look like a duplicate.",
+             "Refer to the resource's `tags` directly, as in `aws_vpc.main.tags`, or to the variable or local value that sets them."),
         page("copy", "The working copy cannot be written",
              "A run adds ownership tags to a copy of the root module, and copies back the files that providers write.",
              "Make the named file accessible. Call a module by its real path instead of a link."),
@@ -198,6 +201,12 @@ QList<Rule> statelessRules()
         page("tool", "OpenTofu failed",
              "Its own error follows in the message: an invalid configuration, a provider error or a failed download.",
              "Fix that error as you would with a state, and run the command again."),
+        page("tool-arguments", "TF_CLI_ARGS would change the plan",
+             "Discovery does not see options that reach OpenTofu through the environment, so a run does not pass them on.",
+             "Unset the variable. Pass input variables with `--var` or `--var-file`."),
+        page("trigger", "New ownership tags could trigger a replacement",
+             "Some instances of a resource in `replace_triggered_by` only get new ownership tags, and others have real changes.",
+             "Apply the rename, import or adoption first, and the other changes afterwards."),
         page("unadmitted-type", "A resource type cannot be discovered",
              "Nothing would show whether such a resource exists.",
              "Pass `--records` without `--strict`, or move it to a root module with a state. If the message names `--cloud-control`, that option discovers the type."),
@@ -222,6 +231,9 @@ QList<Rule> statelessRules()
         page("variable", "A variable is not given as NAME=VALUE",
              "`--var` takes one name and one value.",
              "Write `--var NAME=VALUE`, or use `--var-file`."),
+        page("workspace", "A workspace is selected",
+             "An estate has no workspaces, so the run would change the resources of the default one.",
+             "Unset `TF_WORKSPACE`, or run `tofu workspace select default`. Give each environment its own estate and variable file."),
     };
     // clang-format on
 }

@@ -42,6 +42,7 @@ struct BindingScope {
     QString estate;
     QSet<QString> sets;       ///< declarations of `count` whose instances are alike
     QList<Address> declared;  ///< every instance, once a plan told them; empty before
+    QHash<QString, QString> renames = {}; ///< see Inspection::renames
 };
 
 /// Binds by tags alone: never by resemblance, and never one of two. Foreign objects and other estates' are passed over.

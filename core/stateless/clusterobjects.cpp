@@ -165,9 +165,8 @@ Result<void> ClusterObjects::checkDeclared(const PlannedInstance &instance, cons
             tr("%1: the imported resource is already managed in estate %2. Release it there first.")
                 .arg(address, owner));
     if (const QString argument = unreadableArgument(instance, provider); !argument.isEmpty())
-        return failure(
-            u"stateless.needs-records"_s,
-            tr("%1: only a record can show a later change of `%2`; pass --records").arg(address, argument));
+        return failure(u"stateless.needs-records"_s,
+                       tr("%1: only a record can show a later change of `%2`").arg(address, argument));
     return {};
 }
 

@@ -5,9 +5,10 @@
 #include "core/stateless/argumentstag.h"
 #include "core/stateless/bucketdefaults.h"
 #include "core/stateless/children.h"
-#include "core/stateless/clusterkinds.h"
 #include "core/stateless/declaredsettings.h"
+#include "core/stateless/destroyorder.h"
 #include "core/stateless/estatemembers.h"
+#include "core/stateless/originalvalues.h"
 #include "core/stateless/planchecks.h"
 #include "core/stateless/readback.h"
 #include "core/stateless/say.h"
@@ -33,17 +34,6 @@ QString typed(const QString &type, const QString &id)
     return type + u' ' + id;
 }
 
-// What the provider is first told of a listed resource.
-QJsonObject initialAttributes(const TypeRow &row, const LiveObject &object)
-{
-    QJsonObject attributes;
-    for (const QString &name : row.switches) // the usual value, which saves a plan
-        attributes.insert(name, false);
-    if (row.id == u"{%1}"_s.arg(row.seeds.value(0)))
-        attributes.insert(row.seeds.first(), object.id);
-    return merged(merged(attributes, object.attributes), argumentsInTag(row, object.tags));
-}
-
 // Some IDs, such as the name of an API's stage, are unique only together with the seeds that the listing gives.
 bool agreesWithListing(const LiveObject &object, const QJsonObject &attributes)
 {
@@ -66,22 +56,6 @@ bool changesOnlyOwnershipTags(const PlannedInstance &instance)
         return std::pair(attributes, tags);
     };
     return instance.isNoOp() || rest(instance.before) == rest(instance.after);
-}
-
-// A Kubernetes object has its revision in an annotation.
-Tags liveMarkers(const QJsonObject &attributes)
-{
-    Tags tags = tagsIn(attributes);
-    const QString key = QString::fromLatin1(revisionTag);
-    if (const QJsonValue revision = attributes["metadata"_L1][0]["annotations"_L1][key]; revision.isString())
-        tags.insert(key, revision.toString());
-    return tags;
-}
-
-int layerOf(const Address &address)
-{
-    const TypeRow *row = rowOf(address.type);
-    return row ? row->layer : 0;
 }
 
 } // namespace
@@ -117,8 +91,10 @@ void Convergence::rename(LiveObject &object) const
     const std::optional<Address> address = marker.kind == Marker::Kind::Mine ? unescaped(marker.address) : std::nullopt;
     if (!address || m_policy.moved(*address) == *address)
         return;
-    if (const Result<Tags> tags = markerTags(m_scope.estate, m_policy.moved(*address), marker.slot))
-        object.tags = *tags;
+    if (const Result<Tags> tags = markerTags(m_scope.estate, m_policy.moved(*address), marker.slot)) {
+        object.tags.removeIf([](const auto &tag) { return tag.key().startsWith(QLatin1StringView(addressTag)); });
+        object.tags.insert(*tags);
+    }
 }
 
 void Convergence::remember(const QList<Seed> &known)
@@ -126,7 +102,7 @@ void Convergence::remember(const QList<Seed> &known)
     m_known.emplace();
     for (Seed seed : known) {
         const TypeRow &row = *rowOf(seed.address.type);
-        seed.attributes = initialAttributes(row, {row.type, seed.id, {}, {}, {}, false, seed.attributes});
+        seed.attributes = seedOfListed(seed.address, {row.type, seed.id, {}, {}, {}, false, seed.attributes}).attributes;
         m_known->insert(seed.address.text(), seed);
         add({seed, row.isTaggable() ? Standing::Named : Standing::Owned, true});
     }
@@ -135,13 +111,18 @@ void Convergence::remember(const QList<Seed> &known)
 void Convergence::start(Inventory inventory, const std::optional<Records> &records, qint64 revision)
 {
     m_inventory = std::move(inventory);
-    m_revision = revision;
+    m_tagging = Tagging(revision);
     m_hasRecords = records.has_value();
+    finishRenames(records.value_or(Records()));
     for (LiveObject &object : m_inventory.owned)
         rename(object);
     const Records stored = records.value_or(Records());
     for (auto one = stored.begin(); one != stored.end(); ++one) {
-        const Seed seed = seedOfRecord(m_policy.moved(parseAddress(one.key()).value_or(Address())), *one);
+        const Seed seed = seedOfRecord(m_policy.moved(addressOfRecord(one.key()).value_or(Address())), *one);
+        if (!seed.deposed.isEmpty()) {
+            m_deposed.addRecorded(seed);
+            continue;
+        }
         const TypeRow *row = rowOf(seed.address.type);
         m_recordsById.insert(typed(seed.address.type, seed.id), *one);
         // A record never overrides tags: bind() replaces this entry if the resource was listed, and isOurs() checks it otherwise.
@@ -149,18 +130,18 @@ void Convergence::start(Inventory inventory, const std::optional<Records> &recor
         const bool hasNoTags = !tagsIn(attributesOf(*one)).contains(QLatin1StringView(estateTag));
         add({seed, row && row->isTaggable() && !isRecordOnly(seed.address) ? Standing::Named : Standing::Owned, hasNoTags});
     }
+    m_deposed.separate(m_inventory.owned, m_scope.estate);
     bind();
     QHash<QString, Tags> listed;
     for (const BoundObject &bound : std::as_const(m_binding.bound))
         listed.insert(bound.address.text(), bound.object.tags);
-    // An address that does not fit in tags is an error only if it turns out to be declared.
     for (const auto &[address, entry] : m_entries.asKeyValueRange())
-        std::ignore = mark(entry.seed.address, listed.value(address, liveMarkers(attributesOf(entry.seed.record))), false);
+        m_tagging.assume(entry.seed.address, listed.value(address, liveMarkers(attributesOf(entry.seed.record))), tagContext());
 }
 
 QList<Seed> Convergence::seeds() const
 {
-    QList<Seed> seeds;
+    QList<Seed> seeds = m_deposed.seeds(m_binding);
     for (const Entry &entry : m_entries)
         seeds.append(entry.seed);
     for (const Seed &seed : m_vanished) {
@@ -192,9 +173,10 @@ void Convergence::bind()
         Entry entry = before.value(bound.address.text());
         if (entry.seed.id != bound.object.id) {
             const QJsonObject record = m_recordsById.value(typed(row->type, bound.object.id));
-            entry = {{bound.address, bound.object.id, bound.object.provider, row->schemaVersion, initialAttributes(*row, bound.object), {},
-                      agreesWithListing(bound.object, attributesOf(record)) ? record : QJsonObject()}};
+            entry = {seedOfListed(bound.address, bound.object)};
+            entry.seed.record = agreesWithListing(bound.object, attributesOf(record)) ? record : QJsonObject();
         }
+        entry.seed.isTainted = bound.object.tags.contains(QLatin1StringView(taintedTag));
         entry.isClaimed = bound.object.isClaimed;
         entry.imported = entry.isClaimed ? argumentsInTag(*row, bound.object.tags) : QJsonObject();
         entry.standing = entry.isClaimed ? Standing::Named : row->finding == Finding::Name ? Standing::Listed : Standing::Marked;
@@ -310,12 +292,6 @@ void Convergence::reconsider(const QMap<QString, Entry> &earlier)
     }
 }
 
-// Once a resource has the tag, a run keeps it current, so that it does not hold an outdated `force_destroy`.
-bool Convergence::usesArgumentsTag(const PlannedInstance &instance) const
-{
-    return mustRevealRemovals() || (tagsIn(instance.before).contains(QLatin1StringView(argumentsTag)) && !refreshesInstancesForTags(instance));
-}
-
 // Gives the provider the arguments that it only reads back from the prior state.
 void Convergence::complete(Entry &entry, const PlannedInstance &instance)
 {
@@ -344,11 +320,12 @@ void Convergence::complete(Entry &entry, const PlannedInstance &instance)
             note(tr("%1: AWS does not report `%2`, so its configured value is recorded").arg(instance.address.text(), path));
         }
     }
-    if (usesArgumentsTag(instance))
+    if (usesArgumentsTag(instance, mustRevealRemovals()))
         arguments = merged(arguments, priorDefaults(*row, instance, written, entry.isClaimed));
     if (instance.destroys() && !m_known)
         arguments = merged(arguments, protectiveArguments(*row, instance));
     arguments = merged(merged(arguments, tagged), earlierCodeLocation(*row, instance));
+    entry.seed.attributes = merged(entry.seed.attributes, tagsThatRepeatDefaults(instance));
     for (auto one = arguments.begin(); one != arguments.end(); ++one) {
         // Nested blocks contain computed values, which could differ in each plan.
         if (!one.value().isArray() || !entry.restored.contains(one.key()))
@@ -360,9 +337,8 @@ void Convergence::complete(Entry &entry, const PlannedInstance &instance)
 void Convergence::deleteForeign(const QList<LiveObject> &resources, const PlanView &view)
 {
     for (const LiveObject &object : resources) {
-        const TypeRow &row = *rowOf(object.type);
-        const Address address{{}, row.type, QString::fromLatin1(foreignName), object.id};
-        add({{address, object.id, object.provider, row.schemaVersion, initialAttributes(row, object), {}}, Standing::Owned, false, true});
+        const Address address{{}, object.type, QString::fromLatin1(foreignName), object.id};
+        add({seedOfListed(address, object), Standing::Owned, false, true});
     }
     orderDestroys(view);
 }
@@ -426,6 +402,8 @@ void Convergence::noteLimits(const PlanView &view)
         const TypeRow *row = rowOf(instance.address.type);
         if (row && instance.isDeclared() && instance.destroys() && !m_known)
             noteProtection(*row, instance);
+        if (instance.isDeclared() && tagsIn(instance.before).contains(QLatin1StringView(taintedTag)))
+            note(tr("%1 is replaced because its creation failed. To keep it, remove its tag %2.").arg(instance.address.text(), QLatin1StringView(taintedTag)));
         if (!row || instance.stands() || !instance.isDeclared())
             continue;
         if (!row->isTested && row->finding != Finding::Record)
@@ -462,24 +440,21 @@ void Convergence::checkTakeovers(const PlanView &view)
     }
 }
 
-// Tags the resources that change anyway with the next revision, by which a later run recognizes an older copy of the records.
+// Returns true if the revision changes any tags.
 bool Convergence::revise(const PlanView &view)
 {
     if (!m_hasRecords || m_policy.untagsDeclared)
         return false;
-    for (const PlannedInstance &instance : view.instances) {
-        if (instance.isDeclared() && !instance.isNoOp() && m_markers.contains(instance.address.text()) && !isRecordOnly(instance.address)
-            && !refreshesInstancesForTags(instance))
-            m_revised.insert(instance.address.text());
-    }
-    const QMap<QString, Tags> before = m_markers;
+    const QMap<QString, Tags> before = m_tagging.tags();
+    m_tagging.revise(view, tagContext());
     mark(view);
-    return m_markers != before;
+    return m_tagging.tags() != before;
 }
 
 bool Convergence::settle(const PlanView &view)
 {
     m_problems += checkPlannedValues(view, {m_scope.estate, m_policy, m_cloud.places, m_blocks, m_hasRecords});
+    m_problems += checkCopiedTags(view, markers());
     checkTakeovers(view);
     QSet<QString> managed; // IDs and names of resources, and typed keys of children
     QSet<QString> declaredTypes;
@@ -590,85 +565,66 @@ void Convergence::seek(const PlannedInstance &instance, const PlanView &view)
         add({seed, Standing::Owned});
 }
 
-Result<void> Convergence::mark(const Address &address, const Tags &live, bool isChanged, const QStringList &settings)
-{
-    const TypeRow *row = rowOf(address.type);
-    const bool isDiscovered = row && row->isTaggable();
-    const QString key = QString::fromLatin1(revisionTag);
-    const bool isClusterObject = clusterKindOf(address.type) && (m_hasRecords || live.contains(key));
-    if (!isDiscovered && !isClusterObject && !(m_hasRecords && catalog().taggedByRecord.contains(address.type)))
-        return {};
-    if (isRecordOnly(address) || m_fixedTags.contains(address.text())) {
-        Tags kept = m_policy.repairsMarkers && isRecordOnly(address) ? Tags() : live;
-        kept.removeIf([](const auto &tag) { return !isMarkerTag(tag.key()); });
-        m_markers.insert(address.text(), kept);
-        return {};
-    }
-    Result<Tags> tags = isDiscovered ? tagsFor(address, m_scope, m_binding) : isClusterObject ? Tags() : markerTags(m_scope.estate, address);
-    if (!tags) // a record identifies the resource even if its address does not fit in tags
-        return isDiscovered ? std::unexpected(tags.error()) : Result<void>();
-    if (m_hasRecords && isChanged)
-        tags->insert(key, QString::number(m_revision));
-    else if (live.contains(key))
-        tags->insert(key, live.value(key));
-    if (const QString argumentsKey = QString::fromLatin1(argumentsTag); live.contains(argumentsKey))
-        tags->insert(argumentsKey, live.value(argumentsKey));
-    const QString settingsKey = QString::fromLatin1(settingsTag);
-    if (const QString value = settingsTagValue(live.value(settingsKey), settings); !value.isEmpty())
-        tags->insert(settingsKey, value);
-    m_markers.insert(address.text(), *tags);
-    return {};
-}
-
 void Convergence::mark(const PlanView &view)
 {
-    const DeclaredSettings settings = mustRevealRemovals() ? findDeclaredSettings(view, m_blocks) : DeclaredSettings();
-    for (const PlannedInstance &instance : view.instances) {
-        const QString address = instance.address.text();
-        if (!instance.isDeclared())
-            continue;
-        if (instance.isReplacedBy(u"tags"_s) && catalog().taggedByRecord.contains(instance.address.type))
-            m_fixedTags.insert(address);
-        Tags live = liveMarkers(instance.before);
-        if (instance.destroys()) // its successor starts with AWS's defaults
-            live.remove(QString::fromLatin1(settingsTag));
-        else if (mustRevealRemovals())
-            forgetSettingsThatStay(live);
-        if (const TypeRow *row = rowOf(instance.address.type); row && usesArgumentsTag(instance))
-            setArgumentsTag(live, *row, plannedArguments(*row, instance, m_blocks.value(instance.address.declaration()).written));
-        if (const Result<void> marked = mark(instance.address, live, instance.isNew() || m_revised.contains(address), settings.types.value(address)); !marked)
-            m_problems.append(marked.error());
-    }
+    m_problems += m_tagging.update(view, tagContext());
 }
 
-// The tool destroys in the order of what it was told leans on what; of what the source no longer declares, nothing else says it.
-void Convergence::orderDestroys(const PlanView &view)
+void Convergence::orderDestroys(const PlanView &view, bool destroysAll)
 {
-    QList<std::pair<Entry *, bool>> going; // with: is it still declared?
+    QList<Destroyed> destroyed;
     for (Entry &entry : m_entries) {
         const PlannedInstance *instance = view.find(entry.seed.address.text());
         entry.seed.dependencies.clear();
-        if (entry.isLeftover || (instance && instance->destroys()))
-            going.append({&entry, instance && instance->isDeclared()});
+        if (destroysAll || entry.isLeftover || (instance && instance->destroys()))
+            destroyed.append({&entry.seed, instance && instance->isDeclared(), entry.isLeftover});
     }
-    for (const auto &[one, isDeclared] : std::as_const(going)) {
-        if (!one->seed.record.isEmpty())
-            continue; // the record has the real dependencies
-        QStringList &blocks = one->seed.dependencies;
-        for (const auto &[other, isOtherDeclared] : std::as_const(going)) {
-            if (!(isDeclared && isOtherDeclared) && layerOf(other->seed.address) < layerOf(one->seed.address))
-                blocks.append(other->seed.address.declaration());
-        }
-        // An edited rule or route can conflict with the old one, so the old one is destroyed first.
-        for (const PlannedInstance &instance : view.instances) {
-            if (one->isLeftover && instance.address.type == one->seed.address.type && instance.isDeclared() && !instance.stands())
-                blocks.append(instance.address.declaration());
-        }
-        // The parent's tag forgets such a setting only after the destroy has succeeded.
-        const PlannedInstance *parent = one->isLeftover ? parentThatDeclared(*rowOf(one->seed.address.type), one->seed.attributes, view) : nullptr;
-        if (parent)
-            blocks.append(parent->address.declaration());
-        blocks.removeDuplicates();
+    stateless::orderDestroys(destroyed, view);
+}
+
+void Convergence::destroyAll(const PlanView &view)
+{
+    const EstateMembers members(view, m_blocks);
+    for (const QString &address : m_entries.keys()) {
+        Seed &seed = m_entries[address].seed;
+        const PlannedInstance *instance = view.find(address);
+        const TypeRow *row = rowOf(seed.address.type);
+        if (!instance || !row || !instance->isDeclared())
+            continue;
+        if (seed.address.type.startsWith("aws_default_"_L1))
+            m_released.insert(address, {seed.address, seed.id, seed.provider, 0, instance->before, {}});
+        if (!seed.record.isEmpty())
+            continue;
+        // An apply may take over a resource that only its name identifies, but it is not the estate's until then.
+        if (m_hasRecords && row->finding == Finding::Parents && !members.includeOwnerOf(*row, *instance))
+            m_entries.remove(address);
+        else
+            seed.attributes = merged(merged(seed.attributes, protectiveArguments(*row, *instance)), argumentsInTag(*row, tagsIn(instance->before)));
+    }
+    orderDestroys(view, true);
+}
+
+// OpenTofu ignores a moved block once its destination exists, which it does after an apply that retagged only some instances.
+void Convergence::finishRenames(const Records &records)
+{
+    QMap<QString, Address> blocks;
+    for (const LiveObject &object : std::as_const(m_inventory.owned)) {
+        if (const std::optional<Address> address = unescaped(readMarker(object.tags, m_scope.estate).address))
+            blocks.insert(address->block(), *address);
+    }
+    for (const QString &key : records.keys()) {
+        if (const std::optional<Address> address = addressOfRecord(key))
+            blocks.insert(address->block(), *address);
+    }
+    QMultiMap<QString, QString> sources; // by destination
+    for (const Address &address : std::as_const(blocks)) {
+        Address moved = address;
+        moved.name = m_scope.renames.value(address.declaration(), address.name);
+        sources.insert(moved.block(), address.block());
+    }
+    for (const auto &[to, from] : sources.asKeyValueRange()) {
+        if (from != to && sources.count(to) > 1)
+            m_policy.moves.append({from, to});
     }
 }
 
@@ -687,15 +643,17 @@ void Convergence::findTwins()
     }
 }
 
-// OpenTofu does not move a module to an address that has resources already, and untagged resources are found under the new
-// address. In that case the move is made here.
-void Convergence::followModuleMoves(const PlanView &view)
+// OpenTofu does not move a module or block to an address that has resources already, and resources are sought by name under the
+// new address. In that case the move is made here.
+void Convergence::followMoves(const PlanView &view)
 {
     const auto isBlocked = [this](const PlannedInstance &instance) {
-        const QString from = parseAddress(instance.previousAddress).value_or(Address()).module;
+        const Address from = parseAddress(instance.previousAddress).value_or(instance.address);
+        const bool movesModule = !from.module.isEmpty() && from.module != instance.address.module;
         const QString call = instance.address.declaration().section(u'.', 0, 1) + u'.';
-        return !from.isEmpty() && from != instance.address.module
-            && std::ranges::any_of(std::as_const(m_entries), [&call](const Entry &entry) { return entry.seed.address.declaration().startsWith(call); });
+        return from.block() != instance.address.block() && std::ranges::any_of(std::as_const(m_entries), [&](const Entry &entry) {
+            return movesModule ? entry.seed.address.declaration().startsWith(call) : entry.seed.address.block() == instance.address.block();
+        });
     };
     if (std::ranges::none_of(view.instances, isBlocked))
         return;
@@ -714,13 +672,13 @@ void Convergence::followModuleMoves(const PlanView &view)
 bool Convergence::learn(const PlanView &view)
 {
     const QMap<QString, Entry> entriesBefore = m_entries;
-    const QMap<QString, Tags> markersBefore = m_markers;
+    const QMap<QString, Tags> markersBefore = m_tagging.tags();
     m_scope.declared.clear();
     for (const PlannedInstance &instance : view.instances) {
         if (instance.isDeclared())
             m_scope.declared.append(instance.address);
     }
-    bool leftOut = false;
+    bool leftOut = m_deposed.dropReleased(view, m_scope.estate);
     for (auto one = m_entries.begin(); one != m_entries.end();) {
         const PlannedInstance *instance = view.find(one.key());
         if (keeps(*one, instance)) {
@@ -742,11 +700,11 @@ bool Convergence::learn(const PlanView &view)
     }
     mark(view);
     orderDestroys(view);
-    followModuleMoves(view);
+    followMoves(view);
     findTwins();
     // A resource that turned out not to exist does not change the plan.
     const auto isNew = [&entriesBefore](const Entry &entry) { return entriesBefore.value(entry.seed.address.text()).seed != entry.seed; };
-    return leftOut || m_markers != markersBefore || std::ranges::any_of(std::as_const(m_entries), isNew);
+    return leftOut || m_tagging.tags() != markersBefore || std::ranges::any_of(std::as_const(m_entries), isNew);
 }
 
 } // namespace csis::stateless

@@ -2,12 +2,14 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/stateless/deposedobjects.h"
 #include "core/stateless/foreign.h"
 #include "core/stateless/inventory.h"
 #include "core/stateless/lint.h"
 #include "core/stateless/planview.h"
 #include "core/stateless/policy.h"
 #include "core/stateless/records.h"
+#include "core/stateless/tagging.h"
 
 #include <QSet>
 
@@ -34,11 +36,11 @@ public:
     /// plan creates or changes are then tagged with `revision`.
     void start(Inventory inventory, const std::optional<Records> &records = {}, qint64 revision = 0);
     /// True if the plan writes that revision to a tag.
-    bool usesRevision() const { return !m_revised.isEmpty(); }
+    bool usesRevision() const { return m_tagging.usesRevision(); }
 
     /// What the next plan is to be made from.
     QList<Seed> seeds() const;
-    QMap<QString, Tags> markers() const { return m_policy.untagsDeclared ? QMap<QString, Tags>() : m_markers; }
+    QMap<QString, Tags> markers() const { return m_policy.untagsDeclared ? QMap<QString, Tags>() : m_tagging.tags(); }
 
     /// Takes what the last plan said. True: another one is needed.
     bool learn(const PlanView &view);
@@ -50,6 +52,8 @@ public:
     /// Makes the next plan destroy resources that are not the estate's.
     void deleteForeign(const QList<LiveObject> &resources, const PlanView &view);
 
+    /// Once nothing new comes: prepares the seeds for `plan -destroy`.
+    void destroyAll(const PlanView &view);
     /// Resources that leave the estate after the apply, with their current attributes.
     QList<Seed> released() const { return m_released.values(); }
     /// Resources without ownership tags that have a name which the plan needs.
@@ -85,7 +89,7 @@ private:
     bool isMarkedAs(const Marker &marker, const PlannedInstance &instance) const;
     void rename(LiveObject &object) const;
     void complete(Entry &entry, const PlannedInstance &instance);
-    void followModuleMoves(const PlanView &view);
+    void followMoves(const PlanView &view);
     void lookUp(const TypeRow &row, const PlannedInstance &instance, Seed seed, bool wasDeclared);
     void removeUndeclared(const Seed &child, bool mustStay);
     QString existingId(const TypeRow &row, const PlannedInstance &instance, const QString &provider) const;
@@ -100,13 +104,13 @@ private:
     void seek(const PlannedInstance &instance, const PlanView &view);
     void add(const Entry &entry);
     void mark(const PlanView &view);
-    Result<void> mark(const Address &address, const Tags &live, bool isChanged, const QStringList &settings = {});
+    Tagging::Context tagContext() const { return {m_scope, m_binding, m_policy, m_blocks, m_hasRecords, mustRevealRemovals()}; }
+    void finishRenames(const Records &records);
     bool revise(const PlanView &view);
     void checkTakeovers(const PlanView &view);
     bool mustRevealRemovals() const { return !m_hasRecords && !m_policy.allowsUnrecorded && !m_known; }
-    bool usesArgumentsTag(const PlannedInstance &instance) const;
     bool isRecordOnly(const Address &address) const { return m_policy.recordOnly.covers(address.type, address.text()); }
-    void orderDestroys(const PlanView &view);
+    void orderDestroys(const PlanView &view, bool destroysAll = false);
     void findTwins();
     void problem(const QString &id, const QString &message) { m_problems.append({id, message}); }
 
@@ -117,14 +121,12 @@ private:
     std::map<QString, Lister> m_listers;
     Inventory m_inventory;
     bool m_hasRecords = false;
-    qint64 m_revision = 0;
-    QSet<QString> m_revised;   ///< addresses that get m_revision
-    QSet<QString> m_fixedTags; ///< addresses that a change of tags would replace
+    Tagging m_tagging;
+    DeposedObjects m_deposed;
     QHash<QString, QJsonObject> m_recordsById; ///< by type and id
     Binding m_binding;
     QMap<QString, Entry> m_entries; ///< by address
     QSet<QString> m_passed; ///< objects that are left out: they are gone, or the policy keeps them
-    QMap<QString, Tags> m_markers;
     std::optional<QMap<QString, Seed>> m_known; ///< by address
     QList<Seed> m_vanished;
     QMap<QString, Seed> m_released; ///< by address

@@ -66,8 +66,8 @@ void addSettingsOfType(const TypeRow &row, const PlanView &view, const QHash<QSt
             found.errors.append(
                 {u"stateless.unrecorded-removal"_s,
                  tr("%1 looks like an AWS default, and the plan does not show which new %2 it belongs to, so "
-                    "its removal would go unnoticed. Apply those resources first. Otherwise: %3")
-                     .arg(setting.address.text(), row.parentType, unrecordedAdvice())});
+                    "its removal would go unnoticed. Apply those resources first.")
+                     .arg(setting.address.text(), row.parentType)});
             continue;
         }
         const bool stays = !row.staysInPlace.isEmpty() && satisfies(row.staysInPlace, setting.after);

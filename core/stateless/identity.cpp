@@ -56,6 +56,7 @@ TypeRow readTypeRow(const QString &type, const QJsonValue &json)
     row.family = json["like"_L1].toString(type);
     row.service = json["service"_L1].toString();
     row.untagRequest = json["untag"_L1].toObject();
+    row.taintRequest = json["taint"_L1].toObject();
     row.finding = findings.value(json["found"_L1].toString(), Finding::Record);
     row.layer = json["layer"_L1].toInt();
     row.schemaVersion = json["version"_L1].toInt();

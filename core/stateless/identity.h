@@ -69,6 +69,7 @@ struct TypeRow {
     QString peerArgument;
     QList<Listing> listings;
     QJsonObject untagRequest;
+    QJsonObject taintRequest; ///< adds the tag tofu-tainted
     bool needsLookup = false;
     bool hasTagBlocks = false;
     bool copiesTags = false;

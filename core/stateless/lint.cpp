@@ -5,6 +5,8 @@
 #include "core/stateless/blocks.h"
 #include "core/stateless/clusterkinds.h"
 #include "core/stateless/identity.h"
+#include "core/stateless/originalvalues.h"
+#include "core/stateless/ownercheck.h"
 #include "core/stateless/readback.h"
 #include "core/stateless/say.h"
 #include "core/stateless/source.h"
@@ -36,6 +38,7 @@ struct LintRun {
     QSet<QString> providers = {};          ///< the configurations that discovery uses
     std::optional<ProviderPlace> firstPlace = {}; ///< of the root module's AWS provider blocks
     QList<Diagnostic> clusterObjects = {}; ///< errors if there are several of those
+    QList<UntaggedBlock> untagged = {};
 };
 
 class Lint
@@ -125,6 +128,8 @@ private:
             readCall(block);
         else if (block.type == "provider")
             readProvider(block);
+        else if (block.type == "moved")
+            readMove(block);
         else if (block.type == "variable" && block.labels == QStringList{QString::fromLatin1(pathVariable)})
             report(u"reserved-name"_s, block.node, tr("The variable name %1 is reserved; rename the variable").arg(QString::fromLatin1(pathVariable)));
         else if (block.type == "terraform" && m_calls.isEmpty())
@@ -147,6 +152,26 @@ private:
         if (files.isEmpty())
             return defer(u"module-unread"_s, block.node, tr("%1module.%2 is not installed and was not checked; run `tofu get` first, or `stateless plan`").arg(m_prefix, block.labels.first()));
         Lint(m_run, calls, std::min(m_modulePresence, presenceOf(*m_file, block.body, m_scope))).read(files, moduleVariables(files, given));
+    }
+
+    void readMove(const Block &block)
+    {
+        const auto read = [&](const char *name) {
+            const NodeId argument = argumentOf(*m_file, block.body, name);
+            return parseAddress(argument ? QString::fromUtf8(m_file->textOf(argument)) : QString()).value_or(Address());
+        };
+        const Address from = read("from");
+        const Address to = read("to");
+        if (from.type.isEmpty() || from != Address{{}, to.type, from.name, {}} || to != Address{{}, from.type, to.name, {}})
+            return;
+        QHash<QString, QString> &renames = m_run.result.renames;
+        const QString type = m_prefix + from.type + u'.';
+        const QString last = renames.value(type + to.name, to.name);
+        for (const auto &[earlier, name] : renames.asKeyValueRange()) {
+            if (earlier.startsWith(type) && name == from.name)
+                name = last;
+        }
+        renames.insert(type + from.name, last);
     }
 
     void readSettings(const Block &block)
@@ -238,8 +263,12 @@ private:
         }
         readType(block, row);
         for (const Block &one : blocksIn(*m_file, block.body)) {
+            if (const NodeId list = one.type == "lifecycle" ? argumentOf(*m_file, one.body, "replace_triggered_by") : hcl::noNode) {
+                for (const NodeId reference : m_file->children(list))
+                    m_run.result.triggers.insert(triggerName(*m_file, reference));
+            }
             if ((one.type == "provisioner" || one.type == "connection") && !m_run.options.hasRecords)
-                reject(u"provisioner"_s, one.node, tr("AWS does not know whether a provisioner succeeded; pass --records, or use user data"));
+                reject(u"provisioner"_s, one.node, tr("AWS does not know whether a provisioner succeeded; only a record can show that"));
             else if (one.type == "lifecycle" && row && row->isTaggable() && !isRecordOnly)
                 readIgnored(one);
         }
@@ -248,8 +277,11 @@ private:
             readRegion(block);
             if (!m_run.options.hasRecords)
                 readUnverifiable(block, *row);
-            if (!m_run.options.hasRecords && !m_run.options.allowsUnrecorded)
+            if (!m_run.options.hasRecords && !m_run.options.allowsUnrecorded) {
                 readUnrecorded(written, *row);
+                if (row->finding == Finding::Parents && !row->parentType.isEmpty())
+                    m_run.untagged.append({m_prefix + block.labels.join(u'.'), row, {m_file->file(), m_file->range(block.node)}, m_presence == Presence::Some});
+            }
         }
         m_run.result.blocks.insert(m_prefix + block.labels.join(u'.'), m_facts);
     }
@@ -262,21 +294,21 @@ private:
             m_run.providers.insert(u"aws"_s);
         if (clusterKindOf(type)) {
             if (m_presence != Presence::None && !options.hasRecords && !options.allowsUnrecorded)
-                m_run.clusterObjects.append(diagnostic(u"unrecorded-removal"_s, block.node, tr("Beside AWS resources or a second cluster, only a record can show that a cluster's objects were removed together with their provider block. %1").arg(unrecordedAdvice()), Severity::Error));
+                m_run.clusterObjects.append(diagnostic(u"unrecorded-removal"_s, block.node, tr("Beside AWS resources or a second cluster, only a record can show that a cluster's objects were removed together with their provider block"), Severity::Error));
             return;
         }
         if (!row && !options.hasRecords && !options.strict && catalog().mapped.contains(type))
-            reject(u"unadmitted-type"_s, block.node, tr("Plans for %1 were not compared with OpenTofu's; pass --records, or accept that with --cloud-control --allow-unrecorded").arg(type));
+            reject(u"unadmitted-type"_s, block.node, tr("Without records, plans for %1 were not compared with OpenTofu's; to accept that, pass --cloud-control --allow-unrecorded").arg(type));
         else if (!row && !isLogical(type) && (!options.hasRecords || options.strict))
-            reject(u"unadmitted-type"_s, block.node, tr("Stateless mode cannot discover %1; pass --records without --strict, or move it to a root module with a state").arg(type));
+            reject(u"unadmitted-type"_s, block.node, (options.strict ? tr("Only a record can identify %1, which --strict does not accept; omit it, or move the resource to a root module with a state") : tr("Only a record can identify %1")).arg(type));
         else if (!options.hasRecords && (!row || row->finding == Finding::Record))
-            reject(row ? u"needs-records"_s : u"logical-resource"_s, block.node, tr("%1 cannot be discovered in AWS; pass --records to keep it in a record store").arg(type));
+            reject(row ? u"needs-records"_s : u"logical-resource"_s, block.node, tr("%1 cannot be discovered in AWS; only a record can identify it").arg(type));
         else if (row && options.strict && !row->isTested)
             reject(u"strict"_s, block.node, tr("Discovery of %1 is untested; omit --strict to use it").arg(type));
         else if (row && options.strict && !options.hasRecords && !row->isTaggable() && row->parentType.isEmpty())
             reject(u"strict"_s, block.node, tr("Removing %1 would go unnoticed; pass --records, or omit --strict").arg(type));
         else if (row && !options.hasRecords && !options.allowsUnrecorded && !row->isTaggable() && row->parentType.isEmpty())
-            reject(u"unrecorded-removal"_s, block.node, tr("Only a record can show that an %1 was removed. %2").arg(type, unrecordedAdvice()));
+            reject(u"unrecorded-removal"_s, block.node, tr("Only a record can show that an %1 was removed").arg(type));
     }
 
     void readUnrecorded(const QList<Written> &written, const TypeRow &row)
@@ -292,7 +324,7 @@ private:
             if (isEmptyList || (isText && (given.isEmpty() || given == row.unrecorded[one.path].toVariant().toString())))
                 continue;
             if (one.isCertain && (one.isBlock || value.isEvaluated()))
-                reject(u"unrecorded-argument"_s, one.node, tr("Only a record can show a later change of `%1`. %2").arg(one.path, unrecordedAdvice()));
+                reject(u"unrecorded-argument"_s, one.node, tr("Only a record can show a later change of `%1`").arg(one.path));
             else
                 defer(u"unrecorded-argument"_s, one.node, tr("Depending on its value, `%1` needs --records").arg(one.path));
         }
@@ -315,7 +347,7 @@ private:
 
     void readUnverifiable(const Block &block, const TypeRow &row)
     {
-        const QString message = tr("This value of `%1` cannot be verified in AWS; pass --records");
+        const QString message = tr("This value of `%1` cannot be verified in AWS, only by a record");
         for (auto one = row.needsRecords.begin(); one != row.needsRecords.end(); ++one) {
             if (!one.value().isString()) // conditions on several arguments are left to the plan
                 continue;
@@ -377,6 +409,7 @@ Inspection inspect(const QList<hcl::Syntax> &root, const hcl::Constant &variable
     LintRun run{options, load, providerPlaces(root, variables), {}, 0};
     Lint(run, {}, Presence::Some).read(root, variables);
     traceOwners(run);
+    checkOwners(run.untagged, run.result);
     if (run.providers.size() > 1)
         run.result.findings += run.clusterObjects.mid(0, 1);
     return run.result;

@@ -31,6 +31,9 @@ struct Inspection
     QHash<QString, BlockFacts> blocks; ///< by Address::declaration
     QSet<QString> sets;                ///< declarations of `count` whose instances are interchangeable
     QSet<QString> types;               ///< that have instances, or may have
+    QSet<QString> triggers = {};       ///< "type.name" of the resources in any `replace_triggered_by`
+    /// The last name that moved blocks give to a whole resource block, by its earlier declaration.
+    QHash<QString, QString> renames = {};
 };
 
 struct LintOptions
@@ -39,6 +42,7 @@ struct LintOptions
     bool strict = false; ///< reject untested types, and types whose removal would go unnoticed
     bool allowsUnrecorded = false;
     RecordOnly recordOnly = {};
+    bool isGenerated = false; ///< a builder's root module, whose run controls OpenTofu's settings
 };
 
 /// Returns the files of a called module, or none if it is not installed. `key` is as in modules.json:

@@ -140,7 +140,8 @@ std::optional<quint32> slotOf(const QString &value)
 bool isMarkerTag(const QString &key)
 {
     return key == estateKey || key == slotKey || key == QLatin1StringView(revisionTag) || key == QLatin1StringView(settingsTag)
-        || key == QLatin1StringView(argumentsTag) || key == addressKey || key.startsWith(addressKey + u'-');
+        || key == QLatin1StringView(argumentsTag) || key == QLatin1StringView(generationTag) || key == QLatin1StringView(taintedTag)
+        || key == addressKey || key.startsWith(addressKey + u'-');
 }
 
 bool isEstateName(QStringView name)

@@ -21,6 +21,8 @@ inline constexpr char slotTag[] = "tofu-slot";       ///< its place in a set tha
 inline constexpr char revisionTag[] = "tofu-revision"; ///< the record store's revision after the last apply that changed it
 inline constexpr char settingsTag[] = "tofu-settings"; ///< the types of its declared settings that look like AWS's defaults
 inline constexpr char argumentsTag[] = "tofu-arguments"; ///< see argumentstag.h
+inline constexpr char generationTag[] = "tofu-generation"; ///< see deposedobjects.h
+inline constexpr char taintedTag[] = "tofu-tainted";       ///< its creation failed, so the next plan replaces it
 inline constexpr qsizetype longestTagValue = 256; ///< in characters
 
 /// True for a tag that is one of ours.

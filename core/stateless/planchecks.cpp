@@ -44,7 +44,7 @@ Result<void> checkDiscoverable(const PlannedInstance &instance, const PlanView &
         return context.hasRecords || clusterKindOf(instance.address.type)
                    ? Result<void>()
                    : failure(u"stateless.unadmitted-type"_s,
-                             tr("%1: stateless mode cannot discover this type; pass --records").arg(address));
+                             tr("%1: only a record can identify this type").arg(address));
     const QString region = instance.after["region"_L1].toString();
     const QString searched =
         context.places.value(view.blocks.value(instance.address.declaration()).provider).region;
@@ -56,7 +56,7 @@ Result<void> checkDiscoverable(const PlannedInstance &instance, const PlanView &
     const QStringList names = unverifiableArguments(*row, instance, facts.written, facts.nonEmpty);
     if (!context.hasRecords && !names.isEmpty())
         return failure(u"stateless.needs-records"_s,
-                       tr("%1: this value of `%2` cannot be verified in AWS; pass --records")
+                       tr("%1: this value of `%2` cannot be verified in AWS, only by a record")
                            .arg(address, names.first()));
     return {};
 }
@@ -87,29 +87,28 @@ Result<void> checkRemembered(const PlannedInstance &instance, const PlanView &vi
     if (const QStringList names = untaggableArguments(*row, instance, written); !names.isEmpty())
         return failure(u"stateless.unrecorded-argument"_s,
                        tr("%1: a tag cannot hold the value of `%2`. Use a short value without spaces or "
-                          "special characters that is known before the apply and is not sensitive. "
-                          "Otherwise: %3")
-                           .arg(address, names.join(u"`, `"_s), unrecordedAdvice()));
+                          "special characters that is known before the apply and is not sensitive.")
+                           .arg(address, names.join(u"`, `"_s)));
     const QStringList paths = unrecordedArguments(*row, instance, written);
     if (!paths.isEmpty())
-        return failure(u"stateless.unrecorded-argument"_s,
-                       tr("%1: only a record can show a later change of `%2`. %3")
-                           .arg(address, paths.join(u"`, `"_s), unrecordedAdvice()));
+        return failure(
+            u"stateless.unrecorded-argument"_s,
+            tr("%1: only a record can show a later change of `%2`").arg(address, paths.join(u"`, `"_s)));
     if (hasUnexplainedCode(*row, instance, written))
         return failure(u"stateless.unrecorded-argument"_s,
                        tr("%1: the deployed code is not the configured package. To upload it, set "
-                          "source_code_hash with filebase64sha256(). Otherwise: %2")
-                           .arg(address, unrecordedAdvice()));
+                          "source_code_hash with filebase64sha256().")
+                           .arg(address));
     if (const PlannedInstance *earlier = possiblePredecessor(*row, instance, view))
         return failure(u"stateless.unrecorded-removal"_s,
                        tr("%1 is new and %2 is no longer declared. Only a record can show whether one was "
-                          "edited into the other. Add and remove them in separate applies. Otherwise: %3")
-                           .arg(address, earlier->address.text(), unrecordedAdvice()));
+                          "edited into the other. Add and remove them in separate applies.")
+                           .arg(address, earlier->address.text()));
     if (row->finding == Finding::Parents && !members.revealRemovalOf(*row, instance))
         return failure(u"stateless.unrecorded-removal"_s,
                        tr("%1 has no tags and refers to something outside the estate, so only a record can "
-                          "show that it was edited or removed. %2")
-                           .arg(address, unrecordedAdvice()));
+                          "show that it was edited or removed")
+                           .arg(address));
     return {};
 }
 
@@ -134,8 +133,8 @@ Result<void> checkSinglePlace(const PlanView &view, const PlanCheckContext &cont
     places.sort();
     return failure(u"stateless.unrecorded-removal"_s,
                    tr("The estate has resources in several accounts or regions (%1). Only a record can show "
-                      "that some were removed together with their provider block. %2")
-                       .arg(places.join(u", "_s), unrecordedAdvice()));
+                      "that some were removed together with their provider block")
+                       .arg(places.join(u", "_s)));
 }
 
 Result<void> checkOwnership(const PlannedInstance &instance, const PlanCheckContext &context)

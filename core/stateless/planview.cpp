@@ -81,10 +81,12 @@ Result<PlanView> readPlanView(const gate::DetailedPlan &plan)
     for (const gate::ResourceChange &entry : plan.resources) {
         if (entry.isData)
             view.deferredReads.insert(Address{entry.module, u"data."_s + entry.type, entry.name, {}}.declaration());
-        if (entry.isCurrent()) {
-            view.add({{entry.module, entry.type, entry.name, keyOf(entry.index)}, entry.previousAddress, entry.actions, entry.actionReason,
-                      entry.before.toObject(), entry.after.toObject(), entry});
-        }
+        const PlannedInstance instance{{entry.module, entry.type, entry.name, keyOf(entry.index)}, entry.previousAddress, entry.actions,
+                                       entry.actionReason, entry.before.toObject(), entry.after.toObject(), entry};
+        if (entry.isCurrent())
+            view.add(instance);
+        else if (!entry.isData && instance.stands())
+            view.deposed.append(instance);
     }
     return view;
 }

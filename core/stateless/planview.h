@@ -49,6 +49,7 @@ struct DeclaredBlock {
 /// A plan, as far as identities need it.
 struct PlanView {
     QList<PlannedInstance> instances;
+    QList<PlannedInstance> deposed; ///< objects that unfinished replacements have left
     QHash<QString, DeclaredBlock> blocks; ///< by Address::declaration
     QJsonObject variables; ///< of the root, as the tool took them: value by name
     QSet<QString> deferredReads; ///< declarations of the data sources that only the apply reads

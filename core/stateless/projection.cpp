@@ -25,6 +25,10 @@ QJsonObject instanceOf(const Seed &seed)
         instance.insert(u"index_key"_s, *number);
     else if (const auto *text = std::get_if<QString>(&seed.address.key))
         instance.insert(u"index_key"_s, *text);
+    if (!seed.deposed.isEmpty())
+        instance.insert(u"deposed"_s, seed.deposed);
+    if (seed.isTainted)
+        instance.insert(u"status"_s, u"tainted"_s);
     if (!seed.dependencies.isEmpty())
         instance.insert(u"dependencies"_s, QJsonArray::fromStringList(seed.dependencies));
     return instance;

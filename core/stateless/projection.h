@@ -21,6 +21,8 @@ struct Seed {
     QJsonObject attributes; ///< beside the id
     QStringList dependencies; ///< blocks that must outlive it
     QJsonObject record = {};  ///< from the record store; used instead of the id, attributes and schema version
+    QString deposed = {};     ///< the key of an object that an unfinished replacement has left
+    bool isTainted = false;
 
     friend bool operator==(const Seed &, const Seed &) = default;
 };

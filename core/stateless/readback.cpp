@@ -68,6 +68,11 @@ QJsonObject restorableArguments(const TypeRow &row, const PlannedInstance &insta
         if (isSafe || (live.isNull() && isDefault))
             restorable.insert(name, wanted);
     }
+    // The provider reads a parameter into `value` unless `insecure_value` has one, whichever that is.
+    const QString insecure = u"insecure_value"_s;
+    if (written.contains(insecure) && row.settings.contains(insecure) && !instance.after.contains(insecure) &&
+        !hasValue(instance.before[insecure]))
+        restorable.insert(insecure, u"unknown"_s);
     // With `ignore_changes`, the plan shows no value to copy. The provider then reads gzip data into
     // `user_data`, which holds only text, and every update fails. Given any value here, it reads the data
     // into this instead.
@@ -155,10 +160,16 @@ QStringList unrecordedArguments(const TypeRow &row, const PlannedInstance &insta
     return paths;
 }
 
-QString unrecordedAdvice()
+QJsonObject tagsThatRepeatDefaults(const PlannedInstance &instance)
 {
-    return tr("Pass --records, with --init-records if the estate exists. To accept plans that can miss "
-              "changes, pass --allow-unrecorded.");
+    const QJsonObject read = instance.before["tags"_L1].toObject();
+    const QJsonObject configured = instance.after["tags"_L1].toObject();
+    QJsonObject tags = read;
+    for (const QString &key : configured.keys()) {
+        if (!read.contains(key) && instance.before["tags_all"_L1][key].isString())
+            tags.insert(key, instance.before["tags_all"_L1][key]);
+    }
+    return tags == read ? QJsonObject() : QJsonObject{{u"tags"_s, tags}};
 }
 
 } // namespace csis::stateless

@@ -22,6 +22,10 @@ QJsonObject restorableArguments(const TypeRow &row, const PlannedInstance &insta
 /// configured value would not. A state would hold the values of the last apply, which nothing shows.
 QJsonObject protectiveArguments(const TypeRow &row, const PlannedInstance &instance);
 
+/// The provider reads a tag that equals one of its `default_tags` back into `tags` only if the prior state
+/// has it there. Returns `tags` for that state, or nothing if no tag is hidden.
+QJsonObject tagsThatRepeatDefaults(const PlannedInstance &instance);
+
 /// The arguments whose value a later run could not verify without a record store.
 QStringList unverifiableArguments(const TypeRow &row, const PlannedInstance &instance,
                                   const QSet<QString> &written, const QSet<QString> &nonEmpty = {});
@@ -33,8 +37,5 @@ bool hasUnexplainedCode(const TypeRow &row, const PlannedInstance &instance, con
 /// The paths of the arguments in TypeRow::unrecorded that a block sets to something other than their default.
 QStringList unrecordedArguments(const TypeRow &row, const PlannedInstance &instance,
                                 const QSet<QString> &written);
-
-/// What the errors about such arguments, and about removals that only a record shows, tell the user to do.
-QString unrecordedAdvice();
 
 } // namespace csis::stateless

@@ -13,6 +13,11 @@ using namespace Qt::StringLiterals;
 
 namespace csis::stateless {
 
+std::optional<Address> addressOfRecord(const QString &key)
+{
+    return parseAddress(key.endsWith(u')') ? key.left(key.lastIndexOf(" (deposed "_L1)) : key);
+}
+
 Result<Records> recordsInState(const QByteArray &state)
 {
     const Result<TofuState> read = readTofuState(state, JsonNumbers::Exact);
@@ -22,7 +27,7 @@ Result<Records> recordsInState(const QByteArray &state)
     Records records;
     for (const StateResource &resource : read->resources) {
         for (const StateInstance &one : resource.instances) {
-            if (!resource.isManaged || !one.deposed.isEmpty())
+            if (!resource.isManaged)
                 continue;
             QJsonObject instance = one.json;
             Address address{resource.module, resource.type, resource.name, {}};
@@ -30,7 +35,9 @@ Result<Records> recordsInState(const QByteArray &state)
                 address.key = key.toInteger();
             else if (key.isString())
                 address.key = key.toString();
-            records.insert(address.text(), {{u"provider"_s, resource.provider}, {u"instance"_s, instance}});
+            const QString suffix = one.deposed.isEmpty() ? QString() : u" (deposed %1)"_s.arg(one.deposed);
+            records.insert(address.text() + suffix,
+                           {{u"provider"_s, resource.provider}, {u"instance"_s, instance}});
         }
     }
     return records;
@@ -45,7 +52,7 @@ Result<StoredRecords> decodeRecords(const QByteArray &json, const QString &estat
     Records records;
     for (auto one = entries.begin(); one != entries.end(); ++one) {
         const QJsonObject record = one.value().toObject();
-        isValid = isValid && parseAddress(one.key()) && record["instance"_L1].isObject();
+        isValid = isValid && addressOfRecord(one.key()) && record["instance"_L1].isObject();
         records.insert(one.key(), record);
     }
     if (!isValid)
@@ -91,7 +98,15 @@ Seed seedOfRecord(const Address &address, const QJsonObject &record)
 {
     // provider["registry.opentofu.org/hashicorp/aws"].alias
     const QString alias = record["provider"_L1].toString().section(u"\"]"_s, 1).mid(1);
-    return {address, record["instance"_L1]["attributes"_L1]["id"_L1].toString(), alias, 0, {}, {}, record};
+    const QJsonValue instance = record["instance"_L1];
+    return {.address = address,
+            .id = instance["attributes"_L1]["id"_L1].toString(),
+            .provider = alias,
+            .attributes = {},
+            .dependencies = {},
+            .record = record,
+            .deposed = instance["deposed"_L1].toString(),
+            .isTainted = instance["status"_L1] == "tainted"_L1};
 }
 
 } // namespace csis::stateless

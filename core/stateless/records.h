@@ -10,8 +10,11 @@
 namespace csis::stateless {
 
 /// What the last apply left for each resource instance, by address: {"provider": ..., "instance": ...} as in
-/// a state.
+/// a state. The key of a deposed object is "ADDRESS (deposed KEY)".
 using Records = QMap<QString, QJsonObject>;
+
+/// The address in a key of Records.
+std::optional<Address> addressOfRecord(const QString &key);
 
 /// Errors: "stateless.state".
 Result<Records> recordsInState(const QByteArray &state);

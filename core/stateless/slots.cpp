@@ -4,9 +4,12 @@
 
 #include "core/stateless/say.h"
 
+#include <QSet>
+
 #include <algorithm>
 #include <limits>
 #include <numeric>
+#include <set>
 
 using namespace Qt::StringLiterals;
 
@@ -48,14 +51,20 @@ Result<SlotMatch> SlotMatch::match(const QList<SetMember> &given)
     QList<qsizetype> order(members.size());
     std::iota(order.begin(), order.end(), 0);
     std::ranges::sort(order, {}, [&members](qsizetype i) { return *members[i].slot; });
+    QSet<qint64> named;
+    for (const SetMember &one : std::as_const(members)) {
+        if (one.index)
+            named.insert(*one.index);
+    }
     for (qsizetype rank = 0; rank < order.size(); ++rank) {
         const SetMember &one = members[order[rank]];
         if (rank > 0 && members[order[rank - 1]].slot == one.slot) {
             return failure(u"stateless.duplicate-slot"_s, tr("%1 and %2 both have slot %3. Delete one, or tag it with an unused number.")
                                                               .arg(members[order[rank - 1]].id, one.id).arg(*one.slot));
         }
-        made.m_indices[order[rank]] = rank;
-        made.m_slots.insert(rank, *one.slot);
+        const qint64 index = named.size() == members.size() ? *one.index : rank;
+        made.m_indices[order[rank]] = index;
+        made.m_slots.insert(index, *one.slot);
     }
     return made;
 }
@@ -64,8 +73,15 @@ Result<quint32> SlotMatch::slotOf(qint64 index) const
 {
     if (m_slots.contains(index))
         return m_slots.value(index);
-    // New ones go on behind the highest, so that none is used again while its object lives.
-    const quint64 slot = m_carried ? quint64(m_slots.last()) + quint64(index - m_slots.lastKey()) : quint64(index);
+    quint64 slot = quint64(index);
+    const QList<quint32> held = m_slots.values();
+    if (m_carried && index > m_slots.lastKey()) {
+        slot = std::max(quint64(std::ranges::max(held)), quint64(m_slots.lastKey())) + quint64(index - m_slots.lastKey());
+    } else if (m_carried) { // the nth gap among the indices gets the nth gap among the slots
+        slot -= quint64(std::distance(m_slots.begin(), m_slots.lowerBound(index)));
+        for (const quint32 taken : std::set<quint32>(held.begin(), held.end()))
+            slot += taken <= slot ? 1 : 0;
+    }
     if (slot > std::numeric_limits<quint32>::max())
         return failure(u"stateless.slot-exhausted"_s, tr("No slot numbers are left. Remove the tofu-slot tag from all instances of the block."));
     return quint32(slot);

@@ -18,8 +18,8 @@ struct SetMember {
     std::optional<qint64> index;  ///< the index that its address names; nothing when it names the whole set
 };
 
-/// Which member is which instance. The members of such a set are alike, so no index says which one an object is: the
-/// lowest slots are the lowest instances, and what is one too many is the highest slot.
+/// Which member is which instance. Each keeps the index in its address, as it would in a state. Only if those indices are
+/// incomplete or repeated, the lowest slots are the lowest instances.
 class SlotMatch
 {
 public:

@@ -4,6 +4,7 @@
 
 #include "core/stateless/argumentstag.h"
 #include "core/stateless/records.h"
+#include "core/stateless/say.h"
 
 using namespace Qt::StringLiterals;
 
@@ -16,7 +17,9 @@ Result<QList<LiveObject>> objectsInState(const QByteArray &json, const QString &
         return std::unexpected(records.error());
     QList<LiveObject> objects;
     for (auto one = records->begin(); one != records->end(); ++one) {
-        const Seed seed = seedOfRecord(parseAddress(one.key()).value_or(Address()), *one);
+        const Seed seed = seedOfRecord(addressOfRecord(one.key()).value_or(Address()), *one);
+        if (!seed.deposed.isEmpty() || seed.isTainted)
+            return failure(u"stateless.import"_s, tr("%1 is tainted or has a deposed object. Finish its replacement with the state first.").arg(seed.address.text()));
         const TypeRow *row = rowOf(seed.address.type);
         if (!row || !row->isTaggable() || seed.id.isEmpty())
             continue;

@@ -51,14 +51,15 @@ QJsonObject repeatInForm(const QJsonObject &form, qsizetype count)
     return repeated;
 }
 
-ApiRequest buildUntagRequest(QJsonObject spec, QJsonObject context, const QStringList &keys)
+ApiRequest buildTagRequest(QJsonObject spec, QJsonObject context, const QStringList &keys)
 {
     QString elements;
     for (qsizetype i = 0; i < keys.size(); ++i) {
         context.insert(numberedKey(i), keys[i]);
         elements += u"<Key>%1</Key>"_s.arg(keys[i].toHtmlEscaped());
     }
-    spec.insert("form"_L1, repeatInForm(spec.value("form"_L1).toObject(), keys.size()));
+    if (!keys.isEmpty())
+        spec.insert("form"_L1, repeatInForm(spec.value("form"_L1).toObject(), keys.size()));
     for (const QLatin1StringView part : {"query"_L1, "body"_L1}) {
         if (spec.contains(part))
             spec.insert(part, repeatInLists(spec.value(part).toObject(), keys.size()));
@@ -72,18 +73,22 @@ ApiRequest buildUntagRequest(QJsonObject spec, QJsonObject context, const QStrin
 }
 
 // `request` reads the tags of the bucket.
-Result<void> removeBucketTags(const Transport &transport, ApiRequest request, const QStringList &keys)
+Result<void> editBucketTags(const Transport &transport, ApiRequest request, const QStringList &keys,
+                            const Tags &added)
 {
     const Result<QJsonObject> current =
         transport(request).and_then([](const QByteArray &body) { return xmlToJson(body); });
     if (!current)
-        return current.error().code == noBucketTags ? Result<void>() : std::unexpected(current.error());
+        return current.error().code == noBucketTags && added.isEmpty() ? Result<void>()
+                                                                       : std::unexpected(current.error());
     if (!current->contains("TagSet"_L1))
         return failure(u"aws.answer"_s,
                        tr("%1: the response is incomplete or has an unexpected format").arg(request.action));
     Tags tags = tagsAt(*current, u"TagSet.Tag"_s);
-    if (tags.removeIf([&keys](const Tags::iterator &tag) { return keys.contains(tag.key()); }) == 0)
+    if (tags.removeIf([&keys](const Tags::iterator &tag) { return keys.contains(tag.key()); }) == 0 &&
+        added.isEmpty())
         return {};
+    tags.insert(added);
     request.action = tags.isEmpty() ? u"DeleteBucketTagging"_s : u"PutBucketTagging"_s;
     request.method = tags.isEmpty() ? "DELETE" : "PUT";
     if (!tags.isEmpty()) {
@@ -99,7 +104,34 @@ Result<void> removeBucketTags(const Transport &transport, ApiRequest request, co
     return transport(request).transform([](const QByteArray &) {});
 }
 
+// Without `removed`, the request adds tofu-tainted.
+Result<void> sendTagRequest(const Transport &transport, const CloudPlace &place, const TypeRow &row,
+                            const QJsonObject &attributes, const QStringList &removed)
+{
+    const QJsonObject &spec = removed.isEmpty() ? row.taintRequest : row.untagRequest;
+    if (spec.isEmpty())
+        return failure(u"stateless.untag"_s, tr("Resources of type %1 have no ownership tags").arg(row.type));
+    for (const QJsonValue &name : spec["needs"_L1].toArray()) {
+        if (!hasValue(attributes[name.toString()]))
+            return failure(u"stateless.untag"_s,
+                           tr("Cannot change the tags of this %1: the provider did not report its `%2`")
+                               .arg(row.type, name.toString()));
+    }
+    const ApiRequest request = buildTagRequest(spec, merged(attributes, place.context()), removed);
+    if (request.action == "GetBucketTagging"_L1)
+        return editBucketTags(transport, request, removed,
+                              removed.isEmpty() ? Tags{{QString::fromLatin1(taintedTag), u"true"_s}}
+                                                : Tags());
+    return transport(request).transform([](const QByteArray &) {});
+}
+
 } // namespace
+
+Result<void> addTaintedTag(const Transport &transport, const CloudPlace &place, const TypeRow &row,
+                           const QJsonObject &attributes)
+{
+    return sendTagRequest(transport, place, row, attributes, {});
+}
 
 Result<void> removeTags(const Transport &transport, const CloudPlace &place, const TypeRow &row,
                         const QJsonObject &attributes, const QStringList &keys)
@@ -110,19 +142,7 @@ Result<void> removeTags(const Transport &transport, const CloudPlace &place, con
     wanted.sort();
     if (wanted.isEmpty()) // EC2 removes every tag if a request names none
         return {};
-    if (row.untagRequest.isEmpty())
-        return failure(u"stateless.untag"_s, tr("Resources of type %1 have no ownership tags").arg(row.type));
-    for (const QJsonValue &name : row.untagRequest["needs"_L1].toArray()) {
-        if (!hasValue(attributes[name.toString()]))
-            return failure(u"stateless.untag"_s,
-                           tr("Cannot remove the tags of this %1: the provider did not report its `%2`")
-                               .arg(row.type, name.toString()));
-    }
-    const ApiRequest request =
-        buildUntagRequest(row.untagRequest, merged(attributes, place.context()), wanted);
-    if (request.action == "GetBucketTagging"_L1)
-        return removeBucketTags(transport, request, wanted);
-    return transport(request).transform([](const QByteArray &) {});
+    return sendTagRequest(transport, place, row, attributes, wanted);
 }
 
 } // namespace csis::stateless

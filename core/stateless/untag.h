@@ -11,4 +11,8 @@ namespace csis::stateless {
 Result<void> removeTags(const Transport &transport, const CloudPlace &place, const TypeRow &row,
                         const QJsonObject &attributes, const QStringList &keys);
 
+/// Adds the tag tofu-tainted to one resource. The arguments and errors are those of removeTags().
+Result<void> addTaintedTag(const Transport &transport, const CloudPlace &place, const TypeRow &row,
+                           const QJsonObject &attributes);
+
 } // namespace csis::stateless

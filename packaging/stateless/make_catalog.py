@@ -243,6 +243,33 @@ def compile_untag(service: str, source: Json, attributes: Json) -> Json:
     return Operation(service, name).request(parameters) | {"needs": needed}
 
 
+def tainted_tags(shape: Any) -> Any:
+    """The tag tofu-tainted in the form that a parameter expects."""
+    if shape.type_name == "map":
+        return {"tofu-tainted": "true"}
+    if shape.type_name == "structure":
+        return {"Items": tainted_tags(shape.members["Items"])}
+    names = {name.lower().removeprefix("tag"): name for name in shape.member.members}
+    return [{names["key"]: "tofu-tainted", names["value"]: "true"}]
+
+
+def taint_operation(service: str, untag: Json) -> Json:
+    """The counterpart of an untag operation, which names the resource in the same way."""
+    ((name, parameters),) = untag.items()
+    if name == "GetBucketTagging":
+        return untag
+    if service == "autoscaling":
+        tag = parameters["Tags"][0] | {"Key": "tofu-tainted", "Value": "true", "PropagateAtLaunch": False}
+        return {"CreateOrUpdateTags": {"Tags": [tag]}}
+    for old, new in (("Untag", "Tag"), ("RemoveTagsFrom", "AddTagsTo"), ("RemoveTags", "AddTags"), ("DeleteTags", "CreateTags")):
+        name = name.replace(old, new)
+    members = Operation(service, name).model.input_shape.members
+    spelled = {member.lower(): member for member in members}
+    tags = next(spelled[one] for one in ("tags", "addtags", "tagstoadd", "resourcetags", "tagsmap", "taglist") if one in spelled)
+    subject = {spelled[key.lower()]: value for key, value in parameters.items() if "{@key}" not in json.dumps(value)}
+    return {name: subject | {tags: tainted_tags(members[tags])}}
+
+
 def schema_members(block: Json, prefix: str = "") -> Json:
     """The settable attributes and the nested blocks of a schema, by path."""
     members = {prefix + name: one for name, one in block.get("attributes", {}).items() if one.get("optional") or one.get("required")}
@@ -296,7 +323,9 @@ def compile_type(kind: str, source: Json, schema: Json) -> Json:
     row["list"] = [compile_listing({key: source[key] for key in ITEM_KEYS if key in source} | one, tagged) for one in listings]
     if tagged:
         row.setdefault("service", row["list"][0]["request"]["service"])
-        row["untag"] = compile_untag(row["service"], source.get("untag") or UNTAG[row["service"]], known)
+        untag = source.get("untag") or UNTAG[row["service"]]
+        row["untag"] = compile_untag(row["service"], untag, known)
+        row["taint"] = compile_untag(row["service"], taint_operation(row["service"], untag), known)
     if "parent" in source:
         row["parent"] = dict(zip(("argument", "type", "attribute"), re.split(r" = |\.", source["parent"]), strict=True))
     if "like" in source:

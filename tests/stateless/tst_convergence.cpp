@@ -299,7 +299,7 @@ private Q_SLOTS:
         QCOMPARE(status(StoredRecords{records, 3, {}, true}, revised), Current);
     }
 
-    void aSetLosesItsHighestSlot()
+    void aSetKeepsItsIndices()
     {
         QList<LiveObject> objects;
         for (const int slot : {4, 7, 5}) {
@@ -309,7 +309,7 @@ private Q_SLOTS:
         }
         const Convergence one = begun(objects, {}, {u"aws_ebs_volume.p"_s});
         QCOMPARE(seedsOf(one), (QStringList{u"aws_ebs_volume.p[0] = vol-4"_s, u"aws_ebs_volume.p[1] = vol-5"_s, u"aws_ebs_volume.p[2] = vol-7"_s}));
-        QCOMPARE(one.markers().value(u"aws_ebs_volume.p[2]"_s).value(u"tofu-slot"_s), u"7"_s);
+        QCOMPARE(one.markers().value(u"aws_ebs_volume.p[3]"_s).value(u"tofu-slot"_s), u"7"_s);
     }
 };
 

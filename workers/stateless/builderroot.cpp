@@ -194,7 +194,8 @@ Result<void> BuilderRoot::apply(const std::function<void(const QString &)> &outp
         .and_then([&] { return access.beforeApply(*pending); })
         .and_then([&]() -> Result<void> {
             if (!tool.run(arguments, output).ok())
-                return std::unexpected(access.applyError());
+                return std::unexpected(access.afterFailedApply(
+                    runs::contentsOf(m_request.folder + u'/' + terraform::statelessStateFile)));
             QDir(m_request.folder).remove(pendingFile);
             return access.afterApply(*pending);
         })

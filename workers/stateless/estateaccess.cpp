@@ -53,6 +53,7 @@ Result<QString> EstateAccess::lock()
 
 Result<void> EstateAccess::signIn(const QList<ProviderPlace> &places)
 {
+    m_places = places;
     return aside([&] {
                return CloudReader::open(places, m_request.environment, m_request.attempts,
                                         m_stop.get_token());
@@ -71,6 +72,21 @@ Result<void> EstateAccess::beforeApply(const PendingApply &pending)
 Result<void> EstateAccess::afterApply(const PendingApply &pending)
 {
     return aside([&] { return pending.finish(*m_reader, m_reporter.say, m_stop.get_token()); });
+}
+
+Error EstateAccess::afterFailedApply(const QByteArray &state)
+{
+    Error error = applyError();
+    // A stop has ended the run's own requests, and is a common cause of an unfinished resource.
+    const QStringList sentences = aside([&] {
+        if (m_stop.stop_requested()) {
+            if (Result<CloudReader> reader = CloudReader::open(m_places, m_request.environment, 1, {}))
+                return markTainted(state, reader->access({}));
+        }
+        return markTainted(state, m_reader->access({}));
+    });
+    error.message = (QStringList{error.message} + sentences).join(u'\n');
+    return error;
 }
 
 Error EstateAccess::applyError() const

@@ -32,6 +32,9 @@ public:
     Result<void> beforeApply(const PendingApply &pending);
     /// Call after a successful apply.
     Result<void> afterApply(const PendingApply &pending);
+    /// Call after a failed apply that keeps no records, with the state that it left. Returns applyError()
+    /// with what became of the unfinished resources.
+    Error afterFailedApply(const QByteArray &state);
     /// The error for an apply that did not succeed.
     Error applyError() const;
     std::stop_token stopToken() const { return m_stop.get_token(); }
@@ -55,6 +58,7 @@ private:
     std::shared_ptr<FileStore> m_store;
     std::unique_ptr<Lease> m_lease;
     std::optional<Scratch> m_scratch;
+    QList<ProviderPlace> m_places;
     std::optional<CloudReader> m_reader;
 };
 

@@ -9,7 +9,9 @@
 #include "core/stateless/storecheck.h"
 #include "core/stateless/unowned.h"
 #include "workers/process/aside.h"
+#include "workers/stateless/newrecordstore.h"
 #include "workers/stateless/plannedchange.h"
+#include "workers/stateless/triggers.h"
 #include "workers/store/say.h"
 
 #include <QJsonDocument>
@@ -92,18 +94,25 @@ QStringList EstatePlanner::variableArguments() const
 Result<void> EstatePlanner::report(const QList<Diagnostic> &diagnostics) const
 {
     std::ranges::for_each(diagnostics, m_reporter.diagnostic);
-    if (hasErrors(diagnostics))
-        return failure(u"stateless.lint"_s, say("This root module cannot run in stateless mode."));
-    return {};
+    if (!hasErrors(diagnostics))
+        return {};
+    const QString advice =
+        m_request.records.isEmpty() && !m_request.known ? recordsAdvice(diagnostics) : QString();
+    return failure(u"stateless.lint"_s,
+                   advice.isEmpty() ? say("This root module cannot run in stateless mode.") : advice);
 }
 
 Result<void> EstatePlanner::report(const QList<Error> &problems) const
 {
+    QList<Diagnostic> diagnostics;
     for (const Error &problem : problems)
-        m_reporter.diagnostic({problem.id, Severity::Error, problem.message});
-    if (!problems.isEmpty())
-        return failure(u"stateless.identity"_s, say("Cannot plan because of the errors above."));
-    return {};
+        m_reporter.diagnostic(diagnostics.emplace_back(problem.id, Severity::Error, problem.message));
+    if (problems.isEmpty())
+        return {};
+    const QString advice =
+        m_request.records.isEmpty() && !m_request.known ? recordsAdvice(diagnostics) : QString();
+    return failure(u"stateless.identity"_s,
+                   advice.isEmpty() ? say("Cannot plan because of the errors above.") : advice);
 }
 
 Result<void> EstatePlanner::initialize()
@@ -169,7 +178,7 @@ Result<Convergence> EstatePlanner::discover()
     if (!records)
         return std::unexpected(records.error());
     const Inspection &inspection = m_workspace->inspection();
-    Convergence convergence({m_request.estate, inspection.sets, {}}, m_request.policy,
+    Convergence convergence({m_request.estate, inspection.sets, {}, inspection.renames}, m_request.policy,
                             m_access.reader().access(m_workspace->folder()), inspection.blocks);
     if (m_request.known)
         convergence.remember(*m_request.known);
@@ -187,6 +196,9 @@ Result<std::optional<Records>> EstatePlanner::loadRecords()
             return std::unexpected(loaded.error());
         stored = m_plan.records = *loaded;
     }
+    // A second store must not come about because --records was forgotten.
+    if (m_request.hasNewStore && !m_plan.records.exists && m_inventory.revision > 0)
+        return std::unexpected(checkStore(StoreStatus::Omitted, {}, m_request.estate).error());
     Policy &policy = m_request.policy;
     // An imported state supplies the records that the store lacks.
     const QStringList blocks = m_request.state ? QStringList() : m_workspace->inspection().blocks.keys();
@@ -201,7 +213,8 @@ Result<std::optional<Records>> EstatePlanner::loadRecords()
     policy.initsRecords = isIncomplete || (policy.initsRecords && !stored->exists);
     m_plan.revision = std::max(stored->revision, m_inventory.revision);
     m_plan.movesRecords = std::ranges::any_of(stored->records.keys(), [&policy](const QString &address) {
-        return policy.moved(parseAddress(address).value_or(Address())).text() != address;
+        const Address recorded = addressOfRecord(address).value_or(Address());
+        return policy.moved(recorded) != recorded;
     });
     Records records = recordsInState(m_request.state.value_or(QByteArray())).value_or(Records());
     records.insert(stored->records);
@@ -230,7 +243,7 @@ QList<Seed> EstatePlanner::seedsOf(const Convergence &convergence) const
     return seeds + m_clusters->seeds(seeds);
 }
 
-Result<void> EstatePlanner::planOnce(const Convergence &convergence)
+Result<void> EstatePlanner::planOnce(const Convergence &convergence, const QStringList &arguments)
 {
     if (m_isStoreIncomplete)
         m_clusters->completeRecords();
@@ -239,7 +252,7 @@ Result<void> EstatePlanner::planOnce(const Convergence &convergence)
     m_reporter.say(say("Planning (pass %1)").arg(++m_passes));
     const Tool::Ended ended = m_tool->ask(
         QStringList{u"plan"_s, u"-input=false"_s, u"-no-color"_s, u"-lock=false"_s, u"-out="_s + planFile} +
-        variableArguments() + m_request.planArguments);
+        variableArguments() + m_request.planArguments + arguments);
     if (!ended.ok()) {
         // The plan that precedes the first error is provisional.
         const QString errors = ended.said.sliced(std::max<qsizetype>(0, ended.said.indexOf("\nError: "_L1)));
@@ -356,7 +369,7 @@ Result<bool> EstatePlanner::learn(Convergence &convergence)
 
 Result<void> EstatePlanner::converge()
 {
-    constexpr int mostPlans = 12; // chains of owners are short, so more would never end
+    constexpr int mostPlans = 16; // chains of owners are short, so more would never end
     m_scope = {m_request.estate,
                m_workspace->inspection().types,
                {},
@@ -365,7 +378,7 @@ Result<void> EstatePlanner::converge()
     Result<Convergence> convergence = aside([this] { return discover(); });
     if (Result<void> started = startClusterSweep(); convergence && !started)
         return started;
-    bool hasSeenForeign = false;
+    bool hasSeenForeign = m_request.destroys;
     for (int round = 0; round < mostPlans; ++round) {
         if (!convergence)
             return std::unexpected(convergence.error());
@@ -377,6 +390,12 @@ Result<void> EstatePlanner::converge()
             convergence = aside([this] { return discover(); });
             continue;
         }
+        const TriggerReview triggers = reviewTriggers(m_view, m_workspace->inspection().triggers);
+        const Result<bool> hasNewTriggers = m_workspace->setQuietTriggers(triggers.quiet);
+        if (!hasNewTriggers)
+            return std::unexpected(hasNewTriggers.error());
+        if (*hasNewTriggers)
+            continue;
         const Result<bool> isUnsettled = aside([&] { return learn(*convergence); });
         if (!isUnsettled)
             return std::unexpected(isUnsettled.error());
@@ -384,18 +403,31 @@ Result<void> EstatePlanner::converge()
             convergence = aside([this] { return discover(); });
         if (*isUnsettled)
             continue;
-        if (Result<void> checked = report(m_clusters->check(m_view)); !checked)
+        if (Result<void> checked = report(m_clusters->check(m_view) + triggers.problems); !checked)
             return checked;
         const Result<bool> deletesForeign =
             std::exchange(hasSeenForeign, true) ? false : aside([&] { return reviewForeign(*convergence); });
         if (!deletesForeign)
             return std::unexpected(deletesForeign.error());
         if (!*deletesForeign)
-            return checkRegionUnchanged().and_then([&] { return conclude(*convergence); });
+            return finish(*convergence);
     }
     return failure(u"stateless.identity"_s,
                    say("Discovery did not finish after %1 plans. Check for names that change in every plan.")
                        .arg(mostPlans));
+}
+
+// A destroy is planned last, because only ordinary plans identify the resources without tags.
+Result<void> EstatePlanner::finish(Convergence &convergence)
+{
+    return checkRegionUnchanged()
+        .and_then([&]() -> Result<void> {
+            if (!m_request.destroys)
+                return {};
+            convergence.destroyAll(m_view);
+            return planOnce(convergence, {u"-destroy"_s});
+        })
+        .and_then([&] { return conclude(convergence); });
 }
 
 // With a state, a new region replaces the resources. Without records it would duplicate them.
@@ -433,7 +465,7 @@ Result<void> EstatePlanner::conclude(const Convergence &convergence)
         {}, m_foreign.candidates, m_foreign.otherEstates, m_foreign.searched, m_foreign.notSearched};
     for (const LiveObject &one : std::as_const(m_foreign.resources))
         estate.foreign.resources.append({one.type, one.id, one.region, one.tags.value(u"Name"_s)});
-    for (const PlannedInstance &instance : std::as_const(m_view.instances)) {
+    for (const PlannedInstance &instance : m_view.instances + m_view.deposed) {
         if (instance.isNoOp() && instance.previousAddress.isEmpty())
             continue;
         estate.changes.append(changeOf(instance));
@@ -456,8 +488,13 @@ Result<void> EstatePlanner::evaluate()
         m_plan.terms.insert(u"%1 (%2)"_s.arg(address, id), {{u"untag"_s}, {}});
         released.append(address);
     }
-    m_plan.verdict = gateEstate(m_parsed.summary, m_request.whitelist, m_request.allowedChanges,
-                                m_request.policy, m_foreign.candidates, released);
+    gate::Whitelist whitelist = m_request.whitelist;
+    for (const gate::Change &change : std::as_const(m_parsed.summary.changes)) {
+        if (m_request.destroys) // the command itself asks for it
+            whitelist.declared.append(change.address);
+    }
+    m_plan.verdict = gateEstate(m_parsed.summary, whitelist, m_request.allowedChanges, m_request.policy,
+                                m_foreign.candidates, released);
     return {};
 }
 

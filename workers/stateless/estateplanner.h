@@ -58,7 +58,7 @@ private:
     QList<Seed> seedsOf(const Convergence &convergence) const;
     Result<std::optional<Records>> loadRecords();
     Result<void> claimState(QList<LiveObject> &objects) const;
-    Result<void> planOnce(const Convergence &convergence);
+    Result<void> planOnce(const Convergence &convergence, const QStringList &arguments = {});
     Result<void> checkProviderPlaces() const;
     bool widenDiscovery();
     Result<bool> reviewForeign(Convergence &convergence);
@@ -66,6 +66,7 @@ private:
     bool clustersChangeStoreCheck();
     Result<bool> learn(Convergence &convergence);
     Result<void> converge();
+    Result<void> finish(Convergence &convergence);
     Result<void> checkRegionUnchanged();
     Result<void> conclude(const Convergence &convergence);
     Result<void> evaluate();

@@ -59,7 +59,7 @@ Result<Records> EstateRecords::current() const
     return recordsInState(m_workspace.state()).transform([this](Records records) {
         // A failed destroy must not record an undeclared resource.
         records.removeIf([this](const auto &record) {
-            const QString block = parseAddress(record.key()).value_or(Address()).declaration();
+            const QString block = addressOfRecord(record.key()).value_or(Address()).declaration();
             return !m_workspace.inspection().blocks.contains(block) && !m_stored.contains(record.key());
         });
         for (const QString &address : m_plan.estate.kept) {

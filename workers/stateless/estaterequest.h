@@ -28,11 +28,13 @@ struct EstateRequest : EstateSettings
     gate::Whitelist whitelist;
     QList<gate::GuardSanction> allowedChanges;
     bool allServices = false;
+    bool destroys = false;    ///< plan the destruction of the whole estate
+    bool hasNewStore = false; ///< `records` is a NewRecordStore
     int parallelism = 10;
 
     LintOptions lintOptions() const
     {
-        return {!records.isEmpty(), strict, policy.allowsUnrecorded, policy.recordOnly};
+        return {!records.isEmpty(), strict, policy.allowsUnrecorded, policy.recordOnly, known.has_value()};
     }
 };
 

@@ -178,6 +178,9 @@ private:
         step.process = m_planner.workspace().tool().command(step.process.arguments);
         return m_planner.checkClusters()
             .and_then([&] { return access.beforeApply(m_plan.pending); })
+            .and_then([this] {
+                return m_job.newStore ? m_job.newStore->keep(m_plan.estate.estate) : Result<void>();
+            })
             .and_then([&] {
                 return access.store()
                            ? m_records.emplace(access.recordFile(), m_planner.workspace(), m_plan).begin()
@@ -193,13 +196,15 @@ private:
             return {};
         EstateAccess &access = m_planner.access();
         const Result<void> recorded = m_records ? m_records->finish(outcome.ok()) : Result<void>();
+        const Error applyError = outcome.ok() || m_records
+                                     ? access.applyError()
+                                     : access.afterFailedApply(m_planner.workspace().state());
         const Result<void> copied = m_planner.workspace().copyBack();
         if (m_records)
             m_plan.pending.skipUntagged(m_records->stored());
         return recorded.and_then([&] { return copied; })
             .and_then([&] {
-                return outcome.ok() ? access.afterApply(m_plan.pending)
-                                    : std::unexpected(access.applyError());
+                return outcome.ok() ? access.afterApply(m_plan.pending) : std::unexpected(applyError);
             })
             .and_then([this] {
                 m_hasApplied = hasChanges();

@@ -4,6 +4,7 @@
 
 #include "workers/runs/runsession.h"
 #include "workers/stateless/estaterequest.h"
+#include "workers/stateless/newrecordstore.h"
 
 namespace csis::stateless {
 
@@ -19,6 +20,7 @@ struct EstateJob
     QString approvalOut;   ///< where to write an approval of the plan
     QString approved;      ///< an approval that the plan must match; it replaces the question
     QString outputs;       ///< where to write the outputs after the apply
+    const NewRecordStore *newStore = nullptr; ///< is kept once the apply begins
 };
 
 struct EstateResult

@@ -40,6 +40,29 @@ Error estateChanged()
             say("The estate changed after the plan was made. Nothing was applied; run the command again.")};
 }
 
+QStringList markTainted(const QByteArray &state, const CloudAccess &cloud)
+{
+    QStringList sentences;
+    const Records records = recordsInState(state).value_or(Records());
+    for (const auto &[key, record] : records.asKeyValueRange()) {
+        const Seed seed = seedOfRecord(addressOfRecord(key).value_or(Address()), record);
+        const TypeRow *row = rowOf(seed.address.type);
+        if (!seed.isTainted || !seed.deposed.isEmpty() ||
+            tagsIn(attributesOf(record)).contains(QLatin1StringView(taintedTag)))
+            continue;
+        const Result<void> tagged =
+            row ? addTaintedTag(cloud.transport(seed.provider), cloud.places.value(seed.provider), *row,
+                                attributesOf(record))
+                : failure(u"stateless.untag"_s, say("It has no ownership tags"));
+        sentences.append(tagged ? say("The creation of %1 (%2) did not finish, so the next plan replaces it.")
+                                      .arg(key, seed.id)
+                                : say("The creation of %1 (%2) did not finish, and later plans cannot tell "
+                                      "(%3). Check it, or delete it before the next apply.")
+                                      .arg(key, seed.id, tagged.error().message));
+    }
+    return sentences;
+}
+
 PendingApply::PendingApply(DiscoveryScope scope, const Inventory &inventory, const PlanView &view,
                            const QList<Seed> &released)
     : m_scope(std::move(scope)), m_owned(ownedIn(inventory)), m_indexedOnly(inventory.indexedOnly)

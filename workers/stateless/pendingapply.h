@@ -44,6 +44,10 @@ private:
     QJsonObject m_released;      ///< type, provider and attributes, by address
 };
 
+/// After a failed apply without records: tags the resources that are tainted in its `state`. Returns a
+/// sentence for each one.
+QStringList markTainted(const QByteArray &state, const CloudAccess &cloud);
+
 Error estateChanged();
 
 } // namespace csis::stateless

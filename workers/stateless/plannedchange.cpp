@@ -33,8 +33,9 @@ events::EstateChange changeOf(const PlannedInstance &instance)
                    : !one.sensitive && !one.replaces && one.before.isEmpty() && one.after.isEmpty() &&
                          !one.path.startsWith("tag"_L1);
     });
-    return {instance.address.text(), instance.before["id"_L1].toString(), verbOf(instance), shown,
-            instance.previousAddress};
+    return {instance.address.text(),  instance.before["id"_L1].toString(),
+            verbOf(instance),         shown,
+            instance.previousAddress, instance.entry.isDeposed};
 }
 
 bool changesOnlyTags(const PlannedInstance &instance, const events::EstateChange &change)

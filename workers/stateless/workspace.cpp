@@ -3,8 +3,10 @@
 #include "workers/stateless/workspace.h"
 
 #include "core/stateless/identity.h"
+#include "core/stateless/originalvalues.h"
 #include "core/terraform/backendstateless.h"
 #include "workers/runs/planinputs.h"
+#include "workers/stateless/toolsettings.h"
 #include "workers/store/recordstore.h"
 #include "workers/store/say.h"
 #include "workers/tools/providers.h"
@@ -141,6 +143,8 @@ Result<Survey> survey(const QString &root, const QMap<QString, QString> &variabl
     survey.places = providerPlaces(files, survey.variables);
     survey.options = options;
     survey.inspection = inspectSurvey(survey, readsInstalled ? installedModules(survey.source.root) : QMap<QString, QString>());
+    if (!options.isGenerated) // `environment` has already lost these settings
+        survey.inspection.findings += checkToolSettings(survey.source.root, QProcessEnvironment::systemEnvironment());
     return survey;
 }
 
@@ -183,6 +187,7 @@ Result<Workspace> Workspace::make(const Survey &survey, const QString &estate, c
         return std::unexpected(mirror.error());
     Workspace made;
     made.m_estate = estate;
+    made.m_root = survey.source.root;
     if (survey.options.hasRecords) {
         made.m_taggedByRecord = catalog().taggedByRecord;
         for (const QString &type : survey.options.recordOnly.types)
@@ -235,13 +240,27 @@ Result<void> Workspace::put(const QString &path, const QByteArray &bytes) const
     return {};
 }
 
-Result<void> Workspace::stampModule(const QList<hcl::Syntax> &files, const QString &folder) const
+Result<void> Workspace::stampModule(const QList<hcl::Syntax> &files, const QString &folder)
 {
-    for (const hcl::Syntax &file : files) {
+    m_modules.insert(folder, files);
+    for (const hcl::Syntax &original : files) {
+        const QByteArray text = withOriginalValues(original, m_root, m_quietTriggers);
+        const hcl::Syntax file = text == original.text() ? original : hcl::parse(original.file(), text);
         if (const auto written = put(folder + u'/' + file.file().section(u'/', -1), stamped(file, m_estate, m_taggedByRecord)); !written)
             return written;
     }
     return put(folder + u'/' + QString::fromLatin1(stampFile), stampDeclarations());
+}
+
+Result<bool> Workspace::setQuietTriggers(const QSet<QString> &triggers)
+{
+    if (std::exchange(m_quietTriggers, triggers) == triggers)
+        return false;
+    for (const QString &folder : m_modules.keys()) {
+        if (const Result<void> written = stampModule(m_modules.value(folder), folder); !written)
+            return std::unexpected(written.error());
+    }
+    return true;
 }
 
 // What init found out: which call leads to which folder. Modules that it fetched are stamped where they lie.

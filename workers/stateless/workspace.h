@@ -55,6 +55,8 @@ public:
     Result<ProviderPlace> evaluate(const ProviderPlace &place, const QStringList &variableArguments) const;
     /// Writes what the next plan is made from. Errors: "stateless.copy", "stateless.tool".
     Result<void> write(const QList<Seed> &seeds, const QMap<QString, Tags> &markers) const;
+    /// Leaves these resources ("type.name") out of every `replace_triggered_by`. Returns true if that changes the copy.
+    Result<bool> setQuietTriggers(const QSet<QString> &triggers);
     /// The state as the tool left it.
     QByteArray state() const;
     /// Gives the original the files that an apply wrote. Errors: "stateless.copy".
@@ -63,7 +65,7 @@ public:
     Result<void> put(const QString &path, const QByteArray &bytes) const;
 
 private:
-    Result<void> stampModule(const QList<hcl::Syntax> &files, const QString &folder) const;
+    Result<void> stampModule(const QList<hcl::Syntax> &files, const QString &folder);
     Result<void> readModules(const Survey &survey);
 
     QString m_folder;
@@ -72,6 +74,9 @@ private:
     std::shared_ptr<Tool> m_tool;
     QString m_providerVersion;
     QString m_estate;
+    QString m_root; ///< the original of m_folder
+    QMap<QString, QList<hcl::Syntax>> m_modules; ///< as the user wrote them, by their directory in the copy
+    QSet<QString> m_quietTriggers;
     QString m_scratch;
     Inspection m_inspection;
     QSet<QString> m_taggedByRecord;

@@ -118,8 +118,8 @@ Result<stateless::EstateSettings> withOptions(stateless::EstateSettings settings
     settings.takesLease = settings.takesLease || arguments.lease;
     if (settings.takesLease && settings.records.isEmpty())
         return failure(u"stateless.usage"_s, tr("--lease requires --records, because the lease is kept in the record store"));
-    if (settings.records.isEmpty() && (arguments.initRecords || arguments.acceptOutdated))
-        return failure(u"stateless.usage"_s, tr("--init-records and --accept-outdated-records require --records"));
+    if (settings.records.isEmpty() && arguments.acceptOutdated)
+        return failure(u"stateless.usage"_s, tr("--accept-outdated-records requires --records"));
     if (settings.records.isEmpty() && !settings.policy.recordOnly.isEmpty())
         return failure(u"stateless.usage"_s, tr("markers \"record\" requires a record store. Set `records` in %1, or pass --records.").arg(stateless::settingsFile));
     settings.policy.initsRecords = arguments.initRecords;
@@ -159,6 +159,9 @@ Result<stateless::EstateRequest> statelessRequest(const StatelessOptions &argume
         request.policy.undeclaredUntagged = Policy::Foreign::Report;
     else if (!followsPolicy)
         request.policy.undeclaredUntagged = Policy::Foreign::Keep;
+    request.destroys = arguments.action == "destroy"_L1;
+    if (request.destroys) // what the estate does not own yet must not be adopted and then destroyed
+        request.policy.declaredUntagged = Policy::Taken::Refuse;
     request.policy.untagsDeclared = request.policy.untagsDeclared && followsPolicy;
     request.policy.foreign += arguments.foreign;
     for (const QString &entry : arguments.adopt) {
@@ -250,14 +253,14 @@ int readEstate(const stateless::EstateRequest &request, const StatelessOptions &
     return 0;
 }
 
-int runEstate(const stateless::EstateRequest &request, const StatelessOptions &arguments)
+int runEstate(const stateless::EstateRequest &request, const StatelessOptions &arguments, const stateless::NewRecordStore *newStore)
 {
     const auto path = [](const QString &given) { return given.isEmpty() ? given : absolutePath(given); };
     const stateless::EstateJob job{.request = request, .action = arguments.action, .applies = arguments.action != "plan"_L1,
                                    .dryRun = arguments.dryRun, .ask = !arguments.yes, .onlyTags = subjectCount(arguments.action) > 0,
                                    .approvalOut = path(arguments.approvalOut), .approved = path(arguments.approved),
-                                   .outputs = path(arguments.outputs)};
-    EstateView view(!arguments.json);
+                                   .outputs = path(arguments.outputs), .newStore = newStore};
+    EstateView view(!arguments.json, request.destroys);
     RunConsole console;
     if (!console.open(arguments.events))
         return exitUsage;
@@ -300,6 +303,14 @@ int planOrApply(const StatelessOptions &arguments, const GlobalOptions &global)
     const Result<QProcessEnvironment> environment = statelessEnvironment(global);
     if (!environment)
         return giveUp(environment.error());
+    std::optional<stateless::NewRecordStore> newStore;
+    if (arguments.initRecords && request->records.isEmpty()) {
+        const Result<QString> created = newStore.emplace(request->root).create();
+        if (!created)
+            return giveUp(created.error());
+        request->records = *created;
+        request->hasNewStore = true;
+    }
     request->records = storeFor(global, request->records);
     request->environment = *environment;
     const Result<QString> tool = statelessTool(arguments.tool, *environment);
@@ -308,7 +319,7 @@ int planOrApply(const StatelessOptions &arguments, const GlobalOptions &global)
     request->tool = *tool;
     request->isSandbox = global.target == runs::Target::Sandbox;
     const bool onlyReads = arguments.action == "export-state"_L1 || arguments.action == "foreign"_L1;
-    return onlyReads ? readEstate(*request, arguments) : runEstate(*request, arguments);
+    return onlyReads ? readEstate(*request, arguments) : runEstate(*request, arguments, newStore ? &*newStore : nullptr);
 }
 
 Result<stateless::Survey> surveyOffline(const stateless::EstateRequest &request)
@@ -418,9 +429,13 @@ int checkSource(const StatelessOptions &arguments)
         complain(tr("Undecided:"));
     const QJsonArray undecided = listed(found->inspection.undecided);
     const bool sound = !hasErrors(found->inspection.findings);
+    const QString advice = request->records.isEmpty() ? stateless::recordsAdvice(found->inspection.findings) : QString();
     if (arguments.json)
         printJson(QJsonObject{{u"sound"_s, sound}, {u"modules"_s, found->source.modules.size()}, {u"findings"_s, findings}, {u"undecided"_s, undecided},
-                              {u"estate"_s, stateless::estateOf(*found, request->estate).value_or(QString())}, {u"records"_s, request->records}});
+                              {u"estate"_s, stateless::estateOf(*found, request->estate).value_or(QString())}, {u"records"_s, request->records},
+                              {u"needsRecords"_s, !advice.isEmpty()}});
+    else if (!advice.isEmpty())
+        printLine(advice);
     else if (sound && !undecided.isEmpty())
         printLine(tr("No errors, %1 undecided. Run `stateless plan` to decide.").arg(undecided.size()));
     else
@@ -438,6 +453,7 @@ public:
         return {"stateless", "Plan and apply a root module without a state file, discovering resources by tag", CommandGroup::Resources,
                 {{"plan", "Show what an apply would change", DryRun::readOnly(), online},
                  {"apply", "Plan, ask for approval, and apply", plans, online},
+                 {"destroy", "Plan the destruction of the whole estate, ask for approval, and destroy it", plans, online},
                  {"check", "Check that a root module can run in stateless mode", DryRun::readOnly(),
                   {Globals::RootDir | Globals::Json}}, // Studio passes --root-dir
                  {"foreign", "List the resources that no estate owns", DryRun::readOnly(), online},
@@ -455,9 +471,10 @@ public:
     void declare(OptionSet &options) override
     {
         using enum OptionSet::Presence;
-        const Names online{"plan", "apply", "foreign", "mv", "import-state", "export-state"};
-        const Names gated{"plan", "apply", "mv", "import-state"};
-        const Names applying{"apply", "mv", "import-state"};
+        const Names adopting{"plan", "apply", "foreign", "mv", "import-state", "export-state"};
+        const Names online{"plan", "apply", "destroy", "foreign", "mv", "import-state", "export-state"};
+        const Names gated{"plan", "apply", "destroy", "mv", "import-state"};
+        const Names applying{"apply", "destroy", "mv", "import-state"};
         options.list("operands", m_options.operands, "The action's own operands, if any, and then the root module (default: the current directory)");
         options.text("--estate", m_options.estate, "The name in the ownership tags of this root module's resources");
         options.text("--tofu", m_options.tool, "The program to run (default: tofu, else terraform)").onlyFor(online);
@@ -466,26 +483,26 @@ public:
         options.list("--allow-destroy", m_options.allowDestroy, "Allow this address, and everything below it, to be destroyed").onlyFor(gated);
         options.list("--allow-destroy-from", m_options.allowDestroyFrom, "Read such addresses from this file, one per line").onlyFor(gated);
         options.list("--allow-change", m_options.allowChange, "ADDRESS=RULE: allow a change that this gate rule blocks").onlyFor(gated);
-        options.list("--adopt", m_options.adopt, "ADDRESS[=ID]: adopt an existing resource that has no ownership tags").onlyFor(online);
+        options.list("--adopt", m_options.adopt, "ADDRESS[=ID]: adopt an existing resource that has no ownership tags").onlyFor(adopting);
         options.list("--foreign", m_options.foreign, "Ignore an undeclared rule, route or policy (address) or someone else's resource (ID)")
             .onlyFor(online);
         options.text("--undeclared", m_options.undeclared, "What happens to resources that are no longer in the configuration (default: delete)", Optional,
-                     {u"delete"_s, u"keep"_s, u"report"_s, u"untag"_s}).onlyFor({"plan", "apply", "foreign", "mv", "import-state"});
+                     {u"delete"_s, u"keep"_s, u"report"_s, u"untag"_s}).onlyFor({"plan", "apply", "destroy", "foreign", "mv", "import-state"});
         options.list("--policy", m_options.policy, "CASE=ACTION: override the ownership policy, such as declared_untagged=adopt");
         options.flag("--report-foreign", m_options.reportForeign, "Also list resources that no estate owns, and those that can be adopted")
-            .onlyFor(online);
+            .onlyFor(adopting);
         options.text("--out", m_options.approvalOut, "Write an approval file for `apply --approved`").onlyFor(gated);
         options.text("--approved", m_options.approved, "Proceed only if the plan matches this approval file")
             .onlyFor(applying, IfIgnored::Fail);
         options.text("--outputs", m_options.outputs, "Write the outputs to this file, for terraform_remote_state").onlyFor(applying);
         options.text("--records", m_options.records, "Use a record store: a directory or s3://BUCKET/PREFIX");
-        options.flag("--init-records", m_options.initRecords, "Create the first record store of an estate that already has resources").onlyFor(online);
+        options.flag("--init-records", m_options.initRecords, "Start the estate's first record store; without --records, in the root module's directory").onlyFor(adopting);
         options.flag("--accept-outdated-records", m_options.acceptOutdated, "Use a record store that is older than the estate's resources").onlyFor(online);
         options.flag("--cloud-control", m_options.cloudControl, "Also discover untested types through Cloud Control");
         options.flag("--allow-unrecorded", m_options.allowUnrecorded, "Run without a record store although plans can miss some edits and removals");
         // A plan takes no lease, but Studio passes the same options to plan and apply.
         options.flag("--lease", m_options.lease, "Take a lease in the record store, so that only one apply runs at a time")
-            .onlyFor({"plan", "apply", "onboard", "mv", "import-state", "export-state"});
+            .onlyFor({"plan", "apply", "destroy", "onboard", "mv", "import-state", "export-state"});
         options.flag("--strict", m_options.strict, "Treat untested types, undecided checks and incomplete discovery as errors");
         options.flag("--all-services", m_options.allServices, "Look for removed resources in every supported service, without the tag index")
             .onlyFor(online);
@@ -501,7 +518,7 @@ public:
     QString validate(const GlobalOptions &global) const override
     {
         const qsizetype subjects = subjectCount(action());
-        const bool applies = action() == "apply"_L1 || action() == "mv"_L1 || action() == "import-state"_L1 || action() == "delete-records"_L1;
+        const bool applies = action() == "apply"_L1 || action() == "destroy"_L1 || action() == "mv"_L1 || action() == "import-state"_L1 || action() == "delete-records"_L1;
         QStringList ignored;
         for (const QString &operand : m_options.operands.mid(subjects + 1))
             ignored.append(tr("the extra argument '%1'").arg(operand));

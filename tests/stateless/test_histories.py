@@ -1,0 +1,222 @@
+# SPDX-FileCopyrightText: CSIS Studio contributors
+# SPDX-License-Identifier: Apache-2.0
+"""Takes random histories through OpenTofu with a state and through stateless mode, and compares every plan.
+
+Many histories share one root module. Their resources are independent, so a failure in one does not stop the others.
+"""
+
+import collections
+import dataclasses
+import json
+import os
+import random
+import re
+import subprocess
+
+from emulator import empty_emulator
+from estate import PROVIDER, EstateTest, main
+
+STEPS = 3
+EVENTS = ("failed create", "failed replacement", "replacement", "outside deletion", "rename", "count change", "nothing")
+
+POOL = """
+resource "aws_eip" "NAME_address" {
+  count = COUNT
+  tags  = { Name = "ID-address-${count.index}" }
+}
+locals { ID_addresses = aws_eip.NAME_address[*].public_ip }
+resource "aws_iam_user" "NAME_entry" {
+  count = COUNT
+  name  = "ID-entry-${count.index}"
+  tags  = { Address = local.ID_addresses[count.index], Peer = count.index == 1 ? aws_iam_user.NAME_consumer.name : "-" }
+}
+resource "aws_security_group" "NAME_group" {
+  name_prefix = "ID-GENERATION-"
+  lifecycle { create_before_destroy = true }
+}
+resource "aws_iam_user" "NAME_consumer" {
+  name = "ID-consumer"
+  tags = { Group = aws_security_group.NAME_group.id }
+  lifecycle {
+    precondition {
+      condition     = length(aws_security_group.NAME_group.id) > LIMIT
+      error_message = "The consumer failed."
+    }
+  }
+}
+resource "aws_cloudwatch_log_group" "NAME_log" {
+  name = "ID"
+  lifecycle { replace_triggered_by = [aws_iam_user.NAME_consumer] }
+}
+resource "aws_ebs_volume" "NAME_disk" {
+  count = DISKS
+  availability_zone = "us-east-2a"
+  size = 1
+  encrypted = true
+  dynamic "timeouts" {
+    for_each = count.index == FAILING ? [1] : []
+    content { create = "1s" }
+  }
+}
+"""
+BLOCKS = re.findall(r'resource "(\w+)" "NAME_(\w+)"', POOL)
+
+
+def delete_user(name):
+    users = "client('iam').list_users(MaxItems=1000)['Users']"
+    return f"len([client('iam').delete_user(UserName='{name}') for one in {users} if one['UserName'] == '{name}'])"
+
+
+@dataclasses.dataclass
+class History:
+    """One team's resources, and what happens to them in each step."""
+
+    seed: int
+
+    def __post_init__(self):
+        self.random = random.Random(self.seed)
+        self.id = f"h{self.seed}"
+        self.count = self.random.randint(1, 3)
+        self.generation = self.renames = self.disks = 0
+        self.events = set()
+        self.log = []
+
+    def advance(self):
+        """Returns a boto3 expression for an outside deletion, if this step has one."""
+        self.events = set(self.random.sample(EVENTS, self.random.randint(1, 2)))
+        self.log.append(sorted(self.events))
+        self.disks += "failed create" in self.events
+        self.generation += bool(self.events & {"replacement", "failed replacement"})
+        self.renames += "rename" in self.events
+        if "count change" in self.events:
+            self.count = self.random.choice([one for one in range(4) if one != self.count])
+        if "outside deletion" not in self.events:
+            return None
+        index = self.random.randrange(3)
+        named = f"[{{'Name': 'tag:Name', 'Values': ['{self.id}-address-{index}']}}]"
+        addresses = f"client('ec2').describe_addresses(Filters={named})['Addresses']"
+        return self.random.choice(
+            [
+                f"len([client('ec2').release_address(AllocationId=one['AllocationId']) for one in {addresses}])",
+                delete_user(f"{self.id}-entry-{index}"),
+                delete_user(f"{self.id}-consumer"),
+            ]
+        )
+
+    def source(self):
+        values = {
+            "NAME": f"{self.id}_r{self.renames}",
+            "ID": self.id,
+            "COUNT": self.count,
+            "GENERATION": self.generation,
+            "LIMIT": 999 if "failed replacement" in self.events else 0,
+            "DISKS": self.disks,
+            "FAILING": self.disks - 1 if "failed create" in self.events else -1,
+        }
+        moves = [
+            f"moved {{\nfrom = {kind}.{self.id}_r{rename}_{name}\nto = {kind}.{self.id}_r{rename + 1}_{name}\n}}\n"
+            for rename in range(self.renames)
+            for kind, name in BLOCKS
+        ]
+        return re.sub("|".join(values), lambda found: str(values[found[0]]), POOL) + "".join(moves)
+
+
+def add(actions, address, verbs):
+    """A replacement counts as its two halves, under the resource's first name."""
+    history, name = re.search(r"\.(h\d+)_r\d+_(.+)", address).groups()
+    actions[history].update(f"{verb} {name}" for verb in verbs if verb != "no-op")
+
+
+class Histories(EstateTest):
+    target = "sandbox"
+
+    def with_state(self, *arguments):
+        command = ["tofu", *arguments, "-no-color"]
+        environment = self.environment | self.twin.variables
+        return subprocess.run(command, cwd=self.folder / "twin", env=environment, capture_output=True, text=True, check=False)
+
+    def apply_with_state(self):
+        planned = self.with_state("plan", "-out=plan", "-parallelism=30")
+        self.assertEqual(planned.returncode, 0, planned.stderr)
+        actions = collections.defaultdict(collections.Counter)
+        for change in json.loads(self.with_state("show", "-json", "plan").stdout)["resource_changes"]:
+            add(actions, change["address"], change["change"]["actions"])
+        environment = self.environment | self.twin.variables
+        command = ["tofu", "apply", "-parallelism=60", "plan"]
+        return actions, subprocess.run(command, cwd=self.folder / "twin", env=environment, capture_output=True, check=False).returncode
+
+    def apply_without_state(self, histories, code, options):
+        allowed = [
+            f"--allow-destroy={kind}.{one.id}_r{rename}_{name}"
+            for one in histories
+            for rename in range(one.renames + 1)
+            for kind, name in BLOCKS
+        ]
+        actions = collections.defaultdict(collections.Counter)
+        done = self.stateless("apply", "--yes", "--json", "--parallelism=60", *allowed, *options, code=code)
+        self.assertTrue(done.stdout, done.stderr)
+        for change in json.loads(done.stdout)["changes"]:
+            if change["action"] != "update" or not all(re.match(r"tags(_all)?\.tofu-", one["path"]) for one in change["attributes"]):
+                verbs = {"replace": ["create", "delete"], "destroy": ["delete"]}.get(change["action"], [change["action"]])
+                add(actions, change["address"], verbs)
+        return actions
+
+    def compare(self, seeds, steps=STEPS, records=False):
+        self.twin = self.enterContext(empty_emulator(self.python, self.environment))
+        (self.folder / "twin").mkdir()
+        (self.folder / "store").mkdir()
+        options = [f"--records={self.folder / 'store'}"] if records else []
+        histories = [History(seed) for seed in seeds]
+        differences = {}
+        # The first step creates the resources, and the last one recovers from the one before it.
+        for step in range(steps + 2):
+            for history in histories:
+                history.events = set()
+                if 0 < step <= steps and (deletion := history.advance()):
+                    self.aws(deletion)
+                    self.twin.evaluate(deletion, self.root)
+            source = PROVIDER + "".join(history.source() for history in histories)
+            self.write(source)
+            (self.folder / "twin/main.tf").write_text(source)
+            if step == 0:
+                self.assertEqual(self.with_state("init", "-plugin-dir=" + os.environ["CSIS_PROVIDER_MIRROR"]).returncode, 0)
+            expected, code = self.apply_with_state()
+            found = self.apply_without_state(histories, code, options)
+            for one in histories:
+                if found[one.id] != expected[one.id]:
+                    missing, extra = expected[one.id] - found[one.id], found[one.id] - expected[one.id]
+                    differences.setdefault(one.id, f"{one.log}: lacks {list(missing)}, adds {list(extra)}")
+            print(f"step {step}: {sum(one.total() for one in expected.values())} actions, exit {code}, {differences}", flush=True)
+        self.assertEqual(differences, {})
+        self.assertEqual(code, 0)
+
+
+class Sample(Histories):
+    def test_a_few(self):
+        self.compare(range(6), steps=2)
+
+
+class Full(Histories):
+    """In batches, because the emulator slows down as it fills."""
+
+    def test_1_without_records(self):
+        self.compare(range(35))
+
+    def test_2_with_records(self):
+        self.compare(range(35, 65), records=True)
+
+    def test_3_without_records(self):
+        self.compare(range(65, 100))
+
+    def test_4_with_records(self):
+        self.compare(range(100, 130), records=True)
+
+    def test_5_without_records(self):
+        self.compare(range(130, 165))
+
+    def test_6_without_records(self):
+        self.compare(range(165, 200))
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,263 @@
+# SPDX-FileCopyrightText: CSIS Studio contributors
+# SPDX-License-Identifier: Apache-2.0
+"""After a failure or a change from outside, a run gets OpenTofu's plan or stops before it changes anything."""
+
+import json
+import shutil
+import zipfile
+
+from estate import PROVIDER, RootTest, main
+from test_agreement import SETTINGS, CaseTest
+from test_types import DATA
+
+STORE = "csis-stateless-records"
+HEALTHY = 'variable "healthy" { default = true }\nvariable "generation" { default = 1 }\n'
+
+
+def consumer(value):
+    """A later step that fails during the apply unless `healthy` is true."""
+    return f"""resource "aws_ssm_parameter" "consumer" {{
+      name = "/consumer"
+      type = "String"
+      insecure_value = {value}
+      lifecycle {{
+        precondition {{
+          condition     = length({value}) > (var.healthy ? 0 : 999)
+          error_message = "The consumer failed."
+        }}
+      }}
+    }}
+    """
+
+
+class Check(RootTest):
+    def ids(self, *arguments, code=1):
+        return [one["id"] for one in self.report("check", *arguments, code=code)["findings"]]
+
+    def test_workspaces_and_hidden_options(self):
+        """Case workspace-ignored."""
+        self.write(PROVIDER + 'resource "aws_vpc" "a" {}\n')
+        for name, value, rule in [("TF_WORKSPACE", "staging", "workspace"), ("TF_CLI_ARGS_plan", "-var=level=secret", "tool-arguments")]:
+            self.environment[name] = value
+            self.assertEqual(self.ids(), ["stateless." + rule])
+            said = self.stateless("apply", "--yes", "--tofu=false", code=1).stderr
+            self.assertIn(f"[stateless.{rule}]", said)
+            self.assertNotIn("secret", said)
+            del self.environment[name]
+        self.write("staging", ".terraform/environment")
+        self.assertEqual(self.ids(), ["stateless.workspace"])
+        self.environment |= {"TF_WORKSPACE": "default", "TF_CLI_ARGS": "-no-color -lock-timeout=1m"}
+        self.assertEqual(self.ids(code=0), [])
+
+    def test_check_agrees_with_the_plan(self):
+        """Case check-admits-plan-refuses."""
+        record = 'data "aws_route53_zone" "a" {}\nresource "aws_route53_record" "a" { zone_id = %s.zone_id }\n'
+        self.write(PROVIDER + record % "data.aws_route53_zone.a" + 'resource "aws_scheduler_schedule" "a" {}\n')
+        self.assertEqual(self.ids().count("stateless.unrecorded-removal"), 2)
+        done = self.stateless("check", code=1)
+        self.assertEqual((done.stdout + done.stderr).count("--init-records"), 1)
+        self.assertTrue(self.report("check", code=1)["needsRecords"])
+        self.stateless("check", "--records=.")
+        zone = 'resource "aws_route53_zone" "own" {}\n'
+        self.write(PROVIDER + zone + record % "data.aws_route53_zone.a")
+        self.assertEqual([one["id"] for one in self.report("check")["undecided"]], ["stateless.unrecorded-removal"])
+        self.write(PROVIDER + zone + record % "aws_route53_zone.own")
+        self.assertEqual(self.report("check")["undecided"], [])
+
+
+class Mishaps(CaseTest):
+    def test_a_lost_instance_and_two_failures_without_records(self):
+        """Cases count-shifts, failed-create-looks-done, deposed-forgotten (tagged) and no-destroy."""
+        self.write(
+            """resource "aws_eip" "site" {
+                 count = 3
+                 tags  = { Name = "site-${count.index}" }
+               }
+               output "addresses" { value = aws_eip.site[*].public_ip }""",
+            "sites/main.tf",
+        )
+        root = f"""{PROVIDER}{HEALTHY}{consumer("aws_security_group.web.id")}
+            module "sites" {{ source = "./sites" }}
+            resource "aws_ssm_parameter" "site" {{
+              count = 3
+              name  = "/site/${{count.index}}"
+              type  = "String"
+              insecure_value = module.sites.addresses[count.index]
+            }}
+            resource "aws_security_group" "web" {{
+              name_prefix = "web-${{var.generation}}-"
+              lifecycle {{ create_before_destroy = true }}
+            }}
+            resource "aws_security_group_rule" "ssh" {{
+              security_group_id = aws_security_group.web.id
+              type = "ingress"
+              protocol = "tcp"
+              from_port = 22
+              to_port = 22
+              cidr_blocks = ["10.0.0.0/8"]
+              count = var.generation == 1 ? 0 : 1
+            }}
+            resource "aws_ebs_volume" "data" {{
+              count = var.generation - 1
+              availability_zone = "us-east-2a"
+              size = 1
+              encrypted = true
+              timeouts {{ create = var.healthy ? null : "1s" }}
+            }}
+            """
+        self.write(root)
+        self.stateless("apply", "--yes")
+        groups = "[one['GroupId'] for one in client('ec2').describe_security_groups()['SecurityGroups'] if one['GroupName'] != 'default']"
+        (old,) = self.aws(groups)
+        second = ("--var=generation=2", "--allow-destroy=aws_security_group.web", "--allow-change=aws_security_group_rule.ssh=ingress")
+        failed = self.stateless("apply", "--yes", *second, "--var=healthy=false", code=1)
+        self.assertRegex(
+            failed.stderr, r"The creation of aws_ebs_volume.data\[0\] \(vol-\w+\) did not finish, so the next plan replaces it"
+        )
+        first_site = "client('ec2').describe_addresses(Filters=[{'Name': 'tag:Name', 'Values': ['site-0']}])['Addresses'][0]"
+        self.aws(f"bool(client('ec2').release_address(AllocationId={first_site}['AllocationId']))")
+
+        report = self.report("apply", "--yes", *second, "--allow-destroy=aws_ebs_volume.data")
+        self.assertEqual(
+            {one["address"]: one["action"] for one in report["changes"]},
+            {
+                "module.sites.aws_eip.site[0]": "create",
+                "aws_ssm_parameter.site[0]": "update",
+                "aws_ebs_volume.data[0]": "replace",
+                "aws_security_group.web": "destroy",
+                "aws_ssm_parameter.consumer": "update",
+            },
+        )
+        self.assertEqual([one["id"] for one in report["changes"] if one.get("deposed")], [old])
+        self.assertNotIn(old, self.aws(groups))
+        self.assert_converged("--var=generation=2")
+
+        declined = self.stateless("destroy", "--var=generation=2", code=3)
+        self.assertIn("10 to destroy", declined.stdout)
+        self.assertEqual(len(self.aws(groups)), 1)
+        self.stateless("destroy", "--var=generation=2", "--yes")
+        self.assertEqual(self.aws(groups), [])
+        self.assertEqual(
+            self.aws("client('ec2').describe_addresses()['Addresses'] + client('ssm').describe_parameters()['Parameters']"), []
+        )
+        self.assertIn("Nothing to destroy", self.stateless("destroy", "--var=generation=2").stdout)
+
+    def test_records_are_set_up_and_remember_a_deposed_key(self):
+        """Case deposed-forgotten."""
+        self.write(f"""{PROVIDER}{HEALTHY}{consumer("aws_iam_access_key.robot.id")}
+            resource "terraform_data" "generation" {{ input = var.generation }}
+            resource "aws_iam_user" "robot" {{ name = "robot" }}
+            resource "aws_iam_access_key" "robot" {{
+              user = aws_iam_user.robot.name
+              lifecycle {{
+                create_before_destroy = true
+                replace_triggered_by  = [terraform_data.generation]
+              }}
+            }}
+            """)
+        self.assertEqual(self.stateless("apply", "--yes", code=1).stderr.count("`stateless apply --init-records`"), 1)
+        self.stateless("apply", "--init-records", code=3)
+        self.assertEqual([file.name for file in self.root.iterdir()], ["main.tf"])
+        self.stateless("apply", "--init-records", "--yes")
+        self.assertEqual((self.root / STORE / ".gitignore").read_text(), "*\n")
+        keys = "[one['AccessKeyId'] for one in client('iam').list_access_keys(UserName='robot')['AccessKeyMetadata']]"
+        (old,) = self.aws(keys)
+        second = ("--var=generation=2", "--allow-destroy=aws_iam_access_key.robot")
+        self.stateless("apply", "--yes", *second, "--var=healthy=false", code=1)
+        self.assertEqual(len(self.aws(keys)), 2)
+        self.assertIn(f"- aws_iam_access_key.robot ({old})", self.stateless("apply", "--yes", *second).stdout)
+        (new,) = self.aws(keys)
+        self.assertNotEqual(new, old)
+
+        # A second clone that lacks the settings file must not start a second store.
+        first = self.root
+        self.root = shutil.copytree(first, self.folder / "clone", ignore=shutil.ignore_patterns(SETTINGS, STORE))
+        self.assertIn("uses a record store", self.stateless("apply", "--init-records", "--yes", code=1).stderr)
+        self.root = first
+        self.stateless("destroy", "--yes", "--var=generation=2")
+        self.assertEqual(self.aws("client('iam').list_users()['Users']"), [])
+        self.assertTrue(self.report("delete-records")["deleted"])
+
+    def test_ownership_tags_and_the_working_copy_do_not_show(self):
+        """Cases copied-tags-block-estate, default-tags-never-converge, working-copy-shows, rename-triggers-replacement
+        and plan-hides-policy-edit."""
+        self.write("{}", "api.json")
+        self.write("{}", "conf/x/b.json")
+        root = """provider "aws" {
+              region = "us-east-2"
+              default_tags { tags = { Team = "blue", tofu-estate = "ESTATE" } }
+            }
+            variable "bucket" { default = "brochures" }
+            resource "aws_vpc" "main" {
+              cidr_block = "10.7.0.0/16"
+              tags       = { Team = "blue", Source = abspath(path.root), Name = "app-${basename(path.cwd)}" }
+            }
+            resource "aws_launch_template" "web" {
+              tag_specifications {
+                resource_type = "instance"
+                tags          = aws_vpc.main.tags
+              }
+            }
+            data "archive_file" "all" {
+              type        = "zip"
+              source_dir  = path.module
+              output_path = "ARCHIVE"
+            }
+            resource "aws_ssm_parameter" "NAME" {
+              name           = "/layout"
+              type           = "String"
+              insecure_value = "v1"
+            }
+            resource "aws_cloudwatch_log_group" "service" {
+              for_each = fileset(path.module, "**/*.json")
+              name     = trimsuffix(each.key, ".json")
+              lifecycle { replace_triggered_by = [aws_ssm_parameter.NAME] }
+            }
+            resource "aws_iam_policy" "reader" {
+              name   = "reader"
+              policy = jsonencode({
+                Version   = "2012-10-17"
+                Statement = [{ Effect = "Allow", Action = ["s3:GetObject"], Resource = "arn:aws:s3:::${var.bucket}/*" }]
+              })
+            }
+            """.replace("ESTATE", self.estate).replace("ARCHIVE", str(self.folder / "all.zip"))
+        self.write(root.replace("NAME", "old"))
+        self.stateless("apply", "--yes")
+        self.assertEqual(sorted(zipfile.ZipFile(self.folder / "all.zip").namelist()), ["api.json", "conf/x/b.json", "main.tf"])
+        self.assertEqual(
+            self.aws("[one['logGroupName'] for one in client('logs').describe_log_groups()['logGroups']]"), ["api", "conf/x/b"]
+        )
+        (template,) = self.aws("[one['LaunchTemplateId'] for one in client('ec2').describe_launch_templates()['LaunchTemplates']]")
+        data = f"client('ec2').describe_launch_template_versions(LaunchTemplateId='{template}')['LaunchTemplateVersions'][0]"
+        copied = self.aws(data + "['LaunchTemplateData']['TagSpecifications'][0]['Tags']")
+        self.assertEqual({tag["Key"]: tag["Value"] for tag in copied}, {"Team": "blue", "Source": str(self.root), "Name": "app-root"})
+
+        root = root.replace("NAME", "new")
+        self.write(root + "moved {\nfrom = aws_ssm_parameter.old\nto = aws_ssm_parameter.new\n}\n")
+        applied = self.stateless("apply", "--yes", "--var=bucket=payroll").stdout
+        self.assertIn("0 to create, 2 to change, 0 to replace", applied)
+        self.assertRegex(applied, r'\n +- +"Resource": "arn:aws:s3:::brochures/\*"\n +\+ +"Resource": "arn:aws:s3:::payroll/\*"\n')
+        self.write(root.replace("aws_vpc.main.tags", "[aws_vpc.main][0].tags"))
+        self.assertIn("[stateless.copied-tags]", self.stateless("apply", "--yes", "--var=bucket=payroll", code=1).stderr)
+
+
+class Upgrade(CaseTest):
+    def test_records_of_earlier_releases(self):
+        """Each commit wrote its records by applying records.tf. Do not regenerate them with a later one."""
+        for records in (DATA / "records/9d67bf1", DATA / "records/855d8ee"):
+            with self.subTest(records.name):
+                stored = json.loads((records / "upgrade/records.json").read_text())["records"]
+                self.estate = "upgrade"
+                self.emulator.control("POST", "reset")
+                parameter = stored["aws_ssm_parameter.key"]["instance"]["attributes"]
+                tags = [{"Key": key, "Value": value} for key, value in parameter["tags"].items()]
+                self.aws(
+                    f"bool(client('ssm').put_parameter(Name='/upgrade/key', Type='String', Value={parameter['value']!r}, Tags={tags}))"
+                )
+                self.write((DATA / "records.tf").read_text())
+                shutil.copytree(records, self.store / ".sandbox", dirs_exist_ok=True)
+                self.assertIn(f"({len(stored)} resources)", self.stateless("plan", "--detailed-exitcode", self.records).stdout)
+
+
+if __name__ == "__main__":
+    main()
