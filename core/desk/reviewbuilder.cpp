@@ -50,7 +50,7 @@ void ReviewBuilder::take(const events::RunStarted &started)
 void ReviewBuilder::take(const Diagnostic &diagnostic)
 {
     if (diagnostic.severity == Severity::Error)
-        m_validationErrors.append(diagnostic.message);
+        m_validationErrors.append(diagnostic);
     else if (diagnostic.severity == Severity::Warning && m_started.kind == events::RunKind::Project &&
              diagnostic.id != "instance.pending"_L1) // the summary has that work
         m_warnings.append(diagnostic.message);
@@ -136,6 +136,8 @@ void ReviewBuilder::take(const events::Estate &estate)
     RootReport &root = m_roots[estate.estate];
     PlanDetails &details = root.details.emplace();
     for (const events::EstateChange &change : estate.changes) {
+        if (change.isDeposed && root.ids.contains(change.address))
+            continue; // they follow the current objects
         root.ids.insert(change.address, change.id);
         details.changes.insert(change.address, change.attributes);
     }
@@ -427,8 +429,11 @@ Review ReviewBuilder::build() const
     }
     if (review.status != Review::Status::Stopped && (!m_finished || m_finished->exit != 0))
         review.blocks += m_failures;
-    if (!m_validationErrors.isEmpty())
-        review.blocks.append({tr("The configuration has errors"), m_validationErrors});
+    QStringList errors;
+    for (const Diagnostic &error : m_validationErrors)
+        errors.append(error.message);
+    if (!errors.isEmpty())
+        review.blocks.append({tr("The configuration has errors"), errors});
     if (review.status == Review::Status::Failed && review.blocks.isEmpty())
         review.blocks.append({tr("The run failed"), {m_finished->reason}});
     return review;

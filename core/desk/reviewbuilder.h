@@ -27,6 +27,7 @@ public:
     const events::RunStarted &started() const { return m_started; }
     /// Only a stateless run has one.
     const std::optional<events::Estate> &estate() const { return m_estate; }
+    const QList<Diagnostic> &validationErrors() const { return m_validationErrors; }
     Review build() const;
 
     // For events::deliver().
@@ -69,7 +70,7 @@ private:
     QMap<QString, RootReport> m_roots;
     QHash<QString, events::Step> m_steps;
     QHash<QString, QString> m_errorOutput; ///< the end of each step's standard error
-    QStringList m_validationErrors;
+    QList<Diagnostic> m_validationErrors;
     QStringList m_warnings;
     QList<RunBlock> m_blocks;
     QList<RunBlock> m_failures;

@@ -17,7 +17,7 @@ std::optional<StatelessCheck> parseStatelessCheck(const QByteArray &output)
         return std::nullopt;
     return StatelessCheck{events::diagnosticsFrom(json["findings"_L1]),
                           events::diagnosticsFrom(json["undecided"_L1]), json["estate"_L1].toString(),
-                          json["records"_L1].toString()};
+                          json["records"_L1].toString(), json["needsRecords"_L1].toBool()};
 }
 
 } // namespace csis::desk

@@ -15,6 +15,7 @@ struct StatelessCheck
     QList<Diagnostic> undecided;
     QString estate;  ///< from the options, or else from the folder
     QString records; ///< from the options, or else from the folder
+    bool needsRecords = false;
 };
 
 /// Nothing if the command printed no result.

@@ -66,11 +66,16 @@ QStringList StatelessOptions::arguments(StatelessAction action) const
             list.append(option + u'=' + value);
     };
     add("--root-dir"_L1, sandboxProject);
-    list << u"stateless"_s
-         << (action == Check  ? u"check"_s
-             : action == Plan ? u"plan"_s
-                              : u"apply"_s)
-         << folder << (action == Check ? u"--json"_s : u"--events=-"_s);
+    static const QMap<StatelessAction, QString> names{{Check, u"check"_s},
+                                                      {Plan, u"plan"_s},
+                                                      {Apply, u"apply"_s},
+                                                      {Destroy, u"destroy"_s},
+                                                      {ImportState, u"import-state"_s},
+                                                      {ExportState, u"export-state"_s}};
+    list << u"stateless"_s << names.value(action);
+    if (action == ImportState || action == ExportState)
+        list << stateFile;
+    list << folder << (action == Check || action == ExportState ? u"--json"_s : u"--events=-"_s);
     add("--estate"_L1, estate);
     add("--records"_L1, records);
     for (const QString &file : variableFiles)
@@ -80,15 +85,19 @@ QStringList StatelessOptions::arguments(StatelessAction action) const
     if (action == Check)
         return list;
     add("--target"_L1, sandboxProject.isEmpty() ? u"cloud"_s : u"sandbox"_s);
+    if (action == ExportState)
+        return list;
     add("--undeclared"_L1, undeclared);
     if (lease)
         list.append(u"--lease"_s);
-    if (initRecords)
+    if (initRecords && action != Destroy)
         list.append(u"--init-records"_s);
-    if (reportForeign)
+    if (reportForeign && action != Destroy)
         list.append(u"--report-foreign"_s);
-    for (const Decision &decision : decisions)
-        list.append(decisionArgument(decision));
+    for (const Decision &decision : decisions) {
+        if (action != Destroy || decision.kind != Decision::Kind::Adopt)
+            list.append(decisionArgument(decision));
+    }
     return list;
 }
 

@@ -10,7 +10,7 @@
 
 namespace csis::desk {
 
-enum class StatelessAction { Check, Plan, Apply };
+enum class StatelessAction { Check, Plan, Apply, Destroy, ImportState, ExportState };
 
 /// A choice that the user made about one resource of a plan.
 struct Decision
@@ -42,9 +42,11 @@ public:
     bool initRecords = false;
     bool reportForeign = true;
     QList<Decision> decisions;
+    QString stateFile = {}; ///< to import or export
 
     Result<void> validate() const;
-    /// The command line, to be run in `folder`. A check prints JSON; a plan and an apply print events.
+    /// The command line, to be run in `folder`. A check and an export print JSON, and the others print
+    /// events.
     QStringList arguments(StatelessAction action) const;
     /// What to remember for the folder. Leaves out the target, decisions, and variables, which may be secret.
     QVariantMap toSettings() const;

@@ -7,7 +7,10 @@
 #include "tests/studio/runningsandbox.h"
 #include "widgets/stateless/folderwindow.h"
 
+#include <QFileDialog>
+#include <QMenu>
 #include <QTemporaryDir>
+#include <QTimer>
 
 namespace csis::test {
 
@@ -81,6 +84,22 @@ struct FolderUser
         QVERIFY2(list->isVisible() && all.filter(text).size() == 1, qPrintable(all.join(u'\n')));
         list->setCurrentItem(list->topLevelItem(int(all.indexOf(all.filter(text).first()))));
         QTest::keyClick(list, Qt::Key_Space);
+    }
+
+    /// Chooses an entry of the More menu by its first letter, and answers its file dialog.
+    void chooseFromMore(const QString &entry, const QString &file = {}) const
+    {
+        QTimer answer;
+        answer.callOnTimeout([&file] {
+            if (auto *dialog = qobject_cast<QFileDialog *>(QApplication::activeModalWidget())) {
+                dialog->findChild<QLineEdit *>()->setText(file);
+                static_cast<QDialog *>(dialog)->accept();
+            }
+        });
+        answer.start(50);
+        QMenu *menu = qobject_cast<QPushButton *>(button(*window, u"More"_s))->menu();
+        menu->popup({});
+        QTest::keyClicks(menu, entry.first(1).toLower());
     }
 
     bool canApply() const { return button(*window, u"Apply"_s) && button(*window, u"Apply"_s)->isEnabled(); }

@@ -53,11 +53,39 @@ private Q_SLOTS:
         user.approve(u"Applied: disks."_s);
         QCOMPARE(aws.query(tagged), u"[True]"_s);
 
+        const QString state = user.folder.filePath(u"exported.tfstate"_s);
+        user.chooseFromMore(u"Export"_s, state);
+        user.expect(u"Exported the state"_s);
+        user.chooseFromMore(u"Export"_s, state);
+        user.expect(u"does not exist yet"_s);
+
         declareVolumes(0);
         QTest::keyClick(user.named(u"Resources no longer declared"_s), Qt::Key_End);
         user.planAndAsk(u"Stop managing 1"_s);
         user.approve(u"Applied: disks."_s);
         QCOMPARE(aws.query(tagged), u"[False]"_s);
+
+        declareVolumes(1);
+        user.chooseFromMore(u"Import"_s, state);
+        user.expect(u"Ready to apply"_s);
+        user.approve(u"The state is imported"_s);
+        QCOMPARE(aws.query(tagged), u"[True]"_s);
+
+        QVERIFY(writeBytes(user.folder.filePath(u"more.tf"_s), "resource \"terraform_data\" \"a\" {}\n"));
+        user.plan(u"This folder needs a record store"_s);
+        keepPictures(user.window, u"folder-records"_s);
+        click(*user.window, u"Set up records and apply…"_s);
+        QTRY_VERIFY(user.window->isBusy());
+        user.expect(u"Ready to apply"_s);
+        user.approve(u"Applied: disks."_s);
+        QVERIFY(fileBytes(user.folder.filePath(u"estate.csis.hcl"_s)).contains("records = "));
+
+        user.chooseFromMore(u"Destroy"_s);
+        user.expect(u"Destroy 2"_s);
+        QVERIFY(!user.canApply());
+        QTest::keyClicks(user.window->review()->approval()->confirmation(), u"disks"_s);
+        user.approve(u"Applied: disks."_s);
+        QCOMPARE(aws.query(tagged), u"[]"_s);
     }
 };
 

@@ -134,7 +134,7 @@ void TestFolderWindow::checkSeparatesErrorsFromUndecided()
     m_user->write("resource \"aws_nonsense\" \"a\" {}\nresource \"aws_nonsense\" \"b\" { count = "
                   "length(timestamp()) }\n");
     press(window(), Qt::Key_F5);
-    m_user->expect(u"cannot run in stateless mode"_s);
+    m_user->expect(u"needs a record store"_s);
     keepPictures(&window(), u"folder-check"_s);
     CSIS_SHOWS(window(), u"Errors (1) main.tf:2 "_s);
     CSIS_SHOWS(window(), u"Undecided until you plan (1) main.tf:3 "_s);

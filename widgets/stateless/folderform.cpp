@@ -49,7 +49,8 @@ FolderForm::FolderForm()
     m_profile->lineEdit()->setPlaceholderText(tr("Default credentials"));
     m_profile->setToolTip(tr("Used by provider blocks that name no profile"));
     m_lease->setToolTip(tr("Lets only one apply run at a time. Requires a record store."));
-    m_initRecords->setToolTip(tr("Records the resources that exist (--init-records). Do not use this if the "
+    m_initRecords->setToolTip(tr("Records the resources that exist (--init-records), in the folder if no "
+                                 "store is named. Do not use this if the "
                                  "store was lost and you have a backup."));
     m_variables->setPlaceholderText(tr("NAME=VALUE, one per line"));
     m_variableFiles->setPlaceholderText(tr("One per line"));

@@ -30,6 +30,7 @@ public:
     void setKnownFolders(const QVariantMap &settings);
     /// Shows what the folder itself configures as the defaults of the fields.
     void setDefaults(const QString &estate, const QString &records);
+    void setInitsRecords(bool inits) { m_initRecords->setChecked(inits); }
     void focusEstate() { m_estate->setFocus(); }
 
 Q_SIGNALS:

@@ -2,11 +2,15 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "widgets/stateless/folderwindow.h"
 
+#include "core/stateless/refusal.h"
 #include "widgets/look/icons.h"
 
 #include <QBoxLayout>
 #include <QCloseEvent>
+#include <QFileDialog>
+#include <QMenu>
 #include <QMessageBox>
+#include <QScreen>
 #include <QScrollArea>
 #include <QSplitter>
 
@@ -64,7 +68,7 @@ FolderWindow::FolderWindow()
       m_blocked(
           new DecisionList(tr("Blocked changes"), {tr("Your decision"), tr("Resource"), tr("Consequence")}))
 {
-    resize(1200, 740);
+    resize(QSize(1200, 740).boundedTo(screen()->availableSize().expandedTo({1024, 700})));
     makeTabs();
     auto *inputs = new QScrollArea;
     inputs->setWidget(m_form);
@@ -124,6 +128,8 @@ QLayout *FolderWindow::makeButtonRow()
     add(m_planButton, u"gate"_s, Qt::CTRL | Qt::SHIFT | Qt::Key_F5, [this] { check(Action::Plan); });
     add(m_applyButton, u"run"_s, Qt::CTRL | Qt::Key_F5, [this] { check(Action::Apply); });
     add(m_stopButton, u"stop"_s, Qt::SHIFT | Qt::Key_F5, [this] { stop(); });
+    makeMoreMenu();
+    row->addWidget(m_moreButton);
     m_progress->setRange(0, 0);
     m_progress->setFixedWidth(60);
     m_progress->setAccessibleName(tr("The command is running"));
@@ -132,6 +138,39 @@ QLayout *FolderWindow::makeButtonRow()
     row->addWidget(m_activity, 1);
     row->addWidget(m_strip);
     return row;
+}
+
+void FolderWindow::makeMoreMenu()
+{
+    auto *menu = new QMenu(m_moreButton);
+    const auto add = [this, menu](const QString &text, Action action,
+                                  const std::function<QString()> &chooseFile) {
+        menu->addAction(text, this, [this, action, chooseFile] {
+            m_stateFile = chooseFile ? chooseFile() : QString();
+            if (!chooseFile || !m_stateFile.isEmpty())
+                check(action);
+        });
+    };
+    const QString filter = tr("States (*.tfstate);;All files (*)");
+    add(tr("&Import a state…"), Action::ImportState, [this, filter] {
+        return QFileDialog::getOpenFileName(this, tr("Import a state"), options().folder, filter);
+    });
+    // The command never overwrites a file.
+    add(tr("&Export a state…"), Action::ExportState, [this, filter] {
+        return QFileDialog::getSaveFileName(this, tr("Export a state"),
+                                            options().folder + u"/exported.tfstate"_s, filter, nullptr,
+                                            QFileDialog::DontConfirmOverwrite);
+    });
+    menu->addSeparator();
+    add(tr("&Destroy the estate…"), Action::Destroy, {});
+    m_moreButton->setMenu(menu);
+    connect(
+        m_setUpRecords, &QAction::triggered, this,
+        [this] {
+            m_form->setInitsRecords(true);
+            check(m_afterCheck == Action::ImportState ? Action::ImportState : Action::Apply);
+        },
+        Qt::QueuedConnection);
 }
 
 void FolderWindow::makeTabs()
@@ -158,6 +197,7 @@ desk::StatelessOptions FolderWindow::options() const
 {
     desk::StatelessOptions all = m_form->options();
     all.decisions = m_adoption->decisions()->checked() + m_blocked->checked();
+    all.stateFile = m_stateFile;
     return all;
 }
 
@@ -180,6 +220,8 @@ void FolderWindow::start(Action action)
     offerDecisions();
     if (action == Action::Check) {
         showResult(Kind::Info, tr("Checking…"));
+    } else if (action == Action::ExportState) {
+        showResult(Kind::Info, tr("Exporting the state…"), m_problems);
     } else {
         m_result->dismiss();
         m_tabs->setCurrentWidget(m_reviewTab);
@@ -192,7 +234,7 @@ void FolderWindow::start(Action action)
 
 void FolderWindow::feedOutput(const QByteArray &bytes)
 {
-    if (m_action == Action::Check)
+    if (m_action == Action::Check || m_action == Action::ExportState)
         m_checkOutput += bytes;
     else
         m_follower->feed(bytes);
@@ -246,17 +288,50 @@ void FolderWindow::finishRun()
             showResult(Kind::Error, error);
         else
             showResult(Kind::Error, tr("cs-image-system ended without a result."));
+    } else if (m_action == Action::ExportState) {
+        finishExport();
     } else {
         offerDecisions();
+        if (std::ranges::any_of(m_follower->review().validationErrors(), needsRecords) && !m_hasRecords &&
+            !m_runOptions.initRecords)
+            offerRecords();
+        if (m_follower->review().build().status == desk::Review::Status::Applied) {
+            const QSignalBlocker blocker(m_form); // the plan that was applied is not out of date
+            m_form->setInitsRecords(false);
+            if (m_action == Action::ImportState)
+                showResult(Kind::Ok, tr("The state is imported. Stop using it: an ordinary apply would "
+                                        "remove the ownership tags."));
+        }
     }
     refreshReview();
     if (m_closeAfterApply && m_follower->state().exitCode == 0)
         close();
 }
 
+void FolderWindow::finishExport()
+{
+    if (!m_checkOutput.isEmpty()) // it prints only after it has written the file
+        showResult(Kind::Ok,
+                   tr("Exported the state to %1. It can contain secrets. Load it with `tofu state push`.")
+                       .arg(m_stateFile));
+    else if (m_stopClicks.isStopping())
+        showResult(Kind::Info, tr("Stopped. Nothing was changed."));
+    else
+        showResult(Kind::Error, m_follower->errorOutput());
+}
+
+void FolderWindow::offerRecords()
+{
+    m_result->showMessage(Kind::Warning,
+                          tr("This folder needs a record store. Set one up in the folder, or enter the one "
+                             "that your team shares."),
+                          {m_setUpRecords}, false);
+}
+
 void FolderWindow::finishCheck(const desk::StatelessCheck &result)
 {
     m_problems->showCheck(result, m_runOptions.folder);
+    m_hasRecords = !result.records.isEmpty();
     m_form->setDefaults(m_runOptions.estate.isEmpty() ? result.estate : QString(),
                         m_runOptions.records.isEmpty() ? result.records : QString());
     // Errors do not prevent a plan, because it resolves some of them by installing modules.
@@ -269,6 +344,9 @@ void FolderWindow::finishCheck(const desk::StatelessCheck &result)
                    m_problems);
         updateControls();
         m_form->focusEstate();
+    } else if (result.needsRecords) {
+        offerRecords();
+        m_tabs->setCurrentWidget(m_problems);
     } else if (hasErrors(result.problems)) {
         showResult(Kind::Error,
                    tr("This folder cannot run in stateless mode. Fix the errors and check again."),
@@ -310,10 +388,10 @@ void FolderWindow::refreshReview()
 {
     m_refreshSoon.stop();
     const run::RunState &state = m_follower->state();
-    // A check has no review.
-    desk::Review review = m_action == Action::Check ? desk::Review() : m_follower->review().build();
+    const bool hasReview = m_action != Action::Check && m_action != Action::ExportState;
+    desk::Review review = hasReview ? m_follower->review().build() : desk::Review();
     review.sandbox = !m_runOptions.sandboxProject.isEmpty();
-    if (review.status == desk::Review::Status::None && isBusy() && m_action != Action::Check)
+    if (review.status == desk::Review::Status::None && isBusy() && hasReview)
         review.status = desk::Review::Status::Running;
     for (desk::RunBlock &block : review.blocks)
         block.remedies.clear(); // they are offered as decisions, so that several can be chosen for one plan
@@ -375,6 +453,8 @@ void FolderWindow::updateControls()
         input->setEnabled(!isBusy());
     m_planButton->setEnabled(!isBusy() && m_form->hasTarget());
     m_applyButton->setEnabled(m_planButton->isEnabled());
+    m_moreButton->setEnabled(m_planButton->isEnabled());
+    m_setUpRecords->setEnabled(m_planButton->isEnabled());
     m_stopButton->setEnabled(isBusy());
     m_progress->setVisible(isBusy() && !m_follower->state().asked);
 

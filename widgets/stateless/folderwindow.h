@@ -47,6 +47,7 @@ private:
     using Kind = look::MessageBar::Kind;
 
     QLayout *makeButtonRow();
+    void makeMoreMenu();
     void makeTabs();
     desk::StatelessOptions options() const;
     void check(Action then);
@@ -56,6 +57,8 @@ private:
     void stop();
     void finishRun();
     void finishCheck(const desk::StatelessCheck &result);
+    void finishExport();
+    void offerRecords();
     void offerDecisions();
     void refreshReview();
     void showResult(Kind kind, const QString &text, QWidget *tab = nullptr);
@@ -69,6 +72,8 @@ private:
     QPushButton *m_planButton = new QPushButton(tr("&Plan"));
     QPushButton *m_applyButton = new QPushButton(tr("Plan and &apply…"));
     QPushButton *m_stopButton = new QPushButton(tr("&Stop"));
+    QPushButton *m_moreButton = new QPushButton(tr("&More"));
+    QAction *m_setUpRecords = new QAction(tr("Set up records and apply…"), this);
     QProgressBar *m_progress = new QProgressBar;
     look::ElidedLabel *m_activity = new look::ElidedLabel(Qt::ElideRight);
     run::TargetStrip *m_strip = new run::TargetStrip;
@@ -87,7 +92,9 @@ private:
     bool m_isBusy = false;
     Action m_afterCheck = Action::Check;
     desk::StatelessOptions m_runOptions; ///< of the latest run
+    QString m_stateFile;                 ///< to import or export
     QByteArray m_checkOutput;
+    bool m_hasRecords = false; ///< as of the latest check
     bool m_isOutdated = false; ///< an input changed after the latest run
     run::StopClicks m_stopClicks;
     bool m_closeAfterApply = false;
