@@ -36,6 +36,7 @@ Controller::Controller(const QString &tree, const QStringList &overlays, const Q
                         [this](const QString &file) { return m_session.diskBytes(file); });
     m_window.editPage()->secrets()->setSecrets([this](const QString &marker) { return m_session.openSecret(marker); },
                         [this](const QString &plain) { return m_session.sealSecret(plain); });
+    m_runs.setMergeCheck([this] { return m_sharing.isMerging(); });
     connectSession();
     connectWindow();
     connectDesk();

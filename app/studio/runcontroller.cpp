@@ -61,6 +61,12 @@ void RunController::start(const run::RunChoice &choice)
 {
     if (isActive())
         return;
+    if (m_isMerging && m_isMerging()) {
+        m_window->workspace()->showMessage(
+            look::MessageBar::Kind::Warning,
+            tr("Your colleagues' changes are being merged. Start the run when that has finished."));
+        return;
+    }
     Invocation invocation = m_project();
     if (invocation.program.isEmpty()) {
         m_window->workspace()->showMessage(

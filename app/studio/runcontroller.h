@@ -20,6 +20,8 @@ public:
     RunController(shell::MainWindow *window, desk::Desk *desk, SaveGuard *saving,
                   std::function<Invocation()> project);
 
+    /// No run starts while `isMerging` returns true.
+    void setMergeCheck(std::function<bool()> isMerging) { m_isMerging = std::move(isMerging); }
     live::RunClient *client() { return &m_client; }
     /// Whether a run of this window is starting or running.
     bool isActive() const { return m_starting || m_client.isRunning(); }
@@ -44,6 +46,7 @@ private:
     live::RunClient m_client;
     std::optional<Invocation> m_starting; ///< while its environment is being prepared
     std::function<void()> m_afterRun;
+    std::function<bool()> m_isMerging;
     QString m_attached; ///< another program's run, which is shown as the current one
     QString m_past;     ///< the earlier run that is shown
     QString m_listed;   ///< the run for which the history was last read

@@ -182,10 +182,14 @@ void SharingController::receive(const QList<desk::MergeConflict> &resolved)
     using Received = desk::GitSharing::Received;
     const auto project = m_workspace->configuration();
     showProgress(tr("Getting the changes…"));
+    ++m_merges;
     inBackground(
         m_workspace->root(),
-        [resolved, isShared = project && shell::SharedStateGuide::isShared(*project)](
-            const desk::GitSharing &git) { return git.receive(resolved, isShared); },
+        [this, resolved,
+         isShared = project && shell::SharedStateGuide::isShared(*project)](const desk::GitSharing &git) {
+            const auto finished = qScopeGuard([this] { --m_merges; });
+            return git.receive(resolved, isShared);
+        },
         [this](const Result<Received> &received) {
             Q_EMIT m_workspace->rescanAsked();
             if (!received) {
@@ -220,16 +224,16 @@ void SharingController::askToResolve(QList<desk::MergeConflict> conflicts)
     m_workspace->showMessage(MessageKind::Warning, tr("You and a colleague changed the same lines in %1. "
                                                       "Nothing is merged until you choose what to keep.")
                                                        .arg(open->file));
+    const qsizetype index = open - conflicts.begin();
     auto *window = new shell::MergeWindow(open->file, open->base, QString::fromUtf8(open->mine).remove(u'\r'),
                                           open->theirs, m_window, shell::MergeWindow::Other::Colleague);
     m_workspace->closeWithProject(window);
-    connect(window, &shell::MergeWindow::taken, this,
-            [this, conflicts, index = open - conflicts.begin()](QString text) mutable {
-                desk::MergeConflict &conflict = conflicts[index];
-                conflict.resolution =
-                    (conflict.mine.contains("\r\n") ? text.replace(u'\n', u"\r\n"_s) : text).toUtf8();
-                askToResolve(conflicts);
-            });
+    connect(window, &shell::MergeWindow::taken, this, [this, conflicts, index](QString text) mutable {
+        desk::MergeConflict &conflict = conflicts[index];
+        conflict.resolution =
+            (conflict.mine.contains("\r\n") ? text.replace(u'\n', u"\r\n"_s) : text).toUtf8();
+        askToResolve(conflicts);
+    });
     window->show();
 }
 

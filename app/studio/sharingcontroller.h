@@ -6,6 +6,7 @@
 #include "widgets/shell/mainwindow.h"
 #include "workers/desk/gitsharing.h"
 
+#include <atomic>
 #include <QThreadPool>
 #include <QTimer>
 
@@ -20,6 +21,8 @@ public:
     SharingController(shell::MainWindow *window, SaveGuard *saving);
     ~SharingController() override;
 
+    /// Whether git is changing the project's files.
+    bool isMerging() const { return m_merges > 0; }
     /// Reads what is uncommitted again soon, without contacting the remote.
     void refreshSoon() { m_soon.start(); }
 
@@ -43,6 +46,7 @@ private:
     QTimer m_soon;
     QTimer m_fetching;
     QString m_fetchProblem;
+    std::atomic<int> m_merges = 0;
     std::stop_source m_stop;
     QThreadPool m_pool;
 };

@@ -52,7 +52,7 @@ private Q_SLOTS:
     {
         m_home = std::make_unique<QTemporaryDir>();
         write(u".gitconfig"_s, "[user]\nuseConfigOnly = true\n");
-        git({}, u"init -q --bare --initial-branch=main team.git"_s);
+        git({}, u"init -q --bare --initial-branch=unused team.git"_s);
         write(u"a/csis.yaml"_s, "one: 1\n\n\n\ntwo: 2\n");
         write(u"a/meta-state/runs.yaml"_s, "runs:\n- run: r1\n");
         write(u"a/state/disks.tfstate"_s, "{}");

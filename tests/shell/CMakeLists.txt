@@ -21,6 +21,7 @@ csis_test(shell_removals WIDGETS SOURCES tst_removals.cpp userinput.h sheets.h U
 csis_test(shell_images WIDGETS SOURCES tst_images.cpp userinput.h sheets.h USES csis_tests_studio)
 csis_test(shell_plan_on_save WIDGETS SOURCES tst_planonsave.cpp userinput.h sheets.h USES csis_tests_studio)
 csis_test(shell_everyday WIDGETS SOURCES tst_everyday.cpp userinput.h sheets.h USES csis_tests_studio NEEDS cs-image-system LABELS slow)
+csis_test(shell_sharing WIDGETS SOURCES tst_sharing.cpp userinput.h USES csis_tests_studio)
 csis_test(shell_lab WIDGETS SOURCES tst_lab.cpp userinput.h sheets.h USES csis_tests_studio NEEDS cs-image-system LABELS e2e
   TIMEOUT 1500 COST 200 ENVIRONMENT QTEST_FUNCTION_TIMEOUT=1200000)
 # The README tour, with OpenTofu and the sandbox. It writes screenshots/page-*.png in the build directory.

@@ -53,7 +53,7 @@ MergeWindow::MergeWindow(const QString &file, const QByteArray &base, const QStr
     setAttribute(Qt::WA_DeleteOnClose);
     setObjectName(u"compare-window"_s);
     setWindowTitle((m_isColleague ? tr("%1: your version and your colleague's") : tr("%1: your version and the file on disk")).arg(file));
-    resize(1080, 640);
+    resize(1000, 640);
     m_head->setWordWrap(true);
     m_head->setTextFormat(Qt::PlainText);
     m_places->setColumnCount(3);

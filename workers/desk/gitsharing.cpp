@@ -303,7 +303,20 @@ Result<GitSharing::Received> GitSharing::receive(const QList<MergeConflict> &res
 Result<void> GitSharing::clone(const QString &remote) const
 {
     const GitSharing outside(QDir::rootPath(), m_git.stop, m_git.environment);
-    return outside.run({u"clone"_s, u"-q"_s, u"--"_s, remote, m_git.folder});
+    return outside.run({u"clone"_s, u"-q"_s, u"--"_s, remote, m_git.folder})
+        .and_then([this]() -> Result<void> {
+            if (run({u"rev-parse"_s, u"--verify"_s, u"-q"_s, u"HEAD"_s}))
+                return {};
+            // A repository that was created empty may name a default branch that nobody has pushed.
+            const QStringList branches =
+                line({u"for-each-ref"_s, u"--format=%(refname:short)"_s, u"refs/remotes"_s})
+                    .split(u'\n', Qt::SkipEmptyParts);
+            if (branches.size() != 1)
+                return failure(u"share.branch"_s,
+                               tr("The repository has no default branch with a project. Share the project "
+                                  "first, or set that branch on the server."));
+            return run({u"checkout"_s, u"-q"_s, u"--track"_s, branches.first()});
+        });
 }
 
 } // namespace csis::desk
