@@ -104,7 +104,7 @@ QStringList ChangeSummary::updatePhrases(const Expected &expected, const QList<C
     for (const ChangeAspect &aspect : aspects)
         phrases.append(phrase(aspect));
     if (!expected.attached.isEmpty())
-        phrases.append(tr("gets %1").arg(firstNames(expected.attached)));
+        phrases.append(tr("attaches %1").arg(firstNames(expected.attached)));
     if (!expected.detached.isEmpty())
         phrases.append(
             tr("unmounts %1, which ends the programs that use it").arg(firstNames(expected.detached)));
@@ -154,7 +154,7 @@ SummaryLine ChangeSummary::plannedLine(const ItemChanges &planned, const Expecte
     else if (!planned.destroysData)
         phrases.append(tr("an earlier run ended while creating it, and it was never used"));
     if (planned.isExposed)
-        phrases.append(tr("it becomes more widely accessible"));
+        phrases.append(tr("it becomes less protected"));
     line.text = phrases.join(planned.action == ReviewAction::Create ? u", "_s : u"; "_s);
     if (planned.destroysData || planned.action == ReviewAction::Update)
         line.irreversible = irreversiblePart(line, planned.effects.contains(u"snapshot"_s), aspects);

@@ -159,6 +159,10 @@ QString describeRemoval(const config::Configuration &configuration, const meta::
 
 QString describeItem(const model::ItemRef &item)
 {
+    if (item.kind == aws::instancesKind)
+        return RemovalText::tr("instance '%1'").arg(item.name);
+    if (item.kind == aws::storagesKind)
+        return RemovalText::tr("storage '%1'").arg(item.name);
     return u"%1 '%2'"_s.arg(item.kind.chopped(1), item.name);
 }
 

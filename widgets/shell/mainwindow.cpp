@@ -130,8 +130,8 @@ void MainWindow::makeActions()
     always(
         actions->add(u"file.new"_s, u"add"_s, tr("&New project…"), {QKeySequence(Qt::CTRL | Qt::Key_N)}, {}));
     always(actions->add(u"file.clone"_s, {}, tr("Open a shared project…"), {}, {}));
-    actions->add(u"team.get"_s, u"refresh"_s, tr("&Get changes"), {}, {});
-    actions->add(u"team.share"_s, u"follow"_s, tr("&Share changes…"), {}, {});
+    actions->add(u"team.get"_s, u"follow"_s, tr("&Get changes"), {}, {});
+    actions->add(u"team.share"_s, u"share"_s, tr("&Share changes…"), {}, {});
     actions->add(u"project.settings"_s, u"settings"_s, tr("Account and region"), {}, [this] {
         const auto project = m_workspace->configuration();
         if (const model::Builder *runtime = project ? project->defaultBuilder(config::BuilderClass::Runtime) : nullptr) {
