@@ -1444,10 +1444,6 @@
         <translation>identity export-gids: Auf der Standardeingabe wird ein JSON-Objekt von höchstens 1 MiB erwartet, mit identity_type &quot;okta&quot;, api_host, team und groups</translation>
     </message>
     <message>
-        <source>--init-records and --accept-outdated-records require --records</source>
-        <translation>--init-records und --accept-outdated-records erfordern --records</translation>
-    </message>
-    <message>
         <source>markers &quot;record&quot; requires a record store. Set `records` in %1, or pass --records.</source>
         <translation>markers &quot;record&quot; erfordert eine Datensatzablage. Setzen Sie `records` in %1 oder übergeben Sie --records.</translation>
     </message>
@@ -1686,6 +1682,26 @@
     <message>
         <source>Summary:</source>
         <translation>Zusammenfassung:</translation>
+    </message>
+    <message>
+        <source>--accept-outdated-records requires --records</source>
+        <translation>--accept-outdated-records erfordert --records</translation>
+    </message>
+    <message>
+        <source>see below</source>
+        <translation>siehe unten</translation>
+    </message>
+    <message>
+        <source>the old object of a replacement that did not finish</source>
+        <translation>das alte Objekt einer nicht abgeschlossenen Ersetzung</translation>
+    </message>
+    <message>
+        <source>Destroy these resources and their data? This cannot be undone. Enter &apos;yes&apos; to continue.</source>
+        <translation>Diese Ressourcen und ihre Daten löschen? Das lässt sich nicht rückgängig machen. Geben Sie &apos;yes&apos; ein, um fortzufahren.</translation>
+    </message>
+    <message>
+        <source>Nothing to destroy: no resources of estate %1 were found.</source>
+        <translation>Nichts zu löschen: Es wurden keine Ressourcen des Bestands %1 gefunden.</translation>
     </message>
 </context>
 <context>
@@ -2786,10 +2802,6 @@
         <translation>hieß bisher %1, die Daten bleiben</translation>
     </message>
     <message>
-        <source>gets %1</source>
-        <translation>erhält %1</translation>
-    </message>
-    <message>
         <source>unmounts %1, which ends the programs that use it</source>
         <translation>hängt %1 aus und beendet dafür die Programme, die darauf zugreifen</translation>
     </message>
@@ -2826,10 +2838,6 @@
         <translation>ein früherer Lauf endete beim Anlegen; nie benutzt</translation>
     </message>
     <message>
-        <source>it becomes more widely accessible</source>
-        <translation>wird für einen größeren Kreis zugänglich</translation>
-    </message>
-    <message>
         <source>This change destroys data.</source>
         <translation>Diese Änderung löscht Daten.</translation>
     </message>
@@ -2864,6 +2872,14 @@
     <message>
         <source>Not planned yet.</source>
         <translation>Noch nicht geplant.</translation>
+    </message>
+    <message>
+        <source>attaches %1</source>
+        <translation>%1 wird angeschlossen</translation>
+    </message>
+    <message>
+        <source>it becomes less protected</source>
+        <translation>der Schutz wird schwächer</translation>
     </message>
 </context>
 <context>
@@ -2993,6 +3009,10 @@
     <message>
         <source>The repository has uncommitted changes outside this project. Commit them first.</source>
         <translation>Das Repository hat außerhalb dieses Projekts Änderungen ohne Commit. Committen Sie diese zuerst.</translation>
+    </message>
+    <message>
+        <source>The repository has no default branch with a project. Share the project first, or set that branch on the server.</source>
+        <translation>Das Repository hat keinen Standard-Branch mit einem Projekt. Teilen Sie das Projekt zuerst oder legen Sie den Branch auf dem Server fest.</translation>
     </message>
 </context>
 <context>
@@ -4631,6 +4651,14 @@
     <message>
         <source>Its deletion was requested.</source>
         <translation>Die Löschung wurde angefordert.</translation>
+    </message>
+    <message>
+        <source>instance &apos;%1&apos;</source>
+        <translation>Instanz „%1“</translation>
+    </message>
+    <message>
+        <source>storage &apos;%1&apos;</source>
+        <translation>Speicher „%1“</translation>
     </message>
 </context>
 <context>
@@ -7367,6 +7395,10 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
         <source>Mount policy</source>
         <translation>Mount-Richtlinie</translation>
     </message>
+    <message>
+        <source>Lets OpenTofu decrypt the encrypted values of instances during the plan, so that the working copy has no plaintext.</source>
+        <translation>OpenTofu entschlüsselt die verschlüsselten Werte der Instanzen beim Planen, sodass die Arbeitskopie keinen Klartext enthält.</translation>
+    </message>
 </context>
 <context>
     <name>csis::net</name>
@@ -9333,6 +9365,10 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
     <message>
         <source>Connect from State</source>
         <translation>Unter Zustand verbinden</translation>
+    </message>
+    <message>
+        <source>What is deleted</source>
+        <translation>Was gelöscht wird</translation>
     </message>
 </context>
 <context>
@@ -16676,10 +16712,6 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <translation>%1 liegt in %2, der Provider gilt aber für %3. Verwenden Sie einen Provider-Alias für %2.</translation>
     </message>
     <message>
-        <source>%1: this value of `%2` cannot be verified in AWS; pass --records</source>
-        <translation>%1: dieser Wert von `%2` lässt sich in AWS nicht prüfen; geben Sie --records an</translation>
-    </message>
-    <message>
         <source>Discovery of %1 is untested. After applying, check that the next plan is empty.</source>
         <translation>Die Erkennung von %1 ist ungetestet. Prüfen Sie nach dem Anwenden, ob der nächste Plan leer ist.</translation>
     </message>
@@ -16752,14 +16784,6 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <translation>Die Erkennung liest keine Zugangsdaten aus dem Provider-Block; verwenden Sie ein Profil oder Umgebungsvariablen</translation>
     </message>
     <message>
-        <source>AWS does not know whether a provisioner succeeded; pass --records, or use user data</source>
-        <translation>AWS weiß nicht, ob ein Provisioner erfolgreich war; verwenden Sie --records oder User Data</translation>
-    </message>
-    <message>
-        <source>%1 cannot be discovered in AWS; pass --records to keep it in a record store</source>
-        <translation>%1 lässt sich in AWS nicht erkennen; mit --records wird es in einer Datensatzablage geführt</translation>
-    </message>
-    <message>
         <source>Discovery of %1 is untested; omit --strict to use it</source>
         <translation>Die Erkennung von %1 ist ungetestet; lassen Sie --strict weg, um sie zu verwenden</translation>
     </message>
@@ -16770,10 +16794,6 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
     <message>
         <source>A resource is only discovered in its provider&apos;s region; for another region, use a provider alias</source>
         <translation>Eine Ressource wird nur in der Region ihres Providers erkannt; verwenden Sie für andere Regionen einen Provider-Alias</translation>
-    </message>
-    <message>
-        <source>This value of `%1` cannot be verified in AWS; pass --records</source>
-        <translation>Dieser Wert von `%1` lässt sich in AWS nicht prüfen; geben Sie --records an</translation>
     </message>
     <message>
         <source>Depending on its value, `%1` needs --records</source>
@@ -17028,14 +17048,6 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <translation>Die Richtlinie würde %1 fremde Ressourcen löschen, ihr Schwellenwert ist aber %2. Schränken Sie scope ein oder erhöhen Sie threshold.</translation>
     </message>
     <message>
-        <source>Stateless mode cannot discover %1; pass --records without --strict, or move it to a root module with a state</source>
-        <translation>Der zustandslose Modus kann %1 nicht erkennen; geben Sie --records ohne --strict an oder verschieben Sie es in ein Root-Modul mit Zustand</translation>
-    </message>
-    <message>
-        <source>%1: stateless mode cannot discover this type; pass --records</source>
-        <translation>%1: Der zustandslose Modus kann diesen Typ nicht erkennen; geben Sie --records an</translation>
-    </message>
-    <message>
         <source>%1: the imported resource is already managed in estate %2. Release it there first.</source>
         <translation>%1: Die importierte Ressource wird bereits in Bestand %2 verwaltet. Geben Sie sie zuerst dort frei.</translation>
     </message>
@@ -17108,10 +17120,6 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <translation>Ressourcen vom Typ %1 haben keine Besitz-Tags</translation>
     </message>
     <message>
-        <source>Cannot remove the tags of this %1: the provider did not report its `%2`</source>
-        <translation>Die Tags dieser Ressource vom Typ %1 lassen sich nicht entfernen: Der Provider hat `%2` nicht gemeldet</translation>
-    </message>
-    <message>
         <source>%1 is not the working copy of an AWS builder named &apos;%2&apos;. Generate the project again.</source>
         <translation>%1 ist nicht die Arbeitskopie eines AWS-Builders namens &apos;%2&apos;. Erzeugen Sie das Projekt erneut.</translation>
     </message>
@@ -17169,7 +17177,7 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
     </message>
     <message>
         <source>%1: %2 already exists and has no ownership tags. Use another name, or pass --adopt &apos;%1&apos;. If it is in a state, run `stateless import-state`.</source>
-        <translation>%1: %2 existiert bereits und hat keine Eigentums-Tags. Verwenden Sie einen anderen Namen oder --adopt &apos;%1&apos;. Ist die Ressource in einem Zustand enthalten, führen Sie `stateless import-state` aus.</translation>
+        <translation>%1: %2 existiert bereits und hat keine Besitz-Tags. Verwenden Sie einen anderen Namen oder --adopt &apos;%1&apos;. Ist die Ressource in einem Zustand enthalten, führen Sie `stateless import-state` aus.</translation>
     </message>
     <message>
         <source>%1 (%2) is in the state but not in the configuration. Check the variables, or apply the removal with the state first.</source>
@@ -17236,10 +17244,6 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <translation>%1 bekäme Label und Annotation nicht. Schreiben Sie einen einfachen metadata-Block, ignorieren Sie seine Änderungen nicht und verwenden Sie in Schlüsseln weder Anführungszeichen noch Backslashes.</translation>
     </message>
     <message>
-        <source>%1: only a record can show a later change of `%2`; pass --records</source>
-        <translation>%1: Nur ein Datensatz kann eine spätere Änderung von `%2` zeigen; übergeben Sie --records</translation>
-    </message>
-    <message>
         <source>%1: a Kubernetes object cannot be released here. Remove its block, and remove its label tofu-estate with kubectl.</source>
         <translation>%1: Ein Kubernetes-Objekt kann hier nicht freigegeben werden. Entfernen Sie seinen Block und mit kubectl sein Label tofu-estate.</translation>
     </message>
@@ -17258,26 +17262,6 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
     <message>
         <source>State and plan encryption is ignored: both stay in memory. It does not apply to records or to an exported state.</source>
         <translation>Die Verschlüsselung von State und Plan wird ignoriert: Beide bleiben im Arbeitsspeicher. Sie gilt nicht für Datensätze oder einen exportierten State.</translation>
-    </message>
-    <message>
-        <source>Only a record can show that an %1 was removed. %2</source>
-        <translation>Nur ein Datensatz kann zeigen, dass ein %1 entfernt wurde. %2</translation>
-    </message>
-    <message>
-        <source>Only a record can show a later change of `%1`. %2</source>
-        <translation>Nur ein Datensatz kann eine spätere Änderung von `%1` zeigen. %2</translation>
-    </message>
-    <message>
-        <source>%1: only a record can show a later change of `%2`. %3</source>
-        <translation>%1: Nur ein Datensatz kann eine spätere Änderung von `%2` zeigen. %3</translation>
-    </message>
-    <message>
-        <source>%1 has no tags and refers to something outside the estate, so only a record can show that it was edited or removed. %2</source>
-        <translation>%1 hat keine Tags und verweist auf etwas außerhalb des Bestands, daher kann nur ein Datensatz zeigen, dass es geändert oder entfernt wurde. %2</translation>
-    </message>
-    <message>
-        <source>Pass --records, with --init-records if the estate exists. To accept plans that can miss changes, pass --allow-unrecorded.</source>
-        <translation>Übergeben Sie --records, bei einem bestehenden Bestand mit --init-records. Um Pläne zu akzeptieren, die Änderungen übersehen können, übergeben Sie --allow-unrecorded.</translation>
     </message>
     <message>
         <source>%1: &apos;%2&apos; is not a resource type with tags; check the spelling</source>
@@ -17384,22 +17368,6 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <translation>%1 wurde mit --cloud-control erstellt und hat keinen Datensatz. Geben Sie --cloud-control an, um es zu finden.</translation>
     </message>
     <message>
-        <source>Beside AWS resources or a second cluster, only a record can show that a cluster&apos;s objects were removed together with their provider block. %1</source>
-        <translation>Neben AWS-Ressourcen oder einem zweiten Cluster kann nur ein Datensatz zeigen, dass die Objekte eines Clusters zusammen mit ihrem Provider-Block entfernt wurden. %1</translation>
-    </message>
-    <message>
-        <source>Plans for %1 were not compared with OpenTofu&apos;s; pass --records, or accept that with --cloud-control --allow-unrecorded</source>
-        <translation>Pläne für %1 wurden nicht mit denen von OpenTofu verglichen; geben Sie --records an, oder akzeptieren Sie das mit --cloud-control --allow-unrecorded</translation>
-    </message>
-    <message>
-        <source>%1: the deployed code is not the configured package. To upload it, set source_code_hash with filebase64sha256(). Otherwise: %2</source>
-        <translation>%1: Der bereitgestellte Code ist nicht das konfigurierte Paket. Um es hochzuladen, setzen Sie source_code_hash mit filebase64sha256(). Andernfalls: %2</translation>
-    </message>
-    <message>
-        <source>%1 is new and %2 is no longer declared. Only a record can show whether one was edited into the other. Add and remove them in separate applies. Otherwise: %3</source>
-        <translation>%1 ist neu, und %2 ist nicht mehr deklariert. Nur ein Datensatz kann zeigen, ob das eine aus dem anderen entstanden ist. Fügen Sie hinzu und entfernen Sie in getrennten Läufen. Andernfalls: %3</translation>
-    </message>
-    <message>
         <source>Estate %1 has resources, but the record store has no %1/records.json. Check the location, or restore the file from a backup. If this is the estate&apos;s first store, apply once with --init-records.</source>
         <translation>Der Bestand %1 hat Ressourcen, aber die Datensatzablage enthält kein %1/records.json. Prüfen Sie den Ort, oder stellen Sie die Datei aus einer Sicherung wieder her. Ist dies die erste Ablage des Bestands, wenden Sie einmal mit --init-records an.</translation>
     </message>
@@ -17428,10 +17396,6 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <translation>Ressourcen in mehr als einem Konto oder mehr als einer Region benötigen --records</translation>
     </message>
     <message>
-        <source>The estate has resources in several accounts or regions (%1). Only a record can show that some were removed together with their provider block. %2</source>
-        <translation>Der Bestand hat Ressourcen in mehreren Konten oder Regionen (%1). Nur ein Datensatz kann zeigen, dass einige zusammen mit ihrem Provider-Block entfernt wurden. %2</translation>
-    </message>
-    <message>
         <source>The plan would create estate %1 in %2, but it exists in %3, for example as %4 %5. To move it, set the region back and destroy its resources first. For a second estate, choose another name, or apply once with --allow-unrecorded.</source>
         <translation>Der Plan würde den Bestand %1 in %2 anlegen, aber es gibt ihn schon in %3, zum Beispiel als %4 %5. Um ihn zu verschieben, stellen Sie die Region zurück und löschen Sie zuerst seine Ressourcen. Wählen Sie für einen zweiten Bestand einen anderen Namen, oder wenden Sie den Plan einmal mit --allow-unrecorded an.</translation>
     </message>
@@ -17452,20 +17416,144 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <translation>%1 wird ersetzt, und der konfigurierte Wert von `%2` gilt nicht für die alte Ressource</translation>
     </message>
     <message>
-        <source>%1 looks like an AWS default, and the plan does not show which new %2 it belongs to, so its removal would go unnoticed. Apply those resources first. Otherwise: %3</source>
-        <translation>%1 sieht wie eine Voreinstellung von AWS aus, und der Plan zeigt nicht, zu welchem neuen %2 es gehört; sein Entfernen bliebe daher unbemerkt. Wenden Sie zuerst diese Ressourcen an. Andernfalls: %3</translation>
-    </message>
-    <message>
-        <source>%1: a tag cannot hold the value of `%2`. Use a short value without spaces or special characters that is known before the apply and is not sensitive. Otherwise: %3</source>
-        <translation>%1: Ein Tag kann den Wert von `%2` nicht aufnehmen. Verwenden Sie einen kurzen Wert ohne Leer- und Sonderzeichen, der vor dem Anwenden bekannt und nicht vertraulich ist. Andernfalls: %3</translation>
-    </message>
-    <message>
         <source>%1: changing its ownership tags would replace its instances. Remove `tag` from `instance_refresh.triggers` until they are changed. For a rename, use a moved block.</source>
         <translation>%1: Eine Änderung der Besitz-Tags würde die Instanzen ersetzen. Entfernen Sie `tag` aus `instance_refresh.triggers`, bis die Tags geändert sind. Verwenden Sie zum Umbenennen einen moved-Block.</translation>
     </message>
     <message>
         <source>it has no configuration</source>
         <translation>er enthält keine Konfiguration</translation>
+    </message>
+    <message>
+        <source>%1: only a record can show a later change of `%2`</source>
+        <translation>%1: Nur ein Datensatz kann eine spätere Änderung von `%2` zeigen</translation>
+    </message>
+    <message>
+        <source>%1 is replaced because its creation failed. To keep it, remove its tag %2.</source>
+        <translation>%1 wird ersetzt, weil das Erstellen fehlgeschlagen ist. Um die Ressource zu behalten, entfernen Sie ihr Tag %2.</translation>
+    </message>
+    <message>
+        <source>%1 looks like an AWS default, and the plan does not show which new %2 it belongs to, so its removal would go unnoticed. Apply those resources first.</source>
+        <translation>%1 sieht wie eine AWS-Vorgabe aus, und der Plan zeigt nicht, zu welchem neuen %2 es gehört; das Entfernen bliebe unbemerkt. Wenden Sie zuerst diese Ressourcen an.</translation>
+    </message>
+    <message>
+        <source>AWS does not know whether a provisioner succeeded; only a record can show that</source>
+        <translation>AWS weiß nicht, ob ein Provisioner erfolgreich war; das kann nur ein Datensatz zeigen</translation>
+    </message>
+    <message>
+        <source>Beside AWS resources or a second cluster, only a record can show that a cluster&apos;s objects were removed together with their provider block</source>
+        <translation>Neben AWS-Ressourcen oder einem zweiten Cluster kann nur ein Datensatz zeigen, dass die Objekte eines Clusters mit ihrem Provider-Block entfernt wurden</translation>
+    </message>
+    <message>
+        <source>Without records, plans for %1 were not compared with OpenTofu&apos;s; to accept that, pass --cloud-control --allow-unrecorded</source>
+        <translation>Ohne Datensätze wurden Pläne für %1 nicht mit denen von OpenTofu verglichen; um das hinzunehmen, übergeben Sie --cloud-control --allow-unrecorded</translation>
+    </message>
+    <message>
+        <source>Only a record can identify %1, which --strict does not accept; omit it, or move the resource to a root module with a state</source>
+        <translation>Nur ein Datensatz kann %1 identifizieren, was --strict nicht zulässt; lassen Sie es weg oder verschieben Sie die Ressource in ein Root-Modul mit Zustand</translation>
+    </message>
+    <message>
+        <source>Only a record can identify %1</source>
+        <translation>Nur ein Datensatz kann %1 identifizieren</translation>
+    </message>
+    <message>
+        <source>%1 cannot be discovered in AWS; only a record can identify it</source>
+        <translation>%1 lässt sich in AWS nicht finden; nur ein Datensatz kann es identifizieren</translation>
+    </message>
+    <message>
+        <source>Only a record can show that an %1 was removed</source>
+        <translation>Nur ein Datensatz kann zeigen, dass ein %1 entfernt wurde</translation>
+    </message>
+    <message>
+        <source>Only a record can show a later change of `%1`</source>
+        <translation>Nur ein Datensatz kann eine spätere Änderung von `%1` zeigen</translation>
+    </message>
+    <message>
+        <source>This value of `%1` cannot be verified in AWS, only by a record</source>
+        <translation>Dieser Wert von `%1` lässt sich nicht in AWS prüfen, nur mit einem Datensatz</translation>
+    </message>
+    <message>
+        <source>%1: `%2` would get another resource&apos;s ownership tags. Refer to that resource&apos;s `tags` directly, or to the value that sets them.</source>
+        <translation>%1: `%2` erhielte die Besitz-Tags einer anderen Ressource. Verweisen Sie direkt auf deren `tags` oder auf den Wert, der sie setzt.</translation>
+    </message>
+    <message>
+        <source>%1 has no tags and the estate has no %2, so only a record can show that it was edited or removed</source>
+        <translation>%1 hat keine Tags und der Bestand kein %2; nur ein Datensatz kann zeigen, dass es geändert oder entfernt wurde</translation>
+    </message>
+    <message>
+        <source>%1 has no tags, and needs records if it refers to something outside the estate</source>
+        <translation>%1 hat keine Tags und braucht Datensätze, falls es auf etwas außerhalb des Bestands verweist</translation>
+    </message>
+    <message>
+        <source>%1: only a record can identify this type</source>
+        <translation>%1: Nur ein Datensatz kann diesen Typ identifizieren</translation>
+    </message>
+    <message>
+        <source>%1: this value of `%2` cannot be verified in AWS, only by a record</source>
+        <translation>%1: Dieser Wert von `%2` lässt sich nicht in AWS prüfen, nur mit einem Datensatz</translation>
+    </message>
+    <message>
+        <source>%1: a tag cannot hold the value of `%2`. Use a short value without spaces or special characters that is known before the apply and is not sensitive.</source>
+        <translation>%1: Ein Tag kann den Wert von `%2` nicht aufnehmen. Verwenden Sie einen kurzen Wert ohne Leer- und Sonderzeichen, der vor dem Anwenden bekannt und nicht vertraulich ist.</translation>
+    </message>
+    <message>
+        <source>%1: the deployed code is not the configured package. To upload it, set source_code_hash with filebase64sha256().</source>
+        <translation>%1: Der bereitgestellte Code ist nicht das konfigurierte Paket. Um es hochzuladen, setzen Sie source_code_hash mit filebase64sha256().</translation>
+    </message>
+    <message>
+        <source>%1 is new and %2 is no longer declared. Only a record can show whether one was edited into the other. Add and remove them in separate applies.</source>
+        <translation>%1 ist neu und %2 nicht mehr deklariert. Nur ein Datensatz kann zeigen, ob das eine aus dem anderen entstand. Wenden Sie Hinzufügen und Entfernen getrennt an.</translation>
+    </message>
+    <message>
+        <source>%1 has no tags and refers to something outside the estate, so only a record can show that it was edited or removed</source>
+        <translation>%1 hat keine Tags und verweist auf etwas außerhalb des Bestands; nur ein Datensatz kann zeigen, dass es geändert oder entfernt wurde</translation>
+    </message>
+    <message>
+        <source>The estate has resources in several accounts or regions (%1). Only a record can show that some were removed together with their provider block</source>
+        <translation>Der Bestand hat Ressourcen in mehreren Konten oder Regionen (%1). Nur ein Datensatz kann zeigen, dass einige mit ihrem Provider-Block entfernt wurden</translation>
+    </message>
+    <message>
+        <source>%1 is tainted or has a deposed object. Finish its replacement with the state first.</source>
+        <translation>%1 ist als fehlerhaft markiert oder hat ein abgelöstes Objekt. Schließen Sie die Ersetzung zuerst mit dem Zustand ab.</translation>
+    </message>
+    <message>
+        <source>Cannot change the tags of this %1: the provider did not report its `%2`</source>
+        <translation>Die Tags dieses %1 lassen sich nicht ändern: Der Provider hat `%2` nicht gemeldet</translation>
+    </message>
+    <message>
+        <source>Cannot create %1. Name another store with --records.</source>
+        <translation>%1 lässt sich nicht anlegen. Nennen Sie mit --records eine andere Ablage.</translation>
+    </message>
+    <message>
+        <source>This root module needs a record store. To set one up in its directory, run `stateless apply --init-records` once. For a team, pass --records s3://BUCKET/PREFIX on every run as well.</source>
+        <translation>Dieses Root-Modul braucht eine Datensatzablage. Um eine in seinem Verzeichnis einzurichten, führen Sie einmal `stateless apply --init-records` aus. Ein Team übergibt außerdem bei jedem Lauf --records s3://BUCKET/PREFIX.</translation>
+    </message>
+    <message>
+        <source>To accept plans that can miss changes instead, pass --allow-unrecorded.</source>
+        <translation>Um stattdessen Pläne hinzunehmen, die Änderungen übersehen können, übergeben Sie --allow-unrecorded.</translation>
+    </message>
+    <message>
+        <source>It has no ownership tags</source>
+        <translation>Die Ressource hat keine Besitz-Tags</translation>
+    </message>
+    <message>
+        <source>The creation of %1 (%2) did not finish, so the next plan replaces it.</source>
+        <translation>Das Erstellen von %1 (%2) wurde nicht abgeschlossen; der nächste Plan ersetzt die Ressource.</translation>
+    </message>
+    <message>
+        <source>The creation of %1 (%2) did not finish, and later plans cannot tell (%3). Check it, or delete it before the next apply.</source>
+        <translation>Das Erstellen von %1 (%2) wurde nicht abgeschlossen, und spätere Pläne erkennen das nicht (%3). Prüfen Sie die Ressource oder löschen Sie sie vor dem nächsten Anwenden.</translation>
+    </message>
+    <message>
+        <source>%1 selects the workspace &apos;%2&apos;, but an estate has no workspaces. Select the default one, and give each environment its own estate.</source>
+        <translation>%1 wählt den Workspace „%2“, aber ein Bestand hat keine Workspaces. Wählen Sie den Standard-Workspace und geben Sie jeder Umgebung einen eigenen Bestand.</translation>
+    </message>
+    <message>
+        <source>%1 has the option -%2, which stateless mode does not pass on. Unset it, and pass variables with --var or --var-file.</source>
+        <translation>%1 enthält die Option -%2, die der zustandslose Modus nicht weitergibt. Entfernen Sie sie und übergeben Sie Variablen mit --var oder --var-file.</translation>
+    </message>
+    <message>
+        <source>Some instances of %1 only get new ownership tags, which would trigger a replacement too. Apply the rename or import first, and the other changes afterwards.</source>
+        <translation>Einige Instanzen von %1 erhalten nur neue Besitz-Tags, was ebenfalls eine Ersetzung auslösen würde. Wenden Sie zuerst die Umbenennung oder den Import an und danach die übrigen Änderungen.</translation>
     </message>
 </context>
 <context>
@@ -17678,12 +17766,12 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <translation>Ressourcen zur Übernahme suchen</translation>
     </message>
     <message>
-        <source>Records the resources that exist (--init-records). Do not use this if the store was lost and you have a backup.</source>
-        <translation>Zeichnet die vorhandenen Ressourcen auf (--init-records). Verwenden Sie dies nicht, wenn die Ablage verloren ging und Sie eine Sicherung haben.</translation>
-    </message>
-    <message>
         <source>First store of an existing estate</source>
         <translation>Erste Ablage eines bestehenden Bestands</translation>
+    </message>
+    <message>
+        <source>Records the resources that exist (--init-records), in the folder if no store is named. Do not use this if the store was lost and you have a backup.</source>
+        <translation>Erfasst die vorhandenen Ressourcen (--init-records), im Ordner, falls keine Ablage genannt ist. Nicht verwenden, wenn die Ablage verloren ging und es eine Sicherung gibt.</translation>
     </message>
 </context>
 <context>
@@ -17851,6 +17939,54 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
     <message>
         <source>Plan and &amp;apply…</source>
         <translation>Planen und an&amp;wenden …</translation>
+    </message>
+    <message>
+        <source>States (*.tfstate);;All files (*)</source>
+        <translation>Zustände (*.tfstate);;Alle Dateien (*)</translation>
+    </message>
+    <message>
+        <source>&amp;Import a state…</source>
+        <translation>Zustand &amp;importieren …</translation>
+    </message>
+    <message>
+        <source>Import a state</source>
+        <translation>Zustand importieren</translation>
+    </message>
+    <message>
+        <source>&amp;Export a state…</source>
+        <translation>Zustand &amp;exportieren …</translation>
+    </message>
+    <message>
+        <source>Export a state</source>
+        <translation>Zustand exportieren</translation>
+    </message>
+    <message>
+        <source>&amp;Destroy the estate…</source>
+        <translation>Bestand &amp;löschen …</translation>
+    </message>
+    <message>
+        <source>Exporting the state…</source>
+        <translation>Der Zustand wird exportiert …</translation>
+    </message>
+    <message>
+        <source>The state is imported. Stop using it: an ordinary apply would remove the ownership tags.</source>
+        <translation>Der Zustand ist importiert. Verwenden Sie ihn nicht weiter: Ein gewöhnliches Anwenden würde die Besitz-Tags entfernen.</translation>
+    </message>
+    <message>
+        <source>Exported the state to %1. It can contain secrets. Load it with `tofu state push`.</source>
+        <translation>Der Zustand wurde nach %1 exportiert. Er kann Geheimnisse enthalten. Laden Sie ihn mit `tofu state push`.</translation>
+    </message>
+    <message>
+        <source>This folder needs a record store. Set one up in the folder, or enter the one that your team shares.</source>
+        <translation>Dieser Ordner braucht eine Datensatzablage. Richten Sie eine im Ordner ein oder geben Sie die Ihres Teams an.</translation>
+    </message>
+    <message>
+        <source>&amp;More</source>
+        <translation>&amp;Mehr</translation>
+    </message>
+    <message>
+        <source>Set up records and apply…</source>
+        <translation>Ablage einrichten und anwenden …</translation>
     </message>
 </context>
 <context>
@@ -18217,6 +18353,10 @@ Stellen Sie sicher, dass der Vorgang beendet ist. Läuft er noch, kann er seinen
     <message>
         <source>Following a run that was started outside this window.</source>
         <translation>Ein außerhalb dieses Fensters gestarteter Lauf wird verfolgt.</translation>
+    </message>
+    <message>
+        <source>Your colleagues&apos; changes are being merged. Start the run when that has finished.</source>
+        <translation>Die Änderungen des Teams werden gerade zusammengeführt. Starten Sie den Lauf danach.</translation>
     </message>
 </context>
 <context>
