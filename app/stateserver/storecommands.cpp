@@ -155,7 +155,7 @@ Report restoreReport(const Restored &restored, bool isDryRun)
     const auto add = [&report](const QString &key, const QStringList &paths, const QString &meaning) {
         report.json.insert(key, QJsonArray::fromStringList(paths));
         for (const QString &path : paths)
-            report.lines.append(path + u": "_s + meaning);
+            report.lines.insert(report.lines.size() - 1, path + u": "_s + meaning);
     };
     add(u"reverted"_s, restored.reverted, u"written after the backup, and goes back to it"_s);
     add(u"kept"_s, restored.kept, u"not in the backup, and is kept"_s);

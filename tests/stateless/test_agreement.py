@@ -53,7 +53,7 @@ class Check(RootTest):
             + 'resource "aws_volume_attachment" "a" { stop_instance_before_detaching = true }\n'
             + 'resource "aws_default_vpc" "a" { force_destroy = true }\n'
         )
-        self.assertEqual(self.rejected(), ["force_destroy", "stop_instance_before_detaching"])
+        self.assertEqual(self.rejected(), ["force_destroy", "stateless.unrecorded-removal", "stop_instance_before_detaching"])
 
     def test_steering_arguments_that_no_tag_remembers(self):
         self.write(
@@ -62,7 +62,7 @@ class Check(RootTest):
             + 'resource "aws_autoscaling_group" "a" {\nforce_delete = true\ninstance_refresh { triggers = ["tag"] }\n}\n'
             + 'resource "aws_acm_certificate_validation" "a" {}\n'
         )
-        self.assertEqual(self.rejected(), ["force_detach", "instance_refresh.triggers", "stateless.unrecorded-removal"])
+        self.assertEqual(self.rejected(), ["force_detach", "instance_refresh.triggers", *["stateless.unrecorded-removal"] * 2])
 
     def test_arguments_whose_change_alone_sends_a_request(self):
         arguments = {
@@ -74,7 +74,7 @@ class Check(RootTest):
         root = (
             PROVIDER + 'variable "on" {}\n' + "".join(f'resource "{kind}" "a" {{ {name} = var.on }}\n' for kind, name in arguments.items())
         )
-        self.write(root)
+        self.write(root + 'resource "aws_eip" "a" {}\n')
         self.assertEqual(self.rejected("--var=on=true"), list(arguments.values()))
         self.stateless("check", "--var=on=false")
         self.stateless("check", "--var=on=true", "--records=.")

@@ -3,6 +3,7 @@
 """After a failure or a change from outside, a run gets OpenTofu's plan or stops before it changes anything."""
 
 import json
+import re
 import shutil
 import zipfile
 
@@ -141,6 +142,28 @@ class Mishaps(CaseTest):
             self.aws("client('ec2').describe_addresses()['Addresses'] + client('ssm').describe_parameters()['Parameters']"), []
         )
         self.assertIn("Nothing to destroy", self.stateless("destroy", "--var=generation=2").stdout)
+
+    def test_each_kind_of_tag_request_marks_a_failed_create(self):
+        """The failure is simulated: a wrapper taints every resource after the apply."""
+        blocks = {
+            "aws_s3_bucket": 'bucket = "unfinished"',
+            "aws_iam_user": 'name = "unfinished"',
+            "aws_sns_topic": 'name = "unfinished"',
+            "aws_cloudwatch_log_group": 'name = "unfinished"',
+            "aws_route53_health_check": 'type = "TCP"\nport = 22\nip_address = "192.0.2.1"',
+            "aws_backup_vault": 'name = "unfinished"',
+            "aws_iam_user_policy_attachment": "user = aws_iam_user.a.name\npolicy_arn = aws_iam_policy.a.arn",
+            "aws_iam_policy": 'policy = jsonencode({Version = "2012-10-17", Statement = [{Effect = "Deny", Action = "*", Resource = "*"}]})',
+        }
+        self.write(PROVIDER + "".join(f'resource "{kind}" "a" {{\n{body}\n}}\n' for kind, body in blocks.items()))
+        wrapper = self.folder / "tofu"
+        taint = """sed -i -E 's/"schema_version": ?([0-9]+),/&"status":"tainted",/g' csis-stateless.tfstate"""
+        wrapper.write_text(f'#!/bin/sh\n[ "$1" = apply ] || exec tofu "$@"\ntofu "$@" && {taint}\nexit 1\n')
+        wrapper.chmod(0o755)
+        said = self.stateless("apply", "--yes", f"--tofu={wrapper}", code=1).stderr
+        self.assertEqual(re.findall(r"creation of (\w+)\.a .* later plans cannot tell", said), ["aws_iam_user_policy_attachment"], said)
+        changes = self.changes("plan", code=3)
+        self.assertEqual({changes[f"{kind}.a"] for kind in blocks if "attachment" not in kind}, {"replace"})
 
     def test_records_are_set_up_and_remember_a_deposed_key(self):
         """Case deposed-forgotten."""

@@ -308,7 +308,7 @@ private Q_SLOTS:
             objects.append({u"aws_ebs_volume"_s, u"vol-%1"_s.arg(slot), {}, {}, tags});
         }
         const Convergence one = begun(objects, {}, {u"aws_ebs_volume.p"_s});
-        QCOMPARE(seedsOf(one), (QStringList{u"aws_ebs_volume.p[0] = vol-4"_s, u"aws_ebs_volume.p[1] = vol-5"_s, u"aws_ebs_volume.p[2] = vol-7"_s}));
+        QCOMPARE(seedsOf(one), (QStringList{u"aws_ebs_volume.p[0] = vol-4"_s, u"aws_ebs_volume.p[1] = vol-5"_s, u"aws_ebs_volume.p[3] = vol-7"_s}));
         QCOMPARE(one.markers().value(u"aws_ebs_volume.p[3]"_s).value(u"tofu-slot"_s), u"7"_s);
     }
 };

@@ -156,8 +156,9 @@ private Q_SLOTS:
         QTest::addColumn<QString>("next"); // the slots of the instances 0 to 4
         QTest::newRow("none yet") << QStringList() << QStringList() << u"0 1 2 3 4"_s;
         QTest::newRow("in order") << QStringList{u"a 0 0"_s, u"b 1 1"_s} << QStringList{u"a 0"_s, u"b 1"_s} << u"0 1 2 3 4"_s;
-        QTest::newRow("the first was deleted") << QStringList{u"c 2 2"_s, u"b 1 1"_s} << QStringList{u"b 0"_s, u"c 1"_s} << u"1 2 3 4 5"_s;
-        QTest::newRow("large numbers are numbers") << QStringList{u"a 10 0"_s, u"b 9 1"_s} << QStringList{u"a 1"_s, u"b 0"_s} << u"9 10 11 12 13"_s;
+        QTest::newRow("the first was deleted") << QStringList{u"c 2 2"_s, u"b 1 1"_s} << QStringList{u"b 1"_s, u"c 2"_s} << u"0 1 2 3 4"_s;
+        QTest::newRow("gaps after an earlier shift") << QStringList{u"a 1 0"_s, u"b 2 3"_s} << QStringList{u"a 0"_s, u"b 3"_s} << u"1 0 3 2 4"_s;
+        QTest::newRow("large numbers are numbers") << QStringList{u"a 10 -"_s, u"b 9 -"_s} << QStringList{u"a 1"_s, u"b 0"_s} << u"9 10 11 12 13"_s;
         QTest::newRow("before there were slots") << QStringList{u"a - 1"_s, u"b - 0"_s} << QStringList{u"a 1"_s, u"b 0"_s} << u"0 1 2 3 4"_s;
         QTest::newRow("numbered in part, then broken off") << QStringList{u"a - 0"_s, u"b 1 1"_s} << QStringList{u"a 0"_s, u"b 1"_s} << u"0 1 2 3 4"_s;
         QTest::newRow("some with neither") << QStringList{u"a 0 0"_s, u"b - -"_s} << QStringList{u"stateless.mixed-slots"_s} << QString();

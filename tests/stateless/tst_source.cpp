@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // What the source of a root says: what cannot do without a state, where it works, and how it is stamped.
 #include "core/stateless/lint.h"
+#include "core/stateless/refusal.h"
 #include "core/stateless/source.h"
 #include "core/stateless/stamping.h"
 #include "tests/support/testmain.h"
@@ -97,7 +98,7 @@ private Q_SLOTS:
         QCOMPARE(found.first().id, rule);
         QCOMPARE(found.first().severity, Severity::Error);
         QCOMPARE(found.first().where.file, u"main.tf"_s);
-        QVERIFY(found.first().message.contains(u';')); // what is wrong, and what to do
+        QVERIFY(found.first().message.contains(u';') || needsRecords(found.first())); // what is wrong, and what to do
     }
 
     void backendsAreOnlyMentioned()

@@ -155,7 +155,7 @@ private Q_SLOTS:
             QVERIFY2(done.exit == 0, qPrintable(done.all()));
             QVERIFY2(other.start(), other.said().constData());
             QCOMPARE(other.cd("GET", "team/web").body, stateText(1, "of then"));
-            QCOMPARE(other.cd("GET", "team/own").status, 404);
+            QCOMPARE(other.cd("GET", "team/own").status, 200);
             other.stop();
         }
     }

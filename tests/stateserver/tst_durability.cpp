@@ -194,6 +194,7 @@ private Q_SLOTS:
     {
         m_stand->kill();
         const QString data = m_stand->file(u"data"_s);
+        QVERIFY(QFile::remove(m_stand->file(u"config.yaml.in-use"_s))); // this is a new installation
         // A disk of its own of 3 MB, seen by the server alone.
         const QStringList own{u"unshare"_s, u"--mount"_s, u"--map-root-user"_s, u"sh"_s, u"-c"_s,
                               u"mount -t tmpfs -o size=3m none "_s + data + u" && exec \"$@\""_s, u"sh"_s};

@@ -113,11 +113,11 @@ private Q_SLOTS:
         QVERIFY(good.startsWith("$2y$10$"));
         QStringList faults;
         const QByteArray md5 = "$apr1$abcdefgh$0123456789012345678901";
-        const PasswordBook book = PasswordBook::read("# users\ncd:" + good + ":a remark\r\n\nweak:" + QByteArray(good).replace("$10$", "$05$") + "\nslow:"
-                                                         + QByteArray(good).replace("$10$", "$15$") + "\nold:" + md5 + "\nplain:{PLAIN}open\nsha:{SHA}x\ncd:" + md5 + "\nnothing\n",
+        const PasswordBook book = PasswordBook::read("# users\ncd:" + good + ":a remark\r\n\nchanged:" + good + "\nweak:" + QByteArray(good).replace("$10$", "$05$") + "\nslow:"
+                                                         + QByteArray(good).replace("$10$", "$15$") + "\nold:" + md5 + "\nplain:{PLAIN}open\nsha:{SHA}x\nchanged:" + md5 + "\nnothing\n",
                                                      faults);
         QCOMPARE(book.users(), QByteArrayList{"cd"});
-        QCOMPARE(faults.size(), 7);
+        QCOMPARE(faults.size(), 8);
         for (const QString &fault : std::as_const(faults))
             QVERIFY2(!fault.contains(u'$') && !fault.contains("open"_L1), qPrintable(fault));
         QVERIFY(isPassword({"cd", "open"}, book.hashOf("cd")));

@@ -86,11 +86,11 @@ struct FolderUser
         QTest::keyClick(list, Qt::Key_Space);
     }
 
-    /// Chooses an entry of the More menu by its first letter, and answers its file dialog.
+    /// Chooses an entry of the More menu by its first word, and answers its file dialog.
     void chooseFromMore(const QString &entry, const QString &file = {}) const
     {
         QTimer answer;
-        answer.callOnTimeout([&file] {
+        answer.callOnTimeout(&answer, [&file] {
             if (auto *dialog = qobject_cast<QFileDialog *>(QApplication::activeModalWidget())) {
                 dialog->findChild<QLineEdit *>()->setText(file);
                 static_cast<QDialog *>(dialog)->accept();
@@ -99,7 +99,11 @@ struct FolderUser
         answer.start(50);
         QMenu *menu = qobject_cast<QPushButton *>(button(*window, u"More"_s))->menu();
         menu->popup({});
-        QTest::keyClicks(menu, entry.first(1).toLower());
+        const QList<QAction *> actions = menu->actions();
+        const auto found = std::ranges::find_if(
+            actions, [&entry](const QAction *action) { return action->iconText().startsWith(entry); });
+        menu->setActiveAction(*found);
+        QTest::keyPress(menu, Qt::Key_Return);
     }
 
     bool canApply() const { return button(*window, u"Apply"_s) && button(*window, u"Apply"_s)->isEnabled(); }

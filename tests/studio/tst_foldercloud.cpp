@@ -76,7 +76,10 @@ private Q_SLOTS:
         keepPictures(user.window, u"folder-records"_s);
         click(*user.window, u"Set up records and apply…"_s);
         QTRY_VERIFY(user.window->isBusy());
-        user.expect(u"Ready to apply"_s);
+        user.expect(u"it may exist already"_s);
+        user.toggle(u"Blocked changes"_s, u"Allow change|terraform_data.a"_s);
+        user.planAndAsk(u"Create 1"_s);
+        QTest::keyClicks(user.window->review()->approval()->confirmation(), u"disks"_s);
         user.approve(u"Applied: disks."_s);
         QVERIFY(fileBytes(user.folder.filePath(u"estate.csis.hcl"_s)).contains("records = "));
 
