@@ -136,7 +136,6 @@ QLayout *FolderWindow::makeButtonRow()
     m_activity->setForegroundRole(QPalette::PlaceholderText);
     row->addWidget(m_progress);
     row->addWidget(m_activity, 1);
-    row->addWidget(m_strip);
     return row;
 }
 
@@ -187,6 +186,7 @@ void FolderWindow::makeTabs()
     column->addWidget(m_blocked);
     column->addWidget(m_review, 1);
     m_tabs->setDocumentMode(true);
+    m_tabs->setCornerWidget(m_strip);
     m_tabs->addTab(m_problems, tr("Problems"));
     m_tabs->addTab(m_reviewTab, tr("Review"));
     m_tabs->addTab(m_adoption, {});
