@@ -11,6 +11,7 @@
 #include "core/stateless/originalvalues.h"
 #include "core/stateless/planchecks.h"
 #include "core/stateless/readback.h"
+#include "core/stateless/renames.h"
 #include "core/stateless/say.h"
 #include "core/stateless/templates.h"
 
@@ -113,7 +114,7 @@ void Convergence::start(Inventory inventory, const std::optional<Records> &recor
     m_inventory = std::move(inventory);
     m_tagging = Tagging(revision);
     m_hasRecords = records.has_value();
-    finishRenames(records.value_or(Records()));
+    m_policy.moves += unfinishedRenames(m_inventory.owned, records.value_or(Records()), m_scope);
     for (LiveObject &object : m_inventory.owned)
         rename(object);
     const Records stored = records.value_or(Records());
@@ -602,30 +603,6 @@ void Convergence::destroyAll(const PlanView &view)
             seed.attributes = merged(merged(seed.attributes, protectiveArguments(*row, *instance)), argumentsInTag(*row, tagsIn(instance->before)));
     }
     orderDestroys(view, true);
-}
-
-// OpenTofu ignores a moved block once its destination exists, which it does after an apply that retagged only some instances.
-void Convergence::finishRenames(const Records &records)
-{
-    QMap<QString, Address> blocks;
-    for (const LiveObject &object : std::as_const(m_inventory.owned)) {
-        if (const std::optional<Address> address = unescaped(readMarker(object.tags, m_scope.estate).address))
-            blocks.insert(address->block(), *address);
-    }
-    for (const QString &key : records.keys()) {
-        if (const std::optional<Address> address = addressOfRecord(key))
-            blocks.insert(address->block(), *address);
-    }
-    QMultiMap<QString, QString> sources; // by destination
-    for (const Address &address : std::as_const(blocks)) {
-        Address moved = address;
-        moved.name = m_scope.renames.value(address.declaration(), address.name);
-        sources.insert(moved.block(), address.block());
-    }
-    for (const auto &[to, from] : sources.asKeyValueRange()) {
-        if (from != to && sources.count(to) > 1)
-            m_policy.moves.append({from, to});
-    }
 }
 
 void Convergence::findTwins()

@@ -105,7 +105,6 @@ private:
     void add(const Entry &entry);
     void mark(const PlanView &view);
     Tagging::Context tagContext() const { return {m_scope, m_binding, m_policy, m_blocks, m_hasRecords, mustRevealRemovals()}; }
-    void finishRenames(const Records &records);
     bool revise(const PlanView &view);
     void checkTakeovers(const PlanView &view);
     bool mustRevealRemovals() const { return !m_hasRecords && !m_policy.allowsUnrecorded && !m_known; }

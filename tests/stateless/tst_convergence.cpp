@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // How plans lead to identities: what each one teaches, when it is enough, and what stops everything.
 #include "core/stateless/convergence.h"
+#include "core/stateless/renames.h"
 #include "core/stateless/storecheck.h"
 #include "tests/support/testmain.h"
 
@@ -297,6 +298,20 @@ private Q_SLOTS:
         QCOMPARE(status(StoredRecords{{}, 0, {}, true}, old), Outdated);
         QCOMPARE(status(StoredRecords{records, 1, {}, true}, revised), Outdated);
         QCOMPARE(status(StoredRecords{records, 3, {}, true}, revised), Current);
+    }
+
+    void onlyAPartlyAppliedRenameIsFinished()
+    {
+        const BindingScope scope{u"lab"_s, {}, {}, {{u"aws_eip.old"_s, u"new"_s}}};
+        const auto renamesWith = [&scope](const QString &address, const Tags &more = {}) {
+            Tags tags = marked(address);
+            tags.insert(more);
+            return unfinishedRenames({{u"aws_eip"_s, u"a"_s, {}, {}, marked(u"aws_eip.old:0"_s)}, {u"aws_eip"_s, u"b"_s, {}, {}, tags}}, {}, scope).size();
+        };
+        QCOMPARE(renamesWith(u"aws_eip.new:1"_s), 1);
+        QCOMPARE(renamesWith(u"aws_eip.new:0"_s, {{u"tofu-generation"_s, u"1"_s}}), 1);
+        QCOMPARE(renamesWith(u"aws_eip.old:1"_s), 0);
+        QCOMPARE(renamesWith(u"aws_eip.new:0"_s), 0);
     }
 
     void aSetKeepsItsIndices()
