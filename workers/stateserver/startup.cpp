@@ -157,9 +157,10 @@ Result<void> checkStore(const ServerSettings &settings, const Storage &storage, 
 
 Result<KeyRing> prepareStore(const ServerSettings &settings, Store &store)
 {
-    Result<KeyRing> keys;
+    Result<KeyRing> keys = readKeys(settings); // the owner of the store may not be able to read a credential
     const auto id = store.update([&](Storage &storage) -> Result<QByteArray> {
-        keys = readKeys(settings);
+        if (settings.keyCredential.isEmpty())
+            keys = readKeys(settings);
         if (const auto usable = checkStore(settings, storage, keys); !usable)
             return std::unexpected(usable.error());
         if (mayGenerateKeys(settings, keys)) {
@@ -183,8 +184,11 @@ Result<KeyRing> prepareStore(const ServerSettings &settings, Store &store)
 
 Result<void> createStore(const ServerSettings &settings)
 {
-    const AsOwner owner(settings.data);
-    const auto lock = takeStore(settings);
+    const auto asOwner = [&settings](const auto &work) {
+        const AsOwner owner(settings.data);
+        return work();
+    };
+    const auto lock = asOwner([&] { return takeStore(settings); });
     const auto store = lock.and_then([&](const auto &) { return openStore(settings, StoreUser::Migration); });
     const Result<bool> exists = store.and_then([](const auto &opened) { return opened->exists(); });
     if (!exists)
@@ -194,7 +198,7 @@ Result<void> createStore(const ServerSettings &settings)
         }) != false)
         return failure(u"store.exists"_s, u"the store already exists and has states; nothing was changed"_s);
     return checkNewStore(settings, readKeys(settings))
-        .and_then([&] { return (*store)->create(); })
+        .and_then([&] { return asOwner([&] { return (*store)->create(); }); })
         .and_then([&] { return prepareStore(settings, **store); })
         .transform([](const KeyRing &) {});
 }
