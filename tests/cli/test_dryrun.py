@@ -110,6 +110,7 @@ CASES = {
     "stateless apply": [Case("added --estate added --yes --records records --lease --outputs outputs.json", "aws_sns_topic.added")],
     "stateless check": [Case("added")],
     "stateless delete-records": [rejected("added --estate added --records records")],
+    "stateless destroy": [Case("added --estate renamed --yes", "aws_sns_topic.old")],
     "stateless export-state": [rejected("exported.tfstate renamed --estate renamed")],
     "stateless foreign": [Case("added --estate added")],
     "stateless import-state": [Case("topic.tfstate imported --estate imported --yes", "aws_sns_topic.imported")],

@@ -87,7 +87,7 @@ class Usage(unittest.TestCase):
             "validate --refresh": "--refresh requires --account",
             "init-config lab --vpc vpc-1": "--vpc requires --profile",
             "apply --move --no-move": "--move excludes --no-move",
-            "stateless destroy": "destroy not in {plan,apply,",
+            "stateless demolish": "demolish not in {plan,apply,",
             "sandbox": "action is required",
             "--dry-run apply --no-dry-run": "cannot override an earlier --dry-run",
             "apply --yes --events --dry-run": "the option before --dry-run needs a value",

@@ -80,7 +80,7 @@ private Q_SLOTS:
         QCOMPARE(status.behind, 1);
         QCOMPARE(status.uncommitted, (QStringList{u"csis.yaml"_s, u"meta-state/runs.yaml"_s}));
         QCOMPARE(share(u"b"_s), u"share.behind"_s);
-        QCOMPARE(git(u"team.git"_s, u"rev-parse HEAD"_s), git(u"a"_s, u"rev-parse HEAD"_s));
+        QCOMPARE(git(u"team.git"_s, u"rev-parse main"_s), git(u"a"_s, u"rev-parse HEAD"_s));
 
         QVERIFY(in(u"b"_s).receive({}, false));
         QCOMPARE(share(u"b"_s), QString());
@@ -112,7 +112,7 @@ private Q_SLOTS:
         conflicts[0].resolution = "one: all\n";
         QVERIFY(in(u"a"_s).receive(conflicts, true));
         QCOMPARE(share(u"a"_s), QString());
-        QCOMPARE(git(u"team.git"_s, u"show HEAD:csis.yaml"_s), u"one: all"_s);
+        QCOMPARE(git(u"team.git"_s, u"show main:csis.yaml"_s), u"one: all"_s);
     }
 
     void aDeletionNeverWinsOverAChange()

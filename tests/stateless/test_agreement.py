@@ -129,10 +129,11 @@ class Estates(CaseTest):
         write_function(self.root)
         self.write(header + calls[1])
         self.assertIn("later change of `port`", self.refusal())
-        # Without the attachment's port, only the plan finds a reason.
+        # Without the attachment's port, and with a group that could be the rule's, only the plan finds a reason.
         narrowed = self.root / names[1] / "main.tf"
         whole = narrowed.read_text()
         group, attachment = whole.split('resource "aws_lb_target_group_attachment"')
+        group += 'resource "aws_security_group" "other" {}\n'
         narrowed.write_text(group + 'resource "aws_lb_target_group_attachment"' + re.sub(r"\n *port *=.*", "", attachment))
         error = self.refusal()
         narrowed.write_text(whole)
