@@ -266,7 +266,7 @@ class Mishaps(CaseTest):
 
 class Upgrade(CaseTest):
     def test_records_of_earlier_releases(self):
-        """Each commit wrote its records by applying records.tf. Do not regenerate them with a later one."""
+        """Each commit wrote its records by applying main.tf. Do not regenerate them with a later one."""
         for records in (DATA / "records/9d67bf1", DATA / "records/855d8ee"):
             with self.subTest(records.name):
                 stored = json.loads((records / "upgrade/records.json").read_text())["records"]
@@ -277,7 +277,7 @@ class Upgrade(CaseTest):
                 self.aws(
                     f"bool(client('ssm').put_parameter(Name='/upgrade/key', Type='String', Value={parameter['value']!r}, Tags={tags}))"
                 )
-                self.write((DATA / "records.tf").read_text())
+                self.write((DATA / "records/main.tf").read_text())
                 shutil.copytree(records, self.store / ".sandbox", dirs_exist_ok=True)
                 self.assertIn(f"({len(stored)} resources)", self.stateless("plan", "--detailed-exitcode", self.records).stdout)
 
