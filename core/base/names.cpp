@@ -20,13 +20,18 @@ qsizetype editDistance(QStringView a, QStringView b)
 {
     std::vector<qsizetype> row(b.size() + 1);
     std::iota(row.begin(), row.end(), 0);
+    std::vector<qsizetype> last, beforeLast; // for two swapped letters, which count as one edit
     for (qsizetype i = 0; i < a.size(); ++i) {
+        beforeLast.swap(last);
+        last = row;
         qsizetype diagonal = row[0];
         row[0] = i + 1;
         for (qsizetype j = 0; j < b.size(); ++j) {
             const qsizetype substituted = diagonal + (a[i].toCaseFolded() == b[j].toCaseFolded() ? 0 : 1);
             diagonal = row[j + 1];
             row[j + 1] = std::min({row[j] + 1, row[j + 1] + 1, substituted});
+            if (i > 0 && j > 0 && a[i] == b[j - 1] && a[i - 1] == b[j])
+                row[j + 1] = std::min(row[j + 1], beforeLast[j - 1] + 1);
         }
     }
     return row.back();
