@@ -160,6 +160,7 @@ Report restoreReport(const Restored &restored, bool isDryRun)
     add(u"reverted"_s, restored.reverted, u"written after the backup, and goes back to it"_s);
     add(u"kept"_s, restored.kept, u"not in the backup, and is kept"_s);
     add(u"dropped"_s, restored.dropped, u"not in the backup, and is not kept"_s);
+    add(u"left_out"_s, restored.leftOut, u"not in the backup and cannot be read, so it is not kept"_s);
     report.auditNote = report.lines.join(u"; "_s);
     return report;
 }

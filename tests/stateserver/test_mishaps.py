@@ -66,7 +66,13 @@ class Recovery(Case):
         (server.folder / f"data/store/states/{damaged}.tfstate").write_text("x")
         server.write("team/later", state(1), state(2))
         server.expect(200, "LOCK", "team/later", lock("held"))
+        server.write("team/old", state(1), state(2))
+        [old] = [one["id"] for one in server.json("states")["states"] if one["path"] == "team/old"]
+        version = min((server.folder / "data/store/versions" / old).glob("*.tfstate"))
+        version.write_text("x")
         report = server.json("restore", archive, "--dry-run")
+        self.assertEqual(report["left_out"], [f"versions/{old}/{version.name}"])
+        report["kept"].remove("team/old")
         self.assertEqual((report["reverted"], report["kept"], report["dropped"]), (["team/web"], ["team/later"], ["team/damaged"]))
         self.assertEqual(server.read("team/web"), state(2))
 

@@ -46,6 +46,7 @@ struct Restored {
     QStringList unreadable; ///< files that were damaged before the backup was taken
     QStringList kept = {};     ///< states that the backup lacks and that stay
     QStringList dropped = {};  ///< the same, that do not
+    QStringList leftOut = {};  ///< versions and locks of those states that cannot be read
     QStringList reverted = {}; ///< states that were written after the backup
 };
 /// Puts the states of a backup in the place of those here. All is looked at first: an archive that is damaged, or needs a key

@@ -154,7 +154,7 @@ Result<void> keepNewer(Store &store, const ArchiveFolder &folder, const statesto
         const RestoreChanges changes = compareWithBackup(storage, backup);
         done.reverted = changes.reverted;
         for (const auto &[id, path] : changes.absent.asKeyValueRange()) {
-            const Result<bool> isKept = drops ? false : carryOver(storage, id, path, folder, keys, idSecret);
+            const Result<bool> isKept = drops ? false : carryOver(storage, id, path, folder, keys, idSecret, done.leftOut);
             if (!isKept)
                 return std::unexpected(isKept.error());
             (*isKept ? done.kept : done.dropped).append(path);

@@ -44,7 +44,7 @@ RestoreChanges compareWithBackup(statestore::Storage &store, statestore::Storage
 
 Result<bool> carryOver(const statestore::Storage &store, const QString &id, const QString &path,
                        const ArchiveFolder &backup, const statestore::KeyRing &keys,
-                       const QByteArray &idSecret)
+                       const QByteArray &idSecret, QStringList &leftOut)
 {
     const auto parsed = statestore::readPath(path.toUtf8(), true);
     if (parsed && statestore::stateId(*parsed, idSecret) != id.toLatin1())
@@ -63,8 +63,11 @@ Result<bool> carryOver(const statestore::Storage &store, const QString &id, cons
     bool isKept = false;
     for (const QString &name : std::as_const(names)) {
         const Result<QByteArray> bytes = store.read(name);
-        if (!bytes || (name.endsWith(".tfstate"_L1) && !statestore::openState(*bytes, id.toLatin1(), keys)))
+        if (!bytes || (name.endsWith(".tfstate"_L1) && !statestore::openState(*bytes, id.toLatin1(), keys))) {
+            if (name != current)
+                leftOut.append(name);
             continue;
+        }
         if (const Result<void> written = put(name, *bytes); !written)
             return std::unexpected(written.error());
         isKept = isKept || name == current;

@@ -20,9 +20,9 @@ RestoreChanges compareWithBackup(statestore::Storage &store, statestore::Storage
 
 /// Copies a state that the backup lacks into its contents, with its versions and its lock. One that `keys`
 /// and `idSecret` cannot serve is recorded as lost, so that no client takes it for a new one; the result is
-/// then false.
+/// then false. Its unreadable versions and locks are added to `leftOut`.
 Result<bool> carryOver(const statestore::Storage &store, const QString &id, const QString &path,
                        const ArchiveFolder &backup, const statestore::KeyRing &keys,
-                       const QByteArray &idSecret);
+                       const QByteArray &idSecret, QStringList &leftOut);
 
 } // namespace csis::stateserver
