@@ -72,6 +72,10 @@ private Q_SLOTS:
         QCOMPARE(aws.query(tagged), u"[True]"_s);
 
         QVERIFY(writeBytes(user.folder.filePath(u"more.tf"_s), "resource \"terraform_data\" \"a\" {}\n"));
+        user.chooseFromMore(u"Destroy"_s);
+        user.expect(u"terraform_data"_s);
+        QVERIFY(
+            !visibleText(*user.window).contains("Set up records and apply"_L1)); // the opposite of a destroy
         user.plan(u"This folder needs a record store"_s);
         keepPictures(user.window, u"folder-records"_s);
         click(*user.window, u"Set up records and apply…"_s);

@@ -293,7 +293,7 @@ void FolderWindow::finishRun()
     } else {
         offerDecisions();
         if (std::ranges::any_of(m_follower->review().validationErrors(), needsRecords) && !m_hasRecords &&
-            !m_runOptions.initRecords)
+            !m_runOptions.initRecords && m_afterCheck != Action::Destroy)
             offerRecords();
         if (m_follower->review().build().status == desk::Review::Status::Applied) {
             const QSignalBlocker blocker(m_form); // the plan that was applied is not out of date
