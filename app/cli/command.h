@@ -63,7 +63,7 @@ struct Action
     Globals globals;
 };
 
-/// The heading under which `--help` lists a command.
+/// The heading under which `--help-all` and the manual list a command.
 enum class CommandGroup { Main, Resources, Secrets, Reference, Scripts };
 
 struct CommandInfo

@@ -3,47 +3,22 @@
 // The only unit that includes CLI11, which takes seconds to compile.
 #include "app/cli/commandline.h"
 
+#include "app/cli/commandmanual.h"
 #include "app/cli/console.h"
+#include "app/cli/helptext.h"
 #include "app/cli/usagecheck.h"
+#include "core/base/names.h"
 
 #include <CLI/CLI.hpp>
 
 #include <algorithm>
 #include <array>
-#include <list>
 #include <span>
 
 using namespace Qt::StringLiterals;
 
 namespace csis::cli {
 namespace {
-
-// In the order of CommandGroup.
-constexpr std::array groupHeadings{"Main commands", "Resources and images", "Secrets", "Setup and reference",
-                                   "Scripts and CI"};
-
-constexpr const char *programFooter = R"(Examples:
-cs-image-system init-config my-project --from quickstart
-cs-image-system --root-dir my-project apply --target sandbox
-
-Run 'cs-image-system COMMAND [ACTION] --help' for the options of a command.)";
-
-/// Lists the groups in a fixed order. CLI11 would order them by their first command.
-class GroupedHelp : public CLI::Formatter
-{
-public:
-    std::string make_subcommands(const CLI::App *app, CLI::AppFormatMode /*mode*/) const override
-    {
-        std::string text;
-        for (const char *heading : groupHeadings) {
-            text.append("\n").append(heading).append(":\n");
-            for (const CLI::App *sub :
-                 app->get_subcommands([heading](const CLI::App *one) { return one->get_group() == heading; }))
-                text += make_subcommand(sub);
-        }
-        return text;
-    }
-};
 
 CLI::Option *bindValue(CLI::App &app, const Option &option, bool *value)
 {
@@ -98,63 +73,9 @@ std::string firstName(const Option &option)
     return names.substr(0, names.find(','));
 }
 
-/// A command with its part of the parser. The action is a positional argument, and the parser accepts the
-/// options of all actions, because an option may come before the action and an ignored one is often just a
-/// warning.
-struct DeclaredCommand
-{
-    std::shared_ptr<Command> command;
-    CommandInfo info = command->info();
-    OptionSet options;
-    QString actionName;
-    CLI::App *app = nullptr;
-
-    /// Null if the command has actions and none was given.
-    const Action *action() const
-    {
-        const auto found = std::ranges::find_if(
-            info.actions, [this](const Action &one) { return actionName == QLatin1StringView(one.name); });
-        return found == info.actions.end() ? nullptr : &*found;
-    }
-};
-
-QString helpFooter(const CommandInfo &info, const Action *action)
-{
-    QStringList lines;
-    if (!action) {
-        lines.append(u"Actions:"_s);
-        for (const Action &one : info.actions)
-            lines.append(u"  %1%2"_s.arg(QString::fromLatin1(one.name).leftJustified(28),
-                                         QString::fromUtf8(one.summary)));
-        lines.append(u"\nRun 'cs-image-system %1 ACTION --help' for the options of an action."_s.arg(
-            QLatin1StringView(info.name)));
-    } else {
-        const DryRun &dryRun = action->dryRun;
-        if (action->globals.used != 0)
-            lines.append(u"Global options: "_s + globalOptionNames(action->globals.used).join(u", "_s));
-        if (!dryRun.isRejected)
-            lines.append(u"--dry-run: "_s +
-                         (dryRun.text.isEmpty() ? u"Makes no difference."_s : dryRun.text));
-        else if (dryRun.option.empty())
-            lines.append(u"--dry-run: Not supported. "_s + dryRun.text);
-        else
-            lines.append(u"--dry-run: Not supported with %1. %2"_s.arg(QString::fromLatin1(dryRun.option),
-                                                                       dryRun.text));
-    }
-    QString examples;
-    for (const QString &example : QString::fromUtf8(info.examples).split(u'\n', Qt::SkipEmptyParts)) {
-        if (!action || !info.hasActions() || example.section(u' ', 1, 1) == QLatin1StringView(action->name))
-            examples += u"\ncs-image-system "_s + example;
-    }
-    if (!examples.isEmpty())
-        lines.append(u"\nExamples:"_s + examples);
-    return lines.join(u'\n');
-}
-
 /// Removes what the action does not use from the parser, which is of no use afterward.
-std::string helpOf(const DeclaredCommand &declared)
+std::string helpOf(const DeclaredCommand &declared, CLI::App &app)
 {
-    CLI::App &app = *declared.app;
     const Action *action = declared.action();
     for (const Option &option : declared.options.all()) {
         const bool isAction = std::string_view(option.name) == "action";
@@ -163,9 +84,9 @@ std::string helpOf(const DeclaredCommand &declared)
                        (isTarget && (action->globals.used & Globals::Target) == 0)))
             app.remove_option(app.get_option(firstName(option)));
     }
-    if (action && declared.info.hasActions())
+    if (action && declared.info.hasActions() && !declared.alias)
         app.description(action->summary)->name(app.get_name() + ' ' + action->name);
-    return app.footer(helpFooter(declared.info, action).toStdString())->help("cs-image-system");
+    return app.footer(helpFooter(declared).toStdString())->help("cs-image-system");
 }
 
 CommandWords wordsOf(const CLI::App &app, const OptionSet &options)
@@ -188,6 +109,12 @@ CommandWords wordsOf(const CLI::App &app, const OptionSet &options)
     return words;
 }
 
+QString suggestion(const QString &typed, const QStringList &names)
+{
+    const QStringList near = didYouMean(typed, names);
+    return near.isEmpty() ? QString() : u"\nDid you mean '%1'?"_s.arg(near.first());
+}
+
 class Parser
 {
 public:
@@ -196,16 +123,9 @@ public:
         m_app.set_version_flag("--version", "cs-image-system " CSIS_VERSION);
         m_app.require_subcommand(1);
         addGlobalOptions();
-        for (const CommandFactory &create : commandFactories())
-            m_commands.push_back({create()});
-        m_commands.sort([](const DeclaredCommand &a, const DeclaredCommand &b) {
-            return std::string_view(a.info.name) < b.info.name;
-        });
         for (DeclaredCommand &declared : m_commands)
             addCommand(declared);
-        // Set last, because a subcommand inherits both when it is added.
-        m_app.formatter(std::make_shared<GroupedHelp>());
-        m_app.footer(std::string(programFooter));
+        m_app.set_help_all_flag("--help-all", "List every command"); // last, or each command would inherit it
     }
 
     std::expected<Invocation, int> parse(int argc, char **argv)
@@ -213,7 +133,11 @@ public:
         try {
             m_app.parse(argc, argv);
         } catch (const CLI::CallForHelp &) {
-            print(QString::fromStdString(selected() ? helpOf(*selected()) : m_app.help()));
+            print(selected() ? QString::fromStdString(helpOf(*selected(), appOf(*selected())))
+                             : shortHelp(m_commands));
+            return std::unexpected(0);
+        } catch (const CLI::CallForAllHelp &) {
+            print(fullHelp(m_commands, m_globalOptions));
             return std::unexpected(0);
         } catch (const CLI::CallForVersion &version) {
             printLine(QString::fromStdString(version.what()));
@@ -225,7 +149,7 @@ public:
         const DeclaredCommand &declared = *selected();
         declared.command->setAction(declared.actionName);
         const auto isGiven = [&](std::string_view name) {
-            return std::ranges::any_of(std::array{&m_app, declared.app}, [name](const CLI::App *app) {
+            return std::ranges::any_of(std::array{&m_app, &appOf(declared)}, [name](const CLI::App *app) {
                 const CLI::Option *option = app->get_option_no_throw(std::string(name));
                 return option && option->count() > 0;
             });
@@ -244,11 +168,15 @@ public:
         QList<CommandWords> all{wordsOf(m_app, m_globalOptions)};
         all.first().name.clear();
         for (const DeclaredCommand &declared : m_commands)
-            all.append(wordsOf(*declared.app, declared.options));
+            all.append(wordsOf(appOf(declared), declared.options));
         return all;
     }
 
+    QString manual(ManualFormat format) const { return commandManual(m_commands, m_globalOptions, format); }
+
 private:
+    CLI::App &appOf(const DeclaredCommand &declared) const { return *m_app.get_subcommand(declared.name()); }
+
     void declareTarget(OptionSet &options)
     {
         options.text("--target", m_target,
@@ -270,10 +198,10 @@ private:
         options.flag("--locked", m_global.locked,
                      "Lock the plugin cache (TF_PLUGIN_CACHE_DIR); exit with code 75 if it is in use");
         options.flag("--base-only", m_baseOnly, "Not supported: the whole project is always loaded");
+        options.flag("--dry-run,!--no-dry-run", m_lastDryRunFlag,
+                     "Only report what would change, or exit with code 2 if the command cannot (default "
+                     "for run and dispose)");
         addOptions(m_app, options);
-        m_app.add_flag("--dry-run,!--no-dry-run", m_lastDryRunFlag,
-                       "Only report what would change, or exit with code 2 if the command cannot (default "
-                       "for run and dispose)");
     }
 
     void addCommand(DeclaredCommand &declared)
@@ -285,23 +213,21 @@ private:
             actions.append(QString::fromLatin1(action.name));
             globals |= action.globals.used;
         }
-        if (info.hasActions())
+        if (info.hasActions() && !declared.alias)
             declared.options.text("action", declared.actionName, "One of the actions below",
                                   OptionSet::Presence::Required, actions);
         declared.command->declare(declared.options);
         // A --target after the command overrides one before it.
         if ((globals & Globals::Target) != 0)
             declareTarget(declared.options);
-        declared.app = m_app.add_subcommand(info.name, info.summary)
-                           ->fallthrough()
-                           ->group(groupHeadings.at(static_cast<std::size_t>(info.group)));
-        addOptions(*declared.app, declared.options);
+        addOptions(*m_app.add_subcommand(declared.name(), declared.summary())->fallthrough(),
+                   declared.options);
     }
 
     const DeclaredCommand *selected() const
     {
-        const auto found =
-            std::ranges::find_if(m_commands, [](const DeclaredCommand &one) { return one.app->parsed(); });
+        const auto found = std::ranges::find_if(
+            m_commands, [this](const DeclaredCommand &one) { return appOf(one).parsed(); });
         return found == m_commands.end() ? nullptr : &*found;
     }
 
@@ -333,12 +259,28 @@ private:
             return QString::fromStdString(error.what());
         const QString first = QString::fromStdString(remaining.front());
         if (first.startsWith(u'-'))
-            return u"No such option: "_s + first;
-        return (selected() ? u"Got unexpected extra argument (%1)"_s : u"No such command '%1'."_s).arg(first);
+            return u"No such option: "_s + first + suggestion(first.section(u'=', 0, 0), optionNames());
+        if (selected())
+            return u"Got unexpected extra argument (%1)"_s.arg(first);
+        QStringList names;
+        for (const DeclaredCommand &declared : m_commands)
+            names.append(QString::fromLatin1(declared.name()));
+        return u"No such command '%1'."_s.arg(first) + suggestion(first, names);
     }
 
-    CLI::App m_app{"Manage AWS instances and storage from YAML, using OpenTofu", "cs-image-system"};
-    std::list<DeclaredCommand> m_commands;
+    QStringList optionNames() const
+    {
+        QList<CommandWords::Option> options = wordsOf(m_app, m_globalOptions).options;
+        if (const DeclaredCommand *declared = selected())
+            options += wordsOf(appOf(*declared), declared->options).options;
+        QStringList names;
+        for (const CommandWords::Option &option : std::as_const(options))
+            names.append(option.name);
+        return names;
+    }
+
+    CLI::App m_app{programSummary, "cs-image-system"};
+    DeclaredCommands m_commands = createCommands();
     OptionSet m_globalOptions;
     GlobalOptions m_global;
     QString m_target = runs::targetName(runs::defaultTarget());
@@ -351,6 +293,11 @@ private:
 std::expected<Invocation, int> parseCommandLine(int argc, char **argv)
 {
     return Parser().parse(argc, argv);
+}
+
+QString commandManual(ManualFormat format)
+{
+    return Parser().manual(format);
 }
 
 QList<CommandWords> commandWords()

@@ -4,6 +4,7 @@
 
 #include "app/cli/command.h"
 #include "app/cli/completewords.h"
+#include "app/cli/manualwriter.h"
 
 #include <expected>
 
@@ -20,6 +21,9 @@ struct Invocation
 
 /// Prints the help, the version or a usage error itself, and then returns the exit code as the error.
 std::expected<Invocation, int> parseCommandLine(int argc, char **argv);
+
+/// The man page or the command reference, from the declarations of the commands.
+QString commandManual(ManualFormat format);
 
 /// The commands and their options, for shell completion. The first entry has the global options.
 QList<CommandWords> commandWords();

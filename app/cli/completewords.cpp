@@ -26,7 +26,7 @@ Offer offerOfOption(const QString &name)
 Offer offerOfCommand(const QString &name)
 {
     static const QHash<QString, Offer> offers{{u"explain"_s, Offer::Items}, {u"rules"_s, Offer::Rules},
-                                              {u"init-config"_s, Offer::Folders}, {u"materialize"_s, Offer::Folders}};
+                                              {u"init"_s, Offer::Folders}, {u"init-config"_s, Offer::Folders}, {u"materialize"_s, Offer::Folders}};
     return offers.value(name, Offer::Files);
 }
 

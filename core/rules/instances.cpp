@@ -273,19 +273,19 @@ void judgeClaims(const Subject &subject, Findings &findings)
 QList<Rule> instanceRules()
 {
     return {
-        {u"instance.hostname"_s, u"An instance's name is a valid host name"_s, Severity::Error, judgeHostnames,
+        {u"instance.hostname"_s, u"An instance's name is not a valid host name"_s, Severity::Error, judgeHostnames,
          u"The host name is `<name>-<generation>`. It can have up to 63 letters, digits and hyphens, and cannot begin or "
          "end with a hyphen."_s,
          u"Rename the instance: hyphens instead of spaces, dots and underscores."_s,
          u"instances:\n  - name: my web"_s,
          u"instances:\n  - name: my-web"_s},
-        {u"names.label-collision"_s, u"Labels do not collide"_s, Severity::Error, judgeLabels,
+        {u"names.label-collision"_s, u"Two names have the same label"_s, Severity::Error, judgeLabels,
          u"Hyphens, dots and others become underscores in labels and file names. Two names that differ only "
          "there would overwrite each other."_s,
          u"Rename one of them."_s,
          u"storages:\n  - {name: a-b, groups: [devs]}\n  - {name: a_b, groups: [devs]}"_s,
          u"storages:\n  - {name: a-b, groups: [devs]}\n  - {name: a-c, groups: [devs]}"_s},
-        {u"instance.image"_s, u"An instance has an image"_s, Severity::Error, judgeImages,
+        {u"instance.image"_s, u"An instance has no image"_s, Severity::Error, judgeImages,
          u"The image determines the AMI and the group that owns the instance."_s,
          u"Name an image under `image:`."_s,
          u"instances:\n  - name: web"_s,

@@ -2,18 +2,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/rules/page.h"
 
-#include <algorithm>
-
 using namespace Qt::StringLiterals;
 
 namespace csis::rules {
 namespace {
-
-QString severityWords(const Rule &rule)
-{
-    const QString word = rule.severity == Severity::Info ? u"note"_s : severityName(rule.severity);
-    return rule.varies ? word + u", sometimes less severe"_s : word;
-}
 
 QString indented(const QString &text)
 {
@@ -30,14 +22,26 @@ QString silencing(const Rule &rule)
 
 } // namespace
 
+QString severityWords(const Rule &rule)
+{
+    const QString word = rule.severity == Severity::Info ? u"note"_s : severityName(rule.severity);
+    return rule.varies ? word + u", sometimes less severe"_s : word;
+}
+
+QString markdownExample(const Rule &rule)
+{
+    if (rule.before.isEmpty())
+        return {};
+    const QString before = u"\nBefore:\n\n```yaml\n%1\n```\n"_s.arg(rule.before);
+    return rule.after.isEmpty() ? before : before + u"\nAfter:\n\n```yaml\n%1\n```\n"_s.arg(rule.after);
+}
+
 QString markdownPage(const Rule &rule)
 {
     QString text = u"# %1\n\n**%2** · %3\n\n## Why\n\n%4\n\n## How to fix it\n\n%5\n"_s
                        .arg(rule.id, rule.title, severityWords(rule), rule.why, rule.mend);
     if (!rule.before.isEmpty())
-        text += u"\n## Example\n\nBefore:\n\n```yaml\n%1\n```\n"_s.arg(rule.before);
-    if (!rule.before.isEmpty() && !rule.after.isEmpty())
-        text += u"\nAfter:\n\n```yaml\n%1\n```\n"_s.arg(rule.after);
+        text += u"\n## Example\n"_s + markdownExample(rule);
     if (const QString how = silencing(rule); !how.isEmpty())
         text += u'\n' + how + u'\n';
     return text;
@@ -52,23 +56,6 @@ QString plainPage(const Rule &rule)
         text += u"\nAfter:\n\n%1\n"_s.arg(indented(rule.after));
     if (const QString how = silencing(rule); !how.isEmpty())
         text += u'\n' + how + u'\n';
-    return text;
-}
-
-QString markdownIndex()
-{
-    QString text = u"# Validation rules\n\n`validate --json` reports the rule of each problem, and `cs-image-system rules RULE` "
-                   "prints its page.\n"_s;
-    QList<Rule> sorted = allRules();
-    std::ranges::stable_sort(sorted, {}, &Rule::id);
-    QString area;
-    for (const Rule &rule : std::as_const(sorted)) {
-        if (const QString own = rule.id.section(u'.', 0, 0); own != area) {
-            area = own;
-            text += u"\n## %1\n\n| rule | severity | what |\n| --- | --- | --- |\n"_s.arg(area);
-        }
-        text += u"| [%1](rules/%1.md) | %2 | %3 |\n"_s.arg(rule.id, severityWords(rule), rule.title);
-    }
     return text;
 }
 

@@ -6,12 +6,14 @@
 
 namespace csis::rules {
 
-/// The page of a rule: what, why, how to mend, an example before and after. One text for docs/rules/<id>.md, `rules ID`
+/// The page of a rule: what, why, how to mend, an example before and after. One text for `rules ID`
 /// and the window's help on a finding.
 QString markdownPage(const Rule &rule);
 /// The same as plain text for a terminal.
 QString plainPage(const Rule &rule);
-/// The index of all rules, an area a section; the area is what stands before the dot of an id.
-QString markdownIndex();
+
+QString severityWords(const Rule &rule);
+/// Empty if the rule has no example.
+QString markdownExample(const Rule &rule);
 
 } // namespace csis::rules

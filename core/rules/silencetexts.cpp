@@ -10,17 +10,17 @@ namespace csis::rules {
 QList<Rule> silenceRules()
 {
     return {
-        {u"silence.unknown-rule"_s, u"A suppression comment names a rule"_s, Severity::Warning, nullptr,
+        {u"silence.unknown-rule"_s, u"A suppression comment names no known rule"_s, Severity::Warning, nullptr,
          u"A comment with an unknown rule ID suppresses nothing."_s,
          u"Write `# csis: ignore RULE reason`. `cs-image-system rules` lists them."_s,
          u"# csis: ignore storage.nobdy kept for next year"_s,
          u"# csis: ignore storage.nobody kept for next year"_s},
-        {u"silence.no-reason"_s, u"A suppression comment gives a reason"_s, Severity::Warning, nullptr,
+        {u"silence.no-reason"_s, u"A suppression comment gives no reason"_s, Severity::Warning, nullptr,
          u"Later readers need to know whether the reason still applies. Without one, the comment is ignored."_s,
          u"Write the reason after the rule ID."_s,
          u"# csis: ignore storage.nobody"_s,
          u"# csis: ignore storage.nobody kept for next year"_s},
-        {u"silence.error-rule"_s, u"Errors cannot be suppressed"_s, Severity::Warning, nullptr,
+        {u"silence.error-rule"_s, u"A suppression comment names an error"_s, Severity::Warning, nullptr,
          u"The run would only fail later."_s,
          u"Fix the error and remove the comment."_s,
          u"# csis: ignore storage.single-attach later"_s,

@@ -215,7 +215,7 @@ void judgeMountTargets(const Subject &subject, Findings &findings)
 QList<Rule> storageRules()
 {
     return {
-        {u"storage.group-rule"_s, u"Only allowed groups attach a storage"_s, Severity::Error, judgeAttachRule,
+        {u"storage.group-rule"_s, u"An instance's group is not allowed to attach a storage"_s, Severity::Error, judgeAttachRule,
          u"An instance belongs to its image's `group:`, which can read whatever the instance mounts."_s,
          u"Add the image's group to the storage's `groups:`, make the storage `public_read`, or launch from an "
          "image of an allowed group."_s,
@@ -223,17 +223,17 @@ QList<Rule> storageRules()
          "devs, runtimes: [{image_builder: pckr}]}"_s,
          u"storages:\n  - {name: data, groups: [ops, devs]}\nimages:\n  - {name: webimg, source_image: base, "
          "group: devs, runtimes: [{image_builder: pckr}]}"_s},
-        {u"storage.single-attach"_s, u"An EBS volume is attached to one instance"_s, Severity::Error, judgeSingleAttach,
+        {u"storage.single-attach"_s, u"An EBS volume is attached to several instances"_s, Severity::Error, judgeSingleAttach,
          u"An EBS volume can be attached to only one instance at a time."_s,
          u"Attach it to one instance, or use EFS or S3 for shared data."_s,
          u"storages:\n  - {name: data, type: aws-ebs, groups: [devs]}"_s,
          u"storages:\n  - {name: data, type: aws-efs, groups: [devs]}"_s},
-        {u"storage.mount-point"_s, u"Mount points are absolute and used once"_s, Severity::Error, judgeMountPoints,
+        {u"storage.mount-point"_s, u"A mount point is relative or used twice"_s, Severity::Error, judgeMountPoints,
          u"One mount would hide the other, and /etc/fstab requires absolute paths."_s,
          u"Give each storage of an instance a different `mount_point:` that begins with '/'."_s,
          u"storages:\n  - {name: data, mount_point: /mnt/data}\n  - {name: share, mount_point: /mnt/data}"_s,
          u"storages:\n  - {name: data, mount_point: /mnt/data}\n  - {name: share, mount_point: /mnt/share}"_s},
-        {u"storage.bucket-owner"_s, u"A bucket has one owner"_s, Severity::Error, judgeBuckets,
+        {u"storage.bucket-owner"_s, u"Several storages own one bucket"_s, Severity::Error, judgeBuckets,
          u"Both storages would create the bucket, and destroying either would delete the objects of both."_s,
          u"Give each storage a `bucket_name:` of its own."_s,
          u"storages:\n  - {name: raw, type: aws-s3, groups: [devs]}\n  - {name: cooked, type: aws-s3, groups: "

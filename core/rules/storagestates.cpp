@@ -76,16 +76,14 @@ void judgeOrphans(const Subject &subject, Findings &findings)
 QList<Rule> storageStateRules()
 {
     return {
-        {u"storage.state"_s, u"Storages move between states one legal step at a time"_s, Severity::Error, judgeStates,
-         u"What is recorded, what is asked for and who still mounts it must fit: a disk that is attached can be "
-         "neither archived nor destroyed, and a new storage begins active."_s,
+        {u"storage.state"_s, u"A storage cannot move to this state"_s, Severity::Error, judgeStates,
+         u"An attached storage cannot be archived or destroyed, and a new storage must be active."_s,
          u"Start new storages with `state: active`. Detach in one run and archive or destroy in the next. A "
          "destroyed storage can only become active again."_s,
          u"storages:\n  - name: data\n    state: archived   # never applied"_s,
          u"storages:\n  - name: data\n    state: active"_s},
-        {u"storage.orphan"_s, u"A removed storage's record names its builder"_s, Severity::Error, judgeOrphans,
-         u"The destroy of a storage that is no longer declared is planned by the builder that its record names. "
-         "Without one nothing would ever remove it."_s,
+        {u"storage.orphan"_s, u"A removed storage's record names no builder"_s, Severity::Error, judgeOrphans,
+         u"Only that builder can plan the storage's deletion."_s,
          u"Declare the storage again, or record it with `state import`."_s},
     };
 }

@@ -13,16 +13,19 @@ import sys
 program, docs = sys.argv[1], pathlib.Path(sys.argv[2])
 HEADER = "<!-- SPDX-FileCopyrightText: CSIS Studio contributors -->\n<!-- SPDX-License-Identifier: Apache-2.0 -->\n"
 PAGES = {f"reference/{folder}.md": ["schema", folder, "--format", "markdown"]
-         for folder in ("cfg", "groups", "storages", "images", "instances", "overlays")}
+         for folder in ("cfg", "groups", "storages", "images", "instances")}
 PAGES["rules.md"] = ["rules", "--format", "markdown"]
+PAGES["reference/commands.md"] = ["commands", "--format", "markdown"]
+PAGES["man/cs-image-system.1"] = ["commands", "--format", "man"]
 
 
 def printed(*arguments):
     return subprocess.run([program, *arguments], check=True, capture_output=True, text=True).stdout
 
 
+for name in {rule["link"].partition("#")[0] for rule in json.loads(printed("--json", "rules"))}:
+    PAGES[name] = ["rules", "--area", pathlib.Path(name).stem]
 TEXTS = {name: printed(*arguments) for name, arguments in PAGES.items()}
-TEXTS |= {f"rules/{rule['id']}.md": rule["page"] for rule in json.loads(printed("--json", "rules"))}
 
 stale = [str(page.relative_to(docs)) for page in (docs / "rules").glob("*.md") if f"rules/{page.name}" not in TEXTS]
 if "--write" in sys.argv:
@@ -30,6 +33,8 @@ if "--write" in sys.argv:
         (docs / name).unlink()
 for name, text in TEXTS.items():
     made = HEADER + text
+    if name.startswith("man/"):  # the build fills in the version
+        made = HEADER.replace("<!--", '.\\"').replace(" -->", "") + text.replace(printed("--version").split()[-1], "@PROJECT_VERSION@", 1)
     page = docs / name
     if not page.is_file() or page.read_text(encoding="utf-8") != made:
         stale.append(name)

@@ -139,7 +139,8 @@ CASES = {
 
 def listed_in_help(*command):
     """The commands of the program, or the actions of a command."""
-    text = subprocess.run([PROGRAM, *command, "--help"], capture_output=True, text=True, check=True).stdout
+    text = subprocess.run([PROGRAM, *command, "--help" if command else "--help-all"], capture_output=True, text=True, check=True).stdout
+    text = re.sub(r".*  Same as '.*", "", text)  # an alias
     return re.findall(r"^  ([a-z][a-z-]+)  +\S", text.partition("\nActions:")[2] if command else text, re.MULTILINE)
 
 

@@ -185,7 +185,8 @@ private Q_SLOTS:
         QVERIFY2(one.out.contains("\nWhy: "_L1) && one.out.contains("\nHow to fix it: "_L1) && one.out.contains("\nBefore:\n"_L1), qPrintable(one.out));
         const Printed page = call({u"rules"_s, u"storage.single-attach"_s, u"--format"_s, u"markdown"_s});
         QVERIFY2(page.out.startsWith("# storage.single-attach\n"_L1), qPrintable(page.out));
-        QVERIFY(fileBytes(sourceDir() + u"/docs/rules/storage.single-attach.md"_s).endsWith(page.out.toUtf8()));
+        const Printed area = call({u"rules"_s, u"--area"_s, u"storage"_s});
+        QVERIFY2(area.out.contains("\n## storage.single-attach\n"_L1) && !area.out.contains("\n## user."_L1), qPrintable(area.out));
         const Printed wrong = call({u"rules"_s, u"storage.single-atach"_s});
         QCOMPARE(wrong.exit, 2);
         QVERIFY2(wrong.all().contains("did you mean 'storage.single-attach'?"_L1), qPrintable(wrong.all()));

@@ -47,9 +47,10 @@ def faults(root, texts, extra=""):
                 allowed = any(one == error or (error.endswith(".") and one.startswith(error)) for error in ERRORS)
                 if one.partition(".")[0] in areas and one not in rows and not allowed and not one.endswith((".yaml", ".yml", ".json")):
                     found.append(f"{path.relative_to(root)}:{number}: '{one}' has no row in core/rules and so no page")
+    pages = "".join(page.read_text(encoding="utf-8") for page in root.glob("docs/rules/*.md"))
     for row in sorted(rows):
-        if not (root / f"docs/rules/{row}.md").is_file():
-            found.append(f"docs/rules/{row}.md is missing")
+        if f"\n## {row}\n" not in pages:
+            found.append(f"docs/rules does not describe {row}")
     if len(rows) < 120:
         found.append(f"only {len(rows)} rows were read")
     return found

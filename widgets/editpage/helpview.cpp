@@ -141,7 +141,7 @@ void HelpView::showRule(const QString &id, const QString &message)
     open({.rule = id, .message = message});
 }
 
-// The very page of docs/rules and of `rules ID`, with the ways to its neighbours.
+// The very page of `rules ID`, with the ways to its neighbours.
 void HelpView::renderRule()
 {
     const QString &id = m_shown.rule;

@@ -49,12 +49,28 @@ public:
         options.list("--check", m_words,
                      "One word of a command line to check instead, without running it; exit with code 2 if "
                      "it is invalid");
+        options
+            .text("--format", m_format,
+                  "json (default), or the command reference as markdown or as a man page",
+                  OptionSet::Presence::Optional, {u"json"_s, u"markdown"_s, u"man"_s})
+            .excludes("--check");
+    }
+
+    QString validate(const GlobalOptions &global) const override
+    {
+        if (global.json && m_format != "json"_L1)
+            warnIgnored(u"commands --format "_s + m_format, u"--json"_s);
+        return {};
     }
 
     int execute(const GlobalOptions &) override
     {
         if (!m_words.isEmpty())
             return check();
+        if (m_format != "json"_L1) {
+            print(commandManual(m_format == "man"_L1 ? ManualFormat::Man : ManualFormat::Markdown));
+            return 0;
+        }
         QList<desk::CommandDeclaration> declarations;
         for (const CommandFactory &create : commandFactories()) {
             const std::shared_ptr<Command> command = create();
@@ -82,6 +98,7 @@ private:
     }
 
     QStringList m_words;
+    QString m_format = u"json"_s;
 };
 
 const RegisterCommand<CommandsCommand> registerCommands;

@@ -23,7 +23,7 @@ public:
     CommandInfo info() const override
     {
         return {"destroy",
-                "Delete everything that the project has deployed, and list what remains",
+                "Delete everything that is deployed, and list what remains",
                 CommandGroup::Main,
                 DryRun::supported(tr("Same as --plan.")),
                 {Globals::RootDir | Globals::Target | Globals::Overlay | Globals::Json | Globals::Verbose,

@@ -19,7 +19,7 @@ public:
     {
         return {"init-config", "Create a project from a template", CommandGroup::Main,
         DryRun::rejected(tr("To look at a template, create the project in a temporary directory.")), {Globals::Json},
-        "init-config demo --from minimal\ninit-config lab --profile PROFILE --user NAME --ssh-key ~/.ssh/id_ed25519.pub"};
+        "init demo --from minimal\ninit lab --profile PROFILE --user NAME --ssh-key ~/.ssh/id_ed25519.pub"};
     }
 
     void declare(OptionSet &options) override

@@ -156,7 +156,7 @@ public:
     CommandInfo info() const override
     {
         return {"state", "Check for drift, or update meta-state", CommandGroup::Resources,
-                {{"query", "Compare meta-state with the account", DryRun::readOnly(), {Globals::Project | Globals::Json}},
+                {{"query", "Check whether AWS differs from what was last applied", DryRun::readOnly(), {Globals::Project | Globals::Json}},
                  {"import", "Add the project's unrecorded images and storages to meta-state",
                   DryRun::rejected(tr("`state query` lists the unrecorded resources.")), {Globals::Project | Globals::Json}},
                  {"sync", "Update meta-state with what other checkouts have applied",

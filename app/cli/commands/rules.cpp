@@ -4,6 +4,7 @@
 #include "app/cli/console.h"
 #include "app/cli/usagecheck.h"
 #include "core/base/names.h"
+#include "core/rules/areapages.h"
 #include "core/rules/page.h"
 
 using namespace Qt::StringLiterals;
@@ -24,17 +25,24 @@ public:
     {
         options.text("rule", m_rule, "The ID of a rule");
         options.text("--format", m_format, "text or markdown", OptionSet::Presence::Optional, {u"text"_s, u"markdown"_s});
+        options.text("--area", m_area, "Print the manual's page of this area as Markdown", OptionSet::Presence::Optional, rules::areaNames()).excludes("rule");
     }
 
     QString validate(const GlobalOptions &global) const override
     {
         if (global.json && !m_format.isEmpty())
             warnIgnored(u"rules --json"_s, u"--format"_s);
+        if (global.json && !m_area.isEmpty())
+            warnIgnored(u"rules --area"_s, u"--json"_s);
         return {};
     }
 
     int execute(const GlobalOptions &global) override
     {
+        if (!m_area.isEmpty()) {
+            print(rules::markdownArea(m_area));
+            return 0;
+        }
         const bool markdown = m_format == "markdown"_L1;
         if (markdown && m_rule.isEmpty() && !global.json) {
             print(rules::markdownIndex());
@@ -49,7 +57,8 @@ public:
             if (global.json)
                 list.append(QJsonObject{{u"id"_s, rule.id}, {u"severity"_s, severityName(rule.severity)},
                                         {u"title"_s, rule.title}, {u"why"_s, rule.why}, {u"mend"_s, rule.mend},
-                                        {u"doc"_s, rule.why + u' ' + rule.mend}, {u"before"_s, rule.before}, {u"after"_s, rule.after}, {u"page"_s, rules::markdownPage(rule)}});
+                                        {u"doc"_s, rule.why + u' ' + rule.mend}, {u"before"_s, rule.before}, {u"after"_s, rule.after}, {u"page"_s, rules::markdownPage(rule)},
+                                        {u"link"_s, rules::manualLink(rule)}});
             else if (m_rule.isEmpty())
                 printLine(u"%1 (%2): %3"_s.arg(rule.id, severityName(rule.severity), rule.title));
             else
@@ -68,6 +77,7 @@ public:
 private:
     QString m_rule;
     QString m_format;
+    QString m_area;
 };
 
 const RegisterCommand<RulesCommand> registerRules;

@@ -1,0 +1,32 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "app/cli/declaredcommand.h"
+
+#include <array>
+
+namespace csis::cli {
+
+inline constexpr const char *programSummary = "Manage AWS instances and storage from YAML, using OpenTofu";
+
+/// In the order of CommandGroup.
+inline constexpr std::array groupHeadings{"Projects and runs", "Resources and images", "Secrets",
+                                          "Setup and reference", "Scripts and CI"};
+
+/// For `--help`: the commands of daily work, on a screen of 80 by 24 characters.
+QString shortHelp(const DeclaredCommands &commands);
+/// For `--help-all`.
+QString fullHelp(const DeclaredCommands &commands, const OptionSet &globalOptions);
+/// What follows the options in the help of a command: its actions, or the details of the one given.
+QString helpFooter(const DeclaredCommand &declared);
+
+/// As in "--format text|json", "--images, --no-images" or "NAME...".
+QString optionUsage(const Option &option);
+QString dryRunText(const DryRun &dryRun);
+/// As in "Same as 'state query'".
+QString aliasText(const Alias &alias);
+/// Whole command lines.
+QStringList examplesOf(const CommandInfo &info);
+
+} // namespace csis::cli
