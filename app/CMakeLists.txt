@@ -29,6 +29,11 @@ endif()
 install(TARGETS cs-image-studio RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR} COMPONENT cs-image-studio)
 csis_program(csis-state-server stateserver csis_workers_stateserver CLI11::CLI11)
 
+# For packaging/make-bundle. It does not use csis_flags, because a static program cannot have sanitizers.
+add_executable(csis-launcher launcher/main.cpp)
+target_compile_options(csis-launcher PRIVATE -Wall -Wextra -Wpedantic -Werror)
+target_link_options(csis-launcher PRIVATE -static-pie -Wl,--gc-sections)
+
 add_library(csis_app_serverpanel STATIC serverpanel/stateservercontroller.cpp serverpanel/stateservercontroller.h)
 target_link_libraries(csis_app_serverpanel PUBLIC csis_widgets_stateserver csis_workers_stateclient)
 

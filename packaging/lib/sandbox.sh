@@ -32,6 +32,9 @@ csis_choose_python() {
         "Put one on PATH; on Debian 13, install python3-venv and python3-pip."
 }
 
+# csis_sandbox_works FOLDER: its Python is a link, which dangles once the bundle that it came from is moved or deleted.
+csis_sandbox_works() { [ -e "$1/.complete" ] && csis_in test -x "$1/bin/python"; }
+
 # csis_ensure_sandbox: makes it where it is missing and exports where it is.
 csis_ensure_sandbox() {
     export CSIS_SANDBOX_LAUNCHER=${CSIS_SANDBOX_LAUNCHER:-$CSIS_TOP/packaging/sandbox/launcher.py}
@@ -41,10 +44,10 @@ csis_ensure_sandbox() {
     csis_choose_python
     name=$({ echo "python ${CSIS_PYTHON_VERSION%.*}"; cat "$CSIS_REQUIREMENTS"; } | csis_hash)
     venv=$CSIS_CACHE/sandbox-venv-$name
-    if [ ! -e "$venv/.complete" ]; then
+    if ! csis_sandbox_works "$venv"; then
         csis_begin_work "$CSIS_CACHE/sandbox-venv.lock"
         # another start may have made it meanwhile
-        [ -e "$venv/.complete" ] || csis_make_sandbox "$venv"
+        csis_sandbox_works "$venv" || csis_make_sandbox "$venv"
         csis_end_work
     fi
     export CSIS_SANDBOX_PYTHON=$venv/bin/python

@@ -40,7 +40,7 @@ csis_setup_tools() {
     local needed=("${groups[@]}")
     case ${CSIS_PURPOSE:-} in
     studio | headless) needed=(build sandbox run) ;;
-    package) needed=(build sandbox package) ;;
+    package) needed=(build sandbox run package) ;;
     esac
     platform=$(csis_platform "${needed[@]}") || exit 1
     case $platform in

@@ -10,4 +10,4 @@ csis_test(packaging-opentofu PYTHON test_opentofu.py)
 csis_test(packaging-lint PYTHON test_lint.py)
 csis_test(packaging-skips PYTHON test_skips.py)
 csis_test(packaging-assemble COMMAND bash ${CMAKE_CURRENT_SOURCE_DIR}/tst_assemble.sh ${CMAKE_BINARY_DIR}
-  NEEDS cs-image-system cs-image-studio csis-state-server LABELS slow TIMEOUT 600)
+  NEEDS cs-image-system cs-image-studio csis-state-server csis-launcher LABELS slow TIMEOUT 600)

@@ -118,7 +118,9 @@ holds "a stage that cannot run fails" printed 'shipped +FAILED'
 holds "the next one still runs" printed 'soak +passed'
 holds "and the others are not reported as passed" printed 'asan +not selected'
 SKIPPED=bench expect 1 release/bench .ci/full bench
+install -D /bin/true tests/packaging/clean-systems.sh
 expect 0 "$(echo dev-asan/{e2e,long,slow,unit} release/{bench,e2e,heavy,long,slow,soak,unit})" .ci/full
+holds "the packages are tried too" printed 'packages +passed'
 expect 0 release/unit .ci/full shipped -- -R unit
 holds "the shipped OpenTofu is tested" grep -qx "CSIS_OPENTOFU_VERSION=$(seen unit opentofu)" packaging/lib/opentofu.sh
 expect 2 '' .ci/full nothing

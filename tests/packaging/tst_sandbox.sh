@@ -45,6 +45,8 @@ lacks "no program that names the temporary folder" test -e "$(dirname "$python")
 : >"$PIP_CALLS"
 same "again: the same" "$python" "$(ensure)"
 same "and nothing is installed" 0 "$(wc -l <"$PIP_CALLS")"
+ln -sf "$work/deleted/python3" "$python"
+holds "it is made again if its Python is gone" test -x "$(ensure)"
 
 echo 'boto3==1 --hash=sha256:00' >>"$work/pins"
 lacks "other pins, another environment" test "$python" = "$(ensure)"

@@ -3,6 +3,7 @@
 #include "workers/desk/graphviz.h"
 
 #include "core/desk/maplayout.h"
+#include "workers/process/bundle.h"
 #include "workers/process/command.h"
 
 #include <QCoreApplication>
@@ -17,8 +18,8 @@ Result<MapGraph> layOutMap(const MapGraph &graph, const std::stop_token &stop)
     constexpr int timeoutMs = 30'000;
     if (graph.nodes.isEmpty())
         return graph;
-    const auto result =
-        process::capture({u"dot"_s, {u"-Tjson0"_s}, QDir::rootPath()}, timeoutMs, stop, toDot(graph));
+    const auto result = process::capture(
+        {process::bundledProgram(u"dot"_s), {u"-Tjson0"_s}, QDir::rootPath()}, timeoutMs, stop, toDot(graph));
     if (!result && result.error().id == "process.not-found"_L1)
         return failure(
             u"map.no-graphviz"_s,

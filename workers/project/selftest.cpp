@@ -13,6 +13,7 @@
 #include "workers/files/system.h"
 #include "workers/files/treetemplate.h"
 #include "workers/process/aside.h"
+#include "workers/process/bundle.h"
 #include "workers/project/selftestprobes.h"
 #include "workers/runs/planinputs.h"
 #include "workers/runs/say.h"
@@ -267,7 +268,7 @@ Result<void> SelfTest::command(const QStringList &arguments)
         outcome = ended;
         loop.quit();
     });
-    m_process.start({QCoreApplication::applicationFilePath(),
+    m_process.start({process::ownProgram(),
                      QStringList{u"--root-dir"_s, m_options.folder, u"--target"_s, u"cloud"_s} + arguments,
                      m_options.folder});
     if (!outcome)

@@ -3,6 +3,7 @@
 #include "workers/providers/applyhost.h"
 
 #include "core/providers/say.h"
+#include "workers/process/bundle.h"
 #include "workers/providers/commandcheck.h"
 #include "workers/providers/reuse.h"
 
@@ -45,9 +46,8 @@ std::optional<process::Command> hostedApply(const process::Command &command)
     if (!command.arguments.startsWith(u"apply"_s) || !checkCommand(command, command.program))
         return std::nullopt;
     const QString tofu = process::resolveProgram(command.program, command.environment).value_or(QString());
-    return process::Command{QCoreApplication::applicationFilePath(),
-                            QStringList{hostArgument, tofu} + command.arguments, command.folder,
-                            command.environment};
+    return process::Command{process::ownProgram(), QStringList{hostArgument, tofu} + command.arguments,
+                            command.folder, command.environment};
 }
 
 int hostApply(const QStringList &commandLine)

@@ -4,6 +4,7 @@
 
 #include "core/terraform/gated.h"
 #include "workers/files/diskfiles.h"
+#include "workers/process/bundle.h"
 #include "workers/runs/say.h"
 #include <QCoreApplication>
 
@@ -109,9 +110,8 @@ Result<void> checkUnedited(const LoadedTree &tree, const QStringList &overlays, 
 process::Command stepCommand(const lifecycle::Step &step, const QString &folder,
                              const QProcessEnvironment &environment)
 {
-    return {step.program == terraform::systemProgram() ? QCoreApplication::applicationFilePath()
-                                                       : step.program,
-            step.arguments, folder, environment};
+    return {step.program == terraform::systemProgram() ? process::ownProgram() : step.program, step.arguments,
+            folder, environment};
 }
 
 } // namespace csis::runs

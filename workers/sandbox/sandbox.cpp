@@ -3,6 +3,7 @@
 #include "workers/sandbox/sandbox.h"
 
 #include "workers/files/atomic.h"
+#include "workers/process/bundle.h"
 #include "workers/process/command.h"
 #include "workers/sandbox/control.h"
 #include "workers/process/processid.h"
@@ -122,6 +123,8 @@ Result<Launcher> findLauncher()
     }
     if (launcher.python.isEmpty())
         launcher.python = QFileInfo(share + u"/venv/bin/python"_s).isExecutable() ? share + u"/venv/bin/python"_s : u"python3"_s;
+    if (qEnvironmentVariableIsEmpty("CSIS_SANDBOX_PYTHON") && launcher.python == "python3"_L1 && tools::canInstall())
+        launcher.python = process::bundledProgram(launcher.python);
     const Result<QString> python = process::resolveProgram(launcher.python, QProcessEnvironment::systemEnvironment());
     if (!python) {
         return failure(u"sandbox.no-python"_s,
