@@ -48,6 +48,9 @@ function(csis_set_test_environment directory)
       set_property(TEST ${test} DIRECTORY ${directory} APPEND PROPERTY ENVIRONMENT
         CSIS_PROVIDER_POOL=$<TARGET_FILE:providers_pool> TF_DISABLE_PLUGIN_TLS=1)
     endif()
+    if(NOT labels MATCHES "bench") # the cores are shared with other tests, so Go's threads would only spin
+      set_property(TEST ${test} DIRECTORY ${directory} APPEND PROPERTY ENVIRONMENT GOMAXPROCS=1)
+    endif()
     if(NOT labels MATCHES "e2e|long|modules")
       set_property(TEST ${test} DIRECTORY ${directory} PROPERTY PROCESSORS 2)
     elseif(NOT cost)

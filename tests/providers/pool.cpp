@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "tests/providers/pool.h"
 
+#include "tests/providers/poolsettings.h"
 #include "workers/files/largefile.h"
 #include "workers/providers/providerprocess.h"
 #include "workers/providers/schemaloader.h"
@@ -14,7 +15,6 @@
 #include <protozero/pbf_reader.hpp>
 #include <QRegularExpression>
 
-#include <sys/socket.h>
 #include <unistd.h>
 
 using namespace Qt::StringLiterals;
@@ -164,13 +164,6 @@ private:
 };
 
 } // namespace
-
-bool isPeerThisUser(int socket)
-{
-    ucred peer = {};
-    socklen_t size = sizeof peer;
-    return ::getsockopt(socket, SOL_SOCKET, SO_PEERCRED, &peer, &size) == 0 && peer.uid == ::geteuid();
-}
 
 int runProviderPool(int listener, const QString &provider, const QProcessEnvironment &environment)
 {

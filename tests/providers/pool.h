@@ -14,7 +14,4 @@ namespace csis::test {
 /// closes.
 int runProviderPool(int listener, const QString &provider, const QProcessEnvironment &environment);
 
-/// The pool's socket is abstract, so it has no file permissions, and both ends check each other instead.
-bool isPeerThisUser(int socket);
-
 } // namespace csis::test

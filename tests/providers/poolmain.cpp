@@ -3,13 +3,11 @@
 // usage: providers_pool PROVIDER
 // Started in place of the AWS provider. It borrows one from the pool for its environment, which it starts if
 // there is none. If that fails, it becomes the provider itself.
-#include "tests/providers/pool.h"
+#include "tests/providers/poolsettings.h"
 
-#include <QCoreApplication>
 #include <QCryptographicHash>
 #include <QDir>
 #include <QRandomGenerator>
-#include <QRegularExpression>
 
 #include <csignal>
 #include <cstdio>
@@ -21,33 +19,9 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-using namespace Qt::StringLiterals;
+using namespace csis::test;
 
 namespace {
-
-/// All that a pooled provider inherits. Only commands that agree in it share a pool.
-struct PoolSettings
-{
-    QString provider;
-    QProcessEnvironment environment;
-    const char *folder = "/";
-};
-
-PoolSettings poolSettings(const char *provider)
-{
-    PoolSettings settings{QFile::decodeName(provider), {}};
-    const QProcessEnvironment all = QProcessEnvironment::systemEnvironment();
-    const QRegularExpression inherited(u"^((TF_)?AWS_|SSL_|GO|HOME$)|_(PROXY|proxy)$"_s);
-    for (const QString &name : all.keys().filter(inherited))
-        settings.environment.insert(name, all.value(name));
-    QStringList path = all.value(u"PATH"_s).split(u':');
-    path.removeDuplicates(); // each nested command prepends its own directory
-    settings.environment.insert(u"PATH"_s, path.join(u':'));
-    // The provider reads Lambda archives and S3 objects by their relative paths.
-    if (!QDir().entryList({u"*.zip"_s, u"*.bin"_s}).isEmpty())
-        settings.folder = ".";
-    return settings;
-}
 
 sockaddr_un poolAddress(const PoolSettings &settings)
 {
@@ -67,23 +41,23 @@ sockaddr_un poolAddress(const PoolSettings &settings)
 // The pool outlives this command, so it keeps none of its pipes, locks or temporary directories.
 void startPool(int listener, const PoolSettings &settings, char **argv)
 {
+    const QByteArray server = QByteArray(argv[0]) + "_server";
     if (::fork() != 0) {
         ::wait(nullptr);
         return;
     }
     if (::setsid() < 0 || ::chdir(settings.folder) != 0 || ::fork() != 0)
         ::_exit(0);
-    constexpr int keptListener = STDERR_FILENO + 1;
-    ::dup3(listener, keptListener, O_CLOEXEC);
+    ::dup2(listener, poolListener);
+    ::fcntl(poolListener, F_SETFD, 0);
     const int null = ::open("/dev/null", O_RDWR);
     for (const int descriptor : {STDIN_FILENO, STDOUT_FILENO, STDERR_FILENO})
         ::dup2(null, descriptor);
-    ::close_range(keptListener + 1, ~0U, 0);
+    ::close_range(poolListener + 1, ~0U, 0);
     qunsetenv("XDG_RUNTIME_DIR");
     qunsetenv("TMPDIR");
-    int argc = 1;
-    const QCoreApplication application(argc, argv);
-    ::_exit(csis::test::runProviderPool(keptListener, settings.provider, settings.environment));
+    ::execl(server.constData(), server.constData(), argv[1], nullptr);
+    ::_exit(1);
 }
 
 // Returns when the loan has ended, or false if there was none.
@@ -103,7 +77,7 @@ bool borrowProvider(char **argv)
     const QByteArray request = path + '\n';
     const int pool = ::socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0);
     char reply = 0;
-    if (::connect(pool, address, sizeof name) != 0 || !csis::test::isPeerThisUser(pool) ||
+    if (::connect(pool, address, sizeof name) != 0 || !isPeerThisUser(pool) ||
         ::send(pool, request.constData(), size_t(request.size()), MSG_NOSIGNAL) != request.size() ||
         ::read(pool, &reply, 1) != 1)
         return false;
