@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: CSIS Studio contributors
 # SPDX-License-Identifier: Apache-2.0
 cmake_minimum_required(VERSION 3.31)
-project(csis-studio VERSION 0.3.0 DESCRIPTION "AWS instances and storage, described in YAML" LANGUAGES CXX)
+project(csis-studio VERSION 0.4.0 DESCRIPTION "AWS instances and storage, described in YAML" LANGUAGES CXX)
 
 list(APPEND CMAKE_MODULE_PATH ${CMAKE_SOURCE_DIR}/packaging/cmake)
 include(GNUInstallDirs)

@@ -33,6 +33,11 @@
   </branding>
   <content_rating type="oars-1.1"/>
   <releases>
+    <release version="0.4.0" date="2026-12-30" type="development">
+      <description>
+        <p>A portable bundle, instances for daily work, access for members, and managing a project from Studio alone.</p>
+      </description>
+    </release>
     <release version="0.3.0" date="2026-12-27" type="development">
       <description>
         <p>One-file projects, teamwork, live updates, backups, cost estimates and image baking.</p>
