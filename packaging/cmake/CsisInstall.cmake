@@ -23,7 +23,7 @@ install(PROGRAMS packaging/install-tool DESTINATION ${CMAKE_INSTALL_DATADIR}/csi
 install(FILES packaging/lib/common.sh packaging/lib/opentofu.sh packaging/lib/sandbox.sh DESTINATION ${CMAKE_INSTALL_DATADIR}/csis-studio/lib)
 csis_install_man_page(cs-image-system)
 install(DIRECTORY docs DESTINATION ${CMAKE_INSTALL_DOCDIR} PATTERN man EXCLUDE)
-install(FILES README.md CHANGELOG.md DESTINATION ${CMAKE_INSTALL_DOCDIR})
+install(FILES README.md CHANGELOG.md SECURITY.md DESTINATION ${CMAKE_INSTALL_DOCDIR})
 
 set(CMAKE_INSTALL_DEFAULT_COMPONENT_NAME cs-image-studio)
 # What a desktop knows the window by.

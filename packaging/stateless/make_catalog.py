@@ -420,7 +420,7 @@ def mapped_section(mapped: Json) -> str:
         "",
         "## Types that need `--cloud-control`",
         "",
-        f"[`--cloud-control`](../guides/stateless.md#more-types-through-cloud-control) adds these {len(mapped)} types. All are untested,",
+        f"[`--cloud-control`](stateless-details.md#more-types-through-cloud-control) adds these {len(mapped)} types. All are untested,",
         "so each of their arguments needs a record store.",
         "",
         "| Type | CloudFormation type |",

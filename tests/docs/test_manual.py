@@ -37,7 +37,7 @@ def help_text(*command):
 
 
 def commands():
-    return set(re.findall(r"^  ([a-z][a-z-]+)  +\S", help_text(), re.MULTILINE))
+    return set(re.findall(r"^  ([a-z][a-z-]+)  +\S", cli("--help-all").stdout, re.MULTILINE))
 
 
 def merge(base, example):
@@ -60,16 +60,18 @@ def project_examples(block):
 
 
 def problems_in(example):
-    """Validates the quickstart with the example merged in."""
+    """Merges the example into a project in one file, or into the quickstart if it needs builders, and validates that."""
+    one_file = set(example) <= {"storages", "instances", "encryption", "removed"} and "research" not in str(example)
     with tempfile.TemporaryDirectory() as folder:
         root = pathlib.Path(folder) / "project"
-        cli("init-config", root, "--from", "quickstart").check_returncode()
-        # Validation must not depend on an installed OpenTofu.
-        (root / "cfg/tools.yml").write_text("executables: [{name: tofu, type: tofu, binary: /bin/true}]\n")
-        files = {path: yaml.safe_load(path.read_text("utf-8")) for path in root.glob("*/*.y*ml")}
+        cli("init", root, "--from", "minimal" if one_file else "quickstart").check_returncode()
+        settings = root / ("csis.yaml" if one_file else "cfg/_config.yml")
+        if not one_file:  # validation must not depend on an installed OpenTofu
+            (root / "cfg/tools.yml").write_text("executables: [{name: tofu, type: tofu, binary: /bin/true}]\n")
+        files = {path: yaml.safe_load(path.read_text("utf-8")) for path in {settings, *root.glob("*/*.y*ml")}}
         files = {path: data for path, data in files.items() if path.parent.name != "overlays"}
         for key, value in example.items():
-            path = next((path for path in files if key in files[path]), root / "cfg/_config.yml")
+            path = next((path for path in files if key in files[path]), settings)
             files[path] = merge(files[path], {key: value})
             text = yaml.safe_dump(files[path], sort_keys=False)
             path.write_text(re.sub(r"(?m): (0\d:\d\d)$", r': "\1"', text))  # PyYAML drops the quotes of "08:00"
@@ -109,7 +111,7 @@ class Manual(unittest.TestCase):
         self.assertGreater(validated, 0)
 
     def test_an_invalid_example_is_detected(self):
-        self.assertIn("sizes", " ".join(problems_in({"storages": [{"name": "results", "sizes": 20}]})))
+        self.assertIn("sizes", " ".join(problems_in({"storages": [{"name": "data", "sizes": 20}]})))
 
     def test_commands_and_options_exist(self):
         for page in all_pages():
@@ -117,12 +119,18 @@ class Manual(unittest.TestCase):
                 if match := re.match(r"\s*cs-image-system ([a-z][a-z-]*)([^#|'\"]*)", line):
                     with self.subTest(page=page.name, line=line):
                         self.assertIn(match[1], commands())
-                        known = re.findall(r"--[\w-]+", help_text() + help_text(match[1]))
+                        known = re.findall(r"--[\w-]+", cli("--help-all").stdout + help_text(match[1]))
                         self.assertEqual(set(re.findall(r" (--[\w-]+)", match[2])) - set(known), set())
 
     def test_the_man_page_lists_every_command(self):
         text = (SOURCE / "docs/man/cs-image-system.1").read_text("utf-8").replace("\\-", "-")
-        self.assertEqual(set(re.findall(r"^\.TP\n\\fB([a-z][a-z-]+)", text, re.MULTILINE)), commands())
+        self.assertEqual(set(re.findall(r"^\.SS (.*)", text, re.MULTILINE)), commands())
+
+    def test_the_index_links_every_page(self):
+        index = SOURCE / "docs/README.md"
+        linked = {(index.parent / link).resolve() for link in re.findall(r"\]\(([^)#]+)", prose(index))}
+        pages = {page for page in SOURCE.glob("docs/**/*.md") if page.parent.name != "rules"}
+        self.assertEqual(pages - linked, {index})
 
     def test_the_readme_commands_start_the_guide(self):
         blocks = [block for block in code_blocks(SOURCE / "README.md", "sh") if "cs-image-system " in block]

@@ -50,8 +50,8 @@ class Tutorial(unittest.TestCase):
                 self.run_line(line, folder)
 
         created, renamed, blocked = applies
-        self.assertEqual(set(created["instances"]), {"analysis", "notebook"})
-        volume = created["storages"]["scratch"]["id"]
+        self.assertEqual(set(created["instances"]), {"web"})
+        volume = created["storages"]["data"]["id"]
         self.assertRegex(volume, "^vol-")
         self.assertEqual(renamed["storages"]["workspace"]["id"], volume)
         self.assertEqual(blocked["storages"]["workspace"]["id"], volume)

@@ -141,6 +141,24 @@ private Q_SLOTS:
         m_studio.reset();
     }
 
+    void showTheReadmeExample()
+    {
+        QByteArray example = fileBytes(sourceDir() + u"/README.md"_s);
+        example = example.sliced(example.indexOf("defaults:"));
+        example.truncate(example.indexOf("```"));
+        example.replace("AAAA…", "AAAAC3NzaC1lZDI1NTE5AAAAI" + QByteArray(43, 'A'));
+        auto quickstart = std::exchange(m_studio, std::make_unique<Studio>(u"minimal"_s));
+        m_studio->controller().setSurveying(false);
+        m_studio->write(u"csis.yaml"_s, example);
+        QVERIFY(m_studio->open());
+        activate(window());
+        choose(*m_studio, {u"instances"_s, u"gpu"_s});
+        QVERIFY(m_studio->settle());
+        QCOMPARE(m_studio->session().verdict()->count(Severity::Error), 0);
+        screenshot(u"example"_s);
+        m_studio = std::move(quickstart);
+    }
+
     void lookAround()
     {
         readmeSays("1. **Look around.** `./run` opens the quickstart project: two instances, two volumes, a "
