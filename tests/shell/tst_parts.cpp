@@ -104,7 +104,7 @@ private Q_SLOTS:
         for (const QString &part : {u"No instance can attach a storage"_s, u"How to fix it"_s, u"# csis: ignore storage.nobody <reason>"_s})
             QVERIFY2(help.text().contains(part), qPrintable(help.text()));
         help.showRule(u"undeclare.form"_s);
-        QVERIFY2(help.text().contains(u"--undeclare takes <kind>:<name>"_s), qPrintable(help.text()));
+        QVERIFY2(help.text().contains(u"--undeclare is not given as KIND:NAME"_s), qPrintable(help.text()));
         back->click();
         QVERIFY(help.text().startsWith(u"storage.nobody"_s));
         back->click();
