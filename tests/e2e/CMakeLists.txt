@@ -12,7 +12,7 @@ csis_test(runnerscripts SOURCES tst_runnerscripts.cpp NEEDS cs-image-system LABE
 # A place takes some minutes.
 csis_test(stateplaces SOURCES tst_stateplaces.cpp ROWS theWholeWay:local theWholeWay:s3 theWholeWay:http NEEDS cs-image-system
   LABELS long TIMEOUT 2700 ENVIRONMENT QTEST_FUNCTION_TIMEOUT=3600000)
-set_tests_properties(stateplaces_local PROPERTIES LABELS soak) # most other tests use a local backend too
+set_tests_properties(stateplaces_local stateplaces_http PROPERTIES LABELS soak) # team_instances and most other tests use these backends too
 csis_test(machinelife SOURCES tst_machinelife.cpp ../cloud/standin.cpp ../cloud/standin.h NEEDS cs-image-system LABELS e2e TIMEOUT 3000
   ENVIRONMENT QTEST_FUNCTION_TIMEOUT=900000)
 csis_test(stateless_life SOURCES tst_stateless.cpp statelessstand.h NEEDS cs-image-system LABELS e2e TIMEOUT 3000

@@ -11,7 +11,8 @@ for tool in dpkg-shlibdeps tofu; do
         exit 77
     }
 done
-"$source_dir/packaging/assemble" "$1" "$work/out" || exit 1
+printf '#!/bin/sh\nexec /usr/bin/gzip "$@" --fast\n' | install -D /dev/stdin "$work/quick/gzip"
+PATH=$work/quick:$PATH "$source_dir/packaging/assemble" "$1" "$work/out" || exit 1
 cd "$work/out" || exit 1
 holds "the checksums match" sha256sum --quiet -c SHA256SUMS
 for name in cs-image-system csis-state-server; do

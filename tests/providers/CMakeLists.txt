@@ -21,3 +21,4 @@ csis_test(providers_plans SOURCES tst_plans.cpp fixture.cpp USES ${libraries} LA
 csis_test(providers_failures SOURCES tst_failures.cpp fixture.cpp USES ${libraries} NEEDS providers_owner LABELS e2e TIMEOUT 600)
 csis_test(providers_terraform SOURCES tst_terraform.cpp fixture.cpp USES ${libraries} LABELS long TIMEOUT 600
   ROWS plansAreEqual:current plansAreEqual:oldest)
+set_tests_properties(providers_terraform_oldest PROPERTIES LABELS soak)

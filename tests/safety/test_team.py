@@ -102,7 +102,7 @@ class Names(Team):
         self.assertEqual((self.volumes("data"), self.volume("fresh")["State"]), ([], "in-use"))
 
 
-class Reviews(Team, ReadOnly):
+class Interrupted(Team, ReadOnly):
     def test_a_speculative_plan_saves_no_state_when_tofu_is_interrupted(self):
         with self.untouched() as scratch, self.speculating() as (run, events):
             steps = next(event["steps"] for event in events if event["event"] == "plan-of-run")
@@ -116,6 +116,8 @@ class Reviews(Team, ReadOnly):
             self.assertIn("Interrupt received", "".join(event.get("text", "") for event in events))
         self.assertEqual(run.returncode, 1)
 
+
+class Reviews(Team, ReadOnly):
     def test_a_replacement_that_cannot_be_planned_yet_is_listed(self):
         self.set("storages", "extra", groups=GROUPS)
         self.mount("data", "extra")
