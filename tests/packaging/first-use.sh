@@ -25,7 +25,7 @@ window_is_closed() { [ -s "$sockets/windows" ] && ! window_is_open; }
 if [ "$1" = bundle ]; then
     mkdir -p ~/.local/opt/csis-studio ~/.local/bin
     tar -xzf /srv/csis-studio-*.tar.gz -C ~/.local/opt/csis-studio --strip-components=1
-    ln -sf ~/.local/opt/csis-studio/bin/* ~/.local/bin/
+    ln -sf ~/.local/opt/csis-studio/bin/cs-* ~/.local/bin/
     ~/.local/opt/csis-studio/menu-entry
     PATH=~/.local/bin:$PATH
 fi
