@@ -34,7 +34,7 @@ function(csis_set_test_environment directory)
       LSAN_OPTIONS=print_suppressions=0:suppressions=${CMAKE_SOURCE_DIR}/tests/support/library-leaks.txt
       TSAN_OPTIONS=suppressions=${CMAKE_SOURCE_DIR}/tests/support/library-races.txt)
   endif()
-  # ./test offers five slots for each core. Tests that apply spend most of their time in the provider's fixed delays.
+  # ./test offers four slots for each core. Tests that apply spend most of their time in the provider's fixed delays.
   foreach(test ${tests})
     get_property(labels TEST ${test} DIRECTORY ${directory} PROPERTY LABELS)
     get_property(cost TEST ${test} DIRECTORY ${directory} PROPERTY COST)
