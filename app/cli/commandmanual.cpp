@@ -64,11 +64,8 @@ QString synopsisOf(const DeclaredCommand &declared)
 
 QString optionText(const Option &option)
 {
-    QStringList actions;
-    for (const std::string_view action : option.actions)
-        actions.append(QString::fromLatin1(action));
     const QString help = QString::fromUtf8(option.help);
-    return actions.isEmpty() ? help : u"%1 (for %2)"_s.arg(help, actions.join(u", "_s));
+    return option.actions.empty() ? help : u"%1 (for %2)"_s.arg(help, actionNames(option));
 }
 
 QString actionDetails(const Action &action)

@@ -20,14 +20,6 @@ constexpr auto globalNames =
                                                       {Globals::Json, "--json"},
                                                       {Globals::Verbose, "--verbose"}});
 
-QString joined(const Names &names)
-{
-    QStringList list;
-    for (const std::string_view name : names)
-        list.append(QString::fromLatin1(name));
-    return list.join(u", "_s);
-}
-
 } // namespace
 
 QString checkUsage(const Command &command, const Action &action, const OptionSet &options,
@@ -46,7 +38,7 @@ QString checkUsage(const Command &command, const Action &action, const OptionSet
             continue;
         const QString described =
             tr("%1 (an option of %2)")
-                .arg(QString::fromLatin1(names).replace(",!"_L1, "/"_L1), joined(option.actions));
+                .arg(QString::fromLatin1(names).replace(",!"_L1, "/"_L1), actionNames(option));
         if (option.ifIgnored == IfIgnored::Fail)
             return unsafeToIgnore(name, described);
         ignored.append(described);
@@ -68,6 +60,14 @@ QString checkUsage(const Command &command, const Action &action, const OptionSet
 bool isUsedBy(const Option &option, const Action &action)
 {
     return option.actions.empty() || std::ranges::contains(option.actions, std::string_view(action.name));
+}
+
+QString actionNames(const Option &option)
+{
+    QStringList list;
+    for (const std::string_view name : option.actions)
+        list.append(QString::fromLatin1(name));
+    return list.join(u", "_s);
 }
 
 QStringList globalOptionNames(unsigned globals)

@@ -15,6 +15,8 @@ QString checkUsage(const Command &command, const Action &action, const OptionSet
                    const GlobalOptions &global, const IsGiven &isGiven);
 
 bool isUsedBy(const Option &option, const Action &action);
+/// The actions that use it, as in "plan, apply". Empty if all do.
+QString actionNames(const Option &option);
 
 /// The names of the global options in a combination of Globals.
 QStringList globalOptionNames(unsigned globals);

@@ -6,8 +6,7 @@
 
 namespace csis::rules {
 
-/// The page of a rule: what, why, how to mend, an example before and after. One text for `rules ID`
-/// and the window's help on a finding.
+/// A rule's problem, cause, fix and example, for `rules ID` and for Studio's help.
 QString markdownPage(const Rule &rule);
 /// The same as plain text for a terminal.
 QString plainPage(const Rule &rule);

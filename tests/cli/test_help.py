@@ -45,8 +45,9 @@ class Help(unittest.TestCase):
             by_name = dict(text.split("\n", 1) for text in texts)
             for command in self.declared:
                 with self.subTest(kind=kind, command=command["name"]):
-                    text = by_name[command["name"].split()[0]].lower()
-                    self.assertEqual([option["name"] for option in command["options"] if option["name"].lower() not in text], [])
+                    terms = re.findall(r"^(?:- `|\.TP\n\\fB)([^`\\]*)", by_name[command["name"].split()[0]], re.MULTILINE)
+                    words = set(re.findall(r"[\w-]+", " ".join(terms).lower()))
+                    self.assertEqual({option["name"].lower() for option in command["options"]} - words, set())
 
     def test_init_creates_the_same_project(self):
         folder = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))

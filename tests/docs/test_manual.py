@@ -36,8 +36,13 @@ def help_text(*command):
     return cli(*command, "--help").stdout
 
 
+@functools.cache
+def full_help():
+    return cli("--help-all").stdout
+
+
 def commands():
-    return set(re.findall(r"^  ([a-z][a-z-]+)  +\S", cli("--help-all").stdout, re.MULTILINE))
+    return set(re.findall(r"^  ([a-z][a-z-]+)  +\S", full_help(), re.MULTILINE))
 
 
 def merge(base, example):
@@ -119,7 +124,7 @@ class Manual(unittest.TestCase):
                 if match := re.match(r"\s*cs-image-system ([a-z][a-z-]*)([^#|'\"]*)", line):
                     with self.subTest(page=page.name, line=line):
                         self.assertIn(match[1], commands())
-                        known = re.findall(r"--[\w-]+", cli("--help-all").stdout + help_text(match[1]))
+                        known = re.findall(r"--[\w-]+", full_help() + help_text(match[1]))
                         self.assertEqual(set(re.findall(r" (--[\w-]+)", match[2])) - set(known), set())
 
     def test_the_man_page_lists_every_command(self):

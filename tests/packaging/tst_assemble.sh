@@ -37,8 +37,9 @@ ln -s "$bundle/bin/cs-image-system" "$work/link"
 cli=$work/link
 for program in "$bundle"/lib/csis-studio/programs/*; do
     # shellcheck disable=SC2016 # the loader expands $ORIGIN
-    same "${program##*/} takes no library from the system" "" \
-        "$("$bundle/bin/.loader" --library-path '$ORIGIN/..' --list "$program" | grep '=>' | grep -vF "$bundle")"
+    libraries=$("$bundle/bin/.loader" --library-path '$ORIGIN/..' --list "$program" | grep '=>')
+    holds "the libraries of ${program##*/} are listed" grep -qF "libc.so.6 => $bundle/" <<<"$libraries"
+    same "and none is from the system" "" "$(grep -vF "$bundle" <<<"$libraries")"
 done
 for package in libc6 libqt6core6t64 libssl3t64 libgvc6 python3-pip libboost1.83-dev; do
     holds "the license of $package is included" test -s "$bundle/share/doc/cs-image-system/licenses/$package"
