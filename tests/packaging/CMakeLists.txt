@@ -7,6 +7,7 @@ endforeach()
 set_tests_properties(packaging-commands packaging-shellcheck PROPERTIES LABELS slow TIMEOUT 600)
 csis_test(packaging-headers PYTHON tst_headers.py ${CMAKE_SOURCE_DIR})
 csis_test(packaging-opentofu PYTHON test_opentofu.py)
+csis_test(packaging-prelink PYTHON test_prelink.py)
 csis_test(packaging-lint PYTHON test_lint.py)
 csis_test(packaging-skips PYTHON test_skips.py)
 csis_test(packaging-assemble COMMAND bash ${CMAKE_CURRENT_SOURCE_DIR}/tst_assemble.sh ${CMAKE_BINARY_DIR}

@@ -33,7 +33,8 @@ FAKE
 cat >"$work/bin/fake-test" <<'FAKE'
 #!/bin/sh
 echo "${PWD##*/}/$1" >>"$WORK/ran"
-printf '%s\n' "mirror=$CSIS_PROVIDER_MIRROR" "vectors=$CSIS_AGE_VECTORS" "platform=$QT_QPA_PLATFORM" "$(tofu)" >"$WORK/$1.seen"
+printf '%s\n' "mirror=$CSIS_PROVIDER_MIRROR" "vectors=$CSIS_AGE_VECTORS" "platform=$QT_QPA_PLATFORM" "path=$(command -v tofu)" \
+    "$(tofu)" >"$WORK/$1.seen"
 case $1 in "$FAILING") exit 1 ;; "$SKIPPED") exit 77 ;; esac
 FAKE
 cat >"$work/bin/fake-program" <<'FAKE'
@@ -102,6 +103,8 @@ CSIS_PROVIDER_MIRROR=$pinned expect 0 'check/unit release/bench' ./test -I 1,7,6
 lacks "the tests do not hash the pinned provider" cmp -s "$(seen unit mirror)/$provider" /bin/echo
 same "but they start it" 'a  b' "$("$(seen unit mirror)/$provider" 'a  b')"
 same "benchmarks get the packages" "$pinned" "$(seen bench mirror)"
+holds "the tests get the prelinked OpenTofu" grep -q /prelinked- <<<"$(seen unit path)"
+holds "and benchmarks the installed one" grep -q /opentofu- <<<"$(seen bench path)"
 
 ci='check/e2e check/long check/slow check/unit'
 expect 0 "$ci" .ci/run
