@@ -43,7 +43,7 @@ function(csis_set_test_environment directory)
       math(EXPR timeout "${timeout} * 5")
       set_property(TEST ${test} DIRECTORY ${directory} PROPERTY TIMEOUT ${timeout})
     endif()
-    if((labels MATCHES "e2e|long|modules" OR test MATCHES "^emitted") AND NOT test MATCHES "${unpooled}" AND NOT CSIS_SANITIZE)
+    if((labels MATCHES "e2e|long|modules" OR test MATCHES "^emitted") AND NOT test MATCHES "${unpooled}")
       add_dependencies(tst_${test} providers_pool)
       set_property(TEST ${test} DIRECTORY ${directory} APPEND PROPERTY ENVIRONMENT
         CSIS_PROVIDER_POOL=$<TARGET_FILE:providers_pool> TF_DISABLE_PLUGIN_TLS=1)
