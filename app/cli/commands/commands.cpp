@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/cli/commandline.h"
 #include "app/cli/console.h"
+#include "app/cli/declaredcommand.h"
 #include "app/cli/usagecheck.h"
 #include "core/desk/commanddeclaration.h"
 
@@ -72,13 +73,12 @@ public:
             return 0;
         }
         QList<desk::CommandDeclaration> declarations;
-        for (const CommandFactory &create : commandFactories()) {
-            const std::shared_ptr<Command> command = create();
-            OptionSet options;
-            command->declare(options);
-            const CommandInfo declared = command->info();
-            for (const Action &one : declared.actions)
-                declarations.append(declarationOf(declared, one, options));
+        for (DeclaredCommand &declared : createCommands()) {
+            if (declared.alias)
+                continue;
+            declared.command->declare(declared.options);
+            for (const Action &one : declared.info.actions)
+                declarations.append(declarationOf(declared.info, one, declared.options));
         }
         std::ranges::sort(declarations, {}, &desk::CommandDeclaration::name);
         printJson(desk::toJson(declarations));
