@@ -153,6 +153,21 @@ private Q_SLOTS:
         QCOMPARE(follower.state().steps.at(3).state, StepState::Failed);
     }
 
+    void stepsAreCountedOnceTheyAreKnown()
+    {
+        RunFollower follower;
+        RunView view(&follower);
+        view.show();
+        follower.begin({});
+        const QByteArray started = story().first(story().indexOf('\n') + 1);
+        const QSignalSpy changed(&follower, &RunFollower::changed);
+        follower.feed(started);
+        QTRY_VERIFY(!changed.isEmpty() && follower.state().phase == RunState::Phase::Running);
+        QCOMPARE(view.statusText(), u"starting…"_s);
+        follower.feed(story().sliced(started.size()));
+        QTRY_VERIFY(view.statusText().contains(u"1 of 3"_s));
+    }
+
     void eachStageOfAStopIsShown()
     {
         RunFollower follower;

@@ -327,7 +327,7 @@ void RunView::refreshStatus()
                                                    : tr("killed");
         break;
     case RunState::Phase::Running:
-        text = tr("%1 of %2 steps").arg(state.done()).arg(state.total());
+        text = state.steps.isEmpty() ? tr("starting…") : tr("%1 of %2 steps").arg(state.done()).arg(state.total());
         if (const StepRow *step = state.running())
             text = tr("%1 · %2").arg(text, step->planned.title);
         if (state.asked && m_follower->isAttached())
