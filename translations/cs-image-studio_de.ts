@@ -5173,11 +5173,7 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
     </message>
     <message>
         <source>What happens to an ephemeral instance that fails its check.</source>
-        <translation>Was mit einer flüchtigen Instanz geschieht, die ihre Probe nicht besteht.</translation>
-    </message>
-    <message>
-        <source>Age after which a failed ephemeral instance goes, such as 2h or 1d.</source>
-        <translation>Alter, nach dem eine gescheiterte flüchtige Instanz geht, etwa 2h oder 1d.</translation>
+        <translation>Was mit einer kurzlebigen Instanz geschieht, deren Prüfung fehlschlägt.</translation>
     </message>
     <message>
         <source>Accounts whose images a bake may start from.</source>
@@ -5330,10 +5326,6 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
     <message>
         <source>The name that others refer to. Read in lower case, with spaces and colons as underscores.</source>
         <translation>Der Name, auf den andere verweisen. Klein gelesen, Leerzeichen und Doppelpunkte als Unterstriche.</translation>
-    </message>
-    <message>
-        <source>Free text for people.</source>
-        <translation>Freier Text für Menschen.</translation>
     </message>
     <message>
         <source>Values of your own, for templates.</source>
@@ -5564,16 +5556,8 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
         <translation>Was angehängt ist, und wo.</translation>
     </message>
     <message>
-        <source>Checked against the runtime&apos;s subnet and the storages; not passed on.</source>
-        <translation>Wird mit dem Subnetz der Laufzeit und den Speichern verglichen; nicht weitergegeben.</translation>
-    </message>
-    <message>
         <source>Launched, checked and destroyed within one run.</source>
         <translation>In einem Lauf gestartet, geprüft und zerstört.</translation>
-    </message>
-    <message>
-        <source>What happens to an ephemeral instance that fails its check; by default the runtime&apos;s answer, else keep.</source>
-        <translation>Was mit einer flüchtigen Instanz geschieht, die ihre Probe nicht besteht; sonst nach der Laufzeit, dann keep.</translation>
     </message>
     <message>
         <source>pinned keeps the launched build; follow plans a replacement when a newer one exists.</source>
@@ -5882,10 +5866,6 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
     <message>
         <source>Method that stores a state.</source>
         <translation>Methode, die einen Zustand ablegt.</translation>
-    </message>
-    <message>
-        <source>Folders that must be mount points, each absolute.</source>
-        <translation>Ordner, die Einhängepunkte sein müssen, jeder absolut.</translation>
     </message>
     <message>
         <source>&apos;%1&apos;: tests.post_bake.mounts: &apos;%2&apos; is not absolute; begin it with &apos;/&apos;</source>
@@ -6346,10 +6326,6 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
     <message>
         <source>Marks an account that is used for automation.</source>
         <translation>Kennzeichnet ein Konto für die Automatisierung.</translation>
-    </message>
-    <message>
-        <source>A disabled user gets no account on new instances.</source>
-        <translation>Ein deaktivierter Benutzer erhält auf neuen Instanzen kein Konto.</translation>
     </message>
     <message>
         <source>Set to false if another system creates the account.</source>
@@ -7398,6 +7374,22 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
     <message>
         <source>Lets OpenTofu decrypt the encrypted values of instances during the plan, so that the working copy has no plaintext.</source>
         <translation>OpenTofu entschlüsselt die verschlüsselten Werte der Instanzen beim Planen, sodass die Arbeitskopie keinen Klartext enthält.</translation>
+    </message>
+    <message>
+        <source>Absolute paths that must be mount points.</source>
+        <translation>Absolute Pfade, die Einhängepunkte sein müssen.</translation>
+    </message>
+    <message>
+        <source>Only validated against the subnet and the storages. The subnet decides the zone.</source>
+        <translation>Wird nur mit dem Subnetz und den Speichern abgeglichen. Das Subnetz bestimmt die Zone.</translation>
+    </message>
+    <message>
+        <source>What happens to an ephemeral instance that fails its check. Defaults to the runtime&apos;s setting, or keep.</source>
+        <translation>Was mit einer kurzlebigen Instanz geschieht, deren Prüfung fehlschlägt. Standard ist die Einstellung der Laufzeit, sonst keep.</translation>
+    </message>
+    <message>
+        <source>A disabled user gets no account. Live updates also revoke it on running instances.</source>
+        <translation>Ein deaktivierter Benutzer erhält kein Konto. Live-Aktualisierungen entziehen es auch auf laufenden Instanzen.</translation>
     </message>
 </context>
 <context>

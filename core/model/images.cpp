@@ -102,7 +102,7 @@ QList<Field> testFields()
 
 Field mounts()
 {
-    Field field = bakeTexts(u"mounts"_s, Say::tr("Folders that must be mount points, each absolute."));
+    Field field = bakeTexts(u"mounts"_s, Say::tr("Absolute paths that must be mount points."));
     field.check = [](const QString &name, const QString &value) {
         return value.startsWith(u'/') ? QString() : Say::tr("'%1': tests.post_bake.mounts: '%2' is not absolute; begin it with '/'").arg(name, value);
     };

@@ -42,7 +42,7 @@ const Kind &storageMappingKind()
                                             .effect = Effect::None, .doc = Say::tr("Accepted; the roots do not read it."),
                                             .governedBy = Say::tr("a disk's size is its `size:` or its builder's")})
             .add(&StorageMapping::description,
-                 {.name = u"description"_s, .effect = Effect::Documentation, .doc = Say::tr("Free text for people."),
+                 {.name = u"description"_s, .effect = Effect::Documentation, .doc = Say::tr("Free-form description."),
                   .form = {Say::tr("Description")}})
             .add(&StorageMapping::tags, {.name = u"tags"_s, .type = FieldType::TextMap, .effect = Effect::None,
                                          .doc = Say::tr("Accepted; an attachment has no tags.")})
@@ -111,7 +111,7 @@ const Kind &instanceKind()
                     readStorages);
         describeDailyUse(d);
         d.add(&Instance::availabilityZone, {.name = u"availability_zone"_s, .effect = Effect::Gate,
-                                               .doc = Say::tr("Checked against the runtime's subnet and the storages; not passed on."),
+                                               .doc = Say::tr("Only validated against the subnet and the storages. The subnet decides the zone."),
                                                .synonyms = {u"zone"_s, u"az"_s},
                                             .form = {Say::tr("Availability zone")}})
             .add(&Instance::ephemeral, {.name = u"ephemeral"_s, .type = FieldType::Boolean, .defaultText = u"false"_s,
@@ -119,11 +119,11 @@ const Kind &instanceKind()
                                         .form = {Say::tr("Ephemeral")}})
             .add(&Instance::onFailure, {.name = u"on_failure"_s, .type = FieldType::Choice, .choices = {u"keep"_s, u"teardown"_s},
                                         .effect = Effect::Gate,
-                                        .doc = Say::tr("What happens to an ephemeral instance that fails its check; by default the "
-                                                       "runtime's answer, else keep."),
+                                        .doc = Say::tr("What happens to an ephemeral instance that fails its check. Defaults to the "
+                                                       "runtime's setting, or keep."),
                                         .form = {Say::tr("After a failed check"), Section::Other, Traits::Ephemeral}})
             .add(&Instance::teardownAfter, {.name = u"teardown_after"_s, .effect = Effect::Gate,
-                                            .doc = Say::tr("Age after which a failed ephemeral instance goes, such as 2h or 1d."),
+                                            .doc = Say::tr("Time after which a failed ephemeral instance is destroyed, such as 2h or 1d."),
                                             .check = duration(u"instance"_s),
                                             .form = {Say::tr("Remove after"), Section::Other, Traits::Ephemeral}})
             .add(&Instance::imagePolicy, {.name = u"image_policy"_s, .type = FieldType::Choice, .defaultText = u"pinned"_s,

@@ -184,7 +184,7 @@ const Kind &userKind()
                                            .effect = Effect::Documentation, .doc = Say::tr("Marks an account that is used for automation."),
                                            .form = {Say::tr("Service account")}})
             .add(&User::isEnabled, {.name = u"is_enabled"_s, .type = FieldType::Boolean, .defaultText = u"true"_s,
-                                    .effect = Effect::Identity, .doc = Say::tr("A disabled user gets no account on new instances."),
+                                    .effect = Effect::Identity, .doc = Say::tr("A disabled user gets no account. Live updates also revoke it on running instances."),
                                     .form = {Say::tr("Has an account"), Section::Access}})
             .add(&User::managed, {.name = u"managed"_s, .type = FieldType::Boolean, .effect = Effect::Identity,
                                   .doc = Say::tr("Set to false if another system creates the account."),
