@@ -7,6 +7,7 @@
 
 int main(int argc, char **argv)
 {
+    qputenv("QT_NO_GLIB", "1"); // GLib's event loop is many times slower with thousands of connections
     const QCoreApplication app(argc, argv);
     csis::logging::startFromEnvironment();
     csis::stateserver::CommandLine commandLine;
