@@ -21,7 +21,7 @@ foreach(listfile ${folders})
   endif()
 endforeach()
 
-# These tests start a provider for each command, as users do. See docs/dev/test-speed.md.
+# These tests start their own emulator, and a provider for each command, as users do. See docs/dev/test-speed.md.
 set(unpooled "^(providers_.*|safety_reuse_.*|sandbox[.]terraform_.*|stateless_(life|public_modules)|stateserver_.*|team_interrupted)$")
 
 # No test may query the instance metadata service or check for updates. GOGC saves the AWS provider CPU time.
@@ -46,10 +46,8 @@ function(csis_set_test_environment directory)
     if((labels MATCHES "e2e|long|modules" OR test MATCHES "^emitted") AND NOT test MATCHES "${unpooled}")
       add_dependencies(tst_${test} providers_pool)
       set_property(TEST ${test} DIRECTORY ${directory} APPEND PROPERTY ENVIRONMENT
-        CSIS_PROVIDER_POOL=$<TARGET_FILE:providers_pool> TF_DISABLE_PLUGIN_TLS=1)
-    endif()
-    if(NOT labels MATCHES "bench") # the cores are shared with other tests, so Go's threads would only spin
-      set_property(TEST ${test} DIRECTORY ${directory} APPEND PROPERTY ENVIRONMENT GOMAXPROCS=1)
+        CSIS_PROVIDER_POOL=$<TARGET_FILE:providers_pool> TF_DISABLE_PLUGIN_TLS=1
+        CSIS_SANDBOX_LAUNCHER=${CMAKE_CURRENT_SOURCE_DIR}/sandbox/forked_launcher.py)
     endif()
     if(NOT labels MATCHES "e2e|long|modules")
       set_property(TEST ${test} DIRECTORY ${directory} PROPERTY PROCESSORS 2)

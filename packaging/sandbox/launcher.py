@@ -11,6 +11,7 @@ import base64
 import contextlib
 import datetime
 import fcntl
+import functools
 import gc
 import html
 import io
@@ -315,6 +316,18 @@ def arguments():
     return parser.parse_args()
 
 
+@functools.cache
+def load_moto():
+    """Imports and corrects moto. Nothing here depends on the options, so the tests do it once for many sandboxes."""
+    cache_lookups()
+    mend_moto()
+    support_public_addresses()
+    keep_creation_tags()
+    steady_backends()
+    support_discovery()
+    reject_like_aws()
+
+
 def serve(options, say):
     signal.pthread_sigmask(signal.SIG_BLOCK, STOP_SIGNALS | {signal.SIGHUP})
     parent = None
@@ -348,13 +361,7 @@ def serve(options, say):
         def log(self, *_):
             pass
 
-    cache_lookups()
-    mend_moto()
-    support_public_addresses()
-    keep_creation_tags()
-    steady_backends()
-    support_discovery()
-    reject_like_aws()
+    load_moto()
     if seed["instance_profiles"] is None:
         profiles_on_demand(str(seed["account_id"]))
     try:

@@ -156,7 +156,7 @@ class ProjectTest(unittest.TestCase):
         images = [public | {"name": name, "parameter": f"/aws/service/{path}"} for name, path in PUBLIC_IMAGES.items()]
         seed, ready = self.home / "seed.json", self.home / "ready.json"
         seed.write_text(json.dumps({"instance_profiles": [], "free_plan": free_plan, "images": images}))
-        launcher = SOURCE / "packaging/sandbox/launcher.py"
+        launcher = os.environ.get("CSIS_SANDBOX_LAUNCHER", SOURCE / "packaging/sandbox/launcher.py")
         self.start(
             [EMULATOR, "-B", launcher, "--seed", seed, "--ready", ready, "--log", self.home / "emulator.log"], env=self.env | variables
         )

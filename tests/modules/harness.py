@@ -16,7 +16,7 @@ import urllib.request
 
 SOURCE = pathlib.Path(__file__).resolve().parents[2]
 MODULES = SOURCE / "tfmodules"
-LAUNCHER = SOURCE / "packaging" / "sandbox" / "launcher.py"
+LAUNCHER = os.environ.get("CSIS_SANDBOX_LAUNCHER", SOURCE / "packaging" / "sandbox" / "launcher.py")
 SKIPPED = 77
 
 SEED = {

@@ -3,6 +3,8 @@
 # The launcher by itself, over plain HTTP. Needs CSIS_SANDBOX_PYTHON in the environment of ctest.
 
 csis_test(sandbox.launcher PYTHON test_launcher.py LABELS sandbox TIMEOUT 600)
+csis_test(sandbox.forked_launcher PYTHON test_launcher.py LABELS sandbox TIMEOUT 600
+  ENVIRONMENT CSIS_SANDBOX_LAUNCHER=${CMAKE_CURRENT_SOURCE_DIR}/forked_launcher.py)
 
 set(driver test_terraform.py $<TARGET_FILE:cs-image-system>)
 csis_test(sandbox.terraform_1_11 PYTHON ${driver} CSIS_TERRAFORM_OLDEST CSIS_PROVIDER_MIRROR_OLDEST 1.11 5 NEEDS cs-image-system

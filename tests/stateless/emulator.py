@@ -32,7 +32,8 @@ class Emulator:
             return process
 
         options = ("--seed", folder / "seed.json", "--data", folder, "--parent-pid", str(os.getpid()))
-        server = start(HERE.parents[1] / "packaging/sandbox/launcher.py", *options, env=environment)
+        launcher = os.environ.get("CSIS_SANDBOX_LAUNCHER", HERE.parents[1] / "packaging/sandbox/launcher.py")
+        server = start(launcher, *options, env=environment)
         self.endpoint = json.loads(server.stdout.readline())["endpoint"]
         self.variables = {
             "AWS_ENDPOINT_URL": self.endpoint,
