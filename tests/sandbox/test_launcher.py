@@ -55,6 +55,8 @@ def seeded(python, folder):
     with sandbox(python, folder, seed, keep) as ready:
         endpoint = ready["endpoint"]
         check(ready["port"] > 0 and ready["pid"] > 0 and re.match(r"\d{4}-\d\d-\d\dT", ready["started"]), f"the ready record: {ready}")
+        command = pathlib.Path(f"/proc/{ready['pid']}/cmdline").read_text().split("\0")
+        check(str(LAUNCHER) in command, f"another launcher took over: {command}")
         check("vpc-11111111" in found(ec2(endpoint, "DescribeVpcs"), "vpcId"), "the VPC is not there")
         subnets = found(ec2(endpoint, "DescribeSubnets", **{"Filter.1.Name": "vpc-id", "Filter.1.Value.1": "vpc-11111111"}), "subnetId")
         check_equal(subnets, {f"subnet-{digit * 8}" for digit in "1234"}, "the subnets of the VPC")
