@@ -480,8 +480,8 @@
 <context>
     <name>csis::aws</name>
     <message>
-        <source>What an ephemeral machine shows is recorded before it goes.</source>
-        <translation>Was eine flüchtige Maschine zeigt, wird verzeichnet, bevor sie geht.</translation>
+        <source>An ephemeral instance is verified before it is destroyed.</source>
+        <translation>Eine kurzlebige Instanz wird geprüft, bevor sie gelöscht wird.</translation>
     </message>
     <message>
         <source>The storage is unmounted before it is detached: %1.</source>
@@ -1731,12 +1731,12 @@
         <translation>sie ist größer, als es eine solche Datei je ist</translation>
     </message>
     <message>
-        <source>the account has no machine named &apos;%1&apos;</source>
-        <translation>das Konto hat keine Maschine namens &apos;%1&apos;</translation>
+        <source>the account has no instance named &apos;%1&apos;</source>
+        <translation>das Konto hat keine Instanz namens &apos;%1&apos;</translation>
     </message>
     <message>
-        <source>several machines are named &apos;%1&apos; (%2), and the records name none of them</source>
-        <translation>mehrere Maschinen heißen &apos;%1&apos; (%2), und die Aufzeichnungen nennen keine davon</translation>
+        <source>several instances are named &apos;%1&apos; (%2), and the records name none of them</source>
+        <translation>mehrere Instanzen heißen &apos;%1&apos; (%2), und die Aufzeichnungen nennen keine davon</translation>
     </message>
     <message>
         <source>no agent of Systems Manager answers for %1</source>
@@ -2226,7 +2226,7 @@
         <translation>verschlüsselt</translation>
     </message>
     <message>
-        <source>environment variable %1 of this machine</source>
+        <source>environment variable %1 on this computer</source>
         <translation>Umgebungsvariable %1 dieses Rechners</translation>
     </message>
     <message>
@@ -8734,7 +8734,7 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
     </message>
     <message>
         <source>Use &apos;%1&apos;, which several hosts can share</source>
-        <translation>„%1“ nehmen, das mehrere Maschinen teilen können</translation>
+        <translation>„%1“ nehmen, das mehrere Hosts teilen können</translation>
     </message>
     <message>
         <source>Mount it at &apos;%1&apos;</source>
@@ -9732,8 +9732,8 @@ Holen Sie die angewendete Konfiguration mit git pull. Um die Änderungen stattde
         <translation>%1 auf %2 ausgehängt</translation>
     </message>
     <message>
-        <source>verify %1: SKIPPED -- the machine is stopped; nothing is recorded</source>
-        <translation>verify %1: AUSGELASSEN -- die Maschine ist angehalten; nichts wird verzeichnet</translation>
+        <source>verify %1: SKIPPED -- the instance is stopped; nothing is recorded</source>
+        <translation>verify %1: ÜBERSPRUNGEN -- die Instanz ist gestoppt; nichts wird aufgezeichnet</translation>
     </message>
     <message>
         <source>verify: no verification of instance &apos;%1&apos; is recorded</source>

@@ -256,7 +256,7 @@ QList<terraform::SourcedStep> ephemeralSteps(const Scope &scope, const InstanceR
         if (!scope.givenUp.contains(instance.name)) {
             steps.append({terraform::systemStep(StepKind::Other, u"verify %1"_s.arg(instance.name),
                                                 scope.configuration.root, scope.overlays, arguments,
-                                                QCoreApplication::translate("csis::aws", "What an ephemeral machine shows is recorded before it goes.")),
+                                                QCoreApplication::translate("csis::aws", "An ephemeral instance is verified before it is destroyed.")),
                           main.applySources + why});
         }
         stopFirst(teardown, instance.name, instance.mounts);

@@ -99,7 +99,7 @@ QString originText(const Origin &origin)
 {
     switch (origin.kind) {
     case Origin::Kind::File: return u"%1:%2"_s.arg(origin.where.file).arg(origin.where.range.begin.line + 1);
-    case Origin::Kind::Environment: return Say::tr("environment variable %1 of this machine").arg(origin.name);
+    case Origin::Kind::Environment: return Say::tr("environment variable %1 on this computer").arg(origin.name);
     case Origin::Kind::BuiltIn: return Say::tr("built in: %1").arg(origin.name);
     case Origin::Kind::Default: return Say::tr("default of `%1`").arg(origin.name);
     }

@@ -24,7 +24,7 @@ struct TemplateWords {
 /// Looks at the line as it is typed, and at the tree as it was read last.
 TemplateWords templateWordsAt(const Loaded &loaded, const QString &file, QStringView lineText, int line, int column);
 
-/// "cfg/_config.yml:4", "environment variable USER of this machine", "built in: execution.date", "default of `size`".
+/// "cfg/_config.yml:4", "environment variable USER on this computer", "built in: execution.date", "default of `size`".
 QString originText(const templates::Origin &origin);
 
 /// The parts of a rendered text and where each came from, one a line; the part at the place first, where there is one.

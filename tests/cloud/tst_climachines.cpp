@@ -194,7 +194,7 @@ private Q_SLOTS:
         m_machine->id.clear();
         Printed printed = unmount();
         QCOMPARE(printed.exit, 1);
-        QCOMPARE(printed.err, u"unmount of /mnt/results on analysis failed: the account has no machine named 'analysis'; if it is already unmounted, run `unmount storage --confirm`\n"_s);
+        QCOMPARE(printed.err, u"unmount of /mnt/results on analysis failed: the account has no instance named 'analysis'; if it is already unmounted, run `unmount storage --confirm`\n"_s);
         QVERIFY(receipt().isEmpty());
         printed = unmount(u"results"_s, u"/mnt/results"_s, {u"--confirm"_s});
         QVERIFY2(printed.exit == 0, qPrintable(printed.all()));
@@ -256,7 +256,7 @@ private Q_SLOTS:
         QTest::newRow("no agent") << (QStringList{u"--instance"_s, u"analysis"_s} + rest) << QByteArray("no agent") << 1
                                   << failed + u"no agent of Systems Manager answers for i-0a1;"_s;
         QTest::newRow("several") << (QStringList{u"--instance"_s, u"analysis"_s} + rest) << QByteArray("several") << 1
-                                 << failed + u"several machines are named 'analysis' (i-0a1, i-0a2), and the records name none of them;"_s;
+                                 << failed + u"several instances are named 'analysis' (i-0a1, i-0a2), and the records name none of them;"_s;
         QTest::newRow("cut off") << (QStringList{u"--instance"_s, u"analysis"_s} + rest) << QByteArray("timed out") << 1
                                  << u"unmount of /mnt/results on analysis failed (exit -1): "_s;
         QTest::newRow("no instance") << rest << QByteArray("running") << 2 << u"Error: --instance is required"_s;
@@ -362,7 +362,7 @@ private Q_SLOTS:
         m_machine->state = "stopped";
         const Printed printed = call({u"verify"_s, u"instance"_s, u"analysis"_s});
         QCOMPARE(printed.exit, 0);
-        QCOMPARE(printed.err, u"verify analysis: SKIPPED -- the machine is stopped; nothing is recorded\n"_s);
+        QCOMPARE(printed.err, u"verify analysis: SKIPPED -- the instance is stopped; nothing is recorded\n"_s);
         QVERIFY(record(u"verifications.yaml"_s).isEmpty());
         QCOMPARE(call({u"verify"_s, u"assert"_s, u"analysis"_s}).err, u"verify: no verification of instance 'analysis' is recorded\n"_s);
     }

@@ -50,7 +50,7 @@ private Q_SLOTS:
         QCOMPARE(text->text, u"blue-x, alice, 2026-10-04, False, us-east-2"_s);
         const QStringList lines = config::partLines(*text, 7, 45);
         QCOMPARE(lines.size(), 5);
-        QCOMPARE(lines.at(0), u"{{ ENV.USER }} → alice · environment variable USER of this machine"_s);
+        QCOMPARE(lines.at(0), u"{{ ENV.USER }} → alice · environment variable USER on this computer"_s);
         QVERIFY(lines.contains(u"{{ config.note }} → blue-x · cfg/_config.yml:22, cfg/_config.yml:6"_s));
         QVERIFY(lines.contains(u"{{ execution.date }} → 2026-10-04 · built in: execution.date"_s));
         QVERIFY(lines.contains(u"{{ this.ephemeral }} → False · default of `ephemeral`"_s));

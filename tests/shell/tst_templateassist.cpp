@@ -30,7 +30,7 @@ private Q_SLOTS:
         QVERIFY(!hover.title.isEmpty());
         const QStringList facts = hover.facts.split(u'\n');
         QCOMPARE(facts.value(0), u"evaluates to: by alice on webimg"_s);
-        QCOMPARE(facts.value(1), u"{{ ENV.USER }} → alice · environment variable USER of this machine"_s);
+        QCOMPARE(facts.value(1), u"{{ ENV.USER }} → alice · environment variable USER on this computer"_s);
         QCOMPARE(facts.value(2), u"{{ image.name }} → webimg · images/web.yaml:2"_s);
         QCOMPARE(facts.value(3), u"from your environment: USER"_s);
         QVERIFY(!assist.hover(file, QString::fromUtf8(text), 4, 6).facts.contains(u"becomes"_s));

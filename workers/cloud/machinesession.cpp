@@ -55,9 +55,9 @@ Result<live::Machine> machineAmong(const QList<live::Machine> &all, const QStrin
     if (standing.isEmpty() && !recorded.isEmpty())
         return failure(u"machine.absent"_s, tr("instance %1, recorded for '%2', does not exist in this account and region").arg(recorded, name));
     if (standing.isEmpty())
-        return failure(u"machine.absent"_s, tr("the account has no machine named '%1'").arg(name));
+        return failure(u"machine.absent"_s, tr("the account has no instance named '%1'").arg(name));
     if (standing.size() > 1)
-        return failure(u"machine.several"_s, tr("several machines are named '%1' (%2), and the records name none of them").arg(name, ids.join(u", "_s)));
+        return failure(u"machine.several"_s, tr("several instances are named '%1' (%2), and the records name none of them").arg(name, ids.join(u", "_s)));
     return standing.first();
 }
 

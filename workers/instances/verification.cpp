@@ -123,7 +123,7 @@ CommandAnswer verifyInstance(const VerifyRequest &request, const QProcessEnviron
     if (!machine)
         return refusal(u"verify %1: %2"_s.arg(instance.name, machine.error().message));
     if (machine->state.startsWith("stop"_L1))
-        return {0, {}, {tr("verify %1: SKIPPED -- the machine is stopped; nothing is recorded").arg(instance.name)}};
+        return {0, {}, {tr("verify %1: SKIPPED -- the instance is stopped; nothing is recorded").arg(instance.name)}};
 
     operations::Expectation expectation = operations::expectationOf(configuration, tree->meta, instance, request.expectBuild);
     if (expectation.build.isEmpty())
