@@ -4,6 +4,8 @@
 
 #include <QCryptographicHash>
 
+#include <openssl/sha.h>
+
 #include <array>
 
 using namespace Qt::StringLiterals;
@@ -12,7 +14,11 @@ namespace csis {
 
 QString sha256Hex(QByteArrayView bytes)
 {
-    return QString::fromLatin1(QCryptographicHash::hash(bytes, QCryptographicHash::Sha256).toHex());
+    // Qt's own SHA-256 is several times slower, and every launch script is hashed. A configuration can disable OpenSSL's.
+    QByteArray digest(SHA256_DIGEST_LENGTH, Qt::Uninitialized);
+    if (!SHA256(reinterpret_cast<const uchar *>(bytes.data()), size_t(bytes.size()), reinterpret_cast<uchar *>(digest.data())))
+        digest = QCryptographicHash::hash(bytes, QCryptographicHash::Sha256);
+    return QString::fromLatin1(digest.toHex());
 }
 
 bool isValidUtf8(QByteArrayView bytes, qsizetype *at)
