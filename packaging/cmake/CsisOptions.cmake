@@ -10,6 +10,8 @@ set(CMAKE_AUTOGEN_ORIGIN_DEPENDS OFF)
 set(CMAKE_OPTIMIZE_DEPENDENCIES ON)
 set(CMAKE_ADD_CUSTOM_COMMAND_DEPENDS_EXPLICIT_ONLY ON)
 set(CMAKE_AUTOMOC_COMPILER_PREDEFINES OFF)
+# CMake passes these directories to moc, which would spend a third of its time reading the standard library.
+list(FILTER CMAKE_CXX_IMPLICIT_INCLUDE_DIRECTORIES EXCLUDE REGEX "/c[+][+]/")
 set(CMAKE_POSITION_INDEPENDENT_CODE ON)
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 
@@ -35,7 +37,9 @@ if(CSIS_HARDENING)
   target_link_options(csis_flags INTERFACE -Wl,-z,relro,-z,now)
 endif()
 if(CSIS_SANITIZE)
-  target_compile_options(csis_flags INTERFACE -fsanitize=${CSIS_SANITIZE} -fno-omit-frame-pointer)
+  target_compile_options(csis_flags INTERFACE -fsanitize=${CSIS_SANITIZE} -fno-omit-frame-pointer -D_GLIBCXX_ASSERTIONS)
+  # GCC would put red zones around the data of each undefined-behavior check, which makes programs large and slow to start.
+  target_compile_options(csis_flags INTERFACE $<$<CXX_COMPILER_ID:GNU>:--param=asan-globals=0>)
   # Relocating the sanitizers' tables would take half of each program's start.
   target_link_options(csis_flags INTERFACE -fsanitize=${CSIS_SANITIZE} -no-pie)
 endif()
