@@ -256,9 +256,11 @@ InstanceView viewOf(const Scope &scope, const model::Instance &instance, const m
 
 QString machineTypeOf(const config::Configuration &configuration, const model::Instance &instance)
 {
+    if (!instance.machineType.isEmpty())
+        return instance.machineType;
     const model::Builder *builder = configuration.builder(config::BuilderClass::Instance, instance.type);
     const model::AwsRuntime *runtime = builder ? runtimeOf(configuration, *builder) : nullptr;
-    return instance.machineType.isEmpty() && runtime ? runtime->defaultMachineType : instance.machineType;
+    return runtime ? runtime->defaultMachineType : QString();
 }
 
 model::Tags declaredTags(const InstanceRootView &root, const InstanceView &instance)

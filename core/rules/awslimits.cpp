@@ -73,13 +73,12 @@ QString tagProblem(const QString &key, const QString &value, bool ec2)
         return u"the key must have 1 to 128 characters"_s;
     if (key.startsWith("aws:"_L1, Qt::CaseInsensitive))
         return u"the prefix aws: is reserved"_s;
-    if (secrets::isMarker(value))
-        return {};
+    QString problem;
     if (exceeds(value, longestTagValue))
-        return u"the value must have at most 256 characters"_s;
-    return !ec2 && forbidden.match(key + value).hasMatch()
-               ? u"S3 and EFS allow only letters, digits, spaces and _ . : / = + - @"_s
-               : QString();
+        problem = u"the value must have at most 256 characters"_s;
+    else if (!ec2 && forbidden.match(key + value).hasMatch())
+        problem = u"S3 and EFS allow only letters, digits, spaces and _ . : / = + - @"_s;
+    return problem.isEmpty() || secrets::isMarker(value) ? QString() : problem;
 }
 
 void checkTags(const Subject &subject, Findings &findings)
@@ -301,10 +300,12 @@ void checkUserDataSize(const Subject &subject, Findings &findings)
 
 void checkUserDataFormat(const Subject &subject, Findings &findings)
 {
+    constexpr QStringView initials = u"#C<"; // of the headers; most scripts need no match
     static const QRegularExpression header(
         uR"(\A\s*(#cloud-|#include\b|## *template:|Content-Type:|<powershell>|#!(?!.*\b(ba|da)?sh\b)))"_s);
     for (const model::Instance &instance : subject.configuration.instances) {
-        if (!instance.userdata.isEmpty() && header.match(instance.userdata).hasMatch())
+        const QStringView text = QStringView(instance.userdata).trimmed();
+        if (!text.isEmpty() && initials.contains(text.front()) && header.match(instance.userdata).hasMatch())
             findings.add(
                 instance.ref(), u"userdata"_s,
                 u"instance '%1': `userdata` is appended to a bash script, so only shell commands work here, not cloud-config or other languages"_s

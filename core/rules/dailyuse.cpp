@@ -6,6 +6,7 @@
 #include "core/cost/instancetypes.h"
 #include "core/model/distributions.h"
 #include "core/rules/areas.h"
+#include "core/rules/facts.h"
 #include "core/rules/findings.h"
 #include "core/schema/scalars.h"
 
@@ -161,13 +162,14 @@ void checkRepositories(const Subject &subject, Findings &findings)
 void checkGroupCount(const Subject &subject, Findings &findings)
 {
     constexpr qsizetype mostGroups = 5;
-    const auto joined = [&](const model::Instance &instance) {
-        return std::ranges::count_if(instance.storages, [&](const model::StorageMapping &mount) {
-            const model::Storage *storage = subject.configuration.storage(mount.storage);
-            return storage && aws::efsOptionsOf(*storage, false).admitsAttachedOnly;
+    const auto joinsAny = [&](const model::Instance &instance) {
+        return std::ranges::any_of(subject.facts->mounted(instance), [&](const model::Storage *storage) {
+            const model::StorageTraits *traits = storage ? subject.facts->of(*storage).traits : nullptr;
+            return traits && traits->capability == "efs"_L1 &&
+                   aws::efsOptionsOf(*storage, false).admitsAttachedOnly;
         });
     };
-    forEachView(subject, joined, [&](const aws::InstanceView &view, const model::AwsRuntime &runtime) {
+    forEachView(subject, joinsAny, [&](const aws::InstanceView &view, const model::AwsRuntime &runtime) {
         const aws::RuntimeView network = aws::viewOf(runtime);
         const qsizetype count = 1 + network.additionalGroups.size() +
                                 std::ranges::count(view.mounts, true, &aws::MountView::joinsSecurityGroup);

@@ -7,7 +7,11 @@
 #include "core/config/runtimes.h"
 #include "core/cost/instancetypes.h"
 #include "core/rules/areas.h"
+#include "core/rules/facts.h"
 #include "core/rules/findings.h"
+
+#include <map>
+#include <tuple>
 
 using namespace Qt::StringLiterals;
 
@@ -58,13 +62,14 @@ void checkMachineTypes(const Subject &subject, Findings &findings)
 void checkArchitectures(const Subject &subject, Findings &findings)
 {
     const config::Configuration &configuration = subject.configuration;
-    QHash<QStringList, QString> architectures; // by image, runtime and pinned build
+    using Build = std::tuple<const model::Image *, const model::AwsRuntime *, QString>; // with its pin
+    std::map<Build, QString> architectures;
     QHash<QString, const cost::InstanceType *> replacements;
     for (const model::Instance &instance : configuration.instances) {
         const auto *builder = configuration.builderAs<model::TofuInstanceBuilder>(
             config::BuilderClass::Instance, instance.type);
         const model::AwsRuntime *runtime = builder ? aws::runtimeOf(configuration, *builder) : nullptr;
-        const model::Image *image = configuration.image(instance.image);
+        const model::Image *image = subject.facts->imageOf(instance);
         if (!runtime || !image)
             continue;
         const cost::InstanceType *type = cost::instanceType(
@@ -74,11 +79,10 @@ void checkArchitectures(const Subject &subject, Findings &findings)
         const QString pin = instance.imagePolicy == "follow"_L1
                                 ? QString()
                                 : subject.meta.pins.instances.value(instance.name);
-        const QStringList key{image->name, runtime->name, pin};
-        if (!architectures.contains(key))
-            architectures.insert(
-                key, aws::imageArchitecture(configuration, subject.meta, *image, runtime->name, pin));
-        const QString architecture = architectures.value(key);
+        const auto [known, isNew] = architectures.try_emplace({image, runtime, pin});
+        QString &architecture = known->second;
+        if (isNew)
+            architecture = aws::imageArchitecture(configuration, subject.meta, *image, runtime->name, pin);
         if (architecture.isEmpty() || architecture == type->architecture)
             continue;
         const cost::InstanceType *&nearest = replacements[type->name];

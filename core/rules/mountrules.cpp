@@ -2,11 +2,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // Mount points that would hide files.
 #include "core/rules/areas.h"
+#include "core/rules/facts.h"
 #include "core/rules/findings.h"
 
 #include <QDir>
+#include <QVarLengthArray>
 
 #include <algorithm>
+#include <ranges>
 
 using namespace Qt::StringLiterals;
 
@@ -15,7 +18,7 @@ namespace {
 
 bool isAtOrBelow(const QString &path, const QString &directory)
 {
-    return path == directory || path.startsWith(directory + u'/');
+    return path.startsWith(directory) && (path.size() == directory.size() || path[directory.size()] == u'/');
 }
 
 bool isSystemDirectory(const QString &path)
@@ -29,11 +32,12 @@ bool isSystemDirectory(const QString &path)
     return directories.contains(path) || std::ranges::any_of(trees, std::bind_front(isAtOrBelow, path));
 }
 
-bool isMountedStorage(const config::Configuration &configuration, const model::StorageMapping &mount)
+bool isMountedStorage(const Facts &facts, const model::Storage *storage, const model::StorageMapping &mount)
 {
-    const model::Storage *storage = configuration.storage(mount.storage);
-    return storage && mount.mountPoint.startsWith(u'/') &&
-           !configuration.builderAs<model::S3Builder>(config::BuilderClass::Storage, storage->type);
+    if (!storage || !mount.mountPoint.startsWith(u'/'))
+        return false;
+    const model::StorageTraits *traits = facts.of(*storage).traits;
+    return !traits || traits->capability != "s3"_L1;
 }
 
 bool isLaunchedWith(const Subject &subject, const model::Instance &instance,
@@ -50,9 +54,10 @@ bool isLaunchedWith(const Subject &subject, const model::Instance &instance,
 
 void checkMountsOf(const Subject &subject, const model::Instance &instance, Findings &findings)
 {
-    QList<const model::StorageMapping *> earlier;
-    for (const model::StorageMapping &mount : instance.storages) {
-        if (!isMountedStorage(subject.configuration, mount))
+    QVarLengthArray<const model::StorageMapping *, 8> earlier;
+    for (const auto &[mount, storage] :
+         std::views::zip(instance.storages, subject.facts->mounted(instance))) {
+        if (!isMountedStorage(*subject.facts, storage, mount))
             continue;
         const auto report = [&](const model::StorageMapping &hidden, const QString &consequence) {
             const yaml::Node key = mount.node.find(u"mount_point");
