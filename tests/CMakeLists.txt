@@ -42,6 +42,7 @@ function(csis_set_test_environment directory)
     if(CSIS_SANITIZE AND timeout) # instrumented programs are several times slower
       math(EXPR timeout "${timeout} * 5")
       set_property(TEST ${test} DIRECTORY ${directory} PROPERTY TIMEOUT ${timeout})
+      set_property(TEST ${test} DIRECTORY ${directory} APPEND PROPERTY ENVIRONMENT QTEST_FUNCTION_TIMEOUT=${timeout}000)
     endif()
     if((labels MATCHES "e2e|long|modules" OR test MATCHES "^emitted") AND NOT test MATCHES "${unpooled}")
       add_dependencies(tst_${test} providers_pool)
