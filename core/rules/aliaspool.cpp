@@ -66,11 +66,7 @@ void judgePool(const Subject &subject, Findings &findings)
 QList<Rule> aliasRules()
 {
     return {
-        {u"alias.pool"_s, u"The alias pool has an invalid or used name"_s, Severity::Error, judgePool,
-         u"A new instance gets the next free line as an alias, so each line must be a unique host name label."_s,
-         u"Correct or remove the line. Lines that begin with '#' are already used."_s,
-         u"bad_name"_s,
-         u"good-name"_s},
+        {u"alias.pool"_s, Severity::Error, judgePool},
     };
 }
 

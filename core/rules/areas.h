@@ -35,11 +35,6 @@ QList<Rule> projectRules();
 QList<Rule> mountRules();
 // Without a judgement: what is said while a tree is read.
 QList<Rule> readingRules();
-QList<Rule> namingRules();
-QList<Rule> itemRules();
-QList<Rule> templateRules();
-QList<Rule> collectorRules();
-QList<Rule> silenceRules();
 QList<Rule> executableRules();
 QList<Rule> accountRules();
 QList<Rule> statelessRules();

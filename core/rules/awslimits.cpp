@@ -343,47 +343,18 @@ void checkLockfileSupport(const Subject &subject, Findings &findings)
 
 QList<Rule> awsLimitRules()
 {
-    // clang-format off
     return {
-        {u"limits.bucket-name"_s, u"A bucket name breaks the S3 rules"_s, Severity::Error, checkBucketNames,
-         u"S3 rejects the name when the bucket is created."_s,
-         u"Use 3 to 63 lowercase letters, digits and hyphens."_s, u"bucket_name: Lab_Data"_s, u"bucket_name: lab-data"_s},
-        {u"limits.tags"_s, u"Tags exceed AWS's limits"_s, Severity::Error, checkTags,
-         u"A resource can have 50 tags, with keys of up to 128 characters and values of up to 256. The prefix `aws:` is "
-         "reserved. S3 and EFS also restrict punctuation."_s,
-         u"Shorten, rename or remove the tag."_s, u"tags: {Note: \"raw (old), cold\"}"_s, u"tags: {Note: raw - old - cold}"_s},
-        {u"config.member-tags"_s, u"The member tags cannot follow the accounts"_s, Severity::Error, checkMemberTagSettings,
-         u"A member's IAM policy matches the tags `csis_config` and `csis_users_0` to `csis_users_7`. A tag that is declared by hand, "
-         "or that the provider ignores, would keep access that the project has revoked."_s,
-         u"Set `csis_config_tag: true`, and keep those keys out of `tags` and `ignore_tags`."_s},
-        {u"limits.member-tags"_s, u"The member tags exceed AWS's limits"_s, Severity::Error, checkMemberTagLimits,
-         u"With `member_tags`, an instance has up to eight more tags. Each holds 42 uids of five digits, chosen by the remainder "
-         "of the uid divided by eight."_s,
-         u"Give the instance fewer accounts or fewer tags of its own, or turn `member_tags` off."_s},
-        {u"limits.security-groups"_s, u"Security groups exceed the default quota"_s, Severity::Warning, checkGroupQuota,
-         u"By default a network interface can have five security groups, and one is generated."_s,
-         u"List at most four under `addl_security_groups`, or have AWS raise the quota."_s},
-        {u"limits.backup-policies"_s, u"Backups exceed the default quota"_s, Severity::Warning, checkBackupQuota,
-         u"Each EBS storage with `backup` has a lifecycle policy of its own. Other projects in the account count toward the same "
-         "quota, which this rule cannot see."_s,
-         u"Back up at most 100 volumes in a region, or have AWS raise the quota."_s},
-        {u"limits.profile-name"_s, u"An instance profile's name cannot be part of a parameter's"_s, Severity::Warning, checkProfileNames,
-         u"With live updates, an instance fetches its accounts from `/csis/PROFILE/` at boot. With such a name nothing is stored there, "
-         "so a stopped instance misses changes until an apply finds it running."_s,
-         u"Use a profile whose name has only letters, digits and _ . -"_s,
-         u"session_instance_profile: lab+ssm"_s, u"session_instance_profile: lab-ssm"_s},
-        {u"limits.userdata-size"_s, u"The launch script exceeds 16 KB"_s, Severity::Error, checkUserDataSize,
-         u"EC2 limits user data to 16,384 bytes, after compression. The reconciler takes about 9,000 of them. For a running "
-         "instance this is a warning until the instance is replaced."_s,
-         u"Download long scripts at boot. With live updates, the keys of users do not count."_s, {}, {}, true},
-        {u"instance.userdata-format"_s, u"User data is not a shell script"_s, Severity::Warning, checkUserDataFormat,
-         u"`userdata` becomes the end of a bash script, so cloud-init never sees its header."_s,
-         u"Write shell commands."_s, u"userdata: |\n  #cloud-config\n  packages: [git]"_s, u"userdata: |\n  dnf install -y git"_s},
-        {u"backend.lockfile-version"_s, u"OpenTofu or Terraform is too old for S3 lock files"_s, Severity::Error, checkLockfileSupport,
-         u"`use_lockfile` is on by default, and older versions reject it during `init`."_s,
-         u"Upgrade, or set `use_lockfile: false` and lock with `dynamodb_table`."_s},
+        {u"limits.bucket-name"_s, Severity::Error, checkBucketNames},
+        {u"limits.tags"_s, Severity::Error, checkTags},
+        {u"config.member-tags"_s, Severity::Error, checkMemberTagSettings},
+        {u"limits.member-tags"_s, Severity::Error, checkMemberTagLimits},
+        {u"limits.security-groups"_s, Severity::Warning, checkGroupQuota},
+        {u"limits.backup-policies"_s, Severity::Warning, checkBackupQuota},
+        {u"limits.profile-name"_s, Severity::Warning, checkProfileNames},
+        {u"limits.userdata-size"_s, Severity::Error, checkUserDataSize},
+        {u"instance.userdata-format"_s, Severity::Warning, checkUserDataFormat},
+        {u"backend.lockfile-version"_s, Severity::Error, checkLockfileSupport},
     };
-    // clang-format on
 }
 
 } // namespace csis::rules

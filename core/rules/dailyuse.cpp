@@ -187,29 +187,14 @@ void checkGroupCount(const Subject &subject, Findings &findings)
 
 QList<Rule> dailyUseRules()
 {
-    // clang-format off
     return {
-        {u"instance.needs-live-updates"_s, u"Packages, updates or idle stop cannot reach an instance"_s, Severity::Error, checkLiveUpdates,
-         u"An apply delivers and confirms them through Systems Manager."_s,
-         u"Set `config.live_updates: true` and the runtime's `session_mechanism: ssm`, or remove the key."_s},
-        {u"instance.users"_s, u"An instance lists a user who cannot get an account"_s, Severity::Error, checkInstanceUsers,
-         u"`users` narrows the group of the instance's image. It cannot add anyone, or remove an account that another system creates."_s,
-         u"Add the user to that group, or remove the name."_s},
-        {u"user.admin"_s, u"`admin` is invalid or has no effect"_s, Severity::Error, checkAdminKeys,
-         u"Only a single-file project with `defaults: 2` reads it. Elsewhere this is a warning."_s,
-         u"Write true or false. With separate files, list the user under a group's `admins` instead."_s, {}, {}, true},
-        {u"instance.gpu-driver"_s, u"A GPU instance has an image without a driver"_s, Severity::Warning, checkGpuDrivers,
-         u"The GPU is billed, but programs silently use the CPU."_s,
-         u"Use the image `gpu`. If your `userdata` installs a driver, suppress the warning."_s,
-         u"machine_type: g5.xlarge"_s, u"machine_type: g5.xlarge\nimage: gpu"_s},
-        {u"instance.no-repositories"_s, u"An instance cannot reach its package repositories"_s, Severity::Warning, checkRepositories,
-         u"Mounting storages, `packages` and `updates` all install packages. In a default subnet, only Amazon Linux can do that without internet access."_s,
-         u"Set `internet: true`, or use Amazon Linux."_s},
-        {u"instance.security-group-count"_s, u"An instance has too many security groups"_s, Severity::Error, checkGroupCount,
-         u"Each file system with `mount_targets: attached` adds one, and the apply would fail after creating the file systems."_s,
-         u"Attach fewer file systems. If AWS has raised your quota, suppress the rule."_s},
+        {u"instance.needs-live-updates"_s, Severity::Error, checkLiveUpdates},
+        {u"instance.users"_s, Severity::Error, checkInstanceUsers},
+        {u"user.admin"_s, Severity::Error, checkAdminKeys},
+        {u"instance.gpu-driver"_s, Severity::Warning, checkGpuDrivers},
+        {u"instance.no-repositories"_s, Severity::Warning, checkRepositories},
+        {u"instance.security-group-count"_s, Severity::Error, checkGroupCount},
     };
-    // clang-format on
 }
 
 } // namespace csis::rules

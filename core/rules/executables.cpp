@@ -54,15 +54,9 @@ void judgeVersion(const Subject &subject, Findings &findings)
 QList<Rule> executableRules()
 {
     return {
-        {u"executable.missing"_s, u"A declared program is not installed"_s, Severity::Warning, judgeMissing,
-         u"Runs that need the program are blocked. Other commands still work."_s,
-         u"Install it, or give its path as `binary:`."_s},
-        {u"executable.version-unreadable"_s, u"A program does not report its version"_s, Severity::Error, judgeUnreadable,
-         u"The version constraint cannot be checked. The entry's name or type determines how the version is queried."_s,
-         u"Set the right `type:`, or omit `version:`."_s},
-        {u"executable.version"_s, u"A program does not have the required version"_s, Severity::Error, judgeVersion,
-         u"A different version may produce a different plan."_s,
-         u"Install a version that `version:` allows, or change what it requires."_s},
+        {u"executable.missing"_s, Severity::Warning, judgeMissing},
+        {u"executable.version-unreadable"_s, Severity::Error, judgeUnreadable},
+        {u"executable.version"_s, Severity::Error, judgeVersion},
     };
 }
 

@@ -39,13 +39,9 @@ void checkFormerNameClaims(const Subject &subject, Findings &findings)
 
 QList<Rule> formerNameRules()
 {
-    // clang-format off
     return {
-        {u"item.moved-twice"_s, u"Two entries have the same former name"_s, Severity::Warning, checkFormerNameClaims,
-         u"A copied entry that keeps `moved_from` can take over the original's resource and data."_s,
-         u"Remove `moved_from` from the entry that is new."_s},
+        {u"item.moved-twice"_s, Severity::Warning, checkFormerNameClaims},
     };
-    // clang-format on
 }
 
 } // namespace csis::rules

@@ -289,34 +289,11 @@ void judgeRuntimeNames(const Subject &subject, Findings &findings)
 QList<Rule> imageRules()
 {
     return {
-        {u"image.owner"_s, u"The image of an instance has no single owning group"_s, Severity::Error, judgeOwners,
-         u"The group determines who gets an account on the image's instances and which storages they can mount."_s,
-         u"Declare the group, and name it under the image's `group:`."_s,
-         u"images:\n  - name: webimg\n    source_image: base"_s,
-         u"images:\n  - name: webimg\n    source_image: base\n    group: devs"_s},
-        {u"image.capabilities"_s, u"A base image does not declare what its images use"_s, Severity::Error, judgeCapabilities,
-         u"An instance can use only the identity and storage types that its base image supports."_s,
-         u"Add the type to `identity_types:` or `storage_types:` of the base image."_s,
-         u"os_builders:\n  - name: base\n    identity_types: [posix]\n    storage_types: [s3]"_s,
-         u"os_builders:\n  - name: base\n    identity_types: [posix]\n    storage_types: [s3, ebs]"_s},
-        {u"image.base"_s, u"A base image declares a type that is not configured"_s, Severity::Error, judgeBases,
-         u"Each declared storage or identity type needs a builder, and `admin_user` cannot be empty."_s,
-         u"Remove the type or declare a builder for it. Omit `admin_user:` to use the default."_s,
-         u"os_builders:\n  - name: base\n    storage_types: [ebs, efs]   # no builder makes file systems"_s,
-         u"os_builders:\n  - name: base\n    storage_types: [ebs]"_s},
-        {u"image.way-in"_s, u"No administrator can log in to an instance"_s, Severity::Error, judgeWaysIn,
-         u"Troubleshooting requires an administrator's public key or a session mechanism."_s,
-         u"Add a public key to `config.admin_public_keys` or to the base image, or set `session_mechanism: ssm` "
-         "on the runtime."_s,
-         u"runtime_builders:\n  - name: aws-main\n    type: aws"_s,
-         u"runtime_builders:\n  - name: aws-main\n    type: aws\n    session_mechanism: ssm"_s},
-        {u"image.runtime-name"_s, u"Runtime entries of base images have the same name"_s, Severity::Error, judgeRuntimeNames,
-         u"These names identify images across all base images."_s,
-         u"Rename one of them."_s,
-         u"os_builders:\n  - {name: el9, runtimes: [{name: aws, image_builder: pckr}]}\n  - {name: el10, "
-         "runtimes: [{name: aws, image_builder: pckr}]}"_s,
-         u"os_builders:\n  - {name: el9, runtimes: [{name: aws-el9, image_builder: pckr}]}\n  - {name: el10, "
-         "runtimes: [{name: aws-el10, image_builder: pckr}]}"_s},
+        {u"image.owner"_s, Severity::Error, judgeOwners},
+        {u"image.capabilities"_s, Severity::Error, judgeCapabilities},
+        {u"image.base"_s, Severity::Error, judgeBases},
+        {u"image.way-in"_s, Severity::Error, judgeWaysIn},
+        {u"image.runtime-name"_s, Severity::Error, judgeRuntimeNames},
     };
 }
 

@@ -119,10 +119,7 @@ void judgeLaunched(const Subject &subject, Findings &findings)
 QList<Rule> launchRules()
 {
     return {
-        {u"launch.immutable"_s, u"A launch parameter changed after the launch"_s, Severity::Error, judgeLaunched,
-         u"An instance reads its launch parameters only at first boot. You can remove a mount, add one with live updates, or change the instance "
-         "type; any other change requires a new instance."_s,
-         u"Undo the change, or run `replace INSTANCE` or `upgrade instance INSTANCE`."_s},
+        {u"launch.immutable"_s, Severity::Error, judgeLaunched},
     };
 }
 

@@ -103,17 +103,10 @@ void checkArchitectures(const Subject &subject, Findings &findings)
 
 QList<Rule> machineTypeRules()
 {
-    // clang-format off
     return {
-        {u"instance.unknown-machine-type"_s, u"An instance type is misspelled"_s, Severity::Warning, checkMachineTypes,
-         u"EC2 rejects an unknown type only during the apply. The list of types is botocore's, so a very new type can be reported too."_s,
-         u"Correct the name, or suppress the warning."_s, u"machine_type: t3.larg"_s, u"machine_type: t3.large"_s},
-        {u"instance.architecture"_s, u"An instance type does not fit the image's architecture"_s, Severity::Warning, checkArchitectures,
-         u"EC2 cannot boot an x86_64 AMI on an arm64 type, or the reverse, and reports this only during the apply."_s,
-         u"Choose a type of the image's architecture. To change the architecture of a deployed instance, change the image and run `upgrade instance`."_s,
-         u"machine_type: t4g.large"_s, u"machine_type: t3.large"_s},
+        {u"instance.unknown-machine-type"_s, Severity::Warning, checkMachineTypes},
+        {u"instance.architecture"_s, Severity::Warning, checkArchitectures},
     };
-    // clang-format on
 }
 
 } // namespace csis::rules

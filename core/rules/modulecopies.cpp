@@ -85,14 +85,9 @@ void checkModuleCopies(const Subject &subject, Findings &findings)
 
 QList<Rule> moduleCopyRules()
 {
-    // clang-format off
     return {
-        {u"modules.outdated"_s, u"The project's modules do not support a key that it uses"_s, Severity::Error, checkModuleCopies,
-         u"A project keeps its own copy of the modules. Older copies create unencrypted root volumes, which is a warning, "
-         "and lack newer keys, which is an error if the project uses one. Checked by `validate` and by runs."_s,
-         u"Run `upgrade-modules --write`. Running instances are not changed."_s, {}, {}, true},
+        {u"modules.outdated"_s, Severity::Error, checkModuleCopies},
     };
-    // clang-format on
 }
 
 } // namespace csis::rules

@@ -91,14 +91,9 @@ void checkHiddenFiles(const Subject &subject, Findings &findings)
 
 QList<Rule> mountRules()
 {
-    // clang-format off
     return {
-        {u"storage.mount-hides"_s, u"A mount hides a system directory or another mount"_s, Severity::Error, checkHiddenFiles,
-         u"A storage at `/var` hides the package database and the list of managed accounts. For mounts that are already "
-         "deployed, this is a warning until the instance is replaced."_s,
-         u"Use a directory of its own, such as `/data` or `/var/lib/docker`."_s},
+        {u"storage.mount-hides"_s, Severity::Error, checkHiddenFiles},
     };
-    // clang-format on
 }
 
 } // namespace csis::rules

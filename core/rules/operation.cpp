@@ -94,16 +94,10 @@ void checkIgnoredTags(const Subject &subject, Findings &findings)
 
 QList<Rule> operationRules()
 {
-    // clang-format off
     return {
-        {u"instance.schedule"_s, u"A schedule has no valid time, days or time zone"_s, Severity::Error, checkSchedules,
-         u"AWS would reject the schedule only after the instance was launched. A zone that looks like an IANA name but is not known is a warning."_s,
-         u"Correct the value."_s, u"schedule: {stop: \"19:00\", time_zone: Berlin}"_s, u"schedule: {stop: \"19:00\", time_zone: Europe/Berlin}"_s, true},
-        {u"tags.ignored"_s, u"An ignored tag is also managed"_s, Severity::Error, checkIgnoredTags,
-         u"The provider does not read an ignored tag back, so every plan would set it again."_s,
-         u"Remove the tag from `ignore_tags` or from `tags`."_s, u"ignore_tags: [\"*\"]"_s, u"ignore_tags: [BackupPlan, \"finops:*\"]"_s},
+        {u"instance.schedule"_s, Severity::Error, checkSchedules},
+        {u"tags.ignored"_s, Severity::Error, checkIgnoredTags},
     };
-    // clang-format on
 }
 
 } // namespace csis::rules

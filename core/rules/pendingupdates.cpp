@@ -28,14 +28,9 @@ void checkPendingUpdates(const Subject &subject, Findings &findings)
 
 QList<Rule> pendingUpdateRules()
 {
-    // clang-format off
     return {
-        {u"instance.pending"_s, u"A launched instance lacks declared accounts or file systems"_s, Severity::Warning, checkPendingUpdates,
-         u"An instance keeps its accounts until it is updated, so someone who was removed can still log in. With live updates, "
-         "this is a warning only if access is yet to be revoked."_s,
-         u"Set `config.live_updates: true` and apply while the instance is running, or replace the instance."_s, {}, {}, true},
+        {u"instance.pending"_s, Severity::Warning, checkPendingUpdates},
     };
-    // clang-format on
 }
 
 } // namespace csis::rules

@@ -149,34 +149,11 @@ void judgeAttributes(const Subject &subject, Findings &findings)
 QList<Rule> peopleRules()
 {
     return {
-        {u"groups.posix-account"_s, u"A member or admin of a posix group has no account"_s, Severity::Error, judgeAccounts,
-         u"An account is created only for a user of a posix user builder who has a `uid:`."_s,
-         u"Declare the user with a `uid:`, or remove the name from the group."_s,
-         u"groups:\n  - {name: devs, gid: 5002, members: [bob]}\nusers:\n  - {name: bob, first_name: Bob, "
-         "last_name: Birch}"_s,
-         u"groups:\n  - {name: devs, gid: 5002, members: [bob]}\nusers:\n  - {name: bob, first_name: Bob, "
-         "last_name: Birch, uid: 6002}"_s},
-        {u"groups.posix-name"_s, u"A user or group name is not valid on Linux"_s, Severity::Error, judgeNames,
-         u"`groupadd` and `useradd` require lowercase names of at most 32 characters that begin with a letter or "
-         "underscore."_s,
-         u"Choose a name of lower-case letters, digits, `.`, `_` and `-` that begins with a letter or underscore."_s,
-         u"groups:\n  - {name: 9lives, gid: 5003}"_s,
-         u"groups:\n  - {name: nine-lives, gid: 5003}"_s},
-        {u"groups.posix-id"_s, u"A posix group or user has no unique ID"_s, Severity::Error, judgeIds,
-         u"Files are owned by ID, so two names with the same ID are the same owner."_s,
-         u"Give each group a `gid:` and each user a `uid:` of its own, at least 1024."_s,
-         u"groups:\n  - {name: devs, gid: 5002}\n  - {name: ops, gid: 5002}"_s,
-         u"groups:\n  - {name: devs, gid: 5002}\n  - {name: ops, gid: 5003}"_s},
-        {u"groups.attributes"_s, u"A posix group has attributes"_s, Severity::Error, judgeAttributes,
-         u"Attributes apply to external identity systems. A posix group has only a `gid:`."_s,
-         u"Remove `attributes:` and write the number under `gid:`."_s,
-         u"groups:\n  - name: devs\n    gid: 5002\n    attributes: {unixGid: 5002}"_s,
-         u"groups:\n  - name: devs\n    gid: 5002"_s},
-        {u"groups.left"_s, u"A managed group was removed"_s, Severity::Error, judgeLeavers,
-         u"Files and accounts on instances may still belong to the group."_s,
-         u"Restore the entry, with `unmanaged: true` to stop managing it. To rename a group, add a new one."_s,
-         u"groups:\n  - {name: ops, is_root: true, gid: 5001}"_s,
-         u"groups:\n  - {name: ops, is_root: true, gid: 5001}\n  - {name: devs, gid: 5002, unmanaged: true}"_s},
+        {u"groups.posix-account"_s, Severity::Error, judgeAccounts},
+        {u"groups.posix-name"_s, Severity::Error, judgeNames},
+        {u"groups.posix-id"_s, Severity::Error, judgeIds},
+        {u"groups.attributes"_s, Severity::Error, judgeAttributes},
+        {u"groups.left"_s, Severity::Error, judgeLeavers},
     };
 }
 

@@ -103,11 +103,7 @@ void judgeZones(const Subject &subject, Findings &findings)
 QList<Rule> placementRules()
 {
     return {
-        {u"placement.zones"_s, u"An instance and its volumes are in different zones"_s, Severity::Error, judgeZones,
-         u"An EBS volume can be attached only in its own Availability Zone, and changing the zone replaces it."_s,
-         u"Specify the runtime's zone, or omit the zone."_s,
-         u"instances:\n  - name: web\n    availability_zone: us-east-2b   # the default subnet is in us-east-2a"_s,
-         u"instances:\n  - name: web\n    availability_zone: us-east-2a"_s},
+        {u"placement.zones"_s, Severity::Error, judgeZones},
     };
 }
 

@@ -48,11 +48,7 @@ void judgePolicies(const Subject &subject, Findings &findings)
 QList<Rule> policyRules()
 {
     return {
-        {u"policy.values"_s, u"A policy has an unknown value"_s, Severity::Error, judgePolicies,
-         u"`retention` and `release` accept only their documented keys and values."_s,
-         u"Write `retention: {keep: <number>}` and `release: {model: <name>}`."_s,
-         u"images:\n  - name: webimg\n    retention: 5"_s,
-         u"images:\n  - name: webimg\n    retention: {keep: 5}"_s},
+        {u"policy.values"_s, Severity::Error, judgePolicies},
     };
 }
 

@@ -34,19 +34,10 @@ void checkSafeguards(const Subject &subject, Findings &findings)
 
 QList<Rule> projectRules()
 {
-    // clang-format off
     return {
-        {u"project.changed"_s, u"The ID or region of a deployed project changed"_s, Severity::Error, checkProjectChanges,
-         u"A copy with another `id` would change and delete the resources of the original. In another region, they would all "
-         "seem to be missing."_s,
-         u"Change the value back. Run `project rename` to keep the resources under the new ID, or `project new` to give a copy "
-         "resources of its own."_s},
-        {u"project.safeguards"_s, u"A deployed project has not chosen how resources are deleted"_s, Severity::Info, checkSafeguards,
-         u"Without `explicit_removal`, removing an entry is enough to delete its resource. Without `final_snapshots`, only "
-         "entries with `final_snapshot` leave a copy."_s,
-         u"Set both to true under `config`, or set one to false to keep this behavior."_s},
+        {u"project.changed"_s, Severity::Error, checkProjectChanges},
+        {u"project.safeguards"_s, Severity::Info, checkSafeguards},
     };
-    // clang-format on
 }
 
 } // namespace csis::rules

@@ -173,16 +173,10 @@ void addKeyFileFixes(QList<Diagnostic> &problems, const Ground &ground, const Fi
 
 QList<Rule> publicKeyRules()
 {
-    // clang-format off
     return {
-        {u"user.damaged-key"_s, u"A public key is incomplete"_s, Severity::Warning, checkKeysAreComplete,
-         u"SSH ignores a key that was cut off when it was copied, so the login fails only after the instance is launched."_s,
-         u"Paste the whole line of the .pub file."_s},
-        {u"user.no-key"_s, u"A user has no public key"_s, Severity::Warning, checkUsersHaveKeys,
-         u"The user gets an account, but SSH accepts no password."_s,
-         u"Add the key, or write `public_keys: []` for an account that nobody logs in to."_s},
+        {u"user.damaged-key"_s, Severity::Warning, checkKeysAreComplete},
+        {u"user.no-key"_s, Severity::Warning, checkUsersHaveKeys},
     };
-    // clang-format on
 }
 
 } // namespace csis::rules

@@ -54,13 +54,9 @@ QString regionLike(const QString &text)
 
 QList<Rule> regionRules()
 {
-    // clang-format off
     return {
-        {u"runtime.unknown-region"_s, u"A region is misspelled"_s, Severity::Warning, checkRegionNames,
-         u"Requests to a region that does not exist fail with a network error. The list of regions is botocore's, so a very new region can be reported too."_s,
-         u"Correct the name, or suppress the warning."_s, u"region: us-esat-1"_s, u"region: us-east-1"_s},
+        {u"runtime.unknown-region"_s, Severity::Warning, checkRegionNames},
     };
-    // clang-format on
 }
 
 } // namespace csis::rules

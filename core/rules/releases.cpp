@@ -77,13 +77,8 @@ void judgeGrace(const Subject &subject, Findings &findings)
 QList<Rule> releaseRules()
 {
     return {
-        {u"release.required"_s, u"An instance uses a build that is not released"_s, Severity::Error, judgeReleased,
-         u"With `config.require_released_builds`, a build must be released. The newest verified build is exempt while an "
-         "instance is testing it."_s,
-         u"Release the build with `release <image>`, or move the instance to a released one."_s},
-        {u"release.grace"_s, u"A build is not released yet"_s, Severity::Warning, judgeGrace,
-         u"The build is allowed for now because it is the newest verified one."_s,
-         u"Release it with `release <image>`."_s},
+        {u"release.required"_s, Severity::Error, judgeReleased},
+        {u"release.grace"_s, Severity::Warning, judgeGrace},
     };
 }
 

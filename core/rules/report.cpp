@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
 #include "core/rules/report.h"
+#include "core/rules/rulepage.h"
 
-#include "core/rules/page.h"
 
 #include <QJsonArray>
 #include <QUrl>
@@ -56,10 +56,10 @@ QJsonObject sarif(const QList<Diagnostic> &found, const QList<Silenced> &silence
         if (!ids.contains(one.id)) {
             ids.append(one.id);
             QJsonObject rule{{u"id"_s, one.id}};
-            if (const Rule *known = rules::rule(one.id)) {
+            if (const auto known = rulePages().find(one.id); known != rulePages().end()) {
                 rule[u"shortDescription"_s] = QJsonObject{{u"text"_s, known->title}};
-                rule[u"fullDescription"_s] = QJsonObject{{u"text"_s, known->why + u' ' + known->mend}};
-                rule[u"help"_s] = QJsonObject{{u"text"_s, plainPage(*known)}, {u"markdown"_s, markdownPage(*known)}};
+                rule[u"fullDescription"_s] = QJsonObject{{u"text"_s, known->why + u' ' + known->fix}};
+                rule[u"help"_s] = QJsonObject{{u"text"_s, known->plainText()}, {u"markdown"_s, known->markdown()}};
             }
             described.append(rule);
         }

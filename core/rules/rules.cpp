@@ -56,7 +56,7 @@ const QList<Rule> &allRules()
 {
     static const QList<Rule> rules = peopleRules() + storageRules() + dataLifecycleRules() + storageStateRules()
         + instanceRules() + imageRules() + policyRules() + placementRules() + stateRules() + launchRules() + aliasRules()
-        + releaseRules() + reportRules() + readingRules() + namingRules() + itemRules() + templateRules() + collectorRules() + silenceRules()
+        + releaseRules() + reportRules() + readingRules()
         + executableRules() + accountRules() + stockImageRules() + awsLimitRules() + volumeRules() + moduleCopyRules()
         + operationRules() + machineTypeRules() + pendingUpdateRules() + uidHistoryRules() + unusedKeyRules() + unbuiltRules() + statelessRules()
         + singleFileRules() + projectRules() + mountRules() + regionRules() + publicKeyRules() + formerNameRules() + dailyUseRules();

@@ -26,18 +26,12 @@ struct Subject {
 
 class Findings;
 
-/// One rule: a stable id, what it says, and the judgement. Its texts are its page in docs/rules and in the window.
+/// A validation rule. Its text is in docs/rules: see RulePage.
 struct Rule {
     QString id;    ///< "storage.single-attach"
-    QString title; ///< what holds, or what is found
     Severity severity = Severity::Error; ///< the gravest of its findings
     /// Null for what is said while the tree is read, before there is a configuration to judge.
     void (*judge)(const Subject &subject, Findings &findings) = nullptr;
-    QString why;  ///< why it is a rule
-    QString mend; ///< how to mend what breaks it
-    QString before = {}; ///< YAML that breaks it; empty when no example would help
-    QString after = {};  ///< the same, mended
-    bool varies = false; ///< some of its findings are less grave
 };
 
 /// Every rule, grouped by area; the rules of reading too.

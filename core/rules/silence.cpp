@@ -4,6 +4,7 @@
 
 #include "core/base/names.h"
 #include "core/base/suggest.h"
+#include "core/rules/rulepage.h"
 #include "core/rules/rules.h"
 #include "core/yaml/comments.h"
 
@@ -123,7 +124,7 @@ public:
             return;
         }
         bool silencedOne = false;
-        bool isError = named && named->severity == Severity::Error && !named->varies;
+        bool isError = named && named->severity == Severity::Error && rulePages().value(named->id).severity == "error"_L1;
         for (qsizetype index = 0; index < m_found.size(); ++index) {
             const Diagnostic &one = m_found.at(index);
             const int line = one.where.range.begin.line;

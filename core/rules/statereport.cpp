@@ -60,10 +60,7 @@ void judgeReport(const Subject &subject, Findings &findings)
 QList<Rule> reportRules()
 {
     return {
-        {u"state.report"_s, u"The last state query found hard drift"_s, Severity::Error, judgeReport,
-         u"A resource that is declared and recorded was not found in AWS."_s,
-         u"Check the account and the region, then run `state query` again. If the resource is gone for good, apply with "
-         "`--allow-change module.storage_NAME=recreate` (or `module.instance_NAME`) to create an empty one. This destroys nothing."_s},
+        {u"state.report"_s, Severity::Error, judgeReport},
     };
 }
 

@@ -251,28 +251,12 @@ void checkFirstBoot(const Subject &subject, Findings &findings)
 
 QList<Rule> stockImageRules()
 {
-    // clang-format off
     return {
-        {u"image.no-source"_s, u"An image has no AMI"_s, Severity::Warning, checkImageSources,
-         u"Without a stock image or a recorded build, the plan fails unless the account "
-         "owns an AMI named `<image>-<image builder>*`. The sandbox simulates such an AMI."_s,
-         u"Add `stock_image:` to the image or its OS builder, run `bake`, or run `image register IMAGE --ami ID`."_s,
-         u"images:\n  - name: web\n    source_image: base"_s,
-         u"images:\n  - name: web\n    source_image: base\n    stock_image:\n      ssm_parameter: /aws/service/debian/release/13/latest/amd64"_s},
-        {u"image.bake"_s, u"An image cannot be baked, or is not baked yet"_s, Severity::Warning, checkBakes,
-         u"With `bake_images`, a base image needs an AMI to start from, and each modification needs a builder, known keys "
-         "and readable files. `bake` rejects an image that is due and has such a problem."_s,
-         u"Correct the key that the message names, then run `bake`."_s},
-        {u"image.stock"_s, u"A stock image does not name exactly one AMI"_s, Severity::Error, checkStockKeys,
-         u"The lookup must be unambiguous. A name needs an owner because anyone can publish an AMI under any name."_s,
-         u"Set `distribution`, or `ami_id`, or `ssm_parameter`, or both `owner` and `name`."_s,
-         u"stock_image: {name: debian-13-amd64-*}"_s, u"stock_image: {owner: \"136693071363\", name: debian-13-amd64-*}"_s},
-        {u"image.first-boot"_s, u"First boot cannot set up a stock image"_s, Severity::Error, checkFirstBoot,
-         u"The launch script creates accounts and installs packages from the distribution. It cannot reuse a system "
-         "account's name, and only Amazon Linux packages the EFS mount helper, which `mount_policy` and `public_read` need."_s,
-         u"Rename the user or group, replace the key, or use an AMI that has the software and list it under `preinstalled`."_s},
+        {u"image.no-source"_s, Severity::Warning, checkImageSources},
+        {u"image.bake"_s, Severity::Warning, checkBakes},
+        {u"image.stock"_s, Severity::Error, checkStockKeys},
+        {u"image.first-boot"_s, Severity::Error, checkFirstBoot},
     };
-    // clang-format on
 }
 
 } // namespace csis::rules

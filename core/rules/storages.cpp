@@ -215,44 +215,12 @@ void judgeMountTargets(const Subject &subject, Findings &findings)
 QList<Rule> storageRules()
 {
     return {
-        {u"storage.group-rule"_s, u"An instance's group is not allowed to attach a storage"_s, Severity::Error, judgeAttachRule,
-         u"An instance belongs to its image's `group:`, which can read whatever the instance mounts."_s,
-         u"Add the image's group to the storage's `groups:`, make the storage `public_read`, or launch from an "
-         "image of an allowed group."_s,
-         u"storages:\n  - {name: data, groups: [ops]}\nimages:\n  - {name: webimg, source_image: base, group: "
-         "devs, runtimes: [{image_builder: pckr}]}"_s,
-         u"storages:\n  - {name: data, groups: [ops, devs]}\nimages:\n  - {name: webimg, source_image: base, "
-         "group: devs, runtimes: [{image_builder: pckr}]}"_s},
-        {u"storage.single-attach"_s, u"An EBS volume is attached to several instances"_s, Severity::Error, judgeSingleAttach,
-         u"An EBS volume can be attached to only one instance at a time."_s,
-         u"Attach it to one instance, or use EFS or S3 for shared data."_s,
-         u"storages:\n  - {name: data, type: aws-ebs, groups: [devs]}"_s,
-         u"storages:\n  - {name: data, type: aws-efs, groups: [devs]}"_s},
-        {u"storage.mount-point"_s, u"A mount point is relative or used twice"_s, Severity::Error, judgeMountPoints,
-         u"One mount would hide the other, and /etc/fstab requires absolute paths."_s,
-         u"Give each storage of an instance a different `mount_point:` that begins with '/'."_s,
-         u"storages:\n  - {name: data, mount_point: /mnt/data}\n  - {name: share, mount_point: /mnt/data}"_s,
-         u"storages:\n  - {name: data, mount_point: /mnt/data}\n  - {name: share, mount_point: /mnt/share}"_s},
-        {u"storage.bucket-owner"_s, u"Several storages own one bucket"_s, Severity::Error, judgeBuckets,
-         u"Both storages would create the bucket, and destroying either would delete the objects of both."_s,
-         u"Give each storage a `bucket_name:` of its own."_s,
-         u"storages:\n  - {name: raw, type: aws-s3, groups: [devs]}\n  - {name: cooked, type: aws-s3, groups: "
-         "[devs]}"_s,
-         u"storages:\n  - {name: raw, type: aws-s3, bucket_name: demo-raw, groups: [devs]}\n  - {name: cooked, "
-         "type: aws-s3, bucket_name: demo-cooked, groups: [devs]}"_s},
-        {u"storage.nobody"_s, u"No instance can attach a storage"_s, Severity::Warning, judgeUseless,
-         u"Without `groups` or `public_read`, the storage costs money but cannot be used."_s,
-         u"Name the groups that may use it under `groups:`, or set `public_read: true`."_s,
-         u"storages:\n  - name: data"_s,
-         u"storages:\n  - name: data\n    groups: [devs]"_s},
-        {u"storage.no-mount-target"_s, u"A file system has no mount target"_s, Severity::Warning, judgeMountTargets,
-         u"Mount targets are created in the runtime's private subnets and accept its additional security groups. Both are"
-         " required."_s,
-         u"Give the runtime a subnet that is not `public` and an entry under `addl_security_groups:`. `bootstrap` can "
-         "create the group."_s,
-         u"networking:\n  network: vpc-1\n  subnets:\n    - {subnet_id: subnet-1, is_default: true}"_s,
-         u"networking:\n  network: vpc-1\n  addl_security_groups: [sg-1]\n  subnets:\n    - {subnet_id: "
-         "subnet-1, is_default: true}"_s},
+        {u"storage.group-rule"_s, Severity::Error, judgeAttachRule},
+        {u"storage.single-attach"_s, Severity::Error, judgeSingleAttach},
+        {u"storage.mount-point"_s, Severity::Error, judgeMountPoints},
+        {u"storage.bucket-owner"_s, Severity::Error, judgeBuckets},
+        {u"storage.nobody"_s, Severity::Warning, judgeUseless},
+        {u"storage.no-mount-target"_s, Severity::Warning, judgeMountTargets},
     };
 }
 

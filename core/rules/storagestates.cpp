@@ -76,15 +76,8 @@ void judgeOrphans(const Subject &subject, Findings &findings)
 QList<Rule> storageStateRules()
 {
     return {
-        {u"storage.state"_s, u"A storage cannot move to this state"_s, Severity::Error, judgeStates,
-         u"An attached storage cannot be archived or destroyed, and a new storage must be active."_s,
-         u"Start new storages with `state: active`. Detach in one run and archive or destroy in the next. A "
-         "destroyed storage can only become active again."_s,
-         u"storages:\n  - name: data\n    state: archived   # never applied"_s,
-         u"storages:\n  - name: data\n    state: active"_s},
-        {u"storage.orphan"_s, u"A removed storage's record names no builder"_s, Severity::Error, judgeOrphans,
-         u"Only that builder can plan the storage's deletion."_s,
-         u"Declare the storage again, or record it with `state import`."_s},
+        {u"storage.state"_s, Severity::Error, judgeStates},
+        {u"storage.orphan"_s, Severity::Error, judgeOrphans},
     };
 }
 

@@ -54,13 +54,9 @@ void checkUidHistory(const Subject &subject, Findings &findings)
 
 QList<Rule> uidHistoryRules()
 {
-    // clang-format off
     return {
-        {u"user.uid-reused"_s, u"A uid belonged to someone else"_s, Severity::Error, checkUidHistory,
-         u"Files on storages and in snapshots belong to a uid, also after its user is removed. Meta-state remembers every uid that was applied."_s,
-         u"Give a new person a new uid. To rename a user, run `rename user OLD NEW`, or keep the uid and add `moved_from`."_s, {}, {}, true},
+        {u"user.uid-reused"_s, Severity::Error, checkUidHistory},
     };
-    // clang-format on
 }
 
 } // namespace csis::rules

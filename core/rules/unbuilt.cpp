@@ -108,18 +108,10 @@ void checkUnbuilt(const Subject &subject, Findings &findings)
 
 QList<Rule> unbuiltRules()
 {
-    // clang-format off
     return {
-        {u"builder.unknown-type"_s, u"A builder has an unknown type"_s, Severity::Warning, checkUnknownTypes,
-         u"The type resembles one of the Python program, so it is accepted, but it is not known for this kind of builder."_s,
-         u"Correct the type. If another program handles it, list it under `config.known_types`."_s,
-         u"storage_builders:\n  - {name: disks, type: packer-ebs}"_s, u"storage_builders:\n  - {name: disks, type: tf-aws-ebs}"_s},
-        {u"config.not-generated"_s, u"Nothing is generated for a builder or an item"_s, Severity::Warning, checkUnbuilt,
-         u"The builder belongs to another cloud or identity provider. CSIS Studio does not create its resources."_s,
-         u"Use an AWS builder, or suppress the warning if another program creates them."_s,
-         u"storages:\n  - {name: data, type: gcp-disks}"_s, u"storages:\n  - {name: data, type: aws-ebs}"_s},
+        {u"builder.unknown-type"_s, Severity::Warning, checkUnknownTypes},
+        {u"config.not-generated"_s, Severity::Warning, checkUnbuilt},
     };
-    // clang-format on
 }
 
 } // namespace csis::rules

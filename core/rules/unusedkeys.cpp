@@ -246,14 +246,9 @@ void checkUnusedKeys(const Subject &subject, Findings &findings)
 
 QList<Rule> unusedKeyRules()
 {
-    // clang-format off
     return {
-        {u"config.no-effect"_s, u"A key has no effect here"_s, Severity::Warning, checkUnusedKeys,
-         u"The key applies to another kind of item, is unknown, or applies only to baking images, which `bake_images` turns on."_s,
-         u"Remove the key, or suppress the warning if another program reads it."_s,
-         u"storages:\n  - {name: share, type: aws-efs, final_snapshot: true}"_s, u"storages:\n  - {name: share, type: aws-efs, protect: true}"_s},
+        {u"config.no-effect"_s, Severity::Warning, checkUnusedKeys},
     };
-    // clang-format on
 }
 
 } // namespace csis::rules

@@ -201,22 +201,12 @@ void checkCreationKeys(const Subject &subject, Findings &findings)
 
 QList<Rule> volumeRules()
 {
-    // clang-format off
     return {
-        {u"limits.root-volume-size"_s, u"A root volume's size is outside AWS's limits"_s, Severity::Error, checkRootVolumeSizes,
-         u"EC2 rejects the size. The size must also be at least that of the AMI, which only AWS checks."_s,
-         u"Correct the size, or remove the key to use the AMI's size."_s, u"root_volume_size: 0"_s, u"root_volume_size: 30"_s},
-        {u"limits.volume-size"_s, u"A volume's size does not suit its type"_s, Severity::Error, checkVolumes,
-         u"Each EBS volume type has a size range. st1 and sc1 start at 125 GiB, which is more than the default size."_s,
-         u"Change the builder's `size` or `volume_type`."_s, u"variables: {volume_type: st1}"_s, u"size: 125\nvariables: {volume_type: st1}"_s},
-        {u"volume.shrinks"_s, u"A volume would shrink"_s, Severity::Error, checkShrinking,
-         u"EBS can only grow a volume."_s,
-         u"Restore the size. To use less space, add a smaller storage, copy the data, and remove the old one."_s},
-        {u"volume.creation-only"_s, u"A key applies only to a new volume"_s, Severity::Warning, checkCreationKeys,
-         u"`primary_disk_size` and `snapshot_id` are read when a volume is created."_s,
-         u"Set `root_volume_size` on the instance, or restore the snapshot as another storage."_s},
+        {u"limits.root-volume-size"_s, Severity::Error, checkRootVolumeSizes},
+        {u"limits.volume-size"_s, Severity::Error, checkVolumes},
+        {u"volume.shrinks"_s, Severity::Error, checkShrinking},
+        {u"volume.creation-only"_s, Severity::Warning, checkCreationKeys},
     };
-    // clang-format on
 }
 
 } // namespace csis::rules

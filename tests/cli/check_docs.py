@@ -5,7 +5,6 @@
 
 usage: check_docs.py PROGRAM DOCS [--write]     --write makes them anew.
 """
-import json
 import pathlib
 import subprocess
 import sys
@@ -23,14 +22,9 @@ def printed(*arguments):
     return subprocess.run([program, *arguments], check=True, capture_output=True, text=True).stdout
 
 
-for name in {rule["link"].partition("#")[0] for rule in json.loads(printed("--json", "rules"))}:
-    PAGES[name] = ["rules", "--area", pathlib.Path(name).stem]
 TEXTS = {name: printed(*arguments) for name, arguments in PAGES.items()}
 
-stale = [str(page.relative_to(docs)) for page in (docs / "rules").glob("*.md") if f"rules/{page.name}" not in TEXTS]
-if "--write" in sys.argv:
-    for name in stale:
-        (docs / name).unlink()
+stale = []
 for name, text in TEXTS.items():
     made = HEADER + text
     if name.startswith("man/"):  # the build fills in the version

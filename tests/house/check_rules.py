@@ -25,7 +25,7 @@ ERRORS = {
     "packer.version-syntax": "packer.requirements of the tree", "packer.variable-redefined": "packer.requirements of the tree",
     "lifecycle.unknown": "run", "state.unreadable": "run", "commit.": "run", "materialize.": "materialize",
 }
-ROW = re.compile(r'^        \{u"([a-z]+\.[a-z0-9-]+)"_s, u"', re.MULTILINE)
+ROW = re.compile(r'\{u"([a-z]+\.[a-z0-9-]+)"_s, Severity::\w+(?:, \w+)?\}', re.MULTILINE)
 ID = re.compile(r'"([a-z]+\.[a-z][a-z0-9-]*[a-z0-9])"')
 
 

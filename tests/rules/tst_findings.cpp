@@ -44,16 +44,6 @@ private Q_SLOTS:
         if (name != "complete"_L1) // which shows what warnings are for
             QCOMPARE(judged.messages(Severity::Warning), QStringList{});
     }
-    void rulesAreDescribed()
-    {
-        QSet<QString> ids;
-        for (const rules::Rule &rule : rules::allRules()) {
-            QVERIFY2(!ids.contains(rule.id), qPrintable(rule.id));
-            ids.insert(rule.id);
-            QVERIFY2(!rule.title.isEmpty() && rule.why.size() > 20 && rule.mend.size() > 5, qPrintable(rule.id));
-        }
-        QVERIFY(ids.size() > 15);
-    }
     void theLineAtFault()
     {
         test::TreeFixture fixture = example(u"quickstart"_s);

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // What comments silence, where it still shows, and the pages of rules.
 #include "core/rules/fixes.h"
-#include "core/rules/page.h"
 #include "core/rules/report.h"
+#include "core/rules/rulepage.h"
 #include "core/rules/verdict.h"
 #include "core/yaml/comments.h"
 #include "core/yaml/edits.h"
@@ -161,17 +161,20 @@ private Q_SLOTS:
         static const QRegularExpression form(u"^[a-z]+\\.[a-z0-9-]+$"_s);
         for (const rules::Rule &rule : rules::allRules()) {
             QVERIFY2(form.match(rule.id).hasMatch(), qPrintable(rule.id));
-            const QString page = rules::markdownPage(rule);
-            QVERIFY2(page.startsWith(u"# "_s + rule.id) && page.contains(rule.why) && page.contains(rule.mend), qPrintable(rule.id));
-            QVERIFY2(rules::plainPage(rule).contains(rule.why), qPrintable(rule.id));
+            const rules::RulePage page = rules::rulePages().value(rule.id);
+            QVERIFY2(!page.title.isEmpty() && page.why.size() > 20 && page.fix.size() > 5 && !page.fix.contains("```"_L1), qPrintable(rule.id));
+            QCOMPARE(page.severity.section(u',', 0, 0), rule.severity == Severity::Info ? u"note"_s : severityName(rule.severity));
+            QVERIFY2(page.markdown().startsWith(u"# "_s + rule.id) && page.markdown().contains(page.fix), qPrintable(rule.id));
+            QVERIFY2(page.plainText().contains(page.why), qPrintable(rule.id));
             // Examples are YAML that can be read.
-            for (const QString &example : {rule.before, rule.after}) {
+            for (const QString &example : {page.before, page.after}) {
                 const yaml::Document read = yaml::read({rule.id, example.toUtf8()});
                 if (!rule.id.startsWith("yaml."_L1) && !rule.id.startsWith("alias."_L1))
                     QVERIFY2(read.diagnostics.isEmpty(), qPrintable(rule.id + u'\n' + example));
             }
-            QVERIFY2(rules::rule(rule.id) && rules::rule(rule.id)->title == rule.title, qPrintable(rule.id));
+            QVERIFY2(rules::rule(rule.id) == &rule, qPrintable(rule.id));
         }
+        QCOMPARE(rules::rulePages().size(), rules::allRules().size());
         QVERIFY(!rules::rule(u"no.such"_s));
     }
 

@@ -3,7 +3,7 @@
 #include "widgets/editpage/helpview.h"
 
 #include "core/model/registry.h"
-#include "core/rules/page.h"
+#include "core/rules/rulepage.h"
 #include "core/schema/completion.h"
 #include "widgets/look/icons.h"
 #include "widgets/look/look.h"
@@ -145,11 +145,11 @@ void HelpView::showRule(const QString &id, const QString &message)
 void HelpView::renderRule()
 {
     const QString &id = m_shown.rule;
-    const rules::Rule *rule = rules::rule(id);
-    QString text = rule ? rules::markdownPage(*rule) : u"# %1\n\n%2\n"_s.arg(id, m_shown.message);
+    const auto &pages = rules::rulePages();
+    QString text = pages.contains(id) ? pages[id].markdown() : u"# %1\n\n%2\n"_s.arg(id, m_shown.message);
     const QString area = id.section(u'.', 0, 0);
     QString others;
-    for (const rules::Rule &other : rules::allRules()) {
+    for (const rules::RulePage &other : pages) {
         if (other.id != id && other.id.section(u'.', 0, 0) == area)
             others += u"- [%1](rule:%1) %2\n"_s.arg(other.id, other.title);
     }

@@ -6,7 +6,7 @@
 #include "app/cli/completionscript.h"
 #include "app/cli/console.h"
 #include "core/model/registry.h"
-#include "core/rules/rules.h"
+#include "core/rules/rulepage.h"
 #include "workers/files/system.h"
 #include "workers/files/treetemplate.h"
 #include "workers/runs/tree.h"
@@ -65,7 +65,7 @@ QList<OfferedWord> wordsOf(const Wish &wish)
     case Offer::Files:
     case Offer::Folders: return wish.words;
     case Offer::Rules:
-        for (const rules::Rule &rule : rules::allRules())
+        for (const rules::RulePage &rule : rules::rulePages())
             words.append({rule.id, rule.title});
         return words;
     case Offer::Templates:

@@ -4,8 +4,8 @@
 #include "app/cli/console.h"
 #include "app/cli/usagecheck.h"
 #include "core/base/names.h"
-#include "core/rules/areapages.h"
-#include "core/rules/page.h"
+#include "core/rules/rulepage.h"
+#include "core/rules/rules.h"
 
 using namespace Qt::StringLiterals;
 
@@ -54,15 +54,16 @@ public:
             ids.append(rule.id);
             if (!m_rule.isEmpty() && m_rule != rule.id)
                 continue;
+            const rules::RulePage page = rules::rulePages().value(rule.id);
             if (global.json)
                 list.append(QJsonObject{{u"id"_s, rule.id}, {u"severity"_s, severityName(rule.severity)},
-                                        {u"title"_s, rule.title}, {u"why"_s, rule.why}, {u"mend"_s, rule.mend},
-                                        {u"doc"_s, rule.why + u' ' + rule.mend}, {u"before"_s, rule.before}, {u"after"_s, rule.after}, {u"page"_s, rules::markdownPage(rule)},
-                                        {u"link"_s, rules::manualLink(rule)}});
+                                        {u"title"_s, page.title}, {u"why"_s, page.why}, {u"mend"_s, page.fix},
+                                        {u"doc"_s, page.why + u' ' + page.fix}, {u"before"_s, page.before}, {u"after"_s, page.after}, {u"page"_s, page.markdown()},
+                                        {u"link"_s, page.link()}});
             else if (m_rule.isEmpty())
-                printLine(u"%1 (%2): %3"_s.arg(rule.id, severityName(rule.severity), rule.title));
+                printLine(u"%1 (%2): %3"_s.arg(rule.id, severityName(rule.severity), page.title));
             else
-                print(markdown ? rules::markdownPage(rule) : rules::plainPage(rule));
+                print(markdown ? page.markdown() : page.plainText());
         }
         if (!m_rule.isEmpty() && !ids.contains(m_rule)) {
             const QStringList near = didYouMean(m_rule, ids);
