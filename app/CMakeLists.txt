@@ -13,6 +13,24 @@ function(csis_program name folder)
 endfunction()
 
 csis_program(cs-image-system cli csis_workers_stateless csis_workers_pipeline csis_workers_live csis_workers_desk csis_workers_cloud CLI11::CLI11)
+if(CSIS_QM_FILES)
+  qt_add_resources(cs-image-system cli_languages PREFIX /i18n BASE ${CMAKE_BINARY_DIR}/translations FILES ${CSIS_QM_FILES})
+  add_dependencies(cs-image-system csis_lrelease)
+endif()
+csis_program(csis-state-server stateserver csis_workers_stateserver CLI11::CLI11)
+
+# For packaging/make-bundle. It does not use csis_flags, because a static program cannot have sanitizers.
+add_executable(csis-launcher EXCLUDE_FROM_ALL launcher/main.cpp)
+target_compile_options(csis-launcher PRIVATE -Wall -Wextra -Wpedantic)
+target_link_options(csis-launcher PRIVATE -static-pie -Wl,--gc-sections)
+
+# A program that runs from the build folder finds the examples here; an installed one looks below share/.
+file(GENERATE OUTPUT ${CMAKE_CURRENT_BINARY_DIR}/csis-data-dir CONTENT "${CMAKE_SOURCE_DIR}\n")
+
+if(NOT CSIS_STUDIO)
+  return()
+endif()
+
 # What ties window and workers together is a library, so that tests drive the whole window.
 file(GLOB studio_sources CONFIGURE_DEPENDS studio/*.cpp studio/*.h)
 list(FILTER studio_sources EXCLUDE REGEX "/main\\.cpp$")
@@ -23,16 +41,8 @@ target_link_libraries(cs-image-studio PRIVATE csis_app_studio)
 if(CSIS_QM_FILES)
   qt_add_resources(csis_app_studio languages PREFIX /i18n BASE ${CMAKE_BINARY_DIR}/translations FILES ${CSIS_QM_FILES})
   add_dependencies(csis_app_studio csis_lrelease)
-  qt_add_resources(cs-image-system cli_languages PREFIX /i18n BASE ${CMAKE_BINARY_DIR}/translations FILES ${CSIS_QM_FILES})
-  add_dependencies(cs-image-system csis_lrelease)
 endif()
 install(TARGETS cs-image-studio RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR} COMPONENT cs-image-studio)
-csis_program(csis-state-server stateserver csis_workers_stateserver CLI11::CLI11)
-
-# For packaging/make-bundle. It does not use csis_flags, because a static program cannot have sanitizers.
-add_executable(csis-launcher launcher/main.cpp)
-target_compile_options(csis-launcher PRIVATE -Wall -Wextra -Wpedantic -Werror)
-target_link_options(csis-launcher PRIVATE -static-pie -Wl,--gc-sections)
 
 add_library(csis_app_serverpanel STATIC serverpanel/stateservercontroller.cpp serverpanel/stateservercontroller.h)
 target_link_libraries(csis_app_serverpanel PUBLIC csis_widgets_stateserver csis_workers_stateclient)
@@ -41,6 +51,3 @@ set_target_properties(csis_app_studio csis_app_serverpanel PROPERTIES AUTOMOC ON
 foreach(target csis_app_studio csis_app_serverpanel cs-image-studio)
   csis_use_headers(${target} widgets)
 endforeach()
-
-# A program that runs from the build folder finds the examples here; an installed one looks below share/.
-file(GENERATE OUTPUT ${CMAKE_CURRENT_BINARY_DIR}/csis-data-dir CONTENT "${CMAKE_SOURCE_DIR}\n")

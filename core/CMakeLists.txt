@@ -15,7 +15,6 @@ csis_room(core identity USES csis_core_config csis_core_meta)
 csis_room(core providers USES csis_core_terraform OpenSSL::Crypto protozero nlohmann_json::nlohmann_json)
 csis_room(core gate USES csis_core_config simdjson::simdjson ZLIB::ZLIB)
 csis_room(core aws USES csis_core_terraform csis_core_identity csis_core_gate)
-find_package(Python3 3.11 REQUIRED COMPONENTS Interpreter)
 file(GLOB reconciler_modules CONFIGURE_DEPENDS aws/reconciler/*.py)
 set(pack_script ${PROJECT_SOURCE_DIR}/packaging/cmake/pack_reconciler.py)
 add_custom_command(OUTPUT reconcilerprograms.cpp DEPENDS ${pack_script} ${reconciler_modules} VERBATIM

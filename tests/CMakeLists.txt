@@ -2,7 +2,6 @@
 # SPDX-License-Identifier: Apache-2.0
 # CsisTest.cmake describes csis_test().
 set(CMAKE_UNITY_BUILD OFF) # see CsisJoinTests.cmake
-find_package(Python3 3.11 REQUIRED COMPONENTS Interpreter)
 include(CsisTest)
 add_subdirectory(support EXCLUDE_FROM_ALL)
 

@@ -25,13 +25,15 @@ csis_install_man_page(cs-image-system)
 install(DIRECTORY docs DESTINATION ${CMAKE_INSTALL_DOCDIR} PATTERN man EXCLUDE)
 install(FILES README.md CHANGELOG.md SECURITY.md DESTINATION ${CMAKE_INSTALL_DOCDIR})
 
-set(CMAKE_INSTALL_DEFAULT_COMPONENT_NAME cs-image-studio)
-# What a desktop knows the window by.
-set(id io.github.csis_studio.CsisStudio)
-install(FILES packaging/${id}.desktop DESTINATION ${CMAKE_INSTALL_DATADIR}/applications)
-install(FILES packaging/${id}.metainfo.xml DESTINATION ${CMAKE_INSTALL_DATADIR}/metainfo)
-install(FILES packaging/${id}.svg DESTINATION ${CMAKE_INSTALL_DATADIR}/icons/hicolor/scalable/apps)
-csis_install_man_page(cs-image-studio)
+if(CSIS_STUDIO)
+  set(CMAKE_INSTALL_DEFAULT_COMPONENT_NAME cs-image-studio)
+  # What a desktop knows the window by.
+  set(id io.github.csis_studio.CsisStudio)
+  install(FILES packaging/${id}.desktop DESTINATION ${CMAKE_INSTALL_DATADIR}/applications)
+  install(FILES packaging/${id}.metainfo.xml DESTINATION ${CMAKE_INSTALL_DATADIR}/metainfo)
+  install(FILES packaging/${id}.svg DESTINATION ${CMAKE_INSTALL_DATADIR}/icons/hicolor/scalable/apps)
+  csis_install_man_page(cs-image-studio)
+endif()
 
 set(CMAKE_INSTALL_DEFAULT_COMPONENT_NAME csis-state-server)
 # The state server as a service.

@@ -15,6 +15,7 @@ list(FILTER CMAKE_CXX_IMPLICIT_INCLUDE_DIRECTORIES EXCLUDE REGEX "/c[+][+]/")
 set(CMAKE_POSITION_INDEPENDENT_CODE ON)
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 
+option(CSIS_STUDIO "Build the desktop application" ON)
 option(CSIS_TESTS "Build the tests" ON)
 option(CSIS_GROUP_TESTS "Link the tests of a directory into one program" OFF)
 option(CSIS_FUZZ "Build the fuzz targets against libFuzzer (clang)" OFF)
@@ -22,24 +23,41 @@ option(CSIS_HARDENING "Hardening flags for released binaries" OFF)
 set(CSIS_SANITIZE "" CACHE STRING "Sanitizers, comma separated, e.g. address,undefined")
 option(CSIS_COVERAGE "Instrument for coverage" OFF)
 
+include(CheckCXXCompilerFlag)
+include(CheckLinkerFlag)
+
+# Adds those of the flags that this compiler supports on this processor.
+function(csis_optional_flags)
+  set(CMAKE_REQUIRED_FLAGS -Werror) # Clang only warns about a flag that it ignores
+  foreach(flag ${ARGN})
+    string(MAKE_C_IDENTIFIER CSIS_HAS${flag} supported)
+    check_cxx_compiler_flag(${flag} ${supported})
+    if(${supported})
+      target_compile_options(csis_flags INTERFACE ${flag})
+    endif()
+  endforeach()
+endfunction()
+
 add_library(csis_flags INTERFACE)
 target_include_directories(csis_flags INTERFACE ${CMAKE_SOURCE_DIR})
-target_compile_options(csis_flags INTERFACE -Wall -Wextra -Wpedantic -Werror -Wnon-virtual-dtor -Woverloaded-virtual
+target_compile_options(csis_flags INTERFACE -Wall -Wextra -Wpedantic -Wnon-virtual-dtor -Woverloaded-virtual
   -Wcast-align -Wno-missing-field-initializers)
 target_compile_definitions(csis_flags INTERFACE
   QT_NO_CAST_FROM_ASCII QT_NO_CAST_TO_ASCII QT_NO_CONTEXTLESS_CONNECT QT_NO_KEYWORDS QT_NO_URL_CAST_FROM_STRING
+  QT_WARN_DEPRECATED_UP_TO=0x060800 # the oldest supported Qt lacks the replacements of what later ones deprecate
   CSIS_VERSION="${PROJECT_VERSION}")
 # GCC spends a tenth of its time collecting garbage unless it may use 1 GB first.
-target_compile_options(csis_flags INTERFACE $<$<CXX_COMPILER_ID:GNU>:--param=ggc-min-heapsize=1048576>)
+csis_optional_flags(--param=ggc-min-heapsize=1048576)
 if(CSIS_HARDENING)
-  target_compile_options(csis_flags INTERFACE -fstack-protector-strong -fstack-clash-protection -fcf-protection
+  csis_optional_flags(-fstack-protector-strong -fstack-clash-protection -fcf-protection -mbranch-protection=standard)
+  target_compile_options(csis_flags INTERFACE
     -U_FORTIFY_SOURCE $<$<NOT:$<BOOL:$<TARGET_PROPERTY:CSIS_UNOPTIMIZED>>>:-D_FORTIFY_SOURCE=3> -D_GLIBCXX_ASSERTIONS)
   target_link_options(csis_flags INTERFACE -Wl,-z,relro,-z,now)
 endif()
 if(CSIS_SANITIZE)
   target_compile_options(csis_flags INTERFACE -fsanitize=${CSIS_SANITIZE} -fno-omit-frame-pointer -D_GLIBCXX_ASSERTIONS)
   # GCC would put red zones around the data of each undefined-behavior check, which makes programs large and slow to start.
-  target_compile_options(csis_flags INTERFACE $<$<CXX_COMPILER_ID:GNU>:--param=asan-globals=0>)
+  csis_optional_flags(--param=asan-globals=0)
   # Relocating the sanitizers' tables would take half of each program's start.
   target_link_options(csis_flags INTERFACE -fsanitize=${CSIS_SANITIZE} -no-pie)
 endif()
@@ -48,8 +66,8 @@ if(CSIS_COVERAGE)
   target_link_options(csis_flags INTERFACE --coverage)
 endif()
 
-find_program(CSIS_MOLD mold)
-if(CSIS_MOLD AND NOT CMAKE_LINKER_TYPE)
+check_linker_flag(CXX -fuse-ld=mold CSIS_HAS_MOLD)
+if(CSIS_HAS_MOLD AND NOT CMAKE_LINKER_TYPE)
   set(CMAKE_LINKER_TYPE MOLD)
 endif()
 
@@ -58,4 +76,5 @@ if(CSIS_CCACHE AND NOT CMAKE_CXX_COMPILER_LAUNCHER)
   set(CMAKE_CXX_COMPILER_LAUNCHER ${CMAKE_COMMAND} -E env CCACHE_DEPEND=1 CCACHE_SLOPPINESS=pch_defines,time_macros ${CSIS_CCACHE})
 endif()
 add_feature_info(ccache CSIS_CCACHE "compiler cache")
+add_feature_info(Studio CSIS_STUDIO "desktop application")
 add_feature_info(tests CSIS_TESTS "test suite")

@@ -15,10 +15,23 @@ csis_build() {
     [ "$CSIS_ENTRY" != native ] || system=native
     if [ -e "$folder/csis-system" ] && [ "$(<"$folder/csis-system")" != "$system" ]; then rm -rf -- "$folder"; fi
     mkdir -p -- "$folder" && echo "$system" >"$folder/csis-system"
-    if [ ! -e "$folder/build.ninja" ] || [ CMakePresets.json -nt "$folder/build.ninja" ]; then
-        csis_logged csis_in cmake --preset "$preset" || csis_die "configuring failed; see above"
+    # The setting stays in the cache, so that ./test does not build everything again after each CI run.
+    local werror=()
+    [ -z "${CSIS_WERROR:-}" ] || grep -qsx "CMAKE_COMPILE_WARNING_AS_ERROR:.*=$CSIS_WERROR" "$folder/CMakeCache.txt" ||
+        werror=("-DCMAKE_COMPILE_WARNING_AS_ERROR=$CSIS_WERROR")
+    if [ "${#werror[@]}" != 0 ] || [ ! -e "$folder/build.ninja" ] || [ CMakePresets.json -nt "$folder/build.ninja" ]; then
+        csis_logged csis_in cmake --preset "$preset" "${werror[@]}" || csis_build_failed configuring
     fi
-    csis_logged csis_in cmake --build "$folder" ${1:+--target} "$@" || csis_die "building failed; see above"
+    csis_logged csis_in cmake --build "$folder" ${1:+--target} "$@" || csis_build_failed building
+}
+
+# csis_build_failed STEP
+csis_build_failed() {
+    if [ "$CSIS_ENTRY" = native ] && [ "$(csis_os_field VERSION_CODENAME)" != "$CSIS_SUITE" ]; then
+        csis_say "if this system's libraries are the cause, set CSIS_STUDIO_MODE=root to build in a private Debian 13 (needs apt)."
+        csis_explain_container >&2
+    fi
+    csis_die "$1 failed; see above"
 }
 
 # csis_has_display: does a display server answer?

@@ -12,7 +12,7 @@ csis_choose_entry() {
         CSIS_ENTRY=chroot
     else
         csis_say "cannot enter a private Debian 13, which this system needs for its newer Qt and compiler."
-        csis_explain_entry >&2
+        { csis_explain_entry && echo && csis_explain_container; } >&2
         exit 1
     fi
 }
@@ -57,6 +57,7 @@ csis_check_subordinate_ids() {
     [ "${#commands[@]}" != 0 ] || return 0
     csis_say "cannot create a private Debian 13: $user has no subordinate user and group IDs. An administrator can add them:"
     printf '    %s\n' "${commands[@]}" >&2
+    csis_explain_container >&2
     exit 1
 }
 

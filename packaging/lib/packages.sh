@@ -42,8 +42,10 @@ csis_apt_install() {
     local sudo=() apt=(apt-get -o Acquire::http::Timeout=30 -o Acquire::https::Timeout=30)
     local quiet=(env DEBIAN_FRONTEND=noninteractive NEEDRESTART_SUSPEND=1 APT_LISTCHANGES_FRONTEND=none)
     if ! csis_is_root; then
-        command -v sudo >/dev/null ||
+        if ! command -v sudo >/dev/null; then
+            csis_explain_container >&2
             csis_die "these packages are missing and there is no sudo; as root: apt-get install --no-install-recommends $*"
+        fi
         sudo=(sudo)
         [ -z "${CI:-}" ] || sudo+=(-n)
     fi

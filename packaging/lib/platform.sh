@@ -54,20 +54,23 @@ csis_apt_candidate() {
     LC_ALL=C apt-cache policy "$1" 2>/dev/null | awk '$1 == "Candidate:" && $2 != "(none)" { print $2 }'
 }
 
-# csis_explain_other: what to install where apt cannot.
-csis_explain_other() {
-    local group
-    {
-        echo "This system has no apt, so nothing was installed. By the names that they have in Debian 13, it needs:"
-        for group in "${CSIS_DEFAULT_GROUPS[@]}"; do
-            printf '\n%s\n' "$group:"
-            csis_package_rows "$group" | awk -F '\t' '{ printf "  %-30s %s\n", $1, $2 }'
-        done
-        cat <<'TEXT'
+csis_explain_container() {
+    cat <<'TEXT'
+Podman or Docker can build a portable bundle instead, which docs/guides/install.md explains how to use:
 
-Qt must be 6.8 or newer, KSyntaxHighlighting 6, GCC 14 or newer. Then
-    cmake --preset release && cmake --build --preset release && ctest --preset release
-or, to let ./run and ./test use what is installed: CSIS_STUDIO_MODE=native ./run
+    podman build --file packaging/Containerfile --output build/packages .
+
+TEXT
+}
+
+# csis_explain_other: the ways to build where there is no apt.
+csis_explain_other() {
+    {
+        echo "This system has no apt, so nothing was installed."
+        csis_explain_container
+        cat <<'TEXT'
+To build with this system's libraries, install what the groups build, sandbox and run of packaging/debian-packages.txt list.
+`cmake --preset release` names the libraries that are still missing. Then run: CSIS_STUDIO_MODE=native ./run
 TEXT
     } >&2
 }

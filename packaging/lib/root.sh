@@ -45,6 +45,8 @@ csis_make_root() {
     : >"$CSIS_ROOT.log"
     if ! csis_work "$CSIS_ROOT.log" csis_bootstrap "$new" "$@"; then
         tail -n 15 "$CSIS_ROOT.log" >&2
+        if grep -qE 'NO_PUBKEY|is not signed' "$CSIS_ROOT.log"; then csis_say "this system's debian-archive-keyring is too old to verify Debian 13."; fi
+        csis_explain_container >&2
         csis_die "making the private Debian 13 failed; the whole log is $CSIS_ROOT.log"
     fi
     csis_finish_root "$new"

@@ -52,7 +52,7 @@ same "an override" root "$(CSIS_STUDIO_MODE=root platform ID=fedora)"
 lacks "a wrong override" eval '(CSIS_STUDIO_MODE=magic platform ID=fedora) 2>/dev/null'
 
 told=$(csis_explain_other 2>&1)
-holds "other systems are told each package" grep -q 'libkf6syntaxhighlighting-dev .*highlighting' <<<"$told"
+holds "other systems are pointed to the container" grep -q 'build --file packaging/Containerfile' <<<"$told"
 holds "and the next command" grep -q 'cmake --preset release' <<<"$told"
 
 export CSIS_APT_DIR=$work/apt

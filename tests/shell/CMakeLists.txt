@@ -1,5 +1,8 @@
 # SPDX-FileCopyrightText: CSIS Studio contributors
 # SPDX-License-Identifier: Apache-2.0
+if(NOT CSIS_STUDIO)
+  return()
+endif()
 csis_test_library(csis_tests_studio WIDGETS SOURCES studiotest.cpp USES csis_app_studio)
 
 csis_test(shell_parts WIDGETS SOURCES tst_parts.cpp USES csis_widgets_shell)

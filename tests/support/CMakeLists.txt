@@ -8,6 +8,9 @@ target_compile_definitions(csis_test_group INTERFACE CSIS_TEST_GROUP)
 
 # The headers that most tests include are compiled once for each flavor.
 foreach(flavor core widgets core_optimized widgets_optimized)
+  if(flavor MATCHES "widgets" AND NOT CSIS_STUDIO)
+    continue()
+  endif()
   set(target csis_test_headers_${flavor})
   add_executable(${target} EXCLUDE_FROM_ALL headers.cpp)
   csis_test_flags(${target} ${flavor})
