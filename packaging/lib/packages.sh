@@ -5,7 +5,8 @@
 # Reads the list of packages and installs what is missing with apt.
 
 CSIS_PACKAGE_LIST=${CSIS_PACKAGE_LIST:-$CSIS_TOP/packaging/debian-packages.txt}
-CSIS_DEFAULT_GROUPS=(build tests package lint sandbox run)
+CSIS_BASIC_GROUPS=(build tests package sandbox run)
+CSIS_DEFAULT_GROUPS=("${CSIS_BASIC_GROUPS[@]}" long lint)
 
 # csis_packages GROUP…: the names in these groups, one a line, in the order of the list.
 csis_packages() {

@@ -21,7 +21,7 @@ source "$CSIS_LIB/build.sh"
 source "$CSIS_LIB/testdata.sh"
 
 # csis_setup [--with GROUP] [FOLDER…]: after this csis_in runs commands in the environment, with these folders seen.
-# CSIS_PURPOSE (studio, headless, package or test) selects the tools to install: see toolchain.sh.
+# CSIS_PURPOSE (studio, headless, package, basic or test) selects the tools to install: see toolchain.sh.
 csis_setup() {
     csis_setup_tools "$@"
     csis_ensure_sandbox
@@ -36,12 +36,14 @@ csis_setup_tools() {
         CSIS_ROOT=$CSIS_ROOT-$2
         shift 2
     fi
-    # A private root always has every group, so that ./test does not have to make it again.
     local needed=("${groups[@]}")
     case ${CSIS_PURPOSE:-} in
     studio | headless) needed=(build sandbox run) ;;
     package) needed=(build sandbox run package) ;;
+    basic) needed=("${CSIS_BASIC_GROUPS[@]}") ;;
     esac
+    # One private root serves ./run and a plain ./test. It is made again when the rest is first needed, and then serves all.
+    [ "${needed[*]}" = "${groups[*]}" ] || csis_root_is "$(csis_root_stamp "${groups[@]}")" || groups=("${CSIS_BASIC_GROUPS[@]}")
     platform=$(csis_platform "${needed[@]}") || exit 1
     case $platform in
     native) csis_ensure_native "${needed[@]}" ;;

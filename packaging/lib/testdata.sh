@@ -4,18 +4,24 @@
 #
 # The test data that is not in this repository. CONTRIBUTING.md gives its sources.
 
-# csis_require_test_data: exports the location of each set, or exits after naming those that are missing or empty.
-csis_require_test_data() {
-    local name variable folder missing=
+# csis_find_test_data [--required]: exports the location of each set that exists, and lists the variables of the others in
+# CSIS_ABSENT_DATA. A set must exist if its variable is set, or in CI if there is a data directory beside the checkout.
+csis_find_test_data() {
+    local name variable folder missing='' required=${1:-} data=$CSIS_TOP/../shared/data
+    [ -z "${CI:-}" ] || [ ! -d "$data" ] || required=1
+    export CSIS_ABSENT_DATA=''
     for name in age-vectors hcl-specsuite reference-errors reference-trees; do
         variable=CSIS_${name^^}
         variable=${variable//-/_}
-        folder=$(realpath -m -- "${!variable:-$CSIS_TOP/../shared/data/$name}")
-        export "$variable=$folder"
-        if [ -z "$(ls -A -- "$folder/" 2>/dev/null)" ]; then
-            csis_say "the test data $name is missing. Put it in $folder, or set $variable."
+        folder=$(realpath -m -- "${!variable:-$data/$name}")
+        if [ -n "$(ls -A -- "$folder/" 2>/dev/null)" ]; then
+            export "$variable=$folder"
+        elif [ -n "$required${!variable:-}" ]; then
+            csis_say "the test data $name is missing. Put it in $folder, or set $variable to its directory."
             missing=1
+        else
+            CSIS_ABSENT_DATA+="$variable "
         fi
     done
-    [ -z "$missing" ] || csis_die "CI requires all test data; see CONTRIBUTING.md. './test --long' runs without it."
+    [ -z "$missing" ] || csis_die "CONTRIBUTING.md gives the sources of the test data."
 }

@@ -15,10 +15,11 @@ CSIS_KUBERNETES=(kubernetes-server=1.34.3 etcd terraform-provider-kubernetes=3.1
 # csis_ensure_toolchain PURPOSE PROJECT
 #   studio    the user's OpenTofu, else the pinned one; projects choose their own provider versions
 #   headless  the same, with the pinned providers where micromamba can install them
+#   basic     the pinned OpenTofu and providers, for a plain ./test
 #   test      everything, in the pinned versions
 csis_ensure_toolchain() {
     local purpose=$1 project=$2
-    case $purpose in '' | package) return 0 ;; esac
+    case $purpose in '' | package) return 0 ;; basic) purpose="test" ;; esac
     if [ "$purpose" = test ] || ! csis_tool_runs tofu "$project"; then
         if ! csis_has_micromamba && ! command -v curl >/dev/null; then csis_apt_install curl ca-certificates; fi
         if [ "$purpose" = test ] && [ -n "${CSIS_TEST_SHIPPED_OPENTOFU:-}" ]; then
@@ -35,7 +36,7 @@ csis_ensure_toolchain() {
     headless) if csis_has_micromamba; then csis_ensure_providers CSIS_PROVIDER_MIRROR; fi ;;
     test)
         csis_ensure_providers CSIS_PROVIDER_MIRROR
-        csis_ensure_test_tools
+        [ "$1" = basic ] || csis_ensure_test_tools
         ;;
     esac
 }
@@ -91,45 +92,24 @@ csis_fetch_providers() {
     fi
 }
 
-# csis_use_prelinked_tools: puts a copy of the tested OpenTofu that starts faster on PATH, and sets CSIS_PRELINKED to the
-# folder that also has such a copy of the AWS provider. Only tests get them, because they run without address randomization.
-csis_use_prelinked_tools() {
-    local name tofu=$CSIS_CACHE/opentofu-$CSIS_TESTED_OPENTOFU/bin/tofu
-    CSIS_PRELINKED=''
-    [[ $(command -v tofu) == "$tofu" && ${CSIS_PROVIDER_MIRROR:-} == "$CSIS_CACHE"/providers-*/plugins ]] || return 0
-    name=prelinked-$({ echo "$tofu $CSIS_PROVIDER_MIRROR"; cat "$CSIS_TOP/packaging/test-tools/prelink.py"; } | csis_hash)
-    csis_install_once "$name" "copies of OpenTofu and the AWS provider for the tests" csis_prelink \
-        "$tofu" "$CSIS_PROVIDER_MIRROR"/registry.opentofu.org/hashicorp/aws/*/*/terraform-provider-* || return 0
-    CSIS_PRELINKED=$CSIS_CACHE/$name
-    export PATH=$CSIS_PRELINKED:$PATH
-}
-
-# csis_prelink FOLDER PROGRAM...
-csis_prelink() {
-    local program
-    mkdir -p -- "$1" || return
-    for program in "${@:2}"; do csis_in python3 -B "$CSIS_TOP/packaging/test-tools/prelink.py" "$program" "$1" || return; done
-}
-
 # csis_use_provider_launchers: replaces the pinned mirror by one whose packages are scripts that start the same providers.
 # OpenTofu hashes a package before each use, and for the AWS provider that is a quarter of the tests' CPU time.
 csis_use_provider_launchers() {
     local name
     [[ ${CSIS_PROVIDER_MIRROR:-} == "$CSIS_CACHE"/providers-*/plugins ]] || return 0
-    name=launchers-$(csis_hash <<<"$CSIS_PROVIDER_MIRROR $CSIS_PRELINKED $(declare -f csis_write_provider_launchers)")
+    name=launchers-$(csis_hash <<<"$CSIS_PROVIDER_MIRROR $(declare -f csis_write_provider_launchers)")
     csis_install_once "$name" "launchers for the providers" csis_write_provider_launchers "$CSIS_PROVIDER_MIRROR" || return 0
     export CSIS_PROVIDER_MIRROR=$CSIS_CACHE/$name
 }
 
 # csis_write_provider_launchers FOLDER MIRROR: a test that has CSIS_PROVIDER_POOL gets its AWS provider from that program.
 csis_write_provider_launchers() {
-    local provider program pool
+    local provider pool
     for provider in "$2"/*/*/*/*/*/terraform-provider-*; do
-        pool='' program=$provider
-        [[ -z $CSIS_PRELINKED || ! -x $CSIS_PRELINKED/${provider##*/} ]] || program=$CSIS_PRELINKED/${provider##*/}
+        pool=''
         # shellcheck disable=SC2016 # expanded by the launcher
         [[ $provider != */hashicorp/aws/* ]] || pool='${CSIS_PROVIDER_POOL:+"$CSIS_PROVIDER_POOL"} '
-        printf '#!/bin/sh\nexec %s "$@"\n' "$pool${program@Q}" | install -D -m 755 /dev/stdin "$1/${provider#"$2"/}" || return
+        printf '#!/bin/sh\nexec %s "$@"\n' "$pool${provider@Q}" | install -D -m 755 /dev/stdin "$1/${provider#"$2"/}" || return
     done
 }
 

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Runs small tests under CTest, and checks which skips tests/support/skips.py finds."""
 
+import os
 import subprocess
 import sys
 import tempfile
@@ -19,14 +20,15 @@ unittest.main()
 
 
 class Skips(unittest.TestCase):
-    def report(self, script, *options, name="some_test", arguments=""):
+    def report(self, script, *options, name="some_test", arguments="", absent=""):
         folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
         (folder / "case.py").write_text(script)
         (folder / "CTestTestfile.cmake").write_text(
             f"add_test({name} {sys.executable} case.py {arguments})\nset_tests_properties({name} PROPERTIES SKIP_RETURN_CODE 77)\n"
         )
         subprocess.run(["ctest", "--output-junit", "out.xml"], cwd=folder, check=True, capture_output=True)
-        return subprocess.run([sys.executable, "-B", SKIPS, *options, folder / "out.xml"], capture_output=True, text=True, check=False)
+        command = [sys.executable, "-B", SKIPS, *options, folder / "out.xml"]
+        return subprocess.run(command, env=os.environ | {"CSIS_ABSENT_DATA": absent}, capture_output=True, text=True, check=False)
 
     def assert_unexpected(self, done, text):
         self.assertEqual(done.returncode, 1, done.stderr)
@@ -53,6 +55,14 @@ class Skips(unittest.TestCase):
 
     def test_missing_data_is_unexpected(self):
         self.assert_unexpected(self.report("print('SKIP   : Case::all() CSIS_AGE_VECTORS is not set')", "--strict"), "some_test all()")
+
+    def test_a_lone_clone_may_lack_only_the_absent_data(self):
+        script = "print('SKIP   : Case::all() CSIS_AGE_VECTORS is not set')"
+        done = self.report(script, "--strict", absent="CSIS_AGE_VECTORS ")
+        self.assertEqual(done.returncode, 0)
+        self.assertIn("some_test", done.stdout)
+        self.assertNotIn("UNEXPECTED", done.stdout)
+        self.assert_unexpected(self.report(script, "--strict", absent="CSIS_HCL_SPECSUITE "), "some_test all()")
 
     def test_only_strict_fails(self):
         done = self.report("exit(77)")

@@ -11,7 +11,7 @@ mkdir -p "$work"/checkout/{packaging/lint,examples/quickstart} "$work/bin" \
     tests/{support/skips.py,expected-skips.txt,boot/make-guest.sh} "$work/checkout/")
 export CSIS_STUDIO_MODE=native CSIS_SANDBOX_PYTHON=/bin/true CSIS_STUDIO_ROOT=$work/cache/debian13 TMPDIR=$work WORK=$work
 export CSIS_PROVIDER_MIRROR=$work CSIS_QEMU_GUEST=$work CSIS_PACKER_TOOLS=$work CSIS_KUBERNETES_TOOLS=$work
-unset CSIS_{AGE_VECTORS,HCL_SPECSUITE,REFERENCE_ERRORS,REFERENCE_TREES,PRESET,TEST_SHIPPED_OPENTOFU} CI DISPLAY WAYLAND_DISPLAY
+unset CSIS_{AGE_VECTORS,HCL_SPECSUITE,REFERENCE_ERRORS,REFERENCE_TREES,PRESET,WERROR,TEST_SHIPPED_OPENTOFU} CI DISPLAY WAYLAND_DISPLAY
 cd "$work/checkout" || exit 1
 
 # shellcheck disable=SC2016 # expanded by the stand-in
@@ -33,7 +33,7 @@ FAKE
 cat >"$work/bin/fake-test" <<'FAKE'
 #!/bin/sh
 echo "${PWD##*/}/$1" >>"$WORK/ran"
-printf '%s\n' "mirror=$CSIS_PROVIDER_MIRROR" "vectors=$CSIS_AGE_VECTORS" "platform=$QT_QPA_PLATFORM" "path=$(command -v tofu)" \
+printf '%s\n' "mirror=$CSIS_PROVIDER_MIRROR" "vectors=$CSIS_AGE_VECTORS" "platform=$QT_QPA_PLATFORM" \
     "$(tofu)" >"$WORK/$1.seen"
 case $1 in "$FAILING") exit 1 ;; "$SKIPPED") exit 77 ;; esac
 FAKE
@@ -53,7 +53,7 @@ foreach(name unit slow e2e long heavy soak bench screenshots)
   add_custom_target(${name} COMMAND fake-compiler ${name})
   csis_test(${name} COMMAND fake-test ${name} NEEDS ${name} LABELS ${name})
 endforeach()
-set_tests_properties(e2e PROPERTIES FIXTURES_SETUP pictures)
+set_tests_properties(e2e PROPERTIES FIXTURES_SETUP pictures LABELS "e2e;basic")
 set_tests_properties(screenshots PROPERTIES FIXTURES_REQUIRED pictures)
 PROJECT
 echo 'import os, signal, sys; sys.exit("LINT_FAILS" in os.environ or signal.getsignal(signal.SIGINT) == signal.SIG_IGN)' >packaging/lint/lint.py
@@ -73,7 +73,10 @@ expect() {
 printed() { grep -qE -- "$1" "$work/out"; }
 seen() { sed -n "s/^$2=//p" "$work/$1.seen"; }
 
-expect 0 'check/e2e check/slow check/unit' ./test -V -j4
+expect 0 'check/e2e check/unit' ./test -V -j4
+holds "the rest is named" printed '--long adds the other 2 tests'
+same "only what these tests need is installed" '' "$(find "$work/cache" -name 'tools-*' -o -name 'node-*')"
+lacks "a warning does not stop a newcomer" grep -q WARNING_AS_ERROR build/check/CMakeCache.txt
 same "no window opens" offscreen "$(seen unit platform)"
 same "the user's mirror is kept" "$work" "$(seen unit mirror)"
 expect 0 check/unit ./test --quick
@@ -103,18 +106,22 @@ CSIS_PROVIDER_MIRROR=$pinned expect 0 'check/unit release/bench' ./test -I 1,7,6
 lacks "the tests do not hash the pinned provider" cmp -s "$(seen unit mirror)/$provider" /bin/echo
 same "but they start it" 'a  b' "$("$(seen unit mirror)/$provider" 'a  b')"
 same "benchmarks get the packages" "$pinned" "$(seen bench mirror)"
-holds "the tests get the prelinked OpenTofu" grep -q /prelinked- <<<"$(seen unit path)"
-holds "and benchmarks the installed one" grep -q /opentofu- <<<"$(seen bench path)"
 
 ci='check/e2e check/long check/slow check/unit'
 expect 0 "$ci" .ci/run
 same "the data beside the checkout is used" "$work/shared/data/age-vectors" "$(seen unit vectors)"
+holds "a warning fails CI" grep -q 'WARNING_AS_ERROR.*=ON' build/check/CMakeCache.txt
 FAILING=long expect 8 "$ci" .ci/run
 SKIPPED=long expect 1 "$ci" .ci/run
 LINT_FAILS=1 expect 1 "$ci" .ci/run
 mkdir "$work/empty"
 CSIS_AGE_VECTORS=$work/empty CSIS_HCL_SPECSUITE=$work/none expect 1 '' .ci/run
 same "missing and empty data are named" 2 "$(grep -cE '(age-vectors|hcl-specsuite) is missing' "$work/out")"
+mv "$work/shared" "$work/elsewhere"
+expect 0 "$ci" .ci/run
+same "a lone clone passes without the data" '' "$(seen unit vectors)"
+expect 1 '' .ci/full soak
+mv "$work/elsewhere" "$work/shared"
 
 OFFLINE=1 expect 1 release/soak .ci/full shipped soak
 holds "a stage that cannot run fails" printed 'shipped +FAILED'

@@ -40,7 +40,7 @@ program apt-get "echo \"\$* \$(cat $work/etc/postgresql-common/*/* 2>/dev/null)\
 CSIS_STUDIO_MODE=native CSIS_SANDBOX_PYTHON=/bin/true CSIS_PURPOSE=studio scripts 'csis_setup; echo "mirror=${CSIS_PROVIDER_MIRROR:-}."'
 says "a plugin cache is not a mirror" "mirror=."
 lacks "./run installs no database" test -e "$work/apt"
-scripts 'csis_ensure_native tests'
+scripts 'csis_ensure_native long'
 holds "the tests' database gets no cluster" grep -q ' postgresql create_main_cluster = false' "$work/apt"
 same "and the setting does not stay" "" "$(find "$work/etc/postgresql-common" -type f)"
 

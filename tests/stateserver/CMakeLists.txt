@@ -19,7 +19,7 @@ if(NOT CSIS_SANITIZE)
   target_link_libraries(csis_flushwatch PRIVATE csis_flags ${CMAKE_DL_LIBS})
   csis_test_needs(stateserver_durability csis_flushwatch)
 endif()
-csis_test(stateserver_terraform SOURCES tst_terraform.cpp USES csis_core_statestore Qt6::Network NEEDS csis-state-server LABELS e2e
+csis_test(stateserver_terraform SOURCES tst_terraform.cpp USES csis_core_statestore Qt6::Network NEEDS csis-state-server LABELS e2e basic
   TIMEOUT 600 ENVIRONMENT QTEST_FUNCTION_TIMEOUT=300000)
 csis_test(stateserver_bench STANDALONE OPTIMIZED SOURCES tst_bench.cpp USES csis_core_statestore Qt6::Network NEEDS csis-state-server
   LABELS bench TIMEOUT 300)

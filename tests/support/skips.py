@@ -4,10 +4,12 @@
 
 usage: skips.py [--strict] JUNIT_FILE
 With --strict, the exit code is 1 if a skip is not listed in tests/expected-skips.txt.
+CSIS_ABSENT_DATA has the variables of the outside test data that this checkout lacks. A test may skip for lack of those.
 """
 
 import fnmatch
 import itertools
+import os
 import re
 import sys
 import xml.etree.ElementTree as ET
@@ -45,6 +47,11 @@ def is_expected(skip: Skip, listed: list[str]) -> bool:
 def main(arguments: list[str]) -> int:
     listed = [line for line in EXPECTED.read_text().splitlines() if line and not line.startswith("#")]
     skips = [skip for case in ET.parse(arguments[-1]).iter("testcase") for skip in skips_in(case)]
+    absent = tuple(os.environ.get("CSIS_ABSENT_DATA", "").split())
+    if without_data := sorted({skip.test for skip in skips if skip.reason.startswith(absent)}):
+        print("\nThese tests skipped their comparisons with data that is not part of this repository (see CONTRIBUTING.md):")
+        print(" ", ", ".join(without_data))
+    skips = [skip for skip in skips if not skip.reason.startswith(absent)]
     unexpected = [skip for skip in skips if not is_expected(skip, listed)]
     if skips:
         print("\nSkipped:")
