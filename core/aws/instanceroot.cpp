@@ -311,7 +311,7 @@ QStringList leftInstances(const Scope &scope)
 
 std::optional<InstanceRoot> instanceRoot(const Scope &scope, const InstanceOwner &owner,
                                          const QList<StorageOwner> &storages, const InstanceMaker &make,
-                                         const RootFileMaker &makeRootFile, const QSet<model::ItemRef> &blocked)
+                                         const QSet<model::ItemRef> &blocked)
 {
     const model::AwsRuntime *runtime = runtimeOf(scope.configuration, *owner.builder);
     if (!runtime || (!scope.runtimeScope().isEmpty() && scope.runtimeScope() != runtime->name))
@@ -358,7 +358,7 @@ std::optional<InstanceRoot> instanceRoot(const Scope &scope, const InstanceOwner
     terraform::StateChanges changes;
     InstanceViews views(scope, *runtime);
     for (const model::Instance *instance : owner.instances) {
-        MadeInstancePtr made = make(root.view, views, *instance);
+        MadeInstancePtr made = make(root.view, views.of(*instance));
         if (made->view.launched && !blocked.contains(instance->ref())) {
             const meta::ResourceRecord record = resources.find(instance->kind, instance->name);
             if (record.retained)
@@ -404,12 +404,10 @@ std::optional<InstanceRoot> instanceRoot(const Scope &scope, const InstanceOwner
         gated.sanctions.append(Sanction{u"aws_security_group.csis_instances"_s, u"no instance is left on this root"_s, {}});
     }
     addImageVariables(scope, root);
-    result.files.append(makeRootFile(root, [&] {
-        for (terraform::Variable &variable : variablesOf(root.instances))
-            root.result.head.declareVariable(std::move(variable));
-        referenceStates(scope, storages, root);
-        return rootFile(root);
-    }));
+    for (terraform::Variable &variable : variablesOf(root.instances))
+        result.head.declareVariable(std::move(variable));
+    referenceStates(scope, storages, root);
+    result.files.append(rootFile(root));
     if (!result.head.sensitiveValues().isEmpty())
         result.files.append(sensitiveFile(root));
     result.deferred = terraform::gatedSequence(gated);

@@ -25,10 +25,8 @@ struct InstanceRoot {
     bool hasRetained = false; ///< a retained instance still uses the root's security group
 };
 
-/// Makes one instance; a caller may answer from memory, without a look at it.
-using InstanceMaker = std::function<MadeInstancePtr(const InstanceRootView &, InstanceViews &, const model::Instance &)>;
-/// Fills the head of a root and gives its root file: by calling `make`, or from memory when the root is as it was.
-using RootFileMaker = std::function<terraform::EmittedFile(InstanceRoot &, const std::function<terraform::EmittedFile()> &make)>;
+/// Makes one instance; a caller may answer from memory.
+using InstanceMaker = std::function<MadeInstancePtr(const InstanceRootView &, InstanceView)>;
 
 struct InstanceOwner {
     const model::TofuInstanceBuilder *builder = nullptr;
@@ -44,6 +42,6 @@ QStringList leftInstances(const Scope &scope);
 /// The root of one instance builder; empty when it has no work. No destroy is allowed for the `blocked` items.
 std::optional<InstanceRoot> instanceRoot(const Scope &scope, const InstanceOwner &owner,
                                          const QList<StorageOwner> &storages, const InstanceMaker &make,
-                                         const RootFileMaker &makeRootFile, const QSet<model::ItemRef> &blocked = {});
+                                         const QSet<model::ItemRef> &blocked = {});
 
 } // namespace csis::aws

@@ -178,22 +178,13 @@ void checkRuntimes(LoadState &state, const model::Item &item, const QList<model:
 void checkAllAliases(LoadState &state)
 {
     Configuration &c = state.configuration;
-    if (!state.kept.contains(u"cfg"_s)) {
-        state.step(u"cfg"_s, [&] {
-            for (auto list = state.builders.begin(); list != state.builders.end(); ++list)
-                checkAliases(state, list.key(), list.value());
-            checkAliases(state, u"executables"_s, c.executables);
-        });
-    }
-    const auto check = [&](const QString &list, auto &items) {
-        if (state.kept.contains(list))
-            return;
-        state.step(list, [&] { checkAliases(state, list, items); });
-    };
-    check(u"groups"_s, c.groups);
-    check(u"storages"_s, c.storages);
-    check(u"images"_s, c.images);
-    check(u"instances"_s, c.instances);
+    for (auto list = state.builders.begin(); list != state.builders.end(); ++list)
+        checkAliases(state, list.key(), list.value());
+    checkAliases(state, u"executables"_s, c.executables);
+    checkAliases(state, u"groups"_s, c.groups);
+    checkAliases(state, u"storages"_s, c.storages);
+    checkAliases(state, u"images"_s, c.images);
+    checkAliases(state, u"instances"_s, c.instances);
 }
 
 void checkConfiguration(LoadState &state)

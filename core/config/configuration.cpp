@@ -81,14 +81,6 @@ QString builderKey(BuilderClass builderClass)
     return {};
 }
 
-bool sameParts(const PartDigests &a, const PartDigests &b, std::initializer_list<Part> parts)
-{
-    return std::ranges::all_of(parts, [&](Part part) {
-        const QByteArray &digest = a[size_t(part)];
-        return !digest.isEmpty() && digest == b[size_t(part)];
-    });
-}
-
 int Configuration::tableOf(const QString &kind)
 {
     static const QHash<QString, int> tables = [] {
@@ -138,21 +130,6 @@ bool Configuration::indexKind(const QString &kind)
 {
     const int table = tableOf(kind);
     return visitList(std::as_const(*this), table, [&](const auto &items) { return fillIndex(m_index[size_t(table)], items); });
-}
-
-void Configuration::takeList(const QString &kind, const Configuration &other)
-{
-    const int table = tableOf(kind);
-    switch (table) {
-    case Executables: executables = other.executables; break;
-    case Users: users = other.users; break;
-    case Groups: groups = other.groups; break;
-    case Storages: storages = other.storages; break;
-    case Images: images = other.images; break;
-    case Instances: instances = other.instances; break;
-    default: return;
-    }
-    m_index[size_t(table)] = other.m_index[size_t(table)];
 }
 
 qsizetype Configuration::position(int table, const QString &nameOrAlias) const

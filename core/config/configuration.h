@@ -28,15 +28,6 @@ QString builderKey(BuilderClass builderClass);
 
 using BuilderPtr = std::shared_ptr<const model::Builder>;
 
-/// The folders that a configuration is read from.
-enum class Part { Cfg, Groups, Storages, Images, Instances };
-
-/// A digest of each folder's files: what was read from folders with the same digests is the same. Empty where more than
-/// the files decides: templates, overlays, what is left out.
-using PartDigests = std::array<QByteArray, 5>;
-/// True when both know these parts, and they are the same.
-bool sameParts(const PartDigests &a, const PartDigests &b, std::initializer_list<Part> parts);
-
 /// An encrypted number, truth value or choice. Such a value decides what is generated, so it stands open in the sealed tree
 /// too; where it is written, its marker is put in its place.
 struct EncryptedValue {
@@ -54,7 +45,6 @@ struct EncryptedValue {
 struct Configuration {
     QString root;
     QString digest;
-    PartDigests parts;
     model::GlobalSettings settings;
     QList<model::Executable> executables;
     QMap<BuilderClass, QList<BuilderPtr>> builders;
@@ -110,8 +100,6 @@ struct Configuration {
     /// Fills the look-up table of a class of builders, or of a list of items. False when two of a list have one name.
     void indexBuilders(BuilderClass builderClass);
     bool indexKind(const QString &kind);
-    /// Takes a list, with its table, from another configuration.
-    void takeList(const QString &kind, const Configuration &other);
 
 private:
     enum Table { Executables = int(BuilderClass::Other) + 1, Users, Groups, Storages, Images, Instances, TableCount };

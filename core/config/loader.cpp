@@ -34,161 +34,43 @@ QString folderOf(const QString &path)
     return items || cfg ? folder : QString();
 }
 
-bool isSame(const QString &a, const QString &b)
-{
-    return a.size() == b.size() && (a.constData() == b.constData() || a == b);
-}
-
-bool isSame(const QByteArray &a, const QByteArray &b)
-{
-    return a.size() == b.size() && (a.constData() == b.constData() || a == b);
-}
-
 void refresh(CachedFile &file, const QByteArray &bytes, const QString &root)
 {
-    const Structure &structure = file.structure;
-    const ReadText before{file.bytes, file.document.root};
-    const bool sound = !file.digest.isEmpty() && file.document.diagnostics.isEmpty() && structure.diagnostics.isEmpty()
-        && file.byTextAlone();
-    file.before = {file.bytes, file.byTextAlone(), std::move(file.bound)};
     file.bytes = bytes;
     file.digest = QCryptographicHash::hash(bytes, QCryptographicHash::Sha256);
     file.document = yaml::read({file.path, bytes});
-    file.structure = checkStructure({bytes, file.document.root}, root, file.path, sound ? &before : nullptr);
+    file.structure = checkStructure(file.document.root, root, file.path);
     file.lostText = std::ranges::any_of(file.document.diagnostics, losesText);
     file.faces = {file.document.root, file.document.root, {}};
-    file.plaintexts.clear();
     file.stray = strayKeys(file);
-    file.bound.clear();
 }
 
-/// Takes the files of the tree, parsed anew where their bytes changed. Tells of each part whether one did.
-std::array<bool, 5> takeFiles(LoadState &state)
+/// Takes the files of the project. Only those whose bytes changed since the last load are parsed.
+void takeFiles(LoadState &state, QHash<QString, CachedFilePtr> &cache)
 {
-    LoadMemory &memory = state.memory;
-    std::array<bool, 5> changed{};
-    auto known = memory.files.cbegin();
-    const auto knownFile = [&](const QString &path) -> CachedFilePtr {
-        while (known != memory.files.cend() && !isSame((*known)->path, path) && (*known)->path < path) {
-            if (const int part = (*known)->part; part >= 0)
-                changed[size_t(part)] = true; // the file is gone
-            ++known;
-        }
-        return known != memory.files.cend() && isSame((*known)->path, path) ? *known++ : nullptr;
-    };
-    const bool sameSet = memory.documents.size() == qsizetype(memory.files.size());
-    bool newSet = !sameSet;
-    state.files.reserve(memory.files.size() + 16);
-    const auto take = [&](const QString &path, const QByteArray &bytes, const QString &folder, CachedFilePtr file) {
-        if (!file) {
-            file = std::make_shared<CachedFile>();
-            file->path = path;
-            file->folder = folder;
-            file->part = partOf(folder);
-            newSet = true;
-        }
-        if (file->digest.isEmpty() || !isSame(file->bytes, bytes)) {
-            refresh(*file, bytes, state.tree.root);
-            readAhead(state, *file);
-            if (const int part = file->part; part >= 0)
-                changed[size_t(part)] = true;
-            if (!newSet)
-                memory.documents.insert(path, file->document);
-        }
-        state.files.push_back(std::move(file));
-    };
-    const QStringList &overlays = state.options.overlays;
-    for (auto it = state.tree.files.cbegin(); it != state.tree.files.cend(); ++it) {
-        CachedFilePtr file = knownFile(it.key());
-        const QString folder = file && !file->folder.isEmpty() ? file->folder : folderOf(it.key());
-        if (!folder.isEmpty() || overlays.contains(it.key()) || state.cfgFiles.contains(it.key()))
-            take(it.key(), it.value(), folder, std::move(file));
-        else if (file)
-            newSet = true; // it was an overlay
-    }
-    for (; known != memory.files.cend(); ++known) {
-        if (const int part = (*known)->part; part >= 0)
-            changed[size_t(part)] = true;
-    }
-    if (newSet || state.files.size() != memory.files.size()) {
-        memory.documents.clear();
-        memory.documents.reserve(qsizetype(state.files.size()));
-        for (const CachedFilePtr &file : state.files)
-            memory.documents.insert(file->path, file->document);
-    }
-    return changed;
-}
-
-/// Digests of the folders and of the whole, and which of them tell all there is to know.
-void takeDigests(LoadState &state, const std::array<bool, 5> &changed)
-{
-    LoadMemory &memory = state.memory;
-    std::array<bool, 5> open{};
-    QMap<QString, QList<std::pair<QString, QByteArray>>> renewed;
-    QList<std::pair<QString, QByteArray>> others;
-    for (const CachedFilePtr &file : state.files) {
-        const int part = file->part;
-        if (part < 0) {
-            if (file->path != model::impliedFile)
-                others.append({file->path, file->digest});
+    const QHash<QString, CachedFilePtr> known = std::exchange(cache, {});
+    for (const auto &[path, bytes] : state.tree.files.asKeyValueRange()) {
+        const QString folder = folderOf(path);
+        if (folder.isEmpty() && !state.options.overlays.contains(path) && !state.cfgFiles.contains(path))
             continue;
+        CachedFilePtr file = known.value(path);
+        if (!file || file->bytes != bytes) {
+            file = std::make_shared<CachedFile>(path, folder);
+            refresh(*file, bytes, state.tree.root);
         }
-        open[size_t(part)] |= !file->byTextAlone();
-        if (changed[size_t(part)] || memory.folderDigests[size_t(part)].isEmpty())
-            renewed[file->folder].append({file->path, file->digest});
+        cache.insert(path, file);
+        state.files.push_back(std::move(file));
     }
-    QMap<QString, QByteArray> folders;
-    const bool plain = state.options.overlays.isEmpty() && state.options.undeclare.isEmpty() && !state.isSingleFile;
-    for (const QString &folder : partFolders()) {
-        const auto part = size_t(partOf(folder));
-        if (const auto entries = renewed.constFind(folder); entries != renewed.cend())
-            memory.folderDigests[part] = folderDigest(*entries);
-        else if (changed[part])
-            memory.folderDigests[part].clear();
-        const QByteArray &digest = memory.folderDigests[part];
-        if (!digest.isEmpty())
-            folders.insert(folder, digest);
-        // A folder without files is known as well.
-        state.configuration.parts[part] = !plain || open[part] ? QByteArray() : digest.isEmpty() ? "none"_ba : digest;
-    }
-    if (QByteArray &images = state.configuration.parts[size_t(Part::Images)]; !images.isEmpty() && !state.tree.modificationFiles.isEmpty()) {
-        for (const auto &[path, bytes] : state.tree.modificationFiles.asKeyValueRange())
-            images = folderDigest({{path, images}, {path, bytes}});
-    }
-    for (const auto &[path, digest] : std::as_const(others))
-        folders.insert(path, folderDigest({{path, digest}}));
-    state.configuration.digest = digestOf(folders);
 }
 
-/// Takes what the load before left of lists that did not change.
-void takeKept(LoadState &state)
+QString digestOfFiles(const std::vector<CachedFilePtr> &files)
 {
-    LoadMemory &memory = state.memory;
-    Configuration &now = state.configuration;
-    using enum Part;
-    const auto keep = [&](const QString &list, std::initializer_list<Part> parts) {
-        if (memory.configuration && sameParts(memory.configuration->parts, now.parts, parts)) {
-            state.kept.insert(list);
-            state.diagnostics += memory.said.value(list);
-        } else {
-            memory.said.remove(list);
-        }
-        return state.kept.contains(list);
-    };
-    if (keep(u"cfg"_s, {Cfg})) {
-        now.settings = memory.configuration->settings;
-        state.builders = memory.builders;
-        now.takeList(u"executables"_s, *memory.configuration);
+    QMap<QString, QList<std::pair<QString, QByteArray>>> folders;
+    for (const CachedFilePtr &file : files) {
+        if (file->path != model::impliedFile)
+            folders[file->folder.isEmpty() ? file->path : file->folder].append({file->path, file->digest});
     }
-    const auto keepList = [&](const QString &list, std::initializer_list<Part> parts) {
-        if (keep(list, parts))
-            now.takeList(list, *memory.configuration);
-    };
-    keepList(u"users"_s, {Cfg, Groups});
-    keepList(u"groups"_s, {Cfg, Groups});
-    keepList(u"storages"_s, {Cfg, Groups, Storages});
-    keepList(u"images"_s, {Cfg, Groups, Images});
-    keepList(u"instances"_s, {Cfg, Groups, Storages, Images, Instances});
+    return digestOf(folders);
 }
 
 /// The builders with all their names, as they are looked up from now on.
@@ -226,13 +108,9 @@ void reportNoSettings(LoadState &state)
 /// Everything between the documents and the configuration.
 void readAll(LoadState &state)
 {
-    if (!state.kept.contains(u"cfg"_s)) {
-        state.step(u"cfg"_s, [&] {
-            state.diagnostics += state.cfgFindings;
-            readSettings(state);
-            readBuilders(state);
-        });
-    }
+    state.diagnostics += state.cfgFindings;
+    readSettings(state);
+    readBuilders(state);
     state.naming.take(state.builders);
     readItems(state);
     checkAllAliases(state);
@@ -245,7 +123,7 @@ void readAll(LoadState &state)
 
 struct Loader::Cache {
     QString root;
-    LoadMemory memory;
+    QHash<QString, CachedFilePtr> files;
 };
 
 Loader::Loader() : m_cache(std::make_unique<Cache>()) {}
@@ -255,17 +133,6 @@ void LoadState::report(const QString &id, Severity severity, const QString &mess
                        QList<Fix> fixes)
 {
     diagnostics.append({id, severity, message, where, std::move(related), std::move(fixes)});
-}
-
-void LoadState::leaveLists()
-{
-    for (const QString &list : {QStringLiteral("storages"), QStringLiteral("instances")}) {
-        if (kept.contains(list))
-            continue; // the list is that of before
-        if (memory.configuration)
-            memory.spare.lists.takeList(list, *memory.configuration);
-        memory.spare.segments[list] = std::exchange(memory.segments[list], segments.value(list));
-    }
 }
 
 Location LoadState::cfgPlace() const
@@ -282,31 +149,6 @@ const CachedFile &LoadState::file(const QString &path) const
     static const CachedFile none;
     const auto found = std::ranges::lower_bound(files, path, {}, [](const CachedFilePtr &file) -> const QString & { return file->path; });
     return found != files.end() && (*found)->path == path ? **found : none;
-}
-
-QByteArray LoadState::basisOf(const QString &list) const
-{
-    QByteArray basis;
-    const auto add = [&](std::initializer_list<Part> parts) {
-        for (const Part part : parts) {
-            const QByteArray &digest = configuration.parts[size_t(part)];
-            if (digest.isEmpty()) {
-                basis.clear();
-                return;
-            }
-            basis += digest;
-        }
-    };
-    using enum Part;
-    if (list == "storages"_L1)
-        add({Cfg, Groups});
-    else if (list == "instances"_L1)
-        add({Cfg, Groups, Images});
-    if (list == "instances"_L1 && !basis.isEmpty()) { // a storage's own text says nothing to them
-        const bool plain = !configuration.parts[size_t(Storages)].isEmpty();
-        basis = plain ? basis + QByteArray::number(memory.faces.value(keptAs(u"storages"_s)).number) : QByteArray();
-    }
-    return basis;
 }
 
 QString entryName(const yaml::Node &node)
@@ -332,18 +174,17 @@ Loaded Loader::load(const SourceTree &written, const LoadOptions &options)
     SourceTree tree = written;
     if (single)
         tree.files.insert(model::impliedFile, impliedText(tree.files.value(model::singleFile)));
-    LoadMemory &memory = m_cache->memory;
-    if (m_cache->root != tree.root) {
-        memory = {};
-        m_cache->root = tree.root;
-    }
-    LoadState state(tree, options, memory);
+    if (m_cache->root != tree.root)
+        *m_cache = {tree.root, {}};
+    LoadState state(tree, options);
     state.isSingleFile = single;
     if (single)
         state.cfgFiles = {model::impliedFile, model::singleFile};
-    const std::array<bool, 5> changed = takeFiles(state);
-    takeDigests(state, changed);
+    takeFiles(state, m_cache->files);
+    state.configuration.digest = digestOfFiles(state.files);
+    Loaded loaded;
     for (const CachedFilePtr &file : state.files) {
+        loaded.documents.insert(file->path, file->document);
         if (file->folder == "cfg"_L1)
             state.cfgFiles.append(file->path);
         else if (!file->folder.isEmpty())
@@ -354,8 +195,6 @@ Loaded Loader::load(const SourceTree &written, const LoadOptions &options)
         state.diagnostics += file->structure.diagnostics;
         state.diagnostics += file->stray;
     }
-    Loaded loaded;
-    loaded.documents = memory.documents;
 
     for (auto file = tree.unreadable.begin(); file != tree.unreadable.end(); ++file) {
         if (!options.overlays.contains(file.key()))
@@ -378,19 +217,16 @@ Loaded Loader::load(const SourceTree &written, const LoadOptions &options)
         one.renderCfg();
     };
     begin(state);
-    takeKept(state);
-    state.kept.contains(u"cfg"_s) ? state.takeRenderedCfg() : state.keepRenderedCfg();
     readAll(state);
     if (opened && !opened->texts.isEmpty()) {
         // Findings are those of the plaintext, so the second reading is silent.
-        LoadState sealed(tree, options, memory, true);
+        LoadState sealed(tree, options, true);
         sealed.files = state.files;
         sealed.cfgFiles = state.cfgFiles;
         sealed.isSingleFile = single;
         sealed.itemFiles = state.itemFiles;
         sealed.markerValues = state.markerValues;
         sealed.configuration.digest = state.configuration.digest;
-        sealed.configuration.parts = state.configuration.parts;
         sealed.configuration.encryptedValues = state.configuration.encryptedValues;
         begin(sealed);
         readAll(sealed);
@@ -411,13 +247,9 @@ Loaded Loader::load(const SourceTree &written, const LoadOptions &options)
         loaded.rendered = std::make_shared<const RenderedTexts>(std::move(state.templates().rendered));
     loaded.loads = !hasErrors(state.diagnostics);
     loaded.diagnostics = std::move(state.diagnostics);
-    memory.files = std::move(state.files);
-    memory.builders = std::move(state.builders);
-    state.leaveLists();
-    memory.configuration = std::make_shared<const Configuration>(std::move(state.configuration));
-    loaded.configuration = memory.configuration;
+    loaded.configuration = std::make_shared<const Configuration>(std::move(state.configuration));
     if (!loaded.templates)
-        loaded.templates = state.takeTemplates(memory.configuration);
+        loaded.templates = state.takeTemplates(loaded.configuration);
     return loaded;
 }
 

@@ -65,7 +65,6 @@ private:
     void attachments(model::Instance &instance);
     void findClaimants();
     bool plainAttachments(model::Instance &instance);
-    template<class T, class Resolve> void eachUnsettled(const QString &list, QList<T> &items, Resolve resolve);
 
     LoadState &m_state;
     Configuration &m_c;
@@ -296,30 +295,15 @@ void Resolver::groups()
     }
 }
 
-template<class T, class Resolve> void Resolver::eachUnsettled(const QString &list, QList<T> &items, Resolve resolve)
-{
-    const std::vector<bool> settled = m_state.settled.value(list);
-    std::vector<bool> clean(size_t(items.size()), true);
-    for (qsizetype i = 0; i < items.size(); ++i) {
-        if (!settled.empty() && settled[size_t(i)])
-            continue;
-        const qsizetype before = m_state.diagnostics.size();
-        resolve(items[i]);
-        clean[size_t(i)] = m_state.diagnostics.size() == before;
-    }
-    if (!settled.empty())
-        keepSettled(m_state, list, clean);
-}
-
 void Resolver::storages()
 {
-    eachUnsettled(u"storages"_s, m_c.storages, [this](model::Storage &storage) {
+    for (model::Storage &storage : m_c.storages) {
         storage.type = owner(storage, storage.type, u"storage_builders"_s);
         storage.runtime = reference(storage, u"runtime"_s, u"runtime_builders"_s, storage.runtime);
         list(storage, u"groups"_s, u"groups"_s, storage.groups, [&](const QString &group) {
             return u"storage '%1' allows unknown group '%2'"_s.arg(storage.name, group);
         });
-    });
+    }
 }
 
 void Resolver::images()
@@ -418,7 +402,7 @@ void Resolver::attachments(model::Instance &instance)
 
 void Resolver::instances()
 {
-    eachUnsettled(u"instances"_s, m_c.instances, [this](model::Instance &instance) {
+    for (model::Instance &instance : m_c.instances) {
         instance.type = owner(instance, instance.type, u"instance_builders"_s);
         instance.runtime = reference(instance, u"runtime"_s, u"runtime_builders"_s, instance.runtime);
         if (!instance.image.isEmpty())
@@ -428,7 +412,7 @@ void Resolver::instances()
             list(instance, u"users"_s, u"users"_s, *instance.users, [](const QString &) { return QString(); });
         if (instance.description.isEmpty())
             instance.description = u"Instance from "_s + instance.image;
-    });
+    }
 }
 
 } // namespace
@@ -436,16 +420,12 @@ void Resolver::instances()
 void resolveReferences(LoadState &state)
 {
     Resolver resolver(state);
-    const auto resolve = [&](const QString &list, void (Resolver::*work)()) {
-        if (!state.kept.contains(list))
-            state.step(list, [&] { (resolver.*work)(); });
-    };
-    resolve(u"cfg"_s, &Resolver::builders);
-    resolve(u"users"_s, &Resolver::users);
-    resolve(u"groups"_s, &Resolver::groups);
-    resolve(u"storages"_s, &Resolver::storages);
-    resolve(u"images"_s, &Resolver::images);
-    resolve(u"instances"_s, &Resolver::instances);
+    resolver.builders();
+    resolver.users();
+    resolver.groups();
+    resolver.storages();
+    resolver.images();
+    resolver.instances();
 }
 
 } // namespace csis::config

@@ -7,7 +7,6 @@
 #include "core/config/say.h"
 #include "core/config/singlefileloader.h"
 
-#include <QCryptographicHash>
 
 #include <algorithm>
 
@@ -25,37 +24,6 @@ yaml::Node dateFormatOf(const LoadState &state)
             form = written;
     }
     return form;
-}
-
-/// A user builder's form that looks at the environment or the time when a user is read.
-bool hasFormOfTheMoment(const yaml::Node &builder)
-{
-    return std::ranges::any_of(builder.entries(), [](const yaml::Entry &entry) {
-        const QString &text = entry.value.text();
-        return templates::isTemplate(text) && (text.contains("ENV"_L1) || text.contains("execution"_L1));
-    });
-}
-
-/// Tells apart what templates made of the same files.
-QByteArray digestOfRendered(const TemplateWorld &world, const QList<Diagnostic> &findings)
-{
-    QCryptographicHash hash(QCryptographicHash::Sha256);
-    const auto add = [&](const QString &text) {
-        hash.addData(text.toUtf8());
-        hash.addData(QByteArrayView("\0", 1));
-    };
-    for (const TemplateWorld::Text &document : world.cfg) {
-        add(document.file);
-        const auto texts = world.rendered.value(document.file);
-        for (auto text = texts.cbegin(); text != texts.cend(); ++text) {
-            add(QString::number(text.key()));
-            add(text->text);
-            add(text->variables().join(u' '));
-        }
-    }
-    for (const Diagnostic &finding : findings)
-        add(formatDiagnostic(finding));
-    return hash.result();
 }
 
 } // namespace
@@ -81,7 +49,6 @@ TemplateWorld &LoadState::templates()
         if (const yaml::Node config = overlay.find(u"config"); config.isMapping())
             world.overlays.append({path, config});
     }
-    // Where cfg/ was taken from the load before it holds no templates.
     for (const QString &path : std::as_const(cfgFiles)) {
         if (const yaml::Node &root = document(path); root.isMapping())
             world.cfg.append({path, isSingleFile ? singleFileSettings(*this, path) : root});
@@ -122,12 +89,8 @@ std::shared_ptr<const TemplateWorld> LoadState::takeTemplates(const Configuratio
 
 void LoadState::renderCfg()
 {
-    bool hasTemplates = false;
-    bool hasMarkers = false;
     for (const QString &path : std::as_const(cfgFiles)) {
         const CachedFile &one = file(path);
-        hasTemplates = hasTemplates || one.structure.hasTemplates;
-        hasMarkers = hasMarkers || one.hasMarkers();
         const yaml::Node &root = document(one);
         if (!root.isMissing() && !root.isNull() && !root.isMapping())
             cfgFindings.append({u"cfg.shape"_s, Severity::Error,
@@ -143,27 +106,6 @@ void LoadState::renderCfg()
     }
     world.cfg = rendered;
     world.cfgIsRendered = true;
-    const bool isPlain = options.overlays.isEmpty() && options.undeclare.isEmpty() && !isSingleFile;
-    if (!hasTemplates || hasMarkers || !isPlain || sealed)
-        return;
-    const bool isSettled = std::ranges::none_of(world.cfg, [](const TemplateWorld::Text &text) {
-        return std::ranges::any_of(text.root.find(u"user_builders").items(), hasFormOfTheMoment);
-    });
-    if (isSettled)
-        configuration.parts[size_t(Part::Cfg)] = memory.folderDigests[size_t(Part::Cfg)] + digestOfRendered(world, cfgFindings);
-}
-
-void LoadState::takeRenderedCfg()
-{
-    if (memory.cfgWorld)
-        templates().takeCfg(*memory.cfgWorld);
-}
-
-void LoadState::keepRenderedCfg()
-{
-    auto world = std::make_shared<TemplateWorld>();
-    world->takeCfg(templates());
-    memory.cfgWorld = std::move(world);
 }
 
 } // namespace csis::config

@@ -53,7 +53,7 @@ bool isYaml(const QString &path)
     return path.endsWith(".yml"_L1, Qt::CaseInsensitive) || path.endsWith(".yaml"_L1, Qt::CaseInsensitive);
 }
 
-QByteArray folderDigest(const QList<std::pair<QString, QByteArray>> &fileDigests)
+static QByteArray folderDigest(const QList<std::pair<QString, QByteArray>> &fileDigests)
 {
     QCryptographicHash hash(QCryptographicHash::Sha256);
     for (const auto &[path, digest] : fileDigests) {
@@ -64,11 +64,11 @@ QByteArray folderDigest(const QList<std::pair<QString, QByteArray>> &fileDigests
     return hash.result();
 }
 
-QString digestOf(const QMap<QString, QByteArray> &folderDigests)
+QString digestOf(const QMap<QString, QList<std::pair<QString, QByteArray>>> &folders)
 {
     QList<std::pair<QString, QByteArray>> digests;
-    for (auto folder = folderDigests.cbegin(); folder != folderDigests.cend(); ++folder)
-        digests.append({folder.key(), folder.value()});
+    for (auto folder = folders.cbegin(); folder != folders.cend(); ++folder)
+        digests.append({folder.key(), folderDigest(*folder)});
     return QString::fromLatin1(folderDigest(digests).toHex());
 }
 
@@ -78,24 +78,16 @@ const QStringList &partFolders()
     return folders;
 }
 
-int partOf(QStringView folder)
-{
-    return int(partFolders().indexOf(folder));
-}
-
 QString SourceTree::digest() const
 {
     QMap<QString, QList<std::pair<QString, QByteArray>>> folders;
     for (auto file = files.begin(); file != files.end(); ++file) {
         const QString folder = file.key().section(u'/', 0, 0);
         if (folder != "meta-state"_L1 && file.key() != stateReportFile)
-            folders[partOf(folder) >= 0 && folder != file.key() ? folder : file.key()].append(
+            folders[partFolders().contains(folder) && folder != file.key() ? folder : file.key()].append(
                 {file.key(), QCryptographicHash::hash(file.value(), QCryptographicHash::Sha256)});
     }
-    QMap<QString, QByteArray> digests;
-    for (auto folder = folders.cbegin(); folder != folders.cend(); ++folder)
-        digests.insert(folder.key(), folderDigest(*folder));
-    return digestOf(digests);
+    return digestOf(folders);
 }
 
 Result<SourceTree> readTree(const Files &files, const QString &root, const QStringList &overlays)

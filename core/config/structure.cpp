@@ -30,8 +30,8 @@ using secrets::isMarker;
 class Walk
 {
 public:
-    Walk(const ReadText &text, const QString &root, const QString &file, const ReadText *sound)
-        : m_text(text), m_sound(sound), m_root(root), m_file(file), m_isCfg(file.startsWith("cfg/"_L1) || file == model::singleFile)
+    Walk(const QString &root, const QString &file)
+        : m_root(root), m_file(file), m_isCfg(file.startsWith("cfg/"_L1) || file == model::singleFile)
     {
     }
 
@@ -59,32 +59,12 @@ private:
     void visitItems(const yaml::Node &node, Visit visit)
     {
         const QList<yaml::Node> &items = node.items();
-        const QList<yaml::Node> before
-            = m_sound && m_steps.size() == 1 && m_steps.first().key ? m_sound->document.find(*m_steps.first().key).items() : QList<yaml::Node>();
         m_steps.append({nullptr, 0});
         for (qsizetype i = 0; i < items.size(); ++i) {
-            // Entries mostly keep their place, seen from the beginning or from the end.
-            if (!before.isEmpty() && (isSame(items, i, before, i) || isSame(items, i, before, i + before.size() - items.size())))
-                continue;
             m_steps.last().index = i;
             (this->*visit)(items.at(i));
         }
         m_steps.removeLast();
-    }
-
-    /// The text of an entry up to the next one.
-    static QByteArrayView textOf(const ReadText &text, const QList<yaml::Node> &entries, qsizetype i)
-    {
-        const qsizetype begin = entries[i].range().begin.offset;
-        const qsizetype end = i + 1 < entries.size() ? entries[i + 1].range().begin.offset : text.bytes.size();
-        return QByteArrayView(text.bytes).sliced(begin, end - begin);
-    }
-    bool isSame(const QList<yaml::Node> &entries, qsizetype i, const QList<yaml::Node> &before, qsizetype j) const
-    {
-        if (j < 0 || j >= before.size() || entries[i].range().begin.column != before[j].range().begin.column)
-            return false;
-        const QByteArrayView text = textOf(m_text, entries, i);
-        return text == textOf(*m_sound, before, j) && !text.contains('*'); // an alias means what stands elsewhere
     }
 
     void visitMapping(const yaml::Node &node)
@@ -209,8 +189,6 @@ private:
         result.diagnostics.append({id, Severity::Error, message, {m_file, at.range()}, {}, {}});
     }
 
-    const ReadText &m_text;
-    const ReadText *m_sound;
     const QString &m_root;
     QString m_file;
     bool m_isCfg;
@@ -219,10 +197,10 @@ private:
 
 } // namespace
 
-Structure checkStructure(const ReadText &text, const QString &root, const QString &file, const ReadText *sound)
+Structure checkStructure(const yaml::Node &document, const QString &root, const QString &file)
 {
-    Walk walk(text, root, file, sound);
-    walk.visit(text.document);
+    Walk walk(root, file);
+    walk.visit(document);
     return std::move(walk.result);
 }
 

@@ -304,15 +304,6 @@ Value TemplateWorld::reference(const schema::Field &field, const yaml::Node &wri
     return target;
 }
 
-void TemplateWorld::takeCfg(const TemplateWorld &other)
-{
-    cfg = other.cfg;
-    cfgIsRendered = true;
-    rendered = other.rendered;
-    said = other.said;
-    m_made = other.m_made;
-}
-
 void TemplateWorld::settle()
 {
     environment = nullptr; // texts are rendered; of the environment nothing is told but what is in them

@@ -90,8 +90,6 @@ public:
     templates::Rendering render(const QString &text, const void *identity, const templates::Scope &scope) const;
     std::shared_ptr<const templates::Tree> tree(const QString &text) const;
 
-    /// Takes the documents of cfg/ from another world, and all that is known of their texts.
-    void takeCfg(const TemplateWorld &other);
     /// Lets go of what a load has and nobody else; full budgets.
     void settle();
 

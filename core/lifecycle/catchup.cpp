@@ -368,8 +368,7 @@ private:
         if (m_kind == aws::instancesKind) {
             const Emission emission = emitTree(
                 m_configuration, m_meta, {.lifecycles = {Lifecycle::InstanceImage}, .runId = occasion.run});
-            for (const auto &[name, declared] : emission.launchParams.all())
-                run.launchParams.insert(name, *declared);
+            run.launchParams = emission.launchParams;
         }
         store(recordApplied(m_configuration, m_meta, m_root, run).files);
     }

@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/base/sharedlist.h"
 #include "core/config/configuration.h"
 #include "core/gate/guards.h"
 #include "core/lifecycle/emission.h"
@@ -43,8 +42,6 @@ struct RunOptions {
     bool redeploy = false;    ///< --redeploy
     /// What proveRemovals() found. A run always sets it. A preview reads no history, and assumes that there is proof.
     std::optional<QMap<model::ItemRef, QString>> proofs;
-
-    friend bool operator==(const RunOptions &, const RunOptions &) = default;
 };
 
 /// One lifecycle of the emission.
@@ -56,26 +53,11 @@ struct LifecycleEmission {
     QString error;         ///< why it failed, empty when it was generated
 };
 
-/// Launch parameters by instance; shared, since most stay as they are from one emission to the next.
-class DeclaredLaunches
-{
-public:
-    using Parameters = std::shared_ptr<const meta::LaunchParameters>;
-
-    void insert(const QString &instance, Parameters parameters);
-    /// Null when there is no such instance.
-    Parameters value(const QString &instance) const;
-    bool contains(const QString &instance) const { return m_places.contains(instance); }
-    const SharedList<std::pair<QString, Parameters>> &all() const { return m_all; }
-
-private:
-    QHash<QString, qsizetype> m_places; ///< in m_all
-    SharedList<std::pair<QString, Parameters>> m_all;
-};
+using DeclaredLaunches = QMap<QString, meta::LaunchParameters>; ///< by instance
 
 /// All that a run would write, and the commands it would run. A value: the same input gives the same bytes.
 struct Emission {
-    SharedList<EmittedFile> files; ///< generated/ and the records that generation itself writes, sorted by path
+    QList<EmittedFile> files; ///< generated/ and the records that generation itself writes, sorted by path
     QStringList ownedFolders; ///< folders below generated/ that this emission replaces whole
     QList<LifecycleEmission> lifecycles;
     QList<Root> roots; ///< in the order they run
@@ -87,8 +69,6 @@ struct Emission {
     QMap<QString, QString> firstBinds;
 
     const EmittedFile *file(const QString &path) const;
-    /// Puts a file in the place of the one with its path. False when there is none.
-    bool replace(EmittedFile file);
 };
 
 /// Generates again and again: text whose reasons did not change is taken from memory, and shared. Not to be used by two
@@ -105,8 +85,7 @@ public:
     Emission emit(const config::Configuration &configuration, const meta::MetaState &meta, const RunOptions &options);
 
 private:
-    std::unique_ptr<class EmitterMemory> m_memory;
-    std::unique_ptr<class Sealing> m_sealing;
+    std::unique_ptr<class ItemCache> m_memory;
 };
 
 /// The one generator: preview, generate and run all call it.

@@ -2,11 +2,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/lifecycle/emit.h"
 
-#include "core/lifecycle/emittermemory.h"
 #include "core/lifecycle/guardsfile.h"
 #include "core/lifecycle/identityroot.h"
 #include "core/lifecycle/imagebuilds.h"
 #include "core/lifecycle/intent.h"
+#include "core/lifecycle/itemcache.h"
+#include "core/lifecycle/readmodels.h"
 #include "core/lifecycle/recording.h"
 #include "core/lifecycle/runnerscript.h"
 #include "core/lifecycle/sandboxed.h"
@@ -27,9 +28,9 @@ namespace {
 class Generation
 {
 public:
-    Generation(EmitterMemory &memory, const aws::Scope &scope, const Circumstances &now)
-        : m_memory(memory), m_configuration(scope.configuration), m_meta(scope.meta), m_options(now.options), m_scope(scope),
-          m_now(now), m_generated(aws::generationFolder(m_configuration)), m_owners(aws::storageOwners(m_configuration))
+    Generation(ItemCache &memory, const aws::Scope &scope, const RunOptions &options, QSet<model::ItemRef> blocked)
+        : m_memory(memory), m_configuration(scope.configuration), m_meta(scope.meta), m_options(options), m_scope(scope),
+          m_blocked(std::move(blocked)), m_generated(aws::generationFolder(m_configuration)), m_owners(aws::storageOwners(m_configuration))
     {
     }
 
@@ -54,7 +55,8 @@ public:
         if (m_configuration.settings.config.useStateBackends && !m_heads.isEmpty() && !m_generated.startsWith(sandboxFolder))
             add(stateLocations(m_options.runId, m_meta, m_heads, m_options.migrateState));
         check();
-        m_emission.files = m_memory.sorted(std::move(m_files));
+        std::ranges::sort(m_files, {}, &EmittedFile::path);
+        m_emission.files = std::move(m_files);
         m_memory.keepOnly(m_configuration);
         return std::move(m_emission);
     }
@@ -74,37 +76,20 @@ private:
 
     void storages()
     {
-        QStringList mounts;
-        mounts.reserve(2 * m_configuration.instances.size());
-        for (const model::Instance &instance : m_configuration.instances) {
-            for (const model::StorageMapping &mapping : instance.storages)
-                mounts << mapping.storage << instance.name;
-        }
-        if (const StoragePhase *known = m_memory.storagePhase(m_now, mounts)) {
-            m_results = known->results;
-            m_standing = known->standing;
-            add(known->readModel);
-            return;
-        }
         const QHash<QString, QStringList> attachments = aws::attachments(m_configuration);
         QList<std::pair<QString, Fragment>> entries;
         for (const aws::StorageOwner &owner : std::as_const(m_owners)) {
-            int number = -1;
             const auto make = [&](const aws::StorageRootView &rootView, const aws::StorageView &view) {
-                if (number < 0)
-                    number = m_memory.number(rootView);
-                const StorageMemory &known = m_memory.storage(number, rootView, view, entries.size());
+                const ItemCache::Storage &known = m_memory.storage(rootView, view);
                 m_standing[rootView.builder.name].add(rootView, view);
                 entries.append({view.name, known.entry});
                 return known.file;
             };
-            if (auto root = aws::storageRoot(m_scope, owner, attachments, make, m_now.blocked))
+            if (auto root = aws::storageRoot(m_scope, owner, attachments, make, m_blocked))
                 m_results.push_back(std::move(root->result));
         }
         keepOthers(u"storages"_s, m_meta.storage[u"storages"_s], entries);
-        EmittedFile readModel = m_memory.storageRecord(m_options.runId, entries);
-        m_memory.keep({m_now, mounts, m_results, m_standing, readModel});
-        add(std::move(readModel));
+        add(storageReadModel(m_options.runId, entries));
     }
 
     // A recorded storage that this generation does not name (gone, or of another runtime) keeps its entry.
@@ -130,27 +115,24 @@ private:
 
     void instances()
     {
-        m_memory.beginInstances(m_now);
+        QList<std::pair<QString, Fragment>> entries;
         for (const aws::InstanceOwner &owner : aws::instanceOwners(m_configuration)) {
-            int number = -1;
-            const auto make = [&](const aws::InstanceRootView &rootView, aws::InstanceViews &views, const model::Instance &instance) {
-                if (number < 0)
-                    number = m_memory.number(rootView);
-                const InstanceMemory &known = m_memory.instance(number, rootView, views, instance);
-                m_emission.launchParams.insert(instance.name, known.declared);
+            const auto make = [&](const aws::InstanceRootView &rootView, aws::InstanceView view) {
+                const ItemCache::Instance &known = m_memory.instance(m_scope, rootView, std::move(view));
+                entries.append({known.made->view.name, known.entry});
+                m_standing[owner.builder->name].add(known.made->view, m_meta);
+                m_emission.launchParams.insert(known.made->view.name, known.declared);
                 return known.made;
             };
-            const auto rootFile = [this](aws::InstanceRoot &root, const std::function<EmittedFile()> &makeRoot) {
-                return m_memory.rootFile(m_now, root, makeRoot);
-            };
-            if (auto root = aws::instanceRoot(m_scope, owner, m_owners, make, rootFile, m_now.blocked)) {
+            if (auto root = aws::instanceRoot(m_scope, owner, m_owners, make, m_blocked)) {
                 for (const aws::MadeInstancePtr &made : std::as_const(root->instances))
                     bind(made->view);
-                m_standing.insert(owner.builder->name, m_memory.standing(owner.builder->name));
                 m_results.push_back(std::move(root->result));
             }
         }
-        add(m_memory.launchRecord(keptLaunches()));
+        RecordText launches;
+        launches.section(u"instances"_s, entries + keptLaunches());
+        add(launches.file(u"meta-state/launch-params.yaml"_s));
         if (!m_options.dryRun && !m_emission.firstBinds.isEmpty())
             add(pinsFile());
     }
@@ -212,7 +194,7 @@ private:
             m_heads.append(result.head);
             m_heads.last().why = result.sources;
             if (m_configuration.settings.config.gateGuards)
-                add(m_memory.guards(m_now, result, m_standing.value(result.root.name)));
+                add(guardsFile(result, m_meta, m_standing.value(result.root.name), m_options));
             if (const auto declaration = sharedRecordsFile(result, m_meta))
                 add(*declaration);
             m_emission.roots.append(result.root);
@@ -269,12 +251,12 @@ private:
         }
     }
 
-    EmitterMemory &m_memory;
+    ItemCache &m_memory;
     const config::Configuration &m_configuration;
     const meta::MetaState &m_meta;
     const RunOptions &m_options;
     const aws::Scope &m_scope;
-    const Circumstances &m_now;
+    QSet<model::ItemRef> m_blocked; ///< items for which no destroy is allowed
     QString m_generated;
     QList<aws::StorageOwner> m_owners;
     std::vector<terraform::RootResult> m_results; ///< of the lifecycle at hand
@@ -287,14 +269,12 @@ private:
 
 } // namespace
 
-Emitter::Emitter() : m_memory(std::make_unique<EmitterMemory>()), m_sealing(std::make_unique<Sealing>()) {}
+Emitter::Emitter() : m_memory(std::make_unique<ItemCache>()) {}
 Emitter::~Emitter() = default;
 
 Emission Emitter::emit(const config::Configuration &configuration, const meta::MetaState &meta, const RunOptions &options)
 {
     const config::Configuration &tree = configuration.forEmission();
-    Circumstances now(tree, meta, options);
-    now.blocked = reviewIntent(configuration, meta, options).blockedItems();
     QStringList recreated;
     for (const gate::GuardSanction &allowed : options.allowedChanges) {
         if (allowed.rule == "recreate"_L1)
@@ -302,13 +282,9 @@ Emission Emitter::emit(const config::Configuration &configuration, const meta::M
     }
     const aws::Scope scope{tree, meta, options.runId, options.dryRun, options.onlyRuntime, options.applyRuntime, options.overlays,
                            options.migrateState, options.aliases, options.givenUp, recreated, options.stoppedTypes};
-    std::optional<Emission> made = m_memory->amended(scope, now);
-    if (!made) {
-        made = Generation(*m_memory, scope, now).take();
-        m_memory->keep(*made, scope, now);
-    }
-    m_sealing->seal(made->files, configuration.encryptedValues);
-    return std::move(*made);
+    Emission made = Generation(*m_memory, scope, options, reviewIntent(configuration, meta, options).blockedItems()).take();
+    sealValues(made.files, configuration.encryptedValues);
+    return made;
 }
 
 Emission emitTree(const config::Configuration &configuration, const meta::MetaState &meta, const RunOptions &options)
@@ -320,32 +296,6 @@ const EmittedFile *Emission::file(const QString &path) const
 {
     const auto found = std::ranges::lower_bound(files, path, {}, &EmittedFile::path);
     return found != files.end() && found->path == path ? &*found : nullptr;
-}
-
-bool Emission::replace(EmittedFile file)
-{
-    const auto found = std::ranges::lower_bound(files, file.path, {}, &EmittedFile::path);
-    if (found == files.end() || found->path != file.path)
-        return false;
-    files.replace(found - files.begin(), std::move(file));
-    return true;
-}
-
-void DeclaredLaunches::insert(const QString &instance, Parameters parameters)
-{
-    const auto known = m_places.constFind(instance);
-    if (known != m_places.cend()) {
-        m_all.replace(*known, {instance, std::move(parameters)});
-        return;
-    }
-    m_places.insert(instance, m_all.size());
-    m_all.append({instance, std::move(parameters)});
-}
-
-DeclaredLaunches::Parameters DeclaredLaunches::value(const QString &instance) const
-{
-    const auto known = m_places.constFind(instance);
-    return known == m_places.cend() ? Parameters() : m_all.at(*known).second;
 }
 
 } // namespace csis::lifecycle

@@ -105,14 +105,6 @@ QList<ComparedFile> compare(const Emission &emission, const QMap<QString, QByteA
     return files;
 }
 
-ComparedFile comparedAgain(const ComparedFile &before, const EmittedFile &file)
-{
-    ComparedFile now{file.path, before.state, file.bytes, before.disk, before.trouble, file.provenance};
-    if (now.state == FileState::Same || now.state == FileState::Changed)
-        now.state = now.disk == now.bytes ? FileState::Same : FileState::Changed;
-    return now;
-}
-
 QList<ComparedFile> driftBelow(const QString &folder, const Emission &emission, const QMap<QString, QByteArray> &onDisk)
 {
     QList<ComparedFile> behind;

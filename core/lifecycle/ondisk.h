@@ -37,9 +37,6 @@ struct OnDisk {
 /// one that is `unreadable`, or lies in a folder that is, is unknown.
 QList<ComparedFile> compare(const Emission &emission, const QMap<QString, QByteArray> &onDisk, const QMap<QString, QString> &unreadable = {});
 
-/// How a file of an emission stands where one of the same path was compared with the same disk before.
-ComparedFile comparedAgain(const ComparedFile &before, const EmittedFile &file);
-
 /// Where the files below `folder` are behind the emission. Left out: what tells of one run or of an apply and not of the
 /// configuration (a script's run id, guards.json, receipts).
 QList<ComparedFile> driftBelow(const QString &folder, const Emission &emission, const QMap<QString, QByteArray> &onDisk);

@@ -159,12 +159,12 @@ meta::LaunchParameters recordedParameters(const aws::InstanceView &instance, con
     return same == *record ? same : params;
 }
 
-RecordFile storageReadModel(const QString &runId, const QList<std::pair<QString, Fragment>> &entries)
+EmittedFile storageReadModel(const QString &runId, const QList<std::pair<QString, Fragment>> &entries)
 {
     RecordText text;
     text.field(u"run"_s, runId);
-    const std::vector<RecordText::Place> places = text.section(u"storages"_s, entries);
-    return {text.file(u"meta-state/storage.yaml"_s), entries, places};
+    text.section(u"storages"_s, entries);
+    return text.file(u"meta-state/storage.yaml"_s);
 }
 
 EmittedFile identityReadModel(const config::Configuration &configuration, const QString &runId)

@@ -18,7 +18,7 @@ Fragment launchEntry(const aws::InstanceRootView &root, const aws::InstanceView 
 meta::LaunchParameters recordedParameters(const aws::InstanceView &instance, const meta::LaunchParameters &declared,
                                           const meta::MetaState &meta);
 
-RecordFile storageReadModel(const QString &runId, const QList<std::pair<QString, Fragment>> &entries);
+terraform::EmittedFile storageReadModel(const QString &runId, const QList<std::pair<QString, Fragment>> &entries);
 terraform::EmittedFile identityReadModel(const config::Configuration &configuration, const QString &runId);
 terraform::EmittedFile stateLocations(const QString &runId, const meta::MetaState &meta, const QList<terraform::Workspace> &heads,
                                       const QStringList &migrating);

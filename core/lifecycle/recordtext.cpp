@@ -130,12 +130,11 @@ void RecordText::field(const QString &key, const Record &value, const terraform:
     append(fragment);
 }
 
-std::vector<RecordText::Place> RecordText::section(const QString &key, const QList<std::pair<QString, Fragment>> &entries,
-                                                   const terraform::SourceList &sources)
+void RecordText::section(const QString &key, const QList<std::pair<QString, Fragment>> &entries, const terraform::SourceList &sources)
 {
     if (entries.isEmpty()) {
         field(key, Record(Record::Map{}), sources);
-        return {};
+        return;
     }
     std::vector<const std::pair<QString, Fragment> *> sorted;
     sorted.reserve(size_t(entries.size()));
@@ -150,12 +149,8 @@ std::vector<RecordText::Place> RecordText::section(const QString &key, const QLi
     m_bytes.reserve(bytes + head.bytes.size());
     m_provenance.reserve(entries.size() + 8);
     append(head);
-    std::vector<Place> places(sorted.size());
-    for (const auto *entry : sorted) {
-        places[size_t(entry - entries.constData())] = {m_bytes.size(), m_lines};
+    for (const auto *entry : sorted)
         append(entry->second);
-    }
-    return places;
 }
 
 void RecordText::append(const Fragment &fragment)
@@ -168,31 +163,6 @@ void RecordText::append(const Fragment &fragment)
 terraform::EmittedFile RecordText::file(const QString &path) const
 {
     return {path, m_bytes, 0644, m_provenance};
-}
-
-RecordFile::RecordFile(terraform::EmittedFile file, const QList<std::pair<QString, Fragment>> &entries, const std::vector<RecordText::Place> &places)
-    : m_file(std::move(file))
-{
-    m_entries.reserve(places.size());
-    for (size_t i = 0; i < places.size(); ++i)
-        m_entries.push_back({entries[qsizetype(i)].second.bytes, places[i]});
-}
-
-bool RecordFile::replace(size_t index, const Fragment &entry)
-{
-    if (holds(index, entry))
-        return true;
-    Entry &written = m_entries[index];
-    if (written.bytes.count('\n') != entry.lines || !m_file.provenance.replace(written.place.line, entry.spans))
-        return false;
-    m_file.bytes.replace(written.place.offset, written.bytes.size(), entry.bytes);
-    const qsizetype longer = entry.bytes.size() - written.bytes.size();
-    for (Entry &one : m_entries) {
-        if (one.place.offset > written.place.offset)
-            one.place.offset += longer;
-    }
-    written.bytes = entry.bytes;
-    return true;
 }
 
 } // namespace csis::lifecycle

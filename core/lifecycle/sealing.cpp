@@ -136,29 +136,15 @@ QByteArray sealed(const EmittedFile &file, const QHash<model::ItemRef, QList<con
 
 } // namespace
 
-void Sealing::seal(SharedList<EmittedFile> &files, const QList<EncryptedValue> &values)
+void sealValues(QList<EmittedFile> &files, const QList<EncryptedValue> &values)
 {
-    if (m_values != values) {
-        m_values = values;
-        m_known.clear();
-    }
     if (values.isEmpty())
         return;
     QHash<model::ItemRef, QList<const EncryptedValue *>> byItem;
     for (const EncryptedValue &value : values)
         byItem[value.item].append(&value);
-    QHash<QString, Sealed> known;
-    known.reserve(files.size());
-    for (qsizetype i = 0; i < files.size(); ++i) {
-        const EmittedFile &file = files[i];
-        Sealed made = m_known.take(file.path);
-        if (made.clear.isNull() || made.clear.constData() != file.bytes.constData())
-            made = {file.bytes, sealed(file, byItem)};
-        known.insert(file.path, made);
-        if (made.bytes.constData() != file.bytes.constData())
-            files.replace(i, {file.path, made.bytes, file.mode, file.provenance});
-    }
-    m_known = std::move(known);
+    for (EmittedFile &file : files)
+        file.bytes = sealed(file, byItem);
 }
 
 } // namespace csis::lifecycle

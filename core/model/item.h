@@ -37,9 +37,6 @@ inline Location placeOf(const yaml::Node &at, const QString &file, const Overlai
     return {overlaid ? overlaid->value(at.identity(), file) : file, at.range()};
 }
 
-/// A number that no other reading has, in any thread.
-quint64 newReading();
-
 /// What everything that has a name in the tree shares.
 struct Item {
     QString kind;        ///< the list it stands in
@@ -53,9 +50,6 @@ struct Item {
     yaml::Node node;      ///< its mapping, with ranges; shorthands are in their long form
     bool transient = false; ///< declared by an overlay only
     OverlaidNodes overlaid; ///< what does not stand in `file`
-    /// Of the text that it was read from: the same in two items says that no other text was read between them, wherever it
-    /// stands. Zero where nobody gave one.
-    quint64 reading = 0;
 
     ItemRef ref() const { return {kind, name}; }
     /// Where one of its nodes is written.

@@ -28,15 +28,6 @@ void Provenance::add(int line, ProvenanceSpans spans)
         m_parts.append({line, std::move(spans)});
 }
 
-bool Provenance::replace(int line, const ProvenanceSpans &spans)
-{
-    const auto part = std::ranges::find(std::as_const(m_parts), line, &Part::line);
-    if (part == m_parts.cend() || spans.isEmpty())
-        return false;
-    m_parts[part - m_parts.cbegin()].spans = spans;
-    return true;
-}
-
 void Provenance::cover(ProvenanceSpans spans)
 {
     if (!spans.isEmpty())

@@ -69,8 +69,6 @@ public:
     void reserve(qsizetype parts) { m_parts.reserve(parts); }
     /// The spans of a part that begins at a line. Nothing is kept of a part without spans.
     void add(int line, ProvenanceSpans spans);
-    /// Gives the part that begins at a line other spans. False when there is none, or would be none then.
-    bool replace(int line, const ProvenanceSpans &spans);
     /// Spans that come before all others: wider ones.
     void cover(ProvenanceSpans spans);
     bool isEmpty() const { return m_parts.isEmpty(); }

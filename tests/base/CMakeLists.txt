@@ -2,5 +2,4 @@
 # SPDX-License-Identifier: Apache-2.0
 csis_test(base_names SOURCES tst_names.cpp USES csis_core_base)
 csis_test(base_threeway SOURCES tst_threeway.cpp USES csis_core_base)
-csis_test(base_sharedlist SOURCES tst_sharedlist.cpp USES csis_core_base)
 csis_test(base_jsonnumbers SOURCES tst_jsonnumbers.cpp USES csis_core_base)

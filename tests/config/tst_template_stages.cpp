@@ -72,8 +72,7 @@ private Q_SLOTS:
         }
     }
 
-    /// A template in cfg/ does not make all be read again: only when it becomes something else.
-    void aTemplateInCfgKeepsTheRest()
+    void aReloadRendersTemplatesAgain()
     {
         config::Loader loader;
         config::SourceTree tree = smallTree({{u"cfg/_config.yml"_s, templateConfig + "  hour: '{{ execution.date }}'\n"}, {u"images/web.yaml"_s, templateImage}});
@@ -86,22 +85,17 @@ private Q_SLOTS:
         };
         config::Loaded before = load(u"us-east-2"_s, 0);
         QVERIFY2(before.loads, listed(before.diagnostics));
-        const auto same = [&](const config::Loaded &now) { return now.configuration->storages.constData() == before.configuration->storages.constData(); };
         for (int round = 0; round < 3; ++round) {
             tree.files[u"instances/web.yaml"_s] += "# again\n";
             const config::Loaded now = load(u"us-east-2"_s, 0);
-            QVERIFY(same(now));
             QCOMPARE(now.configuration->instance(u"my_web"_s)->description, u"us-east-2 alice"_s);
             QCOMPARE(listed(now.diagnostics), listed(before.diagnostics));
             QCOMPARE(now.environment, before.environment);
             QCOMPARE(now.rendered->value(u"cfg/_config.yml"_s), before.rendered->value(u"cfg/_config.yml"_s));
         }
         config::Loaded now = load(u"eu-west-1"_s, 0);
-        QVERIFY(!same(now));
         QCOMPARE(now.configuration->instance(u"my_web"_s)->description, u"eu-west-1 alice"_s);
-        before = now;
         now = load(u"eu-west-1"_s, 1);
-        QVERIFY(!same(now));
         QCOMPARE(now.configuration->settings.configNode.find(u"hour").text(), u"2026-10-05"_s);
     }
 

@@ -121,7 +121,6 @@ private Q_SLOTS:
             const config::Loaded loaded = loader.load(tree);
             const test::EmittedTree fresh = test::emitSource(tree);
             const lifecycle::Emission again = emitter.emit(*loaded.configuration, fresh.meta, test::dryRun());
-            const auto sameLaunch = [](const auto &a, const auto &b) { return a.first == b.first && *a.second == *b.second; };
             const QByteArray told = "step " + QByteArray::number(step) + '\n' + tree.files[instancesFile] + tree.files[storagesFile];
             for (const lifecycle::EmittedFile &file : fresh.emission.files) {
                 const lifecycle::EmittedFile *other = again.file(file.path);
@@ -129,7 +128,7 @@ private Q_SLOTS:
                 QVERIFY2(other->provenance == file.provenance, ("the reasons of " + file.path.toUtf8() + " of " + told).constData());
             }
             QVERIFY2(sameFiles(again, fresh.emission), told.constData());
-            QVERIFY2(std::ranges::equal(again.launchParams.all(), fresh.emission.launchParams.all(), sameLaunch), told.constData());
+            QVERIFY2(again.launchParams == fresh.emission.launchParams, told.constData());
         }
     }
 

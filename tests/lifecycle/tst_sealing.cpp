@@ -332,7 +332,6 @@ private Q_SLOTS:
         lifecycle::Emitter emitter;
         const QByteArray first = world.marker(u"21"_s).toLatin1();
         const QByteArray second = world.marker(u"22"_s).toLatin1();
-        Emission last;
         for (const QByteArray &size : {QByteArray("20"), first, first, second, QByteArray("21"), first}) {
             config::SourceTree edited = *tree;
             for (QByteArray &bytes : edited.files)
@@ -342,10 +341,6 @@ private Q_SLOTS:
             run.lifecycles = lifecycle::allLifecycles();
             const Emission again = emitter.emit(*fresh.loaded.configuration, fresh.meta, run);
             QCOMPARE(told(again, {}), told(fresh.emission, {}));
-            const QString path = u"generated/storage/disks/storage-generation/disks-storage-generation-storage-results.tf"_s;
-            if (last.file(path) && last.file(path)->bytes == again.file(path)->bytes)
-                QCOMPARE(last.file(path)->bytes.constData(), again.file(path)->bytes.constData());
-            last = again;
         }
     }
 

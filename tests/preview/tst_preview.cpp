@@ -290,7 +290,7 @@ private Q_SLOTS:
         const auto stored = disk({{u"generated/storage/ebs/main.tf"_s, "newer\n"}, {u"generated/storage/ebs/old.tf"_s, "gone\n"}});
         const QMap<QString, QString> unreadable{{u"generated/storage/efs"_s, u"closed"_s}};
         lifecycle::Emission made = emission();
-        ComparisonPtr shown = comparison(made, stored, unreadable, nullptr);
+        ComparisonPtr shown = comparison(compare(made, stored, unreadable), nullptr);
         const auto looksAs = [&] {
             const QList<PreviewFile> whole = compare(made, stored, unreadable);
             std::array<int, fileStateCount> counts{};
@@ -309,7 +309,7 @@ private Q_SLOTS:
         const auto change = [&](const std::function<void()> &edit) {
             edit();
             made.files = files;
-            shown = comparison(made, stored, unreadable, shown);
+            shown = comparison(compare(made, stored, unreadable), shown);
             return looksAs();
         };
         const auto file = std::ranges::find(files, u"generated/storage/ebs/main.tf"_s, &lifecycle::EmittedFile::path) - files.begin();

@@ -48,11 +48,6 @@ QByteArray said(const QList<Diagnostic> &diagnostics)
     return lines.join(u'\n').toUtf8();
 }
 
-bool sameLaunches(const lifecycle::DeclaredLaunches &a, const lifecycle::DeclaredLaunches &b)
-{
-    return std::ranges::equal(a.all(), b.all(), [](const auto &x, const auto &y) { return x.first == y.first && *x.second == *y.second; });
-}
-
 /// The first file that differs; empty when none does.
 QString difference(const lifecycle::Emission &a, const lifecycle::Emission &b)
 {
@@ -61,7 +56,7 @@ QString difference(const lifecycle::Emission &a, const lifecycle::Emission &b)
             return a.files[i].path + u" | "_s + b.files[i].path;
     }
     return a.files.size() == b.files.size() && a.roots == b.roots && a.ownedFolders == b.ownedFolders && a.notes == b.notes
-            && sameLaunches(a.launchParams, b.launchParams)
+            && (a.launchParams == b.launchParams)
         ? QString()
         : u"roots or number of files"_s;
 }
@@ -215,7 +210,7 @@ private Q_SLOTS:
         QVERIFY(judge.judge(m_tree, {}, dryRun()).loaded.configuration->instance(u"node-1"_s));
     }
 
-    void unchangedListsAreShared()
+    void anUnchangedFileIsNotParsedAgain()
     {
         rules::Judge judge;
         const rules::Verdict first = judge.judge(m_tree, {}, dryRun());
@@ -224,7 +219,7 @@ private Q_SLOTS:
         const rules::Verdict second = judge.judge(edited, {}, dryRun());
         const auto &before = *first.loaded.configuration;
         const auto &after = *second.loaded.configuration;
-        QCOMPARE(before.storages.constData(), after.storages.constData());
+        QCOMPARE(before.storages.first().node.identity(), after.storages.first().node.identity());
         QVERIFY(before.digest != after.digest);
         QCOMPARE(after.digest, edited.digest());
         QCOMPARE(after.instance(u"node-1"_s)->storages.first().mountPoint, u"/mnt/other"_s);

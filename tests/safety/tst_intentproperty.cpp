@@ -256,8 +256,7 @@ private:
         applied.state.emplace();
         for (const auto &[module, identity] : state.asKeyValueRange())
             applied.state->modules[module].id = u"id-%1"_s.arg(identity);
-        for (const auto &[name, parameters] : emission.launchParams.all())
-            applied.launchParams.insert(name, *parameters);
+        applied.launchParams = emission.launchParams;
         store(lifecycle::recordApplied(configuration, m_meta, root, applied).files.toStdMap());
         for (const ModelEntry &entry : std::as_const(m_entries)) {
             if (entry.builder == root.name)

@@ -405,8 +405,7 @@ private:
     {
         lifecycle::AppliedRun applied{
             .occasion = {m_run, {}}, .state = view(root).state, .complete = !isPartial, .partial = isPartial};
-        for (const auto &[name, parameters] : emission.launchParams.all())
-            applied.launchParams.insert(name, *parameters);
+        applied.launchParams = emission.launchParams;
         store(lifecycle::recordApplied(*m_configuration, m_meta, root, applied).files.toStdMap());
         m_checkout->files.known += m_checkout->knownFromKills;
     }

@@ -266,7 +266,7 @@ private Q_SLOTS:
         rules::Verdict verdict;
         verdict.loaded.configuration = tree;
         verdict.meta.launchParams.insert(u"web"_s, recorded);
-        verdict.emission.launchParams.insert(u"web"_s, std::make_shared<const meta::LaunchParameters>(declared));
+        verdict.emission.launchParams.insert(u"web"_s, declared);
         const Effects effects = effectsOf(verdict);
         QCOMPARE(effects.lines.isEmpty(), words.isEmpty());
         if (!words.isEmpty())

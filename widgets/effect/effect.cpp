@@ -185,7 +185,7 @@ void addInstances(Sentences &sentences, const rules::Verdict &verdict, const con
             });
             continue;
         }
-        const std::shared_ptr<const meta::LaunchParameters> declared = verdict.emission.launchParams.value(instance.name);
+        const auto declared = verdict.emission.launchParams.contains(instance.name) ? &*verdict.emission.launchParams.find(instance.name) : nullptr;
         const bool followsImage = declared && instance.imagePolicy == "follow"_L1 && verdict.meta.pins.instances.value(instance.name, declared->build) != declared->build;
         if (followsImage || verdict.meta.pins.pendingReplacements.contains(instance.name)) {
             sentences.add(instance, [&] -> EffectLine {

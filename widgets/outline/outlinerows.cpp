@@ -202,32 +202,9 @@ void collect(Collector &rows, const OutlineContent &content, OutlineGroup group)
     }
 }
 
-// The folder that a group's items are written in; empty for one that is short, or gathers several.
-QLatin1StringView folderOf(OutlineGroup group)
-{
-    return group == OutlineGroup::Storages ? "storages/"_L1 : group == OutlineGroup::Instances ? "instances/"_L1 : QLatin1StringView();
-}
-
-// True when the rows of a group are what they were: the same list, the same said of it.
-bool isAsBefore(const OutlineContent &now, const OutlineContent &before, OutlineGroup group)
-{
-    if (group == OutlineGroup::Files)
-        return now.diagnostics.isEmpty() && before.diagnostics.isEmpty() && now.files == before.files;
-    const QLatin1StringView folder = folderOf(group);
-    if (folder.isEmpty() || !now.configuration || !before.configuration || !now.configuration->overlays.isEmpty()
-        || !before.configuration->overlays.isEmpty() || now.pending != before.pending || now.elsewhere != before.elsewhere)
-        return false;
-    const auto speaksOfIt = [&](const Diagnostic &one) { return one.where.file.startsWith(folder); };
-    return std::ranges::none_of(now.diagnostics, speaksOfIt) && std::ranges::none_of(before.diagnostics, speaksOfIt)
-        && (group == OutlineGroup::Storages ? now.configuration->storages.isSharedWith(before.configuration->storages)
-                                            : now.configuration->instances.isSharedWith(before.configuration->instances));
-}
-
 // One stretch is exchanged; what stands before and behind it is the same thing in both.
 OutlineChange changeOf(const QList<OutlineRowPtr> &before, const QList<OutlineRowPtr> &now)
 {
-    if (before.isSharedWith(now))
-        return {};
     const auto same = [](const OutlineRowPtr &a, const OutlineRowPtr &b) { return a == b || a->sameThing(*b); };
     qsizetype head = 0;
     while (head < before.size() && head < now.size() && same(before.at(head), now.at(head)))
@@ -268,17 +245,11 @@ OutlineRowsPtr outlineRows(const OutlineContent &content, const OutlineRowsPtr &
     made->before = before ? before->number : 0;
     const Findings findings(content.diagnostics);
     for (size_t group = 0; group < outlineGroupCount; ++group) {
-        if (before && isAsBefore(content, before->content, OutlineGroup(group))) {
-            made->groups[group] = before->groups[group];
-            made->worst[group] = before->worst[group];
-            continue;
-        }
         Collector rows(content, findings, before ? &before->groups[group] : nullptr);
         collect(rows, content, OutlineGroup(group));
         made->groups[group] = rows.take(made->worst[group]);
     }
     made->changes = outlineChanges(before ? *before : OutlineRows(), *made);
-    made->content = content;
     return made;
 }
 

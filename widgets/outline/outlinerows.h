@@ -69,7 +69,6 @@ struct OutlineRows {
     std::array<Badges, outlineGroupCount> worst; ///< Error and Warning of the rows of a group
     quint64 number = 0;                          ///< of these rows; no two have the same
     quint64 before = 0;                          ///< number of the rows that `changes` start from; 0: of none
-    OutlineContent content;                      ///< that the rows were made of
     std::array<OutlineChange, outlineGroupCount> changes;
 };
 using OutlineRowsPtr = std::shared_ptr<const OutlineRows>;

@@ -97,7 +97,7 @@ void PreviewModel::setComparison(const ComparisonPtr &shown)
     if (shown == m_shown)
         return;
     // One that was made from another than the one shown is compared again.
-    const ComparisonPtr step = shown->before == m_shown->number ? shown : comparedWith(*shown, m_shown);
+    const ComparisonPtr step = shown->before == m_shown->number ? shown : comparison(shown->files, m_shown);
     if (step->added.size() + step->removed.size() > manyPaths) {
         beginResetModel();
         m_root = std::make_unique<Node>();

@@ -272,7 +272,7 @@ ComparisonPtr PreviewView::effective() const
 
 void PreviewView::setEmission(const lifecycle::Emission &emission, const StoredFiles &onDisk)
 {
-    setComparison(comparison(emission, onDisk, {}, m_model->shown()));
+    setComparison(comparison(compare(emission, onDisk), m_model->shown()));
 }
 
 void PreviewView::setComparison(const ComparisonPtr &comparison)
@@ -308,7 +308,7 @@ void PreviewView::setComparison(const ComparisonPtr &comparison)
 void PreviewView::showEditedLines(const Comparison &before)
 {
     const ComparisonPtr now = m_model->shown();
-    QStringList edited = now->before == before.number ? now->edited : comparedWith(*now, std::make_shared<Comparison>(before))->edited;
+    QStringList edited = now->before == before.number ? now->edited : comparison(now->files, std::make_shared<Comparison>(before))->edited;
     edited.removeIf([](const QString &path) { return !path.endsWith(".tf"_L1) && !path.endsWith(".tftpl"_L1); });
     if (edited.isEmpty())
         return;

@@ -117,7 +117,7 @@ RootReadingPtr readRoot(const RootQuestion &question, ParsedFiles &parsed, const
     if (question.emission) {
         const QString folder = question.path.section(u'/', 0, -2) + u'/';
         const PreviewFiles &all = question.emission->files;
-        for (auto file = all.from(folder); file != all.end() && file->path.startsWith(folder); ++file) {
+        for (auto file = std::ranges::lower_bound(all, folder, {}, &PreviewFile::path); file != all.end() && file->path.startsWith(folder); ++file) {
             if (file->path.endsWith(".tf"_L1) && file->state != FileState::Gone && !add(file->path, file->bytes))
                 return nullptr;
         }

@@ -195,7 +195,7 @@ StateTable launchParameters(const meta::MetaState &state, const config::Configur
     StateTable table{u"parameters"_s, StateWords::tr("Launch parameters"),
                      {StateWords::tr("Instance"), StateWords::tr("Parameter"), StateWords::tr("Recorded"), StateWords::tr("Declared")}, {}};
     for (auto it = state.launchParams.cbegin(); it != state.launchParams.cend(); ++it) {
-        const std::shared_ptr<const meta::LaunchParameters> now = declared.value(it.key());
+        const meta::LaunchParameters *now = declared.contains(it.key()) ? &*declared.find(it.key()) : nullptr;
         if (!now || isAsRecorded(*it, *now))
             continue;
         for (const Parameter &one : parametersOf(*it, *now)) {

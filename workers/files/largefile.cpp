@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/files/largefile.h"
 
-#include "core/base/largepages.h"
 
 #include <QFile>
 #include <QFileInfo>
@@ -17,7 +16,6 @@ std::optional<QByteArray> readLargeFile(const QString &path)
         return std::nullopt;
     QByteArray bytes;
     bytes.reserve(file.size() + spare);
-    preferLargePages(bytes.data(), std::size_t(bytes.capacity()));
     bytes.resize(file.size());
     const qint64 count = file.read(bytes.data(), bytes.size());
     if (count < 0)

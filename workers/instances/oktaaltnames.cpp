@@ -43,9 +43,9 @@ std::optional<events::SideEffect> OktaAltNames::review(const model::Instance &in
                                                        const QList<RegisteredServer> &servers,
                                                        const RegisteredServer *own)
 {
-    const auto declared = m_emission.launchParams.value(instance.name);
+    const auto declared = m_emission.launchParams.constFind(instance.name);
     // The teardown of ephemeral instances is reviewed before write().
-    if (!declared || instance.ephemeral || m_pending.contains(instance.name))
+    if (declared == m_emission.launchParams.cend() || instance.ephemeral || m_pending.contains(instance.name))
         return std::nullopt;
     QStringList names{instance.name, declared->alias};
     names.removeIf([&](const QString &name) {

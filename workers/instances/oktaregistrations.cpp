@@ -141,8 +141,8 @@ std::optional<gate::Block> OktaRegistrations::checkName(const model::Instance &i
                                                         const Result<QList<RegisteredServer>> &servers) const
 {
     const QString address = aws::moduleAddress(instance.ref());
-    const auto declared = m_emission.launchParams.value(instance.name);
-    if (!declared)
+    const auto declared = m_emission.launchParams.constFind(instance.name);
+    if (declared == m_emission.launchParams.cend())
         return std::nullopt;
     const QString &hostname = declared->hostname;
     const bool isCreated = m_created.contains(address);

@@ -164,8 +164,7 @@ Result<void> ApplyRecorder::record(Outcome outcome, const std::function<void()> 
     }
     lifecycle::AppliedRun applied;
     applied.occasion = {m_context.summary.runId, recordTime()};
-    for (const auto &[instance, declared] : m_context.emission.launchParams.all())
-        applied.launchParams.insert(instance, *declared);
+    applied.launchParams = m_context.emission.launchParams;
     applied.state = readState(outcome);
     applied.complete = outcome == Outcome::Applied || outcome == Outcome::Unchanged;
     applied.partial = outcome == Outcome::Partial;

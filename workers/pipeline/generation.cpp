@@ -194,15 +194,13 @@ bool Generation::validateFiles()
 // A plan does not rewrite a file only to put its own run ID in it.
 void Generation::keepUnchangedFiles()
 {
-    const auto emitted = m_run.emission.files;
-    for (lifecycle::EmittedFile file : emitted) {
+    for (lifecycle::EmittedFile &file : m_run.emission.files) {
         const QString path =
             file.path.startsWith("meta-state/"_L1) ? targetPath(m_request.target, file.path) : file.path;
         const QByteArray onDisk = contentsOf(m_run.path(path));
         if (onDisk.isEmpty() || !lifecycle::differsOnlyInRun(file, onDisk))
             continue;
         file.bytes = onDisk;
-        m_run.emission.replace(std::move(file));
     }
 }
 
