@@ -5,8 +5,6 @@ csis_test(config_mentions SOURCES tst_mentions.cpp trees.h trees.cpp USES csis_c
 csis_test(config_encrypted SOURCES tst_encrypted.cpp loading.h trees.h trees.cpp USES csis_core_config)
 csis_test(config_encrypted_numbers SOURCES tst_encryptednumbers.cpp loading.h trees.h trees.cpp USES csis_core_config)
 csis_test(config_reference SOURCES tst_reference.cpp trees.h trees.cpp USES csis_core_config)
-csis_test(config_speed STANDALONE OPTIMIZED SOURCES tst_speed.cpp trees.h trees.cpp USES csis_core_config csis_tests_synthetic
-  LABELS bench)
 csis_test(config_templates SOURCES tst_templates.cpp templatetrees.h templatetrees.cpp trees.h trees.cpp USES csis_core_config)
 csis_test(config_template_faults STANDALONE SOURCES tst_template_faults.cpp templatetrees.h templatetrees.cpp trees.h trees.cpp
   USES csis_core_config BENCH growth)

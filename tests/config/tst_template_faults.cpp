@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // What is said of templates that become nothing, and where.
 #include "tests/config/templatetrees.h"
+#include "tests/support/benchmark.h"
 #include "tests/support/testmain.h"
 
-#include <QElapsedTimer>
 #include <QTest>
 
 #include <algorithm>
@@ -218,12 +218,12 @@ private Q_SLOTS:
         QByteArray text = "id: demo\nconfig:\n  a0: 'ha'\n";
         for (int i = 1; i < 10; ++i)
             text += "  a" + QByteArray::number(i) + ": '" + QByteArray("{{ config.a" + QByteArray::number(i - 1) + " }}").repeated(30) + "'\n";
-        QElapsedTimer timer;
-        timer.start();
         const config::Loaded loaded = loadTemplates({{u"cfg/_config.yml"_s, text}});
         QVERIFY(!loaded.loads);
         QVERIFY2(std::ranges::any_of(loaded.diagnostics, [](const Diagnostic &one) { return one.id == "template.too-large"_L1; }), listed(loaded.diagnostics));
-        CSIS_BENCH_LIMIT(timer.elapsed(), 20'000);
+        const auto timeOf = [](const QByteArray &bytes) { return test::bestTime([&] { loadTemplates({{u"cfg/_config.yml"_s, bytes}}); }); };
+        if (test::isBenchmark())
+            test::checkRatio("to four levels instead of nine", timeOf(text), timeOf(text.first(text.indexOf("  a5:"))), 100);
     }
 
     void namesHoldNone()

@@ -9,7 +9,6 @@
 
 #include <QCoreApplication>
 #include <QDir>
-#include <QElapsedTimer>
 #include <QFile>
 #include <QProcess>
 #include <QSignalSpy>
@@ -120,14 +119,11 @@ private Q_SLOTS:
         put(folder.filePath(u"bin/tofu"_s), "#!/bin/sh\nln -s /proc/$$ '" + marker.toUtf8() + "'\nexec sleep 600\n", true);
         desk::Preferences preferences;
         preferences.toolPath = folder.filePath(u"bin/tofu"_s);
-        QElapsedTimer clock;
         {
             desk::Desk desk;
             desk.testTool(preferences.toolPath, nullptr, preferences);
             QTRY_VERIFY_WITH_TIMEOUT(QFile::exists(marker), 20'000);
-            clock.start();
         }
-        CSIS_BENCH_LIMIT(clock.elapsed(), 5000);
         QVERIFY2(!QFile::exists(marker), "the process is still running");
     }
 

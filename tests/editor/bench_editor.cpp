@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
+#include "tests/support/benchmark.h"
 #include "tests/support/testmain.h"
 #include "widgets/editor/editordocument.h"
 #include "widgets/editor/editorview.h"
@@ -58,10 +59,16 @@ private Q_SLOTS:
         // A machine that others use only makes figures worse: the best of some rounds is the program's own.
         double opening = 1e9;
         double typing = 1e9;
-        for (int round = 0; round < 3; ++round)
+        double openingTenth = 1e9;
+        double typingTenth = 1e9;
+        for (int round = 0; round < 3; ++round) {
             openAndType(view, bytes, opening, typing);
-        QVERIFY2(opening <= 50, qPrintable(QString::number(opening)));
-        QVERIFY2(typing <= 16, qPrintable(QString::number(typing)));
+            openAndType(view, bytes.first(bytes.indexOf('\n', bytes.size() / 10) + 1), openingTenth, typingTenth);
+        }
+        test::reportGoal("opening 10,000 lines", opening, 50);
+        test::reportGoal("the longest stall", typing, 16);
+        test::checkRatio("opening to a tenth of the lines", opening, openingTenth, 12);
+        test::checkRatio("the longest stall to a tenth of the lines", typing, typingTenth, 5);
     }
 
 private:
@@ -89,7 +96,7 @@ private:
         const bool complete = !last().isEmpty();
 
         QList<qint64> keys;
-        view.editor()->goTo(5000, 0);
+        view.editor()->goTo(view.editor()->blockCount() / 2, 0);
         view.editor()->setFocus();
         QTest::qWait(100);
         for (int i = 0; i < 200; ++i) {
@@ -107,11 +114,11 @@ private:
         look::Look::instance().setPreference(look::Preference::Light);
         view.setEditorDocument(nullptr);
 
-        std::printf("FIGURE editor, 10,000 lines: load %.1f ms, open and first paint %.1f ms (target 50), all coloured after %.1f ms, "
+        std::printf("FIGURE editor, %d lines: load %.1f ms, open and first paint %.1f ms (target 50), all coloured after %.1f ms, "
                     "longest turn %.1f ms (target 16)\n",
-                    milliseconds(loaded), milliseconds(opened), milliseconds(coloured), milliseconds(longest));
-        std::printf("FIGURE editor, 10,000 lines: key median %.2f ms, p95 %.2f ms, worst %.2f ms (target 16); theme switch %.1f ms\n",
-                    milliseconds(keys.at(keys.size() / 2)), milliseconds(keys.at(keys.size() * 95 / 100)),
+                    int(bytes.count('\n')), milliseconds(loaded), milliseconds(opened), milliseconds(coloured), milliseconds(longest));
+        std::printf("FIGURE editor, %d lines: key median %.2f ms, p95 %.2f ms, worst %.2f ms (target 16); theme switch %.1f ms\n",
+                    int(bytes.count('\n')), milliseconds(keys.at(keys.size() / 2)), milliseconds(keys.at(keys.size() * 95 / 100)),
                     milliseconds(keys.last()), milliseconds(themed));
         std::fflush(stdout);
         QVERIFY(complete);

@@ -5,6 +5,7 @@
 // The measure: 50,000 changes of 21.8 MB, which the reference's gate, a Python program, read and judged in 1.6 s, 0.3 s of
 // them its start. The plan that is made here is as large; Python 3.11 takes 1.1 to 1.3 s to load and walk it.
 #include "core/gate/guards.h"
+#include "tests/support/benchmark.h"
 #include "tests/support/testmain.h"
 #include "workers/files/largefile.h"
 
@@ -156,16 +157,13 @@ private Q_SLOTS:
         const double dom = times[0];
         const double gate = times[1];
         const double withGuards = times[2];
-        qInfo().noquote() << u"%1 MB: read and walked %2 ms, gate %3 ms (%4 times; limit %8 ms), with guards %5 ms; memory %6 and %7 times the file"_s
+        qInfo().noquote() << u"%1 MB: read and walked %2 ms, gate %3 ms (%4 times), with guards %5 ms; memory %6 and %7 times the file"_s
                                  .arg(double(size) / 1e6, 0, 'f', 1).arg(dom, 0, 'f', 1).arg(gate, 0, 'f', 1).arg(gate / dom, 0, 'f', 2)
-                                 .arg(withGuards, 0, 'f', 1).arg(double(taken) / double(size), 0, 'f', 2).arg(double(guarded) / double(size), 0, 'f', 2).arg(limit, 0, 'f', 1);
+                                 .arg(withGuards, 0, 'f', 1).arg(double(taken) / double(size), 0, 'f', 2).arg(double(guarded) / double(size), 0, 'f', 2);
         QVERIFY2(taken <= 5 * size, "memory");
-#ifdef __OPTIMIZE__
-        QVERIFY2(gate <= 2 * dom, "twice of what reading takes");
-        QVERIFY2(gate <= limit, "milliseconds");
-        qInfo("TARGET %s: %.0f ms with guards, which runs enable by default (target %.0f)", withGuards <= limit ? "met" : "missed", withGuards, limit);
-        QVERIFY2(withGuards <= 4 * dom, "the regression limit with guards");
-#endif
+        test::reportGoal("the gate with guards, as in a run", withGuards, limit);
+        test::checkRatio("the gate to parsing the plan", gate, dom, 2);
+        test::checkRatio("the gate with guards to parsing the plan", withGuards, dom, 4);
     }
 };
 

@@ -1,10 +1,10 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
 #include "tests/hcl/treedump.h"
+#include "tests/support/benchmark.h"
 #include "tests/support/testmain.h"
 
 #include <QDirIterator>
-#include <QElapsedTimer>
 #include <QFile>
 #include <QTest>
 
@@ -145,13 +145,11 @@ private Q_SLOTS:
     void hostileTextsTakeNoLonger()
     {
         QFETCH(QByteArray, text);
-        QElapsedTimer timer;
-        timer.start();
         const Syntax syntax = parse(u"a.tf"_s, text);
         QVERIFY(!syntax.diagnostics().isEmpty());
         QVERIFY(syntax.diagnostics().size() <= 100);
         QCOMPARE(syntax.print(), text);
-        CSIS_BENCH_LIMIT(timer.elapsed(), 5000);
+        csis::test::checkGrowth(int(text.size()), [&](int size) { parse(u"a.tf"_s, text.first(size)); });
     }
 
     // The files of the project itself, whole and cut off at every byte.

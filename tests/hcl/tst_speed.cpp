@@ -3,6 +3,7 @@
 #include "core/hcl/body.h"
 #include "core/hcl/compare.h"
 #include "core/hcl/syntax.h"
+#include "tests/support/benchmark.h"
 #include "tests/support/testmain.h"
 
 #include <QTest>
@@ -63,9 +64,8 @@ private Q_SLOTS:
     {
         const double found = speed(m_text.size(), [&] { QCOMPARE(write(m_body).text.size(), m_text.size()); });
         std::printf("hcl write: %.0f MB/s of %.1f MB\n", found, double(m_text.size()) / 1e6);
-#ifdef NDEBUG
-        QVERIFY2(found >= 100, "slower than 100 MB/s");
-#endif
+        csis::test::reportGoal("writing 1 MB", 1000 / found, 10);
+        csis::test::checkRatio("writing to parsing the same bytes", 1000 / found, 1000 / speed(m_text.size(), [&] { parse({}, m_text); }), 2);
     }
 
     void parsesFast()
@@ -77,9 +77,9 @@ private Q_SLOTS:
             nodes = syntax.nodeCount();
         });
         std::printf("hcl parse: %.0f MB/s of %.1f MB, %zu nodes\n", found, double(m_text.size()) / 1e6, nodes);
-#ifdef NDEBUG
-        QVERIFY2(found >= 40, "slower than 40 MB/s");
-#endif
+        const QByteArray tenth = m_text.first(m_text.size() / 10);
+        csis::test::reportGoal("parsing 1 MB", 1000 / found, 25);
+        csis::test::checkRatio("time per MB to a tenth of the size", 1000 / found, 1000 / speed(tenth.size(), [&] { parse({}, tenth); }), 2.5);
     }
 
     void comparesFast()

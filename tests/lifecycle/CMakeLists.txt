@@ -11,7 +11,7 @@ csis_test(lifecycle_sealing SOURCES tst_sealing.cpp USES csis_test_trees csis_co
 csis_test(lifecycle_statemove SOURCES tst_statemove.cpp USES csis_test_trees)
 csis_test(lifecycle_scripts SOURCES tst_scripts.cpp USES csis_test_trees)
 csis_test(lifecycle_guards SOURCES tst_guards.cpp USES csis_test_trees)
-csis_test(lifecycle_speed STANDALONE OPTIMIZED SOURCES tst_speed.cpp treesupport.cpp meaning.cpp USES csis_core_rules csis_tests_synthetic
+csis_test(lifecycle_speed STANDALONE OPTIMIZED SOURCES bench_generation.cpp USES csis_core_rules csis_tests_synthetic
   LABELS bench TIMEOUT 600)
 
 # The golden files are the emission, so the real tool judges them: one test a root.

@@ -3,6 +3,7 @@
 // A session that is killed while someone types and saves: every file is the old or the new text, whole, and what was
 // typed up to two seconds before is on disk or offered for recovery.
 #include "tests/live/typist.h"
+#include "tests/support/benchmark.h"
 #include "tests/support/testmain.h"
 #include "workers/live/treedisk.h"
 
@@ -209,7 +210,7 @@ private Q_SLOTS:
         }
         std::printf("%d kills, %d keys typed; at most the last %lld ms were lost\n", killsWanted(), keys, static_cast<long long>(worst));
         QVERIFY(keys > killsWanted());
-        CSIS_BENCH_LIMIT(worst, mayBeLost);
+        QVERIFY(!test::isBenchmark() || worst < mayBeLost);
     }
 
     // The typist never pauses or saves, so the journal has to be renewed while it types.
@@ -255,7 +256,7 @@ private Q_SLOTS:
                 const QString fault = typist->fault();
                 QVERIFY2(fault.isEmpty(), qPrintable(u"point %1 and on: "_s.arg(first) + fault));
                 QVERIFY2(!typist->wasKilled() || typist->knowsItsEnd(), "without the time of the end nothing is known to be lost");
-                CSIS_BENCH_LIMIT(typist->lost(), mayBeLost);
+                QVERIFY(!test::isBenchmark() || typist->lost() < mayBeLost);
             }
         }
         std::printf("%d named points, %d kills\n", points, killed);

@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
+#include "tests/support/benchmark.h"
 #include "tests/support/testmain.h"
 #include "widgets/log/ansi.h"
 #include "widgets/log/linestore.h"
@@ -172,19 +173,21 @@ private Q_SLOTS:
         QByteArray chunk;
         for (int i = 0; i < 10'000; ++i)
             chunk += "aws_instance.web: Still creating... [\x1b[32m10s\x1b[0m elapsed] line of ordinary length\n";
-        QElapsedTimer timer;
-        timer.start();
-        for (int i = 0; i < 100; ++i)
-            document.feed(chunk);
+        const auto paintBothEndsAfter = [&](int chunks) {
+            for (int i = 0; i < chunks; ++i)
+                document.feed(chunk);
+            return csis::test::bestTime([&] {
+                for (const int position : {0, panel.view()->verticalScrollBar()->maximum()}) {
+                    panel.view()->verticalScrollBar()->setValue(position);
+                    panel.view()->viewport()->repaint();
+                }
+            });
+        };
+        const double tenth = paintBothEndsAfter(10);
+        const double whole = paintBothEndsAfter(90);
         QCOMPARE(document.lineCount(), 1'000'000);
-        qInfo("1,000,000 lines taken in %lld ms", timer.elapsed());
-        // The window answers: jump to both ends and paint.
-        timer.restart();
-        panel.view()->verticalScrollBar()->setValue(0);
-        panel.view()->viewport()->repaint();
-        panel.view()->verticalScrollBar()->setValue(panel.view()->verticalScrollBar()->maximum());
-        panel.view()->viewport()->repaint();
-        CSIS_BENCH_LIMIT(timer.elapsed(), 1000);
+        if (csis::test::isBenchmark())
+            csis::test::checkRatio("to a tenth of the lines", whole, tenth, 5);
         QCOMPARE(document.text(999'999), u"aws_instance.web: Still creating... [10s elapsed] line of ordinary length"_s);
         QCOMPARE(document.spans(500'000).size(), 1);
     }

@@ -3,9 +3,9 @@
 // Every kind of record: good as it stands in the wild, each field of each wrong type, unknown keys, a newer version, corrupt.
 #include "core/meta/records.h"
 #include "core/meta/shape.h"
+#include "tests/support/benchmark.h"
 #include "tests/support/testmain.h"
 
-#include <QElapsedTimer>
 #include <QTest>
 
 using namespace Qt::StringLiterals;
@@ -457,16 +457,17 @@ private Q_SLOTS:
             storages += "  vol" + QByteArray::number(i) + ": {state: active, generation: [1]}\n";
             builds += "- {build_id: b" + QByteArray::number(i) + ", series: [s]}\n";
         }
-        QElapsedTimer clock;
-        clock.start();
         const meta::Read read = meta::read({{u"meta-state/storage-state.yaml"_s, storages}, {u"meta-state/lineage.yaml"_s, builds}});
-        const qint64 took = clock.elapsed();
         QCOMPARE(read.diagnostics.size(), 2 * many);
         for (qsizetype i : {0, many - 1}) {
             QCOMPARE(read.diagnostics[i].where.range.begin.line, int(i) + 1); // lineage, in the order of the list
             QVERIFY(read.diagnostics[many + i].where.range.begin.line > 0);
         }
-        CSIS_BENCH_LIMIT(took, 5000);
+        if (test::isBenchmark()) {
+            test::checkRatio("to parsing the same bytes",
+                             test::bestTime([&] { meta::read({{u"meta-state/storage-state.yaml"_s, storages}, {u"meta-state/lineage.yaml"_s, builds}}); }),
+                             test::bestTime([&] { QVERIFY(yaml::readRecord(storages) && yaml::readRecord(builds)); }), 10);
+        }
     }
 };
 

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
 #include "core/yaml/reader.h"
+#include "tests/support/benchmark.h"
 #include "tests/support/testmain.h"
 #include "widgets/look/look.h"
 #include "widgets/outline/outlineview.h"
@@ -203,21 +204,20 @@ private Q_SLOTS:
     }
     void thousandsOfItemsStayQuick()
     {
-        QStringList names;
-        for (int i = 0; i < 2000; ++i)
-            names.append(u"volume_%1"_s.arg(i));
-        OutlineContent shown = content(names);
-        OutlineView view;
-        view.show();
-        view.setContent(shown);
-        QElapsedTimer clock;
-        clock.start();
-        for (int i = 0; i < 10; ++i) {
-            shown.diagnostics = {finding(Severity::Error, 1 + 2 * i)};
+        csis::test::checkGrowth(2000, [&](int size) {
+            QStringList names;
+            for (int i = 0; i < size; ++i)
+                names.append(u"volume_%1"_s.arg(i));
+            OutlineContent shown = content(names);
+            OutlineView view;
+            view.show();
             view.setContent(shown);
-        }
-        CSIS_BENCH_LIMIT(double(clock.elapsed()) / 10, 100);
-        QVERIFY(view.model()->find({u"storages"_s, names.last()}).isValid());
+            for (int i = 0; i < 10; ++i) {
+                shown.diagnostics = {finding(Severity::Error, 1 + 2 * i)};
+                view.setContent(shown);
+            }
+            QVERIFY(view.model()->find({u"storages"_s, names.last()}).isValid());
+        });
     }
     void pictures_data()
     {

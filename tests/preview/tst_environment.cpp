@@ -4,6 +4,7 @@
 #include "core/base/memoryworld.h"
 #include "core/lifecycle/emit.h"
 #include "tests/config/trees.h"
+#include "tests/support/benchmark.h"
 #include "tests/support/testmain.h"
 #include "widgets/preview/environmentmarks.h"
 #include "widgets/preview/previewview.h"
@@ -53,18 +54,17 @@ private Q_SLOTS:
     /// A file of many lines in a tree with many such values is looked through once.
     void manyUses()
     {
-        PreviewFile file{u"generated/storage/ebs/main.tf"_s, FileState::New, {}, {}, {}, {}};
-        config::EnvironmentUses uses;
-        for (int i = 0; i < 20'000; ++i) {
-            const model::ItemRef item{u"storages"_s, QString::number(i)};
-            file.bytes += "owner = \"alice\"\n";
-            file.provenance.add(i, {{0, 0, item, u"tags"_s}});
-            uses[item].append({u"tags.Owner"_s, u"alice"_s, {u"USER"_s}});
-        }
-        QElapsedTimer timer;
-        timer.start();
-        QCOMPARE(environmentMarks(file, uses).lines.size(), 20'000);
-        CSIS_BENCH_LIMIT(timer.elapsed(), 2000);
+        csis::test::checkGrowth(20'000, [&](int size) {
+            PreviewFile file{u"generated/storage/ebs/main.tf"_s, FileState::New, {}, {}, {}, {}};
+            config::EnvironmentUses uses;
+            for (int i = 0; i < size; ++i) {
+                const model::ItemRef item{u"storages"_s, QString::number(i)};
+                file.bytes += "owner = \"alice\"\n";
+                file.provenance.add(i, {{0, 0, item, u"tags"_s}});
+                uses[item].append({u"tags.Owner"_s, u"alice"_s, {u"USER"_s}});
+            }
+            QCOMPARE(environmentMarks(file, uses).lines.size(), size);
+        });
     }
 
     void words()

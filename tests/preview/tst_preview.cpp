@@ -297,7 +297,7 @@ private Q_SLOTS:
             bool same = whole.size() == shown->files.size();
             for (qsizetype i = 0; same && i < whole.size(); ++i) {
                 const PreviewFile &a = whole.at(i);
-                const PreviewFile &b = *shown->files.at(i);
+                const PreviewFile &b = shown->files.at(i);
                 same = a.path == b.path && a.state == b.state && a.bytes == b.bytes && a.disk == b.disk && a.trouble == b.trouble
                     && a.provenance == b.provenance;
                 ++counts[size_t(a.state)];
@@ -315,9 +315,8 @@ private Q_SLOTS:
         const auto file = std::ranges::find(files, u"generated/storage/ebs/main.tf"_s, &lifecycle::EmittedFile::path) - files.begin();
         QVERIFY(change([&] { files[file].bytes = "newer\n"; }));
         QCOMPARE(shown->restated, QStringList{u"generated/storage/ebs/main.tf"_s});
-        const ComparisonPtr before = shown;
         QVERIFY(change([] {}));
-        QCOMPARE(shown->files.at(file), before->files.at(file)); // shared
+        QVERIFY(shown->edited.isEmpty() && shown->restated.isEmpty());
         QVERIFY(change([&] { files[file].bytes = "other\n"; }));
         QVERIFY(change([&] { files.append({u"generated/storage/efs/main.tf"_s, "x\n", 0644, {}}); }));
         QVERIFY(change([&] { files.last().bytes = "y\n"; }));

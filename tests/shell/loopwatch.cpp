@@ -59,38 +59,6 @@ double percentile(QList<double> values, double share)
     return values.isEmpty() ? 0 : values.at(std::min(values.size() - 1, qsizetype(double(values.size()) * share)));
 }
 
-bool WatchedApplication::notify(QObject *receiver, QEvent *event)
-{
-    if (QThread::currentThread() != thread() || m_depth > 0) // of another loop, or a part of another event
-        return QApplication::notify(receiver, event);
-    const QEvent::Type type = event->type();
-    const QString who = QString::fromLatin1(receiver->metaObject()->className()) + u' ' + receiver->objectName();
-    ++m_depth;
-    const double before = threadMilliseconds();
-    const bool result = QApplication::notify(receiver, event);
-    const double took = threadMilliseconds() - before;
-    --m_depth;
-    if (took >= remembered) {
-        const char *name = QMetaEnum::fromType<QEvent::Type>().valueToKey(type);
-        Slow &slow = m_slow[who + u' ' + QString::fromLatin1(name ? name : "event")];
-        slow.longest = std::max(slow.longest, took);
-        ++slow.count;
-    }
-    return result;
-}
-
-QStringList WatchedApplication::slowest(int most) const
-{
-    QList<std::pair<double, QString>> lines;
-    for (auto it = m_slow.cbegin(); it != m_slow.cend(); ++it)
-        lines.append({it->longest, u"%1 times, longest %2 ms: %3"_s.arg(it->count).arg(it->longest, 0, 'f', 1).arg(it.key())});
-    std::ranges::sort(lines, std::greater<>());
-    QStringList texts;
-    for (const auto &[longest, text] : std::as_const(lines).first(std::min(lines.size(), qsizetype(most))))
-        texts.append(text);
-    return texts;
-}
-
 LoopWatch::LoopWatch()
 {
     m_timer.setTimerType(Qt::PreciseTimer);
@@ -122,11 +90,6 @@ LoopWatch::Gap LoopWatch::longest() const
     return m_gaps.isEmpty() ? Gap() : *std::ranges::max_element(m_gaps, {}, &Gap::wall);
 }
 
-double LoopWatch::longestOwn() const
-{
-    return m_gaps.isEmpty() ? 0 : std::ranges::max_element(m_gaps, {}, &Gap::own)->own();
-}
-
 double LoopWatch::longestWork() const
 {
     return m_gaps.isEmpty() ? 0 : std::ranges::max_element(m_gaps, {}, &Gap::work)->work;
@@ -141,27 +104,6 @@ bool LoopWatch::isQuiet() const
         queued += gap.queued;
     }
     return queued < wall * busyShare;
-}
-
-int LoopWatch::over(double limit) const
-{
-    return int(std::ranges::count_if(m_gaps, [=](const Gap &gap) { return gap.wall > limit; }));
-}
-
-int LoopWatch::ownOver(double limit) const
-{
-    return int(std::ranges::count_if(m_gaps, [=](const Gap &gap) { return gap.own() > limit; }));
-}
-
-QString LoopWatch::told(double limit) const
-{
-    return u"longest %1 ms (own %2 ms, work %3 ms), over %4 ms: %5 times (own %6)%7"_s.arg(longest().wall, 0, 'f', 1)
-        .arg(longestOwn(), 0, 'f', 1)
-        .arg(longestWork(), 0, 'f', 1)
-        .arg(limit)
-        .arg(over(limit))
-        .arg(ownOver(limit))
-        .arg(isQuiet() ? QString() : u"; the machine was busy"_s);
 }
 
 } // namespace csis::test

@@ -9,27 +9,6 @@
 
 namespace csis::test {
 
-/// An application that remembers which events kept its loop longest. Times are of the thread's own work, so that a
-/// busy machine does not point at the wrong place.
-class WatchedApplication : public QApplication
-{
-public:
-    using QApplication::QApplication;
-    bool notify(QObject *receiver, QEvent *event) override;
-
-    void forget() { m_slow.clear(); }
-    /// The longest kinds of event since forget(), one a line: how often over 4 ms, the longest in ms, receiver, event.
-    QStringList slowest(int most) const;
-
-private:
-    struct Slow {
-        double longest = 0;
-        int count = 0;
-    };
-    int m_depth = 0;
-    QMap<QString, Slow> m_slow;
-};
-
 /// How long the event loop was away, measured from inside by a timer that wants to fire every millisecond.
 class LoopWatch : public QObject
 {
@@ -45,16 +24,11 @@ public:
     };
     void restart();
     Gap longest() const;
-    double longestOwn() const;
     /// What the limit is for: the longest gap. On a busy machine, where this thread waits for a processor, or for a lock
     /// of another that does, the longest work.
     double judged() const { return isQuiet() ? longest().wall : longestWork(); }
     bool isQuiet() const;
     double longestWork() const;
-    int over(double limit) const;
-    int ownOver(double limit) const;
-    /// "longest 20.1 ms (own 8.2 ms, of that work 5.0 ms), over 16 ms: 3 times (own 0)"
-    QString told(double limit) const;
 
 private:
     void tick();

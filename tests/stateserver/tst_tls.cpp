@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The port with TLS: versions, protocols, certificates of clients, new certificates, stalled handshakes.
 #include "tests/stateserver/serverstand.h"
+#include "tests/support/benchmark.h"
 
 #include <QSslCertificate>
 #include <QSslConfiguration>
@@ -85,15 +86,15 @@ private Q_SLOTS:
     {
         m_stand.configure({}, "  - {port: 0, certificate: server.pem, key: server.key}\n");
         QVERIFY(m_stand.start());
+        const auto request = [&] { QCOMPARE(get(trusting(u"server"_s)).status, 404); };
+        const double idle = bestTime(request, 1);
         std::vector<std::unique_ptr<QTcpSocket>> stalled;
         for (int i = 0; i < 200; ++i) {
             stalled.push_back(std::make_unique<QTcpSocket>());
             QVERIFY(m_stand.connectTo(*stalled.back()));
         }
-        QElapsedTimer clock;
-        clock.start();
-        QCOMPARE(get(trusting(u"server"_s)).status, 404);
-        CSIS_BENCH_LIMIT(clock.elapsed(), 2000);
+        if (const double busy = bestTime(request, 1); isBenchmark())
+            checkRatio("to an idle server", busy, idle, 5);
         QVERIFY(stalled.front()->waitForDisconnected());
     }
 

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // What comes over the wire and is no good request: ambiguous, endless, slow, too many, guessed.
 #include "tests/stateserver/serverstand.h"
+#include "tests/support/benchmark.h"
 
 #include <QTest>
 
@@ -30,10 +31,13 @@ private:
     // A client that is served at once while others do what they do.
     void isServed()
     {
-        QElapsedTimer clock;
-        clock.start();
-        QCOMPARE(m_stand.cd("GET", "team/none").status, 404);
-        CSIS_BENCH_LIMIT(clock.elapsed(), 2000);
+        const auto timeOf = [](ServerStand &server) { return bestTime([&] { QCOMPARE(server.cd("GET", "team/none").status, 404); }, 1); };
+        if (const double busy = timeOf(m_stand); isBenchmark()) {
+            ServerStand idle;
+            idle.configure();
+            QVERIFY(idle.start());
+            checkRatio("to an idle server", busy, timeOf(idle), 5);
+        }
     }
 
 private Q_SLOTS:

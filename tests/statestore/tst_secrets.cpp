@@ -5,6 +5,7 @@
 #include "core/statestore/envelope.h"
 #include "core/statestore/manifest.h"
 #include "core/statestore/passwords.h"
+#include "tests/support/benchmark.h"
 #include "tests/support/countingrandom.h"
 #include "tests/support/testmain.h"
 
@@ -149,8 +150,10 @@ private Q_SLOTS:
         // The scheme and the cost decide how long a check takes.
         QCOMPARE(book.hashOf("nobody").first(7), "$2y$11$");
         QCOMPARE(book.hashOf("nobody").size(), book.hashOf("cd").size());
-        CSIS_BENCH_LIMIT(timeOf("nobody"), 2 * timeOf("cd"));
-        CSIS_BENCH_LIMIT(timeOf("cd"), 2 * timeOf("nobody"));
+        if (csis::test::isBenchmark()) {
+            csis::test::checkRatio("an unknown user to a known one", timeOf("nobody"), timeOf("cd"), 2);
+            csis::test::checkRatio("a known user to an unknown one", timeOf("cd"), timeOf("nobody"), 2);
+        }
     }
 
     // Not even a password that looks like the parts of another entry finds that entry.

@@ -16,16 +16,6 @@
 #define QTRY_VERIFY2(condition, message) QTRY_VERIFY2_WITH_TIMEOUT(condition, message, 20'000)
 #define QTRY_COMPARE(actual, expected) QTRY_COMPARE_WITH_TIMEOUT(actual, expected, 20'000)
 
-/// Limits a duration in milliseconds, but only in the benchmark that csis_test(BENCH) registers.
-#define CSIS_BENCH_LIMIT(duration, limit)                                                                    \
-    do {                                                                                                     \
-        if (qEnvironmentVariableIsSet("CSIS_BENCH")) {                                                       \
-            const double measured = double(duration);                                                        \
-            qInfo("%.1f ms (limit %.0f ms)", measured, double(limit));                                       \
-            QCOMPARE_LT(measured, double(limit));                                                            \
-        }                                                                                                    \
-    } while (false)
-
 namespace csis::test {
 
 /// Exit code of a test program that did not run because something optional is absent.

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
-// Writes a synthetic tree: maketree FOLDER INSTANCES STORAGES many-files|two-files
+// Writes a synthetic tree: maketree FOLDER INSTANCES STORAGES many-files|two-files|one-file
 #include "tests/tools/synthetic.h"
 
 #include <QDir>
@@ -22,12 +22,12 @@ int main(int argc, char **argv)
     bool alsoCounts = false;
     const int instances = arguments.value(1).toInt(&counts);
     const int storages = arguments.value(2).toInt(&alsoCounts);
-    if (arguments.size() != 4 || !counts || !alsoCounts || (shape != "many-files"_L1 && shape != "two-files"_L1)) {
-        std::fputs("usage: maketree FOLDER INSTANCES STORAGES many-files|two-files\n", stderr);
+    if (arguments.size() != 4 || !counts || !alsoCounts || (shape != "many-files"_L1 && shape != "two-files"_L1 && shape != "one-file"_L1)) {
+        std::fputs("usage: maketree FOLDER INSTANCES STORAGES many-files|two-files|one-file\n", stderr);
         return 2;
     }
     const auto files = csis::test::syntheticTree(instances, storages,
-                                                 shape == "many-files"_L1 ? TreeShape::ManyFiles : TreeShape::TwoFiles);
+                                                 shape == "many-files"_L1 ? TreeShape::ManyFiles : shape == "one-file"_L1 ? TreeShape::OneFile : TreeShape::TwoFiles);
     for (auto it = files.begin(); it != files.end(); ++it) {
         const QString path = arguments[0] + u'/' + it.key();
         QFile file(path);

@@ -107,6 +107,13 @@ QByteArray instance(int i, int storages)
 
 QMap<QString, QByteArray> syntheticTree(int instances, int storages, TreeShape shape)
 {
+    if (shape == TreeShape::OneFile) {
+        QString text = u"defaults: 2\nid: synthetic\nregion: us-east-2\nusers:\n  - name: owner\n    admin: true\n    public_keys:\n"
+                       "      - ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIAAAAAAAAAAAAAAAAAAAtxDJHRPDui7bWMs6y1zeIJpG\ninstances:\n"_s;
+        for (int i = 0; i < instances; ++i) // the storages are the implied homes
+            text += u"  - name: node-%1\n    machine_type: t3.large\n    packages: [git]\n"_s.arg(i);
+        return {{u"csis.yaml"_s, text.toUtf8()}};
+    }
     QMap<QString, QByteArray> files{{u"cfg/_config.yml"_s, settings},
                                     {u"cfg/builders.yml"_s, builders},
                                     {u"groups/people.yaml"_s, people()},

@@ -3,6 +3,7 @@
 // Each fault of a text by its own finding: id, severity, exactly the characters at fault, and the cure where one is safe.
 #include "core/yaml/comments.h"
 #include "core/yaml/edits.h"
+#include "tests/support/benchmark.h"
 #include "tests/support/testmain.h"
 
 #include <QElapsedTimer>
@@ -186,7 +187,8 @@ private Q_SLOTS:
         const qint64 few = milliseconds(4000);
         const qint64 many = milliseconds(16'000);
         QVERIFY2(few >= 0 && many >= 0, "each repetition is told");
-        CSIS_BENCH_LIMIT(many, std::max<qint64>(few, 20) * 10);
+        if (csis::test::isBenchmark())
+            csis::test::checkRatio("to fewer keys", many, std::max<qint64>(few, 20), 10);
     }
 
     // A block of text ends where its own indentation ends, whatever stands in front of its key on the line.

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/yaml/edits.h"
 #include "core/yaml/reader.h"
+#include "tests/support/benchmark.h"
 #include "tests/support/testmain.h"
 
 #include <QTest>
@@ -334,12 +335,13 @@ private Q_SLOTS:
     void limits()
     {
         QFETCH(QByteArray, bytes);
-        QElapsedTimer timer;
-        timer.start();
         const auto document = parse(bytes);
         QVERIFY2(ids(document).contains(u"yaml.budget"_s), qPrintable(ids(document).join(u',')));
         QVERIFY(!document.root.isMissing());
-        CSIS_BENCH_LIMIT(timer.elapsed(), 5000);
+        if (csis::test::isBenchmark()) {
+            csis::test::checkRatio("to 500 KB of ordinary YAML", csis::test::bestTime([&] { parse(bytes); }),
+                                   csis::test::bestTime([&] { parse(QByteArray("- {a: b}\n").repeated(55'000)); }), 20);
+        }
     }
 
     void tooLarge()
