@@ -187,12 +187,6 @@ QString CostText::difference(const Difference &change)
     return parts.join(u' ');
 }
 
-QString CostText::describe(const InstanceType &type, const PriceBook &prices, const QString &region)
-{
-    const QString monthly = price(prices.tableFor(region).rate(Meter::Instance, type.name));
-    return type.cpus > 0 ? hardware(type) + ", "_L1 + monthly : monthly;
-}
-
 QString CostText::price(std::optional<double> hourly)
 {
     return hourly ? tr("%1/month").arg(dollars(*hourly * hoursPerMonth)) : tr("price unknown");

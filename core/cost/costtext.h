@@ -29,8 +29,6 @@ public:
     static QString difference(double monthly);
     /// The same with what has no amount, as in "+$8.00/month + usage".
     static QString difference(const Difference &change);
-    /// For example "2 vCPUs, 8 GiB, x86_64, $60.74/month".
-    static QString describe(const InstanceType &type, const PriceBook &prices, const QString &region);
     /// The two parts of describe(). `hourly` is nothing if the price is unknown.
     static QString hardware(const InstanceType &type);
     static QString price(std::optional<double> hourly);

@@ -61,11 +61,6 @@ QList<ArchiveMember> zipMembers(QByteArrayView file)
 
 } // namespace
 
-QByteArray inflated(QByteArrayView deflated, qsizetype limit)
-{
-    return inflateWithZlib(deflated, -MAX_WBITS, limit);
-}
-
 QList<ArchiveMember> membersOf(QByteArrayView file)
 {
     if (file.startsWith(QByteArrayView("\x1f\x8b", 2)))

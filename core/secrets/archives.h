@@ -19,7 +19,4 @@ struct ArchiveMember {
 /// beyond 64 MiB are cut there.
 QList<ArchiveMember> membersOf(QByteArrayView file);
 
-/// Undoes DEFLATE (RFC 1951), to at most `limit` bytes. What could be read before a fault or the limit is given.
-QByteArray inflated(QByteArrayView deflated, qsizetype limit);
-
 } // namespace csis::secrets

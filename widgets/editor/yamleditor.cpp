@@ -268,7 +268,6 @@ void YamlEditor::setTabLeaves(bool leaves)
         return;
     m_tabLeaves = leaves;
     setTabChangesFocus(leaves);
-    Q_EMIT tabLeavesChanged(leaves);
 }
 
 void YamlEditor::setSpacesShown(bool shown)
@@ -286,7 +285,6 @@ void YamlEditor::setZoom(int steps)
         return;
     m_zoom = steps;
     applyFont();
-    Q_EMIT zoomChanged(steps);
 }
 
 void YamlEditor::setMatches(const QList<std::pair<int, int>> &matches)

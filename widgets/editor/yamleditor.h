@@ -122,8 +122,6 @@ Q_SIGNALS:
     void revealAsked(const QString &marker);
     /// The value at a place is to be encrypted.
     void encryptAsked(int line, int column);
-    void zoomChanged(int steps);
-    void tabLeavesChanged(bool leaves);
     /// A line is too long to be coloured.
     void longLineFound(int line);
 

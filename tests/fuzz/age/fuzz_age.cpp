@@ -66,6 +66,5 @@ void csis::fuzz::tryOne(const QByteArray &bytes)
     const auto same = reveal(u"x", bytes, [](const QString &marker) -> Result<QString> { return marker; });
     require(same && *same == bytes, "a marker for a marker changes nothing");
     PublicSafe().judge(u"a"_s, bytes);
-    require(inflated(bytes, 100'000).size() <= 100'000 + 258, "inflating stays within its limit");
     tryFile(bytes);
 }
