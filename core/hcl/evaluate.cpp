@@ -28,10 +28,11 @@ bool isStrict(const Syntax &syntax, NodeId id)
 
 } // namespace
 
-Evaluation evaluate(const Syntax &syntax, NodeId expression, const Scope &scope)
+Evaluation evaluate(const Syntax &syntax, NodeId expression, const Scope &scope, Functions functions)
 {
     Evaluation evaluation;
     Evaluator evaluator(syntax, scope, evaluation.diagnostics);
+    evaluator.functions = functions;
     evaluation.value = evaluator.value(expression);
     return evaluation;
 }
@@ -97,7 +98,7 @@ Constant Evaluator::call(NodeId id)
     const bool isExpanded = m_syntax.node(id).detail != 0;
     if (name == "try" || name == "can")
         return isExpanded ? Constant() : attempt(id, name == "can");
-    if (!isSupportedFunction(name))
+    if (!functions && !isSupportedFunction(name))
         return {};
     std::vector<Constant> arguments;
     for (const NodeId child : m_syntax.children(id))
@@ -109,7 +110,7 @@ Constant Evaluator::call(NodeId id)
         arguments.pop_back();
         arguments.insert(arguments.end(), last.items().begin(), last.items().end());
     }
-    const Constant result = callFunction(name, arguments);
+    const Constant result = (functions ? functions : callFunction)(name, arguments);
     return spend(id, result.bytes().size() + qsizetype((result.items().size() + result.members().size()) * sizeof(Member))) ? result : Constant();
 }
 

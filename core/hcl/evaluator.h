@@ -33,6 +33,8 @@ public:
     }
     Constant value(NodeId id);
 
+    Functions functions = nullptr;
+
 private:
     // evaluate.cpp
     Constant traversal(NodeId id);

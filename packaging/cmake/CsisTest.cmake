@@ -8,7 +8,7 @@ add_custom_target(csis_tests ALL)
 # csis_test(<name> <kind> [NEEDS <target>...] [LABELS <label>...] [TIMEOUT <seconds>] [COST <number>]
 #           [ENVIRONMENT <name=value>...] [ROWS <function:row>...] [BENCH <function>...])
 # Registers a test, and a target tst_<name> that builds all that it needs. Exit code 77 means skipped. <kind> is one of:
-#   SOURCES <test> <helper>... [USES <library>...] [STANDALONE] [WIDGETS] [OPTIMIZED]
+#   SOURCES <test> <helper>... [USES <library>...] [STANDALONE] [WIDGETS] [OPTIMIZED] [SIMULATED]
 #   PYTHON <script> <argument>...
 #   COMMAND <program or target> <argument>...
 # NEEDS       The programs that the test starts. It gets the path of no other, so it cannot run a stale one.
@@ -17,9 +17,14 @@ add_custom_target(csis_tests ALL)
 # STANDALONE  Builds a program of its own, test_<name>: for a main(), macros, or declarations in the global namespace.
 # WIDGETS     Links and precompiles Qt Widgets.
 # OPTIMIZED   Compiles the test at the preset's level instead of -O0.
+# SIMULATED   Adds what a SimulatedProject needs.
 function(csis_test name)
-  cmake_parse_arguments(T "STANDALONE;WIDGETS;OPTIMIZED" "TIMEOUT;COST"
+  cmake_parse_arguments(T "STANDALONE;WIDGETS;OPTIMIZED;SIMULATED" "TIMEOUT;COST"
     "SOURCES;PYTHON;COMMAND;USES;NEEDS;LABELS;ENVIRONMENT;ROWS;BENCH" ${ARGN})
+  if(T_SIMULATED)
+    list(APPEND T_USES csis_test_simulation)
+    list(APPEND T_NEEDS cs-image-system simulated_tofu)
+  endif()
   if(T_UNPARSED_ARGUMENTS)
     message(FATAL_ERROR "csis_test(${name}): unknown arguments: ${T_UNPARSED_ARGUMENTS}")
   elseif(NOT CSIS_STUDIO AND (T_WIDGETS OR "cs-image-studio" IN_LIST T_NEEDS))

@@ -1,8 +1,6 @@
 # SPDX-FileCopyrightText: CSIS Studio contributors
 # SPDX-License-Identifier: Apache-2.0
 # Whole runs with the real tool against the sandbox.
-csis_test(sandboxcycle SOURCES tst_sandboxcycle.cpp NEEDS cs-image-system LABELS e2e TIMEOUT 1500 COST 300
-  ENVIRONMENT QTEST_FUNCTION_TIMEOUT=900000)
 csis_test(runstop SOURCES tst_runstop.cpp NEEDS cs-image-system testprocess LABELS e2e TIMEOUT 300)
 csis_test(completegate SOURCES tst_completegate.cpp NEEDS cs-image-system LABELS e2e TIMEOUT 900)
 csis_test(statemigration SOURCES tst_statemigration.cpp USES csis_core_meta NEEDS cs-image-system LABELS e2e TIMEOUT 1200

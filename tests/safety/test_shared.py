@@ -23,7 +23,7 @@ class Buckets(ProjectTest):
         self.assertIn("has never been applied", self.cli("validate", code=1).stderr)
         (self.root / "meta-state").mkdir(exist_ok=True)
         (self.root / "meta-state/storage-state.yaml").write_text("storages:\n  retired: {state: destroyed, generation: 1}\n")
-        self.apply()
+        self.assertIn("Target: sandbox, no real cloud", self.apply().text)
         self.assertNotIn("retired", self.record("storage-state")["storages"])
         self.remove("storages", "retired")
         self.s3.put_bucket_versioning(Bucket=BUCKET, VersioningConfiguration={"Status": "Enabled"})

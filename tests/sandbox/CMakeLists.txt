@@ -3,7 +3,8 @@
 # The launcher by itself, over plain HTTP. Needs CSIS_SANDBOX_PYTHON in the environment of ctest.
 
 csis_test(sandbox.launcher PYTHON test_launcher.py LABELS sandbox TIMEOUT 600)
-csis_test(sandbox.forked_launcher PYTHON test_launcher.py LABELS sandbox TIMEOUT 600
+# It serves the same emulator, so only the parts about its process are repeated.
+csis_test(sandbox.forked_launcher PYTHON test_launcher.py survives_a_crash_and_a_changed_project ends refuses LABELS sandbox TIMEOUT 600
   ENVIRONMENT CSIS_SANDBOX_LAUNCHER=${CMAKE_CURRENT_SOURCE_DIR}/forked_launcher.py)
 
 set(driver test_terraform.py $<TARGET_FILE:cs-image-system>)

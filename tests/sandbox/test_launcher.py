@@ -206,6 +206,8 @@ def refuses(python, folder):
 def test():
     python = find_python()
     for part in (serves_as_proxy, rejects_like_aws, seeded, survives_a_crash_and_a_changed_project, ends, refuses):
+        if sys.argv[1:] and part.__name__ not in sys.argv:
+            continue
         with tempfile.TemporaryDirectory(prefix="csis-sandbox-") as folder:
             part(python, pathlib.Path(folder))
             print(f"  {part.__name__}: as it should be", flush=True)

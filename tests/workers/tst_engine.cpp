@@ -3,6 +3,7 @@
 // What was applied and could not be recorded is said, and is no success.
 #include "core/lifecycle/recording.h"
 #include "core/secrets/opener.h"
+#include "tests/simulation/project.h"
 #include "tests/support/countingrandom.h"
 #include "tests/support/program.h"
 #include "workers/files/system.h"
@@ -21,26 +22,11 @@ using namespace Qt::StringLiterals;
 using namespace csis;
 using test::writeBytes;
 
-namespace {
-
-// A tool that changes nothing and whose state is empty. It knows no markers, where the real one wants a number.
-const QByteArray stub = R"(#!/bin/sh
-case "$1" in
-state) printf '%s' '{"version":4,"terraform_version":"1.11.4","serial":1,"lineage":"a","outputs":{},"resources":[]}' ;;
-init|validate) ! grep -rq 'ENC\[age:' . || exit 1 ;;
-plan) echo plan > tfplan ;;
-show) printf '%s' '{"format_version":"1.2","resource_changes":[]}' ;;
-esac
-exit 0
-)";
-
-} // namespace
-
 class EngineTest : public QObject
 {
     Q_OBJECT
 private:
-    std::unique_ptr<QTemporaryDir> m_folder;
+    std::optional<test::SimulatedProject> m_project;
     QString m_tree;
     QStringList m_said;
     QStringList m_applied;
@@ -54,19 +40,10 @@ private:
     Ended run(const std::function<void(runs::ProjectRun &)> &afterApply, int recordsTimeoutMs = 300,
               lifecycle::Lifecycle lifecycle = lifecycle::Lifecycle::Storage)
     {
-        const Clock::Instant started = files::SystemClock().now();
-        auto tree = runs::loadTree({m_tree, {}, {}}, started);
-        if (!tree)
-            return {-1, tree.error().message};
-        runs::RunRequest request;
-        request.root = m_tree;
-        request.lifecycles = {lifecycle};
-        request.mode = events::RunMode::Apply;
-        request.recordsTimeoutMs = recordsTimeoutMs;
-        runs::ProjectRun *running = nullptr;
+        m_project->request.lifecycles = {lifecycle};
+        m_project->request.recordsTimeoutMs = recordsTimeoutMs;
         QStringList applies;
-        runs::Events events;
-        events.add([&](const events::Event &event) {
+        m_project->onEvent = [&](const events::Event &event, runs::ProjectRun &running) {
             if (const auto *planned = event.as<events::StepsPlanned>()) {
                 for (const events::Step &step : planned->steps) {
                     if (step.kind == events::StepKind::Apply)
@@ -78,12 +55,11 @@ private:
                 return;
             m_applied.append(finished->step);
             if (m_applied.size() == 1)
-                afterApply(*running);
-        });
-        runs::ProjectRun engine(request, *tree, started, {events, {[this](const QString &line) { m_said.append(line); }, [](const QString &) {}}});
-        running = &engine;
-        const int exit = engine.run();
-        return {exit, engine.summary().error};
+                afterApply(running);
+        };
+        const test::SimulatedRun ended = m_project->apply();
+        m_said = ended.err.split(u'\n');
+        return {ended.exit, ended.error};
     }
 
     QString lockPath() const { return m_tree + u"/.csis/records.lock"_s; }
@@ -91,15 +67,10 @@ private:
 private Q_SLOTS:
     void init()
     {
-        m_folder = std::make_unique<QTemporaryDir>();
-        m_tree = m_folder->filePath(u"tree"_s);
+        m_tree = m_project.emplace().request.root;
         m_said.clear();
         m_applied.clear();
         QVERIFY(files::copyTemplate(test::sourceDir(), u"quickstart"_s, m_tree, false).has_value());
-        const QString tool = m_folder->filePath(u"stub"_s);
-        QVERIFY(writeBytes(tool, stub) && QFile::setPermissions(tool, QFile::ReadOwner | QFile::WriteOwner | QFile::ExeOwner));
-        QVERIFY(test::edit(m_tree + u"/cfg/tools.yml"_s, "binary: tofu", "binary: " + tool.toUtf8()));
-        QVERIFY(test::edit(m_tree + u"/cfg/tools.yml"_s, "version: \">=1.6,<2\"", "description: stands in"));
     }
 
     void whatIsAppliedIsRecorded()
@@ -128,6 +99,7 @@ private Q_SLOTS:
         QVERIFY(test::edit(m_tree + u"/storages/storages.yaml"_s, "- name: results\n", "- name: results\n    state: " + state + "\n    share_mode: " + marker(u"2775"_s) + '\n'));
         const Ended ended = run([](runs::ProjectRun &) {});
         QVERIFY2(ended.exit == 0, qPrintable(ended.error + u'\n' + m_said.join(u'\n')));
+        QCOMPARE(test::SimulatedAccount().named(u"aws_ebs_volume"_s, u"results"_s).value(u"size").toVariant().toInt(), 4117);
         const QString record = m_tree + u"/meta-state/storage-state.yaml"_s;
         const QByteArray recorded = test::fileBytes(record);
         QVERIFY2(recorded.contains("    state: " + state + '\n') && recorded.contains("to: " + state + '\n'), recorded.constData());
@@ -135,7 +107,7 @@ private Q_SLOTS:
             QDirIterator files(m_tree + folder, QDir::Files | QDir::Hidden, QDirIterator::Subdirectories);
             while (files.hasNext()) {
                 const QByteArray bytes = test::fileBytes(files.next());
-                QVERIFY2(!bytes.contains("4117") && !bytes.contains("2775"), qPrintable(files.filePath()));
+                QVERIFY2(!QString::fromUtf8(bytes).contains(QRegularExpression(uR"((?<![\w-])(4117|2775)\b)"_s)), qPrintable(files.filePath()));
             }
         }
         const auto again = runs::loadTree({m_tree, {}, {}}, files::SystemClock().now());
@@ -150,7 +122,7 @@ private Q_SLOTS:
     // What was confirmed for a mount that was declared again since says nothing of its next detach.
     void anApplyUsesUpAllReceiptsOfItsRoot()
     {
-        QVERIFY(writeBytes(m_tree + u"/meta-state/lineage.yaml"_s, "builds:\n- {build_id: ami-1, series: workbench, runtime: aws-ohio, run: r1}\n"));
+        CSIS_ENDS_WITH(m_project->command("run storage --no-dry-run"), 0);
         const QString folder = m_tree + u"/generated/instance-image/machines/instance-generation/unmount-receipts"_s;
         const QString mirror = QString(folder).replace("/generated/"_L1, "/_private/"_L1);
         for (const QString &one : {folder, mirror})
@@ -238,17 +210,5 @@ private Q_SLOTS:
     }
 };
 
-int main(int argc, char **argv)
-{
-    QCoreApplication app(argc, argv);
-    // A run calls its own program for the gate and the check before the apply: that is this one here.
-    const QStringList arguments = QCoreApplication::arguments();
-    if (arguments.contains(u"gate-plan"_s) || arguments.contains(u"apply-check"_s)) {
-        const QByteArray program = qgetenv("CSIS_PROGRAM");
-        ::execv(program.constData(), argv);
-        return 127;
-    }
-    EngineTest test;
-    return csis::test::run(test, argc, argv);
-}
+CSIS_TEST_MAIN(EngineTest)
 #include "tst_engine.moc"

@@ -1,0 +1,11 @@
+# SPDX-FileCopyrightText: CSIS Studio contributors
+# SPDX-License-Identifier: Apache-2.0
+add_executable(simulated_tofu tofu.cpp interpreter.cpp provider.cpp)
+target_link_libraries(simulated_tofu PRIVATE csis_core_gate csis_core_hcl)
+csis_test_flavor(simulated_tofu core_optimized)
+set_target_properties(simulated_tofu PROPERTIES OUTPUT_NAME tofu RUNTIME_OUTPUT_DIRECTORY bin UNITY_BUILD ON)
+
+csis_test_library(csis_test_simulation SOURCES project.cpp awsapi.cpp ../cloud/standin.cpp USES csis_workers_pipeline csis_core_desk)
+set_target_properties(csis_test_simulation PROPERTIES UNITY_BUILD ON)
+
+csis_test(simulated_runs SIMULATED SOURCES tst_simulatedruns.cpp)

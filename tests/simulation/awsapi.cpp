@@ -1,0 +1,230 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "tests/simulation/awsapi.h"
+
+#include "tests/simulation/account.h"
+
+#include <QCryptographicHash>
+#include <QUrlQuery>
+
+#include <ranges>
+
+using namespace Qt::StringLiterals;
+
+namespace csis::test {
+namespace {
+
+const QString instanceType = u"aws_instance"_s;
+const QString snapshotType = u"aws_ebs_snapshot"_s;
+
+/// Replaces each `{name}` by that attribute.
+QString filledIn(QString form, const QJsonObject &attributes)
+{
+    for (const QString &name : attributes.keys())
+        form.replace(u'{' + name + u'}', attributes[name].toVariant().toString().toHtmlEscaped());
+    return form;
+}
+
+QString tagList(const QString &form, const QJsonObject &resource)
+{
+    QString list;
+    for (const QString &key : resource[u"tags"].toObject().keys())
+        list += form.arg(key.toHtmlEscaped(), resource[u"tags"][key].toString().toHtmlEscaped());
+    return list;
+}
+
+/// One request of the query protocol, which EC2, STS and IAM use.
+class QueryRequest
+{
+public:
+    explicit QueryRequest(const QByteArray &body) : m_query(QString::fromUtf8(body)) {}
+
+    QString parameter(const QString &name) const { return m_query.queryItemValue(name, QUrl::FullyDecoded); }
+
+    /// The content of the response; nothing for an action that is not simulated.
+    std::optional<QString> answer(const QString &action)
+    {
+        const QString instance = parameter(u"InstanceId"_s) + parameter(u"InstanceId.1"_s) +
+                                 parameter(u"NetworkInterfaceId"_s).mid(2);
+        const auto change = [&](const QString &attribute, const QString &value) {
+            m_account.set(instanceType, instance, attribute, value);
+            return u"<return>true</return>"_s;
+        };
+        if (action == "GetRole"_L1)
+            return QString();
+        if (action == "StopInstances"_L1 || action == "StartInstances"_L1)
+            return change(u"instance_state"_s, action == "StopInstances"_L1 ? u"stopped"_s : u"running"_s);
+        if (action == "ModifyInstanceAttribute"_L1 && m_query.hasQueryItem(u"InstanceType.Value"_s))
+            return change(u"instance_type"_s, parameter(u"InstanceType.Value"_s));
+        if (action == "ModifyInstanceAttribute"_L1) {
+            m_account.set(instanceType, instance, u"disable_api_termination"_s,
+                          parameter(u"DisableApiTermination.Value"_s) == "true"_L1);
+            return QString();
+        }
+        if (action == "ModifyNetworkInterfaceAttribute"_L1)
+            return change(u"public_ip"_s,
+                          parameter(u"AssociatePublicIpAddress"_s) == "true"_L1 ? u"192.0.2.9"_s : u""_s);
+        if (action == "DescribeInstanceAttribute"_L1) {
+            const QJsonObject found = m_account.find(instanceType, instance);
+            return u"<userData><value>%1</value></userData>"_s.arg(
+                       QLatin1StringView(found[u"user_data"]
+                                             .toString(found[u"user_data_base64"].toString())
+                                             .toUtf8()
+                                             .toBase64())) +
+                   filledIn(
+                       u"<disableApiTermination><value>{disable_api_termination}</value></disableApiTermination>"_s,
+                       found);
+        }
+        if (action == "DescribeInstances"_L1)
+            return u"<reservationSet><item><instancesSet>%1</instancesSet></item></reservationSet>"_s.arg(
+                items(instanceType, u"InstanceId"_s, instanceForm));
+        if (action == "DescribeVolumes"_L1)
+            return u"<volumeSet>%1</volumeSet>"_s.arg(
+                items(u"aws_ebs_volume"_s, u"VolumeId"_s,
+                      [this](const QJsonObject &one) { return volumeForm(one); }));
+        if (action == "DescribeSnapshots"_L1)
+            return u"<snapshotSet>%1</snapshotSet>"_s.arg(
+                items(snapshotType, u"SnapshotId"_s, [](const QJsonObject &) {
+                    return u"<snapshotId>{id}</snapshotId><status>completed</status><volumeId>{volume_id}</"
+                           u"volumeId><volumeSize>{size}</volumeSize>"
+                           "<encrypted>{encrypted}</encrypted><startTime>{time}</startTime>"_s;
+                }));
+        if (action == "CreateSnapshot"_L1)
+            return u"<snapshotId>%1</snapshotId>"_s.arg(takeSnapshot());
+        if (const QString ami = parameter(u"ImageId.1"_s); action == "DescribeImages"_L1)
+            return ami.isEmpty()
+                       ? u"<imagesSet/>"_s
+                       : u"<imagesSet><item><imageId>%1</imageId><imageState>available</imageState></item></imagesSet>"_s
+                             .arg(ami);
+        return std::nullopt;
+    }
+
+private:
+    static QString instanceForm(const QJsonObject &instance)
+    {
+        return u"<instanceId>{id}</instanceId><imageId>{ami}</imageId><instanceType>{instance_type}</"
+               u"instanceType>"
+               "<instanceState><name>{instance_state}</name></instanceState><privateIpAddress>{private_ip}</"
+               "privateIpAddress>"
+               "<networkInterfaceSet><item><networkInterfaceId>en{id}</"
+               "networkInterfaceId><attachment><deviceIndex>0</deviceIndex></attachment>"
+               "%1</item></networkInterfaceSet>"_s.arg(
+                   instance[u"public_ip"].toString().isEmpty()
+                       ? QString()
+                       : u"<association><publicIp>{public_ip}</publicIp><ipOwnerId>amazon</ipOwnerId></association>"_s);
+    }
+
+    QString volumeForm(const QJsonObject &volume) const
+    {
+        QString attachment;
+        for (const QJsonObject &one : m_account.all(u"aws_volume_attachment"_s)) {
+            if (one[u"volume_id"] == volume[u"id"])
+                attachment = filledIn(u"<item><instanceId>{instance_id}</instanceId></item>"_s, one);
+        }
+        return u"<volumeId>{id}</volumeId><size>{size}</size><volumeType>{type}</volumeType><iops>{iops}</"
+               u"iops><throughput>{throughput}</throughput>"
+               "<encrypted>{encrypted}</encrypted><availabilityZone>{availability_zone}</availabilityZone><status>%1</status><attachmentSet>%2</attachmentSet>"_s
+                   .arg(attachment.isEmpty() ? u"available"_s : u"in-use"_s, attachment);
+    }
+
+    QStringList numbered(const QString &name) const
+    {
+        QStringList values;
+        while (m_query.hasQueryItem(name.arg(values.size() + 1)))
+            values.append(parameter(name.arg(values.size() + 1)));
+        return values;
+    }
+
+    bool passesFilters(const QJsonObject &resource) const
+    {
+        const QStringList names = numbered(u"Filter.%1.Name"_s);
+        for (qsizetype i = 0; i < names.size(); ++i) {
+            QJsonValue value = names[i].startsWith("tag:"_L1)
+                                   ? resource[u"tags"][names[i].sliced(4)].toString()
+                                   : resource[QString(names[i]).remove("-name"_L1).replace(u'-', u'_')];
+            if (value.isUndefined() && names[i].endsWith("-id"_L1))
+                value = resource[u"id"];
+            if (!value.isUndefined() &&
+                !numbered(u"Filter.%1.Value.%2"_s.arg(i + 1)).contains(value.toString()))
+                return false;
+        }
+        return true;
+    }
+
+    QString items(const QString &type, const QString &idParameter,
+                  const std::function<QString(const QJsonObject &)> &form) const
+    {
+        const QStringList ids = numbered(idParameter + u".%1"_s);
+        QString xml;
+        for (const QJsonObject &one : m_account.all(type)) {
+            if ((ids.isEmpty() || ids.contains(one[u"id"].toString())) && passesFilters(one))
+                xml += u"<item>%1<tagSet>%2</tagSet></item>"_s.arg(
+                    filledIn(form(one), one), tagList(u"<item><key>%1</key><value>%2</value></item>"_s, one));
+        }
+        return xml;
+    }
+
+    QString takeSnapshot()
+    {
+        const QString id = u"snap-%1"_s.arg(m_account.all(snapshotType).size() + 1, 17, 10, QChar(u'0'));
+        QJsonObject tags;
+        for (const auto &[key, value] : std::views::zip(numbered(u"TagSpecification.1.Tag.%1.Key"_s),
+                                                        numbered(u"TagSpecification.1.Tag.%1.Value"_s)))
+            tags.insert(key, value);
+        QJsonObject snapshot = m_account.find(u"aws_ebs_volume"_s, parameter(u"VolumeId"_s));
+        snapshot.insert(u"id", id);
+        snapshot.insert(u"volume_id", parameter(u"VolumeId"_s));
+        snapshot.insert(u"tags", tags);
+        snapshot.insert(u"time", QDateTime::currentDateTimeUtc().toString(Qt::ISODateWithMs));
+        m_account.put(snapshotType, id, snapshot);
+        return id;
+    }
+
+    QUrlQuery m_query;
+    SimulatedAccount m_account;
+};
+
+Reply systemsManagerReply(const QString &action, const QJsonDocument &body)
+{
+    if (action == "GetParameter"_L1)
+        return {200,
+                R"({"Parameter": {"Value": ")" + simulatedAmi(body[u"Name"].toString()).toUtf8() + "\"}}"};
+    if (action != "SendCommand"_L1)
+        return {
+            200,
+            R"({"Status": "Success", "ResponseCode": 0, "StandardOutputContent": "csis-sandbox: simulated\n"})"};
+    if (SimulatedAccount().find(instanceType, body[u"InstanceIds"][0].toString()).value(u"instance_state") !=
+        "running"_L1)
+        return {400, R"({"__type": "InvalidInstanceId"})"};
+    return {200, R"({"Command": {"CommandId": "simulated"}})"};
+}
+
+} // namespace
+
+QString simulatedAmi(const QString &parameter)
+{
+    return u"ami-"_s +
+           QString::fromLatin1(
+               QCryptographicHash::hash(parameter.toUtf8(), QCryptographicHash::Sha256).toHex().first(17));
+}
+
+Reply simulatedAwsReply(const QByteArray &request)
+{
+    static const QRegularExpression target(uR"(AmazonSSM\.(\w+))"_s);
+    const QByteArray body = request.mid(request.indexOf("\r\n\r\n") + 4);
+    QueryRequest query(body);
+    const QString command = target.match(QString::fromUtf8(request)).captured(1);
+    const QString action = command.isEmpty() ? query.parameter(u"Action"_s) : command;
+    if (const QByteArray code = SimulatedAccount().refusalOf(action).toUtf8(); !code.isEmpty())
+        return command.isEmpty() ? ec2Fault(400, code, "refused by the simulation")
+                                 : Reply{400, R"({"__type": ")" + code + "\"}"};
+    if (!command.isEmpty())
+        return systemsManagerReply(command, QJsonDocument::fromJson(body));
+    if (action == "GetCallerIdentity"_L1)
+        return FakeAccount().reply(request);
+    if (const std::optional<QString> content = query.answer(action))
+        return {200, u"<%1Response>%2</%1Response>"_s.arg(action, *content).toUtf8()};
+    return ec2Fault(400, "NotSimulated", action.toUtf8() + " is not simulated");
+}
+
+} // namespace csis::test
