@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
 #include "core/lifecycle/generations.h"
+#include "core/meta/fields.h"
 
 #include <algorithm>
 
@@ -19,7 +20,7 @@ const QString parametersKey = u"launch_params"_s;
 // What the machine was started with, without the marks of the run that wrote it down.
 Record snapshot(const meta::LaunchParameters &launched)
 {
-    Record record = meta::recordOf(launched);
+    Record record = meta::encode(launched);
     for (const QString &key : {u"run"_s, u"launched"_s, u"launched_run"_s})
         record.remove(key);
     return record;

@@ -8,6 +8,7 @@
 #include "core/aws/volumesettings.h"
 #include "core/base/text.h"
 #include "core/lifecycle/appliedsettings.h"
+#include "core/meta/fields.h"
 #include "core/model/instancekeys.h"
 
 #include <QRegularExpression>
@@ -100,7 +101,7 @@ std::optional<InstanceContents> InstanceUpdates::known(const QString &name, cons
     if (id.isEmpty())
         return std::nullopt;
     if (InstanceContents recorded =
-            InstanceContents::decode(m_resources.record()[aws::instancesKind][name][u"contents"_s]);
+            meta::decode<InstanceContents>(m_resources.record()[aws::instancesKind][name][u"contents"_s]);
         recorded.instance == id)
         return recorded;
     if (!launchScripts.contains(id))

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
 #include "core/lifecycle/readmodels.h"
+#include "core/meta/fields.h"
 
 #include <QSet>
 
@@ -36,33 +37,9 @@ Record numberOrText(const QString &text)
     return whole ? Record(number) : Record(text);
 }
 
-Record mountsOf(const meta::LaunchParameters &params)
-{
-    Record::List mounts;
-    for (const meta::LaunchMount &mount : params.mounts) {
-        Record entry{Record::Map{}};
-        entry.set(u"storage"_s, mount.storage);
-        entry.set(u"type"_s, mount.type);
-        entry.set(u"builder"_s, mount.builder);
-        entry.set(u"mount_point"_s, mount.mountPoint);
-        entry.set(u"group"_s, textOrNull(mount.group));
-        entry.set(u"share_mode"_s, mount.shareMode);
-        entry.set(u"public_read"_s, mount.publicRead);
-        if (!mount.device.isEmpty())
-            entry.set(u"device"_s, mount.device);
-        for (const Record &before : params.raw[u"mounts"_s].list()) {
-            if (before[u"storage"_s].text() == mount.storage)
-                entry.keepMarkers(before); // its storage may be gone from the tree
-        }
-        mounts.push_back(std::move(entry));
-    }
-    return Record(std::move(mounts));
-}
-
 QList<RecordField> launchFields(const aws::InstanceRootView &root, const aws::InstanceView &instance,
                                 const meta::LaunchParameters &params)
 {
-    static const QSet<QString> known{u"alias"_s, u"launched_run"_s, u"machine_type"_s, u"userdata"_s};
     const SourceList self{instance.key(u"name"_s)};
     SourceList mounts{instance.key(u"storages"_s)};
     for (const aws::MountView &mount : instance.mounts) {
@@ -73,35 +50,23 @@ QList<RecordField> launchFields(const aws::InstanceRootView &root, const aws::In
     const auto runtime = [&](const QString &key) {
         return SourceList{{root.builder, u"runtime"_s}, root.runtime.key(u"is_default"_s), root.runtime.key(key)};
     };
+    const QHash<QString, SourceList> sources{
+        {u"build"_s, {instance.key(u"image"_s), instance.key(u"image_policy"_s)}},
+        {u"enrollment"_s, group},
+        {u"ephemeral"_s, {instance.key(u"ephemeral"_s)}},
+        {u"group"_s, group},
+        {u"identity_type"_s, group},
+        {u"image"_s, {instance.key(u"image"_s), {{u"images"_s, instance.image}, u"name"_s}}},
+        {u"machine_type"_s, runtime(u"default_machine_type"_s) + SourceList{instance.key(u"machine_type"_s)}},
+        {u"mounts"_s, mounts + group},
+        {u"session"_s, runtime(u"session_mechanism"_s)},
+        // The digest is of the launch script, so whatever changes that changes it.
+        {u"user_data_sha256"_s, mounts + group + aws::firstBootSources(instance) + SourceList{instance.key(u"name"_s), instance.key(u"userdata"_s)}},
+        {u"userdata"_s, {instance.key(u"userdata"_s)}}};
+    const Record entry = meta::encode(params);
     QList<RecordField> fields;
-    if (!params.alias.isEmpty())
-        fields.append({u"alias"_s, params.alias, self});
-    fields.append({u"build"_s, params.build, {instance.key(u"image"_s), instance.key(u"image_policy"_s)}});
-    fields.append({u"enrollment"_s, params.enrollment, group});
-    Record ephemeral{Record::Map{{u"ephemeral"_s, params.ephemeral}}};
-    ephemeral.keepMarkers(params.raw);
-    fields.append({u"ephemeral"_s, ephemeral[u"ephemeral"_s], {instance.key(u"ephemeral"_s)}});
-    fields.append({u"group"_s, textOrNull(params.group), group});
-    fields.append({u"hostname"_s, params.hostname, self});
-    fields.append({u"identity_type"_s, textOrNull(params.identityType), group});
-    fields.append({u"image"_s, params.image, {instance.key(u"image"_s), {{u"images"_s, instance.image}, u"name"_s}}});
-    fields.append({u"launched"_s, params.launched, self});
-    if (!params.launchedRun.isEmpty())
-        fields.append({u"launched_run"_s, params.launchedRun, self});
-    if (!params.machineType.isEmpty())
-        fields.append({u"machine_type"_s, params.machineType, runtime(u"default_machine_type"_s) + SourceList{instance.key(u"machine_type"_s)}});
-    fields.append({u"mounts"_s, mountsOf(params), mounts + group});
-    fields.append({u"run"_s, params.run, self});
-    fields.append({u"session"_s, textOrNull(params.session), runtime(u"session_mechanism"_s)});
-    // The digest is of the launch script, so whatever changes that changes it.
-    fields.append({u"user_data_sha256"_s, params.userDataSha256,
-                   mounts + group + aws::firstBootSources(instance) + SourceList{instance.key(u"name"_s), instance.key(u"userdata"_s)}});
-    if (!params.userdata.isEmpty())
-        fields.append({u"userdata"_s, params.userdata, {instance.key(u"userdata"_s)}});
-    for (const auto &[key, value] : params.raw.map()) { // keys of other programs stay
-        if (std::ranges::find(fields, key, &RecordField::name) == fields.end() && !known.contains(key))
-            fields.append({key, value, self});
-    }
+    for (const auto &[key, value] : entry.map())
+        fields.append({key, value, sources.value(key, self)});
     return fields;
 }
 

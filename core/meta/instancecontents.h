@@ -44,9 +44,7 @@ struct InstanceContents
     InstanceReport report = {};
     QStringList upkeep = {}; ///< the entries for packages, updates and idle stop that are in effect
 
-    static InstanceContents decode(const yaml::Record &record);
-    yaml::Record encode() const;
-
+    bool isEmpty() const { return instance.isEmpty(); }
     friend bool operator==(const InstanceContents &, const InstanceContents &) = default;
 };
 

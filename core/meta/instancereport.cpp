@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
 #include "core/meta/instancereport.h"
+#include "core/meta/fields.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -39,48 +40,15 @@ QStringList InstanceReport::lines() const
     return lines + upkeep.lines();
 }
 
-InstanceReport InstanceReport::decode(const yaml::Record &record)
-{
-    InstanceReport report;
-    report.time = record[u"time"_s].text();
-    report.confirmed = record[u"confirmed"_s].boolean();
-    report.simulated = record[u"simulated"_s].boolean();
-    report.userdata = record[u"userdata"_s].text();
-    for (const yaml::Record &problem : record[u"problems"_s].list())
-        report.problems.append(problem.text());
-    for (const yaml::Record &notice : record[u"notices"_s].list())
-        report.notices.append(notice.text());
-    for (const auto &[name, disk] : record[u"disks"_s].map())
-        report.disks.insert(name, {disk[u"used"_s].integer(), disk[u"total"_s].integer()});
-    report.upkeep = UpkeepReport::decode(record);
-    return report;
-}
-
-yaml::Record InstanceReport::encode() const
-{
-    return yaml::readRecord(QJsonDocument(toJson()).toJson(QJsonDocument::Compact)).value_or(yaml::Record());
-}
-
 InstanceReport InstanceReport::fromJson(const QJsonObject &json)
 {
-    return decode(
+    return decode<InstanceReport>(
         yaml::readRecord(QJsonDocument(json).toJson(QJsonDocument::Compact)).value_or(yaml::Record()));
 }
 
 QJsonObject InstanceReport::toJson() const
 {
-    QJsonObject entries;
-    for (const auto &[name, disk] : disks.asKeyValueRange())
-        entries.insert(name, QJsonObject{{u"used"_s, disk.used}, {u"total"_s, disk.total}});
-    QJsonObject json{{u"time"_s, time},
-                     {u"confirmed"_s, confirmed},
-                     {u"simulated"_s, simulated},
-                     {u"userdata"_s, userdata},
-                     {u"problems"_s, QJsonArray::fromStringList(problems)},
-                     {u"notices"_s, QJsonArray::fromStringList(notices)},
-                     {u"disks"_s, entries}};
-    upkeep.addTo(json);
-    return json;
+    return jsonOf(encode(*this)).toObject();
 }
 
 } // namespace csis::meta

@@ -31,6 +31,7 @@ struct InstanceReport
     QMap<QString, DiskUse> disks; ///< by storage name, or "/"
     UpkeepReport upkeep = {};
 
+    bool isEmpty() const { return time.isEmpty(); }
     bool hasUserdataFailed() const
     {
         return userdata.toInt() != 0 || userdata == QLatin1StringView("interrupted");
@@ -41,8 +42,6 @@ struct InstanceReport
     /// The whole report, as the CLI and Studio show it.
     QStringList lines() const;
 
-    static InstanceReport decode(const yaml::Record &record);
-    yaml::Record encode() const;
     static InstanceReport fromJson(const QJsonObject &json);
     QJsonObject toJson() const;
 

@@ -82,9 +82,12 @@ struct BuildRecord {
     yaml::Record raw; ///< the entry as recorded, other keys kept
 };
 
-struct InstanceGenerations {
+struct GenerationCounts {
     int durable = 0;
     int ephemeral = 0;
+};
+
+struct InstanceGenerations : GenerationCounts {
     yaml::Record raw;
 };
 
@@ -143,9 +146,6 @@ QByteArray encodePins(const Pins &pins);
 QByteArray encodeLineage(const QList<BuildRecord> &lineage, const yaml::Record &before = {});
 QByteArray encodeInstanceState(const QMap<QString, InstanceGenerations> &state, const yaml::Record &before = {});
 
-/// One mapping of launch-params.yaml: `entry` with its raw keys beneath.
-yaml::Record recordOf(const LaunchParameters &entry);
-yaml::Record recordOf(const StorageRecord &entry);
 
 /// One entry more in runs.yaml; an entry of the same run is replaced, the last 200 are kept.
 yaml::Record withRun(const yaml::Record &runs, const yaml::Record &entry);

@@ -19,6 +19,7 @@ struct SnapshotRecord
     QString volume;
     bool complete = false;
     bool keep = false; ///< a final snapshot, which no run deletes
+    bool isEmpty() const { return id.isEmpty(); }
     friend bool operator==(const SnapshotRecord &, const SnapshotRecord &) = default;
 };
 

@@ -3,6 +3,7 @@
 #include "core/meta/shape.h"
 
 #include "core/meta/applied.h"
+#include "core/meta/fields.h"
 #include "core/meta/resources.h"
 #include "core/secrets/markers.h"
 
@@ -62,15 +63,19 @@ QList<Field> each(const Shape &shape, const QStringList &keys)
     return list;
 }
 
+// The fields of a type, and the shapes of what it holds untyped.
+template<class T> Shape typedWith(const QList<Field> &untyped)
+{
+    Shape shape = shapeFor<T>();
+    shape.fields.removeIf([&](const Field &field) { return std::ranges::contains(untyped, field.first, &Field::first); });
+    shape.fields += untyped;
+    return shape;
+}
+
 Shape storageState()
 {
-    const Shape step = fields(each(text, {u"run"_s, u"action"_s})
-                              + QList<Field>{{u"from"_s, choice}, {u"to"_s, required(choice)}, {u"generation"_s, integer}});
-    return fields({{u"storages"_s,
-                    named(fields({{u"state"_s, required(choice)},
-                                  {u"generation"_s, integer},
-                                  {u"facts"_s, fields(each(text, {u"builder"_s, u"type"_s, u"archive"_s, u"bucket_name"_s}))},
-                                  {u"history"_s, listed(step)}}))}});
+    const Shape facts = fields(each(text, {u"builder"_s, u"type"_s, u"archive"_s, u"bucket_name"_s}));
+    return fields({{u"storages"_s, named(typedWith<StorageRecord>({{u"facts"_s, facts}}))}});
 }
 
 Shape storage()
@@ -96,18 +101,13 @@ Shape identity()
 
 Shape launchParams()
 {
-    const Shape mount = fields(each(text, {u"type"_s, u"builder"_s, u"mount_point"_s, u"group"_s, u"device"_s})
-                               + QList<Field>{{u"storage"_s, required(text)}, {u"share_mode"_s, choice}, {u"public_read"_s, boolean}});
-    const QStringList texts{u"build"_s, u"machine_type"_s, u"group"_s, u"identity_type"_s, u"session"_s, u"hostname"_s, u"alias"_s,
-                            u"userdata"_s, u"user_data_sha256"_s, u"run"_s, u"launched_run"_s};
-    const QList<Field> others{{u"image"_s, required(text)}, {u"mounts"_s, listed(mount)}, {u"enrollment"_s, named(anything)}};
-    return fields({{u"instances"_s, named(fields(each(text, texts) + each(boolean, {u"ephemeral"_s, u"launched"_s}) + others))}});
+    return fields({{u"instances"_s, named(typedWith<LaunchParameters>({{u"enrollment"_s, named(anything)}}))}});
 }
 
 Shape pins()
 {
     const Shape move = fields(each(text, {u"kind"_s, u"name"_s, u"from"_s, u"to"_s, u"run"_s, u"op"_s, u"runtime"_s}));
-    return fields(each(named(text), {u"instances"_s, u"images"_s, u"pending_replacements"_s, u"replacement_ids"_s}) + QList<Field>{{u"upgrades"_s, listed(move)}});
+    return typedWith<Pins>({{u"upgrades"_s, listed(move)}});
 }
 
 Shape lineage()
@@ -117,8 +117,7 @@ Shape lineage()
                               {u"mods"_s, listed(mod)},
                               {u"tests"_s, fields({{u"in_bake"_s, boolean}, {u"assertions"_s, integer}})},
                               {u"chain"_s, listed(text)}};
-    const Shape build = fields(each(required(text), {u"build_id"_s, u"series"_s})
-                               + each(text, {u"runtime"_s, u"name"_s, u"parent"_s, u"input_fingerprint"_s, u"run"_s, u"imported_by"_s})
+    const Shape build = typedWith<BuildRecord>(each(text, {u"name"_s, u"parent"_s, u"input_fingerprint"_s, u"run"_s, u"imported_by"_s})
                                + each(boolean, {u"local_mods"_s, u"imported"_s}) + others);
     return fields({{u"builds"_s, listed(build)}});
 }
@@ -128,7 +127,7 @@ Shape instanceState()
     const QStringList words{u"kind"_s, u"how"_s, u"opened_run"_s, u"opened_at"_s, u"instance_id"_s, u"provider_hostname"_s};
     const QList<Field> opened = each(text, words) + QList<Field>{{u"number"_s, integer}, {u"launch_params"_s, named(anything)}};
     const Shape past = fields(opened + each(text, {u"closed_run"_s, u"closed_at"_s, u"why"_s, u"event"_s, u"run"_s, u"at"_s}));
-    return fields({{u"instances"_s, named(fields({{u"generation"_s, fields(each(integer, {u"durable"_s, u"ephemeral"_s}))},
+    return fields({{u"instances"_s, named(fields({{u"generation"_s, shapeFor<GenerationCounts>()},
                                                   {u"current"_s, fields(opened)},
                                                   {u"history"_s, listed(past)}}))}});
 }
@@ -185,25 +184,12 @@ Shape loginProofs()
 
 Shape applied()
 {
-    return fields({{u"roots"_s, named(fields(each(text, {u"account"_s, u"lineage"_s, u"run"_s}) + each(integer, {u"serial"_s, u"addresses"_s, u"revision"_s})
-                                             + each(text, {u"project"_s, u"region"_s}) + each(boolean, {u"explicit_removal"_s, u"final_snapshots"_s, u"shut_down"_s})
-                                             + QList<Field>{{u"unseen"_s, named(text)}, {u"uids"_s, named(listed(text))}, {u"volumes"_s, named(text)}}))}});
+    return fields({{u"roots"_s, shapeFor<AppliedRoots>()}});
 }
 
 Shape resources()
 {
-    const Shape snapshot = fields(each(text, {u"id"_s, u"name"_s, u"volume"_s}) + each(boolean, {u"complete"_s, u"keep"_s}));
-    const Shape account = fields({{u"settings"_s, text}, {u"sudo"_s, boolean}, {u"keys"_s, listed(text)}});
-    const Shape report = fields(each(text, {u"time"_s, u"userdata"_s}) + each(boolean, {u"confirmed"_s, u"simulated"_s})
-                                + each(listed(text), {u"problems"_s, u"notices"_s}) + QList<Field>{{u"disks"_s, named(named(integer))}});
-    const Shape contents = fields({{u"instance"_s, text}, {u"accounts"_s, named(account)}, {u"file_systems"_s, named(named(text))}, {u"fetches_accounts"_s, boolean},
-                                   {u"reconciler"_s, boolean}, {u"report"_s, report}});
-    const Shape entry = fields(each(text, {u"root"_s, u"file"_s, u"id"_s, u"lost"_s, u"created_empty"_s, u"created_as"_s, u"share_mode"_s})
-                               + each(boolean, {u"protect"_s, u"retain"_s, u"final_snapshot"_s, u"retained"_s})
-                               + each(listed(text), {u"moved_from"_s, u"former_names"_s, u"groups"_s})
-                               + each(named(text), {u"parts"_s, u"settings"_s, u"tags"_s})
-                               + QList<Field>{{u"moved_mounts"_s, named(listed(text))}, {u"snapshot"_s, snapshot}, {u"contents"_s, contents}});
-    return fields(each(named(entry), {u"storages"_s, u"instances"_s}));
+    return fields(each(named(shapeFor<ResourceRecord>()), {u"storages"_s, u"instances"_s}));
 }
 
 const QMap<QString, Shape> &shapes()

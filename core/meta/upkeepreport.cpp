@@ -43,30 +43,4 @@ QStringList UpkeepReport::lines() const
     return lines;
 }
 
-UpkeepReport UpkeepReport::decode(const yaml::Record &record)
-{
-    UpkeepReport report;
-    if (const yaml::Record &idle = record[u"idle"_s]; idle.isMap())
-        report.idle = {int(idle[u"minutes"_s].integer()), int(idle[u"idle"_s].integer()),
-                       idle[u"busy"_s].text(), idle[u"hold"_s].text(), idle[u"error"_s].text()};
-    if (const yaml::Record &updates = record[u"updates"_s]; updates.isMap())
-        report.updates = {updates[u"time"_s].text(), updates[u"error"_s].text(),
-                          updates[u"reboot"_s].boolean()};
-    return report;
-}
-
-void UpkeepReport::addTo(QJsonObject &report) const
-{
-    if (idle)
-        report.insert("idle"_L1, QJsonObject{{u"minutes"_s, idle->limit},
-                                             {u"idle"_s, idle->minutes},
-                                             {u"busy"_s, idle->busy},
-                                             {u"hold"_s, idle->hold},
-                                             {u"error"_s, idle->error}});
-    if (updates)
-        report.insert("updates"_L1, QJsonObject{{u"time"_s, updates->time},
-                                                {u"error"_s, updates->error},
-                                                {u"reboot"_s, updates->needsReboot}});
-}
-
 } // namespace csis::meta

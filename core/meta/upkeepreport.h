@@ -36,9 +36,6 @@ struct UpkeepReport
     std::optional<Updates> updates;
 
     QStringList lines() const;
-    /// Reads the keys `idle` and `updates`, as the instance sends them and as addTo() writes them.
-    static UpkeepReport decode(const yaml::Record &record);
-    void addTo(QJsonObject &report) const;
 
     friend bool operator==(const UpkeepReport &, const UpkeepReport &) = default;
 

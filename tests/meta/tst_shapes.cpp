@@ -18,9 +18,10 @@ const QByteArray resource = R"(
       accounts: {first: {settings: 1f, sudo: true, keys: [2e]}}
       fetches_accounts: true
       reconciler: true
-      report: {time: t, userdata: running, confirmed: true, simulated: true, problems: [p], notices: [note], disks: {data: {used: 1}}}
+      report: {time: t, userdata: running, confirmed: true, simulated: true, problems: [p], notices: [note], disks: {data: {used: 1, total: 2}}}
       file_systems: {data: {volume: vol-1, size: '20'}}
       instance: i-1
+      upkeep: [idle 60]
     created_as: old
     lost: vol-0
     created_empty: vol-0

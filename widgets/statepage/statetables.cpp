@@ -4,6 +4,7 @@
 
 #include "core/base/names.h"
 #include "core/base/plainmessage.h"
+#include "core/meta/fields.h"
 #include "core/model/registry.h"
 #include "widgets/effect/effect.h"
 
@@ -183,7 +184,7 @@ StateTable instances(const meta::MetaState &state, const config::Configuration *
             for (const yaml::Record &entry : generations.raw[u"history"_s].list() | std::views::reverse)
                 history.append(recordText(entry));
             return section(StateWords::tr("Generations, newest first"), history.join(u"\n\n"_s))
-                   + section(StateWords::tr("As recorded"), recordText(meta::recordOf(now.launchParams.value(name))));
+                   + section(StateWords::tr("As recorded"), recordText(meta::encode(now.launchParams.value(name))));
         };
         table.rows.append(row);
     }
