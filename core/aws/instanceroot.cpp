@@ -198,7 +198,7 @@ void addInPlaceChanges(terraform::GatedRoot &gated, terraform::RootResult &resul
                        const InstanceView &instance, const meta::ResourceRecord &record)
 {
     const auto add = [&](terraform::EffectKind kind, const QString &key) {
-        auto effect = std::ranges::find(gated.effects, kind, &terraform::SideEffect::kind);
+        auto effect = std::ranges::find(gated.effects, kind, &terraform::EffectStep::kind);
         if (effect == gated.effects.end())
             effect = gated.effects.insert(effect, {kind, gated.root, {}});
         effect->sources.append(instance.key(key));

@@ -11,7 +11,7 @@ namespace csis::aws {
 struct Transition
 {
     QList<terraform::Sanction> sanctions;
-    QList<terraform::SideEffect> effects;
+    QList<terraform::EffectStep> effects;
 };
 
 Transition transitionOf(const StorageRootView &root, const StorageView &storage);

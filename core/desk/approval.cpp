@@ -86,16 +86,17 @@ bool isExpectedUpdate(const ItemChanges &planned, const ExpectedItem &expected)
                                [&](const ChangeAspect &one) { return isExpectedAspect(one, expected); });
 }
 
-bool isExpectedEffect(const QString &kind, const ExpectedItem &expected)
+bool isExpectedEffect(events::EffectKind kind, const ExpectedItem &expected)
 {
+    using enum events::EffectKind;
     const bool isNew = expected.action == ExpectedItem::Action::Create;
-    if (kind == "update"_L1)
+    if (kind == UpdateInstances)
         return isNew || !expected.updates.isEmpty();
-    if (kind == "unmount"_L1)
+    if (kind == Unmount)
         return !expected.detached.isEmpty();
-    if (kind == "set-type"_L1)
+    if (kind == SetTypes)
         return std::ranges::contains(expected.settings, u"machine_type"_s, &events::Forecast::Setting::key);
-    return isNew && kind == "alias"_L1;
+    return isNew && kind == Alias;
 }
 
 } // namespace
@@ -123,7 +124,7 @@ bool Approval::isExpected(const ItemChanges &planned) const
     if (planned.cost.monthly > expected->monthly + cent ||
         (planned.cost.hasUnknown && !expected->hasUnknownPrice) ||
         !std::ranges::all_of(planned.effects,
-                             [&](const QString &kind) { return isExpectedEffect(kind, *expected); }))
+                             [&](events::EffectKind kind) { return isExpectedEffect(kind, *expected); }))
         return false;
     if (expected->action == ExpectedItem::Action::Create)
         return isExpectedCreation(planned, *expected);

@@ -157,7 +157,8 @@ SummaryLine ChangeSummary::plannedLine(const ItemChanges &planned, const Expecte
         phrases.append(tr("it becomes less protected"));
     line.text = phrases.join(planned.action == ReviewAction::Create ? u", "_s : u"; "_s);
     if (planned.destroysData || planned.action == ReviewAction::Update)
-        line.irreversible = irreversiblePart(line, planned.effects.contains(u"snapshot"_s), aspects);
+        line.irreversible =
+            irreversiblePart(line, planned.effects.contains(events::EffectKind::Snapshot), aspects);
     if (planned.destroysData && line.irreversible.isEmpty())
         line.irreversible = tr("This change destroys data.");
     return line;

@@ -114,20 +114,14 @@ QList<ItemChanges> GateReview::itemsOf(const RootReport &root) const
     }
     for (const events::SideEffect &effect : gate.sideEffects) {
         const auto known = std::find_if(items.keyBegin(), items.keyEnd(), [&](const model::ItemRef &ref) {
-            return hclLabel(ref.name) == hclLabel(effect.item);
+            return ref.kind == effect.item.kind && hclLabel(ref.name) == hclLabel(effect.item.name);
         });
-        const bool isOfInstance = effect.kind == "stop"_L1 || effect.kind == "update"_L1 ||
-                                  effect.kind == "set-type"_L1 || effect.kind.endsWith("-address"_L1) ||
-                                  effect.kind == "retire"_L1 || effect.kind == "alias"_L1;
-        const bool isOfImage = effect.kind.endsWith("release"_L1) || effect.kind == "delete-image"_L1 ||
-                               effect.kind == "bake"_L1;
-        const QString kind = isOfInstance ? u"instances"_s : isOfImage ? u"images"_s : u"storages"_s;
-        ItemChanges &item = items[known == items.keyEnd() ? model::ItemRef{kind, effect.item} : *known];
+        ItemChanges &item = items[known == items.keyEnd() ? effect.item : *known];
         item.notes.append(tr("Side effect: %1").arg(effect.text));
         item.effects.append(effect.kind);
         item.destroysData |= effect.destroysData;
-        if (effect.kind == "bake"_L1)
-            mainActions.insert({kind, effect.item}, ReviewAction::Create);
+        if (effect.kind == events::EffectKind::Bake)
+            mainActions.insert(effect.item, ReviewAction::Create);
     }
     for (auto [ref, item] : items.asKeyValueRange()) {
         item.item = ref;
@@ -135,7 +129,7 @@ QList<ItemChanges> GateReview::itemsOf(const RootReport &root) const
         item.applied =
             root.applied || (m_kind == events::RunKind::Bake &&
                              std::ranges::all_of(gate.sideEffects, [&](const events::SideEffect &build) {
-                                 return build.item != ref.name || root.finishedSteps.contains(build.step);
+                                 return build.item != ref || root.finishedSteps.contains(build.step);
                              }));
         item.action = mainActions.value(ref, ReviewAction::Update);
         item.notes.removeDuplicates();

@@ -42,8 +42,8 @@ struct ItemChanges
     bool widensAccess = false; ///< and nothing in a configuration vouches for that
     bool applied = false;
     cost::Difference cost = {};
-    QStringList effects = {}; ///< the kinds of its side effects
-    bool isExposed = false;   ///< the gate found that it widens access, even if that is allowed
+    QList<events::EffectKind> effects = {};
+    bool isExposed = false; ///< the gate found that it widens access, even if that is allowed
 
     qsizetype finishedResources() const
     {

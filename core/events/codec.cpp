@@ -94,6 +94,18 @@ void afterRead(const QJsonObject &object, Gate &gate)
     upgrade(object, gate);
 }
 
+void afterWrite(const SideEffect &effect, QJsonObject &object)
+{
+    object["item"_L1] = effect.item.name;
+    object["itemKind"_L1] = effect.item.kind;
+}
+
+void afterRead(const QJsonObject &object, SideEffect &effect)
+{
+    effect.item = {object["itemKind"_L1].toString(), object["item"_L1].toString()};
+    upgrade(effect);
+}
+
 void afterRead(const QJsonObject &object, Step &step)
 {
     upgrade(object, step);
@@ -273,6 +285,16 @@ GateReport gateReportFrom(const QJsonObject &object)
 QList<SideEffect> sideEffectsFrom(const QJsonValue &array)
 {
     return decoded<QList<SideEffect>>(array);
+}
+
+QJsonObject toJson(const SideEffect &effect)
+{
+    return writeObject(effect);
+}
+
+QString reportedName(EffectKind kind)
+{
+    return write(kind).toString();
 }
 
 QString verdictName(RunVerdict verdict)

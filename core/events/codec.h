@@ -19,10 +19,13 @@ QJsonObject toJson(const Diagnostic &diagnostic);
 QJsonObject toJson(const GateReport &report);
 QJsonObject toJson(const Estate &estate);
 QJsonObject toJson(const ForeignResources &foreign);
+QJsonObject toJson(const SideEffect &effect);
 QList<Diagnostic> diagnosticsFrom(const QJsonValue &array);
 GateReport gateReportFrom(const QJsonObject &object);
 QList<SideEffect> sideEffectsFrom(const QJsonValue &array);
 
+/// As events and approvals spell it.
+QString reportedName(EffectKind kind);
 /// "ok", "failed", "refused" or "stopped".
 QString verdictName(RunVerdict verdict);
 /// The line that answers a question.

@@ -7,6 +7,7 @@
 #include "core/events/forecast.h"
 #include "core/events/gatereport.h"
 #include "core/events/runmode.h"
+#include "core/events/sideeffect.h"
 #include "core/terraform/rootemission.h"
 
 #include <variant>
@@ -155,16 +156,6 @@ struct Plan
     Counts counts;
     QString digest;
     QString path; ///< empty for a stateless run
-};
-
-struct SideEffect
-{
-    QString step;
-    QString kind;
-    QString item;
-    QString id;
-    QString text;
-    bool destroysData = false;
 };
 
 struct Gate : GateReport

@@ -80,6 +80,14 @@ template<>
 inline constexpr std::array names<AccessChange::Kind>{"loses-login", "loses-sudo", "loses-key", "renamed",
                                                       "gains-login", "gains-sudo", "gains-key"};
 
+template<>
+inline constexpr std::array names<EffectKind>{
+    "check",           "stop",           "snapshot",     "snapshot", "empty",    "delete-snapshot",
+    "delete-snapshot", "update",         "unmount",      "check",    "snapshot", "set-type",
+    "release-address", "assign-address", "retire",       "alias",    "bake",     "release",
+    "tag-release",     "untag-release",  "delete-image", "unknown"};
+static_assert(names<EffectKind>.size() == std::size_t(EffectKind::Unknown) + 1);
+
 template<class T> inline constexpr auto of = nullptr;
 
 // NOLINTBEGIN(bugprone-macro-parentheses)
@@ -184,8 +192,8 @@ CSIS_FIELDS(Forecast::Item, always("root", &T::root), always("kind", &T::kind), 
 CSIS_FIELDS(Forecast, always("items", &T::items));
 CSIS_FIELDS(Plan, always("root", &T::root), always("counts", &T::counts), always("digest", &T::digest),
             ifSet("path", &T::path));
-CSIS_FIELDS(SideEffect, always("step", &T::step), always("kind", &T::kind), always("item", &T::item),
-            always("id", &T::id), always("text", &T::text), always("destroysData", &T::destroysData));
+CSIS_FIELDS(SideEffect, always("step", &T::step), always("kind", &T::kind), always("id", &T::id),
+            always("text", &T::text), always("destroysData", &T::destroysData));
 CSIS_FIELDS(Gate, always("root", &T::root), always("unchanged", &T::unchanged),
             always("sideEffects", &T::sideEffects), ifSet("report", &T::report));
 CSIS_FIELDS(Ask, always("id", &T::id), always("root", &T::root), always("digest", &T::digest),

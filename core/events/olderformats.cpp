@@ -79,4 +79,14 @@ void upgrade(const QJsonObject &stored, RunFinished &finished)
         finished.reason = withoutRunErrorPrefix(finished.error);
 }
 
+void upgrade(SideEffect &effect)
+{
+    using enum EffectKind;
+    if (!effect.item.kind.isEmpty())
+        return;
+    const bool isOfStorage = QList{CheckDetached, Snapshot, Empty, DeleteSnapshot}.contains(effect.kind) &&
+                             !effect.step.startsWith(effectName(RootSnapshot));
+    effect.item.kind = isOfStorage ? u"storages"_s : effect.kind >= Bake ? u"images"_s : u"instances"_s;
+}
+
 } // namespace csis::events

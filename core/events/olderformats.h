@@ -13,5 +13,7 @@ namespace csis::events {
 void upgrade(const QJsonObject &stored, Step &step);
 void upgrade(const QJsonObject &stored, Gate &gate);
 void upgrade(const QJsonObject &stored, RunFinished &finished);
+/// Up to format 4, a side effect names its item without the kind.
+void upgrade(SideEffect &effect);
 
 } // namespace csis::events

@@ -17,6 +17,7 @@ namespace {
 class EffectResolver
 {
     Q_DECLARE_TR_FUNCTIONS(csis::operations::EffectResolver)
+    using enum terraform::EffectKind;
 
 public:
     EffectResolver(const gate::DetailedPlan &plan, const config::Configuration &configuration,
@@ -29,9 +30,8 @@ public:
         }
     }
 
-    Result<void> resolve(const terraform::SideEffect &step)
+    Result<void> resolve(const terraform::EffectStep &step)
     {
-        using enum terraform::EffectKind;
         m_step = step.step();
         m_item = step.item.section(u':', 0, 0);
         m_record = meta::Resources(m_meta).find(aws::storagesKind, m_item);
@@ -52,15 +52,16 @@ public:
             return checkImage();
         case CheckDetached:
             id = deletedId(storageChange(u"ebs"_s)) + deletedId(storageChange(u"efs"_s));
-            add(u"check"_s, id, tr("Check that no instance uses %1").arg(id));
+            add(CheckDetached, aws::storagesKind, id, tr("Check that no instance uses %1").arg(id));
             break;
         case Stop:
             id = deletedId(instanceChange());
-            add(u"stop"_s, id, tr("Stop instance %1 (%2) before its volumes are detached").arg(m_item, id));
+            add(Stop, aws::instancesKind, id,
+                tr("Stop instance %1 (%2) before its volumes are detached").arg(m_item, id));
             break;
         case Unmount:
             id = instanceChange().priorId();
-            add(u"unmount"_s, id,
+            add(Unmount, aws::instancesKind, id,
                 tr("Unmount %1 on instance %2 (%3), ending the processes that use it")
                     .arg(step.item.section(u':', 1), m_item, id));
             break;
@@ -68,13 +69,13 @@ public:
         case ReleaseAddresses:
         case AssignAddresses:
             return changeInPlace(step.kind, step.item);
-        case UpdateInstances: // the caller lists these, because that needs the instances
+        default: // the caller lists UpdateInstances, because that needs the instances
             break;
         }
         return {};
     }
 
-    const QList<SideEffect> &effects() const { return m_effects; }
+    const QList<events::SideEffect> &effects() const { return m_effects; }
 
 private:
     static std::unexpected<Error> unsafe(const QString &message)
@@ -100,10 +101,11 @@ private:
                                m_changes.value(module + u"[0].aws_instance.this"_s));
     }
 
-    void add(const QString &kind, const QString &id, const QString &text, bool destroysData = false)
+    void add(terraform::EffectKind kind, const QString &itemKind, const QString &id, const QString &text,
+             bool destroysData = false)
     {
         if (!id.isEmpty())
-            m_effects.append({m_step, kind, m_item, id, text, destroysData});
+            m_effects.append({m_step, kind, {itemKind, m_item}, id, text, destroysData});
     }
 
     Result<void> snapshot(bool isArchive)
@@ -119,7 +121,7 @@ private:
                                  : tr("Take a final snapshot of %1 (%2)").arg(m_item, volume);
         if (m_record.snapshot.volume == volume)
             text = tr("%1, replacing %2 from an unfinished run").arg(text, m_record.snapshot.id);
-        add(u"snapshot"_s, volume, text);
+        add(Snapshot, aws::storagesKind, volume, text);
         return {};
     }
 
@@ -133,7 +135,7 @@ private:
             return unsafe(tr("Instance '%1' has no EBS root volume to take a snapshot of. To go on without "
                              "one, first apply its entry with `final_snapshot: false`.")
                               .arg(m_item));
-        add(u"snapshot"_s, volume,
+        add(Snapshot, aws::instancesKind, volume,
             tr("Take a final snapshot of the root volume of %1 (%2)").arg(m_item, volume));
         return {};
     }
@@ -161,7 +163,7 @@ private:
         if (change.before["instance_state"_L1] != "stopped"_L1)
             return unsafe(tr("Instance '%1' is %2, so this plan cannot change its type. Apply again.")
                               .arg(m_item, change.before["instance_state"_L1].toString()));
-        add(u"set-type"_s, change.priorId(),
+        add(SetTypes, aws::instancesKind, change.priorId(),
             tr("Change the type of instance %1 (%2) from %3 to %4. It stays stopped.")
                 .arg(m_item, change.priorId(), change.before["instance_type"_L1].toString(), type));
         return {};
@@ -175,10 +177,10 @@ private:
         const bool lacksAddress = change.before["instance_state"_L1] == "running"_L1 &&
                                   change.before["public_ip"_L1].toString().isEmpty();
         if (assigns && instance.internet && (!hadTag || lacksAddress))
-            add(u"assign-address"_s, change.priorId(),
+            add(AssignAddresses, aws::instancesKind, change.priorId(),
                 tr("Give instance %1 (%2) a public address").arg(m_item, change.priorId()));
         if (!assigns && !instance.internet && hadTag)
-            add(u"release-address"_s, change.priorId(),
+            add(ReleaseAddresses, aws::instancesKind, change.priorId(),
                 tr("Release the public address of instance %1 (%2), ending its connections to the internet")
                     .arg(m_item, change.priorId()));
     }
@@ -209,7 +211,8 @@ private:
             return unsafe(tr("The plan deletes the bucket that storage '%1' declares. If this is a rename, "
                              "add `moved_from: [%2]` to '%1'.")
                               .arg(user->name, m_item));
-        add(u"empty"_s, bucket, tr("Delete every object and version in bucket %1").arg(bucket), true);
+        add(Empty, aws::storagesKind, bucket, tr("Delete every object and version in bucket %1").arg(bucket),
+            true);
         return {};
     }
 
@@ -237,7 +240,7 @@ private:
                               .arg(m_item, *archive, m_record.snapshot.name));
         }
         if (source == *archive && !m_record.snapshot.keep)
-            add(u"delete-snapshot"_s, source,
+            add(DeleteSnapshot, aws::storagesKind, source,
                 tr("Delete snapshot %1 after %2 has been restored from it").arg(source, m_item));
         return {};
     }
@@ -250,8 +253,8 @@ private:
                              "script again.")
                               .arg(m_item));
         return archiveId().transform([this](const QString &id) {
-            add(u"delete-snapshot"_s, id, tr("Delete snapshot %1, the only copy of %2").arg(id, m_item),
-                true);
+            add(DeleteSnapshot, aws::storagesKind, id,
+                tr("Delete snapshot %1, the only copy of %2").arg(id, m_item), true);
         });
     }
 
@@ -259,7 +262,7 @@ private:
     const meta::MetaState &m_meta;
     const EffectLookups &m_lookups;
     QHash<QString, gate::ResourceChange> m_changes;
-    QList<SideEffect> m_effects;
+    QList<events::SideEffect> m_effects;
     QString m_step;
     QString m_item;
     meta::ResourceRecord m_record;
@@ -267,19 +270,14 @@ private:
 
 } // namespace
 
-QJsonObject SideEffect::json() const
-{
-    return {{u"step"_s, step}, {u"kind"_s, kind}, {u"item"_s, item},
-            {u"id"_s, id},     {u"text"_s, text}, {u"destroysData"_s, destroysData}};
-}
-
-Result<QList<SideEffect>> resolveSideEffects(const QList<terraform::SideEffect> &steps,
-                                             const gate::DetailedPlan &plan,
-                                             const config::Configuration &configuration,
-                                             const meta::MetaState &meta, const EffectLookups &lookups)
+Result<QList<events::SideEffect>> resolveSideEffects(const QList<terraform::EffectStep> &steps,
+                                                     const gate::DetailedPlan &plan,
+                                                     const config::Configuration &configuration,
+                                                     const meta::MetaState &meta,
+                                                     const EffectLookups &lookups)
 {
     EffectResolver resolver(plan, configuration, meta, lookups);
-    for (const terraform::SideEffect &step : steps) {
+    for (const terraform::EffectStep &step : steps) {
         if (const Result<void> resolved = resolver.resolve(step); !resolved)
             return std::unexpected(resolved.error());
     }

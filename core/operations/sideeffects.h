@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/config/configuration.h"
+#include "core/events/sideeffect.h"
 #include "core/gate/detailedplan.h"
 #include "core/meta/records.h"
 #include "core/terraform/gated.h"
@@ -10,20 +11,6 @@
 #include <functional>
 
 namespace csis::operations {
-
-/// Work outside the plan, bound to the resource that it acts on.
-struct SideEffect
-{
-    QString step; ///< as the runner script names it: "final-snapshot:results"
-    QString kind; ///< "unmount", "stop", "snapshot", "empty", "delete-snapshot", "update", "set-type",
-                  ///< "release-address", "assign-address", or "check", which changes nothing
-    QString item;
-    QString id;
-    QString text;
-    bool destroysData = false;
-
-    QJsonObject json() const;
-};
 
 /// The questions to AWS that a plan does not answer.
 struct EffectLookups
@@ -37,9 +24,10 @@ struct EffectLookups
 /// Binds each of `steps` to an ID from the plan or from meta-state. A step is dropped when the
 /// plan does not call for it. Error "side-effect.unsafe" when applying the plan would lose something that the
 /// configuration wants to keep.
-Result<QList<SideEffect>> resolveSideEffects(const QList<terraform::SideEffect> &steps,
-                                             const gate::DetailedPlan &plan,
-                                             const config::Configuration &configuration,
-                                             const meta::MetaState &meta, const EffectLookups &lookups);
+Result<QList<events::SideEffect>> resolveSideEffects(const QList<terraform::EffectStep> &steps,
+                                                     const gate::DetailedPlan &plan,
+                                                     const config::Configuration &configuration,
+                                                     const meta::MetaState &meta,
+                                                     const EffectLookups &lookups);
 
 } // namespace csis::operations

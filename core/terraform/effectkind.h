@@ -8,9 +8,10 @@
 
 namespace csis::terraform {
 
-/// The kinds of work outside a plan. `side-effect list` carries out CheckImage, and Unmount has a command of
-/// its own. The others are subcommands of `side-effect`.
+/// The kinds of work outside a plan.
 enum class EffectKind {
+    // Steps of a runner script. `side-effect list` carries out CheckImage, and Unmount has a command of its
+    // own. The others are subcommands of `side-effect`.
     CheckDetached,
     Stop,
     Snapshot,
@@ -24,10 +25,19 @@ enum class EffectKind {
     RootSnapshot,
     SetTypes,
     ReleaseAddresses,
-    AssignAddresses
+    AssignAddresses,
+    // A run carries these out itself.
+    Retire,
+    Alias,
+    Bake,
+    Release,
+    TagRelease,
+    UntagRelease,
+    DeleteImage,
+    Unknown ///< from a newer version
 };
 
-/// As runner scripts spell them, in the order of the enumerators.
+/// The steps as runner scripts spell them, in the order of the enumerators.
 inline constexpr std::array<QStringView, 14> effectNames{
     u"check-detached",  u"stop",      u"snapshot",          u"final-snapshot",  u"empty",
     u"delete-snapshot", u"restore",   u"update-instances",  u"unmount",         u"check-image",

@@ -104,7 +104,7 @@ SourcedStep listEffects(const GatedRoot &root)
 {
     QStringList arguments{u"side-effect"_s, u"list"_s};
     SourceList sources = root.toolSources;
-    for (const SideEffect &effect : root.effects) {
+    for (const EffectStep &effect : root.effects) {
         arguments << effect.step();
         sources += effect.sources;
     }
@@ -117,7 +117,7 @@ SourcedStep listEffects(const GatedRoot &root)
 void appendEffects(const GatedRoot &root, const QList<EffectKind> &kinds, QList<SourcedStep> &steps)
 {
     for (const EffectKind kind : kinds) {
-        for (const SideEffect &effect : root.effects) {
+        for (const EffectStep &effect : root.effects) {
             if (effect.kind != kind)
                 continue;
             QStringList arguments{u"side-effect"_s, effectName(kind), effect.item, u"--lifecycle"_s, root.applyKey, u"--root"_s, root.root};

@@ -40,7 +40,7 @@ struct ToolCall {
 };
 
 /// Work outside the plan that an item needs. `side-effect list` resolves it to an ID once the plan has passed the gate.
-struct SideEffect {
+struct EffectStep {
     EffectKind kind;
     QString item; ///< a name; for an unmount, `instance:storage`
     SourceList sources;
@@ -68,7 +68,7 @@ struct GatedRoot {
     QList<Sanction> sanctions;
     bool guards = false; ///< the gate reads guards.json beside the plan
     QList<QPair<QString, SourceList>> unmounted; ///< `instance:storage` pairs whose receipt is checked after `beforeApply`
-    QList<SideEffect> effects;
+    QList<EffectStep> effects;
     QList<SourcedStep> beforePlan; ///< after `prePlan`, as given
     bool mayApply = false;
     SourceList applySources;

@@ -94,7 +94,7 @@ private Q_SLOTS:
             {"a replacement", [](Review &now) { now.items[0].resources[0].action = ReviewAction::Replace; }},
             {"lost data", [](Review &now) { now.items[0].destroysData = true; }},
             {"wider access", [](Review &now) { now.items[0].isExposed = true; }},
-            {"a side effect", [](Review &now) { now.items[0].effects = {u"unmount"_s}; }},
+            {"a side effect", [](Review &now) { now.items[0].effects = {events::EffectKind::Unmount}; }},
             {"a new warning", [](Review &now) { now.warnings = {u"over budget"_s}; }},
             {"an unreadable plan", [](Review &now) { now.items[0].resources[0].attributes.clear(); }},
             {"a plan that is being read", [](Review &now) { now.loading = true; }},

@@ -212,8 +212,11 @@ private:
             const QString text =
                 m_session.conceal(tr("bake %1 from %2 on a temporary %3")
                                       .arg(build.status.key(), source, build.series.machineType()));
-            review.sideEffects.append(
-                {build.steps.steps.last().id, u"bake"_s, build.status.item.name, build.status.key(), text});
+            review.sideEffects.append({build.steps.steps.last().id,
+                                       events::EffectKind::Bake,
+                                       {u"images"_s, build.status.item.name},
+                                       build.status.key(),
+                                       text});
             m_session.console.say(u"  "_s + text);
             terms += text.toUtf8() + build.status.fingerprint.toLatin1();
         }

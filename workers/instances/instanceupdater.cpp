@@ -109,7 +109,7 @@ InstanceUpdater::InstanceUpdater(LoadedTree &tree, QString root, QProcessEnviron
 {
 }
 
-Result<QList<operations::SideEffect>> InstanceUpdater::list(const gate::DetailedPlan &plan) const
+Result<QList<events::SideEffect>> InstanceUpdater::list(const gate::DetailedPlan &plan) const
 {
     const QHash<QString, PlannedInstance> planned = plannedInstances(plan);
     QMap<QString, QString> kept;
@@ -138,7 +138,7 @@ Result<QList<operations::SideEffect>> InstanceUpdater::list(const gate::Detailed
         return failure(u"live.unknown"_s, scripts.problems.join(u'\n'));
 
     lifecycle::InstanceUpdates updates(*m_configuration, m_tree.meta);
-    QList<operations::SideEffect> effects;
+    QList<events::SideEffect> effects;
     for (const auto &[name, id] : kept.asKeyValueRange()) {
         const std::optional<aws::InstanceView> view = updates.viewOf(*m_configuration->instance(name));
         std::optional<meta::InstanceContents> known = updates.known(name, id, scripts.byId);
@@ -152,8 +152,8 @@ Result<QList<operations::SideEffect>> InstanceUpdater::list(const gate::Detailed
         known->report.confirmed &= !change.changesAccounts;
         const QStringList changes = updates.compare(*view, *known).changes;
         if (running.contains(name) && !changes.isEmpty())
-            effects.append({effectName(terraform::EffectKind::UpdateInstances) + u':' + m_root, u"update"_s,
-                            name, id,
+            effects.append({effectName(terraform::EffectKind::UpdateInstances) + u':' + m_root,
+                            events::EffectKind::UpdateInstances, view->ref(), id,
                             tr("Update instance %1 (%2): %3").arg(name, id, changes.join(u"; "_s))});
     }
     return effects;

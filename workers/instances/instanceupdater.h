@@ -19,7 +19,7 @@ public:
     /// One side effect for each running instance that the plan keeps and that has something to catch up on.
     /// Error "side-effect.unsafe" if the plan attaches a restored volume to a stopped instance, or would lock
     /// out a renamed user.
-    Result<QList<operations::SideEffect>> list(const gate::DetailedPlan &plan) const;
+    Result<QList<events::SideEffect>> list(const gate::DetailedPlan &plan) const;
 
     /// Updates the instances, given as IDs by name, in parallel, and records their reports. An unreachable
     /// instance stays pending, and is an error only if it has never reported or keeps access that should be

@@ -61,7 +61,7 @@ std::optional<events::SideEffect> OktaAltNames::review(const model::Instance &in
     }
     m_pending.insert(instance.name, {registry, names});
     return events::SideEffect{
-        u"alias:"_s + instance.name, u"alias"_s, instance.name, own ? own->id : instance.name,
+        u"alias:"_s + instance.name, events::EffectKind::Alias, instance.ref(), own ? own->id : instance.name,
         m_inputs.session.conceal(tr("Add %1 to the Okta names of instance %2 after the apply")
                                      .arg(names.join(u", "_s), instance.name))};
 }

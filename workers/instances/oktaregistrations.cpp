@@ -44,7 +44,10 @@ QList<gate::Block> OktaRegistrations::review(const gate::DetailedPlan &plan,
             blocks += reviewRegistry(*builder, *registry, effects);
     }
     for (const Retirement &one : std::as_const(m_retirements)) {
-        effects.append({u"retire:"_s + one.instance, u"retire"_s, one.instance, one.server.id,
+        effects.append({u"retire:"_s + one.instance,
+                        events::EffectKind::Retire,
+                        {u"instances"_s, one.instance},
+                        one.server.id,
                         m_inputs.session.conceal(tr("Remove the Okta registration %1 (%2) after the apply")
                                                      .arg(one.server.name, one.server.id))});
     }

@@ -67,14 +67,15 @@ protected:
         }
         Effects effects{{}, plan->notes};
         for (const operations::Release &one : plan->releases)
-            effects.list.append({{}, u"release"_s, one.image, one.build, releaseText(one)});
+            effects.list.append(
+                {{}, events::EffectKind::Release, {u"images"_s, one.image}, one.build, releaseText(one)});
         for (const operations::ReleaseTags &one : std::as_const(m_releases.tags)) {
             const QString build = buildLabel({one.build, one.series, one.runtime});
             const bool removes = one.models.isEmpty();
             effects.list.append(
                 {{},
-                 removes ? u"untag-release"_s : u"tag-release"_s,
-                 one.series,
+                 removes ? events::EffectKind::UntagRelease : events::EffectKind::TagRelease,
+                 {u"images"_s, one.series},
                  one.build,
                  removes ? tr("Remove the tag %2 from %1").arg(build, operations::releaseTag)
                          : tr("Tag %1 with %2=%3").arg(build, operations::releaseTag, one.models)});
@@ -179,7 +180,12 @@ protected:
                 : ami->snapshots.isEmpty()
                     ? tr("Delete %1").arg(label)
                     : tr("Delete %1 and its snapshots: %2").arg(label, ami->snapshots.join(u", "_s));
-            effects.list.append({{}, u"delete-image"_s, build.series, build.build, text, ami.has_value()});
+            effects.list.append({{},
+                                 events::EffectKind::DeleteImage,
+                                 {u"images"_s, build.series},
+                                 build.build,
+                                 text,
+                                 ami.has_value()});
         }
         return effects;
     }

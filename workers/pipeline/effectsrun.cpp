@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/pipeline/effectsrun.h"
 
+#include "core/events/codec.h"
 #include "workers/runs/say.h"
 
 using namespace Qt::StringLiterals;
@@ -47,7 +48,7 @@ Result<EffectsRun::Effects> EffectsRun::currentEffects()
         .and_then([this] { return listEffects(); })
         .transform([this](Effects all) {
             for (events::SideEffect &effect : all.list) {
-                effect.step = effect.kind + u':' + effect.item;
+                effect.step = events::reportedName(effect.kind) + u':' + effect.item.name;
                 effect.text = m_context.conceal(effect.text);
             }
             return all;

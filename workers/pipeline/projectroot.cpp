@@ -48,13 +48,13 @@ QString ProjectRoot::reasonToSkip(const PlannedStep &step) const
                        isInitialized(step.process, {request.root, request.project()})
                    ? tr("already initialized")
                    : QString();
-    const auto isUnneeded = [&](terraform::EffectKind effect, const QString &listed) {
+    const auto isUnneeded = [&](terraform::EffectKind effect) {
         return step.kind == StepKind::Transition && step.process.arguments.contains(effectName(effect)) &&
-               !std::ranges::contains(m_gate.sideEffects, listed, &events::SideEffect::kind);
+               !std::ranges::contains(m_gate.sideEffects, effect, &events::SideEffect::kind);
     };
-    if (isUnneeded(terraform::EffectKind::UpdateInstances, u"update"_s))
+    if (isUnneeded(terraform::EffectKind::UpdateInstances))
         return tr("no running instance needs an update");
-    if (isUnneeded(terraform::EffectKind::AssignAddresses, u"assign-address"_s))
+    if (isUnneeded(terraform::EffectKind::AssignAddresses))
         return tr("no instance lacks its address");
     // The first apply creates the state, which other root modules read.
     return meta::appliedRoots(m_context.tree.meta).contains(name()) ? RootRun::reasonToSkip(step) : QString();
@@ -220,7 +220,8 @@ void ProjectRoot::readSideEffects(const PlannedStep &step, const process::Outcom
         if (!effects.isArray())
             rejectUnreadable(file);
         m_gate.sideEffects = events::sideEffectsFrom(effects);
-        m_gate.sideEffects.removeIf([](const events::SideEffect &one) { return one.kind == "check"_L1; });
+        m_gate.sideEffects.removeIf(
+            [](const events::SideEffect &one) { return one.kind == events::EffectKind::CheckDetached; });
     } else {
         // The log begins with the command line.
         const QString log = QString::fromUtf8(contentsOf(m_context.folder->log(step.id)));

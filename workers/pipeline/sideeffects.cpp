@@ -6,6 +6,7 @@
 #include "core/aws/place.h"
 #include "core/aws/projecttag.h"
 #include "core/base/text.h"
+#include "core/events/codec.h"
 #include "core/gate/record.h"
 #include "core/lifecycle/intent.h"
 #include "core/meta/resources.h"
@@ -53,7 +54,7 @@ public:
         if (const auto reason = gate::notJudged(contentsOf(u"tfplan.gate.json"_s), m_planDigest))
             return failure(u"side-effect.ungated"_s, *reason);
         const bool lists = m_request.action == "list"_L1;
-        QList<terraform::SideEffect> steps;
+        QList<terraform::EffectStep> steps;
         for (const QString &step : lists ? m_request.items : QStringList{m_request.action + u':' + m_item}) {
             const auto &names = terraform::effectNames;
             const auto name = std::find(names.begin(), names.end(), step.section(u':', 0, 0));
@@ -71,7 +72,7 @@ private:
                        tr("Unknown side effect '%1'. Generate the runner script again.").arg(step));
     }
 
-    Result<void> list(const QList<terraform::SideEffect> &steps) const
+    Result<void> list(const QList<terraform::EffectStep> &steps) const
     {
         constexpr int showTimeoutMs = 600000;
         QFile::remove(sideEffectsFile);
@@ -89,14 +90,14 @@ private:
                                            {[this](const QString &name) { return snapshotsNamed(name); },
                                             [this](const QString &ami) { return canLaunch(ami); }});
         if (effects &&
-            std::ranges::contains(steps, EffectKind::UpdateInstances, &terraform::SideEffect::kind))
+            std::ranges::contains(steps, EffectKind::UpdateInstances, &terraform::EffectStep::kind))
             effects =
                 updater().list(*plan).transform([&](const auto &updates) { return *effects + updates; });
         if (!effects)
             return std::unexpected(effects.error());
         QJsonArray entries;
-        for (const operations::SideEffect &effect : *effects) {
-            entries.append(effect.json());
+        for (const events::SideEffect &effect : *effects) {
+            entries.append(events::toJson(effect));
             m_progress(tr("Side effect: %1").arg(effect.text));
         }
         const QJsonObject file{{u"sha256"_s, m_planDigest}, {u"effects"_s, entries}};
@@ -143,18 +144,15 @@ private:
         return std::unexpected(found.error());
     }
 
-    Result<void> perform(const terraform::SideEffect &step)
+    Result<void> perform(const terraform::EffectStep &step)
     {
         const QJsonDocument listed = QJsonDocument::fromJson(contentsOf(sideEffectsFile));
         if (listed["sha256"_L1].toString() != m_planDigest)
             return failure(
                 u"side-effect.unlisted"_s,
                 tr("No side effects were listed for this plan. Start the runner script from the beginning."));
-        QList<QJsonValue> effects;
-        for (const QJsonValue &effect : listed["effects"_L1].toArray()) {
-            if (effect["step"_L1].toString() == step.step())
-                effects.append(effect);
-        }
+        QList<events::SideEffect> effects = events::sideEffectsFrom(listed["effects"_L1]);
+        effects.removeIf([&](const events::SideEffect &effect) { return effect.step != step.step(); });
         if (effects.isEmpty()) {
             // That step only deletes an archive. The plan itself restores the volume.
             if (step.kind != EffectKind::Restore)
@@ -179,14 +177,14 @@ private:
             return std::unexpected(client.error());
         if (updatesInstances) {
             QMap<QString, QString> instances;
-            for (const QJsonValue &effect : std::as_const(effects))
-                instances.insert(effect["item"_L1].toString(), effect["id"_L1].toString());
+            for (const events::SideEffect &effect : std::as_const(effects))
+                instances.insert(effect.item.name, effect.id);
             return updater().perform(*client, instances);
         }
-        for (const QJsonValue &effect : std::as_const(effects)) {
-            m_item = effect["item"_L1].toString();
-            m_progress(effect["text"_L1].toString());
-            if (Result<void> done = act(*client, step.kind, effect["id"_L1].toString(), *account); !done)
+        for (const events::SideEffect &effect : std::as_const(effects)) {
+            m_item = effect.item.name;
+            m_progress(effect.text);
+            if (Result<void> done = act(*client, step.kind, effect.id, *account); !done)
                 return done;
         }
         return {};
@@ -222,9 +220,7 @@ private:
         case ReleaseAddresses:
         case AssignAddresses:
             return cloud::setPublicAddress(client, id, kind == AssignAddresses);
-        case UpdateInstances:
-        case Unmount:
-        case CheckImage:
+        default:
             break;
         }
         return unknown(m_request.action);

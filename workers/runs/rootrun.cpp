@@ -284,7 +284,7 @@ std::optional<gate::PlanTerms> RootRun::approvalTerms() const
 {
     return m_terms.transform([this](gate::PlanTerms terms) {
         for (const events::SideEffect &effect : m_gate.sideEffects)
-            terms.insert(effect.step + u' ' + effect.id, {{effect.kind}, {}});
+            terms.insert(effect.step + u' ' + effect.id, {{events::reportedName(effect.kind)}, {}});
         return terms;
     });
 }
