@@ -79,6 +79,19 @@ QList<ScriptPart> upkeepEntries(const InstanceView &instance)
     return entries;
 }
 
+void readUpkeepEntries(const QStringList &entries, model::InstanceOptions &instance)
+{
+    instance.packages.clear();
+    instance.securityUpdates = entries.contains(updatesEntry);
+    instance.idleMinutes = 0;
+    for (const QString &entry : entries) {
+        if (entry.startsWith(idleEntry))
+            instance.idleMinutes = entry.section(u' ', 1).toInt();
+        else if (entry.startsWith("package "_L1))
+            instance.packages.append(entry.section(u' ', 1, 1));
+    }
+}
+
 QList<ScriptPart> settingEntries(const InstanceView &instance)
 {
     QList<ScriptPart> entries{{u"mounts 1"_s, {instance.key(u"storages"_s)}}};

@@ -18,6 +18,8 @@ inline constexpr QLatin1StringView idleEntry{"idle "}; ///< followed by the minu
 QString packageEntry(const QString &name);
 /// Those that come from `packages`, `updates` and `idle_stop`. A report lists the ones in effect.
 QList<ScriptPart> upkeepEntries(const InstanceView &instance);
+/// The inverse: sets `packages`, `securityUpdates` and `idleMinutes`.
+void readUpkeepEntries(const QStringList &entries, model::InstanceOptions &instance);
 
 /// The `mount` entries, as lines of the launch script's template.
 QList<ScriptPart> mountTemplates(const InstanceView &instance);

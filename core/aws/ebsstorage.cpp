@@ -28,14 +28,6 @@ public:
         return storage.backup || !part.startsWith("aws_dlm_lifecycle_policy."_L1);
     }
 
-    model::Tags moduleTags(const StorageRootView &root, const StorageView &storage) const override
-    {
-        model::Tags tags{{u"Name"_s, storage.name}};
-        if (storage.backup)
-            tags.insert(u"csis_backup"_s, root.backupRole + u'/' + storage.name);
-        return tags;
-    }
-
     QString uncompared() const override { return u"the attachments and backup policies of volumes"_s; }
 };
 

@@ -39,11 +39,6 @@ public:
         return storage.publicRead || !part.endsWith(".public_read[0]"_L1);
     }
 
-    model::Tags moduleTags(const StorageRootView &, const StorageView &storage) const override
-    {
-        return {{u"Name"_s, storage.originalName()}};
-    }
-
     QString uncompared() const override
     {
         return u"the access points, mount targets, throughput mode and policies of file systems"_s;

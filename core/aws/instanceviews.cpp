@@ -199,6 +199,7 @@ InstanceView InstanceViews::of(const model::Instance &instance)
     view.image = image.image;
     view.imageBuilder = image.builder;
     view.imagePattern = image.pattern;
+    view.imageRootSize = image.rootVolumeSize;
     view.group = image.group;
     view.identity = image.identity;
     view.readsToken = image.readsToken;

@@ -52,6 +52,7 @@ struct InstanceView : model::InstanceOptions {
     QString image;
     QString imagePattern; ///< what a build of the image is called, without the `*`
     QString imageBuilder;
+    std::optional<int> imageRootSize; ///< what a new instance gets without `root_volume_size`
     QString ami;          ///< a build to launch; empty: the variable and the pattern
     QString build;        ///< "unbound" without a build
     QString group;        ///< empty when the image has none

@@ -49,8 +49,6 @@ public:
         return storage.recorded.parts.value(part);
     }
 
-    /// The tags that the module adds to the declared ones.
-    virtual model::Tags moduleTags(const StorageRootView &root, const StorageView &storage) const = 0;
     /// What the module manages and the drift check does not compare.
     virtual QString uncompared() const = 0;
 };

@@ -2,42 +2,105 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/lifecycle/appliedsettings.h"
 
+#include "core/aws/addresses.h"
+#include "core/aws/recordedsettings.h"
 #include "core/aws/settingstable.h"
 #include "core/aws/storagetype.h"
-
-#include <algorithm>
+#include "core/secrets/opener.h"
 
 using namespace Qt::StringLiterals;
 
 namespace csis::lifecycle {
 namespace {
 
-QMap<QString, QString> withoutSecrets(const config::Configuration &configuration,
-                                      QMap<QString, QString> values)
+/// Reads one item's settings from its state. `sealed` is the same call with the encrypted texts.
+template<typename Call> struct SettingsReader
 {
-    for (QString &value : values) {
-        if (!isPublicValue(configuration, value))
-            value.clear();
+    const config::Configuration &configuration;
+    const aws::ModuleState &state;
+    Call open;
+    Call sealed;
+
+    QString storable(const QString &value, const QString &declared, const QString &encrypted) const
+    {
+        if (declared != encrypted)
+            return value == declared && aws::hasEncryptedPart(encrypted) ? encrypted : QString();
+        // Hiding these would give away that some secret has the same value.
+        const bool isCommon = value == "true"_L1 || value == "false"_L1 || value == unsetValue;
+        return isCommon || isPublicValue(configuration, value) ? value : QString();
     }
-    return values;
+
+    QMap<QString, QString> settings(const QList<aws::Setting<Call>> &rows) const
+    {
+        QMap<QString, QString> values;
+        for (const aws::Setting<Call> &row : rows) {
+            for (const aws::Tracked<Call> &tracked : row.tracked) {
+                const QString declared = tracked.declared(open);
+                // Only a plan can tell which subnet is the default one.
+                const QString value =
+                    tracked.read && declared != "default"_L1 ? tracked.read(state) : declared;
+                if (declared.isEmpty() && valueOrUnset(value) == unsetValue)
+                    continue;
+                if (const config::EncryptedValue *secret =
+                        encryptedSource(configuration, sourcesOf(row, tracked, open)))
+                    values.insert(tracked.key, secret->plain == value ? secret->marker : QString());
+                else
+                    values.insert(tracked.key, storable(value, declared, tracked.declared(sealed)));
+            }
+        }
+        return values;
+    }
+
+    void readTags(const QString &address, const model::AwsRuntime &runtime,
+                  meta::ResourceRecord &record) const
+    {
+        const model::Tags declared = aws::declaredTags(open.root, open.item);
+        const model::Tags encrypted = aws::declaredTags(sealed.root, sealed.item);
+        const QJsonObject tags = state.at(address + u".tags"_s).toObject();
+        for (const QString &key : tags.keys()) {
+            if (aws::isUnmanagedTag(runtime, key))
+                continue;
+            record.tags.insert(key,
+                               storable(tags[key].toString(), declared.value(key), encrypted.value(key)));
+            if (!declared.contains(key))
+                record.moduleTags.append(key);
+        }
+    }
+};
+
+// After a failed update, a state may have values that AWS rejected. So an unfinished apply confirms nothing,
+// unless it created the resource.
+void keepSettings(meta::ResourceRecord &record, const meta::ResourceRecord &read, bool isReliable)
+{
+    if (isReliable) {
+        record.settings = read.settings;
+        record.tags = read.tags;
+        record.moduleTags = read.moduleTags;
+        record.unconfirmed.clear();
+        return;
+    }
+    for (const auto &[key, value] : record.settings.asKeyValueRange()) {
+        if (read.settings.value(key) != value)
+            record.unconfirmed.append(key);
+    }
+    if (record.tags != read.tags)
+        record.unconfirmed.append(u"tags"_s);
+    record.unconfirmed.removeDuplicates();
 }
 
-template<typename Call>
-QMap<QString, QString> trackedValues(const QList<aws::Setting<Call>> &rows, const Call &call)
+aws::ModuleState stateOf(const AppliedRun &run, const model::ItemRef &item)
 {
-    QMap<QString, QString> values;
-    for (const aws::Setting<Call> &row : rows) {
-        const hcl::Value value = row.tracking == aws::Tracking::None ? hcl::Value() : row.value(call);
-        if (value.kind() == hcl::Value::Kind::Number)
-            values.insert(row.key, QString::number(value.number()));
-        else if (value.kind() == hcl::Value::Kind::Boolean)
-            values.insert(row.key, value.boolean() ? u"true"_s : u"false"_s);
-        else if (!value.isNull())
-            values.insert(row.key, QString::fromUtf8(value.bytes()));
-        else if (!row.moduleDefault.isEmpty())
-            values.insert(row.key, row.moduleDefault);
-    }
-    return values;
+    return run.state ? run.state->modules.value(aws::moduleAddress(item)).state : aws::ModuleState();
+}
+
+bool isReliable(const AppliedRun &run, const meta::MetaState &meta, const model::ItemRef &item,
+                const QString &address)
+{
+    const QString id = stateOf(run, item).at(address + u".id"_s).toString();
+    const QMap<QString, QString> known = meta::Resources(meta).find(item.kind, item.name).parts;
+    const bool isCreated =
+        !id.isEmpty() && (!known.contains(address) || (!known[address].isEmpty() && known[address] != id));
+    return run.state && (!run.partial || isCreated);
 }
 
 } // namespace
@@ -49,41 +112,88 @@ bool isPublicValue(const config::Configuration &configuration, const QString &va
            (!opened || (opened->conceal(value) == value && !std::ranges::contains(opened->texts, value)));
 }
 
-void recordSettings(meta::ResourceRecord &record, const aws::Scope &scope, const model::Storage &storage)
+const config::EncryptedValue *encryptedSource(const config::Configuration &configuration,
+                                              const terraform::SourceList &sources)
 {
-    const config::Configuration &configuration = scope.configuration;
-    const auto *builder =
-        configuration.builderAs<model::AwsStorageBuilder>(config::BuilderClass::Storage, storage.type);
-    const model::AwsRuntime *runtime = builder ? aws::runtimeOf(configuration, *builder) : nullptr;
-    record.settings.clear();
-    record.tags.clear();
-    aws::StorageView view = aws::viewOf(scope, storage, {});
-    view.recorded.settings.clear(); // what only a change of type needed is not a setting
-    if (!runtime || storage.state != "active"_L1 || !view.fileSystemId.isEmpty())
-        return;
-    const aws::StorageRootView root = aws::viewOf(scope, *builder, *runtime);
-    model::Tags tags = aws::StorageType::of(root.capability).moduleTags(root, view);
-    tags.insert(aws::declaredTags(root, view));
-    record.settings =
-        withoutSecrets(configuration, trackedValues(aws::storageSettings(root.kind), {root, view}));
-    record.tags = withoutSecrets(configuration, tags);
+    for (const terraform::Source &source : std::views::reverse(sources)) {
+        for (const config::EncryptedValue &value : configuration.encryptedValues) {
+            if (value.item == source.item &&
+                (value.key == source.key || value.key == source.key + u".enabled"_s ||
+                 value.key == u"config."_s + source.key))
+                return &value;
+        }
+    }
+    return nullptr;
 }
 
-void recordSettings(meta::ResourceRecord &record, const aws::Scope &scope, aws::InstanceView instance,
-                    int rootVolumeSize)
+void recordSettings(meta::ResourceRecord &record, const aws::Scope &scope, const model::Storage &storage,
+                    const AppliedRun &run)
+{
+    const auto builderIn = [&](const config::Configuration &project) {
+        return project.builderAs<model::AwsStorageBuilder>(config::BuilderClass::Storage, storage.type);
+    };
+    const config::Configuration &configuration = scope.configuration;
+    const model::AwsStorageBuilder *builder = builderIn(configuration);
+    const model::AwsRuntime *runtime = builder ? aws::runtimeOf(configuration, *builder) : nullptr;
+    if (!runtime || storage.state != "active"_L1) {
+        keepSettings(record, {}, !run.partial);
+        return;
+    }
+    const auto viewsIn = [&](const config::Configuration &project) {
+        const aws::Scope in{.configuration = project, .meta = scope.meta};
+        const model::AwsStorageBuilder &owner = *builderIn(project);
+        return std::pair(aws::viewOf(in, owner, *aws::runtimeOf(project, owner)),
+                         aws::viewOf(in, *project.storage(storage.name), {}));
+    };
+    const auto [root, view] = viewsIn(configuration);
+    const auto [sealedRoot, sealedView] = viewsIn(configuration.forEmission());
+    const aws::ModuleState state = stateOf(run, storage.ref());
+    const SettingsReader<aws::StorageCall> reader{
+        configuration, state, {root, view}, {sealedRoot, sealedView}};
+    const QString address = aws::dataAddress(root.capability);
+    meta::ResourceRecord read;
+    // A module of the user's own may have other resources. Then nothing is known.
+    if (state.resources.contains(address) || !view.fileSystemId.isEmpty()) {
+        read.settings = reader.settings(aws::storageSettings(root.kind));
+        reader.readTags(address, *runtime, read);
+    }
+    keepSettings(record, read, isReliable(run, scope.meta, storage.ref(), address));
+}
+
+void recordSettings(meta::ResourceRecord &record, const aws::Scope &scope, const aws::InstanceView &instance,
+                    const AppliedRun &run)
 {
     const config::Configuration &configuration = scope.configuration;
-    const auto &builder = *configuration.builderAs<model::TofuInstanceBuilder>(
-        config::BuilderClass::Instance, configuration.instance(instance.name)->type);
-    const aws::InstanceRootView root = aws::viewOf(scope, builder, *aws::runtimeOf(configuration, builder));
-    model::Tags tags{{u"Name"_s, instance.name}};
-    tags.insert(aws::declaredTags(root, instance));
-    if (instance.schedule)
-        tags.insert(u"csis_schedule"_s, root.scheduleRole);
-    if (rootVolumeSize > instance.rootVolumeSize.value_or(0))
-        instance.rootVolumeSize = rootVolumeSize;
-    record.settings = withoutSecrets(configuration, trackedValues(aws::instanceSettings(), {root, instance}));
-    record.tags = withoutSecrets(configuration, tags);
+    const auto rootIn = [&](const config::Configuration &project) {
+        const auto &builder = *project.builderAs<model::TofuInstanceBuilder>(
+            config::BuilderClass::Instance, project.instance(instance.name)->type);
+        const model::AwsRuntime *runtime = aws::runtimeOf(project, builder);
+        return std::pair(aws::viewOf({.configuration = project, .meta = scope.meta}, builder, *runtime),
+                         runtime);
+    };
+    const config::Configuration &sealed = configuration.forEmission();
+    const auto [root, runtime] = rootIn(configuration);
+    const auto [sealedRoot, sealedRuntime] = rootIn(sealed);
+    const aws::InstanceView sealedView = configuration.sealed
+                                             ? aws::viewOf({.configuration = sealed, .meta = scope.meta},
+                                                           *sealed.instance(instance.name), *sealedRuntime)
+                                             : instance;
+    const QString address = u"aws_instance.this"_s;
+    aws::ModuleState state = stateOf(run, instance.ref());
+    meta::ResourceRecord read;
+    if (state.resources.contains(address)) {
+        // Side effects change the type of a stopped instance and assign a public address. The state shows
+        // neither.
+        if (run.complete && state.at(address + u".instance_state"_s) == "stopped"_L1)
+            state.resources[address].insert(u"instance_type", instance.machineType);
+        const SettingsReader<aws::InstanceCall> reader{
+            configuration, state, {root, instance}, {sealedRoot, sealedView}};
+        read.settings = reader.settings(aws::instanceSettings());
+        reader.readTags(address, *runtime, read);
+        if (!run.complete && instance.isKept() && record.settings.value(u"internet"_s) == "false"_L1)
+            read.settings.insert(u"internet"_s, flagValue(false));
+    }
+    keepSettings(record, read, isReliable(run, scope.meta, instance.ref(), address));
 }
 
 } // namespace csis::lifecycle

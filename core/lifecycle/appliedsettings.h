@@ -3,19 +3,22 @@
 #pragma once
 
 #include "core/aws/instanceviews.h"
+#include "core/lifecycle/recording.h"
 #include "core/meta/resources.h"
 
+// Records the settings and tags that an apply left in effect. Each configuration has its values decrypted.
 namespace csis::lifecycle {
 
-// The settings and tags that the drift check compares. `configuration` has its values decrypted.
-
-/// False for a value that is encrypted in the project, and therefore must not be recorded.
+/// False for a value that is encrypted in the project, and therefore must not be recorded or shown.
 bool isPublicValue(const config::Configuration &configuration, const QString &value);
+/// The encrypted number, boolean or choice among the keys that decide a setting, or null.
+const config::EncryptedValue *encryptedSource(const config::Configuration &configuration,
+                                              const terraform::SourceList &sources);
 
-void recordSettings(meta::ResourceRecord &record, const aws::Scope &scope, const model::Storage &storage);
-
-/// `instance` must be a view of `scope`. `rootVolumeSize` is what the state has.
-void recordSettings(meta::ResourceRecord &record, const aws::Scope &scope, aws::InstanceView instance,
-                    int rootVolumeSize);
+void recordSettings(meta::ResourceRecord &record, const aws::Scope &scope, const model::Storage &storage,
+                    const AppliedRun &run);
+/// `instance` must be a view of `scope`.
+void recordSettings(meta::ResourceRecord &record, const aws::Scope &scope, const aws::InstanceView &instance,
+                    const AppliedRun &run);
 
 } // namespace csis::lifecycle

@@ -80,24 +80,26 @@ Result<RootState> readRootState(const QByteArray &json)
     for (const StateResource &resource : read->resources) {
         if (!resource.isManaged)
             continue;
-        QMap<QString, QString> parts;
+        QMap<QString, QJsonObject> current;
         for (const StateInstance &one : resource.instances) {
             state.addresses += one.deposed.isEmpty() ? 1 : 0;
             const QString address = addressInModule(resource, one.index);
             if (one.isTainted)
                 state.tainted.append(resource.module.isEmpty() ? address : resource.module + u'.' + address);
             else if (one.deposed.isEmpty())
-                parts.insert(address, importId(resource.type, one.attributes));
+                current.insert(address, one.attributes);
         }
         if (resource.instances.isEmpty() || resource.module.isEmpty())
             continue;
         StateMachine &machine = state.modules[moduleCallOf(resource.module)];
-        machine.parts.insert(parts);
+        machine.state.resources.insert(current);
+        for (const auto &[address, attributes] : current.asKeyValueRange())
+            machine.parts.insert(address, importId(resource.type, attributes));
         if (resource.type != "aws_instance"_L1 || !machine.id.isEmpty())
             continue;
         const QJsonObject &attributes = resource.instances.first().attributes;
         machine = {attributes["id"_L1].toString(), attributes["ami"_L1].toString(), attributes["private_dns"_L1].toString(),
-                   attributes["private_ip"_L1].toString(), machine.parts, attributes["root_block_device"_L1][0]["volume_size"_L1].toInt()};
+                   attributes["private_ip"_L1].toString(), machine.parts, machine.state};
     }
     return state;
 }

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/aws/modulestate.h"
 #include "core/base/result.h"
 
 #include <QMap>
@@ -15,7 +16,7 @@ struct StateMachine {
     QString hostname; ///< the provider's private name; empty when the state has none
     QString address{}; ///< private IP address
     QMap<QString, QString> parts{}; ///< import IDs of the module's resources, by address within the module
-    int rootVolumeSize = 0;
+    aws::ModuleState state{}; ///< without tainted and deposed objects
 };
 
 /// What the records need to know of a root's state.

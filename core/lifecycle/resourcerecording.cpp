@@ -51,9 +51,8 @@ public:
             // An archive that outlived its storage belongs to no later volume of the same name.
             if (storage.state == "destroyed"_L1 && !m_run.partial)
                 record.snapshot.keep = true;
-            if (const model::Storage *decrypted = m_decrypted.configuration.storage(storage.name);
-                decrypted && !m_run.partial)
-                recordSettings(record, m_decrypted, *decrypted);
+            if (const model::Storage *decrypted = m_decrypted.configuration.storage(storage.name))
+                recordSettings(record, m_decrypted, *decrypted, m_run);
             m_resources.set(storage.kind, storage.name, record);
         }
         for (const auto &[name, state] : m_meta.storageState.asKeyValueRange()) {
@@ -131,9 +130,7 @@ private:
             updates.known(name, record.id, m_run.launchScripts);
         record.contents =
             known ? updates.afterApply(*view, *known, !m_run.partial) : meta::InstanceContents();
-        if (!m_run.partial)
-            recordSettings(record, m_decrypted, *view,
-                           m_run.state ? m_run.state->modules.value(view->module()).rootVolumeSize : 0);
+        recordSettings(record, m_decrypted, *view, m_run);
     }
 
     void recordRemoval(const model::ItemRef &item)
@@ -152,6 +149,8 @@ private:
             record.parts.clear();
             record.settings.clear();
             record.tags.clear();
+            record.moduleTags.clear();
+            record.unconfirmed.clear();
             record.snapshot.keep = true;
         }
         // The volume's ID finds a final snapshot that a killed run did not record.

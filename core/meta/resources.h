@@ -43,9 +43,11 @@ struct ResourceRecord
     QStringList groups;
     QString shareMode;
     SnapshotRecord snapshot;
-    /// What the last complete apply set, for the drift check. The value of an encrypted one is empty.
+    /// What is in effect: see aws::Tracked. A secret is stored encrypted, or else as an empty text.
     QMap<QString, QString> settings;
     QMap<QString, QString> tags;
+    QStringList moduleTags;  ///< the keys in `tags` that the configuration did not declare
+    QStringList unconfirmed; ///< the keys in `settings`, or "tags", that an unfinished apply may have changed
     InstanceContents contents;
     QString lost;         ///< a volume that `undelete` found missing, and that an apply may therefore replace
     QString createdEmpty; ///< a volume that an apply was seen to create from no snapshot

@@ -36,6 +36,7 @@ struct InstanceOptions {
     QStringList packages;
     bool securityUpdates = false;
     int idleMinutes = 0; ///< 0: it never stops by itself
+    QString imagePolicy = QStringLiteral("pinned");
 
     bool operator==(const InstanceOptions &) const = default;
 };
@@ -50,7 +51,6 @@ struct Instance : Item, RemovalPolicy, InstanceOptions {
     QString availabilityZone;
     QString onFailure;
     QString teardownAfter;
-    QString imagePolicy = QStringLiteral("pinned");
 };
 
 const schema::Kind &tofuInstanceBuilderKind();

@@ -20,7 +20,4 @@ SettingsDrift compareWithApplied(const meta::ResourceRecord &record, const model
                                  const model::AwsRuntime &runtime, const QMap<QString, QString> &settings,
                                  const live::AwsTags &tags);
 
-/// Whether the product has to leave a tag alone: AWS's own, an ownership tag, or one in `ignore_tags`.
-bool isUnmanagedTag(const model::AwsRuntime &runtime, const QString &key);
-
 } // namespace csis::operations

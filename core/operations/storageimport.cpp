@@ -3,6 +3,7 @@
 #include "core/operations/storageimport.h"
 
 #include "core/aws/addresses.h"
+#include "core/aws/recordedsettings.h"
 #include "core/aws/storagetype.h"
 #include "core/operations/say.h"
 #include "core/operations/settingsdrift.h"
@@ -51,7 +52,7 @@ public:
         for (const auto &[key, value] : m_found.tags.asKeyValueRange()) {
             const bool isGenerated =
                 key.startsWith("csis_"_L1) || (key == "Name"_L1 && value == m_storage.name);
-            if (!declared.contains(key) && !isGenerated && !isUnmanagedTag(runtime, key))
+            if (!declared.contains(key) && !isGenerated && !aws::isUnmanagedTag(runtime, key))
                 lines.append(yaml::writeScalar(key) + u": "_s + yaml::writeScalar(value));
         }
         if (!lines.isEmpty() && m_storage.node.find(u"tags").isMissing())

@@ -41,6 +41,8 @@ const QByteArray resource = R"(
     share_mode: '2770'
     snapshot: {id: snap-1, name: first, volume: vol-1, complete: true, keep: true}
     tags: {team: a}
+    module_tags: [Name]
+    unconfirmed: [size]
 )";
 
 // One whole record of each kind, every known key in it.

@@ -51,7 +51,7 @@ private Q_SLOTS:
             QStringList variables;
             for (const auto &row : rows) {
                 if (row.variable.isEmpty() || !row.moduleDefault.isEmpty())
-                    QVERIFY2(row.tracking != aws::Tracking::None, qPrintable(row.key));
+                    QVERIFY2(!row.tracked.isEmpty(), qPrintable(row.key));
                 if (!row.variable.isEmpty())
                     variables.append(QString::fromUtf8(row.variable));
                 if (!row.moduleDefault.isEmpty())
@@ -96,9 +96,9 @@ private Q_SLOTS:
         others.sort();
         // These choose the root module, or are part of another key's argument.
         QCOMPARE(others.join(u' '),
-                 u"instances.ephemeral instances.home instances.image_policy instances.mount_root "
+                 u"instances.ephemeral instances.home instances.mount_root "
                  "instances.packages instances.runtime instances.type instances.updates instances.users "
-                 "storages.share_mode storages.type"_s);
+                 "storages.type"_s);
     }
 
     void outdatedModules_data()

@@ -132,13 +132,18 @@ Result<QByteArray> ApplyRecorder::stateCommand(const QStringList &arguments) con
 
 std::optional<lifecycle::RootState> ApplyRecorder::readState(Outcome outcome) const
 {
-    if (m_backend.view() && m_backend.view()->state)
-        return m_backend.view()->state;
+    std::optional<lifecycle::RootState> stored = m_backend.view() ? m_backend.view()->state : std::nullopt;
+    // Without an apply, only the plan has what its refresh read from AWS.
     if (outcome == Outcome::Unchanged) {
-        if (auto planned = gate::planMember(contentsOf(m_folder + u"/tfplan"_s), "tfstate")
-                               .and_then(lifecycle::readRootState))
+        const auto planned = gate::planMember(contentsOf(m_folder + u"/tfplan"_s), "tfstate")
+                                 .and_then(lifecycle::readRootState);
+        if (planned && !stored)
             return *planned;
+        if (planned && stored)
+            stored->modules = planned->modules;
     }
+    if (stored)
+        return stored;
     const Result<lifecycle::RootState> state = stateCommand({u"pull"_s}).and_then(lifecycle::readRootState);
     if (state)
         return *state;

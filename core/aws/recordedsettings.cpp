@@ -1,0 +1,96 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#include "core/aws/recordedsettings.h"
+
+#include "core/aws/addresses.h"
+#include "core/aws/declaration.h"
+#include "core/base/settingchange.h"
+#include "core/secrets/opener.h"
+
+using namespace Qt::StringLiterals;
+
+namespace csis::aws {
+
+RecordedSettings::RecordedSettings(const meta::MetaState &meta, const model::ItemRef &item,
+                                   meta::ResourceRecord record, const secrets::Opened *opened)
+    : m_record(std::move(record)), m_opened(opened)
+{
+    // Up to format 4, some settings are recorded only in other places.
+    const auto fallBack = [this](const QString &key, const QString &value) {
+        if (!value.isEmpty() && stored(key).isEmpty())
+            m_record.settings.insert(key, value);
+    };
+    if (item.kind == storagesKind) {
+        const QMap<QString, QString> facts = meta.storageState.value(item.name).facts;
+        for (const QString &key : {u"size"_s, u"encrypted"_s, u"performance_mode"_s, u"bucket_name"_s})
+            fallBack(key, facts.value(key));
+        fallBack(u"share_mode"_s, m_record.shareMode);
+    } else if (const auto launch = meta.launchParams.constFind(item.name);
+               launch != meta.launchParams.cend()) {
+        fallBack(u"machine_type"_s, launch->machineType);
+        fallBack(u"ami"_s, launch->build);
+        if (!m_record.tags.isEmpty())
+            fallBack(u"internet"_s, flagValue(m_record.tags.contains(internetTag)));
+    }
+}
+
+QString RecordedSettings::decrypted(const QString &text) const
+{
+    if (!hasEncryptedPart(text))
+        return text;
+    const QString plain = m_opened ? m_opened->clear(text) : text;
+    return hasEncryptedPart(plain) ? QString() : plain;
+}
+
+void RecordedSettings::readInto(model::InstanceOptions &instance) const
+{
+    if (const QString type = value(u"machine_type"_s); !type.isEmpty())
+        instance.machineType = type;
+    if (const int size = value(u"root_volume_size"_s).toInt(); size > 0)
+        instance.rootVolumeSize = size;
+    if (const QString internet = value(u"internet"_s); !internet.isEmpty())
+        instance.internet = internet == "true"_L1;
+    if (const QString zone = value(u"schedule.time_zone"_s); zone == unsetValue)
+        instance.schedule.reset();
+    else if (!zone.isEmpty())
+        instance.schedule = {value(u"schedule.start"_s).remove(unsetValue),
+                             value(u"schedule.stop"_s).remove(unsetValue),
+                             entriesOfListValue(value(u"schedule.days"_s)), zone};
+    if (!m_record.contents.report.time.isEmpty())
+        readUpkeepEntries(m_record.contents.upkeep, instance);
+}
+
+void RecordedSettings::readInto(VolumeSettings &volume) const
+{
+    if (const int size = value(u"size"_s).toInt(); size > 0)
+        volume.size = size;
+    if (const QString type = value(u"volume_type"_s); !type.isEmpty())
+        volume.type = type;
+    for (const auto &[key, member] :
+         {std::pair(u"iops"_s, &volume.iops), std::pair(u"throughput"_s, &volume.throughput)}) {
+        if (const QString text = value(key); !text.isEmpty())
+            *member = text == unsetValue ? std::nullopt : std::optional(text.toInt());
+    }
+}
+
+void RecordedSettings::readInto(std::optional<model::Backup> &backup) const
+{
+    const QString isOn = value(u"backup"_s);
+    if (isOn == "false"_L1)
+        backup.reset();
+    if (isOn != "true"_L1)
+        return;
+    backup = model::Backup();
+    for (const auto &[key, member] : {std::pair(u"backup.keep_days"_s, &backup->keepDays),
+                                      std::pair(u"backup.every_hours"_s, &backup->everyHours)}) {
+        if (const int number = value(key).toInt(); number > 0)
+            *member = number;
+    }
+}
+
+bool isUnmanagedTag(const model::AwsRuntime &runtime, const QString &key)
+{
+    return key.startsWith("aws:"_L1) || key.startsWith("tofu-"_L1) || ignoresTag(runtime, key);
+}
+
+} // namespace csis::aws
